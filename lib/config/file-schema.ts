@@ -172,6 +172,7 @@ export const configFile = z
     publicUrl: publicUrl.optional(),
     login: login.optional(),
     requireLogin: z.boolean().default(false),
+    mcp: z.boolean().default(false),
     roles,
     masked: places,
     approval: places,

@@ -130,6 +130,7 @@ export function resolveConfig(inputs: ConfigInputs): Resolved {
     userHeader: file?.content.userHeader?.toLowerCase() ?? null,
     access: openAccess,
     audit: file?.content.audit ?? defaultAudit,
+    mcp: file?.content.mcp ?? false,
     dataDir: dataDirOf(inputs),
     sampleEveryMs:
       1000 *

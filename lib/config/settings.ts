@@ -100,6 +100,8 @@ export interface ConsoleSettings {
   readonly userHeader: string | null;
   readonly access: AccessSettings;
   readonly audit: AuditSettings;
+  /** Whether `/api/mcp` answers assistants. */
+  readonly mcp: boolean;
   /** Absolute path of the folder everything is kept under. */
   readonly dataDir: string;
   readonly sampleEveryMs: number;

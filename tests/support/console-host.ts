@@ -91,6 +91,7 @@ export function startServices(
       userHeader: 'x-forwarded-user',
       access,
       audit: defaultAudit,
+      mcp: false,
       dataDir,
       sampleEveryMs: 60_000,
       backupFolders: [],

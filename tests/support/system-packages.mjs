@@ -27,6 +27,8 @@ const needed = [
   ['/usr/sbin/apache2', 'apache2-bin'],
   ['/usr/sbin/exim4', 'exim4-daemon-light'],
   ['/usr/sbin/slapd', 'slapd'],
+  ['/usr/sbin/sshd', 'openssh-server'],
+  ['/usr/bin/ssh-agent', 'openssh-client'],
   ['/usr/sbin/krb5kdc', 'krb5-kdc'],
   ['/usr/sbin/kadmin.local', 'krb5-admin-server'],
   ['/usr/bin/kinit', 'krb5-user'],

@@ -69,6 +69,7 @@ beforeEach(async () => {
       userHeader: null,
       access: openAccess,
       audit: defaultAudit,
+      mcp: false,
       dataDir,
       sampleEveryMs: 10_000,
       backupFolders: [],

@@ -201,6 +201,7 @@ describe('what is kept', () => {
         userHeader: null,
         access: openAccess,
         audit: defaultAudit,
+        mcp: false,
         sampleEveryMs: 10_000,
         backupFolders: [],
         alerts: [],
