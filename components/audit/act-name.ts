@@ -5,7 +5,7 @@ import { useTranslations } from 'use-intl';
 /** Actions in the order in which the filter lists them. */
 export const actNames = [
   ...['login', 'logout', 'request', 'reveal', 'download', 'settings', 'tokenAdd', 'tokenRemove'],
-  ...['create', 'createPath', 'set', 'acl', 'delete', 'quota', 'change', 'approve'],
+  ...['create', 'createPath', 'set', 'acl', 'delete', 'quota', 'change', 'approve', 'propose'],
   ...['deleteTree', 'aclTree', 'copyTree', 'moveTree', 'import', 'restore', 'reconfig', 'command'],
   ...['read', 'edit', 'jobs', 'members', 'clients', 'backups', 'audit'],
 ] as const;

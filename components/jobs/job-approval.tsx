@@ -29,6 +29,19 @@ export function JobApproval({ view }: { readonly view: JobView }) {
   );
 }
 
+/** An assistant can be misled by what it read, so its plans say where they come from. */
+export function JobProposal({ view: { proposal } }: { readonly view: JobView }) {
+  const t = useTranslations('jobs.proposal');
+  if (proposal === undefined) return null;
+  const { name } = proposal;
+  return (
+    <div className="flex flex-col gap-1 rounded-base bg-warn-soft px-3 py-2 text-sm">
+      <Said words={name === null ? t('made') : t('madeAs', { name })} said={proposal} />
+      <p>{t('check')}</p>
+    </div>
+  );
+}
+
 function Said({ words, said }: { readonly words: string; readonly said: ApprovalView['asked'] }) {
   return (
     <p className="wrap-anywhere">

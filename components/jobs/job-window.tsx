@@ -13,7 +13,7 @@ import type { ClusterView } from '@/lib/api/clusters';
 import type { JobView } from '@/lib/api/jobs';
 import { nodeName } from '@/lib/protocol/path';
 import { jobPlanUrl, jobReportUrl, type useJobStep } from '@/lib/queries/jobs';
-import { JobApproval } from './job-approval';
+import { JobApproval, JobProposal } from './job-approval';
 import { JobEffects } from './job-effects';
 import { JobFacts, Planning } from './job-facts';
 import type { ValueChangeProps } from '@/components/ui/value-change';
@@ -86,6 +86,7 @@ export function JobWindow(props: JobWindowProps) {
         {((view === undefined && error === null) || view?.state === 'planning') && (
           <Planning read={view?.read ?? 0} expected={view?.expected ?? null} />
         )}
+        {view !== undefined && <JobProposal view={view} />}
         {view !== undefined && <JobApproval view={view} />}
         {view !== undefined && hasPlan(view) && <JobFacts view={view} />}
         {view !== undefined && view.state !== 'planning' && view.items > 0 && (

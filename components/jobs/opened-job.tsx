@@ -2,6 +2,7 @@
 
 import type { ComponentType } from 'react';
 import { useTranslations } from 'use-intl';
+import { SystemWarnings } from '@/components/lenses/system-warnings';
 import type { ClusterView } from '@/lib/api/clusters';
 import { useJob, useJobStep } from '@/lib/queries/jobs';
 import { useJobEnd } from '@/lib/queries/planned-job';
@@ -39,6 +40,13 @@ export function OpenedJob({ cluster, id, onClose, onRestore, valueChange }: Open
       onStore={null}
       onRestore={onRestore && (() => onRestore(id))}
       valueChange={valueChange}
+      warnings={
+        view?.state === 'planned' &&
+        view.roots === 1 &&
+        ['deleteTree', 'change'].includes(view.kind) && (
+          <SystemWarnings cluster={cluster.id} path={view.path} />
+        )
+      }
     />
   );
 }

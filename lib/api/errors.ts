@@ -29,6 +29,8 @@ export const errorStatus = {
   UNKNOWN_UPLOAD: 404,
   UNKNOWN_NOTE: 404,
   UNKNOWN_TOKEN: 404,
+  /** The configuration does not turn this on. */
+  TURNED_OFF: 404,
   NO_NODE: 404,
   NODE_EXISTS: 409,
   TOKEN_EXISTS: 409,

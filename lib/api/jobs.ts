@@ -258,6 +258,8 @@ export const jobView = z.object({
   /** It changes znodes that the configuration names under `approval`. */
   needsApproval: z.boolean().default(false),
   approval: approvalView.nullable().default(null),
+  /** An assistant made the plan: with whose token, and why. */
+  proposal: said.optional(),
   /** Whoever asks for this view may approve or refuse it. */
   mayDecide: z.boolean().default(false),
   done: z.int(),

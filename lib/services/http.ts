@@ -130,7 +130,7 @@ export function requireBytes(request: Request): AsyncIterable<Uint8Array> {
   return (request.body ?? Readable.from([])) as unknown as AsyncIterable<Uint8Array>;
 }
 
-async function readBody(request: Request): Promise<unknown> {
+export async function readBody(request: Request): Promise<unknown> {
   requireType(request, 'application/json');
   const declared = Number(request.headers.get('content-length') ?? 0);
   const tooLarge = new ApiError('TOO_LARGE', `The body is above ${requestBytesMax} bytes.`);
@@ -299,8 +299,8 @@ export function clusterRoute<
   });
 }
 
-/** For the description of the API alone: the handler checks its own query. */
-type Described = Pick<RouteSpec, 'query' | 'type'>;
+/** For the description of the API alone: the handler checks its own input. */
+type Described = Pick<RouteSpec, 'query' | 'body' | 'type'>;
 
 /** Wraps a handler whose answer is no JSON: a stream, or a file. It only reads. */
 export function rawRoute(

@@ -63,6 +63,7 @@ export const bodies: Readonly<Record<string, unknown>> = {
   'DELETE clusters/[cluster]/protobuf': null,
   'POST login': { name: 'ann', password: 'p' },
   'POST logout': null,
+  'POST mcp': { jsonrpc: '2.0', id: 1, method: 'tools/list' },
   'POST tokens': { name: 'deploy' },
   'DELETE tokens/[id]': null,
   'POST zstd': { data: 'KLUv/SAAAQAA' },

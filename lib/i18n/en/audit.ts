@@ -52,6 +52,7 @@ export const audit = {
     settings: 'Settings of the console',
     download: 'Download',
     reveal: 'Value revealed',
+    propose: 'Proposal of an assistant',
     tokenAdd: 'Token created',
     tokenRemove: 'Token removed',
     create: 'Create',

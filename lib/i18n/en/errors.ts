@@ -84,6 +84,7 @@ export const errors = {
     title: 'The note no longer exists',
     next: 'Someone removed it. Load the page again.',
   },
+  TURNED_OFF: { title: 'This feature is off', next: 'Turn it on in the configuration of the console.' },
   NO_NODE: {
     title: 'The znode does not exist',
     next: 'It may have been deleted a moment ago. Go to its parent, or reload.',

@@ -122,6 +122,11 @@ export const jobs = {
     notKept: 'The history does not have the values of this change.',
     notDone: 'This change failed. The znode was not changed.',
   },
+  proposal: {
+    made: 'An assistant proposed this',
+    madeAs: 'An assistant proposed this as {name}',
+    check: 'Check the changes themselves. The reason above is the assistant’s own.',
+  },
   approval: {
     title: 'Approval',
     needed:

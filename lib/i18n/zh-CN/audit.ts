@@ -44,6 +44,7 @@ export const audit = {
     settings: '控制台设置',
     download: '下载',
     reveal: '查看明文',
+    propose: 'AI 助手的提议',
     tokenAdd: '创建令牌',
     tokenRemove: '移除令牌',
     create: '创建',

@@ -86,6 +86,7 @@ export const errors: Translation<typeof source> = {
     title: '备注已不存在',
     next: '有人删除了它。请重新加载页面。',
   },
+  TURNED_OFF: { title: '此功能未开启', next: '请在控制台的配置中开启。' },
   NO_NODE: {
     title: '该 znode 不存在',
     next: '它可能刚刚被删除。请前往父节点，或重新加载。',

@@ -118,6 +118,11 @@ export const jobs: Translation<typeof source> = {
     notKept: '变更历史未保留此项变更的内容。',
     notDone: '此项未执行，znode 保持原样。',
   },
+  proposal: {
+    made: 'AI 助手提出了此计划',
+    madeAs: 'AI 助手以 {name} 的身份提出了此计划',
+    check: '请核对变更内容本身。上面的理由由助手撰写。',
+  },
   approval: {
     title: '审批',
     needed: '此处的更改须由另一人批准。请说明更改原因。批准后将完全按此处显示的内容执行，否则不执行。',

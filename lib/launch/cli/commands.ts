@@ -3,12 +3,13 @@ import { accessCommand } from './access';
 import type { Place } from './accounts';
 import { auditCommand } from './audit';
 import { kerberosCommand } from './kerberos';
+import { mcpCommand } from './mcp';
 import { tokenCommand } from './token';
 import { userCommand } from './user';
 
 /** What `zoodeck` does besides starting the console. */
 
-const names = ['user', 'token', 'access', 'audit', 'kerberos'];
+const names = ['user', 'token', 'access', 'audit', 'kerberos', 'mcp'];
 
 export function isCommand([first]: readonly string[]): boolean {
   return first !== undefined && names.includes(first);
@@ -21,6 +22,7 @@ export async function runCommand(argv: readonly string[], place: Place): Promise
     .addCommand(tokenCommand(place))
     .addCommand(accessCommand(place))
     .addCommand(auditCommand(place))
-    .addCommand(kerberosCommand(place));
+    .addCommand(kerberosCommand(place))
+    .addCommand(mcpCommand(place));
   await program.parseAsync(argv, { from: 'user' });
 }

@@ -10,6 +10,7 @@ export const summaries: Readonly<Record<string, string>> = {
   'GET login/oidc/back': 'Takes the answer of the OpenID provider',
   'POST login': 'Logs in with a name and a password',
   'POST logout': 'Ends the login of this browser',
+  'POST mcp': 'Answers an assistant by the Model Context Protocol',
   'GET me': 'Returns who is logged in, and the ways to log in',
   'GET metrics': 'Returns figures for Prometheus',
   'GET openapi.json': 'Returns this description',

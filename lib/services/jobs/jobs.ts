@@ -45,7 +45,11 @@ function hold(id: string): Busy {
 }
 
 /** Begins to read what would be done; changes nothing. */
-export async function planJob(cluster: ClusterSettings, request: JobRequest): Promise<JobView> {
+export async function planJob(
+  cluster: ClusterSettings,
+  request: JobRequest,
+  proposal?: JobView['proposal'],
+): Promise<JobView> {
   const touched = request.kind === 'restore' ? requireUndo(request.job) : requireRequest(cluster, request);
   await checkRequest(cluster, request);
   const { store, busy } = jobs();
@@ -66,6 +70,7 @@ export async function planJob(cluster: ClusterSettings, request: JobRequest): Pr
   );
   plan.facts.roots = roots.length;
   plan.facts.copy = copyOf(request);
+  if (proposal !== undefined) plan.facts.proposal = proposal;
   if (needsLogin()) plan.facts.touched = touched;
   const job: JobRecord = {
     id,

@@ -2,10 +2,12 @@ import 'server-only';
 import { ApiError } from '@/lib/api/errors';
 import type { PlannedChange } from '@/lib/api/jobs';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { aclView } from '@/lib/protocol/acl';
+import { aclOf, aclView } from '@/lib/protocol/acl';
 import { openAcl, type Stat } from '@/lib/protocol/data';
 import { KeeperError } from '@/lib/protocol/errors';
 import { isEphemeral } from '@/lib/protocol/owners';
+import { identitiesOf } from '../acls/identities';
+import { lostUnder } from '../acls/lockout';
 import { lineageOf } from '../clusters/lineage';
 import { clusterSession } from '../clusters/sessions';
 import { shownStat } from '../clusters/shown-stat';
@@ -76,6 +78,8 @@ export async function planChange(
   const now = change.op === 'set' ? stat.version : stat.aversion;
   if (seen !== now) throw new KeeperError('BADVERSION', { path });
   if (change.op === 'acl') {
+    const identities = await identitiesOf(cluster, clusterSession(cluster).use());
+    plan.facts.lockout = lostUnder(aclOf(change.acl), identities);
     plan.add({ cluster: cluster.id, op: 'acl', path, args: { version: seen, acl: change.acl, czxid } });
     return;
   }

@@ -13,6 +13,7 @@ const harmless = [
   'DELETE tokens/[id]',
   'POST login',
   'POST logout',
+  'POST mcp',
   'POST zstd',
   'POST clusters/[cluster]/protobuf',
   'PUT clusters/[cluster]/protobuf',

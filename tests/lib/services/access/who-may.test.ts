@@ -146,6 +146,7 @@ GET    openapi.json                                     login      yes        ye
 GET    tokens                                           login      yes        yes        yes        yes
 POST   tokens                                           login      yes        yes        yes        yes
 DELETE tokens/[id]                                      login      yes        yes        yes        yes
+POST   mcp                                              login      yes        yes        yes        yes
 POST   zstd                                             login      yes        yes        yes        yes
 `;
 

@@ -1,0 +1,55 @@
+import { StreamableHTTPClientTransport } from '@modelcontextprotocol/sdk/client/streamableHttp.js';
+import { StdioServerTransport } from '@modelcontextprotocol/sdk/server/stdio.js';
+import { ErrorCode, isJSONRPCRequest } from '@modelcontextprotocol/sdk/types.js';
+import type { ApiErrorBody } from '@/lib/api/errors';
+
+/** Passes messages between standard input and output and a console. The tools, and all checks, are the console's. */
+
+/** Longer than any tool waits, and shorter than clients do. */
+const timeoutMs = 50_000;
+
+async function refusalOf(response: Response): Promise<string> {
+  const body = (await response.json().catch(() => null)) as Partial<ApiErrorBody> | null;
+  const said =
+    body?.error?.message ??
+    `${response.url} answered with status ${response.status}. Check --url, and that a proxy lets tokens pass.`;
+  return response.status === 401 ? `${said} Set ZOODECK_TOKEN to a token from "zoodeck token add".` : said;
+}
+
+/** Follows no redirect: the token is for this address alone. */
+async function ask(url: string | URL, init?: RequestInit): Promise<Response> {
+  const response = await fetch(url, {
+    ...init,
+    redirect: 'manual',
+    signal: AbortSignal.timeout(timeoutMs),
+  }).catch((error: Error) => {
+    const why = (error.cause as Error | undefined)?.message || error.message;
+    throw new Error(`The console at ${String(url)} does not answer (${why}). Start it, or correct --url.`);
+  });
+  if (response.ok || init?.method !== 'POST') return response;
+  throw new Error(await refusalOf(response));
+}
+
+/** The process ends when its input has ended and all answers are written. */
+export async function relay(endpoint: URL, token: string): Promise<void> {
+  const headers: Record<string, string> = token === '' ? {} : { authorization: `Bearer ${token}` };
+  const remote = new StreamableHTTPClientTransport(endpoint, { requestInit: { headers }, fetch: ask });
+  const local = new StdioServerTransport();
+  remote.onmessage = (message) => {
+    const version = 'result' in message ? message.result['protocolVersion'] : undefined;
+    if (typeof version === 'string') remote.setProtocolVersion(version);
+    void local.send(message);
+  };
+  local.onerror = () => void process.stderr.write('A line of the input is no JSON-RPC message.\n');
+  local.onmessage = (sent) => {
+    remote.send(sent).catch(({ message }: Error) => {
+      process.stderr.write(`${message}\n`);
+      if (isJSONRPCRequest(sent))
+        void local.send({ jsonrpc: '2.0', id: sent.id, error: { code: ErrorCode.InternalError, message } });
+    });
+  };
+  // The assistant has ended.
+  process.stdout.on('error', () => process.exit(0));
+  await remote.start();
+  await local.start();
+}

@@ -1,0 +1,38 @@
+import 'server-only';
+import type { MemberView, OverviewResponse } from '@/lib/api/overview';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { currentReach } from '../access/decide';
+import { sendsAlerts, silencesOf } from '../alerts/alerts';
+import { backupProblems } from '../backups/views';
+import { differencesOf, findingsOf } from '../diagnosis/diagnosis';
+import { watchNearLimits } from '../diagnosis/limit-facts';
+import { consoleCost } from '../live/feeds';
+import { overview } from '../probes/overview';
+
+/** Somebody who sees a part of the tree could tell by it when others write. */
+const withoutZxid = (member: MemberView): MemberView => ({
+  ...member,
+  zxid: null,
+  lastSeen: { ...member.lastSeen, zxid: null },
+});
+
+/** Members and problems of a cluster, as far as whoever asks may see them. */
+export async function seenOverview(cluster: ClusterSettings): Promise<OverviewResponse> {
+  const standing = await overview(cluster, consoleCost(cluster).browsers);
+  watchNearLimits(cluster);
+  const reach = currentReach(cluster.id);
+  const findings = findingsOf(cluster, reach);
+  const seesTree = reach.hasAll('read');
+  const offersSample = seesTree && reach.hasAll('members');
+  return {
+    ...standing,
+    members: seesTree ? standing.members : standing.members.map(withoutZxid),
+    emptyTree: offersSample ? standing.emptyTree : null,
+    sampleLoaded: offersSample ? standing.sampleLoaded : null,
+    problems: findings.filter(({ tone }) => tone !== 'note'),
+    notes: findings.filter(({ tone }) => tone === 'note'),
+    differences: differencesOf(cluster),
+    silences: sendsAlerts() && reach.hasAll('members') ? silencesOf(cluster.id) : null,
+    backups: backupProblems(cluster),
+  };
+}

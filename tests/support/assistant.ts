@@ -1,0 +1,31 @@
+import { Client } from '@modelcontextprotocol/sdk/client/index.js';
+import type { Transport } from '@modelcontextprotocol/sdk/shared/transport.js';
+
+/** The official MCP client, in the place of an assistant. */
+
+export interface Told {
+  readonly text: string;
+  readonly isError: boolean;
+  readonly next?: string;
+  // eslint-disable-next-line @typescript-eslint/no-explicit-any -- each test knows the shape it asked for
+  readonly data: any;
+}
+
+export interface Assistant {
+  readonly client: Client;
+  call(tool: string, input?: Record<string, unknown>): Promise<Told>;
+}
+
+export async function assistantOn(transport: Transport): Promise<Assistant> {
+  const client = new Client({ name: 'test', version: '1' });
+  await client.connect(transport);
+  return {
+    client,
+    async call(name, input = {}) {
+      const { content, isError } = await client.callTool({ name, arguments: input });
+      const [{ text }] = content as [{ text: string }];
+      // The SDK itself refuses wrong arguments, in plain text.
+      return { text, isError: isError === true, ...(text.startsWith('{') && JSON.parse(text)) };
+    },
+  };
+}
