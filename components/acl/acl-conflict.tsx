@@ -4,10 +4,14 @@ import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import type { AclEntry } from '@/lib/api/common';
+import { SameCommand } from '@/components/ui/same-command';
+import type { ClusterView } from '@/lib/api/clusters';
+import { aclCommands } from '@/lib/shell/changes';
 import { AclLines } from './acl-changes';
 import type { SaveAcl } from './use-save-acl';
 
 export interface AclConflictProps {
+  readonly cluster: ClusterView;
   readonly base: { readonly acl: readonly AclEntry[]; readonly aversion: number };
   readonly save: SaveAcl;
   readonly onKeep: (theirs: readonly AclEntry[], aversion: number) => void;
@@ -15,7 +19,7 @@ export interface AclConflictProps {
 }
 
 /** Somebody else changed the ACL first: base, theirs and yours, and the three ways on. */
-export function AclConflict({ base, save, onKeep, onDiscard }: AclConflictProps) {
+export function AclConflict({ cluster, base, save, onKeep, onDiscard }: AclConflictProps) {
   const t = useTranslations('acl.conflict');
   if (save.step.kind !== 'conflict') return null;
   const { entries, details } = save.step;
@@ -45,6 +49,7 @@ export function AclConflict({ base, save, onKeep, onDiscard }: AclConflictProps)
         <Side label={t('theirs')} acl={theirs} />
         <Side label={t('yours')} acl={entries} />
       </div>
+      <SameCommand cluster={cluster} commands={() => aclCommands(details.path, entries, version)} />
     </Dialog>
   );
 }

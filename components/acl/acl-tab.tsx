@@ -99,6 +99,7 @@ function AclEditor({
       )}
       <SaveAclDialog base={base} save={save} cluster={cluster} path={node.path} />
       <AclConflict
+        cluster={cluster}
         base={base}
         save={save}
         onKeep={(theirs, aversion) => {

@@ -8,6 +8,8 @@ import { ReasonField, reasonMissing } from '@/components/ui/reason-field';
 import { ErrorNote } from '@/components/ui/states';
 import type { ClusterView } from '@/lib/api/clusters';
 import type { AclEntry } from '@/lib/api/common';
+import { SameCommand } from '@/components/ui/same-command';
+import { aclCommands } from '@/lib/shell/changes';
 import { AclChanges } from './acl-changes';
 import type { SaveAcl } from './use-save-acl';
 
@@ -56,6 +58,7 @@ export function SaveAclDialog({ base, save, cluster, path }: SaveAclDialogProps)
               value={save.reason.text}
               onChange={save.reason.set}
             />
+            <SameCommand cluster={cluster} commands={() => aclCommands(path, step.entries, base.aversion)} />
           </div>
         </Dialog>
       )}

@@ -15,6 +15,8 @@ import type { ChangeResponse } from '@/lib/api/changes';
 import type { JobRequest } from '@/lib/api/jobs';
 import { useChange, useUndo } from '@/lib/queries/changes';
 import { useCluster, useClusters } from '@/lib/queries/clusters';
+import { SameCommand } from '@/components/ui/same-command';
+import { undoCommands } from '@/lib/shell/changes';
 import { ChangeFacts, UndoFacts } from './change-facts';
 import { ChangeMenu } from './change-menu';
 import { Readers } from './readers';
@@ -43,8 +45,9 @@ export function ChangeDialog(props: ChangeDialogProps) {
   const clusters = useClusters().data?.clusters ?? [];
   const undo = useUndo(cluster);
   const [reason, setReason] = useState('');
-  const required = useCluster(cluster)?.requireReason ?? false;
-  const mayChange = useCluster(cluster)?.refusesChanges === null;
+  const view = useCluster(cluster);
+  const required = view?.requireReason ?? false;
+  const mayChange = view?.refusesChanges === null;
   const plans = useContext(PlanContext);
   const close = useRef<HTMLButtonElement>(null);
   const { data } = query;
@@ -100,6 +103,7 @@ export function ChangeDialog(props: ChangeDialogProps) {
           </>
         )}
         {possible && <ReasonField required={required} value={reason} onChange={setReason} />}
+        {possible && <SameCommand cluster={view} commands={() => undoCommands(data)} />}
       </div>
     </Dialog>
   );

@@ -12,6 +12,9 @@ import { EmptyState, ErrorNote, ErrorState } from '@/components/ui/states';
 import type { ClusterView } from '@/lib/api/clusters';
 import { costOf, isKeeperWord, type FourLetterWord } from '@/lib/api/words';
 import { useCommand } from '@/lib/queries/commands';
+import { CommandDetails } from '@/components/ui/same-command';
+import { CopyLine } from '@/components/ui/values';
+import { netcatLine } from '@/lib/shell/lines';
 import { AnswerNote } from './answer-note';
 import { AnswerView } from './answer-view';
 
@@ -93,8 +96,23 @@ export function CommandRunner({ cluster, member, word }: CommandRunnerProps) {
             <span className="block">{t(note)}</span>
           </p>
           <ReasonField required={cluster.requireReason} value={reason} onChange={setReason} />
+          <SameWord word={word} member={member} />
         </div>
       </AlertDialog>
     </Panel>
+  );
+}
+
+function SameWord({ word, member }: Omit<CommandRunnerProps, 'cluster'>) {
+  const t = useTranslations('terminal');
+  return (
+    <CommandDetails>
+      {() => (
+        <>
+          <CopyLine line={`${word} ${member}`} what={t('forTerminal')} />
+          <CopyLine line={netcatLine(word, member)} what={t('forShell')} />
+        </>
+      )}
+    </CommandDetails>
   );
 }

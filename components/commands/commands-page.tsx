@@ -1,6 +1,7 @@
 'use client';
 
 import { parseAsString, parseAsStringLiteral, useQueryStates } from 'nuqs';
+import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { Page, PageHeader, Skeleton } from '@/components/ui/panel';
 import { Select } from '@/components/ui/select';
@@ -11,15 +12,24 @@ import { useClusters } from '@/lib/queries/clusters';
 import { CommandRunner } from './command-runner';
 import { WordList } from './word-list';
 
-export function CommandsPage({ cluster }: { readonly cluster: string }) {
+export interface CommandsPageProps {
+  readonly cluster: string;
+  readonly terminal: (cluster: ClusterView) => ReactNode;
+}
+
+export function CommandsPage({ cluster, terminal }: CommandsPageProps) {
   const { data, error, refetch } = useClusters();
   const view = data?.clusters.find(({ id }) => id === cluster);
   const t = useTranslations('commands');
-  if (view !== undefined) return <Commands cluster={view} />;
   return (
     <Page>
       <PageHeader title={t('title')} />
-      {error !== null ? (
+      {view !== undefined ? (
+        <>
+          {terminal(view)}
+          <Words cluster={view} />
+        </>
+      ) : error !== null ? (
         <ErrorState error={error} onRetry={() => void refetch()} />
       ) : (
         <Skeleton className="h-96" />
@@ -28,7 +38,7 @@ export function CommandsPage({ cluster }: { readonly cluster: string }) {
   );
 }
 
-function Commands({ cluster }: { readonly cluster: ClusterView }) {
+function Words({ cluster }: { readonly cluster: ClusterView }) {
   const t = useTranslations('commands');
   const [query, setQuery] = useQueryStates({
     member: parseAsString,
@@ -37,8 +47,9 @@ function Commands({ cluster }: { readonly cluster: ClusterView }) {
   const member = query.member ?? cluster.members[0];
   if (member === undefined) return <EmptyState title={t('noMembers')} />;
   return (
-    <Page>
-      <PageHeader title={t('title')}>
+    <>
+      <div className="mt-5 mb-2 flex flex-wrap items-center justify-between gap-2">
+        <h2 className="text-sm">{t('words')}</h2>
         <Select
           label={t('member')}
           mono
@@ -47,7 +58,7 @@ function Commands({ cluster }: { readonly cluster: ClusterView }) {
           options={cluster.members.map((name) => ({ value: name, label: name }))}
           className="w-60"
         />
-      </PageHeader>
+      </div>
       <div className="grid items-start gap-3 md:grid-cols-[276px_minmax(0,1fr)]">
         <WordList
           word={query.word}
@@ -57,6 +68,6 @@ function Commands({ cluster }: { readonly cluster: ClusterView }) {
         />
         <CommandRunner key={`${member} ${query.word}`} cluster={cluster} member={member} word={query.word} />
       </div>
-    </Page>
+    </>
   );
 }

@@ -14,6 +14,7 @@ import type { JobView } from '@/lib/api/jobs';
 import { nodeName } from '@/lib/protocol/path';
 import { jobPlanUrl, jobReportUrl, type useJobStep } from '@/lib/queries/jobs';
 import { JobApproval, JobProposal } from './job-approval';
+import { JobCommands } from './job-commands';
 import { JobEffects } from './job-effects';
 import { JobFacts, Planning } from './job-facts';
 import type { ValueChangeProps } from '@/components/ui/value-change';
@@ -109,6 +110,7 @@ export function JobWindow(props: JobWindowProps) {
             <ReasonField required={cluster.requireReason || asks} value={reason} onChange={setReason} />
           </>
         )}
+        {view?.state === 'planned' && view.items > 0 && <JobCommands cluster={cluster} id={view.id} />}
         {view !== undefined && !['planning', 'planned', 'waiting', 'refused'].includes(view.state) && (
           <JobProgress view={view} />
         )}

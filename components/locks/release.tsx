@@ -17,6 +17,8 @@ import type { JobView } from '@/lib/api/jobs';
 import type { LockOwner } from '@/lib/api/locks';
 import { joinPath } from '@/lib/protocol/path';
 import { usePlannedJob } from '@/lib/queries/planned-job';
+import { SameCommand } from '@/components/ui/same-command';
+import { deleteCommands } from '@/lib/shell/changes';
 
 /** A holder that is to lose its lock. */
 export interface Release {
@@ -114,6 +116,7 @@ export function ReleaseDialog({ cluster, release, onClose, onDone }: ReleaseDial
         <Consequence holder={holder} />
         {isGone ? <p role="alert">{t('gone')}</p> : <Problems errors={[error, step.error]} view={view} />}
         <ReasonField required={cluster.requireReason} value={reason} onChange={setReason} />
+        <SameCommand cluster={cluster} commands={() => deleteCommands(znode)} />
       </div>
     </Dialog>
   );

@@ -12,6 +12,8 @@ import { useToast } from '@/components/ui/toast';
 import type { ClusterView } from '@/lib/api/clusters';
 import type { QuotaLimits, QuotaResponse } from '@/lib/api/quotas';
 import { useQuota, useSetQuota } from '@/lib/queries/quotas';
+import { SameCommand } from '@/components/ui/same-command';
+import { quotaCommands } from '@/lib/shell/changes';
 import { LimitFields } from './limit-fields';
 import { Enforcement, OtherQuotas, QuotaChanges, Used } from './quota-facts';
 import { formOf, planOf, type QuotaForm } from './quota-form';
@@ -118,10 +120,15 @@ function QuotaEditor({
           <Enforcement quota={quota} />
           <QuotaChanges plan={plan} quota={quota} />
           <ReasonField required={cluster.requireReason} value={reason} onChange={setReason} />
+          <SameCommand
+            cluster={cluster}
+            commands={() => plan.limits && quotaCommands(path, quota.limits, plan.limits)}
+          />
           {save.error !== null && <ErrorNote error={save.error} subject={path} />}
         </form>
       </Dialog>
       <DeletionQuestion
+        cluster={cluster}
         path={path}
         open={deleting}
         busy={save.isPending}
@@ -133,6 +140,7 @@ function QuotaEditor({
 }
 
 interface DeletionQuestionProps {
+  readonly cluster: ClusterView;
   readonly path: string;
   readonly open: boolean;
   readonly busy: boolean;
@@ -140,7 +148,7 @@ interface DeletionQuestionProps {
   readonly onConfirm: () => void;
 }
 
-function DeletionQuestion({ path, open, busy, onClose, onConfirm }: DeletionQuestionProps) {
+function DeletionQuestion({ cluster, path, open, busy, onClose, onConfirm }: DeletionQuestionProps) {
   const t = useTranslations('quota');
   return (
     <AlertDialog
@@ -152,7 +160,8 @@ function DeletionQuestion({ path, open, busy, onClose, onConfirm }: DeletionQues
       busy={busy}
       onConfirm={onConfirm}
     >
-      {t('deleteBody')}
+      <p>{t('deleteBody')}</p>
+      <SameCommand cluster={cluster} commands={() => quotaCommands(path, null, null)} />
     </AlertDialog>
   );
 }

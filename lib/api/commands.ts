@@ -18,3 +18,20 @@ export const commandResponse = z.object({
   table: z.object({ columns: z.array(z.string()), rows: z.array(z.array(z.string())) }).nullable(),
 });
 export type CommandResponse = z.infer<typeof commandResponse>;
+
+/** GET /jobs/:id/commands: the words of each command of zkCli that does what a plan does, or why there are none. */
+export const commandList = z.object({
+  commands: z.array(z.array(z.string())),
+  why: z.enum(['noText', 'tooLarge', 'acl', 'hidden', 'tooMany', 'twoClusters', 'outdated']).nullable(),
+});
+export type CommandList = z.infer<typeof commandList>;
+
+/** GET /own-session/identities: who the console is to its member. Of a digest it has only the user. */
+export const ownIdentities = z.object({
+  identities: z.array(z.object({ scheme: z.string(), id: z.string() })),
+});
+export type OwnIdentities = z.infer<typeof ownIdentities>;
+
+/** GET /own-session/ephemerals: the ephemerals that were created through the console. */
+export const ownEphemerals = z.object({ paths: z.array(z.string()) });
+export type OwnEphemerals = z.infer<typeof ownEphemerals>;

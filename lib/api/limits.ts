@@ -27,3 +27,6 @@ export const tokenDaysMax = 3_650;
 export const broughtLinesMax = 5_000;
 export const comparisonRulesMax = 200;
 export const comparisonNameMax = 100;
+
+/** Changes of a plan that are written out as commands. */
+export const planCommandsMax = 100;

@@ -10,6 +10,7 @@ import type {
   JobsResponse,
   JobView,
 } from '@/lib/api/jobs';
+import type { CommandList } from '@/lib/api/commands';
 import { request } from './fetcher';
 import { soonThenEvery } from './follow';
 import { apiPaths } from './paths';
@@ -81,6 +82,15 @@ export function useJobItem(cluster: string, id: string, seq: number) {
     queryFn: ({ signal }) =>
       request<JobItemResponse>(apiPaths.of(cluster, `jobs/${id}/items/${seq}`), { signal }),
     staleTime: 0,
+  });
+}
+
+/** The plan as commands of zkCli. */
+export function useJobCommands(cluster: string, id: string) {
+  return useQuery({
+    queryKey: ['jobCommands', cluster, id],
+    queryFn: ({ signal }) => request<CommandList>(apiPaths.of(cluster, `jobs/${id}/commands`), { signal }),
+    staleTime: Infinity,
   });
 }
 

@@ -77,7 +77,7 @@ export const pagePaths = {
   /** Sides as the page writes them (components/compare/side-text.ts). */
   compare: (cluster: string, options: { left?: string; right?: string } = {}) =>
     withQuery(page(cluster, 'compare'), options),
-  jobs: (cluster: string) => withQuery(page(cluster, 'changes'), { view: 'jobs' }),
+  jobs: (cluster: string, opened?: string) => withQuery(page(cluster, 'changes'), { view: 'jobs', opened }),
   /** One change, with what was there before and after. */
   change: (cluster: string, id: number) => withQuery(page(cluster, 'changes'), { change: id }),
   audit: (cluster: string) => page(cluster, 'audit'),

@@ -1,4 +1,4 @@
-import { javaHex } from './java-text';
+import { javaHex } from '@/lib/base/java-text';
 import type { ConnectionView } from './server-view';
 
 /** `/127.0.0.1:41812`, and IPv6 as Java prints it: in full, without brackets. */

@@ -1,7 +1,7 @@
 import { lookup } from 'node:dns/promises';
 import { zxidCounter, zxidEpoch } from '@/lib/protocol/zxid';
 import type { HostPort, QuorumServer } from '@/server/quorum/contract';
-import { javaHex } from './java-text';
+import { javaHex } from '@/lib/base/java-text';
 import { JsonList, JsonObject, type JsonField } from './json';
 import { addressesObject, electionAddresses, hostPort, observerObject, quorumAddresses } from './json-fields';
 import type { MasterView } from './role-view';

@@ -1,4 +1,4 @@
-import { javaDouble } from './java-text';
+import { javaDouble } from '@/lib/base/java-text';
 
 /**
  * JSON as Apache's AdminServer writes it (Jackson's default pretty printer): objects with a line a field, arrays on one

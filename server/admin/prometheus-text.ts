@@ -1,6 +1,6 @@
 import { counterNames, percentileNames, summaryNames } from '@/server/metrics/registry';
 import type { PercentileSummary } from '@/server/metrics/summary';
-import { javaDouble } from './java-text';
+import { javaDouble } from '@/lib/base/java-text';
 import { gaugeMetrics, quotaGauges } from './mntr';
 import type { ServerView } from './server-view';
 

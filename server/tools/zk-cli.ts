@@ -1,13 +1,13 @@
 import { parseConnectionString } from '@/lib/base/connection-string';
 import { withoutPassword } from '@/lib/base/copied-connection';
 import { ZooKeeperClient } from '@/lib/client/client';
+import { failureText } from '@/lib/shell/text';
+import { CommandError, CommandNotFound } from '@/lib/shell/words';
 import { outputs, shown, type Output } from './cli/answer';
 import { clientSasl, clientTls } from './cli/client-tls';
 import { runCommand } from './cli/commands';
 import { historyFile } from './cli/history';
 import { helpText, Shell } from './cli/shell';
-import { failureText } from './cli/text';
-import { CommandError, CommandNotFound } from './cli/words';
 
 /**
  * `zkCli [-server host:port,…/chroot] [-timeout ms] [--output text|table|json] [command …]`: with a command it runs that

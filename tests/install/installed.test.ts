@@ -1,7 +1,9 @@
+import { StdioClientTransport } from '@modelcontextprotocol/sdk/client/stdio.js';
 import { chmod, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { pageNames, pageUrl } from '../e2e/pages';
+import { assistantOn } from '../support/assistant';
 import { launchBrowser, openPage } from '../support/browser';
 import { type Child, type ChildOptions, runToEnd, startChild } from '../support/child';
 import { installPacked, userOf } from '../support/packed';
@@ -26,7 +28,13 @@ beforeAll(async () => {
   const [port, serverPort] = [await freePort(), await ensemblePorts()];
   consoleUrl = `http://127.0.0.1:${port}`;
   members = [0, 1, 2, 3].map((index) => `127.0.0.1:${serverPort + index}`);
-  zoodeck = startChild('zoodeck', ['--port', String(port), '--server-port', String(serverPort)], user);
+  const config = path.join(folder, 'zoodeck.yaml');
+  await writeFile(config, 'mcp: true\n');
+  zoodeck = startChild(
+    'zoodeck',
+    ['--config', config, '--port', String(port), '--server-port', String(serverPort)],
+    user,
+  );
   await until('zoodeck serves', () => {
     if (!zoodeck.running()) throw new Error(zoodeck.output());
     return zoodeck.output().includes('Press Ctrl-C to stop.') || undefined;
@@ -57,6 +65,15 @@ test('Chromium opens every page of the installed console', async () => {
   } finally {
     await browser.close();
   }
+});
+
+test('zoodeck mcp connects an assistant to the installed console', async () => {
+  const command = path.join(folder, 'bin/zoodeck');
+  const { client, call } = await assistantOn(
+    new StdioClientTransport({ command, args: ['mcp', '--url', consoleUrl], cwd: user.cwd }),
+  );
+  const { data } = await call('members').finally(() => client.close());
+  expect(data.members).toMatchObject(members.map((name) => ({ name })));
 });
 
 test('zkCli writes and reads, and zkData finds the same on disk', async () => {

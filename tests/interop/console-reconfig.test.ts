@@ -3,9 +3,12 @@ import * as change from '@/app/api/clusters/[cluster]/changes/[id]/route';
 import * as undo from '@/app/api/clusters/[cluster]/changes/[id]/undo/route';
 import * as changes from '@/app/api/clusters/[cluster]/changes/route';
 import * as reconfig from '@/app/api/clusters/[cluster]/reconfig/route';
+import { reconfigCommands } from '@/lib/shell/changes';
+import { terminalLines } from '@/lib/shell/lines';
 import { callRoute, cluster, startServices } from '../support/console-host';
 import type { MixedEnsemble } from '../support/ensemble-members';
 import { memberKinds, startMember } from '../support/member';
+import { typeInto } from '../support/terminal';
 import { until } from '../support/wait';
 import { startReconfigurable, superAuth, untilMembers } from '../support/reconfig';
 
@@ -90,6 +93,16 @@ test.each(memberKinds)('members are shown, join, change their part and leave (%s
   expect(text(body.after)).toContain(lines[3]!.replace('participant', 'observer'));
   expect(body.undo).toMatchObject({ does: null, block: 'noWay' });
   expect(await callRoute(undo.POST, 'POST', root, { params })).toMatchObject({ status: 409 });
+
+  // The dialog's command does the same in the terminal.
+  const request = {
+    joining: [lineOf(ensemble, 4, 'observer')],
+    leaving: [],
+    version: (await read(root)).version,
+  };
+  const typed = await typeInto(root, terminalLines(reconfigCommands(request).commands)!, ['yes']);
+  expect(typed).toContain('Committed new configuration');
+  await untilMembers(ensemble, [...lines.slice(0, 3), lines[3]!.replace('participant', 'observer')]);
 });
 
 test.each(memberKinds)('where it is not enabled, the line that does is told (%s)', async (kind) => {

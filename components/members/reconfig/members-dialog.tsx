@@ -12,6 +12,8 @@ import { useToast } from '@/components/ui/toast';
 import type { ReconfigRequest, ReconfigResponse } from '@/lib/api/reconfig';
 import { useCluster } from '@/lib/queries/clusters';
 import { useChangeMembers, useReconfig } from '@/lib/queries/reconfig';
+import { SameCommand } from '@/components/ui/same-command';
+import { reconfigCommands } from '@/lib/shell/changes';
 import { Allowance } from './allowance';
 import { MemberLines } from './member-lines';
 import { NewcomerFields } from './newcomer-fields';
@@ -105,6 +107,7 @@ function Editor({ cluster, config, onClose }: MembersDialogProps & { readonly co
           )}
           {request !== null && <PlanView config={config} request={request} />}
           <ReasonField required={required} value={reason} onChange={setReason} />
+          {request !== null && <SameCommand cluster={view} commands={() => reconfigCommands(request)} />}
           {change.error !== null && <ErrorNote error={change.error} />}
         </div>
       </Dialog>

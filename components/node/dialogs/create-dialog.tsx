@@ -22,6 +22,8 @@ import { lostCheck } from '@/lib/api/lost-check';
 import { createModes, type CreateMode } from '@/lib/queries/create-modes';
 import { parentPath, pathFault } from '@/lib/protocol/path';
 import { useCreateModes, useCreateNode, useMissingParents } from '@/lib/queries/znodes';
+import { SameCommand } from '@/components/ui/same-command';
+import { createCommands } from '@/lib/shell/changes';
 import {
   createFaults,
   dataNotations,
@@ -64,6 +66,8 @@ export function CreateDialog({ cluster, parent, name, onClose, onCreated }: Crea
   const nearest = lacking[0] === undefined ? parent : parentPath(lacking[0]);
   const blocked = reasonMissing(cluster.requireReason, reason) || (lacking.length > 0 && !withParents);
   const set = (change: Partial<CreateForm>): void => setForm((now) => ({ ...now, ...change }));
+  const commands = () =>
+    isValid(faults) ? createCommands(requestOf(parent, form, false), withParents ? lacking : []) : null;
   const submit = (event: FormEvent): void => {
     event.preventDefault();
     setTried(true);
@@ -127,6 +131,7 @@ export function CreateDialog({ cluster, parent, name, onClose, onCreated }: Crea
         <AclField cluster={cluster} preset={form.preset} onChange={(preset) => set({ preset })} />
         <ReasonField required={cluster.requireReason} value={reason} onChange={setReason} />
         <ResultLine parent={parent} form={form} />
+        <SameCommand cluster={cluster} commands={commands} />
         {create.error !== null && <ErrorNote error={create.error} subject={targetPath(parent, form)} />}
       </form>
     </Dialog>

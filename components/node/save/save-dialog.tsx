@@ -11,6 +11,8 @@ import { ErrorNote } from '@/components/ui/states';
 import type { ClusterView } from '@/lib/api/clusters';
 import { isApiError } from '@/lib/api/errors';
 import { fromBase64 } from '@/lib/values/bytes';
+import { SameCommand } from '@/components/ui/same-command';
+import { setCommands } from '@/lib/shell/changes';
 import type { Draft } from '../value/draft';
 import { checkText, type TextFault } from '../value/format-text';
 import { ChangeView } from './change-view';
@@ -33,6 +35,7 @@ export function SaveDialog(props: SaveDialogProps) {
   const { cluster, draft, save } = props;
   const { step } = save;
   const t = useTranslations('node');
+  const theirs = step.kind === 'conflict' ? step.details.stat : null;
   const primary = useRef<HTMLButtonElement>(null);
   return (
     <Dialog
@@ -50,6 +53,12 @@ export function SaveDialog(props: SaveDialogProps) {
         <Body draft={draft} step={step} />
         {step.kind !== 'unknown' && (
           <ReasonField required={save.reason.required} value={save.reason.text} onChange={save.reason.set} />
+        )}
+        {step.kind !== 'idle' && step.kind !== 'unknown' && (
+          <SameCommand
+            cluster={cluster}
+            commands={() => setCommands(draft.path, step.stored, theirs?.version ?? draft.version)}
+          />
         )}
       </div>
     </Dialog>

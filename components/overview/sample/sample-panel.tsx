@@ -13,6 +13,9 @@ import { useLiving, useStartLiving } from '@/lib/queries/living';
 import { useRemoveSample } from '@/lib/queries/overview';
 import { pagePaths, sampleTreePath } from '@/lib/queries/paths';
 import { useRefreshChoice } from '@/lib/queries/refresh';
+import { SameCommand } from '@/components/ui/same-command';
+import { useCluster } from '@/lib/queries/clusters';
+import { listOf } from '@/lib/shell/changes';
 import { Banner } from '../banner';
 import { GuideButton } from '../guide-button';
 import { ClientList } from './client-list';
@@ -99,6 +102,7 @@ function RemoveButton({
 }: SamplePanelProps & { readonly texts: SampleTexts }) {
   const toast = useToast();
   const sample = useRemoveSample(cluster, bundled);
+  const view = useCluster(cluster);
   const [asking, setAsking] = useState(false);
   const remove = async () => {
     await sample.mutateAsync();
@@ -120,6 +124,7 @@ function RemoveButton({
         onConfirm={() => void remove().catch(() => undefined)}
       >
         {fill(texts.removeBody, { path: sampleTreePath })}
+        <SameCommand cluster={view} commands={() => listOf(['deleteall', sampleTreePath])} />
         {sample.error !== null && <ErrorNote error={sample.error} className="mt-3" />}
       </AlertDialog>
     </>

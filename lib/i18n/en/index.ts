@@ -30,6 +30,7 @@ import { recorder } from './recorder';
 import { search } from './search';
 import { transfer } from './transfer';
 import { sessions } from './sessions';
+import { terminal } from './terminal';
 import { timeline } from './timeline';
 import { tree } from './tree';
 
@@ -47,6 +48,7 @@ export const en = {
   overview,
   metrics,
   timeline,
+  terminal,
   commands,
   compare,
   acl,

@@ -32,6 +32,7 @@ import { recorder } from './recorder';
 import { search } from './search';
 import { transfer } from './transfer';
 import { sessions } from './sessions';
+import { terminal } from './terminal';
 import { timeline } from './timeline';
 import { tree } from './tree';
 
@@ -48,6 +49,7 @@ export const zhCN: Translation<typeof en> = {
   overview,
   metrics,
   timeline,
+  terminal,
   commands,
   compare,
   acl,

@@ -82,7 +82,9 @@ const locks = clusterTool(
       const holders = entries.filter(({ holds }) => holds);
       const waiters = entries.filter(({ holds }) => !holds);
       return {
-        ...{ ...queue, holding: holders.length, waiting: waiters.length },
+        ...queue,
+        holding: holders.length,
+        waiting: waiters.length,
         holders: holders.slice(0, limit).map(contender),
         waiters: waiters.slice(0, limit).map(contender),
       };

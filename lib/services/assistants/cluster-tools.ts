@@ -1,6 +1,7 @@
 import 'server-only';
 import { z } from 'zod';
 import type { Problem } from '@/lib/api/problems';
+import { overviewResponse } from '@/lib/api/overview';
 import { requireRight } from '../access/decide';
 import { nextStepOf, sentenceOf } from '../alerts/sentences';
 import { lensReportOf, listLenses } from '../lenses/views';
@@ -29,7 +30,11 @@ const clusters: Tool = {
   async run() {
     const all = (await listClusters()).clusters.map(
       ({ id, label, production, readOnly, members, health, grants }) => ({
-        ...{ id, label, production, readOnly, members },
+        id,
+        label,
+        production,
+        readOnly,
+        members,
         health: health && { ...health, problem: health.problem && sentenceOf(health.problem) },
         rights: grants ?? 'all',
       }),
@@ -50,13 +55,18 @@ const health = clusterTool(
     purpose: 'browse',
   },
   async (cluster) => {
-    const { problems, notes, quorum, members, events, backups, refreshedAt } = await seenOverview(cluster);
+    const { problems, notes, quorum, members, events, backups, refreshedAt } = overviewResponse.parse(
+      await seenOverview(cluster),
+    );
     return {
       data: {
         problems: problems.map(explained),
         notes: notes.map(explained),
         members: members.map(({ name, role, up, since, fault }) => ({ name, role, up, since, fault })),
-        ...{ quorum, backupProblems: backups, events: events.slice(0, 10), refreshedAt },
+        quorum,
+        backupProblems: backups,
+        events: events.slice(0, 10),
+        refreshedAt,
       },
     };
   },
@@ -70,7 +80,7 @@ const members = clusterTool(
     right: 'read',
     purpose: 'browse',
   },
-  async (cluster) => ({ data: { members: (await seenOverview(cluster)).members } }),
+  async (cluster) => ({ data: { members: overviewResponse.parse(await seenOverview(cluster)).members } }),
 );
 
 const lenses = clusterTool(
@@ -86,7 +96,9 @@ const lenses = clusterTool(
     requireRight(cluster, 'read', { below: [path] });
     const report = await lensReportOf(cluster, { path, system }, 'en');
     const tables = report.tables.map(({ label, columns, rows, total }) => ({
-      ...{ label, columns, total },
+      label,
+      columns,
+      total,
       rows: rows.map((cells) => cells.map(({ text, at }) => (at === undefined ? text : { text, at }))),
     }));
     return { data: { ...report, tables } };

@@ -83,6 +83,7 @@ export const summaries: Readonly<Record<string, string>> = {
   'POST clusters/[cluster]/jobs/[id]': 'Runs a planned job, or asks for approval',
   'DELETE clusters/[cluster]/jobs/[id]': 'Stops a job',
   'POST clusters/[cluster]/jobs/[id]/approval': 'Approves or refuses a job of somebody else',
+  'GET clusters/[cluster]/jobs/[id]/commands': 'Returns a plan as commands of zkCli',
   'POST clusters/[cluster]/jobs/[id]/effects': 'Loads the watches and clients that a job affects',
   'GET clusters/[cluster]/jobs/[id]/items': 'Lists the changes of a job',
   'GET clusters/[cluster]/jobs/[id]/items/[seq]':
@@ -120,6 +121,8 @@ export const summaries: Readonly<Record<string, string>> = {
   'GET clusters/[cluster]/lock-scans/[id]': 'Returns the locks found so far',
   'DELETE clusters/[cluster]/lock-scans/[id]': 'Stops looking for locks',
 
+  'GET clusters/[cluster]/own-session/ephemerals': 'Lists the ephemerals of the console’s session',
+  'GET clusters/[cluster]/own-session/identities': 'Lists the identities of the console’s session',
   'POST clusters/[cluster]/commands': 'Sends a four-letter word to a member',
   'GET clusters/[cluster]/ensemble': 'Returns the settings of the members that were read last',
   'POST clusters/[cluster]/ensemble': 'Reads the settings of the members',

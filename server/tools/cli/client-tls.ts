@@ -9,7 +9,7 @@ import { readPassword } from '@/server/config/password-file';
 import { readTextFile } from '@/server/runtime/text-file';
 import { loginOf } from '@/server/transport/jaas';
 import { keyOptions, trusted } from '@/server/transport/tls-stores';
-import { CommandError } from './words';
+import { CommandError } from '@/lib/shell/words';
 
 /**
  * How the shell reaches a TLS port, in the properties of Apache's client: `zookeeper.client.secure=true` and the stores,

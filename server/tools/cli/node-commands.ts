@@ -1,11 +1,11 @@
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { openAcl } from '@/lib/protocol/data';
 import { isKeeperError } from '@/lib/protocol/errors';
-import type { CreateMode } from '@/lib/protocol/proto';
+import { creationOf, integerOf, pathOf, versionOf } from '@/lib/shell/operands';
+import { aclText, parseAcl, statText } from '@/lib/shell/text';
+import type { Arguments } from '@/lib/shell/words';
 import { aclValue, dataValue, nothing, statValue, type Answer } from './answer';
-import { checkPath, integerOf, outstandingMax, pathOf, statOf, subtree, type Command } from './command';
-import { aclText, parseAcl, statText } from './text';
-import { CommandError, type Arguments } from './words';
+import { outstandingMax, statOf, subtree } from './command';
 
 /** The commands about znodes. The forms of ZooKeeper 3.4, with positions instead of options, go on working. */
 
@@ -51,8 +51,8 @@ async function get(client: ZooKeeperClient, given: Arguments): Promise<Answer> {
 }
 
 async function set(client: ZooKeeperClient, given: Arguments): Promise<Answer> {
-  const [, data, old] = given.operands;
-  const version = old === undefined ? given.version : integerOf(old, 'the version');
+  const [, data] = given.operands;
+  const version = versionOf(given, 2);
   const { value } = await client.setData(pathOf(given), Buffer.from(data!), version);
   return { text: given.flags.has('s') ? statText(value) : null, value: statValue(value) };
 }
@@ -63,46 +63,16 @@ async function stat(client: ZooKeeperClient, given: Arguments): Promise<Answer> 
   return { text: statText(found), value: statValue(found), ...(notice === undefined ? {} : { notice }) };
 }
 
-function createMode({ flags }: Arguments, hasTtl: boolean): CreateMode {
-  const isSequential = flags.has('s');
-  if (flags.has('c')) {
-    if (flags.has('e') || isSequential)
-      throw new CommandError(
-        '-c cannot be combined with -s or -e. Containers cannot be ephemeral or sequential.',
-      );
-    if (hasTtl) throw new CommandError('TTLs cannot be used with Container znodes');
-    return 'container';
-  }
-  if (hasTtl) {
-    if (flags.has('e')) throw new CommandError('TTLs cannot be used with Ephemeral znodes');
-    return isSequential ? 'persistentSequentialWithTtl' : 'persistentWithTtl';
-  }
-  if (flags.has('e')) return isSequential ? 'ephemeralSequential' : 'ephemeral';
-  return isSequential ? 'persistentSequential' : 'persistent';
-}
-
 async function create(client: ZooKeeperClient, given: Arguments): Promise<Answer> {
-  const [path = '', data, acl] = given.operands;
-  // As it will be with a number behind it: a sequential znode's name may end in a slash.
-  checkPath(given.flags.has('s') ? `${path}1` : path);
-  const ttl = given.values.get('t');
-  if (ttl !== undefined && !/^\d{1,15}$/.test(ttl))
-    throw new CommandError('-t argument must be a long value');
-  const bytes = data === undefined ? null : Buffer.from(data);
-  const mode = createMode(given, ttl !== undefined);
-  const { value } = await client.create(
-    path,
-    bytes,
-    acl === undefined ? openAcl : parseAcl(acl),
-    mode,
-    Number(ttl ?? 0),
-  );
+  const { path, data, acl, mode, ttlMs } = creationOf(given);
+  const bytes = data === null ? null : Buffer.from(data);
+  const { value } = await client.create(path, bytes, acl ?? openAcl, mode, ttlMs ?? 0);
   return { text: `Created ${value.path}`, value: { path: value.path, ...statValue(value.stat) } };
 }
 
 async function remove(client: ZooKeeperClient, given: Arguments): Promise<Answer> {
   const [, old] = given.operands;
-  await client.delete(pathOf(given), old === undefined ? given.version : integerOf(old, 'the version'));
+  await client.delete(pathOf(given), versionOf(given, 1));
   if (old === undefined) return nothing;
   return {
     ...nothing,
@@ -166,32 +136,17 @@ async function sync(client: ZooKeeperClient, given: Arguments): Promise<Answer> 
   return { text: 'Sync is OK', value: null };
 }
 
-const onPath = { operandsMin: 1, operandsMax: 1 } as const;
-
-export const nodeCommands: Readonly<Record<string, Command>> = {
-  ls: { usage: '[-s] [-w] [-R] path', options: 'swR', operandsMin: 1, operandsMax: 2, run: ls },
-  get: { usage: '[-s] [-w] path', options: 'sw', operandsMin: 1, operandsMax: 2, run: get },
-  set: { usage: '[-s] [-v version] path data', options: 'sv', operandsMin: 2, operandsMax: 3, run: set },
-  stat: { usage: '[-w] path', options: 'w', operandsMin: 1, operandsMax: 2, run: stat },
-  create: {
-    usage: '[-s] [-e] [-c] [-t ttl] path [data] [acl]',
-    options: 'sec',
-    valued: ['t'],
-    operandsMin: 1,
-    operandsMax: 3,
-    run: create,
-  },
-  delete: { usage: '[-v version] path', options: 'v', operandsMin: 1, operandsMax: 2, run: remove },
-  deleteall: { usage: 'path [-b batch size]', options: '', valued: ['b'], ...onPath, run: deleteAll },
-  getAcl: { usage: '[-s] path', options: 's', ...onPath, run: getAcl },
-  setAcl: {
-    usage: '[-s] [-v version] [-R] path acl',
-    options: 'svR',
-    operandsMin: 2,
-    operandsMax: 2,
-    run: setAcl,
-  },
-  sync: { usage: 'path', options: '', ...onPath, run: sync },
-  getAllChildrenNumber: { usage: 'path', options: '', ...onPath, run: getAllChildrenNumber },
-  getEphemerals: { usage: 'path', options: '', operandsMin: 0, operandsMax: 1, run: getEphemerals },
+export const nodeCommands = {
+  ls,
+  get,
+  set,
+  stat,
+  create,
+  delete: remove,
+  deleteall: deleteAll,
+  getAcl,
+  setAcl,
+  sync,
+  getAllChildrenNumber,
+  getEphemerals,
 };

@@ -12,9 +12,10 @@ import {
   unusedText,
   type Limits,
 } from '@/lib/protocol/quota';
+import { CommandError, type Arguments } from '@/lib/shell/words';
+import { fieldOf, limitOf, pathOf } from '@/lib/shell/operands';
 import { nothing, type Answer, type Value } from './answer';
-import { integerOf, pathOf, subtree, type Command } from './command';
-import { CommandError, type Arguments } from './words';
+import { subtree } from './command';
 
 /** Quotas are znodes below /zookeeper/quota that clients keep in order: one on a path from the root down, no more. */
 
@@ -24,13 +25,6 @@ const limitsValue = ({ count, bytes, countHard, bytesHard }: Limits): Record<str
   countHardLimit: countHard,
   byteHardLimit: bytesHard,
 });
-
-const fieldOf: Readonly<Record<string, keyof Limits>> = {
-  n: 'count',
-  b: 'bytes',
-  N: 'countHard',
-  B: 'bytesHard',
-};
 
 async function textAt(client: ZooKeeperClient, path: string): Promise<string | null> {
   try {
@@ -93,19 +87,6 @@ async function setQuota(client: ZooKeeperClient, given: Arguments): Promise<Answ
   return { text: exceeded === '' ? null : exceeded, value: limitsValue(limits) };
 }
 
-const countMax = 2 ** 31 - 1;
-
-/** What an option sets: at least one znode, or no bytes and more. */
-function limitOf(letter: string, text: string): number {
-  const value = integerOf(text, `-${letter}`);
-  const isCount = letter.toLowerCase() === 'n';
-  if (isCount && value < 1) throw new CommandError('the num quota must be greater than zero');
-  if (isCount && value > countMax)
-    throw new CommandError(`-${letter} must not be above ${countMax}, and is ${value}`);
-  if (value < 0) throw new CommandError('the bytes quota must be greater than or equal to zero');
-  return value;
-}
-
 /** A line for what is over its soft or hard limit already. */
 function exceededText(limits: Limits, used: Limits): string {
   const isOver = (limit: number, now: number): boolean => limit > -1 && limit < now;
@@ -162,16 +143,4 @@ async function delQuota(client: ZooKeeperClient, given: Arguments): Promise<Answ
   return nothing;
 }
 
-const onPath = { operandsMin: 1, operandsMax: 1 } as const;
-
-export const quotaCommands: Readonly<Record<string, Command>> = {
-  setquota: {
-    usage: '-n|-b|-N|-B val path',
-    options: '',
-    valued: ['n', 'b', 'N', 'B'],
-    ...onPath,
-    run: setQuota,
-  },
-  listquota: { usage: 'path', options: '', ...onPath, run: listQuota },
-  delquota: { usage: '[-n|-b|-N|-B] path', options: 'nbNB', ...onPath, run: delQuota },
-};
+export const quotaCommands = { setquota: setQuota, listquota: listQuota, delquota: delQuota };

@@ -3,9 +3,10 @@ import type { ZooKeeperClient } from '@/lib/client/client';
 import type { Stat } from '@/lib/protocol/data';
 import { propertyPairs } from '@/lib/base/properties';
 import { parseQuorumConfig, parseQuorumText } from '@/server/quorum/quorum-config';
+import { statText } from '@/lib/shell/text';
+import { CommandError, type Arguments } from '@/lib/shell/words';
+import { usageOf } from '@/lib/shell/grammar';
 import { dataValue, statValue, type Answer } from './answer';
-import { statText } from './text';
-import { CommandError, type Arguments } from './words';
 
 /** The members of the ensemble: `config` shows them, `reconfig` changes them. Versions are hexadecimal, as Apache's. */
 
@@ -36,10 +37,6 @@ function clientAddresses(text: string): string {
   return `${version} ${addresses.join(',')}`;
 }
 
-export const reconfigUsage =
-  '[-s] [-v version] [[-file path] | [-members serverID=host:port1:port2;port3[,...]*]] | [-add serverId=host:port1:port2;port3[,...]]* [-remove serverId[,...]*]';
-export const reconfigOptions = ['v', 'file', 'members', 'add', 'remove'];
-
 export async function reconfig(client: ZooKeeperClient, given: Arguments): Promise<Answer> {
   const { values } = given;
   const joining = values.get('add')?.toLowerCase();
@@ -47,8 +44,7 @@ export async function reconfig(client: ZooKeeperClient, given: Arguments): Promi
   const file = values.get('file');
   const members = values.get('members')?.toLowerCase();
   const isWhole = file !== undefined || members !== undefined;
-  if (!isWhole && joining === undefined && leaving === undefined)
-    throw new CommandError(`reconfig ${reconfigUsage}`);
+  if (!isWhole && joining === undefined && leaving === undefined) throw new CommandError(usageOf('reconfig'));
   if (isWhole && (joining !== undefined || leaving !== undefined))
     throw new CommandError(
       "Can't use -file or -members together with -add or -remove (mixing incremental and non-incremental modes is not allowed)",

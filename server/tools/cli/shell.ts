@@ -1,11 +1,12 @@
 import { createInterface, type Interface } from 'node:readline';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { joinPath } from '@/lib/protocol/path';
+import { failureText } from '@/lib/shell/text';
+import { CommandError, splitWords } from '@/lib/shell/words';
+import { commands } from '@/lib/shell/grammar';
 import { shown, type Output } from './answer';
-import { commands, runCommand } from './commands';
+import { runCommand } from './commands';
 import { historyMax, isKept, loadHistory, saveHistory } from './history';
-import { failureText } from './text';
-import { CommandError, splitWords } from './words';
 
 /**
  * The interactive shell: a prompt with the server and the session's state, history, completion of commands and paths.

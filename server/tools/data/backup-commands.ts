@@ -2,7 +2,7 @@ import { type Command, InvalidArgumentError } from 'commander';
 import { BackupError } from '@/lib/backup/error';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { StorageError } from '@/server/storage/errors';
-import { failureText } from '../cli/text';
+import { failureText } from '@/lib/shell/text';
 import { runBackup, runCheckBackup, type BackupOptions, type CheckOptions } from './backup-cluster';
 import type { LineOutput } from './output';
 import { runApply, type ApplyOptions } from './plan-commands';

@@ -8,7 +8,7 @@ import { isKeeperError } from '@/lib/protocol/errors';
 import { parentPath, pathFault } from '@/lib/protocol/path';
 import { ReadWindow } from '@/lib/subtree/read-window';
 import { StorageError } from '@/server/storage/errors';
-import { failureText } from '../cli/text';
+import { failureText } from '@/lib/shell/text';
 import { reachCluster, type ReachedCluster, type ReachOptions } from './cluster-client';
 import type { LineOutput } from './output';
 import { counted, Progress } from './progress';

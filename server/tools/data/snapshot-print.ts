@@ -2,7 +2,7 @@ import type { JuteReader } from '@/lib/jute/reader';
 import { openAcl, statPersisted, type Acl } from '@/lib/protocol/data';
 import { formatSessionId } from '@/lib/protocol/session-id';
 import { formatZxid } from '@/lib/protocol/zxid';
-import { javaDate } from '@/server/admin/java-text';
+import { javaDate } from '@/lib/base/java-text';
 import type { SnapshotSink } from '@/server/storage/contract';
 import type { SnapshotFile } from '@/server/storage/files';
 import { readSnapshot } from '@/server/storage/snapshot-reader';

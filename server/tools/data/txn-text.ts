@@ -2,7 +2,7 @@ import { opName, ops } from '@/lib/protocol/ops';
 import type { Acl } from '@/lib/protocol/data';
 import { formatSessionId } from '@/lib/protocol/session-id';
 import { formatZxid } from '@/lib/protocol/zxid';
-import { javaHex } from '@/server/admin/java-text';
+import { javaHex } from '@/lib/base/java-text';
 import type { Txn } from '@/server/tree/txn';
 
 /**

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { fourLetterWordOf, handleFourLetterWord, isTelnetInterrupt } from '@/server/admin/four-letter-words';
-import { javaDate, javaDouble } from '@/server/admin/java-text';
+import { javaDate, javaDouble } from '@/lib/base/java-text';
 import type { ServerView } from '@/server/admin/server-view';
 import { versionText, zoodeckVersion } from '@/server/admin/version';
 import { fourLetterWords, type FourLetterWord } from '@/server/config/four-letter-words';

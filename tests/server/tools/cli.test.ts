@@ -5,11 +5,11 @@ import type { ZooKeeperClient } from '@/lib/client/client';
 import { KeeperError } from '@/lib/protocol/errors';
 import { dataValue, shown, type Answer } from '@/server/tools/cli/answer';
 import { clientTls } from '@/server/tools/cli/client-tls';
-import { commands } from '@/server/tools/cli/commands';
+import { commands } from '@/lib/shell/grammar';
 import { historyFile, historyMax, loadHistory, saveHistory } from '@/server/tools/cli/history';
 import { complete, helpText } from '@/server/tools/cli/shell';
-import { aclText, failureText, parseAcl } from '@/server/tools/cli/text';
-import { readArguments, splitWords } from '@/server/tools/cli/words';
+import { aclText, failureText, parseAcl } from '@/lib/shell/text';
+import { readArguments, splitWords } from '@/lib/shell/words';
 import { quorumCa } from '../../support/quorum-certificates';
 import { temporaryFolder } from '../storage/folders';
 

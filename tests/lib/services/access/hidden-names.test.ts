@@ -170,7 +170,7 @@ async function* answersFor(
         const body = JSON.parse(
           JSON.stringify(bodies[route.id] ?? null).replaceAll('"/a"', JSON.stringify(path)),
         );
-        const isCommand = route.id.endsWith('/commands');
+        const isCommand = route.id.endsWith('[cluster]/commands');
         const answer = await askRoute(route, {
           headers,
           params: { cluster: 'main', id, seq: '0', stream: 'unknown', name: 'unknown' },

@@ -73,6 +73,7 @@ POST   clusters/[cluster]/jobs/[id]                     login      yes        ye
 DELETE clusters/[cluster]/jobs/[id]                     login      yes        yes        yes        yes
 POST   clusters/[cluster]/jobs/[id]/approval            login      no         yes        yes        yes
 POST   clusters/[cluster]/jobs/[id]/effects             login      no         yes        yes        yes
+GET    clusters/[cluster]/jobs/[id]/commands            login      yes        yes        yes        yes
 GET    clusters/[cluster]/jobs/[id]/items               login      yes        yes        yes        yes
 GET    clusters/[cluster]/jobs/[id]/items/[seq]         login      yes        yes        yes        yes
 GET    clusters/[cluster]/jobs/[id]/plan                login      yes        yes        yes        yes
@@ -95,6 +96,8 @@ POST   clusters/[cluster]/notes/[id]                    login      no         no
 PUT    clusters/[cluster]/notes/[id]                    login      no         no         no         yes
 DELETE clusters/[cluster]/notes/[id]                    login      no         no         no         yes
 GET    clusters/[cluster]/overview                      login      yes        yes        yes        yes
+GET    clusters/[cluster]/own-session/ephemerals        login      yes        yes        yes        yes
+GET    clusters/[cluster]/own-session/identities        login      no         yes        yes        yes
 GET    clusters/[cluster]/protobuf                      login      yes        yes        yes        yes
 POST   clusters/[cluster]/protobuf                      login      no         no         no         yes
 PUT    clusters/[cluster]/protobuf                      login      no         no         yes        yes
@@ -188,7 +191,7 @@ const queries: Readonly<Record<string, string>> = {
 
 function ask(route: Route, headers: Headers, of = 'main'): Promise<Answered> {
   const { id } = route;
-  const body = id.endsWith('/commands')
+  const body = id.endsWith('[cluster]/commands')
     ? { member: `127.0.0.1:${server.port}`, word: 'srst' }
     : (bodies[id] ?? null);
   const params = { cluster: of, stream: 'unknown', id: 'unknown', name: 'unknown', seq: '0' };

@@ -1,6 +1,6 @@
 import { permissionBits, permissionText, type Acl, type Stat } from '@/lib/protocol/data';
 import { isKeeperError } from '@/lib/protocol/errors';
-import { javaDate, javaHex } from '@/server/admin/java-text';
+import { javaDate, javaHex } from '@/lib/base/java-text';
 import { CommandError } from './words';
 
 /** How values look in the shell: as in Apache's, so that scripts that read it go on working. */

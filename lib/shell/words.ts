@@ -8,9 +8,24 @@ const wordForms = [/"((?:[^"\\]|\\[^])*)"(?!\S)/y, /"([^"]*)"(?!\S)/y, /'([^']*)
  * quotes may be written as for a system's shell: `"{\"a\": 1}"`. Throws where a quote is left open.
  */
 export function splitWords(line: string): string[] {
-  const words: string[] = [];
+  return [...wordsIn(line)].map(({ word }) => word);
+}
+
+/** The commands of a text of several lines. A line break within quotes is part of its word. */
+export function splitLines(text: string): string[] {
+  const lines: { from: number; to: number }[] = [];
+  for (const { from, to } of wordsIn(text)) {
+    const last = lines.at(-1);
+    if (last === undefined || text.slice(last.to, from).includes('\n')) lines.push({ from, to });
+    else last.to = to;
+  }
+  return lines.map(({ from, to }) => text.slice(from, to));
+}
+
+export function* wordsIn(line: string): Generator<{ word: string; from: number; to: number }> {
   let at = line.search(/\S|$/);
   while (at < line.length) {
+    const from = at;
     let word: string | undefined;
     for (const form of wordForms) {
       form.lastIndex = at;
@@ -23,10 +38,9 @@ export function splitWords(line: string): string[] {
     }
     if (word === undefined)
       throw new CommandError(`a quote is left open, or no blank follows it, in: ${line.slice(at)}`);
-    words.push(word);
+    yield { word, from, to: at };
     at += line.slice(at).search(/\S|$/);
   }
-  return words;
 }
 
 /** What the user asked for cannot be done as it stands; the message is for them. */

@@ -1,0 +1,10 @@
+import { commandList } from '@/lib/api/commands';
+import { clusterGet } from '@/lib/services/http';
+import { readPlanCommands } from '@/lib/services/jobs/plan-commands';
+
+export const dynamic = 'force-dynamic';
+
+export const GET = clusterGet(
+  { right: 'read', where: 'somewhere', reply: commandList },
+  (cluster, { params }) => readPlanCommands(cluster, params.id ?? ''),
+);

@@ -1,0 +1,7 @@
+import { ownEphemerals } from '@/lib/api/commands';
+import { clusterGet } from '@/lib/services/http';
+import { readOwnEphemerals } from '@/lib/services/commands/own-session';
+
+export const dynamic = 'force-dynamic';
+
+export const GET = clusterGet({ right: 'read', where: 'somewhere', reply: ownEphemerals }, readOwnEphemerals);

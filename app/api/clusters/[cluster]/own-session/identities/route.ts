@@ -1,0 +1,7 @@
+import { ownIdentities } from '@/lib/api/commands';
+import { clusterGet } from '@/lib/services/http';
+import { readOwnIdentities } from '@/lib/services/commands/own-session';
+
+export const dynamic = 'force-dynamic';
+
+export const GET = clusterGet({ right: 'acl', where: 'somewhere', reply: ownIdentities }, readOwnIdentities);

@@ -1,0 +1,15 @@
+'use client';
+
+import { CommandsPage } from '@/components/commands/commands-page';
+import { JobBrief } from '@/components/jobs/job-brief';
+import { TerminalPanel } from '@/components/terminal/terminal-panel';
+
+/** The terminal with its plans, above the four-letter words. */
+export function CommandsWithTerminal({ cluster }: { readonly cluster: string }) {
+  return (
+    <CommandsPage
+      cluster={cluster}
+      terminal={(view) => <TerminalPanel cluster={view} jobBrief={JobBrief} />}
+    />
+  );
+}

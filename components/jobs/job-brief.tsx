@@ -1,0 +1,36 @@
+'use client';
+
+import Link from 'next/link';
+import { useTranslations } from 'use-intl';
+import { SystemWarnings } from '@/components/lenses/system-warnings';
+import type { JobView } from '@/lib/api/jobs';
+import { pagePaths } from '@/lib/queries/paths';
+import { JobFacts } from './job-facts';
+import { JobProgress } from './job-progress';
+import { PathList } from './path-list';
+
+/** A plan or its progress, as the terminal prints it. */
+export function JobBrief({ view }: { readonly view: JobView }) {
+  const t = useTranslations('terminal');
+  if (view.state !== 'planned') return <JobProgress view={view} />;
+  return (
+    <div className="flex flex-col gap-2">
+      {view.ops.delete > 0 && <SystemWarnings cluster={view.cluster} path={view.path} />}
+      <JobFacts view={view} />
+      {view.items > 0 && (
+        <div>
+          <p className="text-ink-2">{t('planned')}</p>
+          <PathList label={t('planned')} paths={view.sample.map(({ path }) => ({ path, note: null }))} />
+          {view.items > view.sample.length && t('more', { count: view.items - view.sample.length })}
+        </div>
+      )}
+      <Link
+        prefetch={false}
+        href={pagePaths.jobs(view.cluster, view.id)}
+        className="w-fit text-accent-text underline"
+      >
+        {t('openPlan')}
+      </Link>
+    </div>
+  );
+}

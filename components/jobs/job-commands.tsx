@@ -1,0 +1,23 @@
+'use client';
+
+import { Skeleton } from '@/components/ui/panel';
+import { CommandDetails, CommandLines } from '@/components/ui/same-command';
+import { ErrorNote } from '@/components/ui/states';
+import type { ClusterView } from '@/lib/api/clusters';
+import { useJobCommands } from '@/lib/queries/jobs';
+
+interface JobCommandsProps {
+  readonly cluster: ClusterView;
+  readonly id: string;
+}
+
+function Loaded({ cluster, id }: JobCommandsProps) {
+  const { data, error, refetch } = useJobCommands(cluster.id, id);
+  if (error !== null) return <ErrorNote error={error} onRetry={() => void refetch()} />;
+  return data === undefined ? <Skeleton className="h-20" /> : <CommandLines cluster={cluster} list={data} />;
+}
+
+/** A plan as commands of zkCli. */
+export function JobCommands(props: JobCommandsProps) {
+  return <CommandDetails>{() => <Loaded {...props} />}</CommandDetails>;
+}

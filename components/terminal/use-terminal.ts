@@ -1,0 +1,40 @@
+'use client';
+
+import { useState, useSyncExternalStore } from 'react';
+import { useVisitor } from '@/components/account/visitor';
+import { browserStore } from '@/lib/queries/browser-store';
+import { useClusters } from '@/lib/queries/clusters';
+import { request } from '@/lib/queries/fetcher';
+import { useInvalidateTree } from '@/lib/queries/jobs';
+import { useLive } from '@/lib/queries/live';
+import type { LiveClient } from '@/lib/queries/live-client';
+import { apiPaths } from '@/lib/queries/paths';
+import type { Send } from '@/lib/terminal/context';
+import { parseHistory, storedHistory } from '@/lib/terminal/history';
+import { Terminal, type TerminalState } from '@/lib/terminal/terminal';
+
+const histories = browserStore('terminal', parseHistory);
+
+/** A terminal lives as long as its cluster's event stream, so its output is still there after a link was followed. */
+const terminals = new WeakMap<LiveClient, Terminal>();
+
+export function useTerminal(cluster: string): readonly [Terminal, TerminalState] {
+  const { client: live } = useLive();
+  const version = useClusters().data?.version ?? '';
+  const key = `${cluster}:${useVisitor().person?.name ?? ''}`;
+  const invalidate = useInvalidateTree(cluster);
+  const [terminal] = useState(() => {
+    const known = terminals.get(live);
+    if (known !== undefined) return known;
+    const send: Send = (resource, { query, ...options } = {}) =>
+      request(apiPaths.of(cluster, resource, query), options);
+    const onIdle = (history: readonly string[]): void => {
+      histories.write(key, storedHistory(history));
+      invalidate();
+    };
+    const made = new Terminal({ cluster, version, send, live, history: histories.read(key), onIdle });
+    terminals.set(live, made);
+    return made;
+  });
+  return [terminal, useSyncExternalStore(terminal.subscribe, terminal.getState, terminal.getState)];
+}

@@ -1,0 +1,142 @@
+import type { ChangeResponse } from '@/lib/api/changes';
+import type { AclEntry } from '@/lib/api/common';
+import type { CommandList } from '@/lib/api/commands';
+import type { QuotaLimits } from '@/lib/api/quotas';
+import type { ReconfigRequest } from '@/lib/api/reconfig';
+import type { CreateNodeRequest } from '@/lib/api/znodes';
+import { parseLimits } from '@/lib/protocol/quota';
+import { decodeText, fromBase64 } from '@/lib/values/bytes';
+import { wordsOf, type Words } from './lines';
+
+/** A change as commands of zkCli, or why no command would do exactly the same. */
+
+/** Linux takes no argument above 128 KiB. */
+export const commandValueBytesMax = 65_536;
+
+export const listOf = (...commands: Words[]): CommandList => ({
+  commands: commands.map((words) => [...words]),
+  why: null,
+});
+export const without = (why: NonNullable<CommandList['why']>): CommandList => ({ commands: [], why });
+
+export const joinedLists = (lists: readonly CommandList[]): CommandList =>
+  lists.find(({ why }) => why !== null) ?? listOf(...lists.flatMap(({ commands }) => commands));
+
+export const bytesOf = (base64: string | null): Uint8Array | null =>
+  base64 === null ? null : fromBase64(base64);
+
+/** Control characters do not survive a clipboard and a terminal. */
+function withText(data: Uint8Array | null, make: (text: string) => CommandList): CommandList {
+  if (data !== null && data.length > commandValueBytesMax) return without('tooLarge');
+  const text = data && decodeText(data);
+  return text === null || /(?![\n\t])\p{Cc}/u.test(text) ? without('noText') : make(text);
+}
+
+const letters = { CREATE: 'c', DELETE: 'd', READ: 'r', WRITE: 'w', ADMIN: 'a' } as const;
+const open = 'world:anyone:cdrwa';
+
+function entryText({ scheme, id, permissions }: AclEntry): string {
+  const given = Object.entries(letters).filter(([name]) => permissions.some((one) => one === name));
+  return `${scheme}:${id}:${given.map(([, letter]) => letter).join('')}`;
+}
+
+/** zkCli splits an ACL at each comma, also within the name of a certificate. */
+function withAcl(acl: readonly AclEntry[] | null, make: (text: string) => CommandList): CommandList {
+  const entries = acl?.map(entryText) ?? [open];
+  return entries.some((entry) => /[,\p{Cc}]/u.test(entry)) ? without('acl') : make(entries.join(','));
+}
+
+type Version = number | null | undefined;
+const checked = (version: Version): Words => (typeof version === 'number' ? ['-v', String(version)] : []);
+
+export const setCommands = (path: string, data: Uint8Array | null, version: Version): CommandList =>
+  withText(data, (text) => listOf(wordsOf('set', checked(version), [path, text])));
+
+export const aclCommands = (path: string, acl: readonly AclEntry[], version: Version): CommandList =>
+  withAcl(acl, (text) => listOf(wordsOf('setAcl', checked(version), [path, text])));
+
+export const aclTreeCommands = (path: string, acl: readonly AclEntry[]): CommandList =>
+  withAcl(acl, (text) => listOf(wordsOf('setAcl', ['-R'], [path, text])));
+
+export const deleteCommands = (path: string, version?: Version): CommandList =>
+  listOf(wordsOf('delete', checked(version), [path]));
+
+/** `parents` are made first, without data and with the same ACL. */
+export function createCommands(
+  { path, data, acl, mode, ttlMs }: CreateNodeRequest,
+  parents: readonly string[] = [],
+): CommandList {
+  const isSequential = mode.includes('Sequential');
+  const options = [
+    ...(isSequential ? ['-s'] : []),
+    ...(mode.startsWith('ephemeral') ? ['-e'] : []),
+    ...(mode === 'container' ? ['-c'] : []),
+    ...(mode.endsWith('Ttl') ? ['-t', String(ttlMs)] : []),
+  ];
+  const create = (...rest: string[]): Words => wordsOf('create', options, [path, ...rest]);
+  const own = withAcl(acl, (entries) => {
+    if (data !== null)
+      return withText(fromBase64(data), (text) =>
+        listOf(entries === open ? create(text) : create(text, entries)),
+      );
+    if (entries === open) return listOf(create());
+    // An ACL can only follow a value.
+    return isSequential ? without('noText') : listOf(create(), wordsOf('setAcl', [], [path, entries]));
+  });
+  const above = parents.map((parent) =>
+    createCommands({ path: parent, data: null, acl, mode: 'persistent' }),
+  );
+  return joinedLists([...above, own]);
+}
+
+const quotaOptions = [
+  ['-n', 'count'],
+  ['-b', 'bytes'],
+  ['-N', 'countHard'],
+  ['-B', 'bytesHard'],
+] as const;
+
+export function quotaCommands(
+  path: string,
+  before: QuotaLimits | null,
+  after: QuotaLimits | null,
+): CommandList {
+  if (after === null) return listOf(['delquota', path]);
+  const changed = quotaOptions.filter(([, name]) => after[name] !== (before?.[name] ?? null));
+  return listOf(
+    ...changed.flatMap(([option, name]) =>
+      after[name] === null ? [] : [['setquota', option, String(after[name]), path]],
+    ),
+    ...changed.flatMap(([option, name]) => (after[name] === null ? [['delquota', option, path]] : [])),
+  );
+}
+
+export function reconfigCommands({ joining, leaving, version }: ReconfigRequest): CommandList {
+  const lines = joining.map(({ id, peers, role, client }) => `server.${id}=${peers}:${role};${client}`);
+  const option = (name: string, values: Words): Words =>
+    values.length === 0 ? [] : [name, values.join(',')];
+  return listOf(['reconfig', '-v', version, ...option('-add', lines), ...option('-remove', leaving)]);
+}
+
+function limitsIn(base64: string | null = null): QuotaLimits | null {
+  if (base64 === null) return null;
+  const limits = Object.entries(parseLimits(atob(base64)));
+  return Object.fromEntries(limits.map(([name, limit]) => [name, limit < 0 ? null : limit])) as QuotaLimits;
+}
+
+export function undoCommands({
+  change: { path },
+  before,
+  after,
+  undo: { does },
+}: ChangeResponse): CommandList {
+  if (does === 'delete') return deleteCommands(path, after?.version);
+  if (does === 'quota') return quotaCommands(path, limitsIn(after?.data), limitsIn(before?.data));
+  if (before === null || (does !== 'acl' && before.dataOmitted !== null)) return without('hidden');
+  const { data, acl } = before;
+  if (does === 'set') return setCommands(path, bytesOf(data), after?.version);
+  if (acl === null) return without('hidden');
+  return does === 'acl'
+    ? aclCommands(path, acl, after?.aversion)
+    : createCommands({ path, data, acl, mode: 'persistent' });
+}

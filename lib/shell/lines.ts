@@ -1,0 +1,77 @@
+import type { Command, CommandName } from './grammar';
+import { splitLines, splitWords } from './words';
+
+/** From the words of a command to a line: for the terminal, and for a POSIX shell that runs Apache's zkCli.sh. */
+
+export type Words = readonly string[];
+
+/** As `splitWords` reads it again. */
+export function quoted(word: string): string {
+  if (/^[^"'\s]\S*$/.test(word)) return word;
+  if (!word.includes("'")) return `'${word}'`;
+  return `"${word.includes('"') ? word.replace(/["\\]/g, '\\$&') : word}"`;
+}
+
+/** Null where the lines would be read otherwise: zkCli's quotes cannot always close a word that ends with a backslash. */
+export function terminalLines(all: readonly Words[]): string | null {
+  const text = all.map((words) => words.map(quoted).join(' ')).join('\n');
+  try {
+    return JSON.stringify(splitLines(text).map(splitWords)) === JSON.stringify(all) ? text : null;
+  } catch {
+    return null;
+  }
+}
+
+export function posixLine(words: Words): string {
+  return words
+    .map((word) => (/^[\w/.,:@+-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`))
+    .join(' ');
+}
+
+export interface Connection {
+  readonly members: readonly string[];
+  readonly chroot: string;
+}
+
+/** A failed command stops the rest, so that a move does not delete what it could not copy. */
+export function zkCliLines({ members, chroot }: Connection, all: readonly Words[]): string {
+  return all
+    .map((words) => posixLine(['zkCli.sh', '-server', members.join(',') + chroot, ...words]))
+    .join(' &&\n');
+}
+
+/** An operand that begins with a dash would be taken for an option. */
+export function wordsOf(name: CommandName, options: Words, operands: Words): Words {
+  return [name, ...options, ...(operands.some((word) => word.startsWith('-')) ? ['--'] : []), ...operands];
+}
+
+/** The operand that ZooKeeper 3.4 had in the place of an option. */
+const oldPlaces: Readonly<Partial<Record<CommandName, number>>> = {
+  ls: 1,
+  get: 1,
+  stat: 1,
+  delete: 1,
+  set: 2,
+};
+
+/** A command in the form that Apache's shell takes today. It takes one limit of a quota at a time. */
+export function apacheWords({ name, given }: Command): Words[] {
+  const operands = given.operands.slice(0, oldPlaces[name]);
+  const old = given.operands[operands.length];
+  const hasVersion = name === 'set' || name === 'delete';
+  const version = (hasVersion ? old : undefined) ?? String(given.version);
+  const flags = new Set([...given.flags, ...(old === undefined || hasVersion ? [] : ['w'])]);
+  const options = [
+    ...[...flags].map((letter) => [`-${letter}`]),
+    ...[...given.values].map(([option, value]) => [`-${option}`, value]),
+    ...(version === '-1' ? [] : [['-v', version]]),
+  ];
+  const parts = name.endsWith('quota') && options.length > 1 ? options : [options.flat()];
+  return parts.map((part) => wordsOf(name, part, operands));
+}
+
+/** zkCli has no four-letter words. */
+export function netcatLine(word: string, member: string): string {
+  const at = member.lastIndexOf(':');
+  return `${posixLine(['echo', word])} | ${posixLine(['nc', member.slice(0, at).replace(/[[\]]/g, ''), member.slice(at + 1)])}`;
+}

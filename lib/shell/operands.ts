@@ -1,0 +1,137 @@
+import type { Acl } from '@/lib/protocol/data';
+import { forbiddenCharacter } from '@/lib/protocol/path';
+import type { CreateMode } from '@/lib/protocol/proto';
+import type { Limits } from '@/lib/protocol/quota';
+import { usageOf } from './grammar';
+import { parseAcl } from './text';
+import { CommandError, type Arguments } from './words';
+
+/** What the operands and options of a command mean. */
+
+export function pathOf(given: Arguments): string {
+  const path = given.operands[0]!;
+  checkPath(path);
+  return path;
+}
+
+/** Throws a CommandError in the words of Apache's shell (its PathUtils) for what is no path. */
+export function checkPath(path: string): void {
+  if (path === '') throw new CommandError('Path length must be > 0');
+  if (!path.startsWith('/')) throw new CommandError('Path must start with / character');
+  if (path === '/') return;
+  if (path.endsWith('/')) throw new CommandError('Path must not end with / character');
+  const { reason, at } = firstFault(path) ?? {};
+  if (reason !== undefined)
+    throw new CommandError(`Invalid path string "${path}" caused by ${reason} @${at}`);
+}
+
+const pathFaults = [
+  [/\0/, 'null character not allowed', 0],
+  [/\/\//, 'empty node name specified', 1],
+  // Found at the last dot.
+  [/\/\.(?=\/|$)/, 'relative paths not allowed', 1],
+  [/\/\.\.(?=\/|$)/, 'relative paths not allowed', 2],
+  [forbiddenCharacter, 'invalid character', 0],
+] as const;
+
+/** The one that stands foremost, and where. */
+function firstFault(path: string): { readonly reason: string; readonly at: number } | null {
+  const found = pathFaults.flatMap(([pattern, reason, offset]) => {
+    const start = path.search(pattern);
+    return start < 0 ? [] : [{ reason, at: start + offset }];
+  });
+  return found.sort((one, other) => one.at - other.at)[0] ?? null;
+}
+
+/** A whole number from an operand or the value of an option. */
+export function integerOf(text: string, what: string): number {
+  if (!/^-?\d{1,15}$/.test(text)) throw new CommandError(`${what} must be a whole number, not ${text}`);
+  return Number(text);
+}
+
+function createMode({ flags }: Arguments, hasTtl: boolean): CreateMode {
+  const isSequential = flags.has('s');
+  if (flags.has('c')) {
+    if (flags.has('e') || isSequential)
+      throw new CommandError(
+        '-c cannot be combined with -s or -e. Containers cannot be ephemeral or sequential.',
+      );
+    if (hasTtl) throw new CommandError('TTLs cannot be used with Container znodes');
+    return 'container';
+  }
+  if (hasTtl) {
+    if (flags.has('e')) throw new CommandError('TTLs cannot be used with Ephemeral znodes');
+    return isSequential ? 'persistentSequentialWithTtl' : 'persistentWithTtl';
+  }
+  if (flags.has('e')) return isSequential ? 'ephemeralSequential' : 'ephemeral';
+  return isSequential ? 'persistentSequential' : 'persistent';
+}
+
+export interface Creation {
+  readonly path: string;
+  readonly data: string | null;
+  readonly acl: readonly Acl[] | null;
+  readonly mode: CreateMode;
+  readonly ttlMs: number | null;
+}
+
+export function creationOf(given: Arguments): Creation {
+  const [path = '', data = null, acl] = given.operands;
+  // As it will be with a number behind it: a sequential znode's name may end in a slash.
+  checkPath(given.flags.has('s') ? `${path}1` : path);
+  const ttl = given.values.get('t');
+  if (ttl !== undefined && !/^\d{1,15}$/.test(ttl))
+    throw new CommandError('-t argument must be a long value');
+  const mode = createMode(given, ttl !== undefined);
+  return {
+    path,
+    data,
+    mode,
+    acl: acl === undefined ? null : parseAcl(acl),
+    ttlMs: ttl === undefined ? null : Number(ttl),
+  };
+}
+
+/** The value of `-v`, or the operand at which ZooKeeper 3.4 took the version. */
+export function versionOf({ operands, version }: Arguments, oldPlace: number): number {
+  const old = operands[oldPlace];
+  return old === undefined ? version : integerOf(old, 'the version');
+}
+
+export const fieldOf: Readonly<Record<string, keyof Limits>> = {
+  n: 'count',
+  b: 'bytes',
+  N: 'countHard',
+  B: 'bytesHard',
+};
+
+const countMax = 2 ** 31 - 1;
+
+/** What an option sets: at least one znode, or no bytes and more. */
+export function limitOf(letter: string, text: string): number {
+  const value = integerOf(text, `-${letter}`);
+  const isCount = letter.toLowerCase() === 'n';
+  if (isCount && value < 1) throw new CommandError('the num quota must be greater than zero');
+  if (isCount && value > countMax)
+    throw new CommandError(`-${letter} must not be above ${countMax}, and is ${value}`);
+  if (value < 0) throw new CommandError('the bytes quota must be greater than or equal to zero');
+  return value;
+}
+
+const modes: Readonly<Record<string, 'persistent' | 'persistentRecursive'>> = {
+  PERSISTENT: 'persistent',
+  PERSISTENT_RECURSIVE: 'persistentRecursive',
+};
+
+export function watchModeOf(given: Arguments): 'persistent' | 'persistentRecursive' {
+  const mode = modes[(given.values.get('m') ?? 'PERSISTENT_RECURSIVE').toUpperCase()];
+  if (mode === undefined) throw new CommandError(usageOf('addWatch'));
+  return mode;
+}
+
+/** Which watches `removewatches` means. */
+export function watchKindOf(given: Arguments): 'children' | 'data' | 'any' {
+  const wanted = ['c', 'd', 'a'].filter((letter) => given.flags.has(letter));
+  if (wanted.length > 1) throw new CommandError('-c, -d and -a exclude each other');
+  return wanted[0] === 'c' ? 'children' : wanted[0] === 'd' ? 'data' : 'any';
+}

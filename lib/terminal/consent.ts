@@ -1,0 +1,70 @@
+import type { JobRequest, JobView } from '@/lib/api/jobs';
+import { nodeName } from '@/lib/protocol/path';
+import { pagePaths } from '@/lib/queries/paths';
+import { follow, Refusal, type Context, type Note } from './context';
+import { requireNoFault } from './output';
+
+/** What the terminal asks before a change, and how it runs a plan. The server checks everything again. */
+
+export async function confirm({ ask, cluster }: Context, note: Note['note'], word = 'yes'): Promise<void> {
+  const answer = await ask({ note, values: { cluster: cluster.label, word } });
+  if (answer.trim() !== word.trim()) throw new Refusal({ note: 'declined' });
+}
+
+/** Before a change without a plan. Returns its reason. */
+export async function consent(context: Context, isGrave = false): Promise<string> {
+  const { refusesChanges, production, requireReason } = context.cluster;
+  context.signal.throwIfAborted();
+  // The server will refuse it, and say why.
+  if (refusesChanges !== null) return '';
+  if (production || isGrave) await confirm(context, production ? 'askProduction' : 'askChange');
+  return requireReason ? context.reason() : '';
+}
+
+async function consentToPlan(context: Context, plan: JobView): Promise<string> {
+  const { production, requireReason } = context.cluster;
+  context.print({ job: plan });
+  if (plan.lockout.length > 0) await confirm(context, 'askLockout');
+  const word = production && plan.ops.delete > 0 ? nodeName(plan.path) : 'yes';
+  await confirm(context, plan.needsApproval ? 'askApproval' : production ? 'askProduction' : 'askPlan', word);
+  return requireReason || plan.needsApproval ? context.reason() : '';
+}
+
+/** Prints a plan, asks, and follows it to its end. Throws unless all was done, so that later lines do not build on it. */
+export async function runPlan(
+  context: Context,
+  request: JobRequest,
+  check?: (plan: JobView) => Promise<void>,
+): Promise<void> {
+  const { cluster, send, print } = context;
+  const begun = await send<JobView>('jobs', { method: 'POST', body: request });
+  const resource = `jobs/${begun.id}`;
+  const href = pagePaths.jobs(cluster.id, begun.id);
+  // False if somebody has started it on its page meanwhile.
+  const drop = async (): Promise<boolean> => {
+    const { state, done } = await send<JobView>(resource);
+    if (state === 'planned') await send(resource, { method: 'DELETE' });
+    return done === 0 && state !== 'running' && state !== 'waiting';
+  };
+  let started: JobView;
+  try {
+    const plan = await follow(context, 'jobs', begun);
+    requireNoFault(plan.error);
+    await check?.(plan);
+    if (plan.items === 0) {
+      print({ job: plan });
+      if (plan.leftCount > 0) throw new Refusal({ note: 'declined' });
+      await drop();
+      return;
+    }
+    const reason = await consentToPlan(context, plan);
+    const body = { confirm: nodeName(plan.path), allowLockout: plan.lockout.length > 0, without: 'ask' };
+    started = await send<JobView>(resource, { method: 'POST', body, reason });
+  } catch (error) {
+    throw (await drop().catch(() => true)) ? error : new Refusal({ note: 'begun', href });
+  }
+  if (started.state === 'waiting') throw new Refusal({ note: 'waits', href });
+  const { state, leftCount, faultCount } = await follow(context, 'jobs', started, (job) => print({ job }));
+  if (state !== 'done' || leftCount + faultCount > 0) throw new Refusal({ note: 'unfinished', href });
+  print({ note: 'changed', href });
+}

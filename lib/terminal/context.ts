@@ -1,0 +1,82 @@
+import type { ClusterView } from '@/lib/api/clusters';
+import type { JobView } from '@/lib/api/jobs';
+import type { terminal } from '@/lib/i18n/en/terminal';
+import type { RequestOptions } from '@/lib/queries/fetcher';
+import type { Arguments } from '@/lib/shell/words';
+
+/** What a command of the terminal works with. It has only the routes that pages use, so it can do nothing that a click could not. */
+
+/** A sentence of the console, in the reader's language. What zkCli prints stays in English. */
+export interface Note {
+  readonly note: keyof typeof terminal.notes;
+  readonly values?: Readonly<Record<string, string | number>>;
+  readonly href?: string;
+}
+
+export type Span = string | { readonly text: string; readonly href: string };
+
+export type Output =
+  | Note
+  | { readonly text: readonly Span[] }
+  | { readonly failure: unknown }
+  | { readonly help: readonly string[] }
+  | { readonly job: JobView };
+
+/** The terminal does not do this, and says why. */
+export class Refusal extends Error {
+  constructor(readonly said: Note) {
+    super(said.note);
+  }
+}
+
+export interface Asking extends Omit<RequestOptions, 'signal'> {
+  readonly query?: Readonly<Record<string, string | number>>;
+}
+
+/** Sends a request to a resource of the cluster. */
+export type Send = <Reply>(resource: string, asking?: Asking) => Promise<Reply>;
+
+export type WatchKind = 'data' | 'children' | 'persistent' | 'persistentRecursive';
+
+export interface Context {
+  readonly cluster: ClusterView;
+  readonly send: Send;
+  readonly watches: {
+    add(path: string, kind: WatchKind, signal: AbortSignal): Promise<() => void>;
+    remove(path: string, kind: WatchKind | 'any'): boolean;
+  };
+  /** The person wants to stop. A request under way still ends, so that its outcome is known. */
+  readonly signal: AbortSignal;
+  /** A job replaces the view of it that was printed just before. */
+  print(output: Output): void;
+  /** Waits for a typed answer. Throws if the person stops instead. */
+  ask(question: Note): Promise<string>;
+  /** Asks once for all lines that were entered together. */
+  reason(): Promise<string>;
+}
+
+export type Run = (context: Context, given: Arguments) => Promise<void>;
+
+const pauseMaxMs = 400;
+
+/** Follows work in the background to its end, and stops it if the person wants that. */
+export async function follow<View extends { readonly id: string; readonly state: string }>(
+  { send, signal }: Context,
+  resource: string,
+  first: View,
+  seen?: (view: View) => void,
+): Promise<View> {
+  let view = first;
+  for (
+    let ms = 25;
+    view.state === 'running' || view.state === 'planning';
+    ms = Math.min(2 * ms, pauseMaxMs)
+  ) {
+    seen?.(view);
+    await new Promise((resolve) => setTimeout(resolve, ms));
+    view = await send<View>(`${resource}/${view.id}`, { method: signal.aborted ? 'DELETE' : 'GET' });
+  }
+  seen?.(view);
+  signal.throwIfAborted();
+  return view;
+}

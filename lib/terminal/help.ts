@@ -1,0 +1,18 @@
+import { commands } from '@/lib/shell/grammar';
+
+/** They would change the session that all people share. */
+export const sessionCommands: readonly string[] = ['addauth', 'connect', 'close', 'quit'];
+
+/** What the terminal takes, by name. */
+export const usages: ReadonlyMap<string, string> = new Map([
+  ...[...commands]
+    .filter(([name]) => !sessionCommands.includes(name))
+    .map(([name, { usage }]) => [name, usage] as const),
+  ['addWatch', '[-m PERSISTENT|PERSISTENT_RECURSIVE] path'],
+  ['reconfig', '[-s] [-v version] [-add id=host:port1:port2;port3,…] [-remove id,…]'],
+  ['printwatches', 'on|off'],
+  ['history', ''],
+  ['redo', 'cmdno'],
+  ['clear', ''],
+  ['help', '[command]'],
+]);

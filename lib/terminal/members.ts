@@ -1,0 +1,73 @@
+import type { CommandResponse } from '@/lib/api/commands';
+import type { ConfigRole, ReconfigDone, ReconfigRequest, ReconfigResponse } from '@/lib/api/reconfig';
+import { costOf, type FourLetterWord } from '@/lib/api/words';
+import { pagePaths } from '@/lib/queries/paths';
+import { usageOf } from '@/lib/shell/grammar';
+import { CommandError } from '@/lib/shell/words';
+import { consent } from './consent';
+import { Refusal, type Context, type Run } from './context';
+import { printLong, printStat } from './output';
+import { nodeAt, reads } from './reads';
+
+/** The commands about members: their list, and four-letter words. */
+
+const configPath = '/zookeeper/config';
+
+function configText({ members, version }: Pick<ReconfigResponse, 'members' | 'version'>): string {
+  const lines = members.map(
+    ({ id, peers, role, client }) => `server.${id}=${peers}:${role}${client === null ? '' : `;${client}`}\n`,
+  );
+  return version === null ? '' : `${lines.join('')}version=${version}`;
+}
+
+function joiningOf(line: string): ReconfigRequest['joining'][number] {
+  const [, id, peers, role = 'participant', client] =
+    /^(?:server\.)?(\d+)=([^;]+?)(?::(participant|observer))?;(.+)$/.exec(line) ?? [];
+  if (id === undefined)
+    throw new CommandError(`${line} does not have the form serverId=host:port1:port2[:role];port3`);
+  return { id, peers: peers!, role: role as ConfigRole, client: client! };
+}
+
+export const config: Run = async (context, given) => {
+  const { cluster, send, print, watches, signal } = context;
+  const { flags } = given;
+  if (cluster.chroot === '' && !flags.has('c'))
+    return reads.get(context, { ...given, operands: [configPath] });
+  const now = await send<ReconfigResponse>('reconfig');
+  const clients = now.members.flatMap(({ client }) => client ?? []).join(',');
+  print({ text: [flags.has('c') ? `${now.version ?? ''} ${clients}` : configText(now)] });
+  if (!flags.has('s') && !flags.has('w')) return;
+  const { stat } = await nodeAt(context, configPath);
+  if (flags.has('s')) printStat(context, stat);
+  if (flags.has('w')) await watches.add(configPath, 'data', signal);
+};
+
+export const reconfig: Run = async (context, { values, flags }) => {
+  const { cluster, send, print } = context;
+  const href = pagePaths.members(cluster.id);
+  if (values.has('file') || values.has('members')) throw new Refusal({ note: 'stepwise', href });
+  const listed = (option: string): string[] => values.get(option)?.toLowerCase().split(',') ?? [];
+  const [joining, leaving] = [listed('add').map(joiningOf), listed('remove')];
+  if (joining.length + leaving.length === 0) throw new CommandError(usageOf('reconfig'));
+  const now = await send<ReconfigResponse>('reconfig');
+  if (now.version === null) throw new Refusal({ note: 'standalone' });
+  print({ text: [configText(now)] });
+  print({ note: 'membersNow', href });
+  const body = { joining, leaving, version: listed('v')[0] ?? now.version };
+  const reason = await consent(context, true);
+  const done = await send<ReconfigDone>('reconfig', { method: 'POST', body, reason, timeoutMs: 60_000 });
+  print({ text: [`Committed new configuration:\n${configText(done)}`] });
+  if (flags.has('s') && cluster.chroot === '') printStat(context, (await nodeAt(context, configPath)).stat);
+};
+
+export async function sendWord(context: Context, word: FourLetterWord, member: string): Promise<void> {
+  const href = pagePaths.commands(context.cluster.id, { member, word });
+  context.print({ text: [{ text: member, href }] });
+  const reason = costOf(word) === 'mutating' ? await consent(context, true) : '';
+  const { raw } = await context.send<CommandResponse>('commands', {
+    method: 'POST',
+    body: { member, word },
+    reason,
+  });
+  printLong(context, raw.trimEnd(), href);
+}

@@ -1,0 +1,56 @@
+import type { QuotaLimits, QuotaResponse } from '@/lib/api/quotas';
+import { limitsPath, limitsText, noLimits } from '@/lib/protocol/quota';
+import { usageOf } from '@/lib/shell/grammar';
+import { fieldOf, limitOf, pathOf } from '@/lib/shell/operands';
+import { CommandError, type Arguments } from '@/lib/shell/words';
+import { consent } from './consent';
+import type { Context, Run } from './context';
+import { printChanged } from './writes';
+
+/** The commands about quotas. */
+
+const none: QuotaLimits = { count: null, bytes: null, countHard: null, bytesHard: null };
+
+const quotaOf = ({ send }: Context, given: Arguments): Promise<QuotaResponse> =>
+  send('quota', { query: { path: pathOf(given) } });
+
+async function save(context: Context, quota: QuotaResponse, change: Partial<QuotaLimits>): Promise<void> {
+  const { path, version } = quota;
+  const wanted = { ...none, ...quota.limits, ...change };
+  const limits = Object.values(wanted).every((limit) => limit === null) ? null : wanted;
+  await context.send('quota', {
+    method: 'PUT',
+    body: { path, limits, version },
+    reason: await consent(context),
+  });
+  printChanged(context, path);
+}
+
+function textOf(limits: QuotaLimits): string {
+  const given = Object.entries(limits).filter(([, limit]) => limit !== null);
+  return limitsText({ ...noLimits, ...Object.fromEntries(given) });
+}
+
+export const quotas = {
+  async listquota(context, given) {
+    const { path, limits, used } = await quotaOf(context, given);
+    const text =
+      limits === null
+        ? `quota for ${path} does not exist.`
+        : `Output quota for ${path} ${textOf(limits)}\nOutput stat for ${path} count=${used?.count ?? 0},bytes=${used?.bytes ?? 0}`;
+    context.print({ text: [`absolute path is ${limitsPath(path)}\n${text}`] });
+  },
+  async setquota(context, given) {
+    if (given.values.size === 0) throw new CommandError(usageOf('setquota'));
+    const change = [...given.values].map(
+      ([letter, text]) => [fieldOf[letter]!, limitOf(letter, text)] as const,
+    );
+    await save(context, await quotaOf(context, given), Object.fromEntries(change));
+  },
+  async delquota(context, given) {
+    const quota = await quotaOf(context, given);
+    if (quota.limits === null) return context.print({ text: [`Quota does not exist for ${quota.path}`] });
+    const lifted = Object.fromEntries([...given.flags].map((letter) => [fieldOf[letter]!, null]));
+    await save(context, quota, given.flags.size === 0 ? none : lifted);
+  },
+} satisfies Record<string, Run>;

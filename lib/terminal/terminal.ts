@@ -1,0 +1,231 @@
+import type { ClusterView } from '@/lib/api/clusters';
+import { offeredWords } from '@/lib/api/words';
+import type { LiveClient } from '@/lib/queries/live-client';
+import { readCommand, type CommandName } from '@/lib/shell/grammar';
+import { apacheWords, netcatLine, zkCliLines } from '@/lib/shell/lines';
+import { CommandError, splitLines, splitWords } from '@/lib/shell/words';
+import { Refusal, type Context, type Note, type Output, type Run, type Send } from './context';
+import { sessionCommands, usages } from './help';
+import { historyMax } from './history';
+import { config, reconfig, sendWord } from './members';
+import { shownFailure } from './output';
+import { quotas } from './quotas';
+import { reads } from './reads';
+import { Watches } from './watches';
+import { writes } from './writes';
+
+/** One terminal: runs lines one after another, and keeps what they printed. */
+
+export interface Entry {
+  readonly id: number;
+  /** Null for events of watches. */
+  readonly line: string | null;
+  /** The same for a system's shell, if it can be run there. */
+  readonly copy: string | null;
+  readonly outputs: readonly Output[];
+}
+
+export interface TerminalState {
+  readonly entries: readonly Entry[];
+  readonly history: readonly string[];
+  readonly isBusy: boolean;
+  readonly question: Note | null;
+}
+
+export interface TerminalOptions {
+  readonly cluster: string;
+  readonly version: string;
+  readonly send: Send;
+  readonly live: LiveClient;
+  readonly history: readonly string[];
+  /** The lines that were entered have ended. */
+  readonly onIdle?: (history: readonly string[]) => void;
+}
+
+const entriesMax = 100;
+const eventsMax = 100;
+export const inputLengthMax = 1_000_000;
+
+const runs: Readonly<Record<Exclude<CommandName, 'addauth' | 'version'>, Run>> = {
+  ...reads,
+  ...writes,
+  ...quotas,
+  config,
+  reconfig,
+};
+
+export class Terminal {
+  private state: TerminalState;
+  private readonly listeners = new Set<() => void>();
+  private readonly watches: Watches;
+  private lastId = 0;
+  private running = new AbortController();
+  private waiting: { resolve(answer: string): void; reject(why: unknown): void } | null = null;
+  private reason = '';
+
+  constructor(readonly options: TerminalOptions) {
+    this.state = { entries: [], history: options.history, isBusy: false, question: null };
+    this.watches = new Watches(options.cluster, options.live, (output) => this.printEvent(output));
+  }
+
+  readonly getState = (): TerminalState => this.state;
+
+  readonly subscribe = (listener: () => void): (() => void) => {
+    this.listeners.add(listener);
+    return () => this.listeners.delete(listener);
+  };
+
+  /** Runs the lines of a text until one fails. No line of it answers a question, so a paste cannot confirm itself. */
+  async run(cluster: ClusterView, text: string): Promise<void> {
+    if (this.state.isBusy) return;
+    this.running = new AbortController();
+    this.reason = '';
+    this.update({ isBusy: true });
+    const lines = linesOf(text);
+    for (const [index, line] of lines.entries()) {
+      const id = this.open(shownLine(line));
+      try {
+        this.running.signal.throwIfAborted();
+        await this.runLine(this.contextOf(cluster, id), id, line);
+      } catch (error) {
+        this.print(id, error instanceof Refusal ? error.said : { failure: shownFailure(error) });
+        const count = lines.length - index - 1;
+        if (count > 0) this.print(id, { note: 'skipped', values: { count } });
+        break;
+      }
+    }
+    this.update({ isBusy: false });
+    this.options.onIdle?.(this.state.history);
+  }
+
+  answer(text: string): void {
+    this.waiting?.resolve(text);
+  }
+
+  stop(): void {
+    this.running.abort(new Refusal({ note: 'stopped' }));
+    this.waiting?.reject(new Refusal({ note: 'declined' }));
+  }
+
+  clear(): void {
+    this.update({ entries: [] });
+  }
+
+  private async runLine(context: Context, id: number, line: string): Promise<void> {
+    const { cluster } = context;
+    if (line.length > inputLengthMax)
+      throw new Refusal({ note: 'tooLong', values: { limit: inputLengthMax, length: line.length } });
+    if (password.test(line)) throw new Refusal({ note: 'shared' });
+    if (!/^["']?redo\b/.test(line) && line !== this.state.history.at(-1))
+      this.update({ history: [...this.state.history, line].slice(-historyMax) });
+    const words = splitWords(line);
+    const [name = '', operand] = words;
+    if (name === 'redo') {
+      const earlier = this.state.history[Number(operand || NaN)];
+      if (earlier === undefined) throw new CommandError('Command index out of range');
+      context.print({ text: [shownLine(earlier)] });
+      return this.runLine(context, id, earlier);
+    }
+    if (this.runOwn(context, name, operand)) return;
+    const word = offeredWords.find((one) => one === name);
+    if (word !== undefined && (word !== 'stat' || cluster.members.includes(operand ?? ''))) {
+      if (words.length > 2) throw new CommandError(`${word} [host:port]`);
+      const member = operand ?? cluster.members[0] ?? '';
+      if (cluster.members.includes(member)) this.change(id, () => ({ copy: netcatLine(word, member) }));
+      return sendWord(context, word, member);
+    }
+    const command = readCommand(words);
+    this.change(id, () => ({ copy: zkCliLines(cluster, apacheWords(command)) }));
+    if (command.notice !== undefined) context.print({ text: [command.notice] });
+    if (command.name === 'version') context.print({ text: [`Zoodeck ${this.options.version}`] });
+    else if (command.name !== 'addauth') await runs[command.name](context, command.given);
+  }
+
+  /** False unless the command is about the terminal itself. */
+  private runOwn({ print }: Context, name: string, operand: string | undefined): boolean {
+    if (sessionCommands.includes(name)) throw new Refusal({ note: 'shared' });
+    if (name === 'clear') this.clear();
+    else if (name === 'help')
+      print({ help: operand !== undefined && usages.has(operand) ? [operand] : [...usages.keys()] });
+    else if (name === 'history')
+      print({ text: [this.state.history.map((line, index) => `${index} - ${shownLine(line)}`).join('\n')] });
+    else if (name === 'printwatches') {
+      if (operand === 'on' || operand === 'off') this.watches.prints = operand === 'on';
+      else if (operand !== undefined) throw new CommandError('printwatches on|off');
+      print({ text: [`printwatches is ${this.watches.prints ? 'on' : 'off'}`] });
+    } else return false;
+    return true;
+  }
+
+  private contextOf(cluster: ClusterView, id: number): Context {
+    const { signal } = this.running;
+    const print = (output: Output): void => this.print(id, output);
+    const ask = async (question: Note): Promise<string> => {
+      signal.throwIfAborted();
+      const answered = new Promise<string>((resolve, reject) => (this.waiting = { resolve, reject }));
+      this.update({ question });
+      const answer = await answered.finally(() => {
+        this.waiting = null;
+        this.update({ question: null });
+        print(question);
+      });
+      print({ text: [shownLine(answer)] });
+      return answer;
+    };
+    const reason = async (): Promise<string> => {
+      this.reason ||= (await ask({ note: 'askReason', values: { cluster: cluster.label } })).trim();
+      if (this.reason === '') throw new Refusal({ note: 'declined' });
+      return this.reason;
+    };
+    return { cluster, send: this.options.send, watches: this.watches, signal, print, ask, reason };
+  }
+
+  private open(line: string | null): number {
+    const id = (this.lastId += 1);
+    this.update({
+      entries: [...this.state.entries, { id, line, copy: null, outputs: [] }].slice(-entriesMax),
+    });
+    return id;
+  }
+
+  private print(id: number, output: Output): void {
+    this.change(id, ({ outputs }) => {
+      const replaces = 'job' in output && 'job' in (outputs.at(-1) ?? {});
+      return { outputs: [...(replaces ? outputs.slice(0, -1) : outputs), output].slice(-eventsMax) };
+    });
+  }
+
+  /** Events in a row share an entry, so that they push no command out. */
+  private printEvent(output: Output): void {
+    const last = this.state.entries.at(-1);
+    this.print(last?.line === null ? last.id : this.open(null), output);
+  }
+
+  private change(id: number, changed: (entry: Entry) => Partial<Entry>): void {
+    this.update({
+      entries: this.state.entries.map((entry) => (entry.id === id ? { ...entry, ...changed(entry) } : entry)),
+    });
+  }
+
+  private update(change: Partial<TerminalState>): void {
+    this.state = { ...this.state, ...change };
+    for (const listener of this.listeners) listener();
+  }
+}
+
+const password = /^["']?addauth\b/i;
+const shownLengthMax = 2_000;
+
+function shownLine(line: string): string {
+  if (password.test(line)) return 'addauth …';
+  return line.length > shownLengthMax ? `${line.slice(0, shownLengthMax)}…` : line;
+}
+
+/** A text that cannot be split stays one line, which then fails as a whole. */
+function linesOf(text: string): readonly string[] {
+  try {
+    return text.length > inputLengthMax ? [text] : splitLines(text);
+  } catch {
+    return [text.trim()];
+  }
+}
