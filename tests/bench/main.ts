@@ -2,6 +2,7 @@ import { cpus, release, totalmem } from 'node:os';
 import { Command, InvalidArgumentError } from 'commander';
 import { memberKinds, type MemberKind } from '../support/member';
 import { benchBackups } from './backups';
+import { benchClients } from './clients';
 import { benchConsole, consoleFigures, type ConsoleFigure } from './console';
 import { benchEnsembles } from './ensemble';
 import { benchFailover } from './failover';
@@ -11,6 +12,7 @@ import { benchResync } from './resync';
 import { benchServers, serverLoads, type ServerLoad } from './server';
 import { benchSnapshot } from './snapshot';
 import { benchSessions, benchWatches } from './standing';
+import { benchStart } from './start';
 import { Results } from './table';
 import { benchTools } from './tools';
 
@@ -20,7 +22,9 @@ import { benchTools } from './tools';
  */
 const parts = [
   'server',
+  'clients',
   'memory',
+  'start',
   'sessions',
   'watches',
   'snapshot',
@@ -81,13 +85,13 @@ const command = new Command('bench')
   .option('--only <server>', 'one of the servers: apache or zoodeck', kind)
   .option(
     '--nodes <number>',
-    'znodes of the parts memory, snapshot, resync, backups and console',
+    'znodes of the parts memory, start, snapshot, resync, backups and console',
     positive,
     1_000_000,
   )
   .option(
     '--load <name>',
-    `of the part server, again for more: ${serverLoads.join(', ')} (default: all)`,
+    `of the parts server and clients, again for more: ${serverLoads.join(', ')} (default: all)`,
     load,
   )
   .option(
@@ -133,6 +137,9 @@ const chosen: readonly Part[] = (command.processedArgs[0] as Part[] | undefined)
 const results = new Results();
 if (chosen.includes('server'))
   await benchServers(results, { ...options, kinds, loads: options.load ?? serverLoads });
+if (chosen.includes('clients'))
+  await benchClients(results, { ...options, kinds, loads: options.load ?? serverLoads });
+if (chosen.includes('start')) await benchStart(results, { ...options, kinds });
 if (chosen.includes('memory')) await benchMemory(results, { ...options, kinds });
 if (chosen.includes('sessions')) await benchSessions(results, { ...options, kinds });
 if (chosen.includes('watches')) await benchWatches(results, { ...options, kinds });

@@ -1,0 +1,100 @@
+import { startMember, type MemberKind } from '../support/member';
+import { buildClient, runClient, type ClientLoad } from './c-client';
+import { startThree } from './ensemble';
+import { apacheHeapMb } from './memory';
+import { untilIdle } from './proc';
+import { labels, type ServerBenchOptions } from './server';
+import type { Results } from './table';
+import { prepare, throughput, workloads, type Target } from './throughput';
+
+/**
+ * The same operations sent in both ways, to the same servers: by Apache's C client, each request in a packet of its own, and
+ * packed by the bench's own generator. Both kinds of server run all the time, and are loaded in turns.
+ */
+
+interface Case extends ClientLoad {
+  readonly isPacked: boolean;
+}
+
+interface Running {
+  readonly target: Target;
+  stop(): Promise<void>;
+}
+
+/** Before the first round, so that Java's and Node's compilers have seen each case. */
+const firstWarmMs = 2_500;
+const warmMs = 500;
+
+const cases: readonly Case[] = [
+  ...[true, false].flatMap((isPacked) =>
+    workloads.map((workload) => ({ workload, isAlone: false, isPacked })),
+  ),
+  ...(['set', 'get'] as const).map((workload) => ({ workload, isAlone: true, isPacked: false })),
+];
+
+async function start(kind: MemberKind, size: 1 | 3): Promise<Running> {
+  if (size === 1) {
+    const member = await startMember(kind, { heapMb: apacheHeapMb });
+    return { target: { ports: [member.port], pids: [member.child.pid] }, stop: () => member.stop() };
+  }
+  const ensemble = await startThree(kind);
+  const leader = await ensemble.leader();
+  // A client that is alone goes to the first: a follower, from which a write has the longer way.
+  const members = [...ensemble.members.filter((member) => member !== leader), leader];
+  const target = { ports: members.map(({ port }) => port), pids: members.map(({ pid }) => pid) };
+  return { target, stop: () => ensemble.stop() };
+}
+
+async function measure(
+  results: Results,
+  kind: MemberKind,
+  target: Target,
+  load: Case,
+  ms: number,
+): Promise<void> {
+  const { workload, isAlone, isPacked } = load;
+  const real = isPacked ? null : await runClient(target, load, warmMs, ms);
+  const { opsPerSecond, serverCpuUs, generatorCpuUs } =
+    real ?? (await throughput(target, workload, warmMs, ms));
+  const members = target.ports.length === 1 ? 'one member' : 'three members';
+  const what = `${members}, ${isPacked ? 'packed' : 'C client'}${isAlone ? ', one outstanding' : ''}: ${labels[workload]}`;
+  console.error(
+    `${what}, ${kind}: ${opsPerSecond.toFixed(0)} ops/s, server ${serverCpuUs.toFixed(1)} µs, client ${generatorCpuUs.toFixed(1)} µs`,
+  );
+  results.add(`${what}, CPU per operation`, 'µs', false, kind, serverCpuUs);
+  if (real === null || !isAlone) return results.add(what, 'ops/s', true, kind, opsPerSecond);
+  results.add(`${what}, p50`, 'ms', false, kind, real.p50Ms);
+  results.add(`${what}, p99`, 'ms', false, kind, real.p99Ms);
+}
+
+async function benchSize(results: Results, options: ServerBenchOptions, size: 1 | 3): Promise<void> {
+  const chosen = cases.filter(({ workload }) => options.loads.includes(workload));
+  const running = new Map<MemberKind, Running>();
+  try {
+    for (const kind of options.kinds) running.set(kind, await start(kind, size));
+    for (const { target } of running.values()) {
+      await prepare(target);
+      for (const load of chosen)
+        await (load.isPacked
+          ? throughput(target, load.workload, 0, firstWarmMs)
+          : runClient(target, load, 0, firstWarmMs));
+    }
+    const pids = [...running.values()].flatMap(({ target }) => target.pids);
+    for (let round = 0; round < options.rounds; round += 1) {
+      const order = round % 2 === 0 ? [...running] : [...running].reverse();
+      for (const load of chosen) {
+        // Not beside the snapshots that the load before has caused.
+        if (load.isAlone) await untilIdle(pids);
+        for (const [kind, { target }] of order)
+          await measure(results, kind, target, load, options.seconds * 1000);
+      }
+    }
+  } finally {
+    for (const one of running.values()) await one.stop();
+  }
+}
+
+export async function benchClients(results: Results, options: ServerBenchOptions): Promise<void> {
+  buildClient();
+  for (const size of [1, 3] as const) await benchSize(results, options, size);
+}
