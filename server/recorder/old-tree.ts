@@ -53,7 +53,7 @@ export class OldTree {
 
   /** Others work in between. Throws SnapshotDamage. */
   async read(sink: SnapshotSink): Promise<void> {
-    await readSnapshot(this.file!, sink, () => turn());
+    await readSnapshot(this.file!, sink, { pause: () => turn() });
   }
 
   drop(): void {

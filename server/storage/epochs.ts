@@ -1,7 +1,6 @@
-import fs from 'node:fs';
 import path from 'node:path';
 import { epochOf } from '@/lib/protocol/zxid';
-import { replaceFile } from '@/server/runtime/durable-file';
+import { readFrom, withFile, type Disk } from './disk';
 import { diskError, StorageError } from './errors';
 
 /**
@@ -16,6 +15,7 @@ export class EpochFiles {
   private current: number;
 
   private constructor(
+    private readonly disk: Disk,
     private readonly folder: string,
     accepted: number,
     current: number,
@@ -30,11 +30,11 @@ export class EpochFiles {
    * A last transaction of a later epoch than currentEpoch is what a crash leaves between the history of a new leader and
    * its epoch: the transactions are a part of that leader's history, so the epoch they have is one this member holds.
    */
-  static open(folder: string, last: bigint, onFailure: (error: Error) => void): EpochFiles {
+  static open(disk: Disk, folder: string, last: bigint, onFailure: (error: Error) => void): EpochFiles {
     const ofLast = epochOf(last);
-    const current = readEpoch(path.join(folder, 'currentEpoch'));
-    const accepted = readEpoch(path.join(folder, 'acceptedEpoch'));
-    const files = new EpochFiles(folder, accepted ?? -1, current ?? -1, onFailure);
+    const current = readEpoch(disk, path.join(folder, 'currentEpoch'));
+    const accepted = readEpoch(disk, path.join(folder, 'acceptedEpoch'));
+    const files = new EpochFiles(disk, folder, accepted ?? -1, current ?? -1, onFailure);
     if (files.current < ofLast) files.setCurrentEpoch(ofLast);
     if (accepted === null) files.setAcceptedEpoch(files.current);
     if (files.accepted < ofLast) files.setAcceptedEpoch(ofLast);
@@ -64,8 +64,14 @@ export class EpochFiles {
 
   private write(name: string, epoch: number): number {
     const file = path.join(this.folder, name);
+    const unfinished = `${file}.writing`;
     try {
-      replaceFile(file, String(epoch), `${file}.writing`);
+      withFile(this.disk, unfinished, 'replace', (open) => {
+        open.writeNow(Buffer.from(String(epoch)));
+        open.syncNow();
+      });
+      this.disk.renameNow(unfinished, file);
+      this.disk.syncFolderNow(this.folder);
     } catch (error) {
       const failure = diskError('Writing', file, error);
       this.onFailure(failure);
@@ -75,10 +81,10 @@ export class EpochFiles {
   }
 }
 
-function readEpoch(file: string): number | null {
+function readEpoch(disk: Disk, file: string): number | null {
   let text: string;
   try {
-    text = fs.readFileSync(file, 'utf8').trim();
+    text = readFrom(disk, file, 0).toString('utf8').trim();
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return null;
     throw diskError('Reading', file, error);

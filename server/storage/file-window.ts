@@ -1,9 +1,11 @@
-import fs from 'node:fs';
+import { systemDisk, type Disk, type DiskFile } from './disk';
 import { diskError } from './errors';
+
+const windowBytesMin = 4096;
 
 /** A sliding view of a file read from front to back: one buffer, refilled in large reads. */
 export class FileWindow {
-  private readonly fd: number;
+  private readonly open: DiskFile;
   /** The current bytes; replaced or shifted by `ensure`. */
   bytes: Buffer;
   /** Bytes of `bytes` that are filled. */
@@ -14,10 +16,11 @@ export class FileWindow {
   constructor(
     readonly file: string,
     windowBytes: number,
+    disk: Disk = systemDisk,
   ) {
-    this.bytes = Buffer.allocUnsafe(windowBytes);
     try {
-      this.fd = fs.openSync(file, 'r');
+      this.open = disk.open(file, 'read');
+      this.bytes = Buffer.allocUnsafe(Math.min(windowBytes, Math.max(this.open.size(), windowBytesMin)));
     } catch (error) {
       throw diskError('Opening', file, error);
     }
@@ -32,7 +35,7 @@ export class FileWindow {
     this.base += at;
     const kept = this.filled - at;
     // A damaged length must not cost what it claims, only what the file has.
-    if (length > this.bytes.length && this.base + length <= fs.fstatSync(this.fd).size) {
+    if (length > this.bytes.length && this.base + length <= this.open.size()) {
       const larger = Buffer.allocUnsafe(Math.max(length, this.bytes.length * 2));
       this.bytes.copy(larger, 0, at, this.filled);
       this.bytes = larger;
@@ -50,13 +53,7 @@ export class FileWindow {
 
   private read(): number {
     try {
-      return fs.readSync(
-        this.fd,
-        this.bytes,
-        this.filled,
-        this.bytes.length - this.filled,
-        this.base + this.filled,
-      );
+      return this.open.read(this.bytes, this.filled, this.base + this.filled);
     } catch (error) {
       throw diskError('Reading', this.file, error);
     }
@@ -96,6 +93,6 @@ export class FileWindow {
   }
 
   close(): void {
-    fs.closeSync(this.fd);
+    this.open.closeNow();
   }
 }

@@ -1,6 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { syncFolderNow } from '@/server/runtime/durable-file';
+import { systemDisk, withFile, type Disk } from './disk';
 import { diskError, StorageError } from './errors';
 
 /**
@@ -52,9 +53,9 @@ function fromHex(text: string): bigint {
   return BigInt.asIntN(64, BigInt(`0x${text}`));
 }
 
-function names(folder: string): string[] {
+function names(folder: string, disk: Disk): string[] {
   try {
-    return fs.readdirSync(folder);
+    return disk.list(folder);
   } catch (error) {
     throw diskError('Listing', folder, error);
   }
@@ -64,8 +65,8 @@ const byZxid = (left: DataFile, right: DataFile): number =>
   left.zxid < right.zxid ? -1 : left.zxid > right.zxid ? 1 : 0;
 
 /** Logs, oldest first; other names are left alone. */
-export function listLogs(logDir: string): DataFile[] {
-  return names(logDir)
+export function listLogs(logDir: string, disk: Disk = systemDisk): DataFile[] {
+  return names(logDir, disk)
     .flatMap((name) => {
       const match = logPattern.exec(name);
       return match === null ? [] : [{ path: path.join(logDir, name), zxid: fromHex(match[1]!) }];
@@ -74,8 +75,8 @@ export function listLogs(logDir: string): DataFile[] {
 }
 
 /** Snapshots, oldest first. */
-export function listSnapshots(snapDir: string): SnapshotFile[] {
-  return names(snapDir)
+export function listSnapshots(snapDir: string, disk: Disk = systemDisk): SnapshotFile[] {
+  return names(snapDir, disk)
     .flatMap((name) => {
       const match = snapshotPattern.exec(name);
       if (match === null) return [];
@@ -148,22 +149,29 @@ export function openFolders(dataDir: string, dataLogDir: string, autocreate: boo
 }
 
 /** Removes what a crash left of a snapshot being written. */
-export function removeUnfinished(snapDir: string): void {
-  for (const name of names(snapDir)) {
-    if (unfinishedPattern.test(name)) fs.rmSync(path.join(snapDir, name), { force: true });
+export function removeUnfinished(snapDir: string, disk: Disk = systemDisk): void {
+  for (const name of names(snapDir, disk)) {
+    if (unfinishedPattern.test(name)) disk.remove(path.join(snapDir, name));
   }
 }
 
 /** Ends a file at `bytes`, on disk too; `what` begins the sentence of a failure. */
-export function cutFile(file: string, bytes: number, what: string): void {
+export function cutFile(file: string, bytes: number, what: string, disk: Disk): void {
   try {
-    const fd = fs.openSync(file, 'r+');
-    try {
-      fs.ftruncateSync(fd, bytes);
-      fs.fsyncSync(fd);
-    } finally {
-      fs.closeSync(fd);
-    }
+    withFile(disk, file, 'update', (open) => {
+      open.resize(bytes);
+      open.syncNow();
+    });
+  } catch (error) {
+    throw diskError(what, file, error);
+  }
+}
+
+/** Removes a file so that no power loss brings it back; `what` begins the sentence of a failure. */
+export function removeFile(file: string, what: string, disk: Disk): void {
+  try {
+    disk.remove(file);
+    disk.syncFolderNow(path.dirname(file));
   } catch (error) {
     throw diskError(what, file, error);
   }

@@ -1,5 +1,5 @@
-import fs from 'node:fs';
 import { fileHeaderBytes } from '@/lib/protocol/txn';
+import { writeWhole, type Disk, type DiskFile, type Done } from './disk';
 import { diskError } from './errors';
 
 /**
@@ -8,18 +8,16 @@ import { diskError } from './errors';
  * Measured on this project's machine (ext4, 1.2 KB, one write outstanding, median): one positioned write through a
  * descriptor opened with O_DSYNC 0.13 ms and 79 µs of CPU; write into the page cache and fdatasync on the thread pool
  * 0.14 ms and 94 µs; both on the pool 0.16 ms and 129 µs. One system call on the pool wins, so Linux uses O_DSYNC; elsewhere
- * (macOS flushes the drive's cache only in libuv's fdatasync) it is write, then fdatasync. Writing over bytes that are
+ * it is write, then fdatasync. Writing over bytes that are
  * already allocated spares the journal commit: 0.18 instead of 0.30 ms for batches of 70 KB, see `zeroAhead`.
  */
-const hasDurableWrites = process.platform === 'linux';
 
 /** Apache extends a file when less than this is left of it. */
 const roomBytesMin = 4096;
 
-/** How far real zeros are kept ahead of the entries, and how many are written at a time. */
-const zeroAheadBytes = 4 << 20;
-const zeroStepBytes = 2 << 20;
-const zeros = Buffer.alloc(zeroStepBytes);
+/** How many steps of real zeros are kept ahead of the entries. */
+const zeroStepsAhead = 2;
+let zeros = Buffer.alloc(0);
 
 export class LogFile {
   /** Where the next write goes. */
@@ -33,21 +31,21 @@ export class LogFile {
 
   private constructor(
     readonly path: string,
-    private readonly fd: number,
-    private readonly zeroFd: number,
+    private readonly disk: Disk,
+    private readonly file: DiskFile,
+    /** The same file, opened for writes that do not sync. */
+    private readonly zeroFile: DiskFile,
     private readonly forceSync: boolean,
     private readonly preAllocBytes: number,
   ) {
-    this.canZero = forceSync && preAllocBytes >= zeroAheadBytes;
+    this.canZero = forceSync && preAllocBytes >= zeroStepsAhead * disk.zeroStepBytes;
   }
 
   /** Creates the file; one of that name must not exist. */
-  static create(path: string, forceSync: boolean, preAllocBytes: number): LogFile {
-    const { O_CREAT, O_EXCL, O_WRONLY, O_DSYNC } = fs.constants;
-    const durable = forceSync && hasDurableWrites ? O_DSYNC : 0;
+  static create(disk: Disk, path: string, forceSync: boolean, preAllocBytes: number): LogFile {
     try {
-      const fd = fs.openSync(path, O_CREAT | O_EXCL | O_WRONLY | durable, 0o644);
-      return new LogFile(path, fd, fs.openSync(path, 'r+'), forceSync, preAllocBytes);
+      const file = disk.open(path, forceSync && disk.hasDurableWrites ? 'createDurable' : 'create');
+      return new LogFile(path, disk, file, disk.open(path, 'update'), forceSync, preAllocBytes);
     } catch (error) {
       throw diskError('Creating the transaction log', path, error);
     }
@@ -58,20 +56,19 @@ export class LogFile {
     if (this.preAllocBytes <= 0 || end + roomBytesMin < this.size) return;
     const next = this.size + this.preAllocBytes;
     this.size = end + roomBytesMin < next ? next : end + 2 * this.preAllocBytes - (end % this.preAllocBytes);
-    fs.ftruncateSync(this.fd, this.size);
+    this.file.resize(this.size);
   }
 
   /** Appends `bytes`, which must stay unchanged until `done`: by then they are on disk (unless forceSync is off). */
-  append(bytes: Buffer, done: (error: Error | null) => void): void {
+  append(bytes: Buffer, done: Done): void {
     const at = this.position;
     const end = at + bytes.length;
     const fail = (error: unknown): void => done(diskError('Writing the transaction log', this.path, error));
-    const write = (from: number): void => {
-      fs.write(this.fd, bytes, from, bytes.length - from, at + from, (error, written) => {
+    const write = (): void => {
+      writeWhole(this.file, bytes, at, (error) => {
         if (error) return fail(error);
-        if (from + written < bytes.length) return write(from + written);
-        if (!this.forceSync || hasDurableWrites) return done(null);
-        fs.fdatasync(this.fd, (syncError) => (syncError ? fail(syncError) : done(null)));
+        if (!this.forceSync || this.disk.hasDurableWrites) return done(null);
+        this.file.sync((syncError) => (syncError ? fail(syncError) : done(null)));
       });
     };
     try {
@@ -81,8 +78,8 @@ export class LogFile {
     }
     this.position = end;
     // Zeros still on their way must never land on top of entries.
-    if (this.zeroing !== null && end > this.zeroedTo) void this.zeroing.then(() => write(0));
-    else write(0);
+    if (this.zeroing !== null && end > this.zeroedTo) void this.zeroing.then(write);
+    else write();
     this.zeroAhead();
   }
 
@@ -92,8 +89,10 @@ export class LogFile {
    */
   private zeroAhead(): void {
     if (!this.canZero || this.zeroing !== null) return;
+    const { zeroStepBytes } = this.disk;
     const from = Math.max(this.zeroedTo, this.position + roomBytesMin);
-    if (from - this.position >= zeroAheadBytes || from + zeroStepBytes > this.size) return;
+    if (from - this.position >= zeroStepsAhead * zeroStepBytes || from + zeroStepBytes > this.size) return;
+    if (zeros.length !== zeroStepBytes) zeros = Buffer.alloc(zeroStepBytes);
     this.zeroedTo = from;
     this.zeroing = new Promise((resolve) => {
       const settle = (error: Error | null): void => {
@@ -102,9 +101,7 @@ export class LogFile {
         this.zeroing = null;
         resolve();
       };
-      fs.write(this.zeroFd, zeros, 0, zeroStepBytes, from, (error) =>
-        error ? settle(error) : fs.fdatasync(this.zeroFd, settle),
-      );
+      this.zeroFile.write(zeros, from, (error) => (error ? settle(error) : this.zeroFile.sync(settle)));
     });
   }
 
@@ -112,7 +109,7 @@ export class LogFile {
   async close(): Promise<void> {
     await this.zeroing;
     await Promise.all(
-      [this.fd, this.zeroFd].map((fd) => new Promise<void>((resolve) => fs.close(fd, () => resolve()))),
+      [this.file, this.zeroFile].map((file) => new Promise<void>((resolve) => file.close(() => resolve()))),
     );
   }
 }

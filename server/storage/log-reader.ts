@@ -1,5 +1,6 @@
 import { fileHeaderBytes, txnHeaderBytes } from '@/lib/protocol/txn';
 import { adler32 } from './adler32';
+import { systemDisk, type Disk } from './disk';
 import { StorageError } from './errors';
 import { FileWindow } from './file-window';
 import { entryHeadBytes, entryMarker, logHeader, zxidOffsetInPayload } from './log-format';
@@ -48,8 +49,9 @@ export function readLog(
   file: string,
   visit: (payload: Buffer, zxid: bigint, endOffset: number) => void,
   isNewest = false,
+  disk: Disk = systemDisk,
 ): LogEnd {
-  const window = new FileWindow(file, windowBytes);
+  const window = new FileWindow(file, windowBytes, disk);
   try {
     const header = readHeader(window, isNewest);
     if (header !== 'whole') {
@@ -108,7 +110,10 @@ function readEntries(
     at = start;
     const end = at + entryHeadBytes + length;
     if (window.bytes[end] !== entryMarker) return endOfLog(window, position, markerOffset);
-    if (BigInt(adler32(window.bytes, at + entryHeadBytes, end)) !== crc) {
+    const summed = BigInt(adler32(window.bytes, at + entryHeadBytes, end));
+    if (summed !== crc) {
+      if (isNewest && isTornChecksum(window, position.offset, crc, summed))
+        return { entries, repeats, offset: position.offset, isTorn: true, isGuess: true };
       return unreadable(window, position, markerOffset, 'its checksum does not match its bytes');
     }
     if (length < txnHeaderBytes)
@@ -164,6 +169,14 @@ function isTornBatch(window: FileWindow, offset: number, markerOffset: number): 
     from = to;
   }
   return false;
+}
+
+/** Whether a sector ends inside the checksum at `offset`, and only its part before that end is still zeros. */
+function isTornChecksum(window: FileWindow, offset: number, stored: bigint, summed: bigint): boolean {
+  const before = sectorBytes - (offset % sectorBytes);
+  if (before >= zerosOfNoEntry || stored !== BigInt.asUintN(8 * (zerosOfNoEntry - before), summed))
+    return false;
+  return window.lastNonZeroFrom(offset) - offset < tornBytesMax;
 }
 
 /**

@@ -1,9 +1,9 @@
 import path from 'node:path';
 import { assert } from '@/lib/base/assert';
 import { JuteWriter } from '@/lib/jute/writer';
-import { syncFolder } from '@/server/runtime/durable-file';
 import { adler32 } from './adler32';
 import type { TxnLog } from './contract';
+import { systemDisk, type Disk } from './disk';
 import { diskError } from './errors';
 import { logFileName } from './files';
 import { LogFile } from './log-file';
@@ -72,7 +72,10 @@ export class LogWriter implements TxnLog {
   private whenIdle: (() => void) | null = null;
   private readonly waiting: { left: number; readonly done: () => void }[] = [];
 
-  constructor(private readonly options: LogWriterOptions) {
+  constructor(
+    private readonly options: LogWriterOptions,
+    private readonly disk: Disk = systemDisk,
+  ) {
     this.filling = this.newBatch();
   }
 
@@ -115,14 +118,14 @@ export class LogWriter implements TxnLog {
     writer.byte(entryMarker);
     if (this.filling.entries === 0) {
       this.filling.firstZxid = zxid;
-      this.filling.firstMs = performance.now();
+      this.filling.firstMs = this.disk.nowMs();
     }
     this.filling.lastZxid = zxid;
     this.filling.entries += 1;
     this.pending += 1;
     if (this.isWriting || this.isScheduled || this.hasFailed) return;
     this.isScheduled = true;
-    setImmediate(() => {
+    this.disk.after(0, () => {
       this.isScheduled = false;
       this.writeNext();
     });
@@ -149,13 +152,14 @@ export class LogWriter implements TxnLog {
       return;
     }
     this.isWriting = true;
-    const startedMs = performance.now();
+    const startedMs = this.disk.nowMs();
     const finish = (error: Error | null): void => {
       if (error) return this.fail(error);
-      this.committed(batch, startedMs, performance.now());
+      this.committed(batch, startedMs, this.disk.nowMs());
     };
     const delayMs = this.options.delayMs?.() ?? 0;
-    const done = delayMs === 0 ? finish : (error: Error | null) => void setTimeout(finish, delayMs, error);
+    const done =
+      delayMs === 0 ? finish : (error: Error | null) => this.disk.after(delayMs, () => finish(error));
     if (!batch.startsFile) return this.file!.append(batch.writer.view(), done);
     this.startFile(batch, done);
   }
@@ -165,14 +169,19 @@ export class LogWriter implements TxnLog {
     const { logDir, forceSync, preAllocBytes } = this.options;
     const before = this.file;
     try {
-      this.file = LogFile.create(path.join(logDir, logFileName(batch.firstZxid)), forceSync, preAllocBytes);
+      this.file = LogFile.create(
+        this.disk,
+        path.join(logDir, logFileName(batch.firstZxid)),
+        forceSync,
+        preAllocBytes,
+      );
     } catch (error) {
       return done(error as Error);
     }
     void before?.close();
     this.file.append(batch.writer.view(), (error) => {
       if (error || !forceSync) return done(error);
-      syncFolder(logDir, (folderError) =>
+      this.disk.syncFolder(logDir, (folderError) =>
         done(folderError === null ? null : diskError('Syncing the folder', logDir, folderError)),
       );
     });
@@ -199,7 +208,7 @@ export class LogWriter implements TxnLog {
 
   /** Calls `done`, in a later event, once every entry sealed by now is on disk and `onSynced` has said so. */
   whenSynced(done: () => void): void {
-    if (this.pending === 0) setImmediate(() => !this.hasFailed && done());
+    if (this.pending === 0) this.disk.after(0, () => !this.hasFailed && done());
     else this.waiting.push({ left: this.pending, done });
   }
 

@@ -1,3 +1,4 @@
+import { systemDisk, type Disk } from './disk';
 import { StorageError } from './errors';
 import { listLogs } from './files';
 import { readLog } from './log-reader';
@@ -22,8 +23,9 @@ export function readLoggedAfter(
   after: bigint,
   synced: bigint,
   bytesMax: number,
+  disk: Disk = systemDisk,
 ): LoggedEntry[] | null {
-  const logs = listLogs(logDir);
+  const logs = listLogs(logDir, disk);
   const first = logs.findLastIndex((log) => log.zxid <= after);
   if (first < 0) return null;
   const found: LoggedEntry[] = [];
@@ -41,7 +43,7 @@ export function readLoggedAfter(
   };
   for (const log of logs.slice(first)) {
     try {
-      readLog(log.path, visit, true);
+      readLog(log.path, visit, true, disk);
     } catch (error) {
       // What is being written at this moment does not read; it is behind `synced`.
       if (error instanceof Enough || (error instanceof StorageError && last === synced)) break;

@@ -1,4 +1,4 @@
-import fs from 'node:fs';
+import { systemDisk, withFile, type Disk } from './disk';
 import { diskError } from './errors';
 import { listLogs, listSnapshots, type DataFile, type Folders, type SnapshotFile } from './files';
 import { snappyMagic } from './snappy';
@@ -14,40 +14,43 @@ import { endMark } from './snapshot-format';
 const marks = { none: endMark, gz: Buffer.from([0x1f, 0x8b]), snappy: snappyMagic };
 
 /** Apache's test of a snapshot that was written to its end, without reading it all. */
-export function looksWhole(snapshot: SnapshotFile): boolean {
-  const fd = fs.openSync(snapshot.path, 'r');
-  try {
-    const { size } = fs.fstatSync(fd);
+export function looksWhole(snapshot: SnapshotFile, disk: Disk = systemDisk): boolean {
+  return withFile(disk, snapshot.path, 'read', (file) => {
+    const size = file.size();
     const { length } = marks[snapshot.compression];
     if (size < 10) return false;
     const bytes = Buffer.alloc(length);
-    fs.readSync(fd, bytes, 0, length, snapshot.compression === 'none' ? size - length : 0);
+    file.read(bytes, 0, snapshot.compression === 'none' ? size - length : 0);
     return bytes.equals(marks[snapshot.compression]);
-  } finally {
-    fs.closeSync(fd);
-  }
+  });
 }
 
 /** What nothing needs that starts from one of `kept` (oldest first): older snapshots, and logs that end before the first of them. */
-export function purgeable(folders: Folders, kept: readonly SnapshotFile[]): DataFile[] {
+export function purgeable(
+  folders: Folders,
+  kept: readonly SnapshotFile[],
+  disk: Disk = systemDisk,
+): DataFile[] {
   const oldest = kept[0]?.zxid;
   if (oldest === undefined) return [];
-  const logs = listLogs(folders.logDir);
+  const logs = listLogs(folders.logDir, disk);
   const firstLogKept = logs.findLastIndex((log) => log.zxid <= oldest);
   return [
     ...logs.slice(0, Math.max(firstLogKept, 0)),
-    ...listSnapshots(folders.snapDir).filter((snapshot) => snapshot.zxid < oldest),
+    ...listSnapshots(folders.snapDir, disk).filter((snapshot) => snapshot.zxid < oldest),
   ];
 }
 
 /** Keeps the newest `retainCount` (3 or more) whole snapshots; returns the paths removed, oldest first. */
-export function purge(folders: Folders, retainCount: number): string[] {
-  const kept = listSnapshots(folders.snapDir).filter(looksWhole).slice(-retainCount);
+export function purge(folders: Folders, retainCount: number, disk: Disk = systemDisk): string[] {
+  const kept = listSnapshots(folders.snapDir, disk)
+    .filter((snapshot) => looksWhole(snapshot, disk))
+    .slice(-retainCount);
   if (kept.length < retainCount) return [];
-  const removed = purgeable(folders, kept);
+  const removed = purgeable(folders, kept, disk);
   for (const file of removed) {
     try {
-      fs.rmSync(file.path, { force: true });
+      disk.remove(file.path);
     } catch (error) {
       throw diskError('Purging', file.path, error);
     }

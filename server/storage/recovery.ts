@@ -1,9 +1,9 @@
-import fs from 'node:fs';
 import path from 'node:path';
 import { formatZxid, zxidNone } from '@/lib/protocol/zxid';
 import type { Replayable, Snapshotable } from './contract';
+import { readFrom, withFile, type Disk } from './disk';
 import { diskError, StorageError } from './errors';
-import { listLogs, listSnapshots, type DataFile, type Folders, cutFile } from './files';
+import { listLogs, listSnapshots, type DataFile, type Folders, cutFile, removeFile } from './files';
 import { describeJump, Jumps, type Jump } from './jumps';
 import { entryStart } from './log-format';
 import { readLog, type LogEnd } from './log-reader';
@@ -16,6 +16,7 @@ import { readSnapshot, SnapshotDamage } from './snapshot-reader';
  */
 
 export interface RecoveryOptions extends Folders {
+  readonly disk: Disk;
   /** snapshot.trust.empty: logs without any snapshot are taken to begin with an empty tree. */
   readonly trustEmpty: boolean;
   /** db.autocreate: a folder without any data is taken for a new server's. */
@@ -42,13 +43,14 @@ export async function recover(
   state: Snapshotable & Replayable,
   options: RecoveryOptions,
 ): Promise<Recovered> {
-  const startedMs = performance.now();
+  const startedMs = options.disk.nowMs();
   const snapshotZxid = await restoreNewest(state, options);
-  const logs = listLogs(options.logDir);
+  const logs = listLogs(options.logDir, options.disk);
+  syncFound(logs.at(-1), options);
   const isSaidToBeNew = takeInitializeFile(options);
   let from = snapshotZxid ?? 0n;
   if (snapshotZxid === null) {
-    const written = logs.find((log) => readLog(log.path, () => {}).entries > 0);
+    const written = logs.find((log) => readLog(log.path, () => {}, false, options.disk).entries > 0);
     if (written !== undefined && !options.trustEmpty) {
       throw new StorageError(
         `${options.snapDir} holds no snapshot, but ${written.path} holds transactions: a snapshot is missing. Restore it from a copy; if the log really begins with the first transaction ever (data of ZooKeeper 3.4), start once with -Dzookeeper.snapshot.trust.empty=true.`,
@@ -57,19 +59,34 @@ export async function recover(
     if (written === undefined && !isSaidToBeNew) from = zxidOfNothing(options);
     state.beginRestore().finish(from);
   }
-  const replayStartedMs = performance.now();
+  const replayStartedMs = options.disk.nowMs();
   const replayed = replayOrFault(state, logs, from, options);
   if (typeof replayed === 'string') return startWithout(state, replayed, options, startedMs);
   const { zxid, txnCount, hole } = replayed;
   if (hole !== null) return startWithout(state, faultOf(hole, options), options, startedMs);
-  removeEmptyLogs(logs, zxid);
+  removeEmptyLogs(logs, zxid, options.disk);
   return {
     zxid,
     snapshotZxid,
     snapshotMs: replayStartedMs - startedMs,
     txnCount,
-    txnMs: performance.now() - replayStartedMs,
+    txnMs: options.disk.nowMs() - replayStartedMs,
   };
+}
+
+/** A killed server leaves bytes and names that only the system's cache has. They must be on disk before anything builds on them. */
+function syncFound(newest: DataFile | undefined, { disk, snapDir, logDir }: RecoveryOptions): void {
+  try {
+    if (newest !== undefined) disk.syncFileNow(newest.path);
+    disk.syncFolderNow(logDir);
+  } catch (error) {
+    throw diskError('Syncing the transaction logs in', logDir, error);
+  }
+  try {
+    if (snapDir !== logDir) disk.syncFolderNow(snapDir);
+  } catch (error) {
+    throw diskError('Syncing the folder', snapDir, error);
+  }
 }
 
 const initializeFile = ({ logDir }: Folders): string => path.join(path.dirname(logDir), 'initialize');
@@ -79,14 +96,10 @@ const initializeFile = ({ logDir }: Folders): string => path.join(path.dirname(l
  * it is new, by a file `initialize` beside version-2. It serves one start, of whatever data: it would say the same of data
  * that are lost later.
  */
-function takeInitializeFile(folders: Folders): boolean {
-  const file = initializeFile(folders);
-  if (!fs.existsSync(file)) return false;
-  try {
-    fs.rmSync(file);
-  } catch (error) {
-    throw diskError('Removing', file, error);
-  }
+function takeInitializeFile(options: RecoveryOptions): boolean {
+  const file = initializeFile(options);
+  if (!options.disk.exists(file)) return false;
+  removeFile(file, 'Removing', options.disk);
   return true;
 }
 
@@ -103,10 +116,10 @@ function zxidOfNothing(options: RecoveryOptions): bigint {
 }
 
 async function restoreNewest(state: Snapshotable, options: RecoveryOptions): Promise<bigint | null> {
-  const snapshots = listSnapshots(options.snapDir).reverse();
+  const snapshots = listSnapshots(options.snapDir, options.disk).reverse();
   for (const snapshot of snapshots.slice(0, snapshotsTriedMax)) {
     try {
-      await readSnapshot(snapshot, state.beginRestore());
+      await readSnapshot(snapshot, state.beginRestore(), { disk: options.disk });
       return snapshot.zxid;
     } catch (error) {
       if (!(error instanceof SnapshotDamage)) throw error;
@@ -152,7 +165,7 @@ function startWithout(
 ): Recovered {
   options.warn(`${fault} This member has no vote until a leader has sent it the whole tree.`);
   state.beginRestore().finish(zxidNone);
-  const snapshotMs = performance.now() - startedMs;
+  const snapshotMs = options.disk.nowMs() - startedMs;
   return { zxid: zxidNone, snapshotZxid: null, snapshotMs, txnCount: 0, txnMs: 0 };
 }
 
@@ -160,9 +173,10 @@ function replayLogs(
   state: Replayable,
   logs: readonly DataFile[],
   from: bigint,
-  { warn, snapDir }: RecoveryOptions,
+  options: RecoveryOptions,
 ): { zxid: bigint; txnCount: number; hole: Jump | null } {
-  const jumps = new Jumps(state, listSnapshots(snapDir));
+  const { warn, snapDir, disk } = options;
+  const jumps = new Jumps(state, listSnapshots(snapDir, disk));
   const first = logs.findLastIndex((log) => log.zxid <= from + 1n);
   let last = from;
   let txnCount = 0;
@@ -182,13 +196,14 @@ function replayLogs(
         txnCount += 1;
       },
       log === logs.at(-1),
+      disk,
     );
     if (end.repeats > 0) {
       warn(
         `${log.path} holds ${end.repeats} transactions twice, as Apache's followers write them; once is enough.`,
       );
     }
-    if (end.isTorn) dropTornEnd(log, end, log === logs.at(-1), warn);
+    if (end.isTorn) dropTornEnd(log, end, log === logs.at(-1), options);
   }
   const hole = jumps.hole();
   if (hole === null) warnOfSkips(jumps.skips(), warn);
@@ -203,20 +218,21 @@ function warnOfSkips(skips: readonly Jump[], warn: (sentence: string) => void): 
 }
 
 /** Says what is dropped; in the newest file it goes, before a later file makes this one's end look like a loss. */
-function dropTornEnd(log: DataFile, end: LogEnd, isNewest: boolean, warn: (sentence: string) => void): void {
-  const copy = isNewest && end.isGuess ? setAside(log, end.offset) : null;
-  if (isNewest && end.entries > 0) cutFile(log.path, end.offset, 'Cutting off the torn end of');
+function dropTornEnd(log: DataFile, end: LogEnd, isNewest: boolean, { warn, disk }: RecoveryOptions): void {
+  const copy = isNewest && end.isGuess ? setAside(log, end.offset, disk) : null;
+  if (isNewest && end.entries > 0) cutFile(log.path, end.offset, 'Cutting off the torn end of', disk);
   warn(
     `${log.path} ends in a transaction that was cut off at offset ${end.offset} and never acknowledged; it is dropped, and all behind it${copy === null ? '' : ` (${copy} keeps it)`}.`,
   );
 }
 
 /** Keeps what a torn end holds under a name that no server reads; returns the path. */
-function setAside(log: DataFile, offset: number): string {
+function setAside(log: DataFile, offset: number, disk: Disk): string {
   const copy = path.join(path.dirname(log.path), `torn.${path.basename(log.path)}.${offset}`);
   try {
-    const bytes = fs.readFileSync(log.path).subarray(offset);
-    fs.writeFileSync(copy, bytes.subarray(0, bytes.findLastIndex((byte) => byte !== 0) + 1));
+    const bytes = readFrom(disk, log.path, offset);
+    const torn = bytes.subarray(0, bytes.findLastIndex((byte) => byte !== 0) + 1);
+    withFile(disk, copy, 'replace', (file) => file.writeNow(torn));
   } catch (error) {
     throw diskError('Keeping the torn end of the log as', copy, error);
   }
@@ -240,13 +256,7 @@ function checkOrder(log: DataFile, before: bigint | null, zxid: bigint, last: bi
 }
 
 /** A file named after a transaction that was never completed would be in the way of the next one of that zxid. */
-function removeEmptyLogs(logs: readonly DataFile[], last: bigint): void {
-  for (const log of logs) {
-    if (log.zxid <= last) continue;
-    try {
-      fs.rmSync(log.path);
-    } catch (error) {
-      throw diskError('Removing the empty transaction log', log.path, error);
-    }
-  }
+function removeEmptyLogs(logs: readonly DataFile[], last: bigint, disk: Disk): void {
+  for (const log of logs)
+    if (log.zxid > last) removeFile(log.path, 'Removing the empty transaction log', disk);
 }

@@ -1,4 +1,4 @@
-import fs from 'node:fs';
+import { pipeline, Readable } from 'node:stream';
 import { createGunzip } from 'node:zlib';
 import { AssertionFailure } from '@/lib/base/assert';
 import { JuteError } from '@/lib/jute/error';
@@ -6,6 +6,7 @@ import { JuteReader } from '@/lib/jute/reader';
 import { aclList, statPersistedBytes } from '@/lib/protocol/data';
 import { adler32 } from './adler32';
 import type { SnapshotSink } from './contract';
+import { systemDisk, type Disk } from './disk';
 import { diskError, StorageError } from './errors';
 import type { SnapshotFile } from './files';
 import { snappyChunks } from './snappy';
@@ -16,14 +17,14 @@ import { digestVersion, endMark, sealBytes, snapshotHeader } from './snapshot-fo
  * chunks of several megabytes with plain index arithmetic, and the checksum runs over whole chunks.
  */
 
-const chunkBytes = 4 << 20;
+const chunkBytes = 2 << 20;
 
 /** A damaged snapshot: recovery tries an older one. Its message names file and reason. */
 export class SnapshotDamage extends StorageError {}
 
 /** Bytes of the file, uncompressed, through one buffer that is refilled. */
 class SnapshotSource {
-  bytes = Buffer.allocUnsafe(chunkBytes);
+  bytes = Buffer.alloc(0);
   filled = 0;
   at = 0;
   private adler = 1;
@@ -42,20 +43,18 @@ class SnapshotSource {
     while (this.available < length) {
       const next = await this.chunks.next();
       if (next.done) return false;
-      this.append(next.value, length);
+      this.append(next.value);
     }
     return true;
   }
 
-  private append(chunk: Buffer, length: number): void {
+  private append(chunk: Buffer): void {
     if (this.filled + chunk.length > this.bytes.length) {
       this.sum();
       const kept = this.filled - this.at;
-      // As much as came, and some ahead: a damaged length must not cost what it claims.
+      // Twice what came: a damaged length must not cost what it claims.
       const there = kept + chunk.length;
-      const ahead = Math.min(length, 2 * this.bytes.length);
-      const capacity = there > this.bytes.length ? Math.max(there, ahead) : this.bytes.length;
-      const target = capacity > this.bytes.length ? Buffer.allocUnsafe(capacity) : this.bytes;
+      const target = there > this.bytes.length ? Buffer.allocUnsafe(2 * there) : this.bytes;
       this.bytes.copy(target, 0, this.at, this.filled);
       this.bytes = target;
       this.filled = kept;
@@ -77,43 +76,56 @@ class SnapshotSource {
   }
 }
 
-async function* fileChunks(file: string, pause?: () => Promise<void>): AsyncGenerator<Buffer> {
-  const fd = fs.openSync(file, 'r');
+export interface SnapshotReadOptions {
+  readonly disk?: Disk;
+  /** Lets others work between two pieces of the file. */
+  readonly pause?: () => Promise<void>;
+}
+
+/** Each chunk is valid until the next one is asked for. */
+async function* fileChunks(
+  path: string,
+  { disk = systemDisk, pause }: SnapshotReadOptions,
+): AsyncGenerator<Buffer> {
+  const file = disk.open(path, 'read');
   try {
-    const chunk = Buffer.allocUnsafe(chunkBytes >> 1);
-    for (;;) {
-      const read = fs.readSync(fd, chunk, 0, chunk.length, null);
+    const chunk = Buffer.allocUnsafe(Math.min(file.size() + 1, chunkBytes));
+    for (let position = 0; ;) {
+      const read = file.read(chunk, 0, position);
       if (read === 0) return;
+      position += read;
       yield chunk.subarray(0, read);
       await pause?.();
     }
   } finally {
-    fs.closeSync(fd);
+    file.closeNow();
   }
 }
 
-function gzipChunks(file: string): AsyncIterator<Buffer> {
-  const stream = fs.createReadStream(file, { highWaterMark: 1 << 20 });
-  const gunzip = createGunzip({ chunkSize: 1 << 20 });
-  stream.on('error', (error) => gunzip.destroy(error));
-  return stream.pipe(gunzip)[Symbol.asyncIterator]() as AsyncIterator<Buffer>;
+async function* copies(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
+  for await (const chunk of chunks) yield Buffer.from(chunk);
 }
 
-function chunksOf({ path, compression }: SnapshotFile, pause?: () => Promise<void>): AsyncIterator<Buffer> {
-  if (compression === 'gz') return gzipChunks(path);
-  return compression === 'snappy' ? snappyChunks(fileChunks(path)) : fileChunks(path, pause);
+function gzipChunks(packed: AsyncIterable<Buffer>): AsyncIterator<Buffer> {
+  const source = Readable.from(copies(packed), { objectMode: false });
+  // The iterator throws the errors of both streams.
+  const gunzip = pipeline(source, createGunzip({ chunkSize: 1 << 20 }), () => {});
+  return gunzip[Symbol.asyncIterator]() as AsyncIterator<Buffer>;
 }
 
-/**
- * Reads the whole file; throws SnapshotDamage where it is not what a snapshot must be. `pause` lets others work between two pieces of a file
- * that is not compressed.
- */
+function unpacked(chunks: AsyncGenerator<Buffer>, { compression }: SnapshotFile): AsyncIterator<Buffer> {
+  if (compression === 'gz') return gzipChunks(chunks);
+  return compression === 'snappy' ? snappyChunks(chunks) : chunks;
+}
+
+/** Reads the whole file; throws SnapshotDamage where it is not what a snapshot must be. */
 export async function readSnapshot(
   file: SnapshotFile,
   sink: SnapshotSink,
-  pause?: () => Promise<void>,
+  options: SnapshotReadOptions = {},
 ): Promise<void> {
-  const source = new SnapshotSource(chunksOf(file, pause));
+  const chunks = fileChunks(file.path, options);
+  const source = new SnapshotSource(unpacked(chunks, file));
   try {
     await readHeader(source);
     await readSessions(source, sink);
@@ -129,6 +141,8 @@ export async function readSnapshot(
     const reason =
       error instanceof JuteError ? `a record is cut or wrong: ${error.message}` : (error as Error).message;
     throw new SnapshotDamage(`${file.path} is damaged: ${reason}`, { cause: error });
+  } finally {
+    await chunks.return(null);
   }
   sink.finish(file.zxid);
 }

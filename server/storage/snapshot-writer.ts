@@ -1,11 +1,8 @@
-import fs from 'node:fs';
 import path from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
-import { promisify } from 'node:util';
 import { JuteWriter } from '@/lib/jute/writer';
-import { moveFile, syncFolder } from '@/server/runtime/durable-file';
 import { adler32 } from './adler32';
 import type { SnapshotCursor } from './contract';
+import { systemDisk, whenDone, writeWhole, type Disk, type DiskFile } from './disk';
 import { diskError, StorageError } from './errors';
 import { snapshotFileName, unfinishedSnapshotName, type SnapshotCompression } from './files';
 import { compressorFor, type Compressor } from './snapshot-compression';
@@ -33,23 +30,16 @@ const sliceBytesMax = 512 << 10;
 const syncEveryBytes = 1 << 20;
 const pauseAfterSyncMs = 5;
 
-const write = promisify(fs.write) as (
-  fd: number,
-  bytes: Buffer,
-  offset: number,
-  length: number,
-) => Promise<{ bytesWritten: number }>;
-const fdatasync = promisify(fs.fdatasync);
-const syncFolderDone = promisify(syncFolder);
-
 /** Where bytes go: checksummed here, compressed or not on the way to the file. */
 class SnapshotSinkFile {
   private adler = 1;
+  private position = 0;
   private sinceSync = 0;
   private readonly compressor: Compressor | null;
 
   constructor(
-    private readonly fd: number,
+    readonly disk: Disk,
+    private readonly file: DiskFile,
     compression: SnapshotCompression,
     private readonly isUrgent: boolean,
   ) {
@@ -75,24 +65,23 @@ class SnapshotSinkFile {
   }
 
   private async writeAll(bytes: Buffer): Promise<void> {
-    for (let from = 0; from < bytes.length;) {
-      const { bytesWritten } = await write(this.fd, bytes, from, bytes.length - from);
-      from += bytesWritten;
-    }
+    await whenDone((done) => writeWhole(this.file, bytes, this.position, done));
+    this.position += bytes.length;
     this.sinceSync += bytes.length;
     if (this.sinceSync < syncEveryBytes) return;
     this.sinceSync = 0;
-    await fdatasync(this.fd);
-    if (!this.isUrgent) await sleep(pauseAfterSyncMs);
+    await whenDone((done) => this.file.sync(done));
+    if (!this.isUrgent) await new Promise<void>((resolve) => this.disk.after(pauseAfterSyncMs, resolve));
   }
 
   async finish(): Promise<void> {
     if (this.compressor !== null) for (const chunk of await this.compressor.end()) await this.writeAll(chunk);
-    await promisify(fs.fsync)(this.fd);
+    await whenDone((done) => this.file.sync(done));
   }
 }
 
 export interface SnapshotWriteOptions {
+  readonly disk?: Disk;
   readonly snapDir: string;
   readonly compression: SnapshotCompression;
   /** Whether the digest trailer is written (digest.enabled). */
@@ -110,23 +99,27 @@ export class SnapshotCancelled extends Error {}
 
 /** Writes the whole snapshot and returns its path; throws a StorageError for a failing disk, leaving nothing behind. */
 export async function writeSnapshot(cursor: SnapshotCursor, options: SnapshotWriteOptions): Promise<string> {
-  const { snapDir, compression } = options;
+  const { snapDir, compression, disk = systemDisk } = options;
   const unfinished = path.join(snapDir, unfinishedSnapshotName(cursor.zxid));
   const final = path.join(snapDir, snapshotFileName(cursor.zxid, compression));
   try {
-    const fd = fs.openSync(unfinished, 'w', 0o644);
+    const file = disk.open(unfinished, 'replace');
     try {
-      await writeContents(cursor, options, new SnapshotSinkFile(fd, compression, options.isUrgent ?? false));
+      await writeContents(
+        cursor,
+        options,
+        new SnapshotSinkFile(disk, file, compression, options.isUrgent ?? false),
+      );
     } finally {
-      await promisify(fs.close)(fd);
+      await whenDone((done) => file.close(done));
     }
     options.beforeNaming?.();
-    await moveFile(unfinished, final);
-    await syncFolderDone(snapDir);
+    await disk.rename(unfinished, final);
+    await whenDone((done) => disk.syncFolder(snapDir, done));
     return final;
   } catch (error) {
     try {
-      fs.rmSync(unfinished, { force: true });
+      disk.remove(unfinished);
     } catch {
       // What made the writing fail may forbid this too, and is what to tell; the next start removes the rest.
     }
@@ -140,15 +133,15 @@ async function writeContents(
   options: SnapshotWriteOptions,
   file: SnapshotSinkFile,
 ): Promise<void> {
-  const writer = new JuteWriter(sliceBytesMax * 2);
+  const writer = new JuteWriter();
   writer.raw(snapshotHeader());
   writePreamble(writer, cursor);
   await file.flush(writer);
   for (let more = true; more;) {
     if (options.isCancelled?.()) throw new SnapshotCancelled();
-    const stopMs = performance.now() + sliceMsMax;
+    const stopMs = file.disk.nowMs() + sliceMsMax;
     do more = cursor.writeNodes(writer, nodesPerCall);
-    while (more && writer.size < sliceBytesMax && performance.now() < stopMs);
+    while (more && writer.size < sliceBytesMax && file.disk.nowMs() < stopMs);
     await file.flush(writer);
   }
   writer.raw(endMark);

@@ -1,6 +1,6 @@
 import { zxidNone } from '@/lib/protocol/zxid';
 import type { Replayable, Snapshotable } from './contract';
-import fs from 'node:fs';
+import { systemDisk, type Disk } from './disk';
 import { EpochFiles } from './epochs';
 import {
   listSnapshots,
@@ -71,22 +71,28 @@ export class Storage {
   private isClosing = false;
   private purgeTimer: NodeJS.Timeout | null = null;
 
-  private constructor(
+  /** Uses folders that exist and that nobody else uses; `open` sees to both on the system's disk. */
+  constructor(
     private readonly settings: StorageSettings,
     private readonly events: StorageEvents,
     private readonly folders: Folders,
     private readonly locks: readonly FolderLock[],
     random: () => number,
+    private readonly disk: Disk,
   ) {
+    removeUnfinished(folders.snapDir, disk);
     this.trigger = new SnapshotTrigger(settings.snapCount, settings.snapSizeLimitBytes, random);
-    this.log = new LogWriter({
-      logDir: folders.logDir,
-      forceSync: settings.forceSync,
-      preAllocBytes: settings.preAllocSizeBytes,
-      fileBytesMax: settings.txnLogSizeLimitBytes,
-      onCommit: (commit) => this.committed(commit),
-      delayMs: events.diskDelayMs,
-    });
+    this.log = new LogWriter(
+      {
+        logDir: folders.logDir,
+        forceSync: settings.forceSync,
+        preAllocBytes: settings.preAllocSizeBytes,
+        fileBytesMax: settings.txnLogSizeLimitBytes,
+        onCommit: (commit) => this.committed(commit),
+        delayMs: events.diskDelayMs,
+      },
+      disk,
+    );
   }
 
   /** Creates or checks the folders and locks them; throws a StorageError otherwise. `random` gives values from 0 up to 1. */
@@ -95,8 +101,7 @@ export class Storage {
     const locks = [lockFolder(folders.snapDir, events.warn)];
     try {
       if (folders.logDir !== folders.snapDir) locks.push(lockFolder(folders.logDir, events.warn));
-      removeUnfinished(folders.snapDir);
-      return new Storage(settings, events, folders, locks, random);
+      return new Storage(settings, events, folders, locks, random, systemDisk);
     } catch (error) {
       for (const lock of locks) lock.release();
       throw error;
@@ -128,7 +133,7 @@ export class Storage {
     }
     this.trigger.add(commit.entries, commit.bytes);
     // After this turn, so that what was just synced is applied before the snapshot's zxid is taken.
-    if (this.trigger.isDue && this.snapshotting === null) setImmediate(() => this.beginSnapshot());
+    if (this.trigger.isDue && this.snapshotting === null) this.disk.after(0, () => void this.beginSnapshot());
   }
 
   /** Begins a snapshot now, unless one is being written; resolves when it (or the one under way) is on disk or failed. */
@@ -147,21 +152,24 @@ export class Storage {
   }
 
   private async write(state: Snapshotable): Promise<void> {
-    const startedMs = performance.now();
+    const startedMs = this.disk.nowMs();
     this.trigger.reset();
     this.isCancelled = false;
     const path = await writeSnapshot(state.beginSnapshot(), {
       snapDir: this.folders.snapDir,
+      disk: this.disk,
       compression: this.settings.snapshotCompression,
       hasDigest: this.settings.digestEnabled,
       isCancelled: () => this.isCancelled,
     });
-    this.events.onSnapshot({ path, durationMs: performance.now() - startedMs });
+    this.events.onSnapshot({ path, durationMs: this.disk.nowMs() - startedMs });
   }
 
   /** The epochs of a member of an ensemble; after `recover`. */
   epochs(): EpochFiles {
-    return EpochFiles.open(this.folders.snapDir, this.lastBefore, (error) => this.log.onFailure(error));
+    return EpochFiles.open(this.disk, this.folders.snapDir, this.lastBefore, (error) =>
+      this.log.onFailure(error),
+    );
   }
 
   /** Gives up the snapshot being written, because the state it is taken of is about to change otherwise than by transactions. */
@@ -177,7 +185,7 @@ export class Storage {
   async truncate(zxid: bigint, reload: boolean): Promise<bigint> {
     await this.stopSnapshot();
     await this.log.leaveFile();
-    const reached = truncateAfter(this.folders, zxid);
+    const reached = truncateAfter(this.folders, zxid, this.disk);
     this.restartAt(reached);
     const { state } = this;
     if ((!reload && reached === zxid) || state === null) return reached;
@@ -196,18 +204,19 @@ export class Storage {
     await this.log.leaveFile();
     const { state, settings, folders } = this;
     const cursor = state!.beginSnapshot();
-    const startedMs = performance.now();
+    const startedMs = this.disk.nowMs();
     const path = await writeSnapshot(cursor, {
       snapDir: folders.snapDir,
+      disk: this.disk,
       compression: settings.snapshotCompression,
       hasDigest: settings.digestEnabled,
       isUrgent: true,
-      beforeNaming: () => dropAfter(folders, cursor.zxid),
+      beforeNaming: () => dropAfter(folders, cursor.zxid, this.disk),
     });
     this.logFrom = cursor.zxid;
     this.restartAt(cursor.zxid);
     this.trigger.reset();
-    this.events.onSnapshot({ path, durationMs: performance.now() - startedMs });
+    this.events.onSnapshot({ path, durationMs: this.disk.nowMs() - startedMs });
   }
 
   private restartAt(zxid: bigint): void {
@@ -220,24 +229,25 @@ export class Storage {
     if (after < this.logFrom) return null;
     const { lastSynced } = this.log;
     const synced = lastSynced < 0n ? this.lastBefore : lastSynced;
-    return readLoggedAfter(this.folders.logDir, after, synced, bytesMax);
+    return readLoggedAfter(this.folders.logDir, after, synced, bytesMax, this.disk);
   }
 
   /** Bytes of the newest snapshot, 0 where there is none. */
   get snapshotBytes(): number {
-    const newest = listSnapshots(this.folders.snapDir).at(-1);
-    return newest === undefined ? 0 : fs.statSync(newest.path).size;
+    const newest = listSnapshots(this.folders.snapDir, this.disk).at(-1);
+    return newest === undefined ? 0 : this.disk.stat(newest.path).size;
   }
 
   /** The newest snapshot: its file, its zxid, and when it was written (wall clock, ms); null where there is none. */
   lastSnapshot(): { readonly path: string; readonly zxid: bigint; readonly writtenMs: number } | null {
-    const newest = listSnapshots(this.folders.snapDir).at(-1);
+    const newest = listSnapshots(this.folders.snapDir, this.disk).at(-1);
     if (newest === undefined) return null;
-    return { path: newest.path, zxid: newest.zxid, writtenMs: fs.statSync(newest.path).mtimeMs };
+    return { path: newest.path, zxid: newest.zxid, writtenMs: this.disk.stat(newest.path).mtimeMs };
   }
 
   private recovery() {
     return {
+      disk: this.disk,
       trustEmpty: this.settings.snapshotTrustEmpty,
       autocreate: this.settings.dbAutocreate,
       isMember: this.settings.ensemble !== null,
@@ -250,7 +260,7 @@ export class Storage {
     if (hours <= 0) return;
     const run = (): void => {
       try {
-        purge(this.folders, autopurgeSnapRetainCount);
+        purge(this.folders, autopurgeSnapRetainCount, this.disk);
       } catch (error) {
         this.events.warn((error as Error).message);
       }

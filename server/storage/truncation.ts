@@ -1,7 +1,7 @@
-import fs from 'node:fs';
 import { formatZxid } from '@/lib/protocol/zxid';
-import { diskError, StorageError } from './errors';
-import { listLogs, listSnapshots, type Folders, cutFile } from './files';
+import { systemDisk, type Disk } from './disk';
+import { StorageError } from './errors';
+import { listLogs, listSnapshots, type Folders, cutFile, removeFile } from './files';
 import { readLog } from './log-reader';
 import { fileHeaderBytes } from '@/lib/protocol/txn';
 
@@ -11,9 +11,9 @@ import { fileHeaderBytes } from '@/lib/protocol/txn';
  * it (one taken from a leader that had more than the ensemble kept), what was there before that is left: the last of it is
  * returned.
  */
-export function truncateAfter(folders: Folders, zxid: bigint): bigint {
-  const lastLogged = dropAfter(folders, zxid);
-  const lastSnapshot = listSnapshots(folders.snapDir).at(-1)?.zxid ?? null;
+export function truncateAfter(folders: Folders, zxid: bigint, disk: Disk = systemDisk): bigint {
+  const lastLogged = dropAfter(folders, zxid, disk);
+  const lastSnapshot = listSnapshots(folders.snapDir, disk).at(-1)?.zxid ?? null;
   if (lastSnapshot !== null)
     return lastLogged !== null && lastLogged > lastSnapshot ? lastLogged : lastSnapshot;
   throw new StorageError(
@@ -22,28 +22,20 @@ export function truncateAfter(folders: Folders, zxid: bigint): bigint {
 }
 
 /** As `truncateAfter`, where it does not matter whether `zxid` itself is there; returns the last one that is. */
-export function dropAfter(folders: Folders, zxid: bigint): bigint | null {
-  for (const snapshot of listSnapshots(folders.snapDir).reverse()) {
-    if (snapshot.zxid > zxid) remove(snapshot.path);
+export function dropAfter(folders: Folders, zxid: bigint, disk: Disk): bigint | null {
+  for (const snapshot of listSnapshots(folders.snapDir, disk).reverse()) {
+    if (snapshot.zxid > zxid) removeFile(snapshot.path, 'Removing', disk);
   }
-  const logs = listLogs(folders.logDir).reverse();
-  for (const log of logs) if (log.zxid > zxid) remove(log.path);
+  const logs = listLogs(folders.logDir, disk).reverse();
+  for (const log of logs) if (log.zxid > zxid) removeFile(log.path, 'Removing', disk);
   const last = logs.find((log) => log.zxid <= zxid);
-  return last === undefined ? null : cutLog(last.path, zxid);
-}
-
-function remove(file: string): void {
-  try {
-    fs.rmSync(file);
-  } catch (error) {
-    throw diskError('Removing', file, error);
-  }
+  return last === undefined ? null : cutLog(last.path, zxid, disk);
 }
 
 class Reached extends Error {}
 
 /** Cuts one file behind `zxid`; returns the last transaction it still holds. */
-function cutLog(file: string, zxid: bigint): bigint | null {
+function cutLog(file: string, zxid: bigint, disk: Disk): bigint | null {
   let last: bigint | null = null;
   let end = fileHeaderBytes;
   try {
@@ -55,10 +47,11 @@ function cutLog(file: string, zxid: bigint): bigint | null {
         end = endOffset;
       },
       true,
+      disk,
     );
   } catch (error) {
     if (!(error instanceof Reached)) throw error;
   }
-  cutFile(file, end, 'Cutting off the end of');
+  cutFile(file, end, 'Cutting off the end of', disk);
   return last;
 }

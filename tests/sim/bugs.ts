@@ -9,8 +9,9 @@ import { follows } from '@/server/zab/history';
 import { Proposals } from '@/server/zab/proposals';
 import type { BugName, Bugs } from './faults';
 import { replace } from './replace';
+import { storageBugs } from './storage-bugs';
 
-/** Bugs put into the program's own classes for one run; the others are in the simulated disk and network. */
+/** Bugs put into the program's own classes for one run; `reordersLinks` is in the simulated network. */
 
 /** Methods of the tree that are its own business. */
 const treeParts = DataTree.prototype as unknown as {
@@ -20,6 +21,7 @@ const treeParts = DataTree.prototype as unknown as {
 };
 
 const changes: Partial<Record<BugName, () => () => void>> = {
+  ...storageBugs,
   halfIsQuorum: () =>
     replace(
       Majority.prototype,
@@ -99,10 +101,10 @@ const changes: Partial<Record<BugName, () => () => void>> = {
 };
 
 /** Runs `run` with these bugs in the program. */
-export function withBugs(bugs: Bugs, run: () => void): void {
+export async function withBugs(bugs: Bugs, run: () => Promise<void>): Promise<void> {
   const undo = Object.entries(changes).flatMap(([name, change]) => (bugs[name as BugName] ? [change()] : []));
   try {
-    run();
+    await run();
   } finally {
     for (const back of undo.reverse()) back();
   }

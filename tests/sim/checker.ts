@@ -227,10 +227,6 @@ export class Checker {
       );
   }
 
-  previousOf(zxid: bigint): bigint {
-    return this.everLogged.get(zxid)!.previous;
-  }
-
   /**
    * An established leader's whole history is committed, and so is what lies before anything that is applied as committed:
    * also where every member that has it got it by recovery or in a snapshot, so that nobody is seen to apply it.

@@ -78,13 +78,14 @@ const replayOf = (seed: number, bugs: readonly BugName[]): string =>
 
 /** A worker runs the portions it is sent, and tells each seed's outcome without its story. */
 function work(bugs: readonly BugName[]): void {
-  parentPort!.on('message', ({ from, to }: Range) => {
+  const run = async ({ from, to }: Range): Promise<void> => {
     for (let seed = from; seed <= to; seed += 1) {
-      const { trace: _, ...outcome } = runSeed(seed, { bugs: bugsOf(bugs) });
+      const { trace: _, ...outcome } = await runSeed(seed, { bugs: bugsOf(bugs) });
       parentPort!.postMessage(outcome);
     }
     parentPort!.postMessage('done');
-  });
+  };
+  parentPort!.on('message', (seeds: Range) => void run(seeds));
 }
 
 async function runMany(options: Options): Promise<Totals> {
@@ -114,9 +115,9 @@ async function runMany(options: Options): Promise<Totals> {
   return totals;
 }
 
-function runOne(seed: number, bugs: readonly BugName[]): Totals {
+async function runOne(seed: number, bugs: readonly BugName[]): Promise<Totals> {
   const totals = new Totals();
-  const outcome = runSeed(seed, { bugs: bugsOf(bugs), trace: true });
+  const outcome = await runSeed(seed, { bugs: bugsOf(bugs), trace: true });
   for (const line of outcome.trace) console.log(line);
   totals.add(outcome, replayOf(seed, bugs));
   return totals;
@@ -132,7 +133,8 @@ async function main(): Promise<void> {
     .option('--first', 'stop soon after the first failure', false)
     .parse()
     .opts<Options>();
-  const totals = options.seed === undefined ? await runMany(options) : runOne(options.seed, options.bug);
+  const totals =
+    options.seed === undefined ? await runMany(options) : await runOne(options.seed, options.bug);
   console.log(totals.line());
   process.exitCode = totals.failed === 0 ? 0 : 1;
 }

@@ -30,6 +30,22 @@ export const bugNames = [
   'losesAcls',
   /** A follower leaves a leader that skips a zxid. */
   'refusesSkippedZxids',
+  /** A new log counts before its name is on disk. */
+  'forgetsLogName',
+  /** A snapshot gets its name before its bytes are on disk. */
+  'namesUnsyncedSnapshot',
+  /** The log takes a write that failed for done. */
+  'ignoresWriteErrors',
+  /** A write of which the disk took a part counts as whole. */
+  'ignoresShortWrites',
+  /** Entries do not wait for the zeros that are on their way to the same place. */
+  'zeroesOverEntries',
+  /** Recovery leaves the torn end in the log. */
+  'keepsTornEnd',
+  /** Logs that were taken back can come back with a power loss. */
+  'forgetsRemovals',
+  /** A start builds on what a killed process left in the system's cache. */
+  'trustsCache',
 ] as const;
 export type BugName = (typeof bugNames)[number];
 export type Bugs = Readonly<Partial<Record<BugName, boolean>>>;
@@ -39,14 +55,21 @@ export class Faults {
   /** While false, nothing goes wrong any more. */
   isOn = true;
   readonly crashChance: number;
+  private readonly errorChance: number;
   readonly snapshotEvery: number;
 
   constructor(
     private readonly random: Random,
     readonly bugs: Bugs,
   ) {
-    this.crashChance = random.pick([0, 0.001, 0.004]);
-    this.snapshotEvery = random.pick([5, 20, 1_000]);
+    this.crashChance = random.pick([0, 0.0005, 0.002]);
+    this.errorChance = random.pick([0, 0, 0.001]);
+    this.snapshotEvery = random.pick([8, 30, 1_000]);
+  }
+
+  /** Asked at every call to a disk. */
+  failsHere(): boolean {
+    return this.isOn && this.errorChance > 0 && this.random.chance(this.errorChance);
   }
 
   /** Asked at every write to a disk. */

@@ -5,18 +5,20 @@ import { QuorumPeer } from '@/server/peer/quorum-peer';
 import { LocalSessions } from '@/server/session/local-sessions';
 import { SessionIds } from '@/server/session/session-ids';
 import { SessionTracker } from '@/server/session/session-tracker';
-import type { LoggedTxn } from '@/server/zab/contract';
-import { History } from '@/server/zab/history';
+import type { ZabStorage } from '@/server/zab/contract';
+import type { History } from '@/server/zab/history';
 import { noThrottle, silentMeter } from '../support/pipeline-parts';
 import type { Checker } from './checker';
 import type { SimClient } from './client';
-import { Platter, PowerCut, SimConfigStore, SimStorage } from './disk';
+import { isPlanted } from './disk';
 import type { Faults } from './faults';
 import { SimElection, SimQuorum, type SimNetwork } from './network';
+import { Platter, SimConfigStore } from './platter';
+import { SimStorage } from './storage';
 import type { Timer, World } from './world';
 
 /**
- * One member: the real QuorumPeer, pipeline, tree and sessions on a virtual disk, network and clock. A life is one process:
+ * One member: the real QuorumPeer, pipeline, tree, sessions and storage on a virtual disk, network and clock. A life is one process:
  * it ends with a crash, and the next begins with what the disk kept.
  */
 
@@ -58,7 +60,7 @@ const pipelineSettings = {
 };
 
 export class SimMember {
-  readonly platter = new Platter();
+  readonly platter: Platter;
   readonly election: SimElection;
   readonly quorum: SimQuorum;
   readonly clients = new Set<SimClient>();
@@ -71,7 +73,8 @@ export class SimMember {
   database: Database | null = null;
   storage: SimStorage | null = null;
   nowMs = 0;
-  slowness = 1;
+  /** The process ended at a call to its disk. */
+  onDiskFault: () => void = () => {};
   private wallOffsetMs = 0;
   /** Virtual milliseconds of this member's clock for one of the world's. */
   private readonly rate: number;
@@ -89,6 +92,7 @@ export class SimMember {
     /** Where observers look for masters; 0 where they follow the leader. */
     private readonly observerMasterPort: number,
   ) {
+    this.platter = new Platter(world.random);
     this.election = new SimElection(network, this);
     this.quorum = new SimQuorum(network, this);
     this.rate = 0.98 + world.random.next() * 0.04;
@@ -114,11 +118,13 @@ export class SimMember {
     this.nowMs = this.monotonicMs();
     this.depth += 1;
     try {
+      this.storage?.disk.requireAlive();
       event();
       if (this.depth === 1 && this.life === life) this.settle();
     } catch (error) {
-      if (!(error instanceof PowerCut)) throw error;
-      this.crash('at a write');
+      if (!isPlanted(error)) throw error;
+      this.crash(`at its disk (${(error as Error).message})`);
+      this.onDiskFault();
     } finally {
       this.depth -= 1;
     }
@@ -189,25 +195,13 @@ export class SimMember {
       locals,
     );
     this.pipeline = pipeline;
-    const storage = new SimStorage(
-      world,
-      this.platter,
-      database,
-      faults,
-      (event) => this.handle(event),
-      (count) => this.peer?.logSynced(count, this.nowMs),
-      {
-        logged: (txn, previous) => this.checker.logged(this, txn, previous),
-        previousOf: (zxid) => this.checker.previousOf(zxid),
-        accepted: (epoch) => this.checker.accepted(this, epoch),
-      },
-    );
+    const storage = new SimStorage(world, this, database, faults, this.checker);
     this.storage = storage;
-    storage.slowness = this.slowness;
-    const recent: LoggedTxn[] = [];
-    const recovered = storage.recover((txn) => void recent.push(txn));
-    const history = new History(storage.log, recovered, world.random.pick([3, 10, 500]));
-    for (const txn of recent) history.remember(txn);
+    storage.recover((history) => this.join(storage.forPeer(), history, database, pipeline));
+  }
+
+  private join(storage: ZabStorage, history: History, database: Database, pipeline: Pipeline): void {
+    const { world, faults } = this;
     this.checker.watch(this, database);
     const log = {
       info: (message: string) => {
@@ -244,7 +238,7 @@ export class SimMember {
       log,
       limitedLog: log,
     });
-    this.peer.start(nowMs);
+    this.peer.start(this.nowMs);
     this.tickSessions();
   }
 

@@ -32,12 +32,12 @@ const lastReconfigMs = 8_000;
 /** Within this, a healed ensemble must serve, and have served everybody everything. */
 const recoveryMs = 20_000;
 
-export function runSeed(seed: number, options: ScenarioOptions = {}): Outcome {
+export async function runSeed(seed: number, options: ScenarioOptions = {}): Promise<Outcome> {
   const world = new World(seed, options.trace ?? false);
   const scenario = new Scenario(world, options.bugs ?? {});
   let fault: string | null = null;
   try {
-    withBugs(options.bugs ?? {}, () => withVariants(world.random, () => scenario.run()));
+    await withBugs(options.bugs ?? {}, () => withVariants(world.random, () => scenario.run()));
   } catch (error) {
     // An assertion of the program, or a check of ours; either way the seed has found something.
     fault = error instanceof Violation ? error.message : String((error as Error).stack);
@@ -86,6 +86,7 @@ class Scenario {
       const { network, ensemble, faults, checker } = this;
       const member = new SimMember(serverId, world, network, ensemble, faults, checker, masterPort);
       if (config.servers.has(serverId)) member.platter.config = config.toText();
+      member.onDiskFault = () => this.restartLater(member);
       this.members.push(member);
       this.network.members.set(serverId, member);
     }
@@ -101,24 +102,24 @@ class Scenario {
     return this.clients.reduce((sum, client) => sum + client.acknowledged, 0);
   }
 
-  run(): void {
+  async run(): Promise<void> {
     const { world } = this;
     for (const member of this.members)
       if (this.isInForce(member)) world.after(world.random.int(0, 300), () => member.start());
     for (const client of this.clients) client.start();
     this.nextFault();
-    world.run(faultyMs);
+    await world.play(faultyMs);
     this.makePeace();
     // Who may be missed is known once no reconfig is left half done, and all voters have heard of its commit.
     if (this.ensemble.reconfigEnabled && !this.isAgreed()) {
-      this.serveWithout([]);
-      if (!world.run(world.nowMs + recoveryMs, () => this.isKnown()))
+      await this.serveWithout([]);
+      if (!(await world.play(world.nowMs + recoveryMs, () => this.isKnown())))
         world.fail(`members do not hear of a reconfig in ${recoveryMs} ms: ${this.describe()}`);
     }
-    if (world.random.chance(0.5)) this.serveWithout(this.minority());
-    this.serveWithout([]);
+    if (world.random.chance(0.5)) await this.serveWithout(this.minority());
+    await this.serveWithout([]);
     for (const client of this.clients) client.stop();
-    if (!world.run(world.nowMs + recoveryMs, () => this.isLevel()))
+    if (!(await world.play(world.nowMs + recoveryMs, () => this.isLevel())))
       world.fail(`members are not level after ${recoveryMs} ms: ${this.describe()}`);
     this.checker.finish(this.members.filter((member) => this.isNeeded(member)));
   }
@@ -138,7 +139,8 @@ class Scenario {
     const { random } = this.world;
     const member = random.pick(this.members);
     const roll = random.next();
-    if (roll < 0.25) this.crash(member);
+    if (roll < 0.22) this.crash(member);
+    else if (roll < 0.25) this.fillDisk(member);
     else if (roll < 0.35) this.crashLeader();
     else if (roll < 0.5) this.partition();
     else if (roll < 0.6) this.cutOneWay();
@@ -211,8 +213,15 @@ class Scenario {
   }
 
   private slowDisk(member: SimMember): void {
-    member.slowness = this.world.random.pick([1, 10, 60]);
-    if (member.storage !== null) member.storage.slowness = member.slowness;
+    member.platter.files.slowness = this.world.random.pick([1, 10, 60]);
+  }
+
+  /** Another program takes nearly all free space for a while. */
+  private fillDisk(member: SimMember): void {
+    const { world } = this;
+    world.log(() => `the disk of ${member.name} fills up`);
+    member.platter.files.freeBytes = world.random.int(0, 2_000);
+    world.after(world.random.int(100, 2_000), () => (member.platter.files.freeBytes = Infinity));
   }
 
   /**
@@ -238,9 +247,10 @@ class Scenario {
     this.faults.isOn = false;
     this.network.heal();
     for (const member of this.members) {
+      if (member.storage?.disk.isFaulty) member.crash('by its disk');
       member.goOn();
-      member.slowness = 1;
-      if (member.storage !== null) member.storage.slowness = 1;
+      member.platter.files.slowness = 1;
+      member.platter.files.freeBytes = Infinity;
     }
   }
 
@@ -262,19 +272,19 @@ class Scenario {
   // The end.
 
   /** With these down for good, in a whole network, all others serve, and what is written now is answered. */
-  private serveWithout(missed: readonly SimMember[]): void {
+  private async serveWithout(missed: readonly SimMember[]): Promise<void> {
     const { world } = this;
     world.log(() => `all but [${missed.map(({ name }) => name).join(' ')}] must serve`);
     for (const member of missed) member.crash('for good');
     const others = this.members.filter((member) => !missed.includes(member));
     for (const member of others) this.start(member);
-    const serves = (): boolean => world.run(world.nowMs + recoveryMs, () => this.isQuorumServing());
-    if (!serves() && !(this.freeStuck() && serves()))
+    const serves = (): Promise<boolean> => world.play(world.nowMs + recoveryMs, () => this.isQuorumServing());
+    if (!(await serves()) && !(this.freeStuck() && (await serves())))
       world.fail(`no quorum serves after ${recoveryMs} ms: ${this.describe()}`);
     this.fetchStrays(others);
-    if (!world.run(world.nowMs + recoveryMs, () => others.every((member) => this.isWell(member))))
+    if (!(await world.play(world.nowMs + recoveryMs, () => others.every((member) => this.isWell(member)))))
       world.fail(`a healed ensemble is not whole after ${recoveryMs} ms: ${this.describe()}`);
-    this.checkProgress();
+    await this.checkProgress();
   }
 
   /** The config in force names it. */
@@ -371,10 +381,10 @@ class Scenario {
   }
 
   /** A write made now must be answered. */
-  private checkProgress(): void {
+  private async checkProgress(): Promise<void> {
     const { world } = this;
     const before = this.checker.truth.length;
-    if (!world.run(world.nowMs + recoveryMs, () => this.checker.truth.length > before + 3))
+    if (!(await world.play(world.nowMs + recoveryMs, () => this.checker.truth.length > before + 3)))
       world.fail(`a healed ensemble makes no progress: ${this.describe()}`);
   }
 

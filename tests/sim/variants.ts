@@ -1,3 +1,4 @@
+import { ops } from '@/lib/protocol/ops';
 import { zxidCounter } from '@/lib/protocol/zxid';
 import { PrepProcessor } from '@/server/processors/prep';
 import { TreeWalk } from '@/server/tree/tree-snapshot';
@@ -36,7 +37,9 @@ const skippedZxids = (random: Random): (() => void) =>
     'prepare',
     (original) =>
       function (...args) {
-        if (random.chance(0.02)) skip(this as unknown as Counters, random.int(1, 3));
+        // Recovery needs a digest to tell several skipped numbers from a hole, and a request that fails has none.
+        const most = args[0].type === ops.createSession.code ? 3 : 1;
+        if (random.chance(most > 1 ? 0.2 : 0.02)) skip(this as unknown as Counters, random.int(1, most));
         return original.apply(this, args);
       },
   );
@@ -60,10 +63,10 @@ const variants: readonly (readonly [chance: number, begin: (random: Random) => (
   [0.1, shortEpochs],
 ];
 
-export function withVariants(random: Random, run: () => void): void {
+export async function withVariants(random: Random, run: () => Promise<void>): Promise<void> {
   const ends = variants.flatMap(([chance, begin]) => (random.chance(chance) ? [begin(random)] : []));
   try {
-    run();
+    await run();
   } finally {
     for (const end of ends.reverse()) end();
   }

@@ -25,6 +25,8 @@ const eventsMax = 3_000_000;
 export class World {
   nowMs = 0;
   readonly random: Random;
+  /** Set by an event that may have settled a promise. */
+  hasPromises = false;
   network!: SimNetwork;
   /** What happened, for whoever replays a seed. */
   readonly trace: string[] = [];
@@ -73,6 +75,16 @@ export class World {
       this.nowMs = next.atMs;
       next.run();
       if (done()) return true;
+    }
+  }
+
+  /** As `run`, and after each event the promises that it settled have their turn. */
+  async play(untilMs: number, done: () => boolean = () => false): Promise<boolean> {
+    for (;;) {
+      if (this.hasPromises) await new Promise((resolve) => queueMicrotask(() => process.nextTick(resolve)));
+      this.hasPromises = false;
+      const isDone = this.run(untilMs, () => this.hasPromises || done());
+      if (!this.hasPromises) return isDone;
     }
   }
 

@@ -127,3 +127,31 @@ test('whatever sectors of a batch were written when the power went, acknowledged
     }
   }
 }, 180_000);
+
+test.each([1, 4, 5, 6, 7, 8, 11, 12, 13])(
+  'a server starts where the lost sector had only the first %i bytes of a batch',
+  async (count) => {
+    const dataDir = temporaryFolder();
+    const first = openStorage(storageSettings(dataDir)).storage;
+    await first.recover(new MemoryState());
+    const start = sectorBytes - count;
+    // The file's header, and head and marker of the first entry, take 29 bytes.
+    for (const [zxid, length] of [
+      [1n, start - 29],
+      [2n, 100],
+    ] as const) {
+      const payload = Buffer.alloc(length, 7);
+      payload.writeBigInt64BE(zxid, 12);
+      first.log.begin().raw(payload);
+      first.log.end(zxid);
+    }
+    await first.close();
+    const log = path.join(dataDir, 'version-2', 'log.1');
+    fs.writeFileSync(log, fs.readFileSync(log).fill(0, start, sectorBytes));
+    const { storage } = openStorage(storageSettings(dataDir));
+    const { zxid } = await storage.recover(Object.assign(new MemoryState(), { replay: () => {} }));
+    await storage.close();
+    // The first four bytes of an entry are zeros anyway.
+    expect(zxid).toBe(count <= 4 ? 2n : 1n);
+  },
+);

@@ -170,7 +170,7 @@ test.each(['gz', 'snappy'] as const)(
     const bytes = fs.readFileSync(file);
     expect(bytes.length).toBeLessThan(20_000);
     const kept = listSnapshots(snapDir);
-    expect(kept.map(looksWhole)).toEqual([true]);
+    expect(kept.map((file) => looksWhole(file))).toEqual([true]);
     for (let length = 0; length < bytes.length - 60; length += 397) {
       fs.writeFileSync(file, bytes.subarray(0, length));
       await expect(load(file), `${length} bytes`).rejects.toBeInstanceOf(SnapshotDamage);

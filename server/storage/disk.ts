@@ -1,0 +1,131 @@
+import fs from 'node:fs';
+import { moveFile, moveFileNow, syncFileNow, syncFolder, syncFolderNow } from '@/server/runtime/durable-file';
+
+/**
+ * The port through which logs, snapshots, epochs and recovery reach files and time. `tests/sim` puts a simulated file system
+ * behind it. Bytes survive a power loss only after a sync of their file, and names only after a sync of their folder.
+ *
+ * Calls with a callback or a promise work off the event loop. The others block, and throw the system's error.
+ */
+
+export type Done = (error: Error | null) => void;
+
+/** `replace` empties a file that exists, and `create` refuses it. After `createDurable` each write syncs its own bytes. */
+export type OpenMode = 'read' | 'update' | 'replace' | 'create' | 'createDurable';
+
+export interface DiskFile {
+  size(): number;
+  /** Fills `target` from index `at` on with bytes from `position`. Returns their number, 0 at the end of the file. */
+  read(target: Buffer, at: number, position: number): number;
+  /** May write only a beginning of `bytes`: see `writeWhole`. */
+  write(bytes: Buffer, position: number, done: (error: Error | null, written: number) => void): void;
+  /** Writes all bytes of a new file. */
+  writeNow(bytes: Buffer): void;
+  resize(bytes: number): void;
+  sync(done: Done): void;
+  syncNow(): void;
+  close(done: Done): void;
+  closeNow(): void;
+}
+
+export interface Disk {
+  /** Whether `createDurable` is available. */
+  readonly hasDurableWrites: boolean;
+  /** How many zeros a log writes at a time to allocate the space ahead of its entries. */
+  readonly zeroStepBytes: number;
+  open(file: string, mode: OpenMode): DiskFile;
+  list(folder: string): string[];
+  exists(file: string): boolean;
+  stat(file: string): { readonly size: number; readonly mtimeMs: number };
+  /** A missing file is no error. */
+  remove(file: string): void;
+  rename(from: string, to: string): Promise<void>;
+  renameNow(from: string, to: string): void;
+  syncFileNow(file: string): void;
+  syncFolder(folder: string, done: Done): void;
+  syncFolderNow(folder: string): void;
+  /** Monotonic. */
+  nowMs(): number;
+  /** 0 ms is the end of this turn of the event loop. */
+  after(ms: number, event: () => void): void;
+}
+
+const { O_CREAT, O_EXCL, O_WRONLY, O_DSYNC } = fs.constants;
+const flags: Readonly<Record<OpenMode, string | number>> = {
+  read: 'r',
+  update: 'r+',
+  replace: 'w',
+  create: O_CREAT | O_EXCL | O_WRONLY,
+  createDurable: O_CREAT | O_EXCL | O_WRONLY | O_DSYNC,
+};
+
+function systemFile(fd: number): DiskFile {
+  return {
+    size: () => fs.fstatSync(fd).size,
+    read: (target, at, position) => fs.readSync(fd, target, at, target.length - at, position),
+    write: (bytes, position, done) => fs.write(fd, bytes, 0, bytes.length, position, done),
+    writeNow: (bytes) => fs.writeFileSync(fd, bytes),
+    resize: (bytes) => fs.ftruncateSync(fd, bytes),
+    sync: (done) => fs.fdatasync(fd, done),
+    syncNow: () => fs.fsyncSync(fd),
+    close: (done) => fs.close(fd, done),
+    closeNow: () => fs.closeSync(fd),
+  };
+}
+
+export const systemDisk: Disk = {
+  // macOS flushes the drive's cache only in libuv's fdatasync.
+  hasDurableWrites: process.platform === 'linux',
+  zeroStepBytes: 2 << 20,
+  open: (file, mode) => systemFile(fs.openSync(file, flags[mode], 0o644)),
+  list: (folder) => fs.readdirSync(folder),
+  exists: (file) => fs.existsSync(file),
+  stat: (file) => fs.statSync(file),
+  remove: (file) => fs.rmSync(file, { force: true }),
+  rename: moveFile,
+  renameNow: moveFileNow,
+  syncFileNow,
+  syncFolder,
+  syncFolderNow,
+  nowMs: () => performance.now(),
+  after: (ms, event) => void (ms === 0 ? setImmediate(event) : setTimeout(event, ms)),
+};
+
+/** Writes all of `bytes`, in as many calls as the disk needs. */
+export function writeWhole(file: DiskFile, bytes: Buffer, position: number, done: Done): void {
+  file.write(bytes, position, (error, written) => {
+    if (error || written === bytes.length) done(error);
+    else writeWhole(file, bytes.subarray(written), position + written, done);
+  });
+}
+
+/** A call with a callback as a promise. */
+export function whenDone(begin: (done: Done) => void): Promise<void> {
+  return new Promise((resolve, reject) => begin((error) => (error ? reject(error) : resolve())));
+}
+
+/** Keeps a file open while `use` runs. */
+export function withFile<Result>(
+  disk: Disk,
+  path: string,
+  mode: OpenMode,
+  use: (file: DiskFile) => Result,
+): Result {
+  const file = disk.open(path, mode);
+  try {
+    return use(file);
+  } finally {
+    file.closeNow();
+  }
+}
+
+/** The bytes of a file from `offset` to its end. */
+export function readFrom(disk: Disk, path: string, offset: number): Buffer {
+  return withFile(disk, path, 'read', (file) => {
+    const bytes = Buffer.allocUnsafe(Math.max(file.size() - offset, 0));
+    let filled = 0;
+    for (let read = -1; read !== 0 && filled < bytes.length; filled += read)
+      read = file.read(bytes, filled, offset + filled);
+    return bytes.subarray(0, filled);
+  });
+}

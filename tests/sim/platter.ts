@@ -1,0 +1,101 @@
+import type { ConfigStore } from '@/server/peer/ports';
+import type { QuorumConfig } from '@/server/quorum/contract';
+import { parseQuorumText } from '@/server/quorum/quorum-config';
+import { adler32 } from '@/server/storage/adler32';
+import type { Folders } from '@/server/storage/files';
+import { Crash } from './disk';
+import type { Faults } from './faults';
+import { FileSystem } from './file-system';
+import type { Random } from './random';
+import { Violation } from './world';
+
+/** What a member keeps from one process to the next, and what the checks expect of it. */
+export class Platter {
+  files: FileSystem;
+  readonly folders: Folders;
+  /** The greatest epoch ever accepted: what acceptedEpoch should be. */
+  promise = -1;
+  /** A start must find this transaction, because the storage reported it as synced. */
+  atLeast = 0n;
+  /** A start must find nothing later: it was never written, or was taken back. */
+  atMost = 0n;
+  /** The text of the dynamic file and of `.dynamic.next`; null where an operator has written none yet. */
+  config: string | null = null;
+  nextConfig: string | null = null;
+
+  constructor(private readonly random: Random) {
+    this.files = new FileSystem(random);
+    this.folders = {
+      snapDir: '/data/version-2',
+      logDir: random.pick(['/data/version-2', '/logs/version-2']),
+    };
+  }
+
+  wipe(): void {
+    this.files = new FileSystem(this.random);
+    this.atLeast = this.atMost = 0n;
+    this.promise = -1;
+  }
+
+  /** The configs a start finds; one seen before that is not later than what counts is passed over. */
+  readConfigs(): { readonly config: QuorumConfig; readonly lastSeen: QuorumConfig | null } {
+    if (this.config === null) throw new Violation('a server starts without a config');
+    const config = parseQuorumText(this.config);
+    const next = this.nextConfig === null ? null : parseQuorumText(this.nextConfig);
+    return { config, lastSeen: next !== null && next.version > config.version ? next : null };
+  }
+
+  /** The last transaction that no power loss can take. Not by the program's own reader, which may be what is wrong. */
+  get last(): bigint {
+    let last = 0n;
+    for (const [name, file] of this.files.durableNames) {
+      file.noted ??= lastIn(name, file.durable);
+      if (file.noted > last) last = file.noted;
+    }
+    return last;
+  }
+}
+
+function lastIn(name: string, bytes: Buffer): bigint {
+  const snapshot = /\/snapshot\.([0-9a-f]+)/.exec(name);
+  if (snapshot !== null) return BigInt(`0x${snapshot[1]}`);
+  if (!name.includes('/log.')) return 0n;
+  let last = -1;
+  for (let at = 16; at + 12 < bytes.length;) {
+    const end = at + 12 + bytes.readUInt32BE(at + 8);
+    if (bytes[end] !== 0x42 || adler32(bytes, at + 12, end) !== bytes.readUInt32BE(at + 4)) break;
+    last = at;
+    at = end + 1;
+  }
+  return last < 0 ? 0n : bytes.readBigInt64BE(last + 24);
+}
+
+/** The configuration files; the power may go before and after each step of server/config/dynamic-config. */
+export class SimConfigStore implements ConfigStore {
+  constructor(
+    private readonly platter: Platter,
+    private readonly faults: Faults,
+    private readonly committed: (config: QuorumConfig) => void,
+  ) {}
+
+  private step(change: () => void): void {
+    if (this.faults.crashesHere()) throw new Crash();
+    change();
+    if (this.faults.crashesHere()) throw new Crash();
+  }
+
+  commit(config: QuorumConfig): void {
+    this.committed(config);
+    this.step(() => (this.platter.config = config.toText()));
+    const { nextConfig } = this.platter;
+    if (nextConfig !== null && parseQuorumText(nextConfig).version <= config.version) this.clearNext();
+  }
+
+  setNext(config: QuorumConfig): void {
+    this.step(() => (this.platter.nextConfig = config.toText()));
+  }
+
+  clearNext(): void {
+    this.step(() => (this.platter.nextConfig = null));
+  }
+}
