@@ -1,6 +1,8 @@
+import { isMainThread } from 'node:worker_threads';
 import { takesFaultsVariable } from '@/lib/base/staged-faults';
 import { ConfigError } from '@/server/config/faults';
 import { loadConfig } from '@/server/config/load';
+import { crcThread, runCrcThread } from '@/server/storage/crc-thread';
 import { StorageError } from '@/server/storage/errors';
 import { ServerFailure, startServer } from './node/node';
 import { createLog, type Log } from './runtime/log';
@@ -21,7 +23,10 @@ async function main(): Promise<void> {
   for (const warning of warnings) log.warn(warning);
   const signals = stopOnSignals(log, end);
   const faults = stagedFaults(log);
-  signals.started(await startServer(config, { log, faults, onFailure: (failure) => end(failure) }));
+  const crcHelper = crcThread(new URL(import.meta.url));
+  signals.started(
+    await startServer(config, { log, faults, crcHelper, onFailure: (failure) => end(failure) }),
+  );
 }
 
 /** Only for a member that `npm start` started. */
@@ -57,4 +62,5 @@ function sentence(text: string, systemCode: string | undefined): string {
   return text;
 }
 
-main().catch(end);
+if (isMainThread) main().catch(end);
+else void runCrcThread();

@@ -1,3 +1,4 @@
+import { getInt, getLong } from '@/lib/base/ints';
 import { JuteError } from './error';
 
 /**
@@ -16,7 +17,8 @@ export class JuteReader {
     return this.end - this.offset;
   }
 
-  private need(size: number): number {
+  /** Takes `size` bytes and returns where they start: one check covers a record of fixed layout. */
+  need(size: number): number {
     const at = this.offset;
     if (this.end - at < size) throw new JuteError(`needs ${size} bytes, ${this.end - at} left`, at);
     this.offset = at + size;
@@ -33,11 +35,11 @@ export class JuteReader {
   }
 
   int(): number {
-    return this.bytes.readInt32BE(this.need(4));
+    return getInt(this.bytes, this.need(4));
   }
 
   long(): bigint {
-    return this.bytes.readBigInt64BE(this.need(8));
+    return getLong(this.bytes, this.need(8));
   }
 
   /** −1 for null; otherwise a length that fits what is left, counting `unit` bytes at least for each element. */
@@ -55,7 +57,8 @@ export class JuteReader {
     const length = this.length(1);
     if (length < 0) return null;
     const at = this.need(length);
-    return this.bytes.toString('utf8', at, at + length);
+    // Without the name of an encoding it is UTF-8, and Node looks none up.
+    return this.bytes.toString(undefined, at, at + length);
   }
 
   /** A view of the frame, not a copy; null and empty are different values. */
@@ -64,6 +67,13 @@ export class JuteReader {
     if (length < 0) return null;
     const at = this.need(length);
     return this.bytes.subarray(at, at + length);
+  }
+
+  /** Passes over a buffer and returns its length, −1 for null. Its bytes end at `offset`. */
+  skipBuffer(): number {
+    const length = this.length(1);
+    if (length > 0) this.offset += length;
+    return length;
   }
 
   /**

@@ -1,3 +1,8 @@
+import { putInt, putLong } from '@/lib/base/ints';
+
+/** Up to this length a loop copies a text faster than a call into Node. */
+const shortTextMax = 48;
+
 /**
  * Writes jute primitives into one growing buffer. `take()` hands the bytes over; `patchInt` fills a length that was not
  * known when its place was written.
@@ -51,27 +56,37 @@ export class JuteWriter {
 
   int(value: number): void {
     const at = this.grow(4);
-    this.bytes.writeInt32BE(value | 0, at);
+    putInt(this.bytes, at, value);
   }
 
   long(value: bigint): void {
+    if (BigInt.asIntN(64, value) !== value) throw new RangeError(`${value} does not fit a long of 64 bits`);
     const at = this.grow(8);
-    this.bytes.writeBigInt64BE(value, at);
+    putLong(this.bytes, at, value);
   }
 
   ustring(value: string | null): void {
     if (value === null) return this.int(-1);
     // At most 3 bytes a UTF-16 unit; the true length is patched in, which spares measuring the text first.
     const at = this.grow(4 + value.length * 3);
-    const written = this.bytes.write(value, at + 4, 'utf8');
-    this.bytes.writeInt32BE(written, at);
+    const written = this.putAscii(value, at + 4) ? value.length : this.bytes.write(value, at + 4, 'utf8');
+    putInt(this.bytes, at, written);
     this.length = at + 4 + written;
+  }
+
+  /** False for a text that is long or not ASCII; what was put is then of no use. */
+  private putAscii(value: string, at: number): boolean {
+    if (value.length > shortTextMax) return false;
+    const { bytes } = this;
+    let all = 0;
+    for (let index = 0; index < value.length; index += 1) all |= bytes[at + index] = value.charCodeAt(index);
+    return all < 0x80;
   }
 
   buffer(value: Uint8Array | null): void {
     if (value === null) return this.int(-1);
     const at = this.grow(4 + value.length);
-    this.bytes.writeInt32BE(value.length, at);
+    putInt(this.bytes, at, value.length);
     this.bytes.set(value, at + 4);
   }
 

@@ -80,6 +80,8 @@ export interface StartOptions {
   readonly clock?: Clock;
   /** What disturbs this server on request; nothing where it is missing. */
   readonly faults?: StagedFaults;
+  /** Helps to load large snapshots. */
+  readonly crcHelper?: StorageEvents['crcHelper'];
   /** Called once when the disk fails: nothing more is acknowledged, the process should end. */
   readonly onFailure: (failure: ServerFailure) => void;
 }
@@ -153,6 +155,7 @@ export abstract class ServerNode {
     this.storage = Storage.open(config, {
       ...this.storageEvents(),
       diskDelayMs: options.faults?.diskDelayMs,
+      crcHelper: options.crcHelper,
     });
     this.storage.log.onFailure = (error) => this.fail(error, exitUnexpected);
     const limitShares = (): number => this.limitShares();

@@ -1,45 +1,53 @@
-/**
- * Adler-32 (RFC 1950), the checksum of log entries and of snapshot seals. Sixteen bytes a round with 32-bit integers,
- * about 0.5 µs for 1 KB; Node offers no native one.
- */
+/** Adler-32 (RFC 1950), the checksum of log entries and of snapshot seals. Node offers no native one. */
 
 const prime = 65521;
-/** The most bytes that can be added before the second sum could pass 2^31: 65521·n + 255·n²/2. */
-const blockBytesMax = 3792;
+/** Sixteen words: the sums of their sums stay below 2^16. */
+const blockBytes = 64;
+
+/** A view costs as much as 200 bytes, and the same buffers come again and again. */
+const views = new WeakMap<Uint8Array, DataView>();
+
+function viewOf(bytes: Uint8Array): DataView {
+  let view = views.get(bytes);
+  if (view === undefined)
+    views.set(bytes, (view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)));
+  return view;
+}
 
 /** Continues `seed` (1 to start with) over `bytes` from `from` up to `to`; unsigned 32 bits. */
 export function adler32(bytes: Uint8Array, from = 0, to = bytes.length, seed = 1): number {
+  const blocksEnd = to - from < 2 * blockBytes ? from : to - ((to - from) % blockBytes);
+  const summed = blocksEnd === from ? seed | 0 : addBlocks(viewOf(bytes), from, blocksEnd, seed | 0);
+  let a = summed & 0xffff;
+  let b = summed >>> 16;
+  for (let at = blocksEnd; at < to; at += 1) b += a += bytes[at]!;
+  return (((b % prime) << 16) | (a % prime)) >>> 0;
+}
+
+/**
+ * Four bytes at a time: the halves of `even` sum the bytes 0 and 2 of each word, those of `odd` the bytes 1 and 3. In the second
+ * sum a byte counts four times for each word from its own on, less its place in the word. Literals let the compiler avoid divisions.
+ */
+function addBlocks(view: DataView, from: number, to: number, seed: number): number {
   let a = seed & 0xffff;
-  let b = (seed >>> 16) | 0;
-  let at = from | 0;
-  while (at < to) {
-    const stop = Math.min(at + blockBytesMax, to) | 0;
-    const unrolled = (stop - ((stop - at) & 15)) | 0;
-    while (at < unrolled) {
-      b = (b + (a = (a + bytes[at]!) | 0)) | 0;
-      b = (b + (a = (a + bytes[at + 1]!) | 0)) | 0;
-      b = (b + (a = (a + bytes[at + 2]!) | 0)) | 0;
-      b = (b + (a = (a + bytes[at + 3]!) | 0)) | 0;
-      b = (b + (a = (a + bytes[at + 4]!) | 0)) | 0;
-      b = (b + (a = (a + bytes[at + 5]!) | 0)) | 0;
-      b = (b + (a = (a + bytes[at + 6]!) | 0)) | 0;
-      b = (b + (a = (a + bytes[at + 7]!) | 0)) | 0;
-      b = (b + (a = (a + bytes[at + 8]!) | 0)) | 0;
-      b = (b + (a = (a + bytes[at + 9]!) | 0)) | 0;
-      b = (b + (a = (a + bytes[at + 10]!) | 0)) | 0;
-      b = (b + (a = (a + bytes[at + 11]!) | 0)) | 0;
-      b = (b + (a = (a + bytes[at + 12]!) | 0)) | 0;
-      b = (b + (a = (a + bytes[at + 13]!) | 0)) | 0;
-      b = (b + (a = (a + bytes[at + 14]!) | 0)) | 0;
-      b = (b + (a = (a + bytes[at + 15]!) | 0)) | 0;
-      at = (at + 16) | 0;
+  let b = seed >>> 16;
+  for (let at = from; at < to;) {
+    let even = 0;
+    let odd = 0;
+    let evens = 0;
+    let odds = 0;
+    for (const end = at + 64; at < end; at += 8) {
+      const first = view.getInt32(at, true);
+      const second = view.getInt32(at + 4, true);
+      evens = (evens + (even = (even + (first & 0xff00ff)) | 0)) | 0;
+      odds = (odds + (odd = (odd + ((first >>> 8) & 0xff00ff)) | 0)) | 0;
+      evens = (evens + (even = (even + (second & 0xff00ff)) | 0)) | 0;
+      odds = (odds + (odd = (odd + ((second >>> 8) & 0xff00ff)) | 0)) | 0;
     }
-    while (at < stop) {
-      b = (b + (a = (a + bytes[at]!) | 0)) | 0;
-      at = (at + 1) | 0;
-    }
-    a = a % prime;
-    b = b % prime;
+    const words = (evens & 0xffff) + (evens >>> 16) + (odds & 0xffff) + (odds >>> 16);
+    const places = (odd & 0xffff) + 2 * (even >>> 16) + 3 * (odd >>> 16);
+    b = ((b + 64 * a + 4 * words - places) >>> 0) % 65521;
+    a = ((a + (even & 0xffff) + (even >>> 16) + (odd & 0xffff) + (odd >>> 16)) >>> 0) % 65521;
   }
-  return ((b << 16) | a) >>> 0;
+  return (b << 16) | a;
 }

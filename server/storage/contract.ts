@@ -30,6 +30,11 @@ export interface SnapshotSink {
   acl(aclId: bigint, acl: readonly Acl[]): void;
   /** Reads one node's `buffer data, long aclId, StatPersisted` after its path. Throws where the parent is missing. */
   node(path: string, reader: JuteReader): void;
+  /**
+   * Asked before the first node: nobody looks at the state until the returned function is called behind the last. That one
+   * throws like `node`. With `awaitsCrcs` it gets the nodes' CRCs from a helper, or null where the helper failed.
+   */
+  inBulk?(awaitsCrcs: boolean): (crcs: Int32Array | null) => void;
   digest(zxid: bigint, treeDigest: bigint): void;
   /** The whole snapshot was read; it stands for the state at `zxid`. */
   finish(zxid: bigint): void;

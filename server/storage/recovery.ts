@@ -7,7 +7,7 @@ import { listLogs, listSnapshots, type DataFile, type Folders, cutFile, removeFi
 import { describeJump, Jumps, type Jump } from './jumps';
 import { entryStart } from './log-format';
 import { readLog, type LogEnd } from './log-reader';
-import { readSnapshot, SnapshotDamage } from './snapshot-reader';
+import { loadSnapshot, SnapshotDamage, type CrcHelper } from './snapshot-reader';
 
 /**
  * Brings the state back from disk (Apache's FileTxnSnapLog.restore): the newest snapshot that reads, then every logged
@@ -17,6 +17,7 @@ import { readSnapshot, SnapshotDamage } from './snapshot-reader';
 
 export interface RecoveryOptions extends Folders {
   readonly disk: Disk;
+  readonly crcHelper?: CrcHelper;
   /** snapshot.trust.empty: logs without any snapshot are taken to begin with an empty tree. */
   readonly trustEmpty: boolean;
   /** db.autocreate: a folder without any data is taken for a new server's. */
@@ -119,7 +120,7 @@ async function restoreNewest(state: Snapshotable, options: RecoveryOptions): Pro
   const snapshots = listSnapshots(options.snapDir, options.disk).reverse();
   for (const snapshot of snapshots.slice(0, snapshotsTriedMax)) {
     try {
-      await readSnapshot(snapshot, state.beginRestore(), { disk: options.disk });
+      await loadSnapshot(snapshot, state.beginRestore(), options.disk, options.crcHelper);
       return snapshot.zxid;
     } catch (error) {
       if (!(error instanceof SnapshotDamage)) throw error;

@@ -1,6 +1,7 @@
 import { pipeline, Readable } from 'node:stream';
 import { createGunzip } from 'node:zlib';
 import { AssertionFailure } from '@/lib/base/assert';
+import { getInt } from '@/lib/base/ints';
 import { JuteError } from '@/lib/jute/error';
 import { JuteReader } from '@/lib/jute/reader';
 import { aclList, statPersistedBytes } from '@/lib/protocol/data';
@@ -14,10 +15,10 @@ import { digestVersion, endMark, sealBytes, snapshotHeader } from './snapshot-fo
 
 /**
  * Loads a snapshot file into a sink. The start of a server with a million znodes waits for this, so nodes are cut out of
- * chunks of several megabytes with plain index arithmetic, and the checksum runs over whole chunks.
+ * chunks that fit the processor's cache with plain index arithmetic, and the checksum runs over whole chunks.
  */
 
-const chunkBytes = 2 << 20;
+const chunkBytes = 256 << 10;
 
 /** A damaged snapshot: recovery tries an older one. Its message names file and reason. */
 export class SnapshotDamage extends StorageError {}
@@ -76,7 +77,15 @@ class SnapshotSource {
   }
 }
 
+/** Begins to compute the CRCs of a snapshot's nodes elsewhere; null where that does not pay. */
+export type CrcHelper = (
+  file: SnapshotFile,
+  fileBytes: number,
+) => { readonly crcs: Promise<Int32Array | null>; stop(): void } | null;
+
 export interface SnapshotReadOptions {
+  /** Called where the whole file is read and found good, before the sink finishes. What it throws counts as damage. */
+  readonly beforeFinish?: () => Promise<void>;
   readonly disk?: Disk;
   /** Lets others work between two pieces of the file. */
   readonly pause?: () => Promise<void>;
@@ -133,6 +142,7 @@ export async function readSnapshot(
     await readNodes(source, sink);
     await checkSeal(source, 'its checksum');
     await readDigest(source, sink);
+    await options.beforeFinish?.();
   } catch (error) {
     if (error instanceof AssertionFailure) throw error;
     const code = (error as NodeJS.ErrnoException).code;
@@ -145,6 +155,22 @@ export async function readSnapshot(
     await chunks.return(null);
   }
   sink.finish(file.zxid);
+}
+
+/** As `readSnapshot`, and faster, for a state that nobody looks at meanwhile. */
+export async function loadSnapshot(
+  file: SnapshotFile,
+  sink: SnapshotSink,
+  disk: Disk,
+  helper?: CrcHelper,
+): Promise<void> {
+  const help = disk.exists(file.path) ? (helper?.(file, disk.stat(file.path).size) ?? null) : null;
+  const end = sink.inBulk?.(help !== null);
+  try {
+    await readSnapshot(file, sink, { disk, beforeFinish: async () => end?.((await help?.crcs) ?? null) });
+  } finally {
+    help?.stop();
+  }
 }
 
 async function required(source: SnapshotSource, length: number, what: string): Promise<void> {
@@ -208,7 +234,7 @@ async function readNodes(source: SnapshotSource, sink: SnapshotSink): Promise<vo
     for (;;) {
       const { at } = source;
       if (source.available < endMark.length) break;
-      const pathLength = bytes.readInt32BE(at);
+      const pathLength = getInt(bytes, at);
       if (pathLength < 0) throw new JuteError('a path has a negative length', at);
       const pathEnd = at + 4 + pathLength;
       if (pathLength === 1 && bytes[at + 4] === slash) {
@@ -216,8 +242,8 @@ async function readNodes(source: SnapshotSource, sink: SnapshotSink): Promise<vo
         return;
       }
       if (pathEnd + 4 > source.filled) break;
-      const path = bytes.toString('utf8', at + 4, pathEnd);
-      const dataLength = bytes.readInt32BE(pathEnd);
+      const path = bytes.toString(undefined, at + 4, pathEnd);
+      const dataLength = getInt(bytes, pathEnd);
       const end = pathEnd + 4 + (dataLength < 0 ? 0 : dataLength) + nodeTailBytes;
       if (end > source.filled) break;
       reader.offset = pathEnd;

@@ -12,7 +12,7 @@ import {
 import { lockFolder, type FolderLock } from './lock';
 import { LogWriter, type LogWriterOptions } from './log-writer';
 import { purge } from './purge';
-import { recover, type Recovered } from './recovery';
+import { recover, type Recovered, type RecoveryOptions } from './recovery';
 import { SnapshotTrigger } from './snapshot-trigger';
 import { readLoggedAfter, type LoggedEntry } from './logged-txns';
 import { SnapshotCancelled, writeSnapshot } from './snapshot-writer';
@@ -45,6 +45,7 @@ export interface StorageEvents {
   /** After each group commit: `durationMs` is what mntr calls fsynctime. */
   readonly onCommit: LogWriterOptions['onCommit'];
   readonly diskDelayMs?: LogWriterOptions['delayMs'];
+  readonly crcHelper?: RecoveryOptions['crcHelper'];
   /** A commit took longer than fsync.warningthresholdms (the warning itself went to `warn`). */
   onSlowCommit(): void;
   onSnapshot(snapshot: { readonly path: string; readonly durationMs: number }): void;
@@ -248,6 +249,7 @@ export class Storage {
   private recovery() {
     return {
       disk: this.disk,
+      crcHelper: this.settings.digestEnabled ? this.events.crcHelper : undefined,
       trustEmpty: this.settings.snapshotTrustEmpty,
       autocreate: this.settings.dbAutocreate,
       isMember: this.settings.ensemble !== null,

@@ -7,7 +7,7 @@ import { compareHalves, highHalf, highInt, lowHalf } from '@/lib/base/ints';
 import { column, NodeStore, noSlot, rootSlot } from './node-store';
 import { ownerKind, type ExtendedTypes, type OwnerKind } from '@/lib/protocol/owners';
 import { Quotas, quotaOwner } from './quota';
-import { nodeCrc, TreeDigest } from './tree-digest';
+import { isBelowSystem, nodeCrc, TreeDigest } from './tree-digest';
 import { ownerOf, type Txn } from './txn';
 import { WatchTable } from './watch-manager';
 import { emptyValue } from './value-store';
@@ -45,7 +45,7 @@ export class DataTree {
   lastZxidLow = 0;
 
   constructor(
-    private readonly digestEnabled = true,
+    readonly digestEnabled = true,
     readonly extendedTypes: ExtendedTypes = 'off',
     /** See `NodeStore`. */
     hashSeed = 0,
@@ -65,7 +65,7 @@ export class DataTree {
   addReserved(): void {
     for (const path of Object.values(specialPaths)) {
       if (this.nodes.find(path) !== noSlot) continue;
-      const slot = this.nodes.add(path, this.nodes.find(path.slice(0, path.lastIndexOf('/'))));
+      const slot = this.nodes.add(path, this.nodes.findParent(path));
       this.nodes.set(slot, column.aclId, openAclId);
       this.nodes.setData(slot, emptyValue);
       if (path === specialPaths.config) {
@@ -179,7 +179,7 @@ export class DataTree {
   private create(txn: Txn): number {
     const { path } = txn;
     const known = txn.prepared ? txn.parentSlot : noSlot;
-    const parent = known === noSlot ? this.nodes.find(path.slice(0, path.lastIndexOf('/'))) : known;
+    const parent = known === noSlot ? this.nodes.findParent(path) : known;
     if (parent === noSlot) return errorCodes.NONODE;
     this.countChildCreate(parent, txn);
     const there = txn.prepared ? noSlot : this.nodes.find(path);
@@ -305,7 +305,7 @@ export class DataTree {
 
   /** A replayed delete of what the snapshot no longer had: the parent may be from before, and still has to learn of it. */
   private deleteMissing(txn: Txn): number {
-    const parent = this.nodes.find(txn.path.slice(0, txn.path.lastIndexOf('/')));
+    const parent = this.nodes.findParent(txn.path);
     if (parent !== noSlot) this.countChildDelete(parent, txn);
     return errorCodes.NONODE;
   }
@@ -372,11 +372,11 @@ export class DataTree {
     return gone.length;
   }
 
-  /** A node that came from a snapshot: into the digest, the owners' lists and the quotas. */
+  /** A node that came from a snapshot: into the owners' lists and the quotas. */
   adopt(slot: number): void {
-    this.recountCrc(slot);
+    const path = this.nodes.path(slot);
     this.indexOwner(slot);
-    const limited = quotaOwner(this.nodes.path(slot), 'limits');
+    const limited = isBelowSystem(path) ? quotaOwner(path, 'limits') : null;
     if (limited !== null) this.quotas.register(limited);
   }
 
@@ -400,7 +400,7 @@ export class DataTree {
     else this.recountCrc(slot);
   }
 
-  private replaceCrc(slot: number, crc: number): void {
+  replaceCrc(slot: number, crc: number): void {
     this.digest.remove(this.nodes.get(slot, column.crc));
     this.digest.add(crc);
     this.nodes.set(slot, column.crc, crc);

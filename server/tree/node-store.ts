@@ -1,4 +1,5 @@
 import type { JuteWriter } from '@/lib/jute/writer';
+import { Arena } from './arena';
 import { ChildLists } from './child-lists';
 import { PathIndex } from './path-index';
 import { emptyValue, ValueStore } from './value-store';
@@ -56,7 +57,8 @@ export class NodeStore {
   private readonly paths: (string | undefined)[] = [];
   private readonly index: PathIndex;
   private readonly freeSlots: number[] = [];
-  private values = new ValueStore();
+  private arena = new Arena();
+  private values = new ValueStore(this.arena);
   private readonly childLists = new ChildLists();
   /** Characters of paths plus bytes of data, the root's "/" included. */
   approximateBytes = 1;
@@ -71,7 +73,8 @@ export class NodeStore {
   clear(): void {
     this.index.clear();
     this.chunks.length = this.paths.length = this.freeSlots.length = 0;
-    this.values = new ValueStore();
+    this.arena = new Arena();
+    this.values = new ValueStore(this.arena);
     this.childLists.clear();
     this.approximateBytes = 1;
     this.index.add(this.index.hash(''), this.allocate(''));
@@ -114,6 +117,14 @@ export class NodeStore {
     return path === '/' ? rootSlot : this.index.find(path, hash);
   }
 
+  /** The node that `path` names up to its last slash. */
+  findParent(path: string): number {
+    let slash = path.length - 1;
+    while (slash >= 0 && path.charCodeAt(slash) !== 0x2f) slash -= 1;
+    if (slash < 0) return noSlot;
+    return slash === 1 && path.charCodeAt(0) === 0x2f ? rootSlot : this.index.findPrefix(path, slash);
+  }
+
   /** "" for the root. */
   path(slot: number): string {
     return this.paths[slot]!;
@@ -150,12 +161,13 @@ export class NodeStore {
   }
 
   private allocate(path: string): number {
-    const slot = this.freeSlots.pop() ?? this.paths.length;
-    if (slot >> chunkBits === this.chunks.length) this.chunks.push(new Int32Array(slotInts << chunkBits));
+    const used = this.freeSlots.pop();
+    const slot = used ?? this.paths.length;
+    if (slot >> chunkBits === this.chunks.length) this.chunks.push(this.arena.ints(slotInts << chunkBits));
     this.paths[slot] = path;
     const row = this.row(slot);
     const base = this.base(slot);
-    row.fill(0, base, base + slotInts);
+    if (used !== undefined) row.fill(0, base, base + slotInts);
     row[base + column.parent] = noSlot;
     row[base + column.firstChild] = noSlot;
     row[base + column.next] = noSlot;
@@ -165,8 +177,19 @@ export class NodeStore {
 
   /** A new node below `parent` with an empty Stat and no data. The path must be new. */
   add(path: string, parent: number): number {
-    const slot = this.allocate(path);
+    const slot = this.addUnindexed(path, parent);
     this.index.add(this.index.hash(path), slot);
+    return slot;
+  }
+
+  /** Makes the nodes of `addUnindexed` from slot `from` on findable. Returns a slot whose path was there already, or `noSlot`. */
+  indexFrom(from: number): number {
+    return this.index.addAll(from, this.paths.length);
+  }
+
+  /** As `add`, but the node is not found by its path yet. */
+  addUnindexed(path: string, parent: number): number {
+    const slot = this.allocate(path);
     this.childrenChange(parent);
     const first = this.get(parent, column.firstChild);
     const row = this.row(slot);
@@ -236,6 +259,15 @@ export class NodeStore {
     }
     row[base + column.valueIndex] = this.values.replace(index, length, data);
     row[base + column.dataLength] = data.length;
+  }
+
+  /** As `setData`, for `length` bytes of `source`; −1 for null. */
+  setDataFrom(slot: number, source: Uint8Array, from: number, length: number): void {
+    this.setData(slot, null);
+    if (length < 0) return;
+    this.approximateBytes += length;
+    this.set(slot, column.valueIndex, this.values.putPart(source, from, length));
+    this.set(slot, column.dataLength, length);
   }
 
   /** A view of the data valid until the next change of any node; null is null. */

@@ -9,11 +9,17 @@ const tablesCount = 1 << tableBits;
 /** An entry is the hash, then the slot plus 1; 0 for no entry. */
 const entryInts = 2;
 const entriesFirst = 32;
+const prefixesKept = 4096;
 
 export class PathIndex {
   private readonly tables: Int32Array[] = [];
   private readonly counts = new Int32Array(tablesCount);
   private total = 0;
+  /** Slots that `findPrefix` found, by their hash: few parents have most children, and the large tables are not in the cache. */
+  private readonly prefixes = new Int32Array(prefixesKept);
+  private readonly hashes: number[] = [];
+  /** Keeps the compiler from dropping reads that only fill the cache. */
+  touched = 0;
   /** Odd, so that multiplying loses nothing. */
   private readonly multiplier: number;
 
@@ -43,8 +49,7 @@ export class PathIndex {
    * both are mixed as MurmurHash3 ends. A unit has 16 bits and the multiplier is secret: what two units differ in reaches
    * bits that no later unit can put right, so that nobody who does not know the seed can make paths that hash alike.
    */
-  hash(path: string): number {
-    const { length } = path;
+  hash(path: string, length = path.length): number {
     const { seed, multiplier } = this;
     let even = seed ^ length;
     let odd = ~seed;
@@ -72,6 +77,23 @@ export class PathIndex {
     }
   }
 
+  /** As `find` for the first `length` characters of `path`, without making a string of them. */
+  findPrefix(path: string, length: number): number {
+    const hash = this.hash(path, length);
+    const place = hash & (prefixesKept - 1);
+    const kept = this.prefixes[place]!;
+    const known = this.paths[kept];
+    if (known !== undefined && isPrefix(known, path, length)) return kept;
+    const table = this.tables[hash >>> (32 - tableBits)]!;
+    const end = table.length - 1;
+    for (let at = (hash << 1) & end; ; at = (at + entryInts) & end) {
+      const slot = table[at + 1]! - 1;
+      if (slot < 0) return slot;
+      if (table[at] === hash && isPrefix(this.paths[slot]!, path, length))
+        return (this.prefixes[place] = slot);
+    }
+  }
+
   /** The path of `slot` must be new. */
   add(hash: number, slot: number): void {
     const number = hash >>> (32 - tableBits);
@@ -80,6 +102,27 @@ export class PathIndex {
     let table = this.tables[number]!;
     if (count * 2 * entryInts > table.length) table = this.tables[number] = grown(table);
     put(table, hash, slot + 1);
+  }
+
+  /**
+   * Adds these slots, and returns the first whose path is there already, or −1. Their places are read in one short loop first,
+   * so that the processor waits for all of that memory at once.
+   */
+  addAll(from: number, to: number): number {
+    const { hashes, paths, tables } = this;
+    for (let slot = from; slot < to; slot += 1) hashes[slot - from] = this.hash(paths[slot]!);
+    let touched = 0;
+    for (let index = 0; index < to - from; index += 1) {
+      const hash = hashes[index]!;
+      const table = tables[hash >>> (32 - tableBits)]!;
+      touched |= table[(hash << 1) & (table.length - 1)]!;
+    }
+    this.touched = touched;
+    for (let slot = from; slot < to; slot += 1) {
+      if (this.find(paths[slot]!, hashes[slot - from]!) >= 0) return slot;
+      this.add(hashes[slot - from]!, slot);
+    }
+    return -1;
   }
 
   /** Removes an entry that is there; those behind it that it kept from their own places move up. */
@@ -101,6 +144,12 @@ export class PathIndex {
     this.counts[number] = this.counts[number]! - 1;
     this.total -= 1;
   }
+}
+
+function isPrefix(known: string, path: string, length: number): boolean {
+  if (known.length !== length) return false;
+  for (let at = 0; at < length; at += 1) if (known.charCodeAt(at) !== path.charCodeAt(at)) return false;
+  return true;
 }
 
 function put(table: Int32Array, hash: number, slotPlusOne: number): void {

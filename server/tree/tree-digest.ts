@@ -1,5 +1,4 @@
-import { crc32 } from 'node:zlib';
-import { putInt } from '@/lib/base/ints';
+import { crcOfBytes, crcOfInt, crcOfText } from './crc32';
 
 /**
  * Apache's tree digest, version 2 (DigestCalculator): the wrapping 64-bit sum over all nodes of the CRC-32 of path, data
@@ -10,38 +9,27 @@ export const treeDigestVersion = 2;
 
 /** Stat fields in the order the CRC sees them: czxid, mzxid, pzxid, ctime, mtime, version, cversion, aversion, owner. */
 const digestOrder = [0, 1, 2, 3, 13, 14, 4, 5, 6, 7, 8, 9, 10, 11, 12] as const;
-const statBytes = digestOrder.length * 4;
-const scratchBytes = 8192;
-const scratch = Buffer.allocUnsafeSlow(scratchBytes);
-/** Its beginnings by their length: making one costs as much as the CRC of most nodes. */
-const beginnings: Buffer[] = [];
 
-function putStat(target: Buffer, at: number, row: Int32Array, base: number): void {
-  for (let index = 0; index < digestOrder.length; index += 1) {
-    putInt(target, at + index * 4, row[base + digestOrder[index]!]!);
-  }
+/** Looks at one character first, because nearly every path fails there. */
+export function isBelowSystem(path: string): boolean {
+  return path.length > 10 && path.charCodeAt(1) === 0x7a && path.startsWith('/zookeeper/');
 }
 
-/** The node's part of the sum, as a signed 32-bit int. `base` is where StatPersisted starts in `row`. */
-export function nodeCrc(path: string, data: Uint8Array | null, row: Int32Array, base: number): number {
-  if (path.startsWith('/zookeeper/')) return 0;
-  const dataLength = data === null ? 0 : data.length;
-  if (path.length * 3 + dataLength + statBytes > scratchBytes) return longNodeCrc(path, data, row, base);
-  let at = path.length === 0 ? 0 : scratch.write(path, 0, 'utf8');
-  if (dataLength > 0) {
-    scratch.set(data!, at);
-    at += dataLength;
-  }
-  putStat(scratch, at, row, base);
-  const length = at + statBytes;
-  return crc32((beginnings[length] ??= scratch.subarray(0, length))) | 0;
-}
-
-function longNodeCrc(path: string, data: Uint8Array | null, row: Int32Array, base: number): number {
-  let crc = crc32(Buffer.from(path, 'utf8'));
-  if (data !== null) crc = crc32(data, crc);
-  putStat(scratch, 0, row, base);
-  return crc32(scratch.subarray(0, statBytes), crc) | 0;
+/** The node's part of the sum, as a signed 32-bit int. `base` is where StatPersisted starts in `row`; `from` and `to` bound its data. */
+export function nodeCrc(
+  path: string,
+  data: Uint8Array | null,
+  row: Int32Array,
+  base: number,
+  from = 0,
+  to = data?.length ?? 0,
+): number {
+  if (isBelowSystem(path)) return 0;
+  let state = crcOfText(-1, path);
+  if (data !== null) state = crcOfBytes(state, data, from, to);
+  for (let index = 0; index < digestOrder.length; index += 1)
+    state = crcOfInt(state, row[base + digestOrder[index]!]!);
+  return ~state;
 }
 
 const wrap = 0x1_0000_0000;

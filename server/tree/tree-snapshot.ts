@@ -4,8 +4,9 @@ import type { JuteWriter } from '@/lib/jute/writer';
 import type { Acl } from '@/lib/protocol/data';
 import { closedAcl } from './acl-cache';
 import type { DataTree } from './data-tree';
-import { compareHalves, putInt } from '@/lib/base/ints';
+import { compareHalves, longNumber, putInt } from '@/lib/base/ints';
 import { column, noSlot, rootSlot, statInts } from './node-store';
+import { nodeCrc } from './tree-digest';
 
 /**
  * The nodes of a tree to and from a snapshot. The walk goes on while transactions are applied ("fuzzy"): nodes younger
@@ -60,41 +61,120 @@ export class TreeWalk {
   }
 }
 
-/** Reads nodes, parents first, into a cleared tree. */
-export class TreeRestore {
-  /** The parent of the last node: siblings come in a row in Apache's snapshots, and often in ours. */
-  private parentPath = '';
-  private parentSlot = rootSlot;
+/** `long aclId, StatPersisted`, behind a node's data. */
+const tailBytes = 8 + statInts * 4;
+const slashCode = 47;
+/** Nodes that go into the index together. */
+const bulkNodes = 128;
 
-  constructor(private readonly tree: DataTree) {}
+/** Reads the tails of nodes through one view for each buffer. */
+class Tails {
+  private bytes: Buffer | null = null;
+  private view: DataView = new DataView(new ArrayBuffer(0));
 
-  /** Reads one node after its path: `buffer data, long aclId, StatPersisted`. */
-  node(path: string, reader: JuteReader): void {
-    const { nodes, acls } = this.tree;
-    const data = reader.buffer();
-    const aclId = acls.join(Number(reader.long()));
-    const slot = path === '' ? rootSlot : this.add(path, reader);
-    const row = nodes.row(slot);
-    const base = nodes.base(slot);
-    for (let index = 0; index < statInts; index += 1) row[base + index] = reader.int();
-    row[base + column.aclId] = aclId;
-    nodes.setData(slot, data);
-    this.tree.adopt(slot);
-  }
-
-  private add(path: string, reader: JuteReader): number {
-    const { nodes } = this.tree;
-    const slash = path.lastIndexOf('/');
-    if (slash !== this.parentPath.length || !path.startsWith(this.parentPath)) {
-      this.parentPath = path.slice(0, Math.max(slash, 0));
-      this.parentSlot = nodes.find(this.parentPath);
+  /** Copies the Stat of the tail at `at` into a row, and returns the number of the ACL. */
+  read(bytes: Buffer, at: number, row: Int32Array, base: number): number {
+    if (bytes !== this.bytes) {
+      this.bytes = bytes;
+      this.view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
     }
-    if (this.parentSlot === noSlot || path.charCodeAt(0) !== slashCode) {
-      throw new JuteError(`the parent of ${path} is missing`, reader.offset);
-    }
-    if (nodes.find(path) !== noSlot) throw new JuteError(`${path} is there twice`, reader.offset);
-    return nodes.add(path, this.parentSlot);
+    const { view } = this;
+    for (let index = 0; index < statInts; index += 1) row[base + index] = view.getInt32(at + 8 + index * 4);
+    const high = view.getInt32(at);
+    const low = view.getInt32(at + 4);
+    return high === low >> 31 ? low : longNumber(high, low);
   }
 }
 
-const slashCode = 47;
+/** Reads nodes, parents first, into a cleared tree. They get their slots in this order. */
+export class TreeRestore {
+  private readonly tails = new Tails();
+  private lastSlot = rootSlot;
+  private unindexed = 0;
+  private unindexedMax = 1;
+  private countsCrcs: boolean;
+
+  constructor(private readonly tree: DataTree) {
+    this.countsCrcs = tree.digestEnabled;
+  }
+
+  /** See server/storage/contract: SnapshotSink. */
+  inBulk(awaitsCrcs: boolean): (crcs: Int32Array | null) => void {
+    const { tree } = this;
+    this.unindexedMax = bulkNodes;
+    if (awaitsCrcs) this.countsCrcs = false;
+    return (crcs) => {
+      this.index(0);
+      if (!awaitsCrcs || !tree.digestEnabled) return;
+      const isWhole = crcs?.length === this.lastSlot + 1;
+      for (let slot = rootSlot; slot <= this.lastSlot; slot += 1)
+        if (isWhole && slot !== rootSlot) tree.replaceCrc(slot, crcs[slot]!);
+        else tree.recountCrc(slot);
+    };
+  }
+
+  /** Reads one node after its path: `buffer data, long aclId, StatPersisted`. */
+  node(path: string, reader: JuteReader): void {
+    const { tree } = this;
+    const { nodes, acls } = tree;
+    const { bytes } = reader;
+    const length = reader.skipBuffer();
+    const dataEnd = reader.need(tailBytes);
+    const dataStart = dataEnd - Math.max(length, 0);
+    const slot = path.length === 0 ? rootSlot : this.add(path, dataEnd);
+    const row = nodes.row(slot);
+    const base = nodes.base(slot);
+    row[base + column.aclId] = acls.join(this.tails.read(bytes, dataEnd, row, base));
+    nodes.setDataFrom(slot, bytes, dataStart, length);
+    if (this.countsCrcs) tree.replaceCrc(slot, nodeCrc(path, bytes, row, base, dataStart, dataEnd));
+    tree.adopt(slot);
+  }
+
+  private add(path: string, offset: number): number {
+    const { nodes } = this.tree;
+    let parent = nodes.findParent(path);
+    if (parent === noSlot) {
+      this.index(offset);
+      parent = nodes.findParent(path);
+    }
+    if (parent === noSlot || path.charCodeAt(0) !== slashCode)
+      throw new JuteError(`the parent of ${path} is missing`, offset);
+    this.lastSlot = nodes.addUnindexed(path, parent);
+    this.unindexed += 1;
+    if (this.unindexed >= this.unindexedMax) this.index(offset);
+    return this.lastSlot;
+  }
+
+  private index(offset: number): void {
+    const { nodes } = this.tree;
+    const twice = nodes.indexFrom(this.lastSlot + 1 - this.unindexed);
+    this.unindexed = 0;
+    if (twice !== noSlot) throw new JuteError(`${nodes.path(twice)} is there twice`, offset);
+  }
+}
+
+/** The CRCs of a snapshot's nodes, without a tree. */
+export class NodeCrcs {
+  private readonly tails = new Tails();
+  private readonly stat = new Int32Array(statInts);
+  private crcs = new Int32Array(1024);
+  private count = rootSlot + 1;
+
+  /** By the slots that `TreeRestore` gives; the root's is left out as 0. */
+  get bySlot(): Int32Array {
+    return this.crcs.subarray(0, this.count);
+  }
+
+  node(path: string, reader: JuteReader): void {
+    const length = Math.max(reader.skipBuffer(), 0);
+    const dataEnd = reader.need(tailBytes);
+    if (path.length === 0) return;
+    if (this.count === this.crcs.length) {
+      const larger = new Int32Array(this.count * 2);
+      larger.set(this.crcs);
+      this.crcs = larger;
+    }
+    this.tails.read(reader.bytes, dataEnd, this.stat, 0);
+    this.crcs[this.count++] = nodeCrc(path, reader.bytes, this.stat, 0, dataEnd - length, dataEnd);
+  }
+}

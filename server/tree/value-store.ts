@@ -1,4 +1,5 @@
 import type { JuteWriter } from '@/lib/jute/writer';
+import { Arena } from './arena';
 
 /**
  * The bytes of all znodes, without one object per znode: values up to 4 KiB lie in slabs of equal cells, one list of
@@ -32,7 +33,10 @@ class SizeClass {
   private cellCount = 0;
   private firstFree = -1;
 
-  constructor(private readonly cellBytes: number) {
+  constructor(
+    private readonly cellBytes: number,
+    private readonly arena: Arena,
+  ) {
     this.cellsPerSlab = Math.floor(slabBytes / cellBytes);
   }
 
@@ -43,7 +47,7 @@ class SizeClass {
       return free;
     }
     if (this.cellCount === this.slabs.length * this.cellsPerSlab) {
-      this.slabs.push(Buffer.allocUnsafeSlow(this.cellsPerSlab * this.cellBytes));
+      this.slabs.push(this.arena.take(this.cellsPerSlab * this.cellBytes));
     }
     return this.cellCount++;
   }
@@ -54,7 +58,7 @@ class SizeClass {
   }
 
   slabOf(index: number): Buffer {
-    return this.slabs[Math.floor(index / this.cellsPerSlab)]!;
+    return this.slabs[(index / this.cellsPerSlab) | 0]!;
   }
 
   offsetOf(index: number): number {
@@ -62,10 +66,17 @@ class SizeClass {
   }
 }
 
+/** Up to this length a loop copies faster than a view and a call. */
+const shortBytesMax = 64;
+
 export class ValueStore {
-  private readonly classes = cellSizes.map((size) => new SizeClass(size));
+  private readonly classes: readonly SizeClass[];
   private readonly large: (Buffer | null)[] = [];
   private readonly freeLarge: number[] = [];
+
+  constructor(arena = new Arena()) {
+    this.classes = cellSizes.map((size) => new SizeClass(size, arena));
+  }
 
   private classOf(length: number): SizeClass {
     return this.classes[classOfUnits[(length + 15) >> 4]!]!;
@@ -79,6 +90,18 @@ export class ValueStore {
     const sizeClass = this.classOf(length);
     const index = sizeClass.allocate();
     sizeClass.slabOf(index).set(value, sizeClass.offsetOf(index));
+    return index;
+  }
+
+  /** As `put`, for `length` bytes of `source`. */
+  putPart(source: Uint8Array, from: number, length: number): number {
+    if (length === 0) return 0;
+    if (length > shortBytesMax) return this.put(source.subarray(from, from + length));
+    const sizeClass = this.classOf(length);
+    const index = sizeClass.allocate();
+    const slab = sizeClass.slabOf(index);
+    const start = sizeClass.offsetOf(index);
+    for (let at = 0; at < length; at += 1) slab[start + at] = source[from + at]!;
     return index;
   }
 

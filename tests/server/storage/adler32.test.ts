@@ -10,7 +10,7 @@ function zlibAdler(bytes: Uint8Array): number {
 
 test('the checksum is zlib’s, for any bytes, summed at once or in parts', () => {
   fc.assert(
-    fc.property(fc.uint8Array({ maxLength: 20_000 }), fc.nat(20_000), (bytes, cut) => {
+    fc.property(fc.uint8Array({ maxLength: 20_000, size: 'max' }), fc.nat(20_000), (bytes, cut) => {
       const at = Math.min(cut, bytes.length);
       expect(adler32(bytes)).toBe(zlibAdler(bytes));
       expect(adler32(bytes, at, bytes.length, adler32(bytes, 0, at))).toBe(zlibAdler(bytes));
