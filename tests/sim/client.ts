@@ -164,6 +164,17 @@ export class SimClient {
     if (!this.isStopped) this.world.after(this.world.random.int(10, 200), () => this.connect());
   }
 
+  /** Its program starts anew, and leaves its session to expire. */
+  restart(): void {
+    this.leave();
+    this.forgetSession();
+  }
+
+  private forgetSession(): void {
+    this.sessionId = this.lastZxid = 0n;
+    this.passwd = Buffer.alloc(16);
+  }
+
   stop(): void {
     this.isStopped = true;
     this.leave();
@@ -247,10 +258,7 @@ export class SimClient {
     this.isReadOnly = frame.at(-1) === 1;
     if (response.timeOut === 0) {
       this.checker.expired(this.sessionId);
-      this.sessionId = 0n;
-      this.lastZxid = 0n;
-      this.passwd = Buffer.alloc(16);
-      return;
+      return this.forgetSession();
     }
     this.sessionId = response.sessionId;
     this.passwd = Buffer.from(response.passwd ?? Buffer.alloc(16));

@@ -115,7 +115,7 @@ export class SimDisk implements Disk {
     return {
       size: () => file.cached.length,
       read: (target, at, position) => this.call(() => file.cached.subarray(position).copy(target, at)),
-      write: (bytes, position, done) => this.write(file, bytes, position, mode === 'createDurable', done),
+      write: (bytes, position, done) => this.write(file, bytes, position, mode, done),
       writeNow: (bytes) => {
         if (this.call(() => this.store(file, bytes, 0)) < bytes.length) this.fail('ENOSPC');
       },
@@ -133,7 +133,7 @@ export class SimDisk implements Disk {
     file: Inode,
     bytes: Buffer,
     position: number,
-    isDurable: boolean,
+    mode: OpenMode,
     done: (error: Error | null, written: number) => void,
   ): void {
     const { random } = this.world;
@@ -143,8 +143,10 @@ export class SimDisk implements Disk {
     const store = (): void => void (written = this.store(file, taken, position));
     // A large write may wait long for free pages.
     const stalls = this.faults.isOn && bytes.length >= this.zeroStepBytes && random.chance(0.1);
-    this.later(stalls ? 3_000 : 0.5, store, (error) => {
-      if (error || !isDurable) finish(error);
+    // Transactions pass between the first two writes of a snapshot, as if the tree were large.
+    const usualMs = mode === 'replace' && position === 0 ? 100 : 0.5;
+    this.later(stalls ? 3_000 : usualMs, store, (error) => {
+      if (error || mode !== 'createDurable') finish(error);
       else this.later(this.syncMsMax, () => file.sync(position, position + written), finish);
     });
   }

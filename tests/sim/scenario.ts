@@ -146,6 +146,7 @@ class Scenario {
     else if (roll < 0.6) this.cutOneWay();
     else if (roll < 0.7) this.heal();
     else if (roll < 0.78) member.pause(random.int(50, 2_500));
+    else if (roll < 0.8) random.pick(this.clients).restart();
     else if (roll < 0.86) this.network.reset(member.serverId, random.pick(this.members).serverId);
     else if (roll < 0.9) member.jumpClock(random.int(-100_000, 100_000));
     else if (roll < 0.94) this.slowDisk(member);
