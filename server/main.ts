@@ -5,6 +5,7 @@ import { loadConfig } from '@/server/config/load';
 import { crcThread, runCrcThread } from '@/server/storage/crc-thread';
 import { StorageError } from '@/server/storage/errors';
 import { ServerFailure, startServer } from './node/node';
+import { keepHeapRoom } from './runtime/heap-room';
 import { createLog, type Log } from './runtime/log';
 import { stopOnSignals } from './runtime/stop-signals';
 import { StagedFaults } from './node/staged-faults';
@@ -23,6 +24,7 @@ async function main(): Promise<void> {
   for (const warning of warnings) log.warn(warning);
   const signals = stopOnSignals(log, end);
   const faults = stagedFaults(log);
+  keepHeapRoom();
   const crcHelper = crcThread(new URL(import.meta.url));
   signals.started(
     await startServer(config, { log, faults, crcHelper, onFailure: (failure) => end(failure) }),

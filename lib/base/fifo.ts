@@ -2,13 +2,15 @@
 export class Fifo<Item> {
   private items: (Item | undefined)[] = [];
   private head = 0;
+  /** The array keeps its length: setting it would free and allocate whenever the queue runs empty. */
+  private tail = 0;
 
   get size(): number {
-    return this.items.length - this.head;
+    return this.tail - this.head;
   }
 
   push(item: Item): void {
-    this.items.push(item);
+    this.items[this.tail++] = item;
   }
 
   /** The item at `index` from the head; undefined beyond the end. */
@@ -17,7 +19,7 @@ export class Fifo<Item> {
   }
 
   get last(): Item | undefined {
-    return this.size === 0 ? undefined : this.items[this.items.length - 1];
+    return this.size === 0 ? undefined : this.items[this.tail - 1];
   }
 
   shift(): Item | undefined {
@@ -25,9 +27,10 @@ export class Fifo<Item> {
     const item = this.items[this.head];
     this.items[this.head] = undefined;
     this.head += 1;
-    if (this.head === this.items.length) this.items.length = this.head = 0;
-    else if (this.head >= compactAt && this.head * 2 >= this.items.length) {
-      this.items.splice(0, this.head);
+    if (this.head === this.tail) this.tail = this.head = 0;
+    else if (this.head >= compactAt && this.head * 2 >= this.tail) {
+      this.items = this.items.slice(this.head, this.tail);
+      this.tail -= this.head;
       this.head = 0;
     }
     return item;
@@ -35,15 +38,18 @@ export class Fifo<Item> {
 
   /** Takes the newest one back. */
   pop(): Item | undefined {
-    return this.size === 0 ? undefined : this.items.pop();
+    const { last } = this;
+    if (this.size > 0) this.items[--this.tail] = undefined;
+    return last;
   }
 
   clear(): void {
-    this.items.length = this.head = 0;
+    this.items = [];
+    this.tail = this.head = 0;
   }
 
   *[Symbol.iterator](): IterableIterator<Item> {
-    for (let index = this.head; index < this.items.length; index += 1) yield this.items[index]!;
+    for (let index = this.head; index < this.tail; index += 1) yield this.items[index]!;
   }
 }
 

@@ -7,6 +7,7 @@ import { Client, type ClientIo } from '@/server/processors/client';
 import { subjectName } from '@/server/processors/distinguished-names';
 import type { Pipeline } from '@/server/processors/pipeline';
 import type { Clock } from '@/server/runtime/clock';
+import { SocketIo } from '@/server/runtime/socket-io';
 import type { Backlogs } from './backlogs';
 import type { PortKind } from './client-port';
 import { FrameReader } from './frame-reader';
@@ -44,6 +45,7 @@ export interface ConnectionHost {
   readonly ending: ClientConnection[];
   readonly eventMeter: { eventSent(bytes: number): void };
   handle(event: () => void): void;
+  handleRequests(connection: ClientConnection): void;
   hold(connection: ClientConnection): void;
   detach(connection: ClientConnection): void;
   dropped(connection: ClientConnection, reason: string): void;
@@ -58,6 +60,7 @@ export class ClientConnection implements ClientIo {
   readonly establishedMs: number;
   readonly acceptedMs: number;
   private readonly reader: FrameReader;
+  private readonly io: SocketIo;
   private out: JuteWriter | null = null;
   private isDirty = false;
   private ended = false;
@@ -87,7 +90,8 @@ export class ClientConnection implements ClientIo {
     const { eventMeter, pipeline } = listener;
     this.client = new Client(this, remoteAddress, eventMeter, pipeline.mayRead, subject);
     listener.pipeline.connected(this.client);
-    socket.on('data', (chunk: Buffer) => this.received(chunk));
+    this.io = new SocketIo(socket);
+    this.io.read((chunk) => this.received(chunk));
     socket.on('drain', () => listener.handle(() => this.drained()));
     socket.on('error', () => socket.destroy());
     socket.on('close', () => this.closed());
@@ -102,7 +106,7 @@ export class ClientConnection implements ClientIo {
     if (this.ended) return;
     this.reader.push(chunk);
     if (this.client.phase === 'new' && this.isFourLetterWord()) return;
-    this.listener.handle(() => this.pump());
+    this.listener.handleRequests(this);
   }
 
   /** Hands the connection over to the four-letter words when it starts with one. True when there is nothing to pump. */
@@ -209,7 +213,7 @@ export class ClientConnection implements ClientIo {
     if (out === null) return;
     this.out = null;
     if (socket.destroyed || out.size === 0) return listener.pool.give(out);
-    socket.write(out.view());
+    this.io.write(out.target, out.size);
     if (this.isBehind) listener.backlogs.note(this, socket.writableLength);
     if (socket.writableLength > 0) return;
     // Nothing left waiting: the kernel has its copy, and the buffer can serve again.

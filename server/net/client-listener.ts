@@ -48,7 +48,7 @@ export class ClientListener implements ConnectionHost {
   nowMs = 0;
   readonly eventMeter: { eventSent(bytes: number): void };
   /** Called at the end of every event, before what it wrote is sent: what other servers are to be told. */
-  beforeSettling: () => void = () => {};
+  beforeSettling: (() => void) | null = null;
 
   /** null where clients come over TLS only, and where they come without it only. */
   private readonly plain: ClientPort | null;
@@ -56,6 +56,7 @@ export class ClientListener implements ConnectionHost {
   private readonly connections = new Set<ClientConnection>();
   private readonly held = new Set<ClientConnection>();
   private depth = 0;
+  private isSettleDue = false;
 
   constructor(private readonly parts: ListenerParts) {
     this.settings = parts.settings;
@@ -174,13 +175,42 @@ export class ClientListener implements ConnectionHost {
   handle(event: () => void): void {
     if (this.depth === 0) this.nowMs = Math.floor(this.clock.monotonicMs());
     this.depth += 1;
+    // Every other event begins with nothing unsent, as it does in the simulation.
+    if (this.isSettleDue && this.depth === 1) this.beforeSettling?.();
     event();
     this.depth -= 1;
     if (this.depth === 0) this.settle();
   }
 
+  /**
+   * The event of requests that came. Answers leave at once. What other members are to get waits for the end of the turn, as the
+   * log does, so that the writes of all connections share one packet.
+   */
+  handleRequests(connection: ClientConnection): void {
+    if (this.depth > 0) return connection.pump();
+    this.nowMs = Math.floor(this.clock.monotonicMs());
+    this.depth += 1;
+    connection.pump();
+    this.depth -= 1;
+    this.flushClients();
+    if (this.beforeSettling === null || this.isSettleDue) return;
+    // A lone request has nothing to share a packet with.
+    if (this.pipeline.outstanding <= 1) return this.settle();
+    this.isSettleDue = true;
+    setImmediate(this.settleTurn);
+  }
+
+  private readonly settleTurn = (): void =>
+    this.handle(() => {
+      this.isSettleDue = false;
+    });
+
   private settle(): void {
-    this.beforeSettling();
+    this.beforeSettling?.();
+    this.flushClients();
+  }
+
+  private flushClients(): void {
     for (let connection = this.dirty.pop(); connection !== undefined; connection = this.dirty.pop()) {
       connection.flush();
     }

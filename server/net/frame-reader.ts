@@ -78,7 +78,8 @@ export class FrameReader {
 
   private nextChunk(): boolean {
     const next = this.more.shift();
-    this.chunk = next ?? empty;
+    // An idle connection must not hold the pool that its last chunk was cut from.
+    this.bytes = this.chunk = next ?? empty;
     this.at = 0;
     return next !== undefined;
   }

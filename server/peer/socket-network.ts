@@ -1,5 +1,6 @@
 import type { Socket } from 'node:net';
 import type { HostPort } from '@/server/quorum/contract';
+import { SocketIo } from '@/server/runtime/socket-io';
 import { remoteOf } from '@/server/transport/transport';
 import type { LinkHandler, PeerLink } from '@/server/zab/contract';
 import type { Dialling, QuorumNetwork } from './ports';
@@ -92,12 +93,14 @@ export class SocketNetwork implements QuorumNetwork {
 
 class SocketLink implements PeerLink {
   readonly remote: string;
+  private readonly io: SocketIo;
   private handler: LinkHandler | null = null;
 
   constructor(
     private readonly socket: Socket,
     private readonly parts: NetworkParts,
   ) {
+    this.io = new SocketIo(socket);
     this.remote = remoteOf(socket);
     socket.on('error', (error) => this.gone(error.message));
     socket.on('close', () => this.gone('it was closed'));
@@ -105,9 +108,9 @@ class SocketLink implements PeerLink {
 
   attach(handler: LinkHandler): void {
     this.handler = handler;
-    this.socket.on('data', (chunk: Buffer) =>
-      this.parts.handle((nowMs) => this.handler?.bytes(chunk, nowMs)),
-    );
+    this.io.read((chunk) => {
+      if (this.handler !== null) this.parts.handle((nowMs) => this.handler?.bytes(chunk, nowMs));
+    });
     this.socket.resume();
   }
 
@@ -122,7 +125,7 @@ class SocketLink implements PeerLink {
   }
 
   send(bytes: Buffer): void {
-    this.socket.write(bytes);
+    this.io.write(bytes);
   }
 
   whenDrained(event: () => void): void {
@@ -143,7 +146,6 @@ class SocketLink implements PeerLink {
   close(): void {
     this.handler = null;
     const { socket } = this;
-    socket.removeAllListeners('data');
     socket.resume();
     socket.end();
     setTimeout(() => socket.destroy(), lingerMs).unref();

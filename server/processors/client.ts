@@ -1,8 +1,9 @@
 import type { PipelineMeter } from './meter';
+import { JuteReader } from '@/lib/jute/reader';
 import type { JuteWriter } from '@/lib/jute/writer';
 import type { Acl, Id } from '@/lib/protocol/data';
 import type { Session } from '@/server/session/session-tracker';
-import { putInt } from '@/lib/base/ints';
+import { getInt, putInt } from '@/lib/base/ints';
 import type { Cause, Watcher } from '@/server/tree/watch-manager';
 import { EventFrames } from './event-frames';
 import { javaAddress } from './ip-scheme';
@@ -69,26 +70,34 @@ export class ClientStats {
   }
 }
 
-/** A read that waits for its own session's earlier writes. The frame is a view of the chunk it came in. */
-export interface WaitingRead {
-  readonly type: number;
+/** A client's request from its frame to its answer. Its body is a view of the chunk that it came in. */
+export class Request {
+  readonly body: JuteReader;
   readonly xid: number;
-  readonly bytes: Buffer;
-  readonly bodyStart: number;
-  readonly end: number;
+  type: number;
   readonly authInfo: readonly Id[];
-  readonly receivedMs: number;
-  /** `Client.writesTaken` when it came: runs once as many writes are done. */
+  /** `Client.writesTaken` when it came: a read runs once as many writes are done. */
   readonly afterWrites: number;
-}
 
-/** A sync that waits for its place among the writes of all servers. */
-export interface WaitingSync {
-  readonly xid: number;
-  readonly bytes: Buffer;
-  readonly bodyStart: number;
-  readonly end: number;
-  readonly receivedMs: number;
+  /** The frame has at least its header of 8 bytes. */
+  constructor(
+    readonly client: Client,
+    bytes: Buffer,
+    start: number,
+    end: number,
+    readonly receivedMs: number,
+  ) {
+    this.body = new JuteReader(bytes, start + 8, end);
+    this.xid = getInt(bytes, start);
+    this.type = getInt(bytes, start + 4);
+    this.authInfo = client.authInfo;
+    this.afterWrites = client.writesTaken;
+  }
+
+  /** For a look at the body that leaves it unread. */
+  peek(): JuteReader {
+    return new JuteReader(this.body.bytes, this.body.offset, this.body.end);
+  }
 }
 
 /** One for all clients: they are told of the same event one after the other. */
@@ -109,8 +118,8 @@ export class Client implements Watcher {
   /** Writes taken in and done, counted up; equal when none is in flight. */
   writesTaken = 0;
   writesDone = 0;
-  readonly waitingReads: WaitingRead[] = [];
-  readonly syncs: WaitingSync[] = [];
+  readonly waitingReads: Request[] = [];
+  readonly syncs: Request[] = [];
   /** Large requests in flight, oldest first; see `./large-requests`. */
   readonly largeRequests: { readonly length: number; readonly afterWrites: number }[] = [];
 

@@ -5,6 +5,7 @@ import type { Txn } from '@/server/tree/txn';
 import { ChangeRecord, ChangeTable } from './change-records';
 
 const poolMax = 16_384;
+const compactAt = 1024;
 
 /** What a multi under way has done; its CRCs are counted at its end, once a node however many parts change it. */
 interface Multi {
@@ -26,8 +27,8 @@ export class OutstandingChanges {
   private readonly records = new ChangeTable();
   private readonly pool: ChangeRecord[] = [];
   /** Records in the order of use, with the use beside; consumed from `head`. */
-  private touched: ChangeRecord[] = [];
-  private uses: number[] = [];
+  private readonly touched: ChangeRecord[] = [];
+  private readonly uses: number[] = [];
   private head = 0;
   /** Of the last create or delete: the next is often below the same node. */
   private lastParent: ChangeRecord | null = null;
@@ -193,11 +194,7 @@ export class OutstandingChanges {
       if (record.lastUse === this.uses[this.head]) this.recycle(record);
       this.head += 1;
     }
-    if (this.head === this.uses.length) {
-      this.touched = this.uses.length > poolMax ? [] : (this.touched.splice(0), this.touched);
-      this.uses.length = 0;
-      this.head = 0;
-    } else if (this.head > poolMax) {
+    if (this.head >= compactAt && this.head * 2 >= this.uses.length) {
       this.touched.splice(0, this.head);
       this.uses.splice(0, this.head);
       this.head = 0;

@@ -12,7 +12,7 @@ import type { Audit } from './audit';
 import { makesEphemeral, partsWithStat } from './create-kinds';
 import { Attachments } from './attachments';
 import { Authentication } from './authentication';
-import { beginReply, countAnswer, endConnection, endReply, type Client, type WaitingRead } from './client';
+import { beginReply, countAnswer, endConnection, endReply, Request, type Client } from './client';
 import type { Database } from './database';
 import { FinalProcessor } from './final';
 import { opKind, opKinds, overdueOp, shortName } from './op-kinds';
@@ -159,8 +159,8 @@ export class Pipeline implements WriteFinisher {
     if (client.phase === 'new')
       return this.attachments.connect(client, bytes.subarray(start, end), this.path, nowMs);
     if (end - start < 8) return client.io.drop(`a request of ${end - start} bytes has no header`);
-    const xid = bytes.readInt32BE(start);
-    const type = bytes.readInt32BE(start + 4);
+    const request = new Request(client, bytes, start, end, nowMs);
+    const { xid, type } = request;
     const kind = opKind(type);
     if (kind === opKinds.auth) return this.authentication.auth(client, xid, bytes, start + 8, end);
     if (kind === opKinds.sasl) return this.authentication.sasl(client, xid, bytes, start + 8, end);
@@ -177,12 +177,14 @@ export class Pipeline implements WriteFinisher {
     if (waitedMs > 0 || !isConnected) {
       const verdict = this.admission.judge(client, type, waitedMs, isConnected);
       if (verdict === 'stale') return client.io.drop('a request waited too long for those in flight (request_stale_latency_check)'); // prettier-ignore
-      if (verdict === 'overdue') return this.handleRead(client, overdueOp, xid, bytes, start + 8, end, nowMs);
+      if (verdict === 'overdue') {
+        request.type = overdueOp;
+        return this.handleRead(request);
+      }
     }
-    if (type === ops.sync.code) this.handleSync(client, xid, bytes, start + 8, end, nowMs);
-    else if (kind === opKinds.read) this.handleRead(client, type, xid, bytes, start + 8, end, nowMs);
-    else if (kind === opKinds.write)
-      this.handleWrite(client, session, type, xid, bytes, start + 8, end, nowMs);
+    if (type === ops.sync.code) this.handleSync(request);
+    else if (kind === opKinds.read) this.handleRead(request);
+    else if (kind === opKinds.write) this.handleWrite(request, session);
     else this.refuse(client, type, xid);
     this.large.took(client, end - start);
   }
@@ -197,66 +199,31 @@ export class Pipeline implements WriteFinisher {
     endConnection(client);
   }
 
-  private handleRead(
-    client: Client,
-    type: number,
-    xid: number,
-    bytes: Buffer,
-    bodyStart: number,
-    end: number,
-    nowMs: number,
-  ): void {
-    if (client.writesTaken === client.writesDone) {
-      const body = new JuteReader(bytes, bodyStart, end);
-      return this.answerRead(client, type, xid, body, client.authInfo, nowMs, nowMs);
-    }
-    const { authInfo, writesTaken } = client;
-    client.waitingReads.push({
-      type,
-      xid,
-      bytes,
-      bodyStart,
-      end,
-      authInfo,
-      receivedMs: nowMs,
-      afterWrites: writesTaken,
-    });
+  private handleRead(request: Request): void {
+    const { client } = request;
+    if (client.writesTaken === client.writesDone) return this.answerRead(request, request.receivedMs);
+    client.waitingReads.push(request);
     this.waitingReads += 1;
   }
 
   /** A sync counts as a write of its session: what is asked behind it is answered behind it. */
-  private handleSync(
-    client: Client,
-    xid: number,
-    bytes: Buffer,
-    bodyStart: number,
-    end: number,
-    nowMs: number,
-  ): void {
-    if (!this.path!.canLag) return this.handleRead(client, ops.sync.code, xid, bytes, bodyStart, end, nowMs);
+  private handleSync(request: Request): void {
+    if (!this.path!.canLag) return this.handleRead(request);
+    const { client, xid, receivedMs } = request;
     client.writesTaken += 1;
-    client.syncs.push({ xid, bytes, bodyStart, end, receivedMs: nowMs });
-    this.path!.sync(client, xid, nowMs);
+    client.syncs.push(request);
+    this.path!.sync(client, xid, receivedMs);
   }
 
   syncDone(client: Client, nowMs: number): void {
     const sync = client.syncs.shift();
     this.oneDone(client);
     if (sync === undefined || client.phase !== 'open') return;
-    const body = new JuteReader(sync.bytes, sync.bodyStart, sync.end);
-    this.answerRead(client, ops.sync.code, sync.xid, body, client.authInfo, sync.receivedMs, nowMs);
+    this.answerRead(sync, nowMs);
     if (client.waitingReads.length > 0) this.runWaitingReads(client, nowMs);
   }
 
-  private answerRead(
-    client: Client,
-    type: number,
-    xid: number,
-    body: JuteReader,
-    authInfo: Client['authInfo'],
-    receivedMs: number,
-    nowMs: number,
-  ): void {
+  private answerRead({ client, type, xid, body, authInfo, receivedMs }: Request, nowMs: number): void {
     const sent = this.reads.answer(client, type, xid, body, authInfo);
     client.stats.packetsSent += 1;
     client.stats.answered(shortName(type), xid, this.database.tree.lastZxid, nowMs, nowMs - receivedMs);
@@ -265,25 +232,16 @@ export class Pipeline implements WriteFinisher {
     if (type === ops.closeSession.code) this.endLocal(client, client.session!);
   }
 
-  private handleWrite(
-    client: Client,
-    session: Session,
-    type: number,
-    xid: number,
-    bytes: Buffer,
-    bodyStart: number,
-    end: number,
-    nowMs: number,
-  ): void {
+  private handleWrite(request: Request, session: Session): void {
+    const { client, type, xid, body, receivedMs: nowMs } = request;
     // What follows a close on the wire is dropped, as it would be once the session is gone.
     if (type === ops.closeSession.code) session.closing = true;
     let ephemeralFault = 0;
-    if (type === ops.reconfig.code && !this.isReadOnly && !isReconfig(new JuteReader(bytes, bodyStart, end)))
-      return this.handleRead(client, type, xid, bytes, bodyStart, end, nowMs);
+    if (type === ops.reconfig.code && !this.isReadOnly && !isReconfig(request.peek()))
+      return this.handleRead(request);
     if (session.scope === 'local') {
-      if (type === ops.closeSession.code)
-        return this.handleRead(client, type, xid, bytes, bodyStart, end, nowMs);
-      ephemeralFault = this.upgrade(client, session, type, new JuteReader(bytes, bodyStart, end), nowMs);
+      if (type === ops.closeSession.code) return this.handleRead(request);
+      ephemeralFault = this.upgrade(client, session, type, request.peek(), nowMs);
     }
     client.writesTaken += 1;
     this.submit(client, nowMs, {
@@ -294,9 +252,9 @@ export class Pipeline implements WriteFinisher {
       fault: 0,
       ephemeralFault,
       authInfo: client.authInfo,
-      body: new JuteReader(bytes, bodyStart, end),
-      asked: this.audit?.asked(type, new JuteReader(bytes, bodyStart, end), client.authInfo) ?? null,
-      withStat: type === ops.multi.code ? partsWithStat(bytes.subarray(bodyStart, end)) : null,
+      body,
+      asked: this.audit?.asked(type, request.peek(), client.authInfo) ?? null,
+      withStat: type === ops.multi.code ? partsWithStat(body.bytes.subarray(body.offset, body.end)) : null,
     });
   }
 
@@ -379,15 +337,10 @@ export class Pipeline implements WriteFinisher {
       if (read === undefined || read.afterWrites > client.writesDone) return;
       client.waitingReads.shift();
       this.waitingReads -= 1;
-      this.runWaiting(client, read, nowMs);
+      this.answerRead(read, nowMs);
+      this.meter.readWaited(nowMs - read.receivedMs);
       client.io.spill();
     }
-  }
-
-  private runWaiting(client: Client, read: WaitingRead, nowMs: number): void {
-    const body = new JuteReader(read.bytes, read.bodyStart, read.end);
-    this.answerRead(client, read.type, read.xid, body, read.authInfo, read.receivedMs, nowMs);
-    this.meter.readWaited(nowMs - read.receivedMs);
   }
 
   /** A transaction that no client here asked for, before clients are served. */

@@ -1,4 +1,4 @@
-import { assert } from '@/lib/base/assert';
+import { assert, AssertionFailure } from '@/lib/base/assert';
 import { Fifo } from '@/lib/base/fifo';
 import { JuteReader } from '@/lib/jute/reader';
 import type { JuteWriter } from '@/lib/jute/writer';
@@ -83,14 +83,18 @@ export class PrimaryPath implements RequestPath {
   forwarded(from: LearnerRef, request: ForwardedRequest, nowMs: number): void {
     const { sessionId, cxid, type, body, authInfo } = request;
     const session = this.database.sessions.get(sessionId) ?? null;
+    const { fault, ephemeralFault } = this.faults(session, sessionId, type, from);
     const write: WriteRequest = {
       type,
       xid: cxid,
       sessionId,
       session,
-      ...this.faults(session, sessionId, type, from),
+      fault,
+      ephemeralFault,
       authInfo,
       body: new JuteReader(body),
+      asked: null,
+      withStat: null,
     };
     this.accept(write, null, from, nowMs);
     if (type === ops.closeSession.code && session !== null && write.fault === 0) session.closing = true;
@@ -129,10 +133,10 @@ export class PrimaryPath implements RequestPath {
   /** As `finishNext`, for a leader that says which one it means. */
   committed(zxid: bigint, nowMs: number): void {
     const next = this.pending.at(0)?.txn.zxid;
-    assert(
-      next === zxid,
-      `${formatZxid(zxid)} was committed where ${next === undefined ? 'nothing' : formatZxid(next)} was next`,
-    );
+    if (next !== zxid)
+      throw new AssertionFailure(
+        `${formatZxid(zxid)} was committed where ${next === undefined ? 'nothing' : formatZxid(next)} was next`,
+      );
     this.finishNext(nowMs);
   }
 

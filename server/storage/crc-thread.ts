@@ -13,9 +13,9 @@ import { readSnapshot, type CrcHelper } from './snapshot-reader';
 const fileBytesMin = 16 << 20;
 
 /** `entry` is a program that calls `runCrcThread` where it is not the main thread. */
-export function crcThread(entry: URL): CrcHelper {
+export function crcThread(entry: URL, cores = availableParallelism()): CrcHelper {
   return (file, fileBytes) => {
-    if (fileBytes < fileBytesMin || availableParallelism() < 2) return null;
+    if (fileBytes < fileBytesMin || cores < 2) return null;
     let worker: Worker | undefined;
     const crcs = new Promise<Int32Array | null>((resolve, reject) => {
       worker = new Worker(entry, { workerData: file, execArgv: [] });

@@ -17,6 +17,12 @@ const roomBytesMin = 4096;
 
 /** How many steps of real zeros are kept ahead of the entries. */
 const zeroStepsAhead = 2;
+/**
+ * Linux caches a file in units as large as the write that made them, and goes through a whole unit for each later write into it.
+ * So ahead of small batches, a step of zeros is written in pieces of this size.
+ */
+const zeroPieceBytes = 64 << 10;
+const smallBatchBytes = 4096;
 let zeros = Buffer.alloc(0);
 
 export class LogFile {
@@ -80,14 +86,14 @@ export class LogFile {
     // Zeros still on their way must never land on top of entries.
     if (this.zeroing !== null && end > this.zeroedTo) void this.zeroing.then(write);
     else write();
-    this.zeroAhead();
+    this.zeroAhead(bytes.length);
   }
 
   /**
    * Writes zeros over the space ahead in the background, so that a later write finds its blocks allocated. Only a help:
    * when it fails (a full disk), it stops, and the entry that finds no room reports the failure.
    */
-  private zeroAhead(): void {
+  private zeroAhead(batchBytes: number): void {
     if (!this.canZero || this.zeroing !== null) return;
     const { zeroStepBytes } = this.disk;
     const from = Math.max(this.zeroedTo, this.position + roomBytesMin);
@@ -101,7 +107,14 @@ export class LogFile {
         this.zeroing = null;
         resolve();
       };
-      this.zeroFile.write(zeros, from, (error) => (error ? settle(error) : this.zeroFile.sync(settle)));
+      const write = (at: number): void => {
+        if (at === from + zeroStepBytes) return this.zeroFile.sync(settle);
+        // Entries that come near would have to wait for all pieces.
+        const hasTime = batchBytes < smallBatchBytes && from - this.position > zeroStepBytes / 2;
+        const piece = zeros.subarray(at - from, hasTime ? at - from + zeroPieceBytes : zeroStepBytes);
+        this.zeroFile.write(piece, at, (error) => (error ? settle(error) : write(at + piece.length)));
+      };
+      write(from);
     });
   }
 

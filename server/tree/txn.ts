@@ -5,7 +5,7 @@ import type { JuteWriter } from '@/lib/jute/writer';
 import { openAcl, readAcl, writeAcl, type Acl } from '@/lib/protocol/data';
 import { noOther, ops, type CreateCode, type WriteCode } from '@/lib/protocol/ops';
 import * as records from '@/lib/protocol/txn';
-import { highHalf, highInt, lowHalf, putInt } from '@/lib/base/ints';
+import { getInt, getLong, highInt, longNumber, putInt } from '@/lib/base/ints';
 import { containerOwner, isTtlMs, ttlOwner } from '@/lib/protocol/owners';
 import { treeDigestVersion } from './tree-digest';
 
@@ -259,15 +259,15 @@ function readParts(reader: JuteReader, multi: Txn): Txn[] {
 /** Reads a payload as `writeTxn` made it. Data are views of `payload`. Throws JuteError for a type that is no WriteCode. */
 export function readTxn(payload: Buffer): Txn {
   const reader = new JuteReader(payload);
-  const header = records.txnHeader.read(reader);
+  reader.need(records.txnHeaderBytes);
   const txn = new Txn(
-    header.type as WriteCode,
-    header.clientId,
-    header.cxid,
-    header.zxid,
-    highHalf(header.zxid),
-    lowHalf(header.zxid),
-    Number(header.time),
+    getInt(payload, 28) as WriteCode,
+    getLong(payload, 0),
+    getInt(payload, 8),
+    getLong(payload, 12),
+    getInt(payload, 12),
+    getInt(payload, 16),
+    longNumber(getInt(payload, 20), getInt(payload, 24)),
   );
   readBody(reader, txn);
   if (reader.remaining >= 12 && reader.int() === treeDigestVersion) {

@@ -1,10 +1,12 @@
 import { assert } from '@/lib/base/assert';
-import { JuteWriter } from '@/lib/jute/writer';
+import { putLong } from '@/lib/base/ints';
+import type { JuteWriter } from '@/lib/jute/writer';
 import type { ServerId } from '@/server/quorum/contract';
 import type { LoggedTxn, ZabStorage } from './contract';
 import type { History } from './history';
-import { Informs, nextWriter } from './informs';
+import { Informs } from './informs';
 import type { LearnerHandler } from './learner-handler';
+import { Outbox } from './outbox';
 import { longBytes, packetTypes, writePacket } from './quorum-packet';
 
 /**
@@ -17,7 +19,9 @@ export class Broadcast {
   lastProposed = 0n;
   /** Sizes of proposals, bytes; −1 before the first. */
   readonly proposalBytes = { last: -1, min: -1, max: -1 };
-  private toFollowers = new JuteWriter(4096);
+  private readonly toFollowers = new Outbox();
+  /** Where the last proposal was begun. */
+  private proposal = this.toFollowers.next();
   private readonly informs: Informs;
   /** Packets for followers. */
   private packets = 0;
@@ -44,26 +48,26 @@ export class Broadcast {
   /** Begins a proposal: the payload is written in place, `end` seals, logs and sends it. */
   begin(): JuteWriter {
     assert(this.proposalStart < 0, 'a proposal was begun before the last one was ended');
-    const writer = this.toFollowers;
+    const writer = (this.proposal = this.toFollowers.next());
     this.proposalStart = writer.size;
     writer.int(packetTypes.PROPOSAL);
-    writer.long(0n);
-    writer.int(0);
+    writer.reserve(proposalHeadBytes - 4);
     return writer;
   }
 
   end(zxid: bigint): void {
     assert(zxid > this.lastProposed, 'a proposal out of order');
-    const writer = this.toFollowers;
+    const writer = this.proposal;
     const payloadStart = this.proposalStart + proposalHeadBytes;
     const payloadEnd = writer.size;
-    writer.target.writeBigInt64BE(zxid, this.proposalStart + 4);
+    putLong(writer.target, this.proposalStart + 4, zxid);
     writer.patchInt(this.proposalStart + 12, payloadEnd - payloadStart);
     writer.int(-1);
-    this.log.begin().section(writer.target, payloadStart, payloadEnd);
+    const payload = writer.target.subarray(payloadStart, payloadEnd);
+    this.log.begin().raw(payload);
     this.log.end(zxid);
-    // The buffer is handed to the links and never written again, so the history may keep a view of it.
-    this.history.appended({ zxid, payload: writer.target.subarray(payloadStart, payloadEnd) });
+    // These bytes are never written again, so the history may keep a view of them.
+    this.history.appended({ zxid, payload });
     this.lastProposed = zxid;
     this.packets += 1;
     this.measure(payloadEnd - payloadStart);
@@ -78,7 +82,7 @@ export class Broadcast {
   }
 
   commit(txn: LoggedTxn): void {
-    writePacket(this.toFollowers, packetTypes.COMMIT, txn.zxid);
+    writePacket(this.toFollowers.next(), packetTypes.COMMIT, txn.zxid);
     this.packets += 1;
     this.informs.commit(txn);
   }
@@ -86,28 +90,26 @@ export class Broadcast {
   /** The commit of a reconfig, which says who leads from now on. */
   activate(txn: LoggedTxn, designatedLeader: ServerId): void {
     const id = longBytes(BigInt(designatedLeader));
-    writePacket(this.toFollowers, packetTypes.COMMITANDACTIVATE, txn.zxid, id);
+    writePacket(this.toFollowers.next(), packetTypes.COMMITANDACTIVATE, txn.zxid, id);
     this.packets += 1;
     this.informs.activate(txn, designatedLeader);
   }
 
-  /** Sends what was proposed and committed since the last time; called at the end of every event. */
+  /** Sends what was proposed and committed since the last time. */
   flush(nowMs: number): void {
-    if (this.toFollowers.size > 0) this.sendToFollowers(nowMs);
+    if (!this.toFollowers.isEmpty) this.sendToFollowers(nowMs);
     this.informs.flush(nowMs);
   }
 
   private sendToFollowers(nowMs: number): void {
     assert(this.proposalStart < 0, 'a flush came in the middle of a proposal');
-    const bytes = this.toFollowers.view();
+    const pieces = this.toFollowers.take();
     const { packets } = this;
     this.packets = 0;
-    // Links and history keep the bytes.
-    this.toFollowers = nextWriter(bytes.length);
     const owes = this.history.uncommitted.size > 0;
     for (const handler of this.handlers) {
       if (!handler.isForwarding || handler.isObserver) continue;
-      handler.send(bytes, nowMs, packets);
+      handler.sendAll(pieces, nowMs, packets);
       if (owes && handler.awaited === null && handler.acked < this.lastProposed)
         handler.awaited = { zxid: this.lastProposed, sinceMs: nowMs };
     }

@@ -1,4 +1,5 @@
 import { Fifo } from '@/lib/base/fifo';
+import { getLong } from '@/lib/base/ints';
 import { formatZxid } from '@/lib/protocol/zxid';
 import { follows, type History } from './history';
 import type { QuorumPacket } from './quorum-packet';
@@ -33,7 +34,7 @@ export class FollowedLog {
     const { history } = this;
     if (data === null || data.length < txnHeaderBytes)
       return `the leader proposed ${formatZxid(zxid)} without a transaction`;
-    const inside = data.readBigInt64BE(12);
+    const inside = getLong(data, 12);
     if (inside !== zxid) return `the leader proposed ${formatZxid(inside)} as ${formatZxid(zxid)}`;
     // Apache's leader begins the stream first, and the snapshot has what was committed until then.
     if (origin === 'behind snapshot' && zxid <= history.lastLogged) return null;

@@ -1,7 +1,7 @@
-import { JuteWriter } from '@/lib/jute/writer';
 import type { ServerId } from '@/server/quorum/contract';
 import type { LoggedTxn } from './contract';
 import type { LearnerHandler } from './learner-handler';
+import { Outbox } from './outbox';
 import { longBytes, packetTypes, writePacket } from './quorum-packet';
 
 /**
@@ -9,7 +9,7 @@ import { longBytes, packetTypes, writePacket } from './quorum-packet';
  * collects an event's packets and goes to all observers at once; without observers nothing is written.
  */
 export class Informs {
-  private writer = new JuteWriter(1024);
+  private readonly out = new Outbox();
   /** In the buffer. */
   private packets = 0;
   private observers = 0;
@@ -37,22 +37,16 @@ export class Informs {
   }
 
   private write(type: number, zxid: bigint, data: Buffer): void {
-    writePacket(this.writer, type, zxid, data);
+    writePacket(this.out.next(), type, zxid, data);
     this.packets += 1;
   }
 
   flush(nowMs: number): void {
-    if (this.writer.size === 0) return;
-    const bytes = this.writer.view();
+    if (this.out.isEmpty) return;
+    const pieces = this.out.take();
     const { packets } = this;
     this.packets = 0;
-    this.writer = nextWriter(bytes.length);
     for (const handler of this.handlers)
-      if (handler.isForwarding && handler.isObserver) handler.send(bytes, nowMs, packets);
+      if (handler.isForwarding && handler.isObserver) handler.sendAll(pieces, nowMs, packets);
   }
-}
-
-/** Links keep a buffer that was sent: the next is made for about as much. */
-export function nextWriter(bytes: number): JuteWriter {
-  return new JuteWriter(Math.min(Math.max(bytes * 2, 1024), 128 << 10));
 }

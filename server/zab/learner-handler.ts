@@ -133,6 +133,12 @@ export class LearnerHandler implements LinkHandler, LearnerRef {
     if (waiting > backlogBytesMax) this.giveUp(waiting, backlogBytesMax, nowMs);
   }
 
+  /** `packets` is how many there are in all pieces. */
+  sendAll(pieces: readonly Buffer[], nowMs: number, packets: number): void {
+    for (let index = 0; index < pieces.length; index += 1)
+      this.send(pieces[index]!, nowMs, index === pieces.length - 1 ? packets : 0);
+  }
+
   /** Bytes that wait to be taken by its system. */
   get queuedBytes(): number {
     return this.backlogBytes + this.link.queuedBytes;

@@ -1,5 +1,4 @@
 import { assert } from '@/lib/base/assert';
-import { JuteWriter } from '@/lib/jute/writer';
 import { epochOf, formatZxid, makeZxid } from '@/lib/protocol/zxid';
 import type { ServerId } from '@/server/quorum/contract';
 import type {
@@ -17,6 +16,7 @@ import type { History } from './history';
 import { LearnerIntake } from './learner-intake';
 import type { ObserverMaster } from './observer-master';
 import type { ZabMeter, ZabSettings } from './options';
+import { Outbox } from './outbox';
 import {
   describePacket,
   intBytes,
@@ -75,7 +75,7 @@ export class Learner implements LinkHandler {
   private readonly commits: FollowedCommits;
   /** NEWLEADER was acknowledged. */
   private isSynced = false;
-  private out = new JuteWriter(1024);
+  private readonly out = new Outbox();
   private syncBeganMs = 0;
   private heardMs: number;
   private nowMs: number;
@@ -96,13 +96,11 @@ export class Learner implements LinkHandler {
     const { history, host, isObserver, warn = () => {} } = options;
     this.followed = new FollowedLog(history, isObserver, warn);
     this.commits = new FollowedCommits(history, host);
-    this.upstream = new Upstream((type, zxid, data, authInfo) =>
-      writePacket(this.out, type, zxid, data, authInfo),
-    );
+    this.upstream = new Upstream(this.out);
     const { FOLLOWERINFO, OBSERVERINFO } = packetTypes;
     const accepted = makeZxid(BigInt(options.storage.epochs.acceptedEpoch), 0n);
     const info = learnerInfoBytes(options.serverId, options.configVersion);
-    writePacket(this.out, options.isObserver ? OBSERVERINFO : FOLLOWERINFO, accepted, info);
+    writePacket(this.out.next(), options.isObserver ? OBSERVERINFO : FOLLOWERINFO, accepted, info);
     this.flush();
   }
 
@@ -148,7 +146,7 @@ export class Learner implements LinkHandler {
     if (offered > accepted) epochs.setAcceptedEpoch(offered);
     this.epoch = offered;
     this.phase = 'SYNCHRONIZATION';
-    writePacket(this.out, packetTypes.ACKEPOCH, this.options.history.lastLogged, intBytes(current));
+    writePacket(this.out.next(), packetTypes.ACKEPOCH, this.options.history.lastLogged, intBytes(current));
   }
 
   // Synchronisation.
@@ -241,7 +239,7 @@ export class Learner implements LinkHandler {
           return this.end('transactions are missing in what the leader sent: the whole tree is needed');
         storage.epochs.setCurrentEpoch(this.epoch);
         this.isSynced = true;
-        writePacket(this.out, packetTypes.ACK, packet.zxid);
+        writePacket(this.out.next(), packetTypes.ACK, packet.zxid);
         this.followed.acknowledgedTo(this.commits.zxid);
         this.acknowledge(history.lastSynced);
       },
@@ -254,7 +252,7 @@ export class Learner implements LinkHandler {
     meter?.synchronized(isObserver, this.nowMs - this.syncBeganMs);
     this.commits.applyNoted(this.nowMs);
     this.phase = 'BROADCAST';
-    writePacket(this.out, packetTypes.ACK, makeZxid(BigInt(this.epoch), 0n));
+    writePacket(this.out.next(), packetTypes.ACK, makeZxid(BigInt(this.epoch), 0n));
     host.serving(this.epoch, this.nowMs);
   }
 
@@ -328,7 +326,7 @@ export class Learner implements LinkHandler {
   private acknowledge(synced: bigint): void {
     const due = this.followed.due(synced);
     if (due.length === 0) return;
-    for (const zxid of due) writePacket(this.out, packetTypes.ACK, zxid);
+    for (const zxid of due) writePacket(this.out.next(), packetTypes.ACK, zxid);
     this.options.meter?.selfAcknowledged(synced);
   }
 
@@ -354,10 +352,8 @@ export class Learner implements LinkHandler {
   /** Sends what the event that ends now had to say. */
   flush(): void {
     this.observerMaster?.flush();
-    if (this.out.size === 0 || this.phase === 'ended') return;
-    const bytes = this.out.view();
-    this.out = new JuteWriter(Math.min(Math.max(bytes.length * 2, 256), 64 << 10));
-    this.link.send(bytes);
+    if (this.out.isEmpty || this.phase === 'ended') return;
+    for (const piece of this.out.take()) this.link.send(piece);
   }
 
   /** Twice a tick. */

@@ -1,3 +1,4 @@
+import { getInt, getLong } from '@/lib/base/ints';
 import { JuteError } from '@/lib/jute/error';
 import { JuteReader } from '@/lib/jute/reader';
 import { id as idRecord, type Id } from '@/lib/protocol/data';
@@ -13,9 +14,20 @@ const headBytes = 16;
 /** Ids a client may have gained; each at most this many bytes. A peer that claims more is none. */
 const idsMax = 10_000;
 const typeMax = 19;
+/** So much of a chunk completes most packets that the chunk before it has begun. */
+const bridgeBytes = 2048;
 
 /** Enough for what learners say before they are synced: the longest of it is LearnerInfo with 20 bytes. */
 export const earlyDataBytesMax = 256;
+
+/** Passes over `expected` if just these bytes come next. */
+function skips(reader: JuteReader, expected: Buffer): boolean {
+  const { bytes, offset } = reader;
+  if (reader.remaining < expected.length) return false;
+  for (let at = 0; at < expected.length; at += 1) if (bytes[offset + at] !== expected[at]) return false;
+  reader.offset += expected.length;
+  return true;
+}
 
 export class PacketReader {
   private chunks: Buffer[] = [];
@@ -24,6 +36,8 @@ export class PacketReader {
   private wanted = 1;
   private bytes: Buffer = Buffer.alloc(0);
   private at = 0;
+  /** The ids of the last request and their bytes: the next one mostly has the same. */
+  private lastIds: { readonly bytes: Buffer; readonly ids: readonly Id[] } | null = null;
 
   /** `dataBytesMax` bounds the data of one packet (jute.maxbuffer and some room, as Apache's BinaryInputArchive). */
   constructor(public dataBytesMax: number) {}
@@ -69,12 +83,35 @@ export class PacketReader {
   /** The next whole packet; null until more comes. Throws JuteError for what is no packet. */
   next(): QuorumPacket | null {
     if (!this.hasWanted) return null;
+    const bridged = this.chunks.length === 1 ? this.bridge(this.chunks[0]!) : null;
+    if (bridged !== null) return bridged;
     this.join();
+    return this.read(this.bytes, this.at);
+  }
+
+  /** Reads a short packet that ends in `chunk`, without copying all of that chunk. */
+  private bridge(chunk: Buffer): QuorumPacket | null {
     const { bytes, at } = this;
+    const kept = bytes.length - at;
+    if (kept === 0 || kept > bridgeBytes || chunk.length <= bridgeBytes) return null;
+    const packet = this.read(Buffer.concat([bytes.subarray(at), chunk], kept + bridgeBytes), 0);
+    if (packet === null) return null;
+    if (this.at < kept) {
+      this.at += at;
+    } else {
+      this.at -= kept;
+      this.bytes = this.chunks.pop()!;
+      this.received = 0;
+    }
+    return packet;
+  }
+
+  /** Where it finds a packet, `this.at` becomes its end in `bytes`. */
+  private read(bytes: Buffer, at: number): QuorumPacket | null {
     if (bytes.length - at < headBytes) return this.short(headBytes);
-    const type = bytes.readInt32BE(at);
+    const type = getInt(bytes, at);
     if (type < 1 || type > typeMax) throw new JuteError(`${type} is no type of a quorum packet`, 0);
-    const length = bytes.readInt32BE(at + 12);
+    const length = getInt(bytes, at + 12);
     if (length < -1 || length > this.dataBytesMax) {
       throw new JuteError(`data of ${length} bytes, where at most ${this.dataBytesMax} are taken`, 12);
     }
@@ -86,7 +123,7 @@ export class PacketReader {
     this.at = reader.offset;
     this.wanted = 1;
     const data = length < 0 ? null : bytes.subarray(at + headBytes, dataEnd);
-    return { type, zxid: bytes.readBigInt64BE(at + 4), data, authInfo };
+    return { type, zxid: getLong(bytes, at + 4), data, authInfo };
   }
 
   private short(wanted: number): null {
@@ -100,9 +137,13 @@ export class PacketReader {
     if (count === -1) return null;
     if (count < 0 || count > idsMax) throw new JuteError(`${count} is no number of ids`, reader.offset);
     if (count * 8 + reader.offset > reader.end + this.dataBytesMax) return undefined;
+    const start = reader.offset;
+    const { lastIds } = this;
+    if (lastIds?.ids.length === count && skips(reader, lastIds.bytes)) return lastIds.ids;
     try {
       const ids: Id[] = [];
       for (let index = 0; index < count; index += 1) ids.push(idRecord.read(reader));
+      this.lastIds = { bytes: Buffer.from(reader.bytes.subarray(start, reader.offset)), ids };
       return ids;
     } catch (error) {
       if (!(error instanceof JuteError)) throw error;

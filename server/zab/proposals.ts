@@ -29,7 +29,11 @@ export class Proposals {
     const { pending } = this;
     // Before a reconfig that the new config has no quorum for yet, the old one's is enough.
     let least = from;
-    for (const candidate of this.acknowledgedZxids()) {
+    for (
+      let candidate = this.latestBefore(null);
+      candidate !== null;
+      candidate = this.latestBefore(candidate)
+    ) {
       const zxid = candidate < upTo ? candidate : upTo;
       if (zxid <= least) break;
       const servers = this.havingAcked(candidate);
@@ -40,9 +44,12 @@ export class Proposals {
     return least > from ? least : null;
   }
 
-  /** Latest first. */
-  private acknowledgedZxids(): bigint[] {
-    return [...new Set(this.acked.values())].sort((a, b) => (a < b ? 1 : -1));
+  /** The latest zxid that a voter has acknowledged, of those before `limit`. */
+  private latestBefore(limit: bigint | null): bigint | null {
+    let latest: bigint | null = null;
+    for (const zxid of this.acked.values())
+      if ((limit === null || zxid < limit) && (latest === null || zxid > latest)) latest = zxid;
+    return latest;
   }
 
   havingAcked(zxid: bigint): ReadonlySet<ServerId> {

@@ -1,5 +1,5 @@
 import { JuteWriter } from '@/lib/jute/writer';
-import { id as idRecord, type Id } from '@/lib/protocol/data';
+import type { Id } from '@/lib/protocol/data';
 import { formatZxid } from '@/lib/protocol/zxid';
 
 /**
@@ -50,9 +50,17 @@ export function writePacket(
   writer.int(type);
   writer.long(zxid);
   writer.buffer(data);
+  writeAuthInfo(writer, authInfo);
+}
+
+/** The last field of a packet. */
+export function writeAuthInfo(writer: JuteWriter, authInfo: readonly Id[] | null): void {
   if (authInfo === null) return writer.int(-1);
   writer.int(authInfo.length);
-  for (const entry of authInfo) idRecord.write(writer, entry);
+  for (const entry of authInfo) {
+    writer.ustring(entry.scheme);
+    writer.ustring(entry.id);
+  }
 }
 
 /** One packet as bytes of its own. */

@@ -2,16 +2,14 @@ import { JuteReader } from '@/lib/jute/reader';
 import { JuteWriter } from '@/lib/jute/writer';
 import { Fifo } from '@/lib/base/fifo';
 import { ops } from '@/lib/protocol/ops';
-import type { Id } from '@/lib/protocol/data';
 import type { ForwardedRequest } from './contract';
-import { packetTypes } from './quorum-packet';
+import type { Outbox } from './outbox';
+import { packetTypes, writeAuthInfo, writePacket } from './quorum-packet';
 
 /**
  * What a learner asks of its leader for clients, its own and those of the observers behind it. The leader answers syncs, and
  * sessions that want to come back, in the order it was asked; whoever asked is kept until then.
  */
-
-type Write = (type: number, zxid: bigint, data: Buffer | null, authInfo: readonly Id[] | null) => void;
 
 interface Returning {
   readonly sessionId: bigint;
@@ -24,16 +22,19 @@ export class Upstream {
   /** Sessions that observers heard of since the leader was last told, with their timeouts. */
   private readonly heardOf = new Map<bigint, number>();
 
-  constructor(private readonly write: Write) {}
+  constructor(private readonly out: Outbox) {}
 
   /** What becomes of it comes as a transaction. */
   request({ sessionId, cxid, type, body, authInfo }: ForwardedRequest): void {
-    const data = new JuteWriter(16 + body.length);
-    data.long(sessionId);
-    data.int(cxid);
-    data.int(type);
-    data.raw(body);
-    this.write(packetTypes.REQUEST, -1n, data.view(), authInfo);
+    const writer = this.out.next();
+    writer.int(packetTypes.REQUEST);
+    writer.long(-1n);
+    writer.int(16 + body.length);
+    writer.long(sessionId);
+    writer.int(cxid);
+    writer.int(type);
+    writer.raw(body);
+    writeAuthInfo(writer, authInfo);
   }
 
   /** `done` once it has its place behind all that was proposed before. */
@@ -47,7 +48,7 @@ export class Upstream {
     const data = new JuteWriter(12);
     data.long(sessionId);
     data.int(timeoutMs);
-    this.write(packetTypes.REVALIDATE, -1n, data.view(), null);
+    writePacket(this.out.next(), packetTypes.REVALIDATE, -1n, data.view());
   }
 
   touched(sessionId: bigint, timeoutMs: number): void {
@@ -63,7 +64,7 @@ export class Upstream {
         data.int(timeoutMs);
       }
     this.heardOf.clear();
-    this.write(packetTypes.PING, zxid, data.view(), null);
+    writePacket(this.out.next(), packetTypes.PING, zxid, data.view());
   }
 
   /** SYNC came. */

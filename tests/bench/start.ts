@@ -1,9 +1,6 @@
 import { copyFile, mkdir, stat } from 'node:fs/promises';
 import path from 'node:path';
-import { ops } from '@/lib/protocol/ops';
-import { writeSnapshot } from '@/server/storage/snapshot-writer';
-import { emptyDatabase } from '@/server/tools/data/empty-database';
-import { Txn } from '@/server/tree/txn';
+import { writeTree } from '../support/big-tree';
 import { mntr } from '../support/four-letter';
 import { startMember, type MemberKind } from '../support/member';
 import { removeDir, tempDir } from '../support/temp';
@@ -11,34 +8,7 @@ import { apacheHeapMb, type MemoryBenchOptions } from './memory';
 import { cpuMs, residentMb } from './proc';
 import type { Results } from './table';
 
-/** The start from a snapshot of many small znodes, which is made without a server. */
-
-const parents = 1_000;
-const data = Buffer.alloc(26, 'd');
-
-/** Parents get their children in turns, as from many clients: siblings do not follow each other in the file. */
-async function writeTree(snapDir: string, nodes: number): Promise<string> {
-  const database = emptyDatabase();
-  let count = 0;
-  const create = (name: string): void => {
-    count += 1;
-    const txn = new Txn(ops.create.code, 1n, count, BigInt(count), 0, count, Date.now());
-    txn.path = name;
-    txn.data = data;
-    txn.parentCVersion = -1;
-    database.apply(txn);
-  };
-  create('/m');
-  for (let index = 0; index < parents; index += 1) create(`/m/p${index}`);
-  for (let index = 0; index < nodes; index += 1)
-    create(['/m/p', index % parents, '/n', 1e8 + index].join(''));
-  return writeSnapshot(database.beginSnapshot(), {
-    snapDir,
-    compression: 'none',
-    hasDigest: true,
-    isUrgent: true,
-  });
-}
+/** The start from a snapshot of many small znodes. */
 
 async function measure(results: Results, kind: MemberKind, snapshot: string, nodes: number): Promise<void> {
   const dataDir = await tempDir('start');

@@ -14,6 +14,9 @@ import { until } from '../support/wait';
 
 /** Clients that never read what they are sent: what they cost in memory, and whether others are served meanwhile. */
 
+/** Longer than a test: a client that reads nothing sends no pings either. */
+const sessionMs = 600_000;
+
 let member: Member;
 let other: RawConnection;
 let xid: number;
@@ -22,7 +25,9 @@ let opened: RawConnection[];
 async function start(config: Readonly<Record<string, string | number>> = {}): Promise<void> {
   xid = 0;
   opened = [];
-  member = await startMember('zoodeck', { config: { forceSync: 'no', ...config } });
+  member = await startMember('zoodeck', {
+    config: { forceSync: 'no', maxSessionTimeout: sessionMs, ...config },
+  });
   ({ connection: other } = await session());
 }
 afterEach(async () => {
@@ -43,7 +48,7 @@ async function session(before?: Session): Promise<Session> {
   const handshake = proto.connectRequest.encode({
     protocolVersion: 0,
     lastZxidSeen: 0n,
-    timeOut: 40_000,
+    timeOut: sessionMs,
     sessionId: before?.sessionId ?? 0n,
     passwd: before?.passwd ?? Buffer.alloc(16),
   });

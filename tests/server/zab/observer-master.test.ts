@@ -7,6 +7,7 @@ import { History } from '@/server/zab/history';
 import type { PeerLink, ZabState, ZabStorage } from '@/server/zab/contract';
 import type { LearnerHandler } from '@/server/zab/learner-handler';
 import { ObserverMaster } from '@/server/zab/observer-master';
+import { Outbox } from '@/server/zab/outbox';
 import { PacketReader } from '@/server/zab/packet-reader';
 import { intBytes, learnerInfoBytes, longBytes, packetBytes, packetTypes } from '@/server/zab/quorum-packet';
 import { Upstream } from '@/server/zab/upstream';
@@ -88,16 +89,14 @@ class Observer extends Ear implements PeerLink {
 class MasterStage {
   readonly master: ObserverMaster;
   readonly upstream: Upstream;
-  /** What the leader is asked. */
-  readonly leader = new Ear();
+  private readonly out = new Outbox();
+  private readonly ear = new Ear();
   readonly warnings: string[] = [];
   private readonly log = new MemoryLog();
   private readonly history = new History(this.log, at(0), 500);
 
   constructor({ alwaysSnapshot = false, maxConcurrentDiffSyncs = 100, heldBackBytesMax = 1_000 } = {}) {
-    this.upstream = new Upstream((type, zxid, data, authInfo) =>
-      this.leader.hear(packetBytes(type, zxid, data, authInfo)),
-    );
+    this.upstream = new Upstream(this.out);
     const { history, upstream, log } = this;
     const storage = { log, snapshotBytes: 0, readAfter: () => null } as unknown as ZabStorage;
     const state = {
@@ -110,6 +109,12 @@ class MasterStage {
       config: () => configOf('1 2 3'),
       warn: (sentence) => this.warnings.push(sentence),
     });
+  }
+
+  /** What the leader is asked. */
+  get leader(): Ear {
+    for (const piece of this.out.take()) this.ear.hear(piece);
+    return this.ear;
   }
 
   /** The follower logs a transaction and hears of its commit. */

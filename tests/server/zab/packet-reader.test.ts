@@ -1,7 +1,15 @@
+import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { JuteError } from '@/lib/jute/error';
+import { Outbox } from '@/server/zab/outbox';
 import { PacketReader } from '@/server/zab/packet-reader';
-import { intBytes, packetBytes, packetTypes, type QuorumPacket } from '@/server/zab/quorum-packet';
+import {
+  intBytes,
+  packetBytes,
+  packetTypes,
+  writePacket,
+  type QuorumPacket,
+} from '@/server/zab/quorum-packet';
 
 /** Packets have no length of their own; whatever the chunks, the same packets come out, and lies are found at once. */
 
@@ -87,4 +95,35 @@ test('what has not come whole is waited for, up to the limit', () => {
   }
   reader.push(Buffer.of(0xff));
   expect(reader.next()?.data).toHaveLength(1024);
+});
+
+test('packets of any size pass through an outbox and chunks of any size', () => {
+  const packet = fc.record({
+    type: fc.constant(packetTypes.REQUEST),
+    zxid: fc.bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n }),
+    data: fc.option(
+      fc.oneof(fc.nat(100), fc.nat(3_000), fc.nat(20_000)).map((length) => Buffer.alloc(length, `${length}`)),
+    ),
+    authInfo: fc.constantFrom(null, [], ids, ids.slice(1), [{ scheme: 'ip', id: '127.0.0.2' }]),
+  });
+  const sizes = fc.array(fc.integer({ min: 1, max: 9_000 }), { minLength: 1 });
+  const shown = (one: QuorumPacket): unknown => ({ ...one, data: one.data?.toString() });
+  fc.assert(
+    fc.property(fc.array(packet, { maxLength: 60, size: 'max' }), sizes, (sent, chunkSizes) => {
+      const out = new Outbox();
+      const pieces = sent.flatMap(({ type, zxid, data, authInfo }, index) => {
+        writePacket(out.next(), type, zxid, data, authInfo);
+        return index % 5 === 0 ? out.take() : [];
+      });
+      const bytes = Buffer.concat([...pieces, ...out.take()]);
+      const reader = new PacketReader(1 << 20);
+      const received: QuorumPacket[] = [];
+      for (let at = 0, turn = 0; at < bytes.length; turn += 1) {
+        reader.push(bytes.subarray(at, (at += chunkSizes[turn % chunkSizes.length]!)));
+        // A learner that waits for its disk leaves whole packets unread.
+        received.push(...(turn % 3 === 0 ? [reader.next()].filter((one) => one !== null) : all(reader)));
+      }
+      expect([...received, ...all(reader)].map(shown)).toEqual(sent.map(shown));
+    }),
+  );
 });
