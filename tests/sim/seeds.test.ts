@@ -19,9 +19,13 @@ test('400 seeds: nothing acknowledged is lost, one history, and healed ensembles
 
 /** Rare ones are looked for shortly before the seed that found them last; where it no longer does, the search goes on. */
 const beginAt: Readonly<Record<string, number>> = {
-  leavesEphemerals: 185,
-  deletesListedEphemerals: 314,
-  losesAcls: 117,
+  forgetsAcceptedEpoch: 11,
+  leavesEphemerals: 13,
+  deletesListedEphemerals: 26,
+  losesAcls: 45,
+  zeroesOverEntries: 26,
+  keepsTornEnd: 131,
+  forgetsRemovals: 16,
 };
 
 /** Bugs put in on purpose. How many seeds that takes: `npm run sim -- --seeds 1..3000 --first --bug NAME`. */
