@@ -21,7 +21,7 @@ const config = {
   // Types are checked by `npm run typecheck`, once, not on every user's first start.
   typescript: { ignoreBuildErrors: true },
   // These hold sockets or a native library; they are loaded from node_modules, never bundled.
-  serverExternalPackages: ['libsql', 'node-zookeeper-client', 'pino'],
+  serverExternalPackages: ['libsql', 'node-zookeeper-client', 'pino', 'ssh2'],
   turbopack: {
     resolveAlias: {
       // Messages are compiled on the server (lib/i18n/compiled.ts), so the formatter needs no parser.

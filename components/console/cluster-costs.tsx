@@ -70,6 +70,18 @@ export function ClusterCosts({ report, current }: ClusterCostsProps) {
   return (
     <Panel flush title={t('clusters')} note={t('clustersNote')}>
       <Table label={t('clusters')} columns={columns} rows={ordered} rowKey={({ id }) => id} />
+      {ordered.map(
+        ({ id, label, tunnel }) =>
+          tunnel !== null && (
+            <p key={id} className="border-t border-line px-3 py-2 text-xs wrap-anywhere text-ink-2">
+              {t(tunnel.works ? 'tunnel' : 'tunnelFails', {
+                cluster: label,
+                hops: tunnel.hops.join(' → '),
+                channels: String(tunnel.channels),
+              })}
+            </p>
+          ),
+      )}
     </Panel>
   );
 }

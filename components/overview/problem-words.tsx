@@ -69,7 +69,7 @@ export function ProblemWords({ cluster, problem, isFirst = false }: ProblemWords
         </span>
       </p>
       <Origin cluster={cluster} problem={problem} />
-      <p className="text-ink-2">
+      <p className="wrap-anywhere text-ink-2">
         {next(problem)} {!isCertain && t('uncertain')}
       </p>
     </>

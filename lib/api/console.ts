@@ -27,6 +27,8 @@ export const clusterCost = z.object({
   browsers: z.int(),
   streams: z.int(),
   members: z.int(),
+  /** Jump hosts and proxies on the way, and the SSH channels that are open; null where the console connects directly. */
+  tunnel: z.object({ hops: z.array(z.string()), channels: z.int(), works: z.boolean() }).nullable(),
   requests: z.array(requestCost),
   /** Of the probes of all members since the console started; null before the first. */
   probeMs: z.number().nullable(),

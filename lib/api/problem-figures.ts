@@ -2,6 +2,7 @@ import { problemKinds, type PlaceKey, type ProblemKind } from '@/lib/api/problem
 import type { Problem } from '@/lib/api/problems';
 import { formatBytes, formatDuration, formatNumber } from '@/lib/base/format';
 import { visibleName } from '@/lib/base/visible-name';
+import type { Explained } from '@/lib/base/words';
 
 /** The figures of a problem in the form that its sentence (`problems` in the catalogue) takes. */
 
@@ -19,6 +20,13 @@ const formOf = (kind: ProblemKind): Form => forms[problemKinds[kind].figure];
 const againstFormOf = (kind: ProblemKind): Form =>
   forms[problemKinds[kind].against ?? problemKinds[kind].figure];
 
+/** The `words` of a problem whose sentences the server wrote. The catalogue has them as `finding` and `advice`. */
+export const explainedWords = ({ is, next }: Explained): Record<string, string> => ({
+  ...is,
+  nextEn: next.en,
+  nextZh: next.zh,
+});
+
 export function problemFigures(problem: Problem, locale: string) {
   const { kind, member, value, against, words, origin } = problem;
   const isChinese = locale.startsWith('zh');
@@ -27,7 +35,6 @@ export function problemFigures(problem: Problem, locale: string) {
     client: origin?.client?.address ?? '',
     times: count(origin?.client?.count ?? origin?.place?.count ?? 0, locale),
     ...words,
-    /** Of a system, which words have in both languages. */
     finding: words?.[isChinese ? 'zh' : 'en'] ?? '',
     advice: words?.[isChinese ? 'nextZh' : 'nextEn'] ?? '',
     member: member ?? '',

@@ -22,6 +22,8 @@ interface KindFacts {
 const ofSystem = { figure: 'count', page: 'systems', place: null } as const;
 
 const kinds = {
+  /** A jump host or proxy fails, so the console does not see the members. */
+  tunnel: { figure: 'duration', page: 'members' },
   /** The members named are not one ensemble. */
   strangers: { figure: 'count', page: 'members' },
   /** No member of several answers the console. */

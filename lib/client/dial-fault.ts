@@ -1,8 +1,8 @@
 /**
  * What failed: finding the host name's address, connecting to it, TLS, or the certificate of the other side, which this side does
- * not trust.
+ * not trust. `hop` is a jump host or proxy on the way.
  */
-export type DialStep = 'name' | 'connection' | 'tls' | 'certificate';
+export type DialStep = 'hop' | 'name' | 'connection' | 'tls' | 'certificate';
 
 /** A host name that leads elsewhere than when a connection last succeeded. */
 export interface MovedName {

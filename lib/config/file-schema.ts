@@ -12,6 +12,7 @@ import { filePath, secretReference } from './fields';
 import { historyEntry } from './history-schema';
 import { kerberosEntry } from './kerberos-schema';
 import { protobufEntry } from './protobuf-schema';
+import { socksEntry, sshEntry } from './tunnel-schema';
 
 /**
  * The configuration file (YAML or JSON) and the settings shared by command line and environment. Secrets never stand in
@@ -145,6 +146,8 @@ export const clusterEntry = z.strictObject({
   auth: z.array(credential).max(10).default([]),
   sasl: sasl.optional(),
   kerberos: kerberosEntry.optional(),
+  ssh: sshEntry.optional(),
+  socks5: socksEntry.optional(),
   sessionTimeoutMs: z.int().min(4_000).max(600_000).default(30_000),
   juteMaxBuffer: z
     .int()

@@ -24,6 +24,7 @@ import { alertTargetOf } from './alert-targets';
 import { defaultAudit } from './audit-schema';
 import { accessOf, openAccess } from './resolve-access';
 import { historyOf } from './resolve-history';
+import { socksOf, sshOf } from './resolve-tunnel';
 
 /**
  * Command line, environment and file become the settings, in that order of strength. Pure but for keytabs: what
@@ -237,6 +238,8 @@ const plain = {
   credentials: [],
   sasl: null,
   kerberos: null,
+  ssh: null,
+  socks5: null,
   sessionTimeoutMs: defaultSessionTimeoutMs,
   juteMaxBuffer: null,
   backups: [],
@@ -303,6 +306,8 @@ function clusterOf(
     credentials: credentialsOf(entry, index, inputs, collect),
     sasl: saslOf(entry, index, inputs, collect),
     kerberos: kerberosOf(entry, index, inputs, collect),
+    ssh: sshOf(entry.ssh, `clusters[${index}].ssh`, inputs, collect),
+    socks5: socksOf(entry.socks5, `clusters[${index}].socks5`, inputs, collect),
     sessionTimeoutMs: entry.sessionTimeoutMs,
     juteMaxBuffer: entry.juteMaxBuffer ?? null,
     adminServer: entry.adminServer === false ? null : (entry.adminServer ?? defaultAdminServer),

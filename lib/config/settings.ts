@@ -8,6 +8,7 @@ import type { HistorySettings } from './history-schema';
 import type { KerberosSettings } from './kerberos-schema';
 import type { ProtobufSettings } from './protobuf-schema';
 import type { Secret } from './secret';
+import type { SocksSettings, SshSettings } from './tunnel-schema';
 
 /** The console's settings once everything is read and checked: what services work from. */
 
@@ -72,6 +73,8 @@ export interface ClusterSettings {
   readonly sasl: ClusterSasl | null;
   /** As whom to authenticate by Kerberos, in place of a password. */
   readonly kerberos: KerberosSettings | null;
+  readonly ssh: SshSettings | null;
+  readonly socks5: SocksSettings | null;
   readonly sessionTimeoutMs: number;
   /** The largest request that the members take, in bytes; null to learn it from them. */
   readonly juteMaxBuffer: number | null;

@@ -59,6 +59,7 @@ export const consoleSources = [
   'components',
   ...consoleFolders.map((name) => `lib/${name}`),
   'lib/launch/built-base-path.mjs',
+  'server/runtime/text-file.ts',
   'public',
   'instrumentation.ts',
   'instrumentation-client.ts',

@@ -12,6 +12,7 @@ import { History } from '@/server/zab/history';
 import { FollowedLeader, noEpochs } from './followed-leader';
 import { Notes } from './notes';
 import { OldTree } from './old-tree';
+import { relayed } from './relayed';
 import { ReplacedTree } from './replaced-tree';
 import type { RecorderPhase, RecorderSettings, RecorderStatus } from './settings';
 import { storageSettings, tickMs, tlsSettings, zabSettings } from './usual-settings';
@@ -61,7 +62,8 @@ export class Recorder {
     const { tls, sasl } = settings;
     const login = sasl !== null && 'naming' in sasl ? new KerberosClient(sasl.login, sasl.naming) : sasl;
     const security = { tls: tlsSettings(tls), sasl: login };
-    this.transport = new SocketTransport({ ...common, ...security }, { info() {}, warn });
+    const open = settings.relay === undefined ? undefined : relayed(settings.relay);
+    this.transport = new SocketTransport({ ...common, ...security, open }, { info() {}, warn });
     this.network = new SocketNetwork({
       transport: this.transport,
       helloTimeoutMs: zabSettings.syncLimitMs,

@@ -20,6 +20,8 @@ export interface RecorderSettings {
   readonly juteMaxBufferBytes: number;
   /** Of what was received and is not written yet: with more, the recorder leaves the leader for a while. */
   readonly queuedBytesMax?: number;
+  /** The console's socket that leads through its jump hosts or proxy; absent where the recorder connects by itself. */
+  readonly relay?: string;
 }
 
 /** PEM texts. */

@@ -16,6 +16,9 @@ export interface TransportLog {
   warn(sentence: string): void;
 }
 
+/** Begins a connection. Either `opened` is called, or the socket reports an error. */
+export type OpenSocket = (address: Address, opened: () => void) => Socket;
+
 export interface TransportSettings {
   readonly keepAlive: boolean;
   /** Listens at the ports of the addresses on every interface (quorumListenOnAllIPs). */
@@ -28,6 +31,8 @@ export interface TransportSettings {
   readonly authTimeoutMs: number;
   /** Whom Kerberos lets in; without it, the owner of any ticket. */
   readonly isMemberHost?: IsMemberHost;
+  /** Replaces connections from this machine. */
+  readonly open?: OpenSocket;
 }
 
 export class SocketTransport implements PeerTransport {
@@ -107,10 +112,10 @@ export class SocketTransport implements PeerTransport {
     ready: (socket: Socket) => void,
     failed: (reason: string) => void,
   ): Socket {
-    const socket = net.connect({ host, port, noDelay: true, keepAlive: this.options.keepAlive });
+    const { keepAlive, open = (to, opened) => net.connect({ ...to, noDelay: true, keepAlive }, opened) } =
+      this.options;
     const refused = (error: Error): void => failed(error.message);
-    socket.once('error', refused);
-    socket.once('connect', () => {
+    const socket: Socket = open({ host, port }, () => {
       socket.off('error', refused);
       const { tls } = this;
       if (tls === null || !this.settings.sslQuorum) return ready(socket);
@@ -120,7 +125,7 @@ export class SocketTransport implements PeerTransport {
         failed(reason);
       });
     });
-    return socket;
+    return socket.once('error', refused);
   }
 
   listen(

@@ -62,6 +62,8 @@ export function cluster(id: string, ports: readonly number[], options: HostOptio
     backups: [],
     protobuf: options.protobuf ?? { files: [], messages: [] },
     history: options.history ?? usualHistory,
+    ssh: null,
+    socks5: null,
   };
 }
 

@@ -29,6 +29,7 @@ const needed = [
   ['/usr/sbin/slapd', 'slapd'],
   ['/usr/sbin/sshd', 'openssh-server'],
   ['/usr/bin/ssh-agent', 'openssh-client'],
+  ['/usr/bin/microsocks', 'microsocks'],
   ['/usr/sbin/krb5kdc', 'krb5-kdc'],
   ['/usr/sbin/kadmin.local', 'krb5-admin-server'],
   ['/usr/bin/kinit', 'krb5-user'],

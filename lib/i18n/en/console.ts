@@ -3,6 +3,9 @@ export const console = {
   title: 'This console',
   version: 'Zoodeck {version} on Node {node}',
   clusters: 'Load on each cluster',
+  tunnel:
+    'The console reaches {cluster} through {hops}.{channels, select, 0 {} other { Open SSH channels: {channels}.}}',
+  tunnelFails: 'The console cannot reach {cluster} through {hops}. The Overview shows why.',
   clustersNote: 'Does not depend on the number of open browsers',
   requests: 'Requests to members, by purpose',
   requestsNote: 'Per second, over the last minute',

@@ -3,6 +3,9 @@ export const console = {
   title: '本控制台',
   version: 'Zoodeck {version}，Node {node}',
   clusters: '各集群为控制台承担的开销',
+  tunnel:
+    '控制台通过 {hops} 连接 {cluster}。{channels, select, 0 {} other {已打开的 SSH 通道：{channels}。}}',
+  tunnelFails: '控制台无法通过 {hops} 连接 {cluster}。原因见概览页。',
   clustersNote: '与打开的浏览器数量无关',
   requests: '按用途统计的成员请求',
   requestsNote: '最近一分钟内的每秒请求数',

@@ -28,6 +28,7 @@ export const problems: Translation<typeof source> = {
     before: '{value}，时间为',
   },
   is: {
+    tunnel: '{finding}',
     strangers:
       '{alone, select, yes {{members} 以单机模式运行，与其他成员不是同一个集群} other {这些成员不属于同一个集群：{members}}}',
     noneAnswers: `没有成员应答{how, select, refused {，它们的端口上没有进程监听} hangs {：它们接受连接但不应答} noAddress {：它们的主机名没有对应的地址} noRoute {：没有到它们地址的路由} moved {：它们的主机名指向的地址已改变} certificate {：它们的 TLS 证书不受信任} ownCertificate {：它们不接受控制台的 TLS 证书} foreign {：在它们端口应答的是其他程序} other {}}`,
@@ -99,6 +100,7 @@ export const problems: Translation<typeof source> = {
     reads: '<subject></subject> 每秒读取它 {count} 次。',
   },
   next: {
+    tunnel: '{advice}',
     strangers: '客户端换连成员时可能看到不同的数据。请从连接字符串中去掉不属于该集群的成员。',
     noneAnswers: `{how, select, refused {请启动这些成员，并查看其日志的末尾。} noAddress {请检查连接字符串和 DNS 中的主机名。} moved {请检查 DNS 中的主机名。} ${ofTls} ${ofPort} other {它们的主机可能已停机，也可能控制台无法访问它们。请检查两边的网络。}}`,
     noLeader:

@@ -1,10 +1,11 @@
 import 'server-only';
 import { systemAuthorities } from '@/lib/client/authorities';
-import { type Dialer, dialerOver, type Way } from '@/lib/client/dialer';
+import { type Dialer, dialerOver } from '@/lib/client/dialer';
 import type { ConnectionTls } from '@/lib/client/tls';
 import { directly } from '@/lib/client/ways';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { Tunnels } from '@/lib/tunnel/tunnels';
 import { noteCertificate } from './certificates';
 
 /**
@@ -13,14 +14,21 @@ import { noteCertificate } from './certificates';
  */
 
 /** The way to the members that the configuration asks for. */
-const wayTo = (_cluster: ClusterSettings): Way => directly();
+export const clusterTunnels = perCluster(
+  'tunnels',
+  (cluster: ClusterSettings) => new Tunnels(cluster),
+  // The console's session ends at the same time, and its last request still needs the tunnel.
+  (tunnels) => void setTimeout(() => tunnels.close(), 2_000).unref(),
+);
+
+export const hasTunnel = ({ ssh, socks5 }: ClusterSettings): boolean => ssh !== null || socks5 !== null;
 
 function tlsOf({ tls }: ClusterSettings): ConnectionTls | null {
   return tls === null ? null : { ...tls, key: tls.key?.reveal() ?? null };
 }
 
 export const clusterDialer = perCluster('dialers', (cluster: ClusterSettings): Dialer =>
-  dialerOver(wayTo(cluster), { tls: tlsOf(cluster), onOpen: noteCertificate }),
+  dialerOver(clusterTunnels(cluster).way, { tls: tlsOf(cluster), onOpen: noteCertificate }),
 );
 
 /**

@@ -6,6 +6,7 @@ import { readingEveryMs } from '@/lib/api/reading';
 import { requestsMax } from '@/lib/client/session-client';
 import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { clusterTunnels } from '../clusters/dialer';
 import { clusterSession } from '../clusters/sessions';
 import { readsPerSecond, writesPerSecond } from '../clusters/paces';
 import { readsPerSecondMax } from '../live/event-coalescer';
@@ -14,7 +15,7 @@ import { streamsMax } from '../live/hub';
 import { upstreamWatchesMax } from '../live/member-watches';
 import { coarseKeptMs, minutesKeptMs, samplesKeptMs } from '../metrics/sample-store';
 import { sampledAt } from '../metrics/sampler';
-import { probeEveryMs } from '../probes/prober';
+import { clusterProber, probeEveryMs } from '../probes/prober';
 import { databaseIsKept } from '../store/database';
 import { eventsKeptMs } from '../store/events';
 import { termsKeptMs } from '../store/terms';
@@ -23,6 +24,13 @@ import { databaseBytes, processFigures } from '../meter/process-figures';
 import { journalIsDurable } from '../store/journal-database';
 
 /** What the console costs each cluster and itself, and the bounds it keeps. Names and numbers only. */
+
+function tunnelOf({ id }: ClusterSettings): ConsoleResponse['clusters'][number]['tunnel'] {
+  const view = clusterTunnels.made(id)?.view();
+  if (view === undefined || view.hops.length === 0) return null;
+  const rows = clusterProber.made(id)?.list() ?? [];
+  return { ...view, works: !rows.some(({ reading }) => reading?.silence === 'hop') };
+}
 
 function clusterCost(cluster: ClusterSettings): ConsoleResponse['clusters'][number] {
   const probes = [...meter().probesOf(cluster.id).values()];
@@ -34,6 +42,7 @@ function clusterCost(cluster: ClusterSettings): ConsoleResponse['clusters'][numb
     session: clusterSession(cluster).view().state,
     ...consoleCost(cluster),
     members: cluster.members.length,
+    tunnel: tunnelOf(cluster),
     requests: meter().requestsOf(cluster.id),
     probeMs: count === 0 ? null : (seconds * 1000) / count,
     sampledAt: sampledAt(cluster.id),

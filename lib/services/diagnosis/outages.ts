@@ -1,3 +1,4 @@
+import { explainedWords } from '@/lib/api/problem-figures';
 import type { ProblemKind } from '@/lib/api/problem-kinds';
 import type { Problem } from '@/lib/api/problems';
 import type { MemberRow } from '../probes/member-row';
@@ -80,7 +81,7 @@ function silentMembers({ rows, trails, now }: Facts): Problem[] {
   const reached = new Set(outOfReach(rows));
   return rows.flatMap((row) => {
     const { name: member, reading } = row;
-    if (reading === null || (reading.up && !isHeldOnly(row))) return [];
+    if (reading === null || reading.silence === 'hop' || (reading.up && !isHeldOnly(row))) return [];
     const words = wordsOf(row);
     const since = reading.moved?.since ?? (reading.up ? silentSince(row, trails) : row.since);
     if (!reached.has(member) && !reading.up)
@@ -90,11 +91,21 @@ function silentMembers({ rows, trails, now }: Facts): Problem[] {
   });
 }
 
+/** A jump host or proxy that fails is one problem. The members behind it may well work. */
+function failedHop({ rows, trails, now }: Facts): Problem[] {
+  const row = rows.find(({ reading }) => reading?.hop !== undefined);
+  if (row?.reading?.hop === undefined) return [];
+  const since = row.reading.up ? silentSince(row, trails) : row.since;
+  return [problem(now, { kind: 'tunnel', since, words: explainedWords(row.reading.hop) })];
+}
+
 /** Nothing is said before each member was read once. */
 export function outages(facts: Facts): Problem[] {
   const { rows, trails, quorum, now } = facts;
   if (rows.length === 0 || rows.some(({ reading }) => reading === null)) return [];
+  const hop = failedHop(facts);
   const silent = silentMembers(facts);
+  if (hop.length > 0) return [...hop, ...silent];
   const foreign = strangers(facts);
   if (foreign.length > 0) {
     const since = Math.min(...rows.map((row) => row.since));

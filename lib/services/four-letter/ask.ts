@@ -44,10 +44,10 @@ export class AskFault extends Error {
     super(message, options);
   }
 
-  /** Whether the next attempt may well succeed: a packet was lost or a name server was slow. A refusal is certain. */
+  /** Whether the next attempt may well succeed: a packet was lost or a name server or jump host was slow. A refusal is certain. */
   get passing(): boolean {
     const code = (this.cause as NodeJS.ErrnoException | undefined)?.code;
-    return this.kind === 'timeout' || code === 'EAI_AGAIN';
+    return this.kind === 'timeout' || code === 'EAI_AGAIN' || code === 'silent';
   }
 }
 
@@ -70,6 +70,7 @@ function unreachable(member: Member, error: NodeJS.ErrnoException): AskFault {
   const { step = null, address = null } = isDialFault(error) ? error : {};
   const name = memberName(member);
   const options = { cause: error };
+  if (step === 'hop') return new AskFault('unreachable', message, options);
   if (isNoTls(code))
     return new AskFault(
       'foreign',

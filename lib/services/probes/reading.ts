@@ -1,5 +1,6 @@
 import { counters, gauges, type CounterName, type GaugeName } from '@/lib/api/measures';
 import type { BlindSpot, MemberRole, MemberView, ProbeSource } from '@/lib/api/overview';
+import type { Explained } from '@/lib/base/words';
 import { kindOfVersion } from '@/lib/client/capabilities';
 import type { MovedName } from '@/lib/client/dial-fault';
 import { numberOf, type SrvrAnswer } from '../../answers/state';
@@ -59,6 +60,8 @@ export interface Reading extends Measured, EnsemblePart, ClientCounts {
   readonly silence?: Silence | undefined;
   /** Present where its silence is `moved`. */
   readonly moved?: MovedName | undefined;
+  /** Present where its silence is `hop`. */
+  readonly hop?: Explained | undefined;
   readonly blindSpots: readonly BlindSpot[];
 }
 

@@ -1,8 +1,12 @@
+import type { Explained } from '@/lib/base/words';
 import type { DialFault, MovedName } from '@/lib/client/dial-fault';
+import { isHopFault } from '@/lib/tunnel/hop-fault';
 import { isOwnCertificate, type AskFault } from '../four-letter/ask';
 
 /** How a member did not answer. */
 export type Silence =
+  /** A jump host or proxy fails. Nothing is known about the member. */
+  | 'hop'
   /** No process listens at its port. */
   | 'refused'
   /** Nothing comes back from its address. */
@@ -30,6 +34,7 @@ const byCode: Readonly<Record<string, Silence>> = {
 };
 
 const withoutWay: ReadonlySet<Silence | undefined> = new Set<Silence>([
+  'hop',
   'refused',
   'moved',
   'noAddress',
@@ -43,9 +48,11 @@ export const lacksWay = ({ silence }: { readonly silence?: Silence | undefined }
 export interface Silent {
   readonly silence: Silence;
   readonly moved: MovedName | undefined;
+  readonly hop?: Explained;
 }
 
 export function silenceOf({ kind, accepted, cause }: AskFault): Silent {
+  if (isHopFault(cause)) return { silence: 'hop', moved: undefined, hop: cause.explained };
   // An open connection may also end with an error, which has only a code.
   const { code = '', step, moved } = (cause ?? {}) as Partial<DialFault>;
   const silence = (): Silence => {

@@ -2,6 +2,7 @@ import 'server-only';
 import type { ChildProcess } from 'node:child_process';
 import os from 'node:os';
 import type { Member } from '@/lib/base/connection-string';
+import type { Dialer } from '@/lib/client/dialer';
 import { consoleHost } from '@/lib/config/host';
 import type {
   FromRecorder,
@@ -11,6 +12,7 @@ import type {
   ToRecorder,
   WatchMessage,
 } from '@/server/recorder/settings';
+import { Relay } from './relay';
 
 /** A recorder's process as the console holds it. It ends with the console, and says by itself how far it is. */
 
@@ -43,6 +45,7 @@ function lower(pid: number | undefined): void {
 
 export class RecorderProcess {
   private readonly child: ChildProcess;
+  private readonly relay: Relay | null;
   private lastWords = '';
   private isEnding = false;
   private readonly gone: Promise<void>;
@@ -51,8 +54,16 @@ export class RecorderProcess {
 
   constructor(
     settings: RecorderSettings,
+    /** Opens its connections; null where it opens them by itself. */
+    tunnel: Dialer | null,
     private readonly events: RecorderEvents,
   ) {
+    this.relay =
+      tunnel &&
+      new Relay(tunnel, (error) => {
+        this.lastWords = error.message;
+        this.child.kill();
+      });
     this.child = consoleHost().startProgram('recorder/main', [], heapMb);
     lower(this.child.pid);
     this.child.stderr?.on('data', (text: Buffer) => {
@@ -67,10 +78,11 @@ export class RecorderProcess {
       this.child.once('exit', () => resolve());
     });
     void this.gone.then(() => {
+      this.relay?.close();
       for (const answer of this.asked.values()) answer(null);
       if (!this.isEnding) events.ended(this.lastWords.trim().split('\n').at(-1) ?? '');
     });
-    this.tell({ type: 'start', settings });
+    this.tell({ type: 'start', settings: { ...settings, relay: this.relay?.path } });
   }
 
   private heard(message: FromRecorder): void {
@@ -95,6 +107,7 @@ export class RecorderProcess {
   }
 
   follow(leader: readonly Member[]): void {
+    if (this.relay !== null) this.relay.allowed = leader;
     this.tell({ type: 'follow', leader });
   }
 

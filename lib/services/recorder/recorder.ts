@@ -8,6 +8,7 @@ import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { RecorderSettings, RecorderStatus } from '@/server/recorder/settings';
 import { currentReach } from '../access/decide';
+import { clusterDialer, hasTunnel } from '../clusters/dialer';
 import { clusterSession } from '../clusters/sessions';
 import { changeFeed } from '../live/change-feed';
 import { asPurpose } from '../meter/meter';
@@ -117,7 +118,8 @@ export class ClusterRecorder {
     const isSame = addresses.map(memberName).join() === this.addresses.map(memberName).join();
     if (isSame && this.process !== null) return;
     this.addresses = addresses;
-    this.process ??= new RecorderProcess(this.settings(), {
+    const tunnel = hasTunnel(this.cluster) ? clusterDialer(this.cluster) : null;
+    this.process ??= new RecorderProcess(this.settings(), tunnel, {
       status: (status) => this.told(status),
       sessions: () => noteSessions(this.cluster),
       changed: (changes, isMissed) =>

@@ -53,6 +53,8 @@ beforeEach(async () => {
       backups: [],
       protobuf: { files: [], messages: [] },
       history: usualHistory,
+      ssh: null,
+      socks5: null,
     },
   };
   const log = (fields: object) => void logged.push(fields);

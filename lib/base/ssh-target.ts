@@ -1,0 +1,17 @@
+/** A host as `ssh -J` takes it. The SSH configuration fills in what is null. */
+export interface SshTarget {
+  readonly user: string | null;
+  readonly host: string;
+  readonly port: number | null;
+}
+
+const form = /^(?:ssh:\/\/)?(?:([^\s:]+)@)?(?:\[([\da-f:.]+)\]|(\w[\w.-]*))(?::(\d{1,5}))?$/i;
+
+/** Reads `host`, `user@host:port` or `[::1]:22`. Returns null for anything else. */
+export function parseSshTarget(text: string): SshTarget | null {
+  const [, user = null, address, name, digits] = form.exec(text.trim()) ?? [];
+  const host = address ?? name;
+  const port = digits === undefined ? null : Number(digits);
+  if (host === undefined || port === 0 || (port ?? 0) > 65_535) return null;
+  return { user, host, port };
+}

@@ -1,0 +1,17 @@
+/** A text that the server writes in both languages, so that browsers load nothing for it. */
+export interface Words {
+  readonly en: string;
+  readonly zh: string;
+}
+
+export const say = (en: string, zh: string): Words => ({ en, zh });
+
+/** What is wrong, without a full stop, and what to do next, in whole sentences. */
+export interface Explained {
+  readonly is: Words;
+  readonly next: Words;
+}
+
+/** Both parts as one text. */
+export const explanation = ({ is, next }: Explained): Words =>
+  say(`${is.en}. ${next.en}`.trimEnd(), `${is.zh}。${next.zh}`);

@@ -1,0 +1,59 @@
+import { createHash, createHmac } from 'node:crypto';
+import { hopFault, type HopFault, type NamedHop } from './hop-fault';
+import { fitsWildcard } from './wildcard';
+
+/** OpenSSH's `known_hosts`: plain and hashed names, patterns and `@revoked`. Lines of `@cert-authority` count for nothing. */
+
+export interface KnownKey {
+  readonly type: string;
+  readonly key: Buffer;
+  readonly isRevoked: boolean;
+  /** `file:line` */
+  readonly place: string;
+}
+
+/** The name under which the files list a host. */
+export const knownName = (host: string, port: number): string =>
+  (port === 22 ? host : `[${host}]:${port}`).toLowerCase();
+
+function lists(names: string, name: string): boolean {
+  if (names.startsWith('|1|')) {
+    const [salt = '', hash] = names.slice(3).split('|');
+    return createHmac('sha1', Buffer.from(salt, 'base64')).update(name).digest('base64') === hash;
+  }
+  const patterns = names.toLowerCase().split(',');
+  const fitting = patterns.filter((pattern) => fitsWildcard(pattern.replace(/^!/, ''), name));
+  return fitting.length > 0 && !fitting.some((pattern) => pattern.startsWith('!'));
+}
+
+/** The keys that the text of one file has for a name. */
+export function knownKeys(file: string, text: string, name: string): KnownKey[] {
+  return text.split(/\r\n?|\n/).flatMap((line, index) => {
+    const fields = line.trim().split(/\s+/);
+    const isRevoked = fields[0] === '@revoked';
+    const [names = '', type = '', key] = isRevoked ? fields.slice(1) : fields;
+    if (key === undefined || /^[#@]/.test(names) || !lists(names, name)) return [];
+    return [{ type, key: Buffer.from(key, 'base64'), isRevoked, place: `${file}:${index + 1}` }];
+  });
+}
+
+export interface TrustedHost extends NamedHop {
+  readonly knownAs: string;
+  /** A new line belongs in the first file. */
+  readonly knownHosts: readonly string[];
+}
+
+/** Returns null if the host may show this key. */
+export function hostKeyFault(hop: TrustedHost, known: readonly KnownKey[], key: Buffer): HopFault | null {
+  const same = known.filter((one) => one.key.equals(key));
+  const revoked = same.find(({ isRevoked }) => isRevoked);
+  if (revoked !== undefined) return hopFault(hop, 'revokedKey', revoked.place);
+  if (same.length > 0) return null;
+  const type = key.subarray(4, 4 + key.readUInt32BE(0)).toString('latin1');
+  const fingerprint = `SHA256:${createHash('sha256').update(key).digest('base64').replace(/=+$/, '')}`;
+  const valid = known.filter(({ isRevoked }) => !isRevoked);
+  const old = valid.find((one) => one.type === type) ?? valid[0];
+  if (old !== undefined) return hopFault(hop, 'changedKey', fingerprint, old.place);
+  const line = `${hop.knownAs} ${type} ${key.toString('base64')}`;
+  return hopFault(hop, 'unknownKey', fingerprint, hop.knownHosts[0] ?? 'known_hosts', line);
+}

@@ -1,0 +1,123 @@
+import type { Duplex } from 'node:stream';
+import type { AnyAuthMethod, Client, ServerHostKeyAlgorithm, utils } from 'ssh2';
+import { abortable } from './abortable';
+import { hopFault, type HopFault, notReached } from './hop-fault';
+import { hostKeyFault, type KnownKey, knownKeys } from './known-hosts';
+import type { Hop } from './route';
+import { readIfThere } from './ssh-files';
+
+/** Logs in at one host. Keys and `known_hosts` are read each time, so a corrected file needs no restart. */
+
+/** Keeps firewalls from dropping an idle connection, and ends one that hangs after 20 s. */
+const keepAlive = { keepaliveInterval: 5_000, keepaliveCountMax: 3 };
+
+const algorithms: readonly ServerHostKeyAlgorithm[] = [
+  'ssh-ed25519',
+  'ecdsa-sha2-nistp256',
+  'ecdsa-sha2-nistp384',
+  'ecdsa-sha2-nistp521',
+  'rsa-sha2-512',
+  'rsa-sha2-256',
+];
+
+/** A host has several keys and shows one. It must show a known one if it can. */
+function knownFirst(known: readonly KnownKey[]): ServerHostKeyAlgorithm[] {
+  const isKnown = (algorithm: string): boolean =>
+    known.some(({ type, isRevoked }) => !isRevoked && type === algorithm.replace(/^rsa-.*/, 'ssh-rsa'));
+  return [...algorithms].sort((left, right) => Number(isKnown(right)) - Number(isKnown(left)));
+}
+
+interface Offers {
+  readonly methods: AnyAuthMethod[];
+  readonly names: string[];
+  /** Why other keys are not offered. */
+  readonly faults: string[];
+}
+
+function offersOf(hop: Hop, passphrase: string | undefined, parseKey: typeof utils.parseKey): Offers {
+  const { user: username, keyFiles, agent } = hop;
+  const offers: Offers = { methods: [], names: [], faults: [] };
+  for (const file of keyFiles) {
+    try {
+      const text = readIfThere(file);
+      if (text === null) continue;
+      const key = parseKey(text.replace(/[ \t]+$/gm, '').trim(), passphrase);
+      if (key instanceof Error) throw new Error(`${file}: ${key.message}`);
+      if (!key.isPrivateKey()) throw new Error(`${file} is a public key`);
+      offers.methods.push({ type: 'publickey', username, key });
+      offers.names.push(file);
+    } catch (error) {
+      offers.faults.push((error as Error).message);
+    }
+  }
+  if (agent !== null) {
+    offers.methods.push({ type: 'agent', username, agent });
+    offers.names.push(`agent ${agent}`);
+  }
+  return offers;
+}
+
+function refusal(hop: Hop, { names, faults }: Offers): HopFault {
+  if (names.length > 0)
+    return hopFault(hop, 'keyRefused', hop.user, [names.join(', '), ...faults].join('; '));
+  return hopFault(hop, 'noKey', faults.join('; ') || `missing: ${hop.keyFiles.join(', ')}`);
+}
+
+function keysKnownOf(hop: Hop): KnownKey[] {
+  try {
+    return hop.knownHosts.flatMap((file) => knownKeys(file, readIfThere(file) ?? '', hop.knownAs));
+  } catch (error) {
+    throw hopFault(hop, 'configuration', (error as Error).message);
+  }
+}
+
+export interface Login {
+  readonly client: Client;
+  /** Carries the connection. Destroying it ends the login at once. */
+  readonly stream: Duplex;
+}
+
+/** `open` connects to the host. Rejects with a `HopFault`, and leaves nothing open then. */
+export async function logIn(
+  hop: Hop,
+  open: () => Promise<Duplex>,
+  passphrase: string | undefined,
+  signal: AbortSignal,
+): Promise<Login> {
+  // Most consoles have no jump host, and never load it.
+  const { default: ssh2 } = await import('ssh2');
+  const known = keysKnownOf(hop);
+  const offers = offersOf(hop, passphrase, ssh2.utils.parseKey);
+  const stream = await open().catch((error: unknown) => Promise.reject(notReached(hop, error)));
+  const client = new ssh2.Client();
+  const ready = new Promise<void>((resolve, reject) => {
+    client.once('ready', resolve);
+    client.once('close', () => reject(hopFault(hop, 'closed', 'before the login')));
+    client.on('error', ({ level, message }) => {
+      if (level === 'agent') return void offers.faults.push(message);
+      const isRefused = level === 'client-authentication' || /authentication failures/.test(message);
+      reject(isRefused ? refusal(hop, offers) : hopFault(hop, 'closed', message.slice(0, 200)));
+      stream.destroy();
+    });
+    client.connect({
+      ...keepAlive,
+      sock: stream,
+      username: hop.user,
+      readyTimeout: 0,
+      algorithms: { serverHostKey: knownFirst(known) },
+      authHandler: [{ type: 'none', username: hop.user }, ...offers.methods],
+      hostVerifier: (key: Buffer) => {
+        const fault = hostKeyFault(hop, known, key);
+        if (fault !== null) reject(fault);
+        return fault === null;
+      },
+    });
+  });
+  try {
+    await abortable(ready, signal);
+    return { client, stream };
+  } catch (error) {
+    stream.destroy();
+    throw notReached(hop, error);
+  }
+}

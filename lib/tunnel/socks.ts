@@ -1,0 +1,39 @@
+import type { Socket } from 'node:net';
+import { memberName } from '@/lib/base/connection-string';
+import type { Way } from '@/lib/client/dialer';
+import { directly } from '@/lib/client/ways';
+import type { SocksSettings } from '@/lib/config/tunnel-schema';
+import { abortable } from './abortable';
+import { hopFault, type NamedHop, notReached, targetFault } from './hop-fault';
+
+/** Connects through a SOCKS5 proxy, which also resolves the members' names. */
+export function throughSocks({ proxy, login }: SocksSettings): Way {
+  const hop: NamedHop = { kind: 'proxy', label: memberName(proxy) };
+  const direct = directly();
+  return async (target, { withinMs, signal }) => {
+    const { SocksClient } = await import('socks');
+    const socket = (await direct(proxy, { withinMs, signal }).catch((error: unknown) =>
+      Promise.reject(notReached(hop, error)),
+    )) as Socket;
+    try {
+      const connecting = SocksClient.createConnection({
+        command: 'connect',
+        destination: { host: target.host, port: target.port },
+        proxy: { ...proxy, type: 5, userId: login?.username, password: login?.password.reveal() },
+        existing_socket: socket,
+        timeout: 2 * withinMs,
+      });
+      return (await abortable(connecting, signal)).socket;
+    } catch (error) {
+      const hasGreeted = socket.bytesRead > 0;
+      socket.destroy();
+      if (signal.aborted) throw hasGreeted ? signal.reason : hopFault(hop, 'silent');
+      // Only the message is used: the library's error also holds the password.
+      const { message } = error as Error;
+      if (/authentication/i.test(message)) throw hopFault(hop, 'proxyLogin');
+      if (/NotAllowed/.test(message)) throw hopFault(hop, 'proxyRule', memberName(target));
+      if (!hasGreeted || /invalid/i.test(message)) throw hopFault(hop, 'closed', message);
+      throw targetFault(hop, message);
+    }
+  };
+}
