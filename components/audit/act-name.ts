@@ -7,6 +7,7 @@ export const actNames = [
   ...['login', 'logout', 'request', 'reveal', 'download', 'settings', 'tokenAdd', 'tokenRemove'],
   ...['create', 'createPath', 'set', 'acl', 'delete', 'quota', 'change', 'approve', 'propose'],
   ...['deleteTree', 'aclTree', 'copyTree', 'moveTree', 'import', 'restore', 'reconfig', 'command'],
+  ...['restart', 'rollingRestart', 'stopRestart', 'closeRestart', 'saveCheck', 'removeCheck'],
   ...['read', 'edit', 'jobs', 'members', 'clients', 'backups', 'audit'],
 ] as const;
 export type ActName = (typeof actNames)[number];

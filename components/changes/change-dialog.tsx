@@ -141,7 +141,7 @@ function Footer(props: FooterProps) {
     );
   return (
     <>
-      {data !== undefined && data.change.kind !== 'command' && (
+      {data !== undefined && data.change.path.startsWith('/') && (
         <Button onClick={() => onGo(data.change.path)}>{t('openNode')}</Button>
       )}
       {data?.change.recorded && <ChangeMenu cluster={cluster} change={data.change} plan={plan} />}

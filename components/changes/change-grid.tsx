@@ -102,6 +102,7 @@ const looksLike: Readonly<Record<ChangeKind, ZnodeEventKind>> = {
   quota: 'dataChanged',
   reconfig: 'dataChanged',
   command: 'dataChanged',
+  restart: 'dataChanged',
   acl: 'aclChanged',
   aclTree: 'aclChanged',
   delete: 'deleted',
@@ -245,5 +246,7 @@ function Undo({ item }: { readonly item: ChangeItem }) {
 /** Whether its details may offer a way back; they check the znode itself. Several changes are undone as their job. */
 function mayUndo({ kind, outcome, undoneBy, items, job }: ChangeRow): boolean {
   const isKnown = items === null || job !== null;
-  return outcome === 'done' && undoneBy === null && isKnown && kind !== 'reconfig' && kind !== 'command';
+  return (
+    outcome === 'done' && undoneBy === null && isKnown && !['reconfig', 'command', 'restart'].includes(kind)
+  );
 }

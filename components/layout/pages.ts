@@ -7,6 +7,7 @@ import {
   FolderTree,
   History,
   LayoutDashboard,
+  ListChecks,
   Lock,
   Scale,
   ScrollText,
@@ -29,6 +30,7 @@ export type PageName =
   | 'commands'
   | 'changes'
   | 'compare'
+  | 'checks'
   | 'backups'
   | 'search'
   | 'audit'
@@ -80,6 +82,7 @@ export const pageGroups: readonly { readonly name: PageGroupName; readonly pages
         href: (cluster) => pagePaths.changes(cluster),
       },
       { name: 'compare', icon: GitCompareArrows, key: 'p', href: (cluster) => pagePaths.compare(cluster) },
+      { name: 'checks', icon: ListChecks, key: 'x', href: pagePaths.checks },
       {
         name: 'backups',
         right: 'backups',

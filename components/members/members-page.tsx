@@ -11,7 +11,7 @@ import { useCluster } from '@/lib/queries/clusters';
 import { useMembers, useReadMembers } from '@/lib/queries/members';
 import { useReadOnOpen } from '@/lib/queries/read-on-open';
 import { ProbeList } from './probe-list';
-import { RestartPanel } from './restart-panel';
+import { RestartPanel } from './restart/restart-panel';
 import { useMembersAddress } from './use-members-address';
 
 const ReadingView = dynamic(() => import('./reading-view').then((module) => module.ReadingView), {

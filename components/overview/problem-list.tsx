@@ -3,6 +3,7 @@
 import { Info, OctagonAlert, TriangleAlert } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
+import { subjectOf } from '@/lib/api/problem-kinds';
 import type { Problem, Silence } from '@/lib/api/problems';
 import { ProblemButtons, ProblemWords } from './problem-words';
 
@@ -29,7 +30,7 @@ export function ProblemList({ cluster, problems, silences }: ProblemListProps) {
         const { icon: Icon, box, mark } = looks[problem.tone];
         return (
           <li
-            key={`${problem.kind} ${problem.member}`}
+            key={`${problem.kind} ${subjectOf(problem)}`}
             data-problem={problem.kind}
             className={cx('flex flex-wrap items-start gap-x-3 gap-y-2 rounded-base border px-4 py-3', box)}
           >

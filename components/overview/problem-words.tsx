@@ -29,6 +29,7 @@ const pages = {
   systems: (cluster: string, { kind, origin }: Problem) =>
     pagePaths.systems(cluster, { system: kind, root: origin?.place?.path }),
   compare: (cluster: string) => pagePaths.compare(cluster),
+  checks: (cluster: string) => pagePaths.checks(cluster),
   tree: (cluster: string, { origin }: Problem) => pagePaths.tree(cluster, origin?.place?.path),
 } as const;
 

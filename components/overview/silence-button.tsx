@@ -4,6 +4,7 @@ import { Bell, BellOff } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { useToast } from '@/components/ui/toast';
+import { subjectOf } from '@/lib/api/problem-kinds';
 import type { Problem, Silence } from '@/lib/api/problems';
 import { useSilence } from '@/lib/queries/overview';
 
@@ -18,7 +19,7 @@ export interface SilenceButtonProps {
 /** Sends no alerts of a problem for some hours, for everyone; the same button ends that. */
 export function SilenceButton({ cluster, problem, silences }: SilenceButtonProps) {
   const t = useTranslations('problems');
-  const { kind, member } = problem;
+  const [kind, member] = [problem.kind, subjectOf(problem)];
   const toast = useToast();
   const change = useSilence(cluster);
   const isSilenced = silences.some((one) => one.kind === kind && one.member === member);

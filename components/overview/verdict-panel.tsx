@@ -33,7 +33,9 @@ export function VerdictPanel({ cluster, overview }: VerdictPanelProps) {
   const tone = problem === undefined ? (calm.has(kind) ? 'calm' : 'warn') : problem.tone;
   const { icon: Icon, box, mark } = looks[tone === 'note' ? 'calm' : tone];
   const figures = { down: standing.voters - standing.votersUp, canLose: standing.canLose ?? 0 };
-  const isTold = kind !== 'stopped' && kind !== 'reading';
+  // Behind a jump host that fails, the members may well work.
+  const isBlind = problem?.kind === 'tunnel';
+  const isTold = !isBlind && kind !== 'stopped' && kind !== 'reading';
   // Beside a problem, that it is the only server is no news.
   const detail = problem !== undefined && kind === 'standaloneUp' ? kind : (`${kind}Detail` as const);
   return (
@@ -56,16 +58,18 @@ export function VerdictPanel({ cluster, overview }: VerdictPanelProps) {
       {problem !== undefined && (
         <ProblemButtons cluster={cluster} problem={problem} silences={overview.silences} />
       )}
-      <dl className="flex flex-wrap gap-x-8 gap-y-2">
-        {overview.quorum.mode === 'ensemble' ? (
-          <EnsembleFacts standing={standing} overview={overview} />
-        ) : (
-          overview.members.length === 1 && <ServerFacts overview={overview} />
-        )}
-        <Fact name={<Term id="zxid">{facts('newest')}</Term>}>
-          <NewestZxid overview={overview} />
-        </Fact>
-      </dl>
+      {!isBlind && (
+        <dl className="flex flex-wrap gap-x-8 gap-y-2">
+          {overview.quorum.mode === 'ensemble' ? (
+            <EnsembleFacts standing={standing} overview={overview} />
+          ) : (
+            overview.members.length === 1 && <ServerFacts overview={overview} />
+          )}
+          <Fact name={<Term id="zxid">{facts('newest')}</Term>}>
+            <NewestZxid overview={overview} />
+          </Fact>
+        </dl>
+      )}
     </section>
   );
 }

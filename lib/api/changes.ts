@@ -29,6 +29,7 @@ export const undoOf = {
   quota: 'quota',
   reconfig: 'noWay',
   command: 'noWay',
+  restart: 'noWay',
   createPath: 'wholeJob',
   deleteTree: 'wholeJob',
   aclTree: 'wholeJob',

@@ -28,6 +28,7 @@ export const errorStatus = {
   UNKNOWN_BACKUP: 404,
   UNKNOWN_UPLOAD: 404,
   UNKNOWN_NOTE: 404,
+  UNKNOWN_CHECK: 404,
   UNKNOWN_TOKEN: 404,
   /** The configuration does not turn this on. */
   TURNED_OFF: 404,
@@ -45,6 +46,7 @@ export const errorStatus = {
   QUOTA_EXCEEDED: 422,
   NESTED_QUOTA: 409,
   RECONFIG_REFUSED: 409,
+  RESTART_REFUSED: 409,
   TOO_LARGE: 413,
   TOO_MANY: 429,
   UNSUPPORTED: 501,

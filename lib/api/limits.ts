@@ -30,3 +30,6 @@ export const comparisonNameMax = 100;
 
 /** Changes of a plan that are written out as commands. */
 export const planCommandsMax = 100;
+
+/** How long a rolling restart may wait for one member. */
+export const returnSecondsMax = 7_200;

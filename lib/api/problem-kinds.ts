@@ -5,7 +5,16 @@
 
 type Figure = 'millis' | 'duration' | 'count' | 'bytes';
 type Page =
-  'metrics' | 'members' | 'sessions' | 'hosts' | 'watches' | 'locks' | 'tree' | 'systems' | 'compare';
+  | 'metrics'
+  | 'members'
+  | 'sessions'
+  | 'hosts'
+  | 'watches'
+  | 'locks'
+  | 'tree'
+  | 'systems'
+  | 'compare'
+  | 'checks';
 /** In the catalogue, below `problems.origin`. */
 export type PlaceKey = 'changes' | 'newZnodes' | 'newData' | 'at' | 'has';
 
@@ -39,6 +48,8 @@ const kinds = {
   notServing: { figure: 'duration', page: 'members' },
   /** The console does not reach a member that takes part in the ensemble. */
   outOfReach: { figure: 'duration', page: 'members' },
+  /** A rolling restart stopped, after so many members of all. */
+  restartStopped: { figure: 'count', page: 'members' },
   /** All members answer the console late at once. */
   slowConsole: { figure: 'millis', page: 'metrics' },
   /** One client reads a large value or list again and again: so many bytes a second. */
@@ -87,6 +98,8 @@ const kinds = {
   nifi: ofSystem,
   druid: ofSystem,
   flink: ofSystem,
+  /** A check that people wrote fails, or cannot read its znodes. */
+  check: { figure: 'count', page: 'checks', place: null },
   /** The console was not let into a subtree, nor is an application without the right user. */
   closedSubtree: { figure: 'count', page: 'tree', place: null },
   /** A saved comparison finds differences that no rule allows. */
@@ -116,3 +129,9 @@ const kinds = {
 export type ProblemKind = keyof typeof kinds;
 export const problemKinds: Readonly<Record<ProblemKind, KindFacts>> = kinds;
 export const problemKindNames = Object.keys(kinds) as readonly ProblemKind[];
+
+/** What tells problems of one kind apart: their check, or else their member. */
+export const subjectOf = (problem: {
+  readonly member: string | null;
+  readonly check?: string | undefined;
+}): string | null => problem.check ?? problem.member;

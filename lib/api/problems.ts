@@ -38,6 +38,8 @@ export const problem = z.object({
   tone: z.enum(['note', 'warn', 'danger']),
   /** Null where it concerns all members. */
   member: z.string().nullable(),
+  /** The name of the check, for that kind. */
+  check: z.string().optional(),
   /** Since when, as far as the console's samples reach. */
   since: epochMs,
   /** Milliseconds, a count or bytes: the figure that is wrong. */
@@ -61,7 +63,7 @@ export const difference = z.object({
 });
 export type Difference = z.infer<typeof difference>;
 
-/** POST /silences: no alert of this problem is sent until then; a time in the past ends that. */
+/** POST /silences: no alert of this problem is sent until then; a time in the past ends that. For a check, `member` is its name. */
 export const silence = z.strictObject({ kind: problemKind, member: z.string().nullable(), until: epochMs });
 export type Silence = z.infer<typeof silence>;
 export const silencesResponse = z.object({ silences: z.array(silence) });

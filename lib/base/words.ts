@@ -6,6 +6,8 @@ export interface Words {
 
 export const say = (en: string, zh: string): Words => ({ en, zh });
 
+export const inLanguage = ({ en, zh }: Words, locale: string): string => (locale.startsWith('zh') ? zh : en);
+
 /** What is wrong, without a full stop, and what to do next, in whole sentences. */
 export interface Explained {
   readonly is: Words;

@@ -7,7 +7,7 @@ import { Secret } from './secret';
 const notUsable = 'must be an http or https URL without a user name or password';
 
 /** `fetch` refuses a URL with a user name or password, and its error would show it. */
-function urlFault(text: string): string | null {
+export function urlFault(text: string): string | null {
   const parsed = /^https?:\/\//i.test(text) && URL.canParse(text) ? new URL(text) : null;
   return parsed?.username === '' && parsed.password === '' ? null : notUsable;
 }
@@ -28,6 +28,9 @@ const hasOneUrl = (entry: {
   secretFile?: string | undefined;
 }) => [entry.url, entry.secretEnv, entry.secretFile].filter((one) => one !== undefined).length === 1;
 const oneUrl = { error: 'must have url, or secretEnv or secretFile with the URL' };
+export const webhookAddress = z
+  .strictObject({ url: url.optional(), ...secretReference })
+  .refine(hasOneUrl, oneUrl);
 
 /** `ops@example.org`, or with a name: `On call <ops@example.org>`. */
 const address = z

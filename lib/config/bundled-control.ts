@@ -1,7 +1,7 @@
 import type { MemberFault } from '@/lib/base/staged-faults';
 
 /**
- * What guided scenes may do to the members that this process started, and to no others. The launcher offers it, and
+ * What guided scenes and rolling restarts may do to the members that this process started, and to no others. The launcher offers it, and
  * Next's copy of this module finds it in the same process. Every fault ends by itself after at most `faultMsMax`.
  */
 export interface BundledControl {

@@ -30,7 +30,7 @@ export function fieldName(path: readonly PropertyKey[]): string {
 }
 
 /** Groups of fields with secrets, or with addresses that may hold one. */
-const secretGroups: ReadonlySet<PropertyKey> = new Set(['auth', 'sasl', 'prometheus', 'alerts']);
+const secretGroups: ReadonlySet<PropertyKey> = new Set(['auth', 'sasl', 'prometheus', 'alerts', 'webhook']);
 
 /** A value as it may be shown: short, and never one that could be a secret put in the wrong place. */
 function shown(value: unknown, path: readonly PropertyKey[]): string {

@@ -1,5 +1,6 @@
 import { isIP } from 'node:net';
 import { z } from 'zod';
+import { check, checksMax } from '@/lib/api/checks';
 import { clusterColors } from '@/lib/api/clusters';
 import { parseConnectionString } from '@/lib/base/connection-string';
 import { withoutPassword } from '@/lib/base/copied-connection';
@@ -12,6 +13,7 @@ import { filePath, secretReference } from './fields';
 import { historyEntry } from './history-schema';
 import { kerberosEntry } from './kerberos-schema';
 import { protobufEntry } from './protobuf-schema';
+import { restartEntry } from './restart-schema';
 import { socksEntry, sshEntry } from './tunnel-schema';
 
 /**
@@ -148,6 +150,8 @@ export const clusterEntry = z.strictObject({
   kerberos: kerberosEntry.optional(),
   ssh: sshEntry.optional(),
   socks5: socksEntry.optional(),
+  restart: restartEntry.optional(),
+  checks: z.array(check).max(checksMax).default([]),
   sessionTimeoutMs: z.int().min(4_000).max(600_000).default(30_000),
   juteMaxBuffer: z
     .int()

@@ -33,6 +33,8 @@ function unionFaults(
   source: string,
   issue: Extract<Parameters<typeof issueFaults>[1], { code: 'invalid_union' }>,
 ) {
+  // The schema has a sentence of its own.
+  if (issue.message.startsWith('must ')) return issueFaults(source, issue);
   const alternatives = issue.errors.map((issues) =>
     issues.flatMap((inner) => issueFaults(source, { ...inner, path: [...issue.path, ...inner.path] })),
   );

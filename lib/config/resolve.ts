@@ -2,6 +2,7 @@ import { isLoopback } from '@/lib/base/loopback';
 import { type ConnectionString, parseConnectionString } from '@/lib/base/connection-string';
 import { backupSettingsOf } from './backup-schema';
 import { bundledAddresses, type BundledPlan, peerPortOffset, planFault } from './bundled';
+import { checkFaults } from './check-faults';
 import { Collector } from './collector';
 import { ConfigError } from './faults';
 import {
@@ -25,6 +26,7 @@ import { defaultAudit } from './audit-schema';
 import { accessOf, openAccess } from './resolve-access';
 import { historyOf } from './resolve-history';
 import { socksOf, sshOf } from './resolve-tunnel';
+import { restartSettingsOf, usualRestart } from './restart-schema';
 
 /**
  * Command line, environment and file become the settings, in that order of strength. Pure but for keytabs: what
@@ -156,6 +158,7 @@ export function resolveConfig(inputs: ConfigInputs): Resolved {
   reservedIdFaults(settings.clusters, file?.name ?? '', collect);
   protobufFaults(inputs, collect);
   const ids = settings.clusters.map(({ id }) => id);
+  collect.faults.push(...checkFaults(file?.name ?? '', file?.content.clusters ?? [], ids));
   const access = accessOf(inputs, ids, settings.trustedProxies.length > 0, collect);
   publicPathFault(publicUrl, settings, file?.name ?? '', collect);
   if (file?.content.requireLogin === true && access.login === null && !isLoopback(settings.host))
@@ -240,6 +243,8 @@ const plain = {
   kerberos: null,
   ssh: null,
   socks5: null,
+  restart: usualRestart,
+  checks: [],
   sessionTimeoutMs: defaultSessionTimeoutMs,
   juteMaxBuffer: null,
   backups: [],
@@ -253,6 +258,7 @@ function bundledCluster(plan: BundledPlan, protobuf: ProtobufSettings): ClusterS
     label: plan.kind === 'single' ? 'Bundled server' : 'Bundled ensemble',
     color: 'teal',
     bundled: true,
+    restart: { ...usualRestart, way: 'bundled' },
     protobuf,
     members: bundledAddresses(plan),
     chroot: '',
@@ -308,6 +314,10 @@ function clusterOf(
     kerberos: kerberosOf(entry, index, inputs, collect),
     ssh: sshOf(entry.ssh, `clusters[${index}].ssh`, inputs, collect),
     socks5: socksOf(entry.socks5, `clusters[${index}].socks5`, inputs, collect),
+    restart: restartSettingsOf(entry.restart, inputs.absolutePath('.', 'file'), (reference, faultOf) =>
+      secretOf(reference, `clusters[${index}].restart.webhook`, inputs, collect, faultOf),
+    ),
+    checks: entry.checks,
     sessionTimeoutMs: entry.sessionTimeoutMs,
     juteMaxBuffer: entry.juteMaxBuffer ?? null,
     adminServer: entry.adminServer === false ? null : (entry.adminServer ?? defaultAdminServer),

@@ -1,4 +1,5 @@
 import type { BackupSettings } from '@/lib/api/backups';
+import type { Check } from '@/lib/api/checks';
 import type { clusterColors } from '@/lib/api/clusters';
 import type { Member } from '@/lib/base/connection-string';
 import type { AccessSettings } from './access-settings';
@@ -7,6 +8,7 @@ import type { AuditSettings } from './audit-schema';
 import type { HistorySettings } from './history-schema';
 import type { KerberosSettings } from './kerberos-schema';
 import type { ProtobufSettings } from './protobuf-schema';
+import type { RestartSettings } from './restart-schema';
 import type { Secret } from './secret';
 import type { SocksSettings, SshSettings } from './tunnel-schema';
 
@@ -75,6 +77,8 @@ export interface ClusterSettings {
   readonly kerberos: KerberosSettings | null;
   readonly ssh: SshSettings | null;
   readonly socks5: SocksSettings | null;
+  readonly restart: RestartSettings;
+  readonly checks: readonly Check[];
   readonly sessionTimeoutMs: number;
   /** The largest request that the members take, in bytes; null to learn it from them. */
   readonly juteMaxBuffer: number | null;

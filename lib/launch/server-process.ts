@@ -157,7 +157,8 @@ export class ServerProcess {
   stopFor(ms: number): boolean {
     if (!this.kept || this.stopping || hasEnded(this.child) || this.pauseMs !== null) return false;
     this.pauseMs = ms;
-    this.options.tell(`${this.options.name} is stopped for ${ms / 1000} s by a guided scene.`);
+    const what = ms === 0 ? 'restarted by the console' : `stopped for ${ms / 1000} s by a guided scene`;
+    this.options.tell(`${this.options.name} is ${what}.`);
     return this.child.kill('SIGKILL');
   }
 

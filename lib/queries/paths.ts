@@ -47,6 +47,7 @@ export const pagePaths = {
   tokens: () => '/account/tokens',
   overview: (cluster: string) => page(cluster, 'overview'),
   members: (cluster: string) => page(cluster, 'members'),
+  checks: (cluster: string) => page(cluster, 'checks'),
   /** What other systems keep in the cluster; one of them by its name and root. */
   systems: (cluster: string, options: { system?: string; root?: string } = {}) =>
     withQuery(page(cluster, 'systems'), options),

@@ -2,6 +2,7 @@ import 'server-only';
 import { startAlerts } from './alerts/alerts';
 import { startForwarding } from './audit/forward';
 import { backupScheduler } from './backups/scheduler';
+import { startChecks } from './checks/rounds';
 import { startSavedComparisons } from './compare/saved-runs';
 import { startApprovalAlerts } from './jobs/approval-alerts';
 import { startLenses } from './lenses/rounds';
@@ -30,5 +31,6 @@ export function startBackgroundWork(): void {
   uploads();
   startRecorders();
   startLenses();
+  startChecks();
   startSavedComparisons();
 }

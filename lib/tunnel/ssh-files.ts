@@ -23,8 +23,8 @@ export function readIfThere(file: string): string | null {
 
 function filesLike(pattern: string): string[] {
   const [folder, name] = [path.dirname(pattern), path.basename(pattern)];
-  if (!existsSync(/* turbopackIgnore: true */ folder)) return [];
-  return readdirSync(/* turbopackIgnore: true */ folder, { withFileTypes: true })
+  if (!existsSync(folder)) return [];
+  return readdirSync(folder, { withFileTypes: true })
     .filter((entry) => !entry.isDirectory() && fitsWildcard(name, entry.name))
     .map((entry) => `${folder}${path.sep}${entry.name}`)
     .sort();

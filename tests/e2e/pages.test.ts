@@ -29,6 +29,7 @@ const landmarks = {
   audit: (page: Page) => page.getByRole('region', { name: 'Audit' }).getByText('/zoodeck-sample').first(),
   console: (page: Page) => page.getByRole('region', { name: 'Requests to members, by purpose' }),
   compare: (page: Page) => page.getByText('Nothing compared yet'),
+  checks: (page: Page) => page.getByText('No checks yet'),
   backups: (page: Page) => page.getByText('No backup is scheduled'),
   // The button is another one, and disabled, while the first word's answer is awaited.
   commands: (page: Page) => page.getByRole('button', { name: 'Run again', disabled: false }),

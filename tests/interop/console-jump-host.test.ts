@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import net from 'node:net';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { GET as getOverview } from '@/app/api/clusters/[cluster]/overview/route';
+import type { ClusterEvent } from '@/lib/api/overview';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { Secret } from '@/lib/config/secret';
 import { openAcl } from '@/lib/protocol/data';
@@ -101,6 +102,7 @@ test('the recorder returns after the SSH connection was lost', async () => {
 
 test('a jump host that is down is the problem, and no member is blamed', async () => {
   bastion.close();
+  const closedAt = Date.now();
   const first = async () => {
     await clusterProber(main).refresh(0);
     return conditionsOf(main)[0]?.text;
@@ -109,4 +111,7 @@ test('a jump host that is down is the problem, and no member is blamed', async (
   expect(
     conditionsOf(main).filter(({ kind }) => ['memberDown', 'noneAnswers', 'outOfReach'].includes(kind)),
   ).toEqual([]);
+  const { members, events } = (await callRoute(getOverview, 'GET', 'main')).body;
+  expect(members).toMatchObject(members.map(() => ({ role: 'unknown' })));
+  expect(events.filter(({ kind, at }: ClusterEvent) => kind === 'memberDown' && at > closedAt)).toEqual([]);
 });

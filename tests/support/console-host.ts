@@ -6,6 +6,7 @@ import type { AccessSettings } from '@/lib/config/access-settings';
 import { defaultAudit } from '@/lib/config/audit-schema';
 import { usualHistory } from '@/lib/config/history-schema';
 import { openAccess } from '@/lib/config/resolve-access';
+import { usualRestart } from '@/lib/config/restart-schema';
 import { Secret } from '@/lib/config/secret';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { startProgram } from '@/lib/launch/program';
@@ -64,6 +65,8 @@ export function cluster(id: string, ports: readonly number[], options: HostOptio
     history: options.history ?? usualHistory,
     ssh: null,
     socks5: null,
+    restart: usualRestart,
+    checks: [],
   };
 }
 

@@ -25,6 +25,8 @@ export function factsWith(known: Partial<Facts> & Pick<Facts, 'now' | 'trails'>)
     systems: [],
     closed: [],
     drifts: [],
+    restart: null,
+    checks: [],
     answerLimit: 1_048_576,
     settings: { members: [], rows: [], since: known.now },
     host: { load: 0.4, cores: 2, loopMs: 1 },

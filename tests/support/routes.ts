@@ -10,6 +10,7 @@ const backup = {
   ...{ name: 'nightly', paths: ['/a'], when: 'daily at 02:30', timeZone: 'UTC', folder: 'backups', keep: 3 },
 };
 const mainTree = { kind: 'tree', cluster: 'main', path: '/a' };
+const check = { name: 'a', path: '/a', expect: { exists: true } };
 const saved = { name: 'staging', left: mainTree, right: mainTree };
 /** A body each route takes; null for one that takes none. */
 export const bodies: Readonly<Record<string, unknown>> = {
@@ -68,6 +69,14 @@ export const bodies: Readonly<Record<string, unknown>> = {
   'DELETE tokens/[id]': null,
   'POST zstd': { data: 'KLUv/SAAAQAA' },
   'POST clusters/[cluster]/silences': { kind: 'slowDisk', member: null, until: 0 },
+  'POST clusters/[cluster]/restarts': {},
+  'POST clusters/[cluster]/restarts/[id]': {},
+  'DELETE clusters/[cluster]/restarts/[id]': null,
+  'POST clusters/[cluster]/restarts/[id]/close': null,
+  'POST clusters/[cluster]/checks': check,
+  'POST clusters/[cluster]/checks/preview': check,
+  'PUT clusters/[cluster]/checks/[id]': check,
+  'DELETE clusters/[cluster]/checks/[id]': null,
   'POST clusters/[cluster]/notes': { at: 1, text: 'x' },
   'PUT clusters/[cluster]/notes/[id]': { at: 1, text: 'x' },
   'DELETE clusters/[cluster]/notes/[id]': null,

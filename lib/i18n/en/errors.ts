@@ -80,6 +80,7 @@ export const errors = {
     title: 'The uploaded file no longer exists',
     next: 'The console deletes uploaded files after an hour and when it restarts. Choose the file again.',
   },
+  UNKNOWN_CHECK: { title: 'The check no longer exists', next: 'Someone removed it. Load the page again.' },
   UNKNOWN_NOTE: {
     title: 'The note no longer exists',
     next: 'Someone removed it. Load the page again.',
@@ -129,6 +130,7 @@ export const errors = {
     title: 'Another quota exists above or below this path',
     next: 'Nothing was changed. ZooKeeper allows one quota per branch. Delete or change the other quota.',
   },
+  RESTART_REFUSED: { title: 'This is not possible now', next: 'No member was restarted.' },
   RECONFIG_REFUSED: {
     title: 'The ensemble rejected this change of members',
     next: 'Nothing was changed.',

@@ -8,6 +8,7 @@ export const frame = {
     systems: 'Systems',
     tree: 'Tree',
     sessions: 'Sessions',
+    checks: 'Checks',
     locks: 'Locks',
     metrics: 'Metrics',
     commands: 'Commands',

@@ -4,6 +4,7 @@ import { audit } from './audit';
 import { tokens } from './tokens';
 import { backups } from './backups';
 import { changes } from './changes';
+import { checks } from './checks';
 import { commands } from './commands';
 import { compare } from './compare';
 import { console } from './console';
@@ -59,6 +60,7 @@ export const en = {
   live,
   journal,
   changes,
+  checks,
   backups,
   jobs,
   problems,

@@ -31,6 +31,7 @@ export const journal = {
     reconfig: 'Members changed',
     createPath: 'Creation with parents',
     command: 'Statistics reset',
+    restart: 'Member restarted',
     deleteTree: 'Deletion of a subtree',
     aclTree: 'ACL of a subtree',
     copyTree: 'Copy of a subtree',

@@ -31,6 +31,10 @@ export const problems = {
   },
   is: {
     tunnel: '{finding}',
+    check:
+      'The check “{name}” {unread, select, yes {cannot run} other {fails}}{compared, select, yes { for {value} of {against} znodes} other {}}: {finding}',
+    restartStopped:
+      'A rolling restart stopped after {value} of {against} members{missing, select, no {} other {, and {missing} has not returned}}',
     strangers:
       '{alone, select, yes {{members} runs standalone, so it is no ensemble with the other members} other {These members are not one ensemble: {members}}}',
     noneAnswers: `No member answers{how, select, refused {, because no process listens at their ports} hangs {: they accept connections and say nothing} noAddress {: their host names lead to no address} noRoute {: no route leads to their addresses} moved {: their host names lead to other addresses than before} certificate {: their TLS certificates are not trusted} ownCertificate {: they do not accept the console’s TLS certificate} foreign {: something else answers at their ports} other {}}`,
@@ -107,6 +111,9 @@ export const problems = {
   },
   next: {
     tunnel: '{advice}',
+    check:
+      '{unread, select, yes {Let the console read these znodes} other {Correct the znodes}}, or change the check.',
+    restartStopped: 'The page Members shows why. Continue or end the plan there.',
     strangers:
       'A client that reconnects may see different data. Remove the wrong members from the connection string.',
     noneAnswers: `{how, select, refused {Start the members, and read the end of their logs.} noAddress {Check the host names in the connection string and in DNS.} moved {Check the host names in DNS.} ${ofTls} ${ofPort} other {Their hosts may be down, or the console may have no way to them. Check the network of both.}}`,

@@ -82,6 +82,7 @@ export const errors: Translation<typeof source> = {
     title: '上传的文件已不存在',
     next: '文件保留一小时，控制台重启后不再保留。请重新选择文件。',
   },
+  UNKNOWN_CHECK: { title: '该检查已不存在', next: '有人删除了它。请重新加载页面。' },
   UNKNOWN_NOTE: {
     title: '备注已不存在',
     next: '有人删除了它。请重新加载页面。',
@@ -131,6 +132,7 @@ export const errors: Translation<typeof source> = {
     title: '此路径的上级或下级已有配额',
     next: '未做任何更改。成员在每条路径上只按一个配额计数：请先删除另一个，或直接修改它。',
   },
+  RESTART_REFUSED: { title: '现在无法执行', next: '没有重启任何成员。' },
   RECONFIG_REFUSED: {
     title: '集群拒绝此次成员变更',
     next: '未做任何更改。',

@@ -11,6 +11,7 @@ export const frame: Translation<typeof source> = {
     systems: '系统',
     tree: '节点树',
     sessions: '会话',
+    checks: '检查',
     locks: '锁',
     metrics: '指标',
     commands: '命令',

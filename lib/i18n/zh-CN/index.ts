@@ -6,6 +6,7 @@ import { audit } from './audit';
 import { tokens } from './tokens';
 import { backups } from './backups';
 import { changes } from './changes';
+import { checks } from './checks';
 import { commands } from './commands';
 import { compare } from './compare';
 import { console } from './console';
@@ -60,6 +61,7 @@ export const zhCN: Translation<typeof en> = {
   live,
   journal,
   changes,
+  checks,
   backups,
   jobs,
   problems,

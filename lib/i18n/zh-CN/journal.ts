@@ -34,6 +34,7 @@ export const journal: Translation<typeof source> = {
     reconfig: '更改成员',
     createPath: '连同父节点创建',
     command: '重置统计',
+    restart: '重启成员',
     deleteTree: '删除子树',
     aclTree: '更改子树 ACL',
     copyTree: '复制子树',

@@ -1,4 +1,5 @@
 import 'server-only';
+import { subjectOf } from '@/lib/api/problem-kinds';
 import type { Silence } from '@/lib/api/problems';
 import { consoleHost, processSingleton } from '@/lib/config/host';
 import type { AlertTarget } from '@/lib/config/alert-targets';
@@ -29,8 +30,10 @@ class Watch {
     try {
       const now = Date.now();
       const silences = this.silencesNow(now);
-      const isSilenced = ({ cluster, kind, member }: Condition): boolean =>
-        silences.some((one) => one.cluster === cluster && one.kind === kind && one.member === member);
+      const isSilenced = ({ cluster, kind, ...rest }: Condition): boolean =>
+        silences.some(
+          (one) => one.cluster === cluster && one.kind === kind && one.member === subjectOf(rest),
+        );
       const conditions = this.clusters.flatMap(alertedOf);
       for (const delivery of this.deliveries) void delivery.look(conditions, now, isSilenced);
     } catch (error) {

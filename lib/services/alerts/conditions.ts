@@ -21,6 +21,7 @@ export function conditionsOf(cluster: ClusterSettings): Condition[] {
     kind: problem.kind,
     tone: problem.tone,
     member: problem.member,
+    ...(problem.check !== undefined && { check: problem.check }),
     since: problem.since,
     text: `${sentenceOf(problem)}. ${nextStepOf(problem)}`,
   }));

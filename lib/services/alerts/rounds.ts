@@ -1,8 +1,9 @@
+import { subjectOf } from '@/lib/api/problem-kinds';
 import type { Problem } from '@/lib/api/problems';
 
 /** Which problems are news for one target: each is told once, and once more when it is over. Pure. */
 
-export type Condition = Pick<Problem, 'tone' | 'member' | 'since'> & {
+export type Condition = Pick<Problem, 'tone' | 'member' | 'check' | 'since'> & {
   readonly cluster: string;
   readonly kind: string;
   /** A sentence. */
@@ -29,8 +30,8 @@ const firesAfterMs = 30_000;
 /** A problem is over when it was absent for this time. */
 const endsAfterMs = 60_000;
 
-const keyOf = ({ cluster, kind, member }: Pick<Condition, 'cluster' | 'kind' | 'member'>): string =>
-  JSON.stringify([cluster, kind, member]);
+const keyOf = (condition: Condition): string =>
+  JSON.stringify([condition.cluster, condition.kind, subjectOf(condition)]);
 
 export class AlertRounds {
   private readonly known = new Map<string, Known>();

@@ -123,7 +123,10 @@ function problemFamily(problems: readonly Condition[]): string[] {
     'zoodeck_problem',
     'gauge',
     'What is wrong with a cluster now: 1 for each problem, a member that is down and a missing leader included.',
-    problems.map(({ cluster, kind, member, tone }) => [{ cluster, kind, member: member ?? '', tone }, 1]),
+    problems.map(({ cluster, kind, member, tone, check }) => [
+      { cluster, kind, member: member ?? '', tone, ...(check !== undefined && { check }) },
+      1,
+    ]),
   );
 }
 

@@ -1,6 +1,6 @@
 import type { ClientCounts, Reading } from '../probes/reading';
 import type { MemberTrail } from '../probes/not-serving';
-import { between, type Interval, type Lasting } from './intervals';
+import { between, type Interval, type Lasting } from '../probes/intervals';
 
 /** What the regular readings hint at: a client that costs a member much, or that cannot keep its connection. Pure. */
 

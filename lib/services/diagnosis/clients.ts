@@ -4,7 +4,7 @@ import { clientHints, type ClientHints, type Hint } from './client-hints';
 import { ownHost, passingHost, requestRates, returningHosts } from './client-looks';
 import type { Facts, Judge } from './facts';
 import { heavyNamespace, readZnode, type HeavyNamespace } from './heavy-reads';
-import { averagesOf } from './intervals';
+import { averagesOf } from '../probes/intervals';
 
 /** A client that costs a member much, or cannot keep its connection: which host, how often, and where. Pure. */
 

@@ -7,12 +7,14 @@ import { closedSubtrees } from './closed-subtrees';
 import { differentSettings } from './different-settings';
 import { driftProblems } from './drift';
 import type { Facts, Judge } from './facts';
+import { failedChecks } from './failed-checks';
 import { growth } from './growth';
-import { averagesOf, growthOf, lasting, recurring } from './intervals';
+import { averagesOf, growthOf, lasting, recurring } from '../probes/intervals';
 import { lateAnswers } from './late-answers';
 import { limitProblems } from './limits';
 import { outages } from './outages';
 import { crashLoops, idleMembers } from './restarts';
+import { stoppedRestart } from './stopped-restart';
 import { stuckLocks } from './stuck-locks';
 import { stuckQueues } from './stuck-queues';
 import { systemProblems } from './systems';
@@ -157,12 +159,14 @@ const judges: readonly Judge[] = [
   outages,
   crashLoops,
   idleMembers,
+  stoppedRestart,
   slowness,
   clientProblems,
   crowds,
   stuckLocks,
   stuckQueues,
   systemProblems,
+  failedChecks,
   ({ closed }) => closedSubtrees(closed),
   ({ drifts }) => driftProblems(drifts),
   growth,

@@ -6,6 +6,7 @@ import type { Difference, Problem } from '@/lib/api/problems';
 import { consoleHost } from '@/lib/config/host';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { clusterChecks } from '../checks/rounds';
 import { settingsSeen } from '../members/settings-watch';
 import { SampleStore } from '../metrics/sample-store';
 import { systemFindings } from '../lenses/problems';
@@ -16,6 +17,7 @@ import { knownRequestLimit } from '../clusters/request-limit';
 import { clusterProber } from '../probes/prober';
 import { quorumNow, trailsOf } from '../probes/quorum-now';
 import { lastEnsembleConfig } from '../probes/read-config';
+import { clusterRestarts } from '../restarts/runs';
 import { driftFacts } from '../store/comparison-store';
 import { consoleDatabase } from '../store/database';
 import { origins } from './ask-origin';
@@ -104,6 +106,8 @@ function factsOf(cluster: ClusterSettings, now: number): Facts {
     closed: closedFacts(cluster, now),
     systems: systemFindings(cluster),
     drifts: driftFacts(cluster.id),
+    restart: clusterRestarts(cluster).plans[0] ?? null,
+    checks: clusterChecks.made(cluster.id)?.checks ?? [],
     queues: growingQueues(cluster, trails, now),
     answerLimit,
     settings: settingsSeen(cluster, now),

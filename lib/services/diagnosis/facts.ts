@@ -1,5 +1,6 @@
 import type { GaugeName } from '@/lib/api/measures';
 import type { Problem } from '@/lib/api/problems';
+import type { KnownCheck } from '../checks/rounds';
 import type { SettingsSeen } from '../members/settings-watch';
 import type { MemberRow } from '../probes/member-row';
 import type { MemberTrail } from '../probes/not-serving';
@@ -10,6 +11,7 @@ import type { LargeBelow, NamespaceLook } from './heavy-reads';
 import type { LimitFacts } from './limits';
 import type { ClosedSubtree } from './closed-facts';
 import type { SystemFinding } from '../lenses/problems';
+import type { Plan } from '../restarts/plan';
 import type { DriftFact } from '../store/comparison-store';
 import type { QueueUse } from './queue-uses';
 
@@ -59,6 +61,9 @@ export interface Facts {
   readonly systems: readonly SystemFinding[];
   /** What saved comparisons found last. */
   readonly drifts: readonly DriftFact[];
+  /** The newest rolling restart. */
+  readonly restart: Plan | null;
+  readonly checks: readonly KnownCheck[];
   /** Where the console was not let in. */
   readonly closed: readonly ClosedSubtree[];
   /** The largest answer that clients take. */

@@ -5,7 +5,7 @@ import type { MemberTrail } from '../probes/not-serving';
 import type { Reading } from '../probes/reading';
 import { lacksWay } from '../probes/silence';
 import type { Facts, Judge } from './facts';
-import { averagesOf, between, recurring, type Lasting } from './intervals';
+import { averagesOf, between, recurring, type Lasting } from '../probes/intervals';
 
 /**
  * Members answer the console late: because one of them hangs, because the network to it is slow, or because the console itself is.

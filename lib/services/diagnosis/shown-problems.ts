@@ -54,6 +54,8 @@ export function problemWithin(problem: Problem, reach: Reach): Problem | null {
   if (isToldAll(reach)) return problem;
   const { kind, words, origin } = problem;
   const { place = null, client = null } = origin ?? {};
+  // It may name any znode below its root.
+  if (kind === 'check') return reach.below('read', place?.path ?? '/') ? problem : null;
   const isPlaceSeen = place !== null && reach.at('read', place.path);
   const isClientSeen = reach.hasAll('clients') || (place !== null && reach.at('clients', place.path));
   if (ofClients.has(kind)) {

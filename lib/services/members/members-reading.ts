@@ -26,7 +26,7 @@ import type { Monitor } from './pace';
 /** One line for everything that is asked here. */
 export const healthLine = whitelistLine();
 
-const confQuestion: Question<MemberFacts> = {
+export const confQuestion: Question<MemberFacts> = {
   words: [{ word: 'conf', read: factsFromConf }],
   admin: { command: 'configuration', read: factsFromConfiguration },
 };

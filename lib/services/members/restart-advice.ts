@@ -7,26 +7,29 @@ import { type EnsembleConfig, isQuorum } from '../probes/ensemble-config';
  * leader last, so that there is one election at most. Judged from the last probes. Pure.
  */
 
-export interface RestartFacts {
+export interface EnsembleFacts {
   readonly members: readonly MemberView[];
   readonly quorum: OverviewResponse['quorum'];
   readonly config: EnsembleConfig | null;
   readonly newestTerm: LeaderTerm | null;
-  /** When each member was last seen to start, after `since`. */
-  readonly restartedAt: ReadonlyMap<string, number>;
-  readonly since: number | null;
   readonly now: number;
 }
 
+export interface RestartFacts extends EnsembleFacts {
+  /** When each member was last seen to start, after `since`. */
+  readonly restartedAt: ReadonlyMap<string, number>;
+  readonly since: number | null;
+}
+
 /** After an election members settle first: sessions move, followers catch up. */
-const settleMs = 60_000;
+const usualSettleMs = 60_000;
 const behindMaxMs = 2_000;
 
-const ranks = { observer: 0, follower: 1, leader: 2 } as const;
-type Role = keyof typeof ranks;
+export const restartRank = { observer: 0, follower: 1, leader: 2 } as const;
+type Role = keyof typeof restartRank;
 
 /** A member that is down is placed by what the configuration says of it. */
-function roleOf(member: MemberView, config: EnsembleConfig | null): Role {
+export function restartRole(member: MemberView, config: EnsembleConfig | null): Role {
   if (member.role === 'observer' || member.role === 'leader') return member.role;
   const server = config?.servers.find(({ id }) => id === member.serverId);
   return server?.role === 'observer' ? 'observer' : 'follower';
@@ -36,13 +39,13 @@ function stepsOf({ members, config, restartedAt, since }: RestartFacts): Restart
   const steps = members
     .map((member) => {
       const doneAt = since === null || !member.up ? null : (restartedAt.get(member.name) ?? null);
-      return { member: member.name, role: roleOf(member, config), doneAt, up: member.up };
+      return { member: member.name, role: restartRole(member, config), doneAt, up: member.up };
     })
     .sort(
       (left, right) =>
         Number(left.doneAt === null) - Number(right.doneAt === null) ||
         (left.doneAt ?? 0) - (right.doneAt ?? 0) ||
-        ranks[left.role] - ranks[right.role],
+        restartRank[left.role] - restartRank[right.role],
     );
   const down = since === null ? undefined : steps.find(({ up }) => !up);
   const next = down ?? steps.find(({ doneAt }) => doneAt === null);
@@ -55,9 +58,9 @@ function stepsOf({ members, config, restartedAt, since }: RestartFacts): Restart
 }
 
 /** Whether those that are up without this one are a quorum; null where that cannot be known. */
-function spares(name: string, { members, quorum, config }: RestartFacts): boolean | null {
+function spares(name: string, { members, quorum, config }: EnsembleFacts): boolean | null {
   const member = members.find((one) => one.name === name)!;
-  if (roleOf(member, config) === 'observer') return quorum.holds;
+  if (restartRole(member, config) === 'observer') return quorum.holds;
   const placed = members.every(({ serverId }) => serverId !== null);
   if (config === null || !placed || quorum.unlisted.length > 0) {
     return quorum.canLose === null ? null : quorum.canLose >= 1;
@@ -72,7 +75,12 @@ function ready({ role }: MemberView): boolean {
   return role === 'leader' || role === 'follower';
 }
 
-function refusalsOf(facts: RestartFacts, next: RestartStep | undefined): RestartRefusal[] {
+/** Why the member `next` may not restart now. The last election must be `settleMs` ago. */
+export function restartRefusals(
+  facts: EnsembleFacts,
+  next: string | undefined,
+  settleMs: number,
+): RestartRefusal[] {
   const { members, quorum, newestTerm, now } = facts;
   const refusals: RestartRefusal[] = [];
   const refuse = (why: RestartRefusal['why'], named: readonly string[] = [], waitMs: number | null = null) =>
@@ -93,9 +101,9 @@ function refusalsOf(facts: RestartFacts, next: RestartStep | undefined): Restart
   const settledMs = newestTerm === null || newestTerm.to !== null ? settleMs : now - newestTerm.from;
   if (settledMs < settleMs) refuse('recentElection', [], settleMs - settledMs);
   if (next !== undefined && down.length === 0) {
-    const spare = spares(next.member, facts);
+    const spare = spares(next, facts);
     if (spare === null) refuse('hidden', quorum.unlisted);
-    else if (!spare) refuse('noSpare', [next.member]);
+    else if (!spare) refuse('noSpare', [next]);
   }
   return refusals;
 }
@@ -106,9 +114,10 @@ export function restartAdvice(facts: RestartFacts): RestartResponse {
   const head = { since, at: now, steps };
   if (steps.length > 0 && steps.every(({ state }) => state === 'done'))
     return { ...head, state: 'finished', refusals: [] };
-  const refusals = refusalsOf(
+  const refusals = restartRefusals(
     facts,
-    steps.find(({ state }) => state === 'next' || state === 'restarting'),
+    steps.find(({ state }) => state === 'next' || state === 'restarting')?.member,
+    usualSettleMs,
   );
   // The one member that is down or catching up is the one being restarted: that is the course of things.
   const expected = refusals.every(({ why, members }) => passing.has(why) && members.length <= 1);

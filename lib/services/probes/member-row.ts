@@ -21,6 +21,8 @@ export interface MemberRow {
   readonly starts: readonly number[];
   /** When several members were last seen to answer at this one address, behind a proxy or a Kubernetes service. */
   readonly sharedAt: number | null;
+  /** While a jump host fails: the last reading that said something about the member. */
+  readonly beforeHop?: Reading | null;
 }
 
 /** For so long after that, roles and restarts seen here say nothing of any one member. */
@@ -106,8 +108,10 @@ export function advance(row: MemberRow, reading: Reading): { row: MemberRow; eve
   const sharedAt = isShared ? reading.at : row.sharedAt;
   const isOne = sharedAt === null || reading.at - sharedAt > sharedMs;
   const named = reading.role === 'unknown' || reading.role === 'down' ? null : reading.role;
-  if (before !== null && before.up && !reading.up) event('memberDown', before.role, null);
-  if (before !== null && !before.up && reading.up) event('memberUp', null, reading.role);
+  const known = before?.silence === 'hop' ? (row.beforeHop ?? null) : before;
+  const isBlind = reading.silence === 'hop';
+  if (!isBlind && known?.up === true && !reading.up) event('memberDown', known.role, null);
+  if (!isBlind && known?.up === false && reading.up) event('memberUp', null, reading.role);
   if (isOne && row.lastTimed !== null && restarted(row.lastTimed, reading)) {
     event('memberRestarted', row.lastTimed.role, reading.role);
   }
@@ -129,6 +133,7 @@ export function advance(row: MemberRow, reading: Reading): { row: MemberRow; eve
       lastTimed: timed(row.lastTimed, reading),
       starts: isOne && isStart(row, reading) ? [...starts, reading.at] : starts,
       sharedAt: isOne ? null : sharedAt,
+      beforeHop: isBlind ? known : null,
     },
     events,
   };

@@ -118,12 +118,13 @@ function notServing({ member }: ProbeTarget): ReadingParts {
 }
 
 function down(fault: AskFault): ReadingParts {
+  const silent = silenceOf(fault);
   return {
     up: false,
-    role: 'down',
+    role: silent.silence === 'hop' ? 'unknown' : 'down',
     source: 'none',
     fault: fault.message,
-    ...silenceOf(fault),
+    ...silent,
     blindSpots: [{ what: 'unreachable', message: fault.message, enableWith: null }],
   };
 }

@@ -21,6 +21,11 @@ export interface EnsemblePart {
   readonly quorumSize: number | null;
   /** A leader's followers that are level with it, observers not counted. */
   readonly syncedFollowers: number | null;
+  readonly syncedObservers: number | null;
+  /** All that are connected to a leader, also those that it still brings level. */
+  readonly learners: number | null;
+  /** How often its process found that its data differs from the leader's. */
+  readonly digestMismatches: number | null;
   /** How long a leader has led, milliseconds. */
   readonly leaderUptimeMs: number | null;
   /** How often, and how long together, it was without a leader before it led. */
@@ -74,6 +79,9 @@ const otherNumbers = [
   ['openFilesMax', 'max_file_descriptor_count'],
   ['quorumSize', 'quorum_size'],
   ['syncedFollowers', 'synced_followers'],
+  ['syncedObservers', 'synced_observers'],
+  ['learners', 'learners'],
+  ['digestMismatches', 'digest_mismatches_count'],
   ['leaderUptimeMs', 'leader_uptime'],
   ['leaderlessCount', 'cnt_leader_unavailable_time'],
   ['leaderlessSumMs', 'sum_leader_unavailable_time'],

@@ -126,4 +126,9 @@ export const journalMigrations: readonly string[] = [
    CREATE TABLE recorderFolders (cluster TEXT PRIMARY KEY, folder TEXT NOT NULL) WITHOUT ROWID;`,
   // By which a recorded change is found to be one of the console's own.
   'CREATE INDEX changesByZxid ON changes (cluster, zxid) WHERE zxid IS NOT NULL;',
+  // Rolling restarts, and checks that were made on the page.
+  `CREATE TABLE restarts (seq INTEGER PRIMARY KEY, cluster TEXT NOT NULL, id TEXT NOT NULL UNIQUE, plan TEXT NOT NULL);
+   CREATE TABLE checks (
+     cluster TEXT NOT NULL, id TEXT NOT NULL, settings TEXT NOT NULL, PRIMARY KEY (cluster, id)
+   ) WITHOUT ROWID;`,
 ];

@@ -1,3 +1,4 @@
+import { subjectOf } from '@/lib/api/problem-kinds';
 import type { Problem } from '@/lib/api/problems';
 
 import type { Period } from './periods';
@@ -34,7 +35,7 @@ export class PeriodStore {
     this.db.transaction(() => {
       for (const { problem, began, seen, ended } of periods)
         statement.run(
-          ...[cluster, began, problem.kind, problem.member ?? '', seen, ended, JSON.stringify(problem)],
+          ...[cluster, began, problem.kind, subjectOf(problem) ?? '', seen, ended, JSON.stringify(problem)],
         );
     })();
   }

@@ -1,3 +1,4 @@
+import { subjectOf } from '@/lib/api/problem-kinds';
 import type { Problem } from '@/lib/api/problems';
 
 /** From when to when each problem held, told from what is wrong at each look. Pure. */
@@ -17,7 +18,7 @@ export const awayMaxMs = 60_000;
 /** Further back than the readings reach, `since` is the time that a figure is compared with. */
 const comparedMs = 900_000;
 
-const keyOf = ({ kind, member }: Problem): string => JSON.stringify([kind, member]);
+const keyOf = (problem: Problem): string => JSON.stringify([problem.kind, subjectOf(problem)]);
 
 function worse(kept: Problem, found: Problem): Problem {
   return found.value > kept.value || (found.tone === 'danger' && kept.tone === 'warn') ? found : kept;

@@ -13,6 +13,7 @@ import { type FakeMember, startFakeMember } from '../../../support/fake-member';
 import { until } from '../../../support/wait';
 import { removeDir, tempDir } from '../../../support/temp';
 import { z } from 'zod';
+import { usualRestart } from '@/lib/config/restart-schema';
 
 let fake: FakeMember;
 let cluster: ClusterSettings;
@@ -55,6 +56,8 @@ beforeEach(async () => {
       history: usualHistory,
       ssh: null,
       socks5: null,
+      restart: usualRestart,
+      checks: [],
     },
   };
   const log = (fields: object) => void logged.push(fields);

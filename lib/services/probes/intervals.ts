@@ -1,5 +1,5 @@
 import type { CounterName } from '@/lib/api/measures';
-import type { Reading } from '../probes/reading';
+import type { Reading } from './reading';
 
 /** What happened between two readings of a member, and not since it started. Pure. */
 

@@ -1,0 +1,15 @@
+import { check, checkView } from '@/lib/api/checks';
+import { placeOf, removeCheck, saveCheck } from '@/lib/services/checks/checks';
+import { clusterRoute } from '@/lib/services/http';
+import { languageOf } from '@/lib/services/lenses/language';
+
+export const dynamic = 'force-dynamic';
+
+export const PUT = clusterRoute(
+  { right: 'edit', where: ({ body }) => placeOf(body), act: 'arrange', body: check, reply: checkView },
+  (cluster, { body, params, request }) => saveCheck(cluster, params['id'], body, languageOf(request)),
+);
+export const DELETE = clusterRoute(
+  { right: 'edit', where: 'somewhere', act: 'arrange', reply: checkView },
+  (cluster, { params, request }) => removeCheck(cluster, params['id'], languageOf(request)),
+);

@@ -1,0 +1,11 @@
+import { check, checkResult } from '@/lib/api/checks';
+import { placeOf, previewCheck } from '@/lib/services/checks/checks';
+import { clusterRoute } from '@/lib/services/http';
+import { languageOf } from '@/lib/services/lenses/language';
+
+export const dynamic = 'force-dynamic';
+
+export const POST = clusterRoute(
+  { right: 'read', where: ({ body }) => placeOf(body), act: 'read', body: check, reply: checkResult },
+  (cluster, { body, request }) => previewCheck(cluster, body, languageOf(request)),
+);

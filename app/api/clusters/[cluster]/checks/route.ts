@@ -1,0 +1,15 @@
+import { check, checksResponse, checkView } from '@/lib/api/checks';
+import { listChecks, placeOf, saveCheck } from '@/lib/services/checks/checks';
+import { clusterGet, clusterRoute } from '@/lib/services/http';
+import { languageOf } from '@/lib/services/lenses/language';
+
+export const dynamic = 'force-dynamic';
+
+export const GET = clusterGet(
+  { right: 'read', where: 'somewhere', reply: checksResponse },
+  (cluster, { request }) => listChecks(cluster, languageOf(request)),
+);
+export const POST = clusterRoute(
+  { right: 'edit', where: ({ body }) => placeOf(body), act: 'arrange', body: check, reply: checkView },
+  (cluster, { body, request }) => saveCheck(cluster, undefined, body, languageOf(request)),
+);

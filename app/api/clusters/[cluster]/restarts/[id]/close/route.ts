@@ -1,0 +1,13 @@
+import { restartView } from '@/lib/api/restarts';
+import { clusterRoute } from '@/lib/services/http';
+import { languageOf } from '@/lib/services/lenses/language';
+import { closeRestart } from '@/lib/services/restarts/restarts';
+import { viewOfRestart } from '@/lib/services/restarts/views';
+
+export const dynamic = 'force-dynamic';
+
+export const POST = clusterRoute(
+  { right: 'members', where: 'everywhere', act: 'arrange', reply: restartView },
+  async (cluster, { params, request }) =>
+    viewOfRestart(await closeRestart(cluster, params['id']), languageOf(request)),
+);

@@ -1,0 +1,21 @@
+import { restartOptions, restartView } from '@/lib/api/restarts';
+import { clusterGet, clusterRoute } from '@/lib/services/http';
+import { languageOf } from '@/lib/services/lenses/language';
+import { continueRestart, findRestart, stopRestart } from '@/lib/services/restarts/restarts';
+import { viewOfRestart } from '@/lib/services/restarts/views';
+
+export const dynamic = 'force-dynamic';
+
+const common = { right: 'members', where: 'everywhere', reply: restartView } as const;
+
+export const GET = clusterGet(common, (cluster, { params, request }) =>
+  viewOfRestart(findRestart(cluster, params['id']), languageOf(request)),
+);
+export const POST = clusterRoute(
+  { ...common, act: 'change', body: restartOptions },
+  async (cluster, { params, body, request }) =>
+    viewOfRestart(await continueRestart(cluster, params['id'], body), languageOf(request)),
+);
+export const DELETE = clusterRoute({ ...common, act: 'prepare' }, (cluster, { params, request }) =>
+  viewOfRestart(stopRestart(cluster, params['id']), languageOf(request)),
+);

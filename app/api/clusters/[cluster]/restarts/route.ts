@@ -1,0 +1,19 @@
+import { restartOptions, restartsResponse, restartStarted } from '@/lib/api/restarts';
+import { clusterGet, clusterRoute } from '@/lib/services/http';
+import { languageOf } from '@/lib/services/lenses/language';
+import { startRestart } from '@/lib/services/restarts/restarts';
+import { clusterRestarts } from '@/lib/services/restarts/runs';
+import { viewOfRestart } from '@/lib/services/restarts/views';
+
+export const dynamic = 'force-dynamic';
+
+export const GET = clusterGet(
+  { right: 'members', where: 'everywhere', reply: restartsResponse },
+  (cluster, { request }) => ({
+    restarts: clusterRestarts(cluster).plans.map((plan) => viewOfRestart(plan, languageOf(request))),
+  }),
+);
+export const POST = clusterRoute(
+  { right: 'members', where: 'everywhere', act: 'change', body: restartOptions, reply: restartStarted },
+  (cluster, { body }) => startRestart(cluster, body),
+);

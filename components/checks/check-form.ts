@@ -1,0 +1,73 @@
+import type { Check } from '@/lib/api/checks';
+import { checkPathFault, parseAge, parseCount, parseJsonPath, parseSameAs } from '@/lib/api/check-grammar';
+
+/** A check as the form holds it. An empty field expects nothing. */
+
+export type TextField =
+  'name' | 'path' | 'children' | 'ageBelow' | 'json' | 'is' | 'isNot' | 'contains' | 'sameAs';
+
+export interface CheckForm extends Readonly<Record<TextField, string>> {
+  readonly exists: boolean;
+  readonly severity: Check['severity'];
+}
+
+/** How the form writes an empty value. */
+const empty = '""';
+const typed = (value: unknown): string => (value === undefined ? '' : String(value) || empty);
+
+export function formOf(check: Check | null): CheckForm {
+  const { name = '', path = '', severity = 'warn' } = check ?? {};
+  const { exists = true, children, ageBelow = '', sameAs = '', value = {} } = check?.expect ?? {};
+  const { json = '', contains = '', is, isNot } = value;
+  return {
+    name,
+    path,
+    severity,
+    exists,
+    ageBelow,
+    sameAs,
+    json,
+    contains,
+    children: typed(children),
+    is: typed(is),
+    isNot: typed(isNot),
+  };
+}
+
+/** What the form leaves as it was keeps its meaning from `before`: a number stays one. */
+export function checkOf(form: CheckForm, before: Check | null): Check {
+  const head = { name: form.name.trim(), path: form.path.trim(), severity: form.severity };
+  if (!form.exists) return { ...head, expect: { exists: false } };
+  const given = (field: TextField): string | undefined => form[field].trim() || undefined;
+  const scalar = (field: 'is' | 'isNot') => {
+    const was = before?.expect.value?.[field];
+    return form[field] === typed(was) ? was : given(field) === empty ? '' : given(field);
+  };
+  const value = {
+    json: given('json'),
+    is: scalar('is'),
+    isNot: scalar('isNot'),
+    contains: form.contains || undefined,
+  };
+  const hasAny = (fields: object): boolean => Object.values(fields).some((one) => one !== undefined);
+  const more = {
+    children: given('children'),
+    value: hasAny(value) ? value : undefined,
+    ageBelow: given('ageBelow'),
+    sameAs: given('sameAs'),
+  };
+  const staysOpen = before !== null && before.expect.exists === undefined && hasAny(more);
+  return { ...head, expect: { exists: staysOpen ? undefined : true, ...more } };
+}
+
+/** The fields whose text cannot be read. */
+export function faultsOf({ path, expect: { children, ageBelow, value, sameAs } }: Check): TextField[] {
+  const wrong = {
+    path: path !== '' && checkPathFault(path) !== null,
+    children: children !== undefined && parseCount(String(children)) === null,
+    ageBelow: ageBelow !== undefined && parseAge(ageBelow) === null,
+    json: value?.json !== undefined && parseJsonPath(value.json) === null,
+    sameAs: sameAs !== undefined && parseSameAs(sameAs, path) === null,
+  };
+  return (Object.keys(wrong) as (keyof typeof wrong)[]).filter((field) => wrong[field]);
+}

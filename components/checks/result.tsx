@@ -1,0 +1,48 @@
+'use client';
+
+import Link from 'next/link';
+import { useTranslations } from 'use-intl';
+import type { CheckResult } from '@/lib/api/checks';
+import { pagePaths } from '@/lib/queries/paths';
+
+interface ResultProps {
+  readonly cluster: string;
+  readonly result: CheckResult;
+  /** Shows fewer findings, and no links that would leave the form. */
+  readonly isPreview?: boolean;
+}
+
+const previewed = 5;
+
+/** How many znodes are wrong, and the first of them. */
+export function Result({ cluster, result, isPreview = false }: ResultProps) {
+  const t = useTranslations('checks.result');
+  const { state, total, wrong, unread } = result;
+  const findings = isPreview ? result.findings.slice(0, previewed) : result.findings;
+  const more = wrong + unread - findings.length;
+  return (
+    <>
+      <p>{t(state, { total, wrong, unread })}</p>
+      {findings.length > 0 && (
+        <ul className="text-xs leading-6 wrap-anywhere text-ink-2">
+          {findings.map(({ path, text }) => (
+            <li key={path}>
+              {isPreview ? (
+                text
+              ) : (
+                <Link
+                  prefetch={false}
+                  href={pagePaths.tree(cluster, path)}
+                  className="inline-block underline"
+                >
+                  {text}
+                </Link>
+              )}
+            </li>
+          ))}
+          {more > 0 && <li>{t('more', { count: more })}</li>}
+        </ul>
+      )}
+    </>
+  );
+}

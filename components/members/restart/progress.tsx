@@ -1,0 +1,47 @@
+'use client';
+
+import { Hourglass, ShieldAlert } from 'lucide-react';
+import { useTranslations } from 'use-intl';
+import { cx } from '@/components/ui/cx';
+import type { RestartView } from '@/lib/api/restarts';
+import { StepRow } from './step-row';
+
+/** A rolling restart that runs or stopped: what it waits for or why it stopped, then its steps. */
+export function Progress({ plan }: { readonly plan: RestartView }) {
+  const t = useTranslations('members.restart');
+  const isStopped = plan.state === 'stopped';
+  const Icon = isStopped ? ShieldAlert : Hourglass;
+  const number = plan.step?.number ?? plan.steps.length;
+  const place = { number: String(number), all: String(plan.steps.length), member: plan.step?.member ?? '' };
+  const title = isStopped ? 'stopped' : plan.steps[number - 1]?.state === 'waiting' ? 'waits' : 'runs';
+  return (
+    <>
+      <div role="status" className={cx('flex items-start gap-2.5 px-3 py-2', isStopped && 'bg-danger-soft')}>
+        <Icon
+          aria-hidden
+          size={18}
+          className={cx('mt-px shrink-0', isStopped ? 'text-danger-text' : 'text-accent-text')}
+        />
+        <div className="min-w-0 wrap-anywhere">
+          <p className="font-medium">{t(title, place)}</p>
+          <p className="text-ink-2">{plan.why ?? plan.waitsFor}</p>
+        </div>
+      </div>
+      <ol aria-label={t('order')} className="border-t border-line py-1">
+        {plan.steps.map((step) => {
+          const isOpen = isStopped && step.beganAt !== null && step.doneAt === null;
+          return (
+            <StepRow key={step.member} step={step} state={isOpen ? 'open' : step.state}>
+              {step.output !== '' && (
+                <details open={isOpen} className="mb-1 ml-6 text-xs text-ink-2">
+                  <summary className="cursor-pointer py-1">{t('output')}</summary>
+                  <pre className="rounded-base bg-sunken p-2 font-mono wrap-anywhere whitespace-pre-wrap">{`$ ${step.command}\n${step.output}`}</pre>
+                </details>
+              )}
+            </StepRow>
+          );
+        })}
+      </ol>
+    </>
+  );
+}

@@ -1,0 +1,100 @@
+'use client';
+
+import { ListChecks, ListRestart, Square } from 'lucide-react';
+import dynamic from 'next/dynamic';
+import { useState } from 'react';
+import { useTranslations } from 'use-intl';
+import { Button } from '@/components/ui/button';
+import { useDisplay } from '@/components/ui/display';
+import { Panel, Skeleton } from '@/components/ui/panel';
+import { ErrorNote } from '@/components/ui/states';
+import { RelativeTime } from '@/components/ui/values';
+import { useCluster } from '@/lib/queries/clusters';
+import { useRestartOrder } from '@/lib/queries/members';
+import { useNewestRestart, useRestartAct } from '@/lib/queries/restarts';
+import type { useMembersAddress } from '../use-members-address';
+import { Advice } from './advice';
+import { Progress } from './progress';
+
+const RestartDialog = dynamic(() => import('./restart-dialog').then((module) => module.RestartDialog), {
+  ssr: false,
+});
+
+interface RestartPanelProps {
+  readonly cluster: string;
+  readonly address: ReturnType<typeof useMembersAddress>;
+}
+
+/** The rolling restart that is under way, else the order for one. On a read-only cluster it checks off what people restart. */
+export function RestartPanel({ cluster, address }: RestartPanelProps) {
+  const t = useTranslations('members.restart');
+  const view = useCluster(cluster);
+  const { data: advice, error: adviceError } = useRestartOrder(cluster, address.since);
+  const { data: newest, error: planError } = useNewestRestart(cluster, useDisplay().locale);
+  const act = useRestartAct(cluster);
+  const [isAsking, setAsking] = useState(false);
+  const plan = newest && newest.state !== 'done' && !newest.isClosed ? newest : null;
+  const error = act.error ?? planError ?? adviceError;
+  const begun = plan?.startedAt ?? address.since;
+  const isRunning = plan?.state === 'running';
+  const isReadOnly = Boolean(view?.refusesChanges);
+  const hasOrder = advice !== undefined && advice.steps.length > 0;
+  const press = (): void => {
+    act.reset();
+    if (isRunning) act.mutate({ act: 'stop', id: plan.id });
+    else setAsking(true);
+  };
+  return (
+    <Panel
+      flush
+      title={t('title')}
+      note={
+        begun === null ? undefined : (
+          <>
+            {t('begun')} <RelativeTime at={begun} />
+            {plan?.by && ` · ${plan.by}`}
+          </>
+        )
+      }
+      actions={
+        <>
+          {plan?.state === 'stopped' && (
+            <Button busy={act.isPending} onClick={() => act.mutate({ act: 'close', id: plan.id })}>
+              {t('close')}
+            </Button>
+          )}
+          {plan === null && hasOrder && (isReadOnly || begun !== null) && (
+            <Button
+              icon={ListChecks}
+              title={t('trackHint')}
+              onClick={() => address.setSince(begun === null ? advice.at : null)}
+            >
+              {t(begun === null ? 'track' : 'end')}
+            </Button>
+          )}
+          {/* One button for all three, so that it keeps the focus. */}
+          {!isReadOnly && (plan !== null || hasOrder) && (
+            <Button icon={isRunning ? Square : ListRestart} onClick={press}>
+              {t(isRunning ? 'stop' : plan === null ? 'begin' : 'continue')}
+            </Button>
+          )}
+        </>
+      }
+    >
+      {error !== null && <ErrorNote error={error} className="m-3" />}
+      {plan !== null && <Progress plan={plan} />}
+      {plan === null &&
+        (advice === undefined || newest === undefined ? (
+          error === null && <Skeleton className="m-3 h-24" />
+        ) : (
+          <Advice advice={advice} />
+        ))}
+      {newest?.state === 'done' && newest.endedAt !== null && (
+        <p role="status" className="border-t border-line bg-good-soft px-3 py-2 text-good-text">
+          {t('last')} · <RelativeTime at={newest.endedAt} />
+        </p>
+      )}
+      {isAsking && view && <RestartDialog cluster={view} stopped={plan} onClose={() => setAsking(false)} />}
+    </Panel>
+  );
+}

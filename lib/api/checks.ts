@@ -1,0 +1,117 @@
+import { z } from 'zod';
+import {
+  checkNameMax,
+  checkPathFault,
+  parseAge,
+  parseCount,
+  parseJsonPath,
+  parseSameAs,
+} from './check-grammar';
+import { epochMs } from './common';
+
+/** /checks, and `checks` of a cluster in the configuration: what people expect of their znodes. */
+
+/** Of a cluster: in the configuration, and again on the page. */
+export const checksMax = 100;
+
+const text = z.string().max(4_096);
+const scalar = z
+  .union([text, z.number(), z.boolean(), z.null()], { error: 'must be text, a number, true, false or null' })
+  .refine((value) => typeof value !== 'number' || Math.abs(value) <= Number.MAX_SAFE_INTEGER, {
+    error: 'has too many digits for a number: write it in quotes',
+  });
+const hasAny = (fields: object): boolean => Object.values(fields).some((field) => field !== undefined);
+
+const value = z
+  .strictObject({
+    json: text
+      .trim()
+      .refine((path) => parseJsonPath(path) !== null, {
+        error: 'must be a path such as $.state or $.hosts[0]',
+      })
+      .optional(),
+    is: scalar.optional(),
+    isNot: scalar.optional(),
+    contains: text.min(1).optional(),
+  })
+  .refine(hasAny, { error: 'must have json, is, isNot or contains' });
+export type ExpectedValue = z.infer<typeof value>;
+
+const countFault = { error: "must be a number such as 3, '>=3' or 2..5" };
+const ageFault = { error: 'must be a time such as 90s, 5m, 2h or 1d' };
+
+const expectation = z
+  .strictObject({
+    /** YAML reads a bare `exists` as null. */
+    exists: z.preprocess((given) => (given === null ? true : given), z.boolean()).optional(),
+    children: z
+      .union([z.int(), text], countFault)
+      .refine((count) => parseCount(String(count)) !== null, countFault)
+      .optional(),
+    value: z.preprocess((given) => (typeof given === 'object' ? given : { is: given }), value).optional(),
+    ageBelow: text.refine((age) => parseAge(age) !== null, ageFault).optional(),
+    sameAs: text.optional(),
+  })
+  .refine(hasAny, { error: 'must have exists, children, value, ageBelow or sameAs' })
+  .refine(({ exists, ...more }) => exists !== false || !hasAny(more), {
+    error: 'can have nothing else beside exists: false',
+  });
+
+export const check = z
+  .strictObject({
+    name: z
+      .string()
+      .trim()
+      .min(1)
+      .max(checkNameMax)
+      .regex(/^[^\r\n]*$/, { error: 'must be one line' }),
+    path: text.superRefine((path, context) => {
+      const fault = checkPathFault(path);
+      if (fault !== null) context.addIssue({ code: 'custom', message: `is no path: ${fault}`, input: path });
+    }),
+    expect: expectation,
+    severity: z.enum(['note', 'warn', 'danger']).default('warn'),
+  })
+  .superRefine(({ path, expect: { sameAs } }, context) => {
+    if (sameAs === undefined || parseSameAs(sameAs, path) !== null) return;
+    const message = 'must be cluster:path such as staging:/app, with no * or as many as path has';
+    context.addIssue({ code: 'custom', path: ['expect', 'sameAs'], message, input: sameAs });
+  });
+export type Check = z.infer<typeof check>;
+
+/** POST /checks/preview answers with this. */
+export const checkResult = z.object({
+  /** `unread`: nothing is known to be wrong, and something could not be read. */
+  state: z.enum(['passing', 'failing', 'unread']),
+  at: epochMs,
+  /** Znodes that the path matches, and those of them that are wrong or could not be read. */
+  total: z.int(),
+  wrong: z.int(),
+  unread: z.int(),
+  /** The first of these, in the language of the request. */
+  findings: z.array(z.object({ path: z.string(), text: z.string() })),
+  /** Requests that it took. */
+  reads: z.int(),
+});
+export type CheckResult = z.infer<typeof checkResult>;
+
+export const checkView = z.object({
+  id: z.string(),
+  check,
+  /** It is in the configuration file, and the page cannot change it. */
+  isConfigured: z.boolean(),
+  /** Null before it first ran. */
+  result: checkResult.nullable(),
+  /** Since when it has not passed. */
+  since: epochMs.nullable(),
+});
+export type CheckView = z.infer<typeof checkView>;
+
+export const checksResponse = z.object({
+  checks: z.array(checkView),
+  /** The time between two rounds. */
+  everyMs: z.number(),
+  /** The last round did not reach the cluster, so results are older. */
+  isStale: z.boolean(),
+});
+export type ChecksResponse = z.infer<typeof checksResponse>;

@@ -1,0 +1,153 @@
+import pMap from 'p-map';
+import { pathPattern } from '@/lib/access/path-pattern';
+import type { Check } from '@/lib/api/checks';
+import { formatDuration } from '@/lib/base/format';
+import { say, type Words } from '@/lib/base/words';
+import type { Stat } from '@/lib/protocol/data';
+import { isSystem, joinPath } from '@/lib/protocol/path';
+import { counterpart, parseAge, parseCount, parseSameAs } from '@/lib/api/check-grammar';
+import { firstDifference, missingAt } from './same';
+import { type CheckedTree, Unread } from './tree';
+import { valueFault } from './value';
+
+/** Runs one check against a tree. */
+
+export interface Finding {
+  readonly path: string;
+  readonly is: Words;
+  readonly isUnread: boolean;
+}
+
+export interface Verdict {
+  readonly total: number;
+  readonly wrong: number;
+  readonly unread: number;
+  /** The first ones; wrong znodes come before unread ones. */
+  readonly findings: readonly Finding[];
+}
+
+export interface Surroundings {
+  readonly tree: CheckedTree;
+  readonly treeOf: (cluster: string) => CheckedTree;
+  readonly now: number;
+}
+
+const findingsMax = 20;
+const matchesMax = 5_000;
+const together = { concurrency: 20 };
+
+const missing = (path: string): Words => say(`${path} is missing`, `${path} 不存在`);
+
+async function findingAt(path: string, judge: () => Promise<Words | null>): Promise<Finding[]> {
+  try {
+    const is = await judge();
+    return is === null ? [] : [{ path, is, isUnread: false }];
+  } catch (error) {
+    if (!(error instanceof Unread)) throw error;
+    return [{ path, is: error.words, isUnread: true }];
+  }
+}
+
+/** The paths that the pattern stands for, whether they exist or not, and what was wrong on the way to them. */
+async function expand(
+  { path, expect }: Check,
+  tree: CheckedTree,
+): Promise<{ paths: string[]; findings: Finding[] }> {
+  const { names } = pathPattern(path);
+  const findings: Finding[] = [];
+  let paths = ['/'];
+  for (const [depth, name] of names.entries()) {
+    const parents = paths;
+    paths = name === null ? [] : parents.map((parent) => joinPath(parent, name));
+    if (name !== null) continue;
+    const list = async (parent: string): Promise<Words | null> => {
+      const stat = await tree.stat(parent);
+      if (stat === null) return expect.exists === false ? null : missing(parent);
+      const requireRoom = (count: number): void => {
+        if (paths.length + count <= matchesMax) return;
+        throw new Unread(
+          parent,
+          say(`the path matches more than ${matchesMax} znodes`, `该路径匹配的节点超过 ${matchesMax} 个`),
+        );
+      };
+      requireRoom(1);
+      const children = (await tree.children(parent, stat)).map((child) => joinPath(parent, child));
+      requireRoom(children.length);
+      paths.push(...children.filter((child) => parent !== '/' || !isSystem(child)));
+      const isEmpty = children.length === 0 && expect.exists === true && depth === names.length - 1;
+      return isEmpty ? say(`${parent} has no children`, `${parent} 没有子节点`) : null;
+    };
+    findings.push(
+      ...(await pMap(parents, (parent) => findingAt(parent, () => list(parent)), together)).flat(),
+    );
+    paths.sort();
+  }
+  return { paths, findings };
+}
+
+function statFault(
+  { children, ageBelow }: Check['expect'],
+  path: string,
+  stat: Stat,
+  now: number,
+): Words | null {
+  const count = stat.numChildren;
+  if (children !== undefined && !parseCount(String(children))!(count))
+    return say(
+      `${path} has ${count} ${count === 1 ? 'child' : 'children'}, not ${children}`,
+      `${path} 有 ${count} 个子节点，要求 ${children}`,
+    );
+  const age = now - Number(stat.mtime);
+  if (ageBelow === undefined || age < parseAge(ageBelow)!) return null;
+  return say(
+    `The value of ${path} last changed ${formatDuration(age, 'en')} ago, and the limit is ${ageBelow}`,
+    `${path} 的值上次变更是在 ${formatDuration(age, 'zh-CN')}前，上限为 ${ageBelow}`,
+  );
+}
+
+async function faultAt(
+  check: Check,
+  path: string,
+  { tree, treeOf, now }: Surroundings,
+): Promise<Words | null> {
+  const { expect } = check;
+  const stat = await tree.stat(path);
+  if (expect.exists === false) return stat && say(`${path} exists`, `${path} 存在`);
+  // A child that went away after its parent was listed is no match any more.
+  const gone = check.path.endsWith('*') ? null : missing(path);
+  if (stat === null) return gone;
+  const fault = statFault(expect, path, stat, now);
+  if (fault !== null) return fault;
+  if (expect.value !== undefined) {
+    const value = await tree.value(path, stat);
+    if (value === null) return gone;
+    if (value.text === null) throw new Unread(path, say('its value is not text', '它的值不是文本'));
+    const wrong = valueFault(path, value.text, expect.value);
+    if (wrong !== null) return wrong;
+  }
+  if (expect.sameAs === undefined) return null;
+  const { cluster, path: place } = parseSameAs(expect.sameAs, check.path)!;
+  const other = { tree: treeOf(cluster), path: counterpart(path, check.path, place) };
+  const found = await other.tree.stat(other.path);
+  if (found === null) return missingAt(cluster, other.path);
+  return firstDifference({ tree, path, stat }, { ...other, stat: found }, cluster);
+}
+
+export async function judge(check: Check, surroundings: Surroundings): Promise<Verdict> {
+  const { paths, findings: onTheWay } = await expand(check, surroundings.tree);
+  const judged = await pMap(
+    paths,
+    (path) => findingAt(path, () => faultAt(check, path, surroundings)),
+    together,
+  );
+  const findings = [...onTheWay, ...judged.flat()].sort(
+    (left, right) => Number(left.isUnread) - Number(right.isUnread),
+  );
+  const unread = findings.filter(({ isUnread }) => isUnread).length;
+  return {
+    total: paths.length + onTheWay.length,
+    wrong: findings.length - unread,
+    unread,
+    findings: findings.slice(0, findingsMax),
+  };
+}

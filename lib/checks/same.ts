@@ -1,0 +1,47 @@
+import { say, type Words } from '@/lib/base/words';
+import type { Stat } from '@/lib/protocol/data';
+import { isSystem, joinPath } from '@/lib/protocol/path';
+import type { CheckedTree } from './tree';
+
+/**
+ * The first difference between two subtrees, in values or names. Ephemeral znodes below the top differ by nature and are left out. The
+ * text shows nothing of the other cluster, because its readers may have no right there.
+ */
+
+export interface Side {
+  readonly tree: CheckedTree;
+  readonly path: string;
+  readonly stat: Stat;
+}
+
+async function lastingChildren({ tree, path, stat }: Side): Promise<Map<string, Side>> {
+  const children = new Map<string, Side>();
+  for (const name of await tree.children(path, stat)) {
+    const child = joinPath(path, name);
+    const found = isSystem(child) ? null : await tree.stat(child);
+    if (found?.ephemeralOwner === 0n) children.set(name, { tree, path: child, stat: found });
+  }
+  return children;
+}
+
+export const missingAt = (cluster: string, path: string): Words =>
+  say(`${cluster}:${path} is missing`, `${cluster}:${path} 不存在`);
+
+export async function firstDifference(own: Side, other: Side, cluster: string): Promise<Words | null> {
+  const there = `${cluster}:${other.path}`;
+  const hashOf = async ({ tree, path, stat }: Side) => (await tree.value(path, stat))?.hash;
+  if ((await hashOf(own)) !== (await hashOf(other)))
+    return say(`${own.path} has another value than ${there}`, `${own.path} 的值与 ${there} 不同`);
+  const [ours, theirs] = [await lastingChildren(own), await lastingChildren(other)];
+  for (const [name, child] of ours) {
+    const twin = theirs.get(name);
+    const difference =
+      twin === undefined
+        ? missingAt(cluster, joinPath(other.path, name))
+        : await firstDifference(child, twin, cluster);
+    if (difference !== null) return difference;
+  }
+  return ours.size === theirs.size
+    ? null
+    : say(`${own.path} lacks children that ${there} has`, `${own.path} 缺少 ${there} 中的部分子节点`);
+}

@@ -1,0 +1,52 @@
+import { findNodeAtLocation, type Node, type ParseError, parseTree } from 'jsonc-parser';
+import type { ExpectedValue } from '@/lib/api/checks';
+import { say, type Words } from '@/lib/base/words';
+import { parseJsonPath } from '@/lib/api/check-grammar';
+
+/** Whether a value says what is expected. Numbers stay text, so 64-bit ids keep their digits. */
+
+const shownMax = 60;
+
+function shown(value: unknown): string {
+  const text = String(value);
+  return JSON.stringify(text.length > shownMax ? `${text.slice(0, shownMax)}…` : text);
+}
+
+function jsonOf(text: string): Node | undefined {
+  const errors: ParseError[] = [];
+  try {
+    const root = parseTree(text, errors, { disallowComments: true });
+    return errors.length === 0 ? root : undefined;
+  } catch {
+    // It is nested deeper than the stack.
+    return undefined;
+  }
+}
+
+const equals = (found: string, wanted: unknown): boolean =>
+  found === String(wanted) ||
+  (typeof wanted === 'number' && /^-?\d[\d.e+-]*$/i.test(found) && Number(found) === wanted);
+
+function compare(subject: Words, found: string, { is, isNot, contains }: ExpectedValue): Words | null {
+  const { en, zh } = subject;
+  if (is !== undefined && !equals(found, is))
+    return say(`${en} is ${shown(found)}, not ${shown(is)}`, `${zh}是 ${shown(found)}，而不是 ${shown(is)}`);
+  if (isNot !== undefined && equals(found, isNot))
+    return say(`${en} is ${shown(found)}`, `${zh}是 ${shown(found)}`);
+  if (contains === undefined || found.includes(contains)) return null;
+  return say(`${en} does not contain ${shown(contains)}`, `${zh}不包含 ${shown(contains)}`);
+}
+
+/** Blanks and a byte order mark around the value do not count. */
+export function valueFault(path: string, whole: string, expected: ExpectedValue): Words | null {
+  const { json } = expected;
+  const text = whole.trim();
+  if (json === undefined) return compare(say(`The value of ${path}`, `${path} 的值`), text, expected);
+  const root = jsonOf(text);
+  if (root === undefined) return say(`The value of ${path} is not JSON`, `${path} 的值不是 JSON`);
+  const node = findNodeAtLocation(root, parseJsonPath(json)!);
+  if (node === undefined) return say(`${path} has no ${json}`, `${path} 中没有 ${json}`);
+  const found =
+    node.type === 'string' ? String(node.value) : text.slice(node.offset, node.offset + node.length);
+  return compare(say(`${json} of ${path}`, `${path} 的 ${json} `), found, expected);
+}

@@ -1,0 +1,48 @@
+import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
+import type { RestartOptions, RestartPreview, RestartsResponse } from '@/lib/api/restarts';
+import { request } from './fetcher';
+import { apiPaths } from './paths';
+
+/** Rolling restarts. The server writes their texts, so the language is part of each key. */
+
+export function useNewestRestart(cluster: string, locale: string) {
+  return useQuery({
+    queryKey: ['restarts', cluster, locale],
+    queryFn: async ({ signal }) =>
+      (await request<RestartsResponse>(apiPaths.of(cluster, 'restarts'), { signal })).restarts[0] ?? null,
+    refetchInterval: ({ state }) => (state.data?.state === 'running' ? 1_000 : 5_000),
+  });
+}
+
+export function useRestartPreview(cluster: string, locale: string) {
+  return useQuery({
+    queryKey: ['restartPreview', cluster, locale],
+    queryFn: ({ signal }) => request<RestartPreview>(apiPaths.of(cluster, 'restarts/plan'), { signal }),
+    gcTime: 0,
+  });
+}
+
+type RestartAct =
+  /** With an id, that plan continues. */
+  | {
+      readonly act: 'run';
+      readonly id: string | null;
+      readonly options: RestartOptions;
+      readonly reason: string;
+    }
+  | { readonly act: 'stop' | 'close'; readonly id: string };
+
+export function useRestartAct(cluster: string) {
+  const client = useQueryClient();
+  return useMutation({
+    mutationFn: (asked: RestartAct) => {
+      const url = apiPaths.of(cluster, asked.id === null ? 'restarts' : `restarts/${asked.id}`);
+      if (asked.act === 'run')
+        return request(url, { method: 'POST', body: asked.options, reason: asked.reason });
+      return asked.act === 'stop'
+        ? request(url, { method: 'DELETE' })
+        : request(`${url}/close`, { method: 'POST' });
+    },
+    onSettled: () => client.invalidateQueries({ queryKey: ['restarts', cluster] }),
+  });
+}

@@ -1,0 +1,24 @@
+import type { Problem } from '@/lib/api/problems';
+import { rootOf } from '@/lib/api/check-grammar';
+import type { Judge } from './facts';
+
+/** One problem for each check that fails or cannot read its znodes. Pure. */
+export const failedChecks: Judge = ({ checks }) =>
+  checks.flatMap(({ check: { name, path, severity }, last, since }): Problem[] => {
+    const first = last?.findings[0];
+    if (last === null || first === undefined || since === null) return [];
+    return [
+      {
+        kind: 'check',
+        tone: first.isUnread && severity === 'danger' ? 'warn' : severity,
+        member: null,
+        check: name,
+        since,
+        value: first.isUnread ? last.unread : last.wrong,
+        against: last.total > 1 ? last.total : null,
+        isCertain: true,
+        words: { name, ...first.is, unread: first.isUnread ? 'yes' : 'no' },
+        origin: { place: { path: rootOf(path), count: 0, watches: null }, client: null },
+      },
+    ];
+  });

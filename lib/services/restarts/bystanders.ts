@@ -1,0 +1,39 @@
+import { isNewProcess, type Mark, markOf, servesAnew } from './process-mark';
+import { type Look, serves } from './readiness';
+import { reason, type Reason } from './reasons';
+
+/** A busy member may miss a probe or two. The plan restarts nothing meanwhile. */
+const silentLooksMax = 3;
+
+/** Watches the members whose turn it is not. Pure. */
+export class Bystanders {
+  private readonly marks = new Map<string, Mark>();
+  private readonly silentLooks = new Map<string, number>();
+
+  /** `mayElect`: the leader restarts, so all others serve anew. */
+  constructor(
+    first: Look,
+    restarting: string | null,
+    private readonly mayElect: boolean,
+  ) {
+    for (const [member, reading] of first.readings)
+      if (member !== restarting && serves(reading)) this.marks.set(member, markOf(reading));
+  }
+
+  /** Takes each look once. */
+  fault({ readings }: Look): Reason | null {
+    const anew: string[] = [];
+    for (const [member, mark] of this.marks) {
+      const reading = readings.get(member)!;
+      const { silence, role } = reading;
+      const silent = silence === undefined || silence === 'hop' ? 0 : (this.silentLooks.get(member) ?? 0) + 1;
+      this.silentLooks.set(member, silent);
+      if (silence === 'refused' || silent >= silentLooksMax) return reason('otherDown', member);
+      if (!serves(reading)) continue;
+      if (isNewProcess(mark, markOf(reading), false) === true) return reason('otherRestarted', member);
+      // An observer may follow the member that restarts.
+      if (!this.mayElect && role !== 'observer' && servesAnew(mark, markOf(reading))) anew.push(member);
+    }
+    return anew.length === 0 ? null : reason('otherRestarted', anew.join(', '));
+  }
+}

@@ -1,0 +1,25 @@
+import 'server-only';
+import { journalDatabase } from '../store/journal-database';
+import type { Plan } from './plan';
+
+/** The last rolling restarts of each cluster. */
+
+export const plansKept = 20;
+
+export function putPlan(cluster: string, plan: Plan): void {
+  const db = journalDatabase();
+  db.prepare(
+    'INSERT INTO restarts (cluster, id, plan) VALUES (?, ?, ?) ON CONFLICT (id) DO UPDATE SET plan = excluded.plan',
+  ).run(cluster, plan.id, JSON.stringify(plan));
+  db.prepare(
+    'DELETE FROM restarts WHERE seq IN (SELECT seq FROM restarts WHERE cluster = ? ORDER BY seq DESC LIMIT -1 OFFSET ?)',
+  ).run(cluster, plansKept);
+}
+
+/** The newest first. */
+export function storedPlans(cluster: string): Plan[] {
+  const rows = journalDatabase()
+    .prepare('SELECT plan FROM restarts WHERE cluster = ? ORDER BY seq DESC')
+    .all(cluster);
+  return (rows as { plan: string }[]).map(({ plan }) => JSON.parse(plan) as Plan);
+}
