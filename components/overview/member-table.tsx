@@ -29,8 +29,13 @@ export function MemberTable({ cluster, members }: MemberTableProps) {
   const columns = useColumns(cluster, members);
   const [sort, setSort] = useQueryState('sort', parseAsString);
   const up = members.filter((member) => member.up).length;
+  const isKnown = members.every((member) => member.up || member.role === 'down');
   return (
-    <Panel flush title={t('title')} note={t('count', { up: String(up), count: String(members.length) })}>
+    <Panel
+      flush
+      title={t('title')}
+      note={isKnown && t('count', { up: String(up), count: String(members.length) })}
+    >
       <Table
         label={t('title')}
         columns={columns}
@@ -124,7 +129,7 @@ function identityColumns(t: Words, cluster: string, members: readonly MemberView
         <>
           <MemberRoleCell member={member} />
           <span className="block text-xs leading-3.5 whitespace-nowrap text-ink-3">
-            {member.role !== 'down' && `${member.up ? t('up') : t('down')} `}
+            {member.role !== 'down' && `${member.up ? t('up') : t('unreached')} `}
             <Since at={member.since} />
           </span>
         </>

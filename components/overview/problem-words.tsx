@@ -7,7 +7,7 @@ import { buttonClass } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
 import { useProblemText } from '@/components/ui/problem-text';
-import { AbsoluteTime } from '@/components/ui/values';
+import { AbsoluteTime, CopyButton } from '@/components/ui/values';
 import { VisibleText } from '@/components/ui/visible-text';
 import { originSentences, type OriginSentence } from '@/lib/api/problem-figures';
 import { problemKinds, type ProblemKind } from '@/lib/api/problem-kinds';
@@ -61,6 +61,8 @@ export function ProblemWords({ cluster, problem, isFirst = false }: ProblemWords
   const t = useTranslations('problems');
   const { is, next } = useProblemText();
   const { kind, since, isCertain } = problem;
+  const common = useTranslations('common');
+  const line = problem.words?.['line'];
   return (
     <>
       <p className={cx('font-semibold wrap-anywhere', isFirst && 'text-md')}>
@@ -72,6 +74,7 @@ export function ProblemWords({ cluster, problem, isFirst = false }: ProblemWords
       <Origin cluster={cluster} problem={problem} />
       <p className="wrap-anywhere text-ink-2">
         {next(problem)} {!isCertain && t('uncertain')}
+        {line !== undefined && <CopyButton text={line} what={common('configLine')} />}
       </p>
     </>
   );

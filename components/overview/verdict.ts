@@ -142,7 +142,7 @@ export function blindGroups(members: readonly MemberView[]): BlindGroup[] {
       const key = `${what} ${enableWith ?? ''}`;
       const group = groups.get(key);
       const isExplained = enableWith !== null || what === 'cannotJoin';
-      const details = [...(group?.details ?? []), ...(isExplained ? [] : [message])];
+      const details = [...new Set([...(group?.details ?? []), ...(isExplained ? [] : [message])])];
       groups.set(key, { what, enableWith, details, members: [...(group?.members ?? []), name] });
     }
   }

@@ -16,7 +16,10 @@ export const checksMax = 100;
 
 const text = z.string().max(4_096);
 const scalar = z
-  .union([text, z.number(), z.boolean(), z.null()], { error: 'must be text, a number, true, false or null' })
+  .number()
+  .or(z.boolean())
+  .or(text)
+  .nullable()
   .refine((value) => typeof value !== 'number' || Math.abs(value) <= Number.MAX_SAFE_INTEGER, {
     error: 'has too many digits for a number: write it in quotes',
   });
@@ -45,7 +48,8 @@ const expectation = z
     /** YAML reads a bare `exists` as null. */
     exists: z.preprocess((given) => (given === null ? true : given), z.boolean()).optional(),
     children: z
-      .union([z.int(), text], countFault)
+      .int()
+      .or(text)
       .refine((count) => parseCount(String(count)) !== null, countFault)
       .optional(),
     value: z.preprocess((given) => (typeof given === 'object' ? given : { is: given }), value).optional(),

@@ -21,10 +21,11 @@ const againstFormOf = (kind: ProblemKind): Form =>
   forms[problemKinds[kind].against ?? problemKinds[kind].figure];
 
 /** The `words` of a problem whose sentences the server wrote. The catalogue has them as `finding` and `advice`. */
-export const explainedWords = ({ is, next }: Explained): Record<string, string> => ({
+export const explainedWords = ({ is, next, line }: Explained): Record<string, string> => ({
   ...is,
   nextEn: next.en,
   nextZh: next.zh,
+  ...(line !== undefined && { line }),
 });
 
 export function problemFigures(problem: Problem, locale: string) {

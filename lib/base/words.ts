@@ -12,6 +12,8 @@ export const inLanguage = ({ en, zh }: Words, locale: string): string => (locale
 export interface Explained {
   readonly is: Words;
   readonly next: Words;
+  /** A line in `next` that people copy. */
+  readonly line?: string;
 }
 
 /** Both parts as one text. */

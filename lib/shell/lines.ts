@@ -1,3 +1,4 @@
+import { shellLine } from '@/lib/base/shell-line';
 import type { Command, CommandName } from './grammar';
 import { splitLines, splitWords } from './words';
 
@@ -22,12 +23,6 @@ export function terminalLines(all: readonly Words[]): string | null {
   }
 }
 
-export function posixLine(words: Words): string {
-  return words
-    .map((word) => (/^[\w/.,:@+-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`))
-    .join(' ');
-}
-
 export interface Connection {
   readonly members: readonly string[];
   readonly chroot: string;
@@ -36,7 +31,7 @@ export interface Connection {
 /** A failed command stops the rest, so that a move does not delete what it could not copy. */
 export function zkCliLines({ members, chroot }: Connection, all: readonly Words[]): string {
   return all
-    .map((words) => posixLine(['zkCli.sh', '-server', members.join(',') + chroot, ...words]))
+    .map((words) => shellLine(['zkCli.sh', '-server', members.join(',') + chroot, ...words]))
     .join(' &&\n');
 }
 
@@ -73,5 +68,5 @@ export function apacheWords({ name, given }: Command): Words[] {
 /** zkCli has no four-letter words. */
 export function netcatLine(word: string, member: string): string {
   const at = member.lastIndexOf(':');
-  return `${posixLine(['echo', word])} | ${posixLine(['nc', member.slice(0, at).replace(/[[\]]/g, ''), member.slice(at + 1)])}`;
+  return `${shellLine(['echo', word])} | ${shellLine(['nc', member.slice(0, at).replace(/[[\]]/g, ''), member.slice(at + 1)])}`;
 }

@@ -28,6 +28,7 @@ const causes = {
     next: say('Check its port, and read its log.', '请检查它的端口并查看其日志。'),
   }),
   unknownKey: (fingerprint: string, file: string, line: string) => ({
+    line,
     is: say(`has an unknown host key (${fingerprint})`, `的主机密钥未知（${fingerprint}）`),
     next: say(
       `If this fingerprint is right, add this line to ${file}: ${line}`,
@@ -108,9 +109,9 @@ export function hopFault<One extends Cause>(
   cause: One,
   ...facts: Parameters<(typeof causes)[One]>
 ): HopFault {
-  const { is, next } = (causes[cause] as (...facts: string[]) => Explained)(...facts);
+  const { is, ...advice } = (causes[cause] as (...facts: string[]) => Explained)(...facts);
   const noun = nouns[kind];
-  const explained = { is: say(`${noun.en} ${label} ${is.en}`, `${noun.zh} ${label} ${is.zh}`), next };
+  const explained = { is: say(`${noun.en} ${label} ${is.en}`, `${noun.zh} ${label} ${is.zh}`), ...advice };
   return Object.assign(new DialFault(explanation(explained).en, 'hop', cause, null, null, {}), { explained });
 }
 

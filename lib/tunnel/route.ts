@@ -69,7 +69,10 @@ function hopOf(settings: SshSettings, target: SshTarget, kind: Hop['kind']): Hop
   const agent = agentOf(settings, options);
   const address = `${user}@${memberName({ host, port })}`;
   return {
-    ...{ kind, host, port, user },
+    kind,
+    host,
+    port,
+    user,
     label: host === target.host ? address : `${target.host} (${address})`,
     agent: agent && filled(agent),
     keyFiles:

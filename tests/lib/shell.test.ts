@@ -1,9 +1,10 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { shellLine } from '@/lib/base/shell-line';
 import { terminal } from '@/lib/i18n/en/terminal';
 import { aclCommands, commandValueBytesMax, setCommands } from '@/lib/shell/changes';
 import { readCommand } from '@/lib/shell/grammar';
-import { netcatLine, posixLine, terminalLines, wordsOf } from '@/lib/shell/lines';
+import { netcatLine, terminalLines, wordsOf } from '@/lib/shell/lines';
 import { CommandError, splitLines, splitWords } from '@/lib/shell/words';
 import { usages } from '@/lib/terminal/help';
 import { parseHistory, storedHistory } from '@/lib/terminal/history';
@@ -29,7 +30,7 @@ test('no value becomes an option', () => {
 
 test('a POSIX shell passes each word on as it is', async () => {
   const words = fc.sample(awkward, 300);
-  expect((await runToEnd('sh', ['-c', posixLine(['printf', '%s|', ...words])])).split('|')).toEqual([
+  expect((await runToEnd('sh', ['-c', shellLine(['printf', '%s|', ...words])])).split('|')).toEqual([
     ...words,
     '',
   ]);

@@ -7,6 +7,8 @@ import type { DialFault } from '@/lib/client/dial-fault';
 import { dialerOver } from '@/lib/client/dialer';
 import { Secret } from '@/lib/config/secret';
 import type { SocksSettings, SshSettings } from '@/lib/config/tunnel-schema';
+import { runOverSsh } from '@/lib/services/restarts/run-command';
+import { lastHop } from '@/lib/tunnel/route';
 import { Tunnels } from '@/lib/tunnel/tunnels';
 import { type Child, startChild } from '../support/child';
 import { type Bastion, HiddenNetwork } from '../support/hidden-network';
@@ -85,6 +87,18 @@ test('a lost connection ends its channels, and the next channel opens a new one'
   await expect.poll(() => stream.destroyed).toBe(true);
   expect(await greeting()).toBe('SSH-2.0');
   expect(own.connections()).toBe(2);
+});
+
+test('a command on a member’s host returns its output and exit code, and one that never ends is given up', async () => {
+  const hop = lastHop(bastion.ssh, { ...target, user: 'root' });
+  const host = { hop, way: through({}).tunnels.way, passphrase: undefined };
+  const ending = new AbortController();
+  let output = '';
+  const running = { signal: ending.signal, print: (text: string) => void (output += text) };
+  expect(await runOverSsh('read password || echo no input >&2; exit 3', host, running)).toBe(3);
+  await expect.poll(() => output).toContain('no input');
+  const endless = runOverSsh('yes', host, { ...running, print: () => ending.abort(new Error('late')) });
+  await expect(endless).rejects.toThrow('late');
 });
 
 describe('host keys', () => {

@@ -1,6 +1,6 @@
 'use client';
 
-import { useState, type FormEvent } from 'react';
+import { useRef, useState, type FormEvent } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { ChangedPlace } from '@/components/ui/changed-place';
@@ -31,6 +31,8 @@ export function RestartDialog({ cluster, onClose, ...props }: RestartDialogProps
   const [stopped] = useState(props.stopped);
   const { data: preview, error } = useRestartPreview(cluster.id, useDisplay().locale);
   const act = useRestartAct(cluster.id);
+  // A second press of Enter must not restart anything.
+  const cancel = useRef<HTMLButtonElement>(null);
   const [version, setVersion] = useState(stopped?.options.version ?? '');
   const [newSettings, setNewSettings] = useState(stopped?.options.newSettings ?? false);
   const [typedSeconds, setSeconds] = useState<string | null>(null);
@@ -49,9 +51,12 @@ export function RestartDialog({ cluster, onClose, ...props }: RestartDialogProps
       onOpenChange={(open) => !open && onClose()}
       title={t(stopped === null ? 'title' : 'continueTitle')}
       description={t('description')}
+      initialFocus={cancel}
       footer={
         <>
-          <Button onClick={onClose}>{common('cancel')}</Button>
+          <Button ref={cancel} onClick={onClose}>
+            {common('cancel')}
+          </Button>
           <Button
             type="submit"
             form="rolling-restart"

@@ -55,7 +55,7 @@ export const overview = {
     epoch: 'Epoch',
     epochHint: 'Epoch of the member’s last transaction, or of the new leader before its first write',
     up: 'Up',
-    down: 'Down',
+    unreached: 'Not reached',
     zxid: 'Last zxid',
     inStep: 'Up to date',
     behind: '{count} behind',

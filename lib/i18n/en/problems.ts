@@ -32,7 +32,7 @@ export const problems = {
   is: {
     tunnel: '{finding}',
     check:
-      'The check “{name}” {unread, select, yes {cannot run} other {fails}}{compared, select, yes { for {value} of {against} znodes} other {}}: {finding}',
+      'The check {unread, select, yes {“{check}” cannot run} other {“{check}” fails}}{compared, select, yes { for {value} of {against} znodes} other {}}: {finding}',
     restartStopped:
       'A rolling restart stopped after {value} of {against} members{missing, select, no {} other {, and {missing} has not returned}}',
     strangers:

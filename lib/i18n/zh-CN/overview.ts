@@ -56,7 +56,7 @@ export const overview: Translation<typeof source> = {
     epoch: 'Epoch',
     epochHint: '该成员最后一个事务的 epoch；新 Leader 尚无写入时为其 epoch',
     up: '在线',
-    down: '不可用',
+    unreached: '未连通',
     zxid: '最后 zxid',
     inStep: '已同步',
     behind: '落后 {count}',

@@ -30,7 +30,7 @@ export const problems: Translation<typeof source> = {
   is: {
     tunnel: '{finding}',
     check:
-      '检查“{name}”{unread, select, yes {无法执行} other {未通过}}{compared, select, yes {（{against} 个节点中的 {value} 个）} other {}}：{finding}',
+      '检查“{check}”{unread, select, yes {无法执行} other {未通过}}{compared, select, yes {（{against} 个节点中的 {value} 个）} other {}}：{finding}',
     restartStopped:
       '滚动重启已停止，{against} 个成员中完成了 {value} 个{missing, select, no {} other {，{missing} 尚未恢复}}',
     strangers:

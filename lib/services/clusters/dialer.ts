@@ -28,7 +28,10 @@ function tlsOf({ tls }: ClusterSettings): ConnectionTls | null {
 }
 
 export const clusterDialer = perCluster('dialers', (cluster: ClusterSettings): Dialer =>
-  dialerOver(clusterTunnels(cluster).way, { tls: tlsOf(cluster), onOpen: noteCertificate }),
+  dialerOver(hasTunnel(cluster) ? clusterTunnels(cluster).way : directly(), {
+    tls: tlsOf(cluster),
+    onOpen: noteCertificate,
+  }),
 );
 
 /**

@@ -22,6 +22,7 @@ export interface JsonSchema {
 
 /** By the names that all routes use. */
 const known: Readonly<Record<string, unknown>> = {
+  expect: { exists: true },
   path: '/zoodeck-example',
   paths: ['/zoodeck-example'],
   data: 'aGVsbG8=',

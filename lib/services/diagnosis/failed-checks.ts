@@ -17,7 +17,7 @@ export const failedChecks: Judge = ({ checks }) =>
         value: first.isUnread ? last.unread : last.wrong,
         against: last.total > 1 ? last.total : null,
         isCertain: true,
-        words: { name, ...first.is, unread: first.isUnread ? 'yes' : 'no' },
+        words: { check: name, ...first.is, unread: first.isUnread ? 'yes' : 'no' },
         origin: { place: { path: rootOf(path), count: 0, watches: null }, client: null },
       },
     ];

@@ -9,7 +9,10 @@ export interface Reason extends Explained {
 const none = say('', '');
 const readLog = (member: string): Words =>
   say(`Read the end of the log of ${member}.`, `请查看 ${member} 日志的末尾。`);
-const checkCommand = say('Check restart in the console’s configuration.', '请检查控制台配置中的 restart。');
+const checkCommand = say(
+  'Check the key restart in the console’s configuration.',
+  '请检查控制台配置中的 restart。',
+);
 const checkMetrics = say('Look at the page Metrics.', '请查看指标页。');
 
 const reasons = {
@@ -153,8 +156,8 @@ const reasons = {
   data: (member: string) => [
     say(`${member} came back with other data than the leader has`, `${member} 恢复后的数据与 Leader 不同`),
     say(
-      'Stop it, move version-2 out of its data folders, and start it. It then gets the leader’s data.',
-      '请停止它，把 version-2 移出其数据目录，然后启动。它会重新获得 Leader 的数据。',
+      'Stop it, move version-2 out of its data folders, and start it. It then gets the leader’s data. Continue the plan afterwards.',
+      '请停止它，把 version-2 移出其数据目录，然后启动。它会重新获得 Leader 的数据，之后请继续该计划。',
     ),
   ],
   asked: (name: string | null) => [

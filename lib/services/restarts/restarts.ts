@@ -38,6 +38,10 @@ function unfinished(plan: Plan, { readings, now }: Look): Reason | null {
   return reason('mayRestart', step.member, Math.ceil((actsUntil - now) / 1000));
 }
 
+/** A new plan could make that member the leader, so somebody must continue or end this one first. */
+const withWrongData = ({ isClosed, reason: why }: Plan): Reason | null =>
+  !isClosed && why?.cause === 'data' ? why : null;
+
 /** Several clusters of the configuration may be one ensemble. */
 function refusalOf(look: Look, continued: Plan | null): Reason | null {
   const [busy] = consoleHost()
@@ -45,7 +49,7 @@ function refusalOf(look: Look, continued: Plan | null): Reason | null {
       members.some((member) => look.readings.has(memberName(member))),
     )
     .flatMap((cluster) => clusterRestarts(cluster).plans.slice(0, 1))
-    .flatMap((plan) => (plan === continued ? [] : (unfinished(plan, look) ?? [])))
+    .flatMap((plan) => (plan === continued ? [] : (unfinished(plan, look) ?? withWrongData(plan) ?? [])))
     // A plan that continues waits for a missing member by itself.
     .filter(({ cause }) => continued === null || cause !== 'missing');
   return busy ?? whyNever(look);

@@ -1,6 +1,5 @@
 import 'server-only';
 import { setTimeout as delay } from 'node:timers/promises';
-import { explanation } from '@/lib/base/words';
 import { consoleHost } from '@/lib/config/host';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
@@ -81,7 +80,8 @@ class ClusterRestarts {
           : stopped?.cause === 'commandFailed'
             ? 'failed'
             : 'unknown';
-        const message = stopped === null ? undefined : explanation(stopped).en;
+        // The reason may quote the command's output, which readers of the history have no right to.
+        const message = stopped === null ? undefined : `The rolling restart stopped here (${stopped.cause}).`;
         journalSafely((store) => store.settle(attempt.change, { outcome, message }));
       },
       save: () => putPlan(cluster.id, plan),
