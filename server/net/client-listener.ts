@@ -47,7 +47,7 @@ export class ClientListener implements ConnectionHost {
   /** Monotonic time of the event being handled. */
   nowMs = 0;
   readonly eventMeter: { eventSent(bytes: number): void };
-  /** Called at the end of every event, before what it wrote is sent: what other servers are to be told. */
+  /** Sends what other members are to get: see `settle`. null for a server that stands alone. */
   beforeSettling: (() => void) | null = null;
 
   /** null where clients come over TLS only, and where they come without it only. */
@@ -175,17 +175,12 @@ export class ClientListener implements ConnectionHost {
   handle(event: () => void): void {
     if (this.depth === 0) this.nowMs = Math.floor(this.clock.monotonicMs());
     this.depth += 1;
-    // Every other event begins with nothing unsent, as it does in the simulation.
-    if (this.isSettleDue && this.depth === 1) this.beforeSettling?.();
     event();
     this.depth -= 1;
     if (this.depth === 0) this.settle();
   }
 
-  /**
-   * The event of requests that came. Answers leave at once. What other members are to get waits for the end of the turn, as the
-   * log does, so that the writes of all connections share one packet.
-   */
+  /** The event of requests that came. Answers to reads leave at once. */
   handleRequests(connection: ClientConnection): void {
     if (this.depth > 0) return connection.pump();
     this.nowMs = Math.floor(this.clock.monotonicMs());
@@ -193,22 +188,28 @@ export class ClientListener implements ConnectionHost {
     connection.pump();
     this.depth -= 1;
     this.flushClients();
-    if (this.beforeSettling === null || this.isSettleDue) return;
-    // A lone request has nothing to share a packet with.
-    if (this.pipeline.outstanding <= 1) return this.settle();
-    this.isSettleDue = true;
-    setImmediate(this.settleTurn);
+    this.settle();
   }
 
-  private readonly settleTurn = (): void =>
-    this.handle(() => {
-      this.isSettleDue = false;
-    });
-
+  /**
+   * Other members hear of a commit before clients do. Whatever else they are to get waits for the end of the turn, as the log
+   * does, so that the writes of all connections share one packet. A lone request has nothing to share it with.
+   */
   private settle(): void {
-    this.beforeSettling?.();
+    if (this.beforeSettling === null || this.dirty.length > 0 || this.pipeline.outstanding <= 1) {
+      this.beforeSettling?.();
+    } else if (!this.isSettleDue) {
+      this.isSettleDue = true;
+      setImmediate(this.settleTurn);
+    }
     this.flushClients();
   }
+
+  private readonly settleTurn = (): void => {
+    this.isSettleDue = false;
+    this.beforeSettling?.();
+    this.flushClients();
+  };
 
   private flushClients(): void {
     for (let connection = this.dirty.pop(); connection !== undefined; connection = this.dirty.pop()) {

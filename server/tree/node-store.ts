@@ -263,7 +263,7 @@ export class NodeStore {
 
   /** As `setData`, for `length` bytes of `source`; −1 for null. */
   setDataFrom(slot: number, source: Uint8Array, from: number, length: number): void {
-    this.setData(slot, null);
+    if (this.get(slot, column.dataLength) >= 0) this.setData(slot, null);
     if (length < 0) return;
     this.approximateBytes += length;
     this.set(slot, column.valueIndex, this.values.putPart(source, from, length));

@@ -9,7 +9,9 @@ const tablesCount = 1 << tableBits;
 /** An entry is the hash, then the slot plus 1; 0 for no entry. */
 const entryInts = 2;
 const entriesFirst = 32;
-const prefixesKept = 4096;
+/** The most slots that `addAll` takes. */
+export const addedMax = 128;
+const prefixesKept = 16_384;
 
 export class PathIndex {
   private readonly tables: Int32Array[] = [];
@@ -17,7 +19,7 @@ export class PathIndex {
   private total = 0;
   /** Slots that `findPrefix` found, by their hash: few parents have most children, and the large tables are not in the cache. */
   private readonly prefixes = new Int32Array(prefixesKept);
-  private readonly hashes: number[] = [];
+  private readonly hashes = new Int32Array(addedMax);
   /** Keeps the compiler from dropping reads that only fill the cache. */
   touched = 0;
   /** Odd, so that multiplying loses nothing. */

@@ -6,6 +6,7 @@ import { closedAcl } from './acl-cache';
 import type { DataTree } from './data-tree';
 import { compareHalves, longNumber, putInt } from '@/lib/base/ints';
 import { column, noSlot, rootSlot, statInts } from './node-store';
+import { addedMax } from './path-index';
 import { nodeCrc } from './tree-digest';
 
 /**
@@ -64,8 +65,6 @@ export class TreeWalk {
 /** `long aclId, StatPersisted`, behind a node's data. */
 const tailBytes = 8 + statInts * 4;
 const slashCode = 47;
-/** Nodes that go into the index together. */
-const bulkNodes = 128;
 
 /** Reads the tails of nodes through one view for each buffer. */
 class Tails {
@@ -101,7 +100,7 @@ export class TreeRestore {
   /** See server/storage/contract: SnapshotSink. */
   inBulk(awaitsCrcs: boolean): (crcs: Int32Array | null) => void {
     const { tree } = this;
-    this.unindexedMax = bulkNodes;
+    this.unindexedMax = addedMax;
     if (awaitsCrcs) this.countsCrcs = false;
     return (crcs) => {
       this.index(0);
