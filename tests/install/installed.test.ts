@@ -1,11 +1,12 @@
 import { StdioClientTransport } from '@modelcontextprotocol/sdk/client/stdio.js';
 import { chmod, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { pageNames, pageUrl } from '../e2e/pages';
 import { assistantOn } from '../support/assistant';
 import { launchBrowser, openPage } from '../support/browser';
 import { type Child, type ChildOptions, runToEnd, startChild } from '../support/child';
+import { HiddenNetwork } from '../support/hidden-network';
 import { installPacked, userOf } from '../support/packed';
 import { ensemblePorts, freePort } from '../support/ports';
 import { removeDir, tempDir } from '../support/temp';
@@ -74,6 +75,21 @@ test('zoodeck mcp connects an assistant to the installed console', async () => {
   );
   const { data } = await call('members').finally(() => client.close());
   expect(data.members).toMatchObject(members.map((name) => ({ name })));
+});
+
+test('the installed console speaks SSH to a jump host', async () => {
+  const network = await HiddenNetwork.start();
+  onTestFinished(() => network.stop());
+  const [bastion, port] = [await network.bastion(), await freePort()];
+  const config = path.join(folder, 'far.yaml');
+  await writeFile(
+    config,
+    `clusters: [{ id: far, connect: zk1.hidden, ssh: { jump: 'ops@127.0.0.1:${bastion.port}' } }]`,
+  );
+  const far = startChild('zoodeck', ['--config', config, '--port', String(port), '--data', 'far'], user);
+  onTestFinished(async () => void (await far.stop()));
+  const overview = async () => (await fetch(`http://127.0.0.1:${port}/api/clusters/far/overview`)).text();
+  await expect.poll(overview).toContain(network.publicKey('host'));
 });
 
 test('zkCli writes and reads, and zkData finds the same on disk', async () => {
