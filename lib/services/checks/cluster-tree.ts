@@ -12,10 +12,11 @@ import type { Stat } from '@/lib/protocol/data';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { Pacer } from '@/lib/subtree/pace';
 import { readValue } from '@/lib/values/read';
-import { isMasked } from '../access/masks';
+import { isMasked, systemSecrets } from '../access/masks';
 import { pacesOf } from '../clusters/paces';
 import { clusterSession } from '../clusters/sessions';
 import { readStat } from '../clusters/shown-stat';
+import { clusterLenses } from '../lenses/rounds';
 import { Turn } from '../meter/turn';
 import { schemasByPath } from '../protobuf/schemas';
 
@@ -40,6 +41,12 @@ const knownValues = () =>
       }),
   );
 
+/** Lenses mask the secrets of the systems that they find. Right after the start they have not looked yet. */
+async function secretsAreKnown(cluster: ClusterSettings): Promise<boolean> {
+  const isFound = (): boolean => systemSecrets().has(cluster.id);
+  return isFound() || (await clusterLenses(cluster).ready(30_000)) || isFound();
+}
+
 /** What one run has used, in both of its clusters. */
 export interface Spent {
   /** Requests that were sent. */
@@ -52,6 +59,7 @@ export interface Spent {
 export class ClusterTree implements CheckedTree {
   private readonly turn = new Turn();
   private isLost = false;
+  private knowsSecrets: Promise<boolean> | undefined;
   private schemas: ReturnType<typeof schemasByPath> | undefined;
 
   /** `isOther`: the cluster of `sameAs`. Its outage is a finding, while that of the check's own cluster ends the run. */
@@ -81,6 +89,12 @@ export class ClusterTree implements CheckedTree {
   }
 
   async value(path: string, stat: Stat): Promise<CheckedValue | null> {
+    if (!(await (this.knowsSecrets ??= secretsAreKnown(this.cluster))))
+      throw this.unread(
+        path,
+        'the console is still looking for secrets of systems',
+        '控制台仍在识别各系统的机密值',
+      );
     // Whoever can write a check could otherwise guess a secret.
     if (isMasked(this.cluster.id, path)) throw this.unread(path, 'its value is masked', '它的值已被遮蔽');
     this.spend(path, stat.dataLength);

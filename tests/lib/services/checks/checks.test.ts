@@ -57,6 +57,13 @@ beforeAll(async () => {
     '/staging/more/url': 'one',
     '/staging/more/private': null,
     '/secret': 'word',
+    '/kafka/config/users/ann': 'word',
+    ...Object.fromEntries(
+      ['brokers/ids', 'brokers/topics', 'admin', 'cluster', 'controller_epoch'].map((name) => [
+        `/kafka/${name}`,
+        '1',
+      ]),
+    ),
     ...Object.fromEntries(Array.from({ length: 1_001 }, (_, index) => [`/wide/${index}`, null])),
     ...Object.fromEntries(
       Array.from({ length: 10 }, (_, index) => [`/large/${index}`, 'x '.repeat(450_000)]),
@@ -73,6 +80,12 @@ const run = async (path: string, expected: string, who = headers) =>
       body: { name: 'x', path, expect: parse(`{ ${expected} }`) },
     })
   ).body;
+
+test('the first check after the start does not quote a secret of a system', async () => {
+  expect((await run('/kafka/config/users/ann', 'value: x')).findings[0].text).toContain(
+    'its value is masked',
+  );
+});
 
 test.each([
   ['/app/*/leader', 'exists', ['/app/c/leader is missing']],
