@@ -18,7 +18,13 @@ const finding = z.object({
   /** The system's own command that helps; null where it has none. */
   command: z.string().nullable(),
 });
-const fact = z.object({ name: z.string(), label: z.string(), value: z.string() });
+const fact = z.object({
+  name: z.string(),
+  label: z.string(),
+  value: z.string(),
+  /** Since when it has this value, where a znode shows that. */
+  since: epochMs.optional(),
+});
 
 export const lensesResponse = z.object({
   lenses: z.array(

@@ -1,6 +1,7 @@
 import { nextSequence } from '@/lib/base/sequence-numbers';
 import type { Stat } from '@/lib/protocol/data';
-import { joinPath } from '@/lib/protocol/path';
+import { joinPath, nodeName } from '@/lib/protocol/path';
+import { looksLikeInstances } from './curator/discovery';
 import type { Lens, Look } from './lens';
 
 /**
@@ -56,11 +57,15 @@ class Search {
     this.left -= 1;
     const names = await this.look.children(path);
     if (names === null) return this.longList(path, stat);
+    const areFolders = await this.areFoldersWithIds(path, names);
     const found = this.lenses.flatMap((lens) => {
       const root = lens.rootAt(path, names);
-      return root === null ? [] : [{ lens, root }];
+      return root === null || areFolders ? [] : [{ lens, root }];
     });
     for (const { lens, root } of found) this.add(lens, root);
+    for (const lens of this.lenses)
+      if (lens.emptyBelow?.includes(nodeName(path)) === true)
+        for (const name of names) this.add(lens, joinPath(path, name));
     if (depth >= deepest || found.some(({ lens, root }) => lens.owns === 'all' && root === path))
       return found.length > 0;
     // What was recognised from below is another system's root, and its other children look the same.
@@ -68,6 +73,14 @@ class Search {
     const owned = new Set(found.flatMap(({ lens }) => lens.owns));
     const others = names.filter((name) => !owned.has(name) && !(path === '/' && name === 'zookeeper'));
     return (await this.among(path, others, depth)) || found.length > 0;
+  }
+
+  /** Instances of a service have no children. ClickHouse's default path, `tables/{uuid}/{shard}`, has the same names. */
+  private async areFoldersWithIds(path: string, names: readonly string[]): Promise<boolean> {
+    if (!looksLikeInstances(names)) return false;
+    // A dropped table leaves an empty folder, which once had children.
+    const [first = null] = await this.look.stats([joinPath(path, names[0]!)]);
+    return first !== null && (first.numChildren > 0 || first.cversion > 0);
   }
 
   private async among(path: string, names: readonly string[], depth: number): Promise<boolean> {

@@ -48,6 +48,8 @@ export interface Look {
   follow(path: string): Promise<void>;
   /** For loops over many things: lets others have their turn. */
   rest(): Promise<void>;
+  /** The report names a value that is not what the system writes. */
+  noteDamaged?(path: string): void;
 }
 
 export interface Finding {
@@ -71,6 +73,8 @@ export interface Fact {
   readonly name: string;
   readonly label: Words;
   readonly value: Say;
+  /** Since when it has this value. */
+  readonly since?: number;
   readonly path?: string;
 }
 
@@ -125,8 +129,12 @@ export interface Lens {
   readonly rootAt: (path: string, names: readonly string[]) => string | null;
   /** Children of a root in which no other root is looked for. */
   readonly owns: 'all' | readonly string[];
+  /** A root may lose all its children. It is still recognised below a znode with one of these names. */
+  readonly emptyBelow?: readonly string[];
   /** A root may be a long list of numbered znodes, which are not listed. This is their name without the number. */
   readonly numbered?: string;
+  /** Whether the lens itself accounts for this list if it is too long. The report names all others as left out. */
+  readonly countsLongLists?: (path: string, root: string) => boolean;
   /** Reads for one root in one round. Beyond it the report fails. */
   readonly readsMax: number;
   /** Places below a root with values that are hidden until somebody reveals them, as roles name paths. */

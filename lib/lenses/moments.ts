@@ -5,14 +5,27 @@ import type { Stat } from '@/lib/protocol/data';
  * their times. What happened lies between the two nearest.
  */
 const openMsMax = 120_000;
+const keptMax = 300_000;
 
 export class Moments {
+  private readonly known = new Set<bigint>();
   private pairs: { readonly zxid: bigint; readonly at: number }[] = [];
   private isSorted = true;
 
   see({ czxid, ctime, mzxid, mtime }: Pick<Stat, 'czxid' | 'ctime' | 'mzxid' | 'mtime'>): void {
-    this.pairs.push({ zxid: czxid, at: Number(ctime) });
-    if (mzxid !== czxid) this.pairs.push({ zxid: mzxid, at: Number(mtime) });
+    this.add(czxid, ctime);
+    this.add(mzxid, mtime);
+  }
+
+  /** Rounds read the same Stats again and again, for as long as the console runs. */
+  private add(zxid: bigint, at: bigint): void {
+    if (this.known.has(zxid)) return;
+    if (this.known.size >= keptMax) {
+      this.known.clear();
+      this.pairs = [];
+    }
+    this.known.add(zxid);
+    this.pairs.push({ zxid, at: Number(at) });
     this.isSorted = false;
   }
 

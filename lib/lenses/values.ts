@@ -1,4 +1,5 @@
 import type { Stat } from '@/lib/protocol/data';
+import { pathFault } from '@/lib/protocol/path';
 import type { Look, Znode } from './lens';
 
 /** Reads fields of values that others wrote. Anything may stand there, so each field is checked, and a wrong one is missing. */
@@ -22,6 +23,9 @@ export function numberOf(value: unknown): number | null {
   return typeof number === 'number' && Number.isFinite(number) ? number : null;
 }
 
+/** Whether a text from a value can be the name of a znode. */
+export const isName = (text: string): boolean => /^[^/]{1,255}$/.test(text) && pathFault(`/${text}`) === null;
+
 export const isTrue = (value: unknown): boolean => value === true || value === 'true';
 
 export const listOf = (value: unknown): readonly unknown[] =>
@@ -44,12 +48,13 @@ const guessedMax = 262_144;
 /** The fields of a JSON value, however it is packed; null where it is none. */
 export async function objectIn(look: Look, znode: Znode | null): Promise<Fields | null> {
   if (znode === null || znode.data.length === 0) return null;
-  const known = read.get(znode);
-  if (known !== undefined) return known;
-  const isGuessed = znode.data[0] !== brace;
-  const text = !isGuessed ? plain(znode) : znode.data.length > guessedMax ? null : await look.text(znode);
-  const fields = text === null ? null : fieldsOf(jsonOf(text));
-  read.set(znode, fields);
+  if (!read.has(znode)) {
+    const isGuessed = znode.data[0] !== brace;
+    const text = !isGuessed ? plain(znode) : znode.data.length > guessedMax ? null : await look.text(znode);
+    read.set(znode, text === null ? null : fieldsOf(jsonOf(text)));
+  }
+  const fields = read.get(znode) ?? null;
+  if (fields === null) look.noteDamaged?.(znode.path);
   return fields;
 }
 

@@ -8,7 +8,7 @@ const shownNames = 3;
 
 /** `a, b and 4 more`. */
 export function few(names: readonly string[], max = shownNames): Words {
-  const shown = names.slice(0, max).map(visibleName);
+  const shown = names.slice(0, max).map((name) => short(name, 200));
   const more = names.length - shown.length;
   if (more > 0)
     return say(

@@ -6,6 +6,7 @@ import { startChild, type Child } from '../support/child';
 import { connectTo } from '../support/connect';
 import { startInProcess, type InProcessServer } from '../support/in-process';
 import { factsOf, findingOf, seenIn, sentences, TreeLook } from '../support/lens-tree';
+import { recordTree } from '../support/lens-trees/recorded';
 import { plantedTree } from '../support/planted-tree';
 import { freePort } from '../support/ports';
 import { removeDir, tempDir } from '../support/temp';
@@ -93,6 +94,7 @@ test('a healthy table has no finding', async () => {
   expect(seen.title).toMatch(/^default\.r[12]$/);
   expect(sentences(seen)).toEqual([]);
   expect(factsOf(seen)).toMatchObject({ replicas: '2 of 2', queue: '0' });
+  recordTree('clickhouse', 'healthy', await plantedTree(client));
 });
 
 test('a replica that stopped, with a mutation that waits for it', async () => {
@@ -108,6 +110,7 @@ test('a replica that stopped, with a mutation that waits for it', async () => {
   );
   expect(findingOf(seen, 'away r2')?.since).toBeGreaterThan(Date.now() - 120_000);
   expect(findingOf(seen, 'mutation 0000000000')?.is.en).toContain('DELETE WHERE n = 1');
+  recordTree('clickhouse', 'broken', await plantedTree(client));
   await sql('ATTACH TABLE r2');
   await until('r2 catches up', async () => sentences((await seenAfter(11))(root)).length === 0 || undefined);
 });

@@ -8,6 +8,7 @@ import { startChild, type Child } from '../support/child';
 import { connectTo } from '../support/connect';
 import { startInProcess, type InProcessServer } from '../support/in-process';
 import { factsOf, onlySeen, sentences, TreeLook } from '../support/lens-tree';
+import { recordTree } from '../support/lens-trees/recorded';
 import { plantedTree } from '../support/planted-tree';
 import { freePort } from '../support/ports';
 import { removeDir, tempDir } from '../support/temp';
@@ -82,6 +83,7 @@ test('a healthy cluster', async () => {
     return factsOf(now)['members'] === '2' && now.findings.length === 0 ? now : undefined;
   });
   expect(seen).toMatchObject({ system: 'patroni', root: '/service/batman' });
+  recordTree('patroni', 'healthy', await plantedTree(client));
 });
 
 test('both stopped, and the warning before initialize is deleted', async () => {
@@ -93,5 +95,6 @@ test('both stopped, and the warning before initialize is deleted', async () => {
     return factsOf(now)['members'] === '0' ? now : undefined;
   });
   expect(sentences(seen)).toEqual(['No member of batman runs']);
+  recordTree('patroni', 'broken', await plantedTree(client));
   expect(seen.warnings[0]).toMatchObject({ at: '/service/batman/initialize', tone: 'danger' });
 });

@@ -3,8 +3,9 @@ import { findRoots } from '@/lib/lenses/find-roots';
 import { Hidden } from '@/lib/lenses/hidden';
 import { listMax, type Finding, type Look, type Report, type Znode } from '@/lib/lenses/lens';
 import { Moments } from '@/lib/lenses/moments';
+import { readReport } from '@/lib/lenses/read-report';
 import type { Stat } from '@/lib/protocol/data';
-import { joinPath, nodeName, parentPath } from '@/lib/protocol/path';
+import { joinPath, nodeName, parentPath, pathFault } from '@/lib/protocol/path';
 import { readValue } from '@/lib/values/read';
 
 /** A tree in memory that lenses read as they read a cluster, and that counts what they ask. */
@@ -46,6 +47,7 @@ const isValue = (one: Tree[string]): one is string | Uint8Array | null =>
 export class TreeLook implements Look {
   /** Paths asked for, each once. */
   readonly asked = new Set<string>();
+  readonly valuesAsked = new Set<string>();
   readonly followed: string[] = [];
   /** Sessions without a connection; all others have one. */
   gone: readonly bigint[] = [];
@@ -100,6 +102,7 @@ export class TreeLook implements Look {
   }
 
   private find(path: string): Kept | null {
+    if (pathFault(path) !== null) throw new Error(`A lens asks for ${path}, which is no path`);
     this.asked.add(path);
     const kept = this.kept.get(path) ?? null;
     if (kept?.planted.isHidden === true) throw new Hidden(path);
@@ -108,6 +111,7 @@ export class TreeLook implements Look {
 
   async znodes(paths: readonly string[]): Promise<(Znode | null)[]> {
     return paths.map((path) => {
+      this.valuesAsked.add(path);
       const kept = this.find(path);
       return kept === null ? null : { path, data: kept.data, stat: kept.stat };
     });
@@ -145,7 +149,7 @@ export async function seenIn(tree: Tree | TreeLook): Promise<Seen[]> {
   const { roots } = await findRoots(look, lenses);
   const seen: Seen[] = [];
   for (const { lens, path } of roots) {
-    const report = await lens.report(look, path, false);
+    const report = await readReport(lens, look, path, false);
     if (report !== null) seen.push({ system: lens.system, root: path, ...report });
   }
   return seen;

@@ -1,5 +1,6 @@
 import { joinPath, nodeName } from '@/lib/protocol/path';
 import { say, type Cell, type Finding, type Lens, type Look, type Report } from '../lens';
+import { shell } from '../shell';
 import { createdAt, plain } from '../values';
 import { counted, few, figure, short } from '../words';
 
@@ -23,11 +24,15 @@ async function underReplicated(look: Look, root: string): Promise<Under> {
   let open = [top];
   const ledgers: string[] = [];
   let lists = 0;
+  let unlisted = 0;
   while (open.length > 0 && lists < listsMax) {
     const part = open.slice(0, 50);
     open = open.slice(50);
     lists += part.length;
     const found = await Promise.all(part.map((path) => look.children(path)));
+    // The last level has a znode for each ledger, and a lost bookie makes thousands.
+    const long = await look.stats(part.filter((_, index) => found[index] === null));
+    unlisted += long.reduce((sum, stat) => sum + (stat?.numChildren ?? 0), 0);
     part.forEach((path, index) => {
       const paths = (found[index] ?? []).map((name) => joinPath(path, name));
       for (const one of paths) (nodeName(one).startsWith('urL') ? ledgers : open).push(one);
@@ -39,7 +44,13 @@ async function underReplicated(look: Look, root: string): Promise<Under> {
     for (const [, bookie] of plain(znode).matchAll(/replica: "([^"]+)"/g))
       missing.set(bookie!, (missing.get(bookie!) ?? 0) + 1);
   const oldest = read.length === 0 ? null : Math.min(...read.map(({ stat }) => createdAt(stat)));
-  return { count: ledgers.length, isAll: open.length === 0, oldest, path: ledgers[0] ?? top, missing };
+  return {
+    count: ledgers.length + unlisted,
+    isAll: open.length + unlisted === 0,
+    oldest,
+    path: ledgers[0] ?? top,
+    missing,
+  };
 }
 
 const tool = 'bin/bookkeeper shell';
@@ -54,7 +65,7 @@ function bookieFindings(root: string, missing: readonly string[], readOnly: read
       '请启动它，或检查它到 ZooKeeper 的连接。仅当它不再恢复时，才将其 ledger 复制到其他 bookie 并移除它：',
     ),
     since: null,
-    command: `${tool} decommissionbookie -bookieid ${bookie}`,
+    command: tool + shell` decommissionbookie -bookieid ${bookie}`,
     path: joinPath(root, `cookies/${bookie}`),
     isBrief: true,
   }));
@@ -120,10 +131,10 @@ async function recoveryFindings(look: Look, root: string, under: Under): Promise
   return findings;
 }
 
-async function report(look: Look, root: string): Promise<Report | null> {
+async function report(look: Look, root: string, wasSeen: boolean): Promise<Report | null> {
   const at = (name: string) => joinPath(root, name);
   const [layout = null] = await look.znodes([at('LAYOUT')]);
-  if (layout === null) return null;
+  if (layout === null || !(wasSeen || /^\d/.test(plain(layout)))) return null;
   const cookies = (await look.children(at('cookies'))) ?? [];
   const available = ((await look.children(at('available'))) ?? []).filter((name) => name !== 'readonly');
   const readOnly = (await look.children(at('available/readonly'))) ?? [];
@@ -202,6 +213,7 @@ export const bookkeeper: Lens = {
   rootAt: (path, names) =>
     names.includes('LAYOUT') && (names.includes('cookies') || names.includes('available')) ? path : null,
   owns: 'all',
+  countsLongLists: (path) => path.includes('/underreplication/'),
   readsMax: 5_000,
   // Metadata of ledgers has their password. It is three or five levels deep.
   secrets: ['*/*/*', '*/*/*/*/*'],

@@ -15,6 +15,7 @@ export const clickhouse: Lens = {
       : null,
   owns: 'all',
   numbered: queryName,
+  countsLongLists: () => true,
   readsMax: 5_000,
   async report(look, root) {
     const names = await look.children(root);

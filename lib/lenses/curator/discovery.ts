@@ -1,5 +1,6 @@
 import { joinPath } from '@/lib/protocol/path';
 import { say, type Cell, type Finding, type Look, type Report } from '../lens';
+import { shell } from '../shell';
 import { groupBy } from '@/lib/base/group-by';
 import { createdAt, fieldsIn, fieldsOf, numberOf, textOf } from '../values';
 import { few, figure, short } from '../words';
@@ -17,6 +18,8 @@ export interface Instance {
   readonly flavour: Flavour;
   readonly address: string;
   readonly host: string;
+  /** Clients skip it. */
+  readonly isOff: boolean;
   readonly since: number;
   readonly session: bigint;
 }
@@ -71,17 +74,24 @@ export async function readServices(look: Look, root: string): Promise<Services> 
       continue;
     const host = textOf(fields['address']) ?? '';
     const port = numberOf(fields['port']) ?? numberOf(fields['sslPort']);
+    const status = textOf(fieldsOf(fieldsOf(fields['payload'])?.['metadata'])?.['instance_status']) ?? 'UP';
     instances.push({
       service,
       path,
       flavour: flavourOf(fields['payload']),
+      isOff: fields['enabled'] === false || status !== 'UP',
       host,
       address: port === null ? host : `${host}:${port}`,
       since: createdAt(znode.stat),
       session: znode.stat.ephemeralOwner,
     });
   }
-  const empty = read.filter((_, index) => lists[index]?.length === 0);
+  // Where others share the root, only a znode that once had children can be a service.
+  const isShared = lists.some((ids) => ids !== null && ids.length > 0 && !looksLikeInstances(ids));
+  const stats = await look.stats(read.map((name) => joinPath(root, name)));
+  const empty = read.filter(
+    (_, index) => lists[index]?.length === 0 && !(isShared && stats[index]?.cversion === 0),
+  );
   return { instances, empty, total: names.length, read: read.length };
 }
 
@@ -100,6 +110,34 @@ function emptyFinding(root: string, empty: readonly string[]): Finding {
     path: joinPath(root, empty[0]!),
     isBrief: true,
   };
+}
+
+function outOfService(instances: readonly Instance[]): Finding[] {
+  const off = [...groupBy(instances, ({ service }) => service)].filter(([, own]) =>
+    own.every(({ isOff }) => isOff),
+  );
+  const first = off[0]?.[1][0];
+  if (first === undefined) return [];
+  const names = few(off.map(([service]) => service));
+  const endpoint = `http://${first.address}/actuator/serviceregistry`;
+  return [
+    {
+      kind: 'off',
+      tone: 'warn',
+      is: say(`All instances of ${names.en} are out of service`, `${names.zh} 的所有实例都已停用`),
+      next: say(
+        'They run, but clients skip them. If maintenance is over, put them back into service.',
+        '它们仍在运行，但客户端会跳过它们。如果维护已结束，请重新启用。',
+      ),
+      since: null,
+      command:
+        first.flavour === 'springcloud'
+          ? shell`curl -H 'Content-Type: application/json' -d '{"status":"UP"}' ${endpoint}`
+          : null,
+      path: first.path,
+      isBrief: true,
+    },
+  ];
 }
 
 function sameHost(root: string, instances: readonly Instance[]): Finding[] {
@@ -130,13 +168,23 @@ function instanceTable(instances: readonly Instance[]): Report['tables'][number]
   return {
     name: 'instances',
     label: say('Instances', '实例'),
-    columns: [say('Service', '服务'), say('Address', '地址'), say('Registered', '注册时间')],
+    columns: [
+      say('Service', '服务'),
+      say('Address', '地址'),
+      say('State', '状态'),
+      say('Registered', '注册时间'),
+    ],
     total: instances.length,
-    rows: instances.slice(0, 200).map(({ service, path, address, since, session }): Cell[] => [
-      { text: service, path },
-      { text: address, session },
-      { text: '', at: since },
-    ]),
+    rows: instances
+      .slice(0, 200)
+      .map(({ service, path, address, isOff, since, session }): Cell[] => [
+        { text: service, path },
+        { text: address, session },
+        isOff
+          ? { text: say('out of service', '已停用'), tone: 'warn' }
+          : { text: say('in service', '服务中'), tone: 'good' },
+        { text: '', at: since },
+      ]),
   };
 }
 
@@ -161,6 +209,7 @@ export async function discoveryReport(
     ],
     findings: [
       ...(isOnly && empty.length > 0 ? [emptyFinding(root, empty)] : []),
+      ...outOfService(instances),
       ...sameHost(root, instances),
     ],
     tables: [instanceTable(instances)],

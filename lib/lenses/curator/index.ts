@@ -1,7 +1,7 @@
 import { parentPath } from '@/lib/protocol/path';
 import type { Lens } from '../lens';
 import { discoveryReport, looksLikeInstances } from './discovery';
-import { isLatch, isQueue, latchReport, queueReport } from './recipes';
+import { isLatch, isLongQueue, isQueue, latchReport, queueReport } from './recipes';
 
 /** The recipes of Apache Curator that say something to an operator. */
 export const curator: Lens = {
@@ -12,9 +12,12 @@ export const curator: Lens = {
     return looksLikeInstances(names) && path !== '/' ? parentPath(path) : null;
   },
   owns: 'all',
+  numbered: 'queue-',
+  countsLongLists: (path, root) => path === root,
   readsMax: 10_000,
   async report(look, root, wasSeen) {
-    const names = (await look.children(root)) ?? [];
+    const names = await look.children(root);
+    if (names === null) return (await isLongQueue(look, root)) ? queueReport(look, root) : null;
     if (isLatch(names)) return latchReport(look, root, names);
     return isQueue(names) ? queueReport(look, root) : discoveryReport(look, root, 'curator', wasSeen);
   },

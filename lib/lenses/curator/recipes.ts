@@ -1,7 +1,8 @@
+import { nextSequence } from '@/lib/base/sequence-numbers';
 import { joinPath } from '@/lib/protocol/path';
 import { say, type Cell, type Finding, type Look, type Report } from '../lens';
 import { createdAt, plain } from '../values';
-import { figure, short } from '../words';
+import { counted, figure, short } from '../words';
 
 /** A LeaderLatch and a DistributedQueue. Locks have a page of their own. */
 
@@ -84,11 +85,25 @@ export async function latchReport(
   };
 }
 
+const itemPath = (root: string, number: number): string =>
+  joinPath(root, `queue-${String(number).padStart(10, '0')}`);
+
+export async function isLongQueue(look: Look, root: string): Promise<boolean> {
+  const [stat = null] = await look.stats([root]);
+  const [newest = null] = stat === null ? [] : await look.stats([itemPath(root, nextSequence(stat) - 1)]);
+  return newest !== null;
+}
+
 export async function queueReport(look: Look, root: string): Promise<Report | null> {
   const names = await look.children(root);
   const [stat = null] = await look.stats([root]);
   if (stat === null) return null;
-  const [oldest = null] = names?.[0] === undefined ? [] : await look.stats([joinPath(root, names[0])]);
+  // Consumers take items in order, so the count gives the first of a list that is too long to read.
+  const first =
+    names?.[0] === undefined
+      ? itemPath(root, nextSequence(stat) - stat.numChildren)
+      : joinPath(root, names[0]);
+  const [oldest = null] = await look.stats([first]);
   const since = oldest === null ? null : createdAt(oldest);
   const isLate = since !== null && look.now - since >= waitsMs;
   return {
@@ -100,7 +115,7 @@ export async function queueReport(look: Look, root: string): Promise<Report | nu
             kind: 'queue',
             tone: 'note',
             is: say(
-              `${figure(stat.numChildren).en} items wait in the queue ${root}`,
+              `${counted(stat.numChildren, 'item waits', 'items wait')} in the queue ${root}`,
               `队列 ${root} 中有 ${figure(stat.numChildren).zh} 个条目等待`,
             ),
             next: say('Check whether the programs that take them run.', '请检查取用它们的程序是否在运行。'),

@@ -69,11 +69,20 @@ async function report(look: Look, root: string): Promise<Report | null> {
   const places = leaders.map(({ place }) => joinPath(root, place));
   const stats = await look.stats(places);
   const roles = await readRoles(look, root);
-  if (stats.every((stat) => stat === null) || roles.length === 0) return null;
+  // Members remove an empty latch, which is a container. The folder of its role stays.
+  const isExpected = leaders.map(
+    ({ name }, index) =>
+      stats[index] !== null ||
+      roles.some((role) => role.name === name.toUpperCase() && role.servers.length === 0),
+  );
+  if (!isExpected.includes(true) || roles.length === 0) return null;
   const found = await Promise.all(places.map((path) => leaderAt(look, path)));
-  const empty = roles.filter(({ servers }) => servers.length === 0);
+  // Peons run only while there is a task, and leaders have findings of their own.
+  const empty = roles.filter(
+    ({ name, servers }) => servers.length === 0 && !['PEON', 'COORDINATOR', 'OVERLORD'].includes(name),
+  );
   const findings = leaders.flatMap(({ name, en, zh }, index): Finding[] =>
-    found[index] !== null || stats[index] === null
+    found[index] !== null || !isExpected[index]
       ? []
       : [
           {
@@ -82,7 +91,7 @@ async function report(look: Look, root: string): Promise<Report | null> {
             is: say(`Druid has no leading ${name}. ${en}`, `Druid 没有担任 leader 的 ${name}。${zh}`),
             next: say(`Start a ${name}, and read its log:`, `请启动一个 ${name}，并查看其日志：`),
             since: null,
-            command: `bin/run-druid ${name === 'overlord' ? 'overlord' : 'coordinator'} conf/druid/cluster/master`,
+            command: 'bin/run-druid coordinator-overlord conf/druid/cluster/master',
             path: places[index]!,
             isBrief: true,
           },
@@ -143,10 +152,7 @@ async function report(look: Look, root: string): Promise<Report | null> {
 export const druid: Lens = {
   system: 'druid',
   name: 'Druid',
-  rootAt: (path, names) =>
-    names.includes('internal-discovery') && (names.includes('coordinator') || names.includes('overlord'))
-      ? path
-      : null,
+  rootAt: (path, names) => (names.includes('internal-discovery') ? path : null),
   owns: [
     'announcements',
     'coordinator',

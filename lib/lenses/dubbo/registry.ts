@@ -2,6 +2,7 @@ import { joinPath } from '@/lib/protocol/path';
 import { say, type Cell, type Finding, type Look, type Report } from '../lens';
 import { groupBy } from '@/lib/base/group-by';
 import { createdAt } from '../values';
+import { applicationPaths } from './applications';
 import { ruleFindings } from './rules';
 import { counted, few, figure, short } from '../words';
 
@@ -23,16 +24,24 @@ interface Interface {
   readonly providers: readonly Entry[];
   readonly consumers: readonly Entry[];
   readonly overrides: readonly Entry[];
+  /** Of providers, by interface or by application. */
+  readonly addresses: readonly string[];
+  /** Also of lists that are too long to read. */
+  readonly providerCount: number;
+  readonly consumerCount: number;
+}
+
+function decoded(name: string): string {
+  try {
+    return decodeURIComponent(name);
+  } catch {
+    return name;
+  }
 }
 
 /** `dubbo%3A%2F%2F10.0.0.1%3A20880%2Fcom.shop.Stock%3Fversion%3D1` */
 function entryOf(parent: string, name: string): Entry | null {
-  let text: string;
-  try {
-    text = decodeURIComponent(name);
-  } catch {
-    return null;
-  }
+  const text = decoded(name);
   const match = /^([\w+.-]+):\/\/([^/?]*)[^?]*(?:\?(.*))?$/s.exec(text);
   if (match === null) return null;
   return {
@@ -43,31 +52,49 @@ function entryOf(parent: string, name: string): Entry | null {
   };
 }
 
-async function readInterface(look: Look, root: string, name: string): Promise<Interface | null> {
-  const path = joinPath(root, name);
+async function readInterface(look: Look, root: string, encoded: string): Promise<Interface | null> {
+  const path = joinPath(root, encoded);
+  const name = decoded(encoded);
   const own = (await look.children(path)) ?? [];
-  if (!own.some((category) => category === 'providers' || category === 'consumers')) return null;
-  const entriesIn = async (category: string) => {
+  const entriesIn = async (category: string): Promise<Entry[]> => {
     const parent = joinPath(path, category);
-    return ((await look.children(parent)) ?? []).flatMap((one) => entryOf(parent, one) ?? []);
+    const names = own.includes(category) ? await look.children(parent) : [];
+    return (names ?? []).flatMap((one) => entryOf(parent, one) ?? []);
   };
-  const [providers, consumers, overrides] = await Promise.all(
+  const countAt = async (paths: readonly string[]): Promise<number> =>
+    (await look.stats(paths)).reduce((sum, stat) => sum + (stat?.numChildren ?? 0), 0);
+  if (!own.some((category) => category === 'providers' || category === 'consumers')) return null;
+  const [providers = [], consumers = [], overrides = []] = await Promise.all(
     ['providers', 'consumers', 'configurators'].map(entriesIn),
   );
-  return { name, path, providers: providers!, consumers: consumers!, overrides: overrides! };
+  const direct = await countAt([joinPath(path, 'providers')]);
+  const applications = direct > 0 ? [] : await applicationPaths(look, root, name);
+  const instances = await Promise.all(applications.map((at) => look.children(at)));
+  return {
+    name,
+    path,
+    providers,
+    consumers,
+    overrides,
+    addresses: [...providers.map(({ address }) => address), ...instances.flatMap((names) => names ?? [])],
+    providerCount: direct + (await countAt(applications)),
+    consumerCount: await countAt([joinPath(path, 'consumers')]),
+  };
 }
+
+const isUnserved = ({ providerCount, consumerCount }: Interface): boolean =>
+  providerCount === 0 && consumerCount > 0;
 
 const isDisabled = ({ protocol, parameters }: Entry): boolean =>
   protocol === 'override' && (parameters.get('disabled') === 'true' || parameters.get('weight') === '0');
 
 function unserved(interfaces: readonly Interface[]): Finding[] {
-  const found = interfaces.filter(
-    ({ providers, consumers }) => providers.length === 0 && consumers.length > 0,
-  );
+  const found = interfaces.filter(isUnserved);
   const [first] = found;
   if (first === undefined) return [];
   const names = few(found.map(({ name }) => name));
-  const consumers = new Set(found.flatMap((one) => one.consumers.map(({ address }) => address))).size;
+  const addresses = new Set(found.flatMap((one) => one.consumers.map(({ address }) => address)));
+  const consumers = Math.max(addresses.size, first.consumerCount);
   return [
     {
       kind: 'unserved',
@@ -148,8 +175,7 @@ function interfaceTable(interfaces: readonly Interface[]): Report['tables'][numb
     [...new Set(providers.map(({ parameters }) => parameters.get('version') ?? ''))].filter(
       (text) => text !== '',
     );
-  const rank = ({ providers, consumers }: Interface) =>
-    providers.length === 0 && consumers.length > 0 ? 0 : 1;
+  const rank = (one: Interface): number => (isUnserved(one) ? 0 : 1);
   return {
     name: 'interfaces',
     label: say('Interfaces', '接口'),
@@ -166,8 +192,8 @@ function interfaceTable(interfaces: readonly Interface[]): Report['tables'][numb
       .slice(0, 200)
       .map((one): Cell[] => [
         { text: one.name, path: one.path },
-        { text: String(one.providers.length), tone: rank(one) === 0 ? 'danger' : undefined },
-        { text: String(one.consumers.length) },
+        { text: figure(one.providerCount), tone: rank(one) === 0 ? 'danger' : undefined },
+        { text: figure(one.consumerCount) },
         { text: versions(one).join(', ') },
         { text: String(one.overrides.length) },
       ]),
@@ -184,7 +210,7 @@ export async function registryReport(look: Look, root: string): Promise<Report |
   const interfaces = read.filter((one) => one !== null);
   const isDubbo = interfaces.some(({ providers, consumers }) => providers.length + consumers.length > 0);
   if (!isDubbo) return null;
-  const providers = new Set(interfaces.flatMap((one) => one.providers.map(({ address }) => address)));
+  const providers = new Set(interfaces.flatMap((one) => one.addresses));
   return {
     title: root,
     facts: [
@@ -193,9 +219,7 @@ export async function registryReport(look: Look, root: string): Promise<Report |
       {
         name: 'unserved',
         label: say('Without a provider', '没有提供者'),
-        value: figure(
-          interfaces.filter((one) => one.providers.length === 0 && one.consumers.length > 0).length,
-        ),
+        value: figure(interfaces.filter(isUnserved).length),
       },
     ],
     findings: [
@@ -205,6 +229,11 @@ export async function registryReport(look: Look, root: string): Promise<Report |
       ...twice(interfaces),
     ],
     tables: [interfaceTable(interfaces)],
+    names: new Map(
+      interfaces
+        .flatMap((one) => [...one.providers, ...one.consumers])
+        .map(({ path, address }) => [path, address]),
+    ),
     warnings: [
       {
         at: `${root}/*/providers/*`,

@@ -11,7 +11,7 @@ const rulesMax = 500;
 /** `enabled: false` at the top ends a whole rule. */
 const isInForce = (text: string): boolean => !/^enabled:\s*false\b/m.test(text);
 const switchesOff = (text: string): boolean =>
-  /^[\s-]+(?:disabled:\s*['"]?true|weight:\s*['"]?0)['"]?\s*$/m.test(text);
+  /^[ \t-]+(?:disabled:\s*['"]?true|weight:\s*['"]?0)['"]?\s*$/m.test(text);
 
 export async function ruleFindings(look: Look, root: string): Promise<Finding[]> {
   const parent = joinPath(root, 'config');

@@ -1,11 +1,15 @@
 import { joinPath } from '@/lib/protocol/path';
 import { say, type Cell, type Finding, type Lens, type Look, type Report } from '../lens';
-import { changedAt, createdAt } from '../values';
+import { changedAt } from '../values';
 import { counted, figure, short } from '../words';
 
 /** One cluster of Flink, by ZooKeeperUtils.java and ZooKeeperLeaderElectionHaServices.java. */
 
 const leftMs = 86_400_000;
+/** Of Flink 2 and Flink 1. */
+const planFolders = ['execution-plans', 'jobgraphs'];
+const hasPlans = (names: readonly string[]): boolean => planFolders.some((name) => names.includes(name));
+const jobId = /^[0-9a-f]{32}$/;
 
 /** The address stands in a Java object stream. */
 const addressIn = (text: string | null): string =>
@@ -36,10 +40,10 @@ function findingsOf(
   root: string,
   participants: number,
   jobs: number,
-  changed: number,
+  changed: number | null,
 ): Finding[] {
   if (participants > 0 || jobs === 0) return [];
-  const isLeft = look.now - changed > leftMs;
+  const isLeft = changed !== null && look.now - changed > leftMs;
   return [
     {
       kind: 'leader',
@@ -59,7 +63,7 @@ function findingsOf(
             '如果它已使用其他 high-availability.cluster-id 重新部署，请删除此子树及 high-availability.storageDir 中的文件。',
           )
         : say('Start one. It goes on from the last checkpoints:', '请启动一个。它会从最近的检查点继续：'),
-      since: null,
+      since: changed,
       command: isLeft ? null : 'bin/jobmanager.sh start',
       path: root,
       isBrief: true,
@@ -68,18 +72,32 @@ function findingsOf(
 }
 
 async function report(look: Look, root: string): Promise<Report | null> {
-  const [leader = null, latch = null, graphs = null, jobs = null] = await look.stats(
-    ['leader', 'leader/latch', 'jobgraphs', 'jobs'].map((name) => joinPath(root, name)),
-  );
+  const names = (await look.children(root)) ?? [];
+  // An upgrade leaves both folders.
+  const folders = planFolders.filter((name) => names.includes(name)).map((name) => joinPath(root, name));
+  const kept = await look.stats(folders);
+  const plans =
+    folders.find((_, index) => (kept[index]?.numChildren ?? 0) > 0) ?? folders[0] ?? joinPath(root, 'jobs');
+  const [latch = null, graphs = null, jobs = null] = await look.stats([
+    joinPath(root, 'leader/latch'),
+    plans,
+    joinPath(root, 'jobs'),
+  ]);
   const components = await readComponents(look, root);
-  if (leader === null || (latch === null && components.length === 0)) return null;
+  const ids = (await look.children(joinPath(root, 'jobs'))) ?? [];
+  // Members remove the latch, a container, after the last JobManager.
+  if (latch === null && components.length === 0 && !(hasPlans(names) && ids.some((id) => jobId.test(id))))
+    return null;
   const participants = latch?.numChildren ?? components.length;
   const waiting = graphs?.numChildren ?? 0;
-  const ids = (await look.children(joinPath(root, 'jobs'))) ?? [];
   const checkpoints = await look.stats(
     ids.slice(0, 100).map((id) => joinPath(root, `jobs/${id}/checkpoints`)),
   );
-  const changed = Math.max(...components.map(({ since }) => since), createdAt(leader));
+  // Only checkpoints show when a cluster ran last: all else is as old as its start.
+  const stopped = ids.filter((_, index) => participants === 0 && (checkpoints[index]?.numChildren ?? 0) > 0);
+  const counters = await look.stats(stopped.map((id) => joinPath(root, `jobs/${id}/checkpoint_id_counter`)));
+  const times = counters.flatMap((stat) => (stat === null ? [] : [changedAt(stat)]));
+  const changed = times.length === 0 ? null : Math.max(...times);
   return {
     title: root,
     facts: [
@@ -93,7 +111,7 @@ async function report(look: Look, root: string): Promise<Report | null> {
         name: 'jobs',
         label: say('Jobs', '作业'),
         value: figure(Math.max(waiting, jobs?.numChildren ?? 0)),
-        path: joinPath(root, 'jobgraphs'),
+        path: plans,
       },
     ],
     findings: findingsOf(look, root, participants, waiting, changed),
@@ -140,10 +158,11 @@ export const flink: Lens = {
   system: 'flink',
   name: 'Flink',
   rootAt: (path, names) =>
-    path !== '/' && names.includes('leader') && (names.includes('jobgraphs') || names.includes('jobs'))
+    path !== '/' &&
+    [names.includes('leader'), names.includes('jobs'), hasPlans(names)].filter(Boolean).length >= 2
       ? path
       : null,
-  owns: 'all',
+  owns: ['leader', 'jobs', ...planFolders],
   readsMax: 2_000,
   report,
 };

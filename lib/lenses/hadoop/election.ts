@@ -1,5 +1,6 @@
-import { joinPath, nodeName } from '@/lib/protocol/path';
+import { joinPath, nodeName, parentPath } from '@/lib/protocol/path';
 import { say, type Finding, type Look, type Report } from '../lens';
+import { shell } from '../shell';
 import { createdAt, fieldsIn, numberOf, textOf, type Fields } from '../values';
 import { short } from '../words';
 
@@ -7,6 +8,8 @@ import { short } from '../words';
  * Who is active in HDFS and YARN, by ActiveStandbyElector.java. The lock is gone when the active one stops, and the breadcrumb says who has to be
  * fenced before another may begin.
  */
+
+export const usualParents = ['hadoop-ha', 'yarn-leader-election'];
 
 interface Active {
   readonly id: string;
@@ -47,7 +50,7 @@ function warningsOf(root: string, name: string, isYarn: boolean): Report['warnin
   ];
 }
 
-export async function electionReport(look: Look, root: string): Promise<Report | null> {
+export async function electionReport(look: Look, root: string, wasSeen: boolean): Promise<Report | null> {
   const [lockPath, crumbPath] = [
     joinPath(root, 'ActiveStandbyElectorLock'),
     joinPath(root, 'ActiveBreadCrumb'),
@@ -55,8 +58,12 @@ export async function electionReport(look: Look, root: string): Promise<Report |
   const [lock = null, crumb = null] = await look.znodes([lockPath, crumbPath]);
   const [held, left] = [await fieldsIn(look, lock), await fieldsIn(look, crumb)];
   const [active, last] = [activeIn(held), activeIn(left)];
-  if (active === null && last === null) return null;
-  const isYarn = textOf(held['rmId'] ?? left['rmId']) !== null;
+  const parent = nodeName(parentPath(root));
+  const isEmpty = (await look.children(root))?.length === 0;
+  if (active === null && last === null && !wasSeen && !(isEmpty && usualParents.includes(parent)))
+    return null;
+  const isYarn =
+    (active ?? last) === null ? parent.includes('yarn') : textOf(held['rmId'] ?? left['rmId']) !== null;
   const name = short(nodeName(root));
   const service = isYarn ? 'ResourceManager' : 'NameNode';
   const ask = isYarn ? 'yarn rmadmin' : 'hdfs haadmin';
@@ -66,8 +73,8 @@ export async function electionReport(look: Look, root: string): Promise<Report |
       kind: 'active',
       tone: 'danger',
       is: say(
-        `${name} has no active ${service}. The last one was ${short(last?.id ?? '')}`,
-        `${name} 没有活跃的 ${service}。最后一个是 ${short(last?.id ?? '')}`,
+        `${name} has no active ${service}${last === null ? '' : `. The last one was ${short(last.id)}`}`,
+        `${name} 没有活跃的 ${service}${last === null ? '' : `。最后一个是 ${short(last.id)}`}`,
       ),
       next: isYarn
         ? say(
@@ -86,7 +93,8 @@ export async function electionReport(look: Look, root: string): Promise<Report |
   // ResourceManagers fence each other in their store, and not by the breadcrumb.
   else if (!isYarn && active !== null && last !== null && active.id !== last.id)
     findings.push({
-      kind: 'fencing',
+      // A controller that fails to fence drops the lock and takes it again. Both states are one outage.
+      kind: 'active',
       tone: 'danger',
       is: say(
         `${name}: ${short(active.id)} has the lock, but ${short(last.id)} is not fenced yet`,
@@ -97,7 +105,7 @@ export async function electionReport(look: Look, root: string): Promise<Report |
         `在隔离成功之前，没有 NameNode 会变为活跃。${short(active.id)} 的故障转移控制器（zkfc）日志说明失败原因。请检查 ${short(last.id)} 是否仍在运行：`,
       ),
       since: lock === null ? null : createdAt(lock.stat),
-      command: `${ask} -getServiceState ${last.id}`,
+      command: shell`hdfs haadmin -getServiceState ${last.id}`,
       path: crumbPath,
       isBrief: true,
     });
@@ -109,20 +117,12 @@ export async function electionReport(look: Look, root: string): Promise<Report |
         name: 'active',
         label: say(`Active ${service}`, `活跃的 ${service}`),
         value:
-          lock === null
+          findings.length > 0
             ? say('none', '无')
             : `${short(active?.id ?? '')}${(active?.host ?? '') === '' ? '' : ` (${short(active!.host!)})`}`,
         path: lock === null ? root : lockPath,
+        since: lock === null || findings.length > 0 ? undefined : createdAt(lock.stat),
       },
-      ...(lock === null
-        ? []
-        : [
-            {
-              name: 'since',
-              label: say('Active since', '活跃自'),
-              value: new Date(createdAt(lock.stat)).toISOString(),
-            },
-          ]),
     ],
     findings,
     tables: [],

@@ -1,5 +1,5 @@
 import type { Lens } from '../lens';
-import { electionReport } from './election';
+import { electionReport, usualParents } from './election';
 import { storeReport } from './store';
 
 const isElection = (name: string): boolean =>
@@ -11,10 +11,12 @@ export const hadoop: Lens = {
   rootAt: (path, names) =>
     names.some(isElection) || (names.includes('RMAppRoot') && names.includes('RMVersionNode')) ? path : null,
   owns: 'all',
+  // An orderly stop removes both the lock and the breadcrumb.
+  emptyBelow: usualParents,
   readsMax: 2_000,
   secrets: ['ProxyCARoot/**', 'AMRMTokenSecretManagerRoot/**', 'RMDTSecretManagerRoot/**'],
-  async report(look, root) {
+  async report(look, root, wasSeen) {
     const names = (await look.children(root)) ?? [];
-    return names.some(isElection) ? electionReport(look, root) : storeReport(look, root);
+    return names.includes('RMAppRoot') ? storeReport(look, root) : electionReport(look, root, wasSeen);
   },
 };

@@ -5,7 +5,7 @@ import { changedAt, createdAt, fieldsIn, fieldsOf, numberOf, objectIn, textOf } 
 import { figure, short } from '../words';
 import { readReplication, replicationFindings, replicationTable } from './replication';
 
-/** HBase, by ZNodePaths.java. HBase 3 keeps less here, so that a missing znode is no sign of anything but where noted. */
+/** HBase, by ZNodePaths.java. Releases from 2.6 keep less here, so that a missing znode is no sign of anything but where noted. */
 
 interface Server {
   readonly text: string;
@@ -88,7 +88,8 @@ interface State {
   readonly root: string;
   readonly master: Server | null;
   readonly masterSince: number | null;
-  readonly servers: readonly string[];
+  /** Null where there are too many to list. */
+  readonly servers: readonly string[] | null;
   readonly isRunning: boolean;
   readonly meta: { readonly server: Server | null; readonly state: string; readonly since: number } | null;
 }
@@ -121,7 +122,7 @@ function stateFindings({ root, master, servers, isRunning, meta }: State): Findi
       path: root,
       ...common,
     });
-  if (servers.length === 0)
+  if (servers?.length === 0)
     findings.push({
       kind: 'servers',
       tone: 'danger',
@@ -131,14 +132,25 @@ function stateFindings({ root, master, servers, isRunning, meta }: State): Findi
       path: joinPath(root, 'rs'),
       ...common,
     });
-  if (meta !== null && meta.state !== '' && meta.state !== 'OPEN')
+  // Only a master moves the region, so it stays OPEN on a dead server.
+  const place = meta?.server?.text;
+  const isGone =
+    place !== undefined &&
+    meta?.state === 'OPEN' &&
+    servers?.some((name) => hostOf(name).toLowerCase() === place.toLowerCase()) === false;
+  if (meta !== null && (isGone || (meta.state !== '' && meta.state !== 'OPEN')))
     findings.push({
       kind: 'meta',
       tone: 'danger',
-      is: say(
-        `The region hbase:meta is in the state ${short(meta.state)}, so clients find no table`,
-        `region hbase:meta 的状态为 ${short(meta.state)}，客户端找不到任何表`,
-      ),
+      is: isGone
+        ? say(
+            `The region hbase:meta is on ${short(place)}, which is gone, so clients find no table`,
+            `region hbase:meta 所在的 ${short(place)} 已离开，客户端找不到任何表`,
+          )
+        : say(
+            `The region hbase:meta is in the state ${short(meta.state)}, so clients find no table`,
+            `region hbase:meta 的状态为 ${short(meta.state)}，客户端找不到任何表`,
+          ),
       next: say(
         'The master assigns it by itself. If it does not, assign it with HBCK2:',
         'master 会自动分配它。如果没有，请用 HBCK2 分配：',
@@ -146,7 +158,7 @@ function stateFindings({ root, master, servers, isRunning, meta }: State): Findi
       command: 'hbase hbck -j hbase-hbck2.jar assigns 1588230740',
       path: joinPath(root, 'meta-region-server'),
       ...common,
-      since: meta.since,
+      since: isGone ? null : meta.since,
     });
   return findings;
 }
@@ -206,7 +218,8 @@ async function report(look: Look, root: string): Promise<Report | null> {
   );
   const values = await Promise.all([id, masterNode, running, metaNode].map((znode) => objectIn(look, znode)));
   if (values.every((value) => value === null)) return null;
-  const servers = (await look.children(at('rs'))) ?? [];
+  const servers = await look.children(at('rs'));
+  const total = (await look.stats([at('rs')]))[0]?.numChildren ?? 0;
   const backups = (await look.children(at('backup-masters'))) ?? [];
   const meta = values[3] ?? null;
   const state: State = {
@@ -224,7 +237,7 @@ async function report(look: Look, root: string): Promise<Report | null> {
             since: changedAt(metaNode.stat),
           },
   };
-  const replication = await readReplication(look, root, new Set(servers));
+  const replication = await readReplication(look, root, servers && new Set(servers));
   return {
     title: root,
     facts: [
@@ -233,6 +246,7 @@ async function report(look: Look, root: string): Promise<Report | null> {
         label: say('Active master', '活跃的 master'),
         value: state.master?.text ?? say('none', '无'),
         path: at(masterNode === null ? 'backup-masters' : 'master'),
+        since: state.masterSince ?? undefined,
       },
       {
         name: 'backupMasters',
@@ -243,7 +257,7 @@ async function report(look: Look, root: string): Promise<Report | null> {
       {
         name: 'servers',
         label: say('Region servers', 'Region server'),
-        value: figure(servers.length),
+        value: figure(total),
         path: at('rs'),
       },
       { name: 'meta', label: say('hbase:meta', 'hbase:meta'), value: state.meta?.server?.text ?? '' },
@@ -263,8 +277,8 @@ async function report(look: Look, root: string): Promise<Report | null> {
         name: 'servers',
         label: say('Region servers', 'Region server'),
         columns: [say('Server', '服务器'), say('Started', '启动时间')],
-        total: servers.length,
-        rows: servers.slice(0, 200).map((name): Cell[] => [
+        total,
+        rows: (servers ?? []).slice(0, 200).map((name): Cell[] => [
           { text: hostOf(name), path: joinPath(at('rs'), name) },
           { text: '', at: numberOf(name.split(',')[2]) ?? undefined },
         ]),

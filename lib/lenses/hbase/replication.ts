@@ -50,7 +50,7 @@ async function readPeers(look: Look, root: string): Promise<Peer[]> {
   );
 }
 
-async function readQueues(look: Look, root: string, living: ReadonlySet<string>): Promise<Queue[]> {
+async function readQueues(look: Look, root: string, living: ReadonlySet<string> | null): Promise<Queue[]> {
   const parent = joinPath(root, 'replication/rs');
   const servers = ((await look.children(parent)) ?? []).slice(0, serversMax);
   const lists = await Promise.all(servers.map((server) => look.children(joinPath(parent, server))));
@@ -61,7 +61,7 @@ async function readQueues(look: Look, root: string, living: ReadonlySet<string>)
     server,
     peer: name.split('-')[0]!,
     logs: stats[index]?.numChildren ?? 0,
-    isOfLiving: living.has(server),
+    isOfLiving: living?.has(server) ?? true,
   }));
 }
 
@@ -69,7 +69,7 @@ async function readQueues(look: Look, root: string, living: ReadonlySet<string>)
 export const readReplication = (
   look: Look,
   root: string,
-  living: ReadonlySet<string>,
+  living: ReadonlySet<string> | null,
 ): Promise<Replication> =>
   ifAllowed(
     async () => ({ peers: await readPeers(look, root), queues: await readQueues(look, root, living) }),
@@ -102,7 +102,8 @@ export function replicationFindings({ peers, queues }: Replication): Finding[] {
     });
   }
   for (const peer of peers) {
-    const logs = queues.reduce((sum, queue) => sum + (queue.peer === peer.id ? queue.logs : 0), 0);
+    const own = queues.filter((queue) => queue.peer === peer.id);
+    const logs = own.reduce((sum, queue) => sum + queue.logs, 0);
     if (!peer.isEnabled)
       findings.push({
         kind: `peer ${peer.id}`,
@@ -116,10 +117,11 @@ export function replicationFindings({ peers, queues }: Replication): Finding[] {
           '日志在发送之前会留在 HDFS 中并占用空间。请在 HBase shell 中启用或移除该 peer：',
         ),
         since: peer.changedAt,
-        command: `enable_peer '${peer.id}'`,
+        command: `enable_peer '${peer.id.replace(/['\\]/g, '\\$&')}'`,
         path: peer.path,
       });
-    else if (logs > logsMax)
+    // Each queue always has the log that its server writes.
+    else if (logs - own.length > logsMax)
       findings.push({
         kind: `lag ${peer.id}`,
         tone: 'warn',

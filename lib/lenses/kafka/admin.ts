@@ -1,5 +1,6 @@
 import { joinPath } from '@/lib/protocol/path';
 import { say, type Finding, type Look } from '../lens';
+import { shell } from '../shell';
 import { createdAt, fieldsIn, numberOf } from '../values';
 import { few, short } from '../words';
 
@@ -13,6 +14,8 @@ export interface Controller {
   readonly since: number | null;
   /** The id of the KRaft controller that is in charge during or after the move; null while ZooKeeper decides. */
   readonly kraft: number | null;
+  /** KRaft has copied the metadata. */
+  readonly isCopied: boolean;
 }
 
 export async function readController(look: Look, root: string): Promise<Controller> {
@@ -22,16 +25,18 @@ export async function readController(look: Look, root: string): Promise<Controll
     at('controller_epoch'),
     at('migration'),
   ]);
-  const kraft = numberOf((await fieldsIn(look, migration))['kraft_controller_id']);
+  const move = await fieldsIn(look, migration);
+  const kraft = numberOf(move['kraft_controller_id']);
   return {
     id: numberOf((await fieldsIn(look, controller))['brokerid']),
     epoch: epoch === null ? null : numberOf(new TextDecoder().decode(epoch.data)),
     since: controller === null ? null : createdAt(controller.stat),
     kraft: kraft !== null && kraft >= 0 ? kraft : null,
+    isCopied: (numberOf(move['kraft_metadata_offset']) ?? -1) > 0,
   };
 }
 
-export function controllerFindings(root: string, { id, kraft }: Controller): Finding[] {
+export function controllerFindings(root: string, { since, kraft }: Controller): Finding[] {
   if (kraft !== null)
     return [
       {
@@ -50,7 +55,7 @@ export function controllerFindings(root: string, { id, kraft }: Controller): Fin
         path: joinPath(root, 'migration'),
       },
     ];
-  if (id !== null) return [];
+  if (since !== null) return [];
   return [
     {
       kind: 'controller',
@@ -116,7 +121,7 @@ export async function diskFindings(look: Look, root: string): Promise<Finding[]>
         '此磁盘上的副本已离线。请更换磁盘并重启 broker。此命令显示目录：',
       ),
       since: createdAt(znode.stat),
-      command: `kafka-log-dirs.sh --bootstrap-server HOST:PORT --describe --broker-list ${broker}`,
+      command: shell`kafka-log-dirs.sh --bootstrap-server HOST:PORT --describe --broker-list ${broker}`,
       path: znode.path,
     });
   }

@@ -1,5 +1,6 @@
 import { joinPath } from '@/lib/protocol/path';
 import { say, type Finding, type Look } from '../lens';
+import { shell } from '../shell';
 import { counted, few, figure, short } from '../words';
 import type { Broker, Partition, Topic } from './partitions';
 
@@ -61,8 +62,8 @@ function offline({ brokers, partitions, address, isMoving }: Cluster): Finding[]
               'Nobody can write or read there. Check the logs of the controller and of its brokers. This elects a leader:',
               '这些分区无法读写。请查看 controller 和 broker 的日志。此命令选举 leader：',
             ),
-      since: oldest(found),
-      command: `kafka-leader-election.sh --bootstrap-server ${address} --election-type ${wanted.length > 0 ? 'unclean' : 'preferred'} --topic ${worst.topic.name} --partition ${worst.id}`,
+      since: brokers.length === 0 ? null : oldest(found),
+      command: shell`kafka-leader-election.sh --bootstrap-server ${address} --election-type ${wanted.length > 0 ? 'unclean' : 'preferred'} --topic ${worst.topic.name} --partition ${worst.id}`,
       path: worst.path,
       isBrief: true,
     },
@@ -73,7 +74,7 @@ function behind({ partitions, address }: Cluster): Finding[] {
   const under = partitions.filter(isUnderReplicated);
   const atMinimum = under.filter((partition) => spareOf(partition) === 0);
   const below = under.filter((partition) => (spareOf(partition) ?? 0) < 0);
-  const list = (option: string) => `kafka-topics.sh --bootstrap-server ${address} --describe ${option}`;
+  const list = (option: string) => shell`kafka-topics.sh --bootstrap-server ${address} --describe ${option}`;
   const findings: Finding[] = [];
   if (below.length > 0)
     findings.push({
@@ -133,7 +134,9 @@ function behind({ partitions, address }: Cluster): Finding[] {
 export function missingBrokers({
   brokers,
   topics,
-}: Pick<Cluster, 'brokers' | 'topics'>): Map<number, number> {
+  isMoving,
+}: Pick<Cluster, 'brokers' | 'topics' | 'isMoving'>): Map<number, number> {
+  if (isMoving) return new Map();
   const alive = new Set(brokers.map(({ id }) => id));
   const missing = new Map<number, number>();
   for (const { partitions, isDeleted } of topics) {
@@ -177,7 +180,7 @@ async function missing(look: Look, cluster: Cluster): Promise<Finding[]> {
 function heldByOld(look: Look, { brokers }: Cluster): Finding[] {
   return brokers
     .filter(({ session }) => look.isConnected(session) === false)
-    .map(({ id, path, since }): Finding => ({
+    .map(({ id, path }): Finding => ({
       kind: `held ${id}`,
       tone: 'warn',
       is: say(
@@ -188,7 +191,7 @@ function heldByOld(look: Look, { brokers }: Cluster): Finding[] {
         'The broker stopped or lost its network. Until the session expires, a restarted broker cannot register. Sessions shows when that is.',
         '该 broker 已停止或失去网络。在会话过期前，重启的 broker 无法注册。“会话”页面显示过期时间。',
       ),
-      since,
+      since: null,
       command: null,
       path,
       isBrief: true,
@@ -215,7 +218,7 @@ function notPreferred({ brokers, partitions, address }: Cluster): Finding[] {
       ),
       next: say('This moves the leaders back:', '此命令将 leader 移回：'),
       since: oldest(moved),
-      command: `kafka-leader-election.sh --bootstrap-server ${address} --election-type preferred --all-topic-partitions`,
+      command: shell`kafka-leader-election.sh --bootstrap-server ${address} --election-type preferred --all-topic-partitions`,
       path: first(moved),
     },
   ];
@@ -234,7 +237,7 @@ function reassignments({ topics, address }: Cluster): Finding[] {
       is: say(`Partitions of ${names.en} are being reassigned`, `正在重新分配 ${names.zh} 的分区`),
       next: say('This shows what is left:', '此命令显示剩余部分：'),
       since: moving.reduce((least, { changedAt }) => Math.min(least, changedAt), Infinity),
-      command: `kafka-reassign-partitions.sh --bootstrap-server ${address} --list`,
+      command: shell`kafka-reassign-partitions.sh --bootstrap-server ${address} --list`,
       path: moving[0]!.path,
     },
   ];

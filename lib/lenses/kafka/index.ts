@@ -9,7 +9,8 @@ import {
   type Report,
   type Table,
 } from '../lens';
-import { figure, short } from '../words';
+import { shell } from '../shell';
+import { counted, figure, short } from '../words';
 import {
   controllerFindings,
   deletionFindings,
@@ -38,15 +39,18 @@ function tooManyTopics(root: string, total: number, address: string): Finding {
     ),
     next: say('Kafka lists partitions with a problem:', 'Kafka 可以列出有问题的分区：'),
     since: null,
-    command: `kafka-topics.sh --bootstrap-server ${address} --describe --unavailable-partitions`,
+    command: shell`kafka-topics.sh --bootstrap-server ${address} --describe --unavailable-partitions`,
     path: joinPath(root, 'brokers/topics'),
   };
 }
 
-function brokerTable({ brokers, topics, partitions, root }: Cluster, controller: Controller): Table {
+function brokerTable(
+  { brokers, topics, partitions, root, isMoving }: Cluster,
+  controller: Controller,
+): Table {
   const leads = new Map<number, number>();
   for (const { leader } of partitions) leads.set(leader, (leads.get(leader) ?? 0) + 1);
-  const missing = [...missingBrokers({ brokers, topics })];
+  const missing = [...missingBrokers({ brokers, topics, isMoving })];
   const alive = brokers.map(({ id, path, address, rack, since, session }): Cell[] => [
     { text: String(id), path },
     { text: address ?? '' },
@@ -107,6 +111,26 @@ function partitionTable(partitions: readonly Partition[]): Table {
   };
 }
 
+function migrationFacts({ root, brokers: { length } }: Cluster, { kraft, isCopied }: Controller): Fact[] {
+  if (kraft === null) return [];
+  const copied =
+    length === 0
+      ? say('metadata copied; no broker uses ZooKeeper', '元数据已复制；没有 broker 使用 ZooKeeper')
+      : say(
+          `metadata copied; ${counted(length, 'broker still uses', 'brokers still use')} ZooKeeper`,
+          `元数据已复制；仍有 ${length} 个 broker 使用 ZooKeeper`,
+        );
+  const value = isCopied ? copied : say('metadata not copied yet', '元数据尚未复制');
+  return [
+    {
+      name: 'migration',
+      label: say('Move to KRaft', '迁移到 KRaft'),
+      value,
+      path: joinPath(root, 'migration'),
+    },
+  ];
+}
+
 function factsOf(cluster: Cluster, controller: Controller, topics: number, partitions: number): Fact[] {
   const { root, brokers } = cluster;
   const missing = missingBrokers(cluster).size;
@@ -132,6 +156,7 @@ function factsOf(cluster: Cluster, controller: Controller, topics: number, parti
             ? say('none', '无')
             : String(controller.id),
       path: joinPath(root, 'controller'),
+      since: controller.since ?? undefined,
     },
     {
       name: 'controllerEpoch',
@@ -172,11 +197,14 @@ async function report(look: Look, root: string): Promise<Report | null> {
   const topics = await readTopics(look, root, names ?? [], new Set(deleted));
   const planned = topics.reduce((sum, { partitions }) => sum + partitions.size, 0);
   if (planned >= followedFrom) await look.follow(joinPath(root, 'brokers/topics'));
-  const { partitions, total } = await readPartitions(look, topics);
+  const { partitions: written, total } = await readPartitions(look, topics);
   const isMoving = controller.kraft !== null;
+  // Only a controller writes that a partition lost its leader, and the last broker takes the controller with it.
+  const isDown = !isMoving && ids.numChildren === 0;
+  const partitions = isDown ? written.map((partition) => ({ ...partition, leader: -1 })) : written;
   const cluster: Cluster = { root, brokers, topics, partitions, address, isMoving };
-  // Once the move to KRaft is finished, what is left here is old: no broker registers any more, and no state changes.
-  const isLeft = isMoving && controller.id === null;
+  // KRaft's `controller` is persistent, and nothing marks the end of the move. Without brokers, the states may be old.
+  const isLeft = isMoving && brokers.length === 0;
   const found = isLeft ? [] : await partitionFindings(look, cluster);
   const findings = [
     ...controllerFindings(root, controller),
@@ -188,7 +216,10 @@ async function report(look: Look, root: string): Promise<Report | null> {
   ];
   return {
     title: root,
-    facts: factsOf(cluster, controller, topicsStat.numChildren, total),
+    facts: [
+      ...migrationFacts(cluster, controller),
+      ...factsOf(cluster, controller, topicsStat.numChildren, total),
+    ],
     findings,
     tables: [brokerTable(cluster, controller), partitionTable(isLeft ? [] : partitions)],
     warnings: warningsOf(cluster, controller),
@@ -223,6 +254,7 @@ export const kafka: Lens = {
     'log_dir_event_notification',
     'migration',
   ],
+  countsLongLists: (path, root) => path === joinPath(root, 'brokers/topics'),
   readsMax: partitionsMax + 10_000,
   // ZkData.SensitiveRootPaths
   secrets: ['config/users/**', 'config/brokers/**', 'delegation_token/tokens/**'],

@@ -1,5 +1,6 @@
 import { joinPath, nodeName } from '@/lib/protocol/path';
 import { say, type Warning } from '../lens';
+import { shell } from '../shell';
 import { counted, figure } from '../words';
 import type { Controller } from './admin';
 import type { Cluster } from './findings';
@@ -36,7 +37,7 @@ function ofBrokers({ brokers, partitions }: Cluster): Warning[] {
 export function warningsOf(cluster: Cluster, { id, kraft }: Controller): Warning[] {
   const { root, address, topics } = cluster;
   const at = (path: string) => joinPath(root, path);
-  const tool = (name: string, rest: string) => `${name}.sh --bootstrap-server ${address} ${rest}`;
+  const tool = (name: string, rest: string) => shell`${name}.sh --bootstrap-server ${address} ` + rest;
   const topic = topics.length === 1 ? nodeName(topics[0]!.path) : 'TOPIC';
   return [
     ...(kraft === null ? [] : [ofMove(root, kraft)]),
@@ -57,7 +58,7 @@ export function warningsOf(cluster: Cluster, { id, kraft }: Controller): Warning
         'Kafka keeps replicas and leaders of its topics here. A deletion leaves the data on the brokers and breaks the topic. Delete a topic with:',
         'Kafka 在此保存 topic 的副本和 leader。删除会把数据留在 broker 上并损坏 topic。请用以下命令删除 topic：',
       ),
-      command: tool('kafka-topics', `--delete --topic ${topic}`),
+      command: tool('kafka-topics', shell`--delete --topic ${topic}`),
     },
     {
       at: at('config/**'),

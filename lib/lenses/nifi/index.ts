@@ -67,6 +67,21 @@ function findingsOf(
         ]
       : [],
   );
+  // Members remove empty elections, which are containers. NiFi can also elect elsewhere and keep only its state here.
+  if (lines.every((line) => line === null))
+    leaderless.push({
+      kind: 'elections',
+      tone: 'warn',
+      is: say('No node of NiFi takes part in an election here', '没有 NiFi 节点在此参与选举'),
+      next: say(
+        'Unless NiFi elects its leaders elsewhere, all nodes are down. Start NiFi on them:',
+        '除非 NiFi 在别处选举 leader，否则所有节点都已停止。请在各节点上启动 NiFi：',
+      ),
+      since: null,
+      command: 'bin/nifi.sh start',
+      path: root,
+      isBrief: true,
+    });
   const large = components.filter(({ data }) => data.length > stateBytesMax);
   return [
     ...leaderless,
@@ -88,7 +103,7 @@ function findingsOf(
   ];
 }
 
-async function report(look: Look, root: string): Promise<Report | null> {
+async function report(look: Look, root: string, wasSeen: boolean): Promise<Report | null> {
   const lines = await Promise.all(roles.map((role) => lineOf(look, root, role)));
   const parent = joinPath(root, 'components');
   const [count = null] = await look.stats([parent]);
@@ -101,7 +116,7 @@ async function report(look: Look, root: string): Promise<Report | null> {
       ),
     null,
   );
-  if (lines.every((line) => line === null)) {
+  if (!wasSeen && lines.every((line) => line === null)) {
     const [first] = components ?? [];
     if (first === undefined || first.data[0] !== 1 || (await look.text(first)) === null) return null;
   }
@@ -169,10 +184,11 @@ export const nifi: Lens = {
   system: 'nifi',
   name: 'NiFi',
   rootAt: (path, names) =>
-    path !== '/' && names.every((name) => name === 'leaders' || name === 'components') && names.length > 0
+    path !== '/' &&
+    names.filter((name) => name === 'leaders' || name === 'components').length >= (names.length > 1 ? 2 : 1)
       ? path
       : null,
-  owns: 'all',
+  owns: ['components'],
   readsMax: 2_000,
   report,
 };

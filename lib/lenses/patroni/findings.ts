@@ -1,5 +1,6 @@
 import { joinPath } from '@/lib/protocol/path';
 import { say, type Finding, type Look, type Warning } from '../lens';
+import { shell } from '../shell';
 import { changedAt, fieldsIn, isTrue, numberOf, textOf, type Fields } from '../values';
 import { bytes, few, short } from '../words';
 
@@ -53,7 +54,7 @@ export function leaderless({ root, scope, members }: Cluster): Finding {
           '如果有成员健康且数据足够新，Patroni 会自动选举。请查看 Patroni 的日志，或选择一个成员：',
         ),
     since: null,
-    command: isEmpty ? 'systemctl start patroni' : `patronictl failover ${scope}`,
+    command: isEmpty ? 'systemctl start patroni' : shell`patronictl failover ${scope}`,
     path: root,
     isBrief: true,
   };
@@ -83,7 +84,7 @@ export function memberFindings(cluster: Cluster, member: Member): Finding[] {
         'Read the log of PostgreSQL there. This starts it again:',
         '请查看那里的 PostgreSQL 日志。此命令重新启动它：',
       ),
-      command: `patronictl restart ${scope} ${member.name}`,
+      command: shell`patronictl restart ${scope} ${member.name}`,
       ...common,
     });
   if (member.pendingRestart)
@@ -95,14 +96,14 @@ export function memberFindings(cluster: Cluster, member: Member): Finding[] {
         `${scope}：${name} 需要重启才能使用新设置`,
       ),
       next: say('This restarts it:', '此命令重启它：'),
-      command: `patronictl restart ${scope} ${member.name}`,
+      command: shell`patronictl restart ${scope} ${member.name}`,
       ...common,
     });
   if (member.name === leader || leader === null) return findings;
   const timeline = members.find((one) => one.name === leader)?.timeline ?? null;
   const lagMax = numberOf(config['maximum_lag_on_failover']) ?? lagMaxUsual;
   const lag = behind(cluster, member);
-  const rebuild = `patronictl reinit ${scope} ${member.name}`;
+  const rebuild = shell`patronictl reinit ${scope} ${member.name}`;
   if (member.timeline !== null && timeline !== null && member.timeline < timeline)
     findings.push({
       kind: `timeline ${member.name}`,
@@ -176,7 +177,7 @@ export async function modeFindings(look: Look, cluster: Cluster): Promise<Findin
       ),
       next: say('When the maintenance is over, resume it:', '维护结束后，请恢复它：'),
       since: configChangedAt,
-      command: `patronictl resume ${scope}`,
+      command: shell`patronictl resume ${scope}`,
       path: joinPath(root, 'config'),
     });
   const isStrict = isTrue(config['synchronous_mode_strict']);
@@ -209,7 +210,7 @@ export async function modeFindings(look: Look, cluster: Cluster): Promise<Findin
       ),
       next: say('This cancels it:', '此命令取消它：'),
       since: failover === null ? null : changedAt(failover.stat),
-      command: `patronictl flush ${scope} switchover`,
+      command: shell`patronictl flush ${scope} switchover`,
       path: joinPath(root, 'failover'),
     });
   return findings;
@@ -240,7 +241,7 @@ export function warningsOf({ root, scope, leader }: Cluster): Warning[] {
         `The leader of ${scope} steps down or takes this lock again, and a failover can follow. To move the leader:`,
         `${scope} 的 leader 会降级或重新获取此锁，随后可能发生故障转移。要更换 leader：`,
       ),
-      command: `patronictl switchover ${scope}`,
+      command: shell`patronictl switchover ${scope}`,
     },
     {
       at: joinPath(root, 'config'),
@@ -249,7 +250,7 @@ export function warningsOf({ root, scope, leader }: Cluster): Warning[] {
         `These are the settings of ${scope}. Change them with:`,
         `这是 ${scope} 的设置。请用以下命令更改：`,
       ),
-      command: `patronictl edit-config ${scope}`,
+      command: shell`patronictl edit-config ${scope}`,
     },
     {
       at: `${root}/**`,
@@ -258,7 +259,7 @@ export function warningsOf({ root, scope, leader }: Cluster): Warning[] {
         `Patroni keeps the state of ${scope} here, and needs it to agree on a leader. To remove a cluster that is stopped for good:`,
         `Patroni 在此保存 ${scope} 的状态，并依靠它确定 leader。要移除永久停用的集群：`,
       ),
-      command: `patronictl remove ${scope}`,
+      command: shell`patronictl remove ${scope}`,
     },
   ];
 }

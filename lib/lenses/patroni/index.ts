@@ -119,6 +119,7 @@ async function report(look: Look, root: string): Promise<Report | null> {
         label: say('Leader', 'Leader'),
         value: cluster.leader ?? say('none', '无'),
         path: joinPath(root, 'leader'),
+        since: leaderNode === null ? undefined : createdAt(leaderNode.stat),
       },
       {
         name: 'members',
@@ -154,11 +155,12 @@ export const patroni: Lens = {
   name: 'Patroni',
   rootAt: (path, names) =>
     path !== '/' &&
-    names.every((name) => known.includes(name)) &&
+    (names.every((name) => known.includes(name)) ||
+      (names.includes('members') && names.includes('initialize'))) &&
     names.some((name) => ['config', 'members', 'initialize'].includes(name))
       ? path
       : null,
-  owns: 'all',
+  owns: known,
   readsMax: 2_000,
   report,
 };

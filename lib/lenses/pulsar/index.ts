@@ -61,13 +61,16 @@ async function findingsOf(
 
 async function report(look: Look, root: string): Promise<Report | null> {
   const parent = joinPath(root, 'loadbalance/brokers');
-  const [balance = null] = await look.stats([joinPath(root, 'loadbalance')]);
-  if (balance === null) return null;
+  const signs = await look.stats(
+    ['loadbalance/brokers', 'admin/clusters'].map((name) => joinPath(root, name)),
+  );
+  if (signs.every((stat) => stat === null)) return null;
   const names = (await look.children(parent)) ?? [];
   const brokers = await look.znodes(names.map((name) => joinPath(parent, name)));
   const [leaderNode = null] = await look.znodes([joinPath(root, 'loadbalance/leader')]);
   const fields = await fieldsIn(look, leaderNode);
-  const leader = textOf(fields['brokerId']) ?? textOf(fields['serviceUrl']);
+  const leader =
+    leaderNode === null ? null : (textOf(fields['brokerId']) ?? textOf(fields['serviceUrl']) ?? '?');
   const namespaces = await readStorage(look, root);
   const rows = await Promise.all(
     brokers.map(async (znode, index): Promise<Cell[]> => {
@@ -143,7 +146,12 @@ async function report(look: Look, root: string): Promise<Report | null> {
 export const pulsar: Lens = {
   system: 'pulsar',
   name: 'Pulsar',
-  rootAt: (path, names) => (names.includes('managed-ledgers') && names.includes('loadbalance') ? path : null),
+  // `managed-ledgers` comes with the first topic, and members remove empty containers after the last broker.
+  rootAt: (path, names) =>
+    ['managed-ledgers', 'loadbalance', 'namespace', 'bookies'].filter((name) => names.includes(name))
+      .length >= 2
+      ? path
+      : null,
   owns: [
     'admin',
     'bookies',

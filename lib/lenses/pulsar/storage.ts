@@ -50,11 +50,15 @@ export function storageTable(namespaces: readonly Namespace[]): Report['tables']
   return {
     name: 'namespaces',
     label: say('Storage by namespace', '各命名空间的存储'),
-    columns: [say('Namespace', '命名空间'), say('Stored', '已存储'), say('Topics read', '已读取的 topic')],
+    columns: [
+      say('Namespace', '命名空间'),
+      say('Stored in closed ledgers', '已关闭 ledger 的存储量'),
+      say('Topics read', '已读取的 topic'),
+    ],
     total: namespaces.length,
     rows: namespaces.slice(0, 100).map(({ name, path, topics, read, bytes: sum }): Cell[] => [
       { text: name, path },
-      { text: bytes(sum) },
+      { text: read === 0 && topics > 0 ? say('not read', '未读取') : bytes(sum) },
       {
         text: say(`${figure(read).en} of ${figure(topics).en}`, `${figure(read).zh} / ${figure(topics).zh}`),
       },

@@ -1,6 +1,6 @@
 import { joinPath } from '@/lib/protocol/path';
 import type { Look } from '../lens';
-import { fieldsIn, fieldsOf, isTrue, numberOf, objectIn, textOf, type Fields } from '../values';
+import { fieldsIn, fieldsOf, isName, isTrue, numberOf, objectIn, textOf, type Fields } from '../values';
 
 /** Collections with their shards and replicas, by ZkStateReader.java, DocCollection.java and PerReplicaStates.java. */
 
@@ -95,7 +95,7 @@ async function collectionOf(
     : new Map<string, OwnState>();
   const shards = Object.entries(fieldsOf(fields['shards']) ?? {}).flatMap(([shard, value]): Shard[] => {
     const given = fieldsOf(value);
-    if (given === null || (textOf(given['state']) ?? 'active') !== 'active') return [];
+    if (given === null || !isName(shard) || (textOf(given['state']) ?? 'active') !== 'active') return [];
     const replicas = Object.entries(fieldsOf(given['replicas']) ?? {}).map(([id, one]) =>
       replicaOf(id, fieldsOf(one) ?? {}, own.get(id), live),
     );

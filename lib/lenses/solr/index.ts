@@ -1,6 +1,7 @@
 import { joinPath } from '@/lib/protocol/path';
 import { say, type Cell, type Finding, type Lens, type Look, type Report, type Warning } from '../lens';
-import { fieldsIn, textOf } from '../values';
+import { shell } from '../shell';
+import { fieldsIn, isName, textOf } from '../values';
 import { bytes, counted, few, figure, short } from '../words';
 import {
   hasLeader,
@@ -21,6 +22,8 @@ const toldMax = 5;
 /** `10.0.0.1:8983_solr` */
 const hostOf = (node: string): string => node.replace(/_[^_]*$/, '');
 
+const curl = (url: string): string => shell`curl ${url}`;
+
 function apiOf(collections: readonly Collection[]): string {
   const replicas = collections.flatMap(({ shards }) => shards.flatMap((shard) => shard.replicas));
   const url = replicas.find(({ isLive, url: at }) => isLive && at !== '')?.url;
@@ -31,11 +34,12 @@ async function leaderless(look: Look, root: string, shard: Shard, api: string): 
   if (shard.replicas.length === 0 || (await hasLeader(look, root, shard))) return null;
   const able = await mayLead(look, root, shard);
   const live = shard.replicas.filter(({ isLive }) => isLive);
-  const away = few([
-    ...new Set(shard.replicas.filter(({ isLive }) => !isLive).map(({ node }) => hostOf(node))),
-  ]);
+  const hosts = [...new Set(shard.replicas.filter(({ isLive }) => !isLive).map(({ node }) => hostOf(node)))];
+  const away = hosts.length > 0 ? few(hosts) : say('the node of the last leader', '最后的 leader 所在节点');
   const name = short(`${shard.collection}/${shard.name}`);
-  const force = `curl '${api}/admin/collections?action=FORCELEADER&collection=${encodeURIComponent(shard.collection)}&shard=${encodeURIComponent(shard.name)}'`;
+  const force = curl(
+    `${api}/admin/collections?action=FORCELEADER&collection=${encodeURIComponent(shard.collection)}&shard=${encodeURIComponent(shard.name)}`,
+  );
   const isStuck = live.length > 0 && able.length === 0;
   return {
     kind: `leader ${shard.collection}/${shard.name}`,
@@ -48,14 +52,14 @@ async function leaderless(look: Look, root: string, shard: Shard, api: string): 
       : say(`The shard ${name} has no leader`, `分片 ${name} 没有 leader`),
     next: isStuck
       ? say(
-          `Start Solr on ${away.en}. Only if that is impossible, make another replica the leader. Documents that it lacks are lost:`,
-          `请在 ${away.zh} 上启动 Solr。仅当无法做到时，才让其他副本成为 leader，其缺少的文档将会丢失：`,
+          `Start Solr on ${away.en} now. After leaderVoteWait (3 minutes by default), a replica with older data may take the lead, and documents that it lacks are lost. Only if none does and the node is gone for good, force it:`,
+          `请立即在 ${away.zh} 上启动 Solr。超过 leaderVoteWait（默认 3 分钟）后，数据较旧的副本可能成为 leader，其缺少的文档将会丢失。仅当没有副本接任且该节点永久丢失时，才强制选举：`,
         )
       : live.length === 0
         ? say(`Start Solr on ${away.en}.`, `请在 ${away.zh} 上启动 Solr。`)
         : say(
-            'Solr elects one within seconds. If it does not, read the logs of its nodes, and then try this:',
-            'Solr 会在数秒内选举。如果没有，请查看各节点的日志，然后尝试：',
+            'Solr elects one within leaderVoteWait (3 minutes by default). If it does not, read the logs of its nodes, and then try this:',
+            'Solr 会在 leaderVoteWait（默认 3 分钟）内选举。如果没有，请查看各节点的日志，然后尝试：',
           ),
     since: null,
     command: live.length === 0 ? 'bin/solr start -c' : force,
@@ -113,7 +117,7 @@ function replicaFindings(placed: readonly Placed[]): Finding[] {
       since: null,
       command: isRecovering
         ? null
-        : `curl '${url}/admin/cores?action=REQUESTRECOVERY&core=${encodeURIComponent(core)}'`,
+        : curl(`${url}/admin/cores?action=REQUESTRECOVERY&core=${encodeURIComponent(core)}`),
       path: shard.path,
       isBrief: true,
     };
@@ -166,7 +170,7 @@ async function collectionFindings(
   root: string,
   collections: readonly Collection[],
 ): Promise<Finding[]> {
-  const named = collections.filter(({ config }) => config !== null);
+  const named = collections.filter(({ config }) => config !== null && isName(config));
   const sets = await look.stats(named.map(({ config }) => joinPath(root, `configs/${config}`)));
   const orphans = named.filter((_, index) => (sets[index] ?? null) === null);
   return [
@@ -179,7 +183,7 @@ async function collectionFindings(
       ),
       next: say('Its cores cannot start again. Upload it:', '其 core 无法再次启动。请上传它：'),
       since: null,
-      command: `bin/solr zk upconfig -n ${config} -d FOLDER`,
+      command: shell`bin/solr zk upconfig -n ${config!} -d FOLDER`,
       path,
     })),
     ...collections
@@ -196,7 +200,9 @@ async function collectionFindings(
           '超过 jute.maxbuffer 后，Solr 无法更改该集合。请减少分片，或使用 per-replica states：',
         ),
         since: null,
-        command: `curl 'http://HOST:8983/solr/admin/collections?action=MODIFYCOLLECTION&collection=${encodeURIComponent(one.name)}&perReplicaState=true'`,
+        command: curl(
+          `http://HOST:8983/solr/admin/collections?action=MODIFYCOLLECTION&collection=${encodeURIComponent(one.name)}&perReplicaState=true`,
+        ),
         path: one.path,
       })),
   ];
@@ -250,13 +256,13 @@ function warningsOf(root: string, api: string): Warning[] {
         'Solr keeps its collections here. Delete one with:',
         'Solr 在此保存集合。请用以下命令删除集合：',
       ),
-      command: `curl '${api}/admin/collections?action=DELETE&name=COLLECTION'`,
+      command: curl(`${api}/admin/collections?action=DELETE&name=COLLECTION`),
     },
     {
       at: at('configs/**'),
       tone: 'warn',
       text: say('Collections use this config set after they are reloaded:', '集合重新加载后会使用此配置集：'),
-      command: `curl '${api}/admin/collections?action=RELOAD&name=COLLECTION'`,
+      command: curl(`${api}/admin/collections?action=RELOAD&name=COLLECTION`),
     },
     ...['overseer/**', 'overseer_elect/**', 'security.json', 'aliases.json', 'clusterprops.json'].map(
       (path): Warning => ({
@@ -275,9 +281,12 @@ async function report(look: Look, root: string): Promise<Report | null> {
     joinPath(root, 'overseer_elect'),
     joinPath(root, 'overseer_elect/leader'),
   ]);
-  if (nodes === null || (elect === null && !nodes.some((name) => name.includes('_')))) return null;
+  const [queue = null] = await look.stats([joinPath(root, 'overseer/queue')]);
+  const isBare = elect === null || (elect.stat.numChildren === 0 && queue === null);
+  if (nodes === null || (isBare && !nodes.some((name) => name.includes('_')))) return null;
   const collections = await readCollections(look, root, new Set(nodes));
   const api = apiOf(collections);
+  const [all = null] = await look.stats([joinPath(root, 'collections')]);
   const placed = collections.flatMap(({ shards }) =>
     shards.flatMap((shard) => shard.replicas.map((replica) => ({ shard, replica }))),
   );
@@ -306,7 +315,7 @@ async function report(look: Look, root: string): Promise<Report | null> {
       {
         name: 'collections',
         label: say('Collections', '集合'),
-        value: String(collections.length),
+        value: figure(all?.numChildren ?? 0),
         path: joinPath(root, 'collections'),
       },
       {
@@ -318,7 +327,8 @@ async function report(look: Look, root: string): Promise<Report | null> {
     findings: [
       ...[...without.values()].slice(0, toldMax),
       ...nodeFindings(root, placed),
-      ...replicaFindings(placed),
+      // A replica cannot recover before its shard has a leader.
+      ...replicaFindings(placed.filter(({ shard }) => !without.has(shard))),
       ...(await overseerFindings(look, root)),
       ...(await collectionFindings(look, root, collections)),
     ],

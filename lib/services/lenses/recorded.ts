@@ -1,6 +1,5 @@
 import 'server-only';
 import type { ClusterSettings } from '@/lib/config/settings';
-import type { RecorderStatus } from '@/server/recorder/settings';
 import { Turn } from '../meter/turn';
 import { clusterHistory } from '../recorder/history';
 import { clusterRecorder } from '../recorder/recorder';
@@ -12,23 +11,21 @@ import { belowChroot } from '../sessions/chroot';
 const changesMax = 50_000;
 
 export class RecordedChanges {
-  private status: RecorderStatus | null = null;
   /** The newest change when the last round began; null where something may be missing since. */
   private seen: number | null = null;
-  private isFollowing = false;
 
   constructor(private readonly cluster: ClusterSettings) {}
 
-  private get isLevel(): boolean {
-    return clusterRecorder(this.cluster).isLevel && this.status !== null;
+  private newestId(): number | null {
+    if (!clusterRecorder(this.cluster).isLevel) return null;
+    for (const [newest] of clusterHistory(this.cluster).find({})) if (newest !== undefined) return newest.id;
+    return 0;
   }
 
   /** Null where nobody knows all changes since the last call. */
   async since(): Promise<readonly string[] | null> {
-    if (!this.isFollowing) clusterRecorder(this.cluster).onStatus((status) => (this.status = status));
-    this.isFollowing = true;
     const before = this.seen;
-    this.seen = this.isLevel ? this.status!.newestId : null;
+    this.seen = this.newestId();
     if (before === null || this.seen === null) return null;
     return before === this.seen ? [] : this.between(before);
   }

@@ -8,6 +8,7 @@ import { lenses } from '@/lib/lenses/all';
 import { findRoots, type Root } from '@/lib/lenses/find-roots';
 import { Hidden, ifAllowed } from '@/lib/lenses/hidden';
 import type { Finding, Look, Report } from '@/lib/lenses/lens';
+import { readReport } from '@/lib/lenses/read-report';
 import { readValue } from '@/lib/values/read';
 import { clusterSession } from '../clusters/sessions';
 import { liveHub } from '../live/feeds';
@@ -98,7 +99,8 @@ export class ClusterLenses {
   async ready(ms: number): Promise<boolean> {
     this.start();
     const deadline = Date.now() + ms;
-    while (this.rounds === 0 && Date.now() < deadline && !this.isStopped)
+    // A system would look healthy while its findings wait for the second round.
+    while (this.rounds < (this.pending.size > 0 ? 2 : 1) && Date.now() < deadline && !this.isStopped)
       await new Promise((resolve) => setTimeout(resolve, 50));
     return this.rounds > 0;
   }
@@ -215,7 +217,12 @@ export class ClusterLenses {
   private async readOne(root: Root, now: number): Promise<SeenRoot | null> {
     const { lens, path } = root;
     try {
-      const report = await lens.report(this.lookFor(lens.readsMax, false), path, this.seen.has(keyOf(root)));
+      const report = await readReport(
+        lens,
+        this.lookFor(lens.readsMax, false),
+        path,
+        this.seen.has(keyOf(root)),
+      );
       if (report === null) {
         this.mistaken.set(keyOf(root), now);
         return null;

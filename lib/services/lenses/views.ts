@@ -82,8 +82,9 @@ export async function listLenses(cluster: ClusterSettings, locale: Locale): Prom
   const known = seenRoots(cluster, reach).map((root) => ({
     system: root.lens.system,
     root: root.path,
-    facts: (root.report?.facts ?? []).map(({ name, label, value }) => ({
+    facts: (root.report?.facts ?? []).map(({ name, label, value, since }) => ({
       name,
+      since,
       label: wordIn(locale, label),
       value: wordIn(locale, value),
     })),
@@ -122,6 +123,7 @@ export async function lensReportOf(
       label: wordIn(locale, fact.label),
       value: wordIn(locale, fact.value),
       path: fact.path ?? null,
+      since: fact.since,
     })),
     findings: findingsOf(seen, locale),
     tables: (report?.tables ?? []).map(({ name, label, columns, rows, total }) => ({

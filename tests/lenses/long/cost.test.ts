@@ -1,58 +1,51 @@
-import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { ZooKeeperClient } from '@/lib/client/client';
+import { setTimeout } from 'node:timers/promises';
+import { expect, onTestFinished, test } from 'vitest';
 import { clusterLenses } from '@/lib/services/lenses/rounds';
-import { cluster, startServices, type ServicesHost } from '../../support/console-host';
 import { connectTo } from '../../support/connect';
-import { startInProcess, type InProcessServer } from '../../support/in-process';
-import { below, type Tree } from '../../support/lens-tree';
-import { replicaOf, tableOf } from '../../support/lens-trees/clickhouse';
-import { kafkaOf, topicOf } from '../../support/lens-trees/kafka';
+import { cluster, startServices } from '../../support/console-host';
+import { below } from '../../support/lens-tree';
+import { startMember } from '../../support/member';
 import { plant } from '../../support/plant';
-import { removeDir, tempDir } from '../../support/temp';
+import { largeTrees } from './large-trees';
 
-/** What lenses ask of a large tree: in the first round, and in a minute after it. Each system is a cluster of its own, by its chroot. */
+// What each lens asks of a large tree: in its first round, and in the minutes after it. Each system is a cluster of its own, by its chroot.
 
-const minuteMs = 60_000;
-let dir: string;
-let server: InProcessServer;
-let host: ServicesHost;
-let client: ZooKeeperClient;
+const minutes = 5;
+const perMinuteMax = 6_000;
 
-const partitions = Array.from({ length: 500 }, (_, id) => [(id % 3) + 1, ((id + 1) % 3) + 1]);
-const topics = Array.from({ length: 100 }, (_, index) => topicOf(`topic-${index}`, { partitions }));
-const tables = Array.from({ length: 400 }, (_, index): Tree => {
-  const root = `/clickhouse/tables/01/t${index}`;
-  return tableOf(root, [replicaOf(root, 'r1'), replicaOf(root, 'r2')]);
-});
-
-const clusters = ['kafka', 'clickhouse'] as const;
-
-beforeAll(async () => {
-  dir = await tempDir('lens-cost');
-  server = await startInProcess(dir);
-  client = connectTo(server.port);
-  await plant(client, below('/kafka', kafkaOf([1, 2, 3], topics)));
-  for (const table of tables) await plant(client, below('/clickhouse', table));
-  host = startServices(clusters.map((id) => cluster(id, [server.port], { chroot: `/${id}` })));
-});
-afterAll(async () => {
-  await host?.stop();
-  await client?.close();
-  await server?.close();
-  if (dir !== undefined) await removeDir(dir);
-});
-
-test.each(clusters)('%s is read within 30 s, and then needs little', async (id) => {
-  const lenses = clusterLenses(cluster(id, [server.port], { chroot: `/${id}` }));
-  const began = Date.now();
-  await lenses.ready(90_000);
-  const seconds = (Date.now() - began) / 1_000;
-  const first = lenses.requests;
-  expect(lenses.list().filter(({ fault }) => fault !== null)).toEqual([]);
-  await new Promise((resolve) => setTimeout(resolve, minuteMs));
-  const later = lenses.requests - first;
-  console.log(
-    `${id}: ${first} requests in the first ${seconds.toFixed(1)} s, ${later} in the minute after it`,
-  );
-  expect(later).toBeLessThan(first);
+test('every lens stays within 100 reads a second', { timeout: 900_000 }, async () => {
+  const member = await startMember('zoodeck');
+  const client = connectTo(member.port, { sessionTimeoutMs: 40_000 });
+  const clusters = Object.keys(largeTrees).map((id) => cluster(id, [member.port], { chroot: `/${id}` }));
+  const host = startServices(clusters);
+  onTestFinished(async () => {
+    await host.stop();
+    await client.close();
+    await member.stop();
+  });
+  for (const [system, tree] of Object.entries(largeTrees)) await plant(client, below(`/${system}`, tree()));
+  const measured = [];
+  for (const one of clusters) {
+    const lenses = clusterLenses(one);
+    const began = Date.now();
+    await lenses.ready(90_000);
+    const row = {
+      system: one.id,
+      roots: lenses.list().length,
+      first: lenses.requests,
+      ms: Date.now() - began,
+    };
+    expect(lenses.list().map(({ lens }) => lens.system)).toContain(one.id);
+    expect(lenses.list().flatMap(({ fault }) => fault ?? [])).toEqual([]);
+    measured.push(
+      setTimeout(minutes * 60_000).then(() => ({
+        ...row,
+        perMinute: Math.round((lenses.requests - row.first) / minutes),
+      })),
+    );
+  }
+  const rows = await Promise.all(measured);
+  console.table(rows);
+  // The pause that pays for the last round may end after the measurement.
+  expect(rows.filter(({ first, perMinute }) => perMinute > perMinuteMax + first / minutes)).toEqual([]);
 });

@@ -142,7 +142,8 @@ describe('Hadoop', () => {
 
 describe('HBase', () => {
   // ZNodePaths.java; messages of HBase.proto, ZooKeeper.proto and Replication.proto.
-  const server = (name: string) => proto({ 1: name, 2: 16_000, 3: 1_768_470_000_000 });
+  const server = (name: string) =>
+    proto({ 1: name, 2: name.startsWith('rs') ? 16_020 : 16_000, 3: 1_768_470_000_000 });
   const regions = ['rs1.example,16020,1768470000000', 'rs2.example,16020,1768470000000'];
   const tree = (more: Tree = {}): Tree => ({
     '/hbase/hbaseid': hbaseValue({ 1: '8c2a' }),
@@ -161,7 +162,7 @@ describe('HBase', () => {
       master: 'm1.example:16000',
       backupMasters: '1',
       servers: '2',
-      meta: 'rs1.example:16000',
+      meta: 'rs1.example:16020',
     });
   });
 
@@ -196,6 +197,20 @@ describe('HBase', () => {
     expect(sentences(seen)).toEqual([
       'Nobody took over the replication queue of rs9.example, which is gone. 2 logs wait',
       'Replication to the peer dr is disabled, and 9 logs wait',
+    ]);
+  });
+
+  test('the logs that many servers write at present are no lag', async () => {
+    const names = Array.from({ length: 80 }, (_, index) => `n${index},16020,1`);
+    const withLogs = (more: number): Tree =>
+      tree({
+        '/hbase/replication/peers/dr/peer-state': hbaseValue({ 1: 0 }),
+        ...Object.fromEntries(names.map((name) => [`/hbase/rs/${name}`, { owner: 3n }])),
+        ...Object.fromEntries(names.map((name) => [`/hbase/replication/rs/${name}/dr`, { more }])),
+      });
+    expect(sentences(await onlySeen(withLogs(1)))).toEqual([]);
+    expect(sentences(await onlySeen(withLogs(3)))).toEqual([
+      'Replication to the peer dr is late: 240 logs wait',
     ]);
   });
 

@@ -142,7 +142,7 @@ test('more topics than are listed are said to be unchecked', async () => {
   ]);
 });
 
-test('damaged values are left out', async () => {
+test('damaged values are left out and named', async () => {
   const bad = {
     '/brokers/topics/cut': '{"version":3,"partitions":{"0":[1',
     '/brokers/topics/odd': { data: { partitions: [1, { a: null }], adding_replicas: 'x' } },
@@ -152,7 +152,7 @@ test('damaged values are left out', async () => {
     '/controller_epoch': 'three',
   };
   const seen = await onlySeen(kafkaOf([1, 2, 3], [orders()], bad));
-  expect(seen.findings).toEqual([]);
+  expect(seen.findings).toMatchObject([{ kind: 'damaged', tone: 'note', path: '/brokers/ids/9' }]);
 });
 
 test('the sensitive settings of brokers may be hidden', async () => {

@@ -242,6 +242,16 @@ describe('NiFi, Druid and Flink', () => {
     };
     expect((await onlySeen({ ...tree, ...running })).findings).toEqual([]);
     expect(sentences(await onlySeen(tree))).toEqual(['No JobManager runs, and 1 job waits']);
+    const checkpointAt = (at: number): Tree => ({
+      ...tree,
+      '/flink/default/leader': { at: minutesAgo(9_000) },
+      '/flink/default/jobs/1/checkpoints/7': null,
+      '/flink/default/jobs/1/checkpoint_id_counter': { at },
+    });
+    expect((await onlySeen(checkpointAt(minutesAgo(2)))).findings).toMatchObject([
+      { tone: 'danger', since: minutesAgo(2) },
+    ]);
+    expect((await onlySeen(checkpointAt(minutesAgo(3_000)))).findings).toMatchObject([{ tone: 'note' }]);
   });
 });
 

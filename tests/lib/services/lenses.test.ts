@@ -12,7 +12,6 @@ import { plant } from '../../support/plant';
 import { asUser, loginWith } from '../../support/people';
 import { askRoute, routes } from '../../support/routes';
 import { removeDir, tempDir } from '../../support/temp';
-import { until } from '../../support/wait';
 
 /** Lenses on a real server: the roots are found, read and shown to those who may read all of them. */
 
@@ -71,11 +70,8 @@ afterAll(async () => {
 });
 
 test('lists all systems with findings, times and commands', async () => {
-  // What is ordinary for a moment is reported by the second round.
-  const lenses = await until('findings of the second round', async () => {
-    const found = await lensesFor('operator');
-    return found.length === 3 && found.every(({ findings }) => findings.length > 0) ? found : undefined;
-  });
+  // The first answer waits for the second round, which confirms what is ordinary for a moment.
+  const lenses = await lensesFor('operator');
   expect(lenses.map(({ system, root }) => [system, root])).toEqual([
     ['kafka', '/'],
     ['clickhouse', closed],

@@ -1,0 +1,1 @@
+export function classPathOf(release: string): Promise<string>;

@@ -1,0 +1,71 @@
+import { execFile } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { existsSync } from 'node:fs';
+import { mkdir, readFile, writeFile } from 'node:fs/promises';
+import os from 'node:os';
+import path from 'node:path';
+import { promisify } from 'node:util';
+
+// The releases that `npm run lenses` runs. Maven fetches each with its libraries, once.
+// A library behind a release is one that Maven would leave out or take too old.
+
+const logger = 'org.slf4j:slf4j-simple:1.7.36';
+export const releases = {
+  kafka: ['org.apache.kafka:kafka_2.13:3.9.1', 'org.apache.kafka:kafka-tools:3.9.1'],
+  curator: ['org.apache.curator:curator-x-discovery:5.9.0'],
+  dubbo: ['org.apache.dubbo:dubbo:3.3.6', 'org.apache.curator:curator-x-discovery:5.9.0'],
+  spring: [
+    'org.springframework.cloud:spring-cloud-starter-zookeeper-discovery:4.3.0',
+    'org.slf4j:slf4j-api:2.0.17',
+    'com.fasterxml.jackson.core:jackson-databind:2.19.0',
+  ],
+  solr: ['org.apache.solr:solr-test-framework:9.10.1'],
+  bookkeeper: ['org.apache.bookkeeper:bookkeeper-server:4.17.2'],
+  hadoop: ['org.apache.hadoop:hadoop-minicluster:3.4.1', 'com.fasterxml.jackson.core:jackson-core:2.12.7'],
+  'hbase-2.5': ['org.apache.hbase:hbase-server:2.5.11-hadoop3'],
+  hbase: ['org.apache.hbase:hbase-server:2.6.4-hadoop3'],
+  flink: ['org.apache.flink:flink-clients:1.20.4', logger],
+  flink2: ['org.apache.flink:flink-clients:2.2.0', logger],
+  pulsar: ['org.apache.pulsar:pulsar-broker:3.0.7', 'com.fasterxml.jackson.core:jackson-core:2.16.2'],
+  nifi: ['org.apache.nifi:nifi-framework-core:1.28.1', 'org.apache.nifi:nifi-nar-utils:1.28.1', logger],
+};
+
+/** Some libraries name other repositories than Maven Central. An empty folder takes their place. */
+const onlyCentral = (folder) =>
+  `<settings><mirrors><mirror><id>none</id><mirrorOf>*,!central</mirrorOf><url>file://${folder}</url></mirror></mirrors></settings>`;
+
+/** Pulsar runs on ZooKeeper without gRPC, whose ranges of versions Maven cannot resolve. */
+const withoutGrpc =
+  '<exclusions><exclusion><groupId>io.grpc</groupId><artifactId>*</artifactId></exclusion></exclusions>';
+
+function projectOf(release) {
+  const dependencies = releases[release].map((one) => {
+    const [group, artifact, version] = one.split(':');
+    return `<dependency><groupId>${group}</groupId><artifactId>${artifact}</artifactId><version>${version}</version>${release === 'pulsar' ? withoutGrpc : ''}</dependency>`;
+  });
+  return `<project xmlns="http://maven.apache.org/POM/4.0.0">
+<modelVersion>4.0.0</modelVersion>
+<groupId>zoodeck</groupId><artifactId>${release}</artifactId><version>1</version><packaging>pom</packaging>
+<dependencies>${dependencies.join('\n')}</dependencies>
+<build><plugins><plugin><artifactId>maven-dependency-plugin</artifactId><version>2.8</version></plugin></plugins></build>
+</project>`;
+}
+
+export async function classPathOf(release) {
+  const project = projectOf(release);
+  const cache = process.env.XDG_CACHE_HOME || path.join(os.homedir(), '.cache');
+  const hash = createHash('sha256').update(project).digest('hex').slice(0, 8);
+  const folder = path.join(cache, 'zoodeck-tests', 'systems', `${release}-${hash}`);
+  const list = path.join(folder, 'class-path');
+  if (!existsSync(list)) {
+    await mkdir(folder, { recursive: true });
+    await writeFile(path.join(folder, 'pom.xml'), project);
+    await writeFile(path.join(folder, 'settings.xml'), onlyCentral(folder));
+    const goal = ['-gs', 'settings.xml', 'dependency:build-classpath', `-Dmdep.outputFile=${list}`];
+    await promisify(execFile)('mvn', ['-B', '-q', ...goal], { cwd: folder }).catch((error) => {
+      const { stdout = '' } = error;
+      throw new Error(`Maven could not fetch ${releases[release].join(', ')}\n${stdout}`, { cause: error });
+    });
+  }
+  return readFile(list, 'utf8');
+}

@@ -1,0 +1,42 @@
+import { test } from 'vitest';
+import { Stage } from './stage';
+
+const root = '/hbase';
+
+// 2.6 keeps its switches in the master's own region.
+test.each([
+  ['hbase-2.5', ['The balancer is switched off', 'Splitting of regions is switched off']],
+  ['hbase', []],
+])('%s: maintenance is forgotten, and then the servers are killed', async (release, switches) => {
+  const stage = await Stage.set('hbase', release);
+  await stage.settings('hbase-site.xml', {
+    'hbase.cluster.distributed': true,
+    'hbase.rootdir': `file://${stage.dir}/data`,
+    'hbase.zookeeper.quorum': stage.connect,
+    'hbase.unsafe.stream.capability.enforce': false,
+    'hbase.wal.provider': 'filesystem',
+    'hbase.master.hostname': 'localhost',
+    'hbase.unsafe.regionserver.hostname': 'localhost',
+    'hbase.master.info.port': -1,
+    'hbase.regionserver.info.port': -1,
+  });
+  const master = stage.start('org.apache.hadoop.hbase.master.HMaster', 'start');
+  const server = stage.start('org.apache.hadoop.hbase.regionserver.HRegionServer', 'start');
+  await stage.shows(root, [], { master: 'localhost:16000', servers: '1', meta: 'localhost:16020' });
+  if (switches.length > 0) stage.record('healthy');
+
+  await stage.run(await stage.compile('HBaseMaintenance'), `${stage.connect.split(',')[0]}:/other`);
+  const forgotten = ['Replication to the peer dr is disabled, and 1 log waits', ...switches];
+  await stage.shows(root, forgotten);
+  await master.kill();
+  await stage.shows(root, ['HBase has no active master', ...forgotten]);
+  if (switches.length > 0) stage.record('broken');
+  await server.kill();
+  await stage.shows(root, [
+    'HBase has no active master',
+    'No region server runs',
+    'The region hbase:meta is on localhost:16020, which is gone, so clients find no table',
+    'Nobody took over the replication queue of localhost, which is gone. 1 log waits',
+    ...forgotten,
+  ]);
+});

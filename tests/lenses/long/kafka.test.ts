@@ -1,0 +1,94 @@
+import { expect, test } from 'vitest';
+import type { Child } from '../../support/child';
+import { findingOf } from '../../support/lens-tree';
+import { printed, Stage, type Settings } from './stage';
+
+const root = '/kafka';
+const tools: Readonly<Record<string, string>> = {
+  'kafka-topics.sh': 'TopicCommand',
+  'kafka-leader-election.sh': 'LeaderElectionCommand',
+};
+
+function run(stage: Stage, command: string): Promise<string> {
+  const [script = '', ...args] = command.split(' ');
+  return stage.run(`org.apache.kafka.tools.${tools[script]}`, ...args);
+}
+
+async function broker(stage: Stage, id: number, more: Settings = {}): Promise<Child> {
+  const file = await stage.settings(`broker${id}.properties`, {
+    'broker.id': id,
+    listeners: `PLAINTEXT://127.0.0.${id}:9092`,
+    'log.dirs': `broker${id}`,
+    'log.cleaner.enable': false,
+    'zookeeper.connect': `${stage.connect}${root}`,
+    ...more,
+  });
+  return stage.start('kafka.Kafka', file);
+}
+
+const topics = 'kafka-topics.sh --bootstrap-server 127.0.0.1:9092';
+
+test('the last broker in sync is killed, and the command of the finding elects another', async () => {
+  const stage = await Stage.set('kafka');
+  const [first, second] = [await broker(stage, 1), await broker(stage, 2)];
+  await stage.shows(root, [], { brokers: '2 of 2' });
+  await run(
+    stage,
+    `${topics} --create --topic orders --replica-assignment 1:2 --config min.insync.replicas=2`,
+  );
+  await stage.shows(root, [], { partitions: '1' });
+  stage.record('healthy');
+
+  const missing = (id: number): string => `Broker ${id} is not registered. It has replicas of 1 partition`;
+  const behind = [
+    '1 partition has fewer replicas in sync than min.insync.replicas: orders-0',
+    '1 partition is under-replicated: orders-0',
+  ];
+  await second.kill();
+  const weak = await stage.shows(root, [...behind, missing(2)], { controller: '1' });
+  expect(await run(stage, findingOf(weak, 'belowMinimum')!.command!)).toContain('Topic: orders');
+
+  // Without a controller, the state still names the dead broker as leader.
+  const offline = '1 partition has no leader: orders-0';
+  await first.kill();
+  await stage.shows(root, ['Kafka has no controller', offline, missing(1), missing(2)]);
+  await printed(await broker(stage, 2), 'Ready to serve as the new controller');
+  const broken = await stage.shows(root, [offline, missing(1)], { controller: '2' });
+  stage.record('broken');
+  await run(stage, findingOf(broken, 'offline')!.command!);
+  await stage.shows(root, [...behind, missing(1)]);
+
+  await run(stage, 'kafka-topics.sh --bootstrap-server 127.0.0.2:9092 --delete --topic orders');
+  await stage.shows(root, ['Topics wait to be deleted: orders']);
+});
+
+test('a KRaft controller takes over, and the last broker leaves ZooKeeper', async () => {
+  const stage = await Stage.set('kafka');
+  const moving = {
+    'zookeeper.metadata.migration.enable': true,
+    'controller.quorum.voters': '3000@127.0.0.1:9093',
+    'controller.listener.names': 'CONTROLLER',
+    'listener.security.protocol.map': 'PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT',
+    'inter.broker.listener.name': 'PLAINTEXT',
+  };
+  const old = await broker(stage, 1);
+  await run(stage, `${topics} --create --topic orders`);
+  await old.stop();
+  const { data } = (await stage.client.getData(`${root}/cluster/id`)).value;
+  const { id } = JSON.parse(Buffer.from(data!).toString()) as { id: string };
+  const file = await stage.settings('controller.properties', {
+    ...moving,
+    'process.roles': 'controller',
+    'node.id': 3000,
+    listeners: 'CONTROLLER://127.0.0.1:9093',
+    'log.dirs': 'controller',
+    'zookeeper.connect': `${stage.connect}${root}`,
+  });
+  await stage.run('kafka.tools.StorageTool', 'format', `--cluster-id=${id}`, '-c', file);
+  stage.start('kafka.Kafka', file);
+  const last = await broker(stage, 1, moving);
+  const note = 'This Kafka cluster moves to KRaft: controller 3000 is in charge';
+  await stage.shows(root, [note], { migration: 'metadata copied; 1 broker still uses ZooKeeper' });
+  await last.stop();
+  await stage.shows(root, [note], { migration: 'metadata copied; no broker uses ZooKeeper' });
+});

@@ -1,0 +1,20 @@
+// `npm run lenses` runs all real systems; `npm run lenses -- kafka solr` only these files.
+// Several systems listen on every address and on fixed ports, so they get a network namespace that has only loopback.
+import { spawnSync } from 'node:child_process';
+import { buildBundles } from '../../lib/launch/build.mjs';
+import { systemPackagesReady } from '../support/system-packages.mjs';
+import { classPathOf, releases } from './long/archives.mjs';
+
+const args = process.argv.slice(2);
+if (!systemPackagesReady((line) => console.log(line))) process.exit(1);
+console.log('Maven fetches the systems that are missing. The first run takes some minutes.');
+for (const release of Object.keys(releases)) await classPathOf(release);
+
+await buildBundles();
+
+const script = 'ip link set lo up && exec node_modules/.bin/vitest run --project "lenses*" "$@"';
+const { status, error } = spawnSync('unshare', ['--net', 'sh', '-c', script, 'sh', ...args], {
+  stdio: 'inherit',
+});
+if (error !== undefined) throw error;
+process.exitCode = status ?? 1;
