@@ -1,39 +1,73 @@
 'use client';
 
-import { Info, OctagonAlert, TriangleAlert } from 'lucide-react';
+import { CircleCheck, CircleHelp, Info, OctagonAlert, TriangleAlert } from 'lucide-react';
+import Link from 'next/link';
 import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
-import { AbsoluteTime, CopyLine } from '@/components/ui/values';
+import { AbsoluteTime, CopyLine, Since } from '@/components/ui/values';
 import type { LensView } from '@/lib/api/lenses';
+import { pagePaths } from '@/lib/queries/paths';
+import { firstSentence } from './system-names';
 
-export const toneLooks = {
+const toneLooks = {
   danger: { icon: OctagonAlert, mark: 'text-danger-text' },
   warn: { icon: TriangleAlert, mark: 'text-warn-text' },
   note: { icon: Info, mark: 'text-ink-2' },
+  unread: { icon: CircleHelp, mark: 'text-ink-2' },
+  good: { icon: CircleCheck, mark: 'text-good-text' },
 } as const;
 
-/** What is wrong with a system, since when, and the command that helps. */
-export function FindingList({ findings }: { readonly findings: LensView['findings'] }) {
+export function ToneIcon({ tone }: { readonly tone: keyof typeof toneLooks }) {
+  const t = useTranslations('lenses');
+  const { icon: Icon, mark } = toneLooks[tone];
+  return (
+    <Icon role="img" aria-label={t(`tones.${tone}`)} size={16} className={cx('mt-0.5 shrink-0', mark)} />
+  );
+}
+
+export function SinceTime({ at }: { readonly at: number }) {
   const t = useTranslations('lenses');
   return (
-    <ul aria-label={t('findings')} className="flex flex-col gap-3">
-      {findings.map(({ tone, text, since, command }) => {
-        const { icon: Icon, mark } = toneLooks[tone];
-        return (
-          <li key={`${text} ${command}`} className="flex items-start gap-2">
-            <Icon aria-label={t(`tones.${tone}`)} size={16} className={cx('mt-0.5 shrink-0', mark)} />
-            <div className="flex min-w-0 flex-col items-start gap-1">
-              <p className="wrap-anywhere">{text}</p>
-              {command !== null && <CopyLine line={command} what={t('command')} />}
-              {since !== null && (
-                <p className="text-xs text-ink-2">
-                  {t('since')} <AbsoluteTime at={since} toSecond />
-                </p>
+    <span className="block text-xs text-ink-2">
+      {t('since')} <AbsoluteTime at={at} toSecond /> (<Since at={at} />)
+    </span>
+  );
+}
+
+interface FindingListProps {
+  readonly cluster: string;
+  readonly findings: readonly (LensView['findings'][number] & { readonly path?: string })[];
+}
+
+/** What is wrong with a system, since when, and the command that helps. */
+export function FindingList({ cluster, findings }: FindingListProps) {
+  const t = useTranslations('lenses');
+  return (
+    <ul aria-label={t('findings')} className="flex flex-col gap-4">
+      {findings.map(({ tone, text, since, command, path }) => (
+        <li key={`${text} ${path}`} className="flex items-start gap-2">
+          <ToneIcon tone={tone} />
+          <div className="flex min-w-0 flex-col items-start gap-1">
+            <p className="wrap-anywhere">
+              <strong className="block font-semibold">{firstSentence(text)}</strong>
+              <span className="text-sm">{text.slice(firstSentence(text).length)}</span>
+            </p>
+            {command !== null && <CopyLine line={command} what={t('command')} />}
+            <p className="flex flex-wrap items-baseline gap-x-3">
+              {since !== null && <SinceTime at={since} />}
+              {path !== undefined && (
+                <Link
+                  href={pagePaths.tree(cluster, path)}
+                  title={path}
+                  className="py-1 text-xs text-ink-2 underline"
+                >
+                  {t('znode')}
+                </Link>
               )}
-            </div>
-          </li>
-        );
-      })}
+            </p>
+          </div>
+        </li>
+      ))}
     </ul>
   );
 }

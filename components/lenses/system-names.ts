@@ -22,16 +22,26 @@ export const systemNames = Object.values(names);
 export const systemName = (system: string): string => names[system as System] ?? system;
 
 const ranks = { danger: 0, warn: 1, note: 2 } as const;
-export type State = 'danger' | 'warn' | 'good';
+export type State = 'danger' | 'warn' | 'unread' | 'good';
 
-/** Notes are no problem. */
-export function stateOf({ findings }: Pick<LensView, 'findings'>): State {
+/** Notes are no problem. Only a system that could not be read has no facts. */
+export function stateOf({ findings, facts }: LensView): State {
+  if (facts.length === 0) return 'unread';
   const [worst] = findings.map(({ tone }) => tone).sort((left, right) => ranks[left] - ranks[right]);
   return worst === undefined || worst === 'note' ? 'good' : worst;
 }
 
-const states = { danger: 0, warn: 1, good: 2 } as const;
+const states = { danger: 0, warn: 1, unread: 2, good: 3 } as const;
 export const worstFirst = (left: LensView, right: LensView): number =>
   states[stateOf(left)] - states[stateOf(right)];
+
+/** The path of a ClickHouse table is often a UUID, so its name is shown too. */
+export function labelOf({ system, facts }: LensView): string {
+  const table = facts.find(({ name }) => name === 'table');
+  return table === undefined ? systemName(system) : `${systemName(system)} ${table.value}`;
+}
+
+/** What is wrong, without what to do. */
+export const firstSentence = (text: string): string => /^.*?(?:。|\.(?= ))/.exec(text)?.[0] ?? text;
 
 export const keyOf = ({ system, root }: Pick<LensView, 'system' | 'root'>): string => `${system} ${root}`;

@@ -12,7 +12,7 @@ import { VisibleText } from '@/components/ui/visible-text';
 import type { LensCell, LensReport } from '@/lib/api/lenses';
 import { useLensReport } from '@/lib/queries/lenses';
 import { pagePaths } from '@/lib/queries/paths';
-import { FindingList } from './finding-list';
+import { FindingList, SinceTime, ToneIcon } from './finding-list';
 
 export interface SystemReportProps {
   readonly cluster: string;
@@ -38,7 +38,11 @@ export function SystemReport({ cluster, system, root }: SystemReportProps) {
             {data.name} <VisibleText text={data.title} />
           </>
         }
-        note={<AbsoluteTime at={data.readAt} toSecond />}
+        note={
+          <>
+            {t('read')} <AbsoluteTime at={data.readAt} toSecond />
+          </>
+        }
         actions={
           <>
             <Link href={pagePaths.tree(cluster, root)} className={buttonClass()}>
@@ -51,7 +55,14 @@ export function SystemReport({ cluster, system, root }: SystemReportProps) {
         }
       >
         <div className="flex flex-col gap-4">
-          {data.findings.length === 0 ? <p>{t('healthy')}</p> : <FindingList findings={data.findings} />}
+          {data.findings.length === 0 ? (
+            <p className="flex items-start gap-2 font-semibold">
+              <ToneIcon tone="good" />
+              {t('healthy')}
+            </p>
+          ) : (
+            <FindingList cluster={cluster} findings={data.findings} />
+          )}
           <Facts cluster={cluster} facts={data.facts} />
         </div>
       </Panel>
@@ -66,12 +77,17 @@ export function SystemReport({ cluster, system, root }: SystemReportProps) {
 
 function Facts({ cluster, facts }: { readonly cluster: string; readonly facts: LensReport['facts'] }) {
   return (
-    <dl className="flex flex-wrap gap-x-8 gap-y-2">
-      {facts.map(({ name, label, value, path }) => (
+    <dl className="flex flex-wrap gap-x-8 gap-y-2 border-t border-line pt-3">
+      {facts.map(({ name, label, value, path, since }) => (
         <div key={name}>
           <dt className="text-xs text-ink-2">{label}</dt>
           <dd className="tnum wrap-anywhere">
-            {path === null ? value : <ZnodeLink cluster={cluster} path={path} text={value} />}
+            {path === null || value === '' ? (
+              <VisibleText text={value || '–'} />
+            ) : (
+              <ZnodeLink cluster={cluster} path={path} text={value} />
+            )}
+            {since !== undefined && <SinceTime at={since} />}
           </dd>
         </div>
       ))}

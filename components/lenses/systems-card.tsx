@@ -1,17 +1,15 @@
 'use client';
 
-import { CircleCheck } from 'lucide-react';
 import Link from 'next/link';
 import { useTranslations } from 'use-intl';
 import { buttonClass } from '@/components/ui/button';
-import { cx } from '@/components/ui/cx';
 import { Panel } from '@/components/ui/panel';
 import { VisibleText } from '@/components/ui/visible-text';
 import type { LensView } from '@/lib/api/lenses';
 import { useLenses } from '@/lib/queries/lenses';
 import { pagePaths } from '@/lib/queries/paths';
-import { toneLooks } from './finding-list';
-import { keyOf, stateOf, systemName, worstFirst } from './system-names';
+import { ToneIcon } from './finding-list';
+import { firstSentence, keyOf, stateOf, systemName, worstFirst } from './system-names';
 
 const shownMax = 8;
 
@@ -47,24 +45,18 @@ export function SystemsCard({ cluster }: { readonly cluster: string }) {
   );
 }
 
-/** What is wrong, without what to do. */
-const firstSentence = (text: string): string => /^.*?(?:。|\.(?= ))/.exec(text)?.[0] ?? text;
-
 function SystemRow({ cluster, lens }: { readonly cluster: string; readonly lens: LensView }) {
-  const t = useTranslations('lenses');
   const { system, root, facts, findings } = lens;
   const [worst] = findings;
-  const { icon: Icon, mark } =
-    worst === undefined ? { icon: CircleCheck, mark: 'text-good-text' } : toneLooks[worst.tone];
+  const state = stateOf(lens);
   return (
     <li data-system={system} className="flex items-start gap-2 px-3 py-2">
-      <Icon
-        aria-label={worst === undefined ? t('tones.good') : t(`tones.${worst.tone}`)}
-        size={16}
-        className={cx('mt-0.5 shrink-0', mark)}
-      />
+      <ToneIcon tone={state === 'good' ? (worst?.tone ?? state) : state} />
       <div className="min-w-0">
-        <Link href={pagePaths.systems(cluster, { system, root })} className="font-medium underline">
+        <Link
+          href={pagePaths.systems(cluster, { system, root })}
+          className="font-medium wrap-anywhere underline"
+        >
           {systemName(system)} <VisibleText text={root} />
         </Link>
         <p className="text-sm wrap-anywhere text-ink-2">

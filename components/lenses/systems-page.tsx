@@ -3,15 +3,13 @@
 import { parseAsString, useQueryStates } from 'nuqs';
 import { useTranslations } from 'use-intl';
 import { Boxes } from 'lucide-react';
-import { Badge } from '@/components/ui/badge';
 import { Page, PageHeader, Panel, Skeleton } from '@/components/ui/panel';
 import { EmptyState, ErrorState } from '@/components/ui/states';
-import { Table, type Column } from '@/components/ui/table';
-import { VisibleText } from '@/components/ui/visible-text';
-import type { LensView } from '@/lib/api/lenses';
 import { useLenses } from '@/lib/queries/lenses';
+import { FindingList } from './finding-list';
+import { SystemList } from './system-list';
 import { SystemReport } from './system-report';
-import { keyOf, stateOf, systemName, systemNames, worstFirst } from './system-names';
+import { keyOf, labelOf, stateOf, systemNames, worstFirst } from './system-names';
 
 /** What lives in ZooKeeper: all systems of the cluster, the worst first, and all that is known of one. */
 export function SystemsPage({ cluster }: { readonly cluster: string }) {
@@ -42,72 +40,25 @@ export function SystemsPage({ cluster }: { readonly cluster: string }) {
         </Panel>
       )}
       {chosen !== undefined && (
-        <div className="flex flex-col gap-3">
+        <div className="flex flex-col gap-3 lg:flex-row lg:items-start">
           {sorted.length > 1 && (
-            <SystemTable
+            <SystemList
               lenses={sorted}
               chosen={chosen}
               onChoose={(lens) => void choose({ system: lens.system, root: lens.root })}
             />
           )}
-          <SystemReport key={keyOf(chosen)} cluster={cluster} system={chosen.system} root={chosen.root} />
+          <div className="flex min-w-0 flex-1 flex-col gap-3">
+            {stateOf(chosen) === 'unread' ? (
+              <Panel title={labelOf(chosen)}>
+                <FindingList cluster={cluster} findings={chosen.findings} />
+              </Panel>
+            ) : (
+              <SystemReport key={keyOf(chosen)} cluster={cluster} system={chosen.system} root={chosen.root} />
+            )}
+          </div>
         </div>
       )}
     </Page>
-  );
-}
-
-interface SystemTableProps {
-  readonly lenses: readonly LensView[];
-  readonly chosen: LensView;
-  readonly onChoose: (lens: LensView) => void;
-}
-
-const stateTones = { danger: 'danger', warn: 'warn', good: 'good' } as const;
-
-function SystemTable({ lenses, chosen, onChoose }: SystemTableProps) {
-  const t = useTranslations('lenses');
-  const columns: Column<LensView>[] = [
-    {
-      key: 'root',
-      head: t('system'),
-      cell: (lens) => (
-        <button
-          type="button"
-          aria-pressed={lens === chosen}
-          className="text-left underline"
-          onClick={() => onChoose(lens)}
-        >
-          {systemName(lens.system)} <VisibleText text={lens.root} />
-        </button>
-      ),
-    },
-    {
-      key: 'state',
-      head: t('state'),
-      cell: (lens) => <Badge tone={stateTones[stateOf(lens)]}>{t(`tones.${stateOf(lens)}`)}</Badge>,
-    },
-    {
-      key: 'facts',
-      head: t('facts'),
-      cell: ({ facts }) =>
-        facts
-          .slice(0, 3)
-          .map(({ label, value }) => `${label}: ${value}`)
-          .join(' · '),
-    },
-  ];
-  return (
-    <Panel flush>
-      <Table
-        label={t('title')}
-        columns={columns}
-        rows={lenses}
-        rowKey={keyOf}
-        rowClassName={(lens) => (lens === chosen ? 'bg-selected' : undefined)}
-        className="max-h-80"
-        stacks
-      />
-    </Panel>
   );
 }

@@ -1,9 +1,9 @@
 /** Of all lenses together. What a single lens says is in its folder (lib/lenses). */
 export const lenses = {
   title: 'Systems',
-  system: 'System',
-  state: 'State',
-  facts: 'Figures',
+  filter: 'Filter by name or path',
+  read: 'read at',
+  znode: 'Show znode',
   counts:
     '{wrong, plural, =0 {{count, plural, one {# system} other {# systems}} without problems} other {# of {count} with problems}}',
   open: 'Show details',
@@ -21,5 +21,5 @@ export const lenses = {
   changes: 'Show changes',
   session: 'session',
   shown: '{shown, number} of {total, number}',
-  tones: { danger: 'Problem', warn: 'Warning', note: 'Note', good: 'No problem' },
+  tones: { danger: 'Problem', warn: 'Warning', note: 'Note', unread: 'Not read', good: 'No problem' },
 };

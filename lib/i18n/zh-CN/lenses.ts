@@ -3,9 +3,9 @@ import type { Translation } from '../shape';
 
 export const lenses: Translation<typeof english> = {
   title: '系统',
-  system: '系统',
-  state: '状态',
-  facts: '数据',
+  filter: '按名称或路径筛选',
+  read: '读取于',
+  znode: '查看 znode',
   counts: '{wrong, plural, =0 {{count} 个系统，均无问题} other {{count} 个系统中有 # 个存在问题}}',
   open: '显示详情',
   others: '还有 {count} 个系统',
@@ -22,5 +22,5 @@ export const lenses: Translation<typeof english> = {
   changes: '显示变更',
   session: '会话',
   shown: '{shown, number} / {total, number}',
-  tones: { danger: '问题', warn: '警告', note: '提示', good: '无问题' },
+  tones: { danger: '问题', warn: '警告', note: '提示', unread: '未读取', good: '无问题' },
 };
