@@ -1,7 +1,8 @@
-import { execFileSync, spawn } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import path from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { runToEnd } from '../support/child';
 import { root } from '../support/member';
 import { LoadConnection } from './load-connection';
 import { cpuMs } from './proc';
@@ -28,9 +29,9 @@ export interface ClientLoad {
 
 const binary = path.join(root, 'tests/.tmp/bench-c-client');
 
-export function buildClient(): void {
+export async function buildClient(): Promise<void> {
   const source = path.join(root, 'tests/bench/c-client.c');
-  execFileSync('gcc', ['-Wall', '-O2', '-DTHREADED', '-o', binary, source, '-lzookeeper_mt']);
+  await runToEnd('gcc', ['-Wall', '-O2', '-DTHREADED', '-o', binary, source, '-lzookeeper_mt']);
 }
 
 export async function runClient(

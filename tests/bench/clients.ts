@@ -95,6 +95,6 @@ async function benchSize(results: Results, options: ServerBenchOptions, size: 1 
 }
 
 export async function benchClients(results: Results, options: ServerBenchOptions): Promise<void> {
-  buildClient();
+  await buildClient();
   for (const size of [1, 3] as const) await benchSize(results, options, size);
 }
