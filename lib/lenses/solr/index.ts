@@ -41,6 +41,13 @@ async function leaderless(look: Look, root: string, shard: Shard, api: string): 
     `${api}/admin/collections?action=FORCELEADER&collection=${encodeURIComponent(shard.collection)}&shard=${encodeURIComponent(shard.name)}`,
   );
   const isStuck = live.length > 0 && able.length === 0;
+  // Per-replica states keep the mark of a killed leader.
+  const refusal = shard.replicas.some(({ isLeader, state }) => isLeader && state === 'active')
+    ? say(
+        ' (Solr refuses this while the dead replica is still marked as leader)',
+        '（只要已停止的副本仍被标记为 leader，Solr 就会拒绝此命令）',
+      )
+    : say('', '');
   return {
     kind: `leader ${shard.collection}/${shard.name}`,
     tone: 'danger',
@@ -52,8 +59,8 @@ async function leaderless(look: Look, root: string, shard: Shard, api: string): 
       : say(`The shard ${name} has no leader`, `分片 ${name} 没有 leader`),
     next: isStuck
       ? say(
-          `Start Solr on ${away.en} now. After leaderVoteWait (3 minutes by default), a replica with older data may take the lead, and documents that it lacks are lost. Only if none does and the node is gone for good, force it:`,
-          `请立即在 ${away.zh} 上启动 Solr。超过 leaderVoteWait（默认 3 分钟）后，数据较旧的副本可能成为 leader，其缺少的文档将会丢失。仅当没有副本接任且该节点永久丢失时，才强制选举：`,
+          `Start Solr on ${away.en} now. After leaderVoteWait (3 minutes by default), a replica with older data may take the lead, and documents that it lacks are lost. Only if none does and the node is gone for good, force it${refusal.en}:`,
+          `请立即在 ${away.zh} 上启动 Solr。超过 leaderVoteWait（默认 3 分钟）后，数据较旧的副本可能成为 leader，其缺少的文档将会丢失。仅当没有副本接任且该节点永久丢失时，才强制选举${refusal.zh}：`,
         )
       : live.length === 0
         ? say(`Start Solr on ${away.en}.`, `请在 ${away.zh} 上启动 Solr。`)

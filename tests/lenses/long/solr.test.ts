@@ -55,7 +55,10 @@ test.each([false, true])(
     if (!isPerReplica) stage.record('broken');
     // The command lets the replica lead. Solr still waits for leaderVoteWait before it elects.
     const force = startChild('sh', ['-c', `exec ${findings[0]!.command}`], { env: { no_proxy: '*' } });
-    await stage.shows(root, ['The shard orders/shard1 has no leader', away(8983)]);
+    if (isPerReplica) {
+      expect(findings[0]!.next.en).toContain('Solr refuses this');
+      await printed(force, 'The shard already has an active leader');
+    } else await stage.shows(root, ['The shard orders/shard1 has no leader', away(8983)]);
     await force.kill();
   },
 );
