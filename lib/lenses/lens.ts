@@ -1,4 +1,5 @@
 import type { System } from '@/lib/base/systems';
+import { say, type Words } from '@/lib/base/words';
 import type { Stat } from '@/lib/protocol/data';
 
 /**
@@ -6,12 +7,7 @@ import type { Stat } from '@/lib/protocol/data';
  * gets and knows no client, so that a test can hand it a tree. docs/lenses.md shows how to write one.
  */
 
-/** A text in each language of the console. */
-export interface Words {
-  readonly en: string;
-  readonly zh: string;
-}
-export const say = (en: string, zh: string): Words => ({ en, zh });
+export { say, type Words };
 /** Names and figures are the same in all languages. */
 export type Say = string | Words;
 
