@@ -7,6 +7,7 @@ import path from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { build } from 'esbuild';
 import { alone } from './build-lock.mjs';
+import { keepConstants } from './keep-constants.mjs';
 import { nodeFault } from './node-version.mjs';
 
 export const root = fileURLToPath(new URL('../..', import.meta.url));
@@ -142,7 +143,11 @@ export async function whenStale(name, sources, outputs, work) {
 /** Bundles the server, its tools and the launcher, when stale. Takes well under a second. */
 export async function buildBundles() {
   const outputs = Object.keys(bundles).map((name) => path.join(dist, `${name}.js`));
-  await whenStale('bundles', bundleSources, outputs, () => bundle(bundles));
+  await whenStale('bundles', bundleSources, outputs, async () => {
+    await bundle(bundles);
+    const server = path.join(dist, 'server/main.js');
+    writeFileSync(server, await keepConstants(readFileSync(server, 'utf8')));
+  });
 }
 
 /** Bundles each source below dist/ under its key. */

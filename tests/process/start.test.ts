@@ -281,7 +281,13 @@ describe('reasons not to start are one line each, with exit code 1', () => {
   test('a folder that holds no packages yet says what to run', async () => {
     const bare = path.join(home, 'bare');
     await mkdir(path.join(bare, 'lib/launch'), { recursive: true });
-    for (const name of ['start.mjs', 'build.mjs', 'build-lock.mjs', 'node-version.mjs']) {
+    for (const name of [
+      'start.mjs',
+      'build.mjs',
+      'build-lock.mjs',
+      'keep-constants.mjs',
+      'node-version.mjs',
+    ]) {
       await writeFile(
         path.join(bare, 'lib/launch', name),
         await readFile(path.join(root, 'lib/launch', name)),
