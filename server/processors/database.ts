@@ -134,7 +134,7 @@ export class Database {
         void sessions.add(sessionId, timeoutMs, this.nowMs()),
       acl: (aclId: bigint, acl: readonly Acl[]) => tree.acls.restore(Number(aclId), acl),
       node: (path: string, reader: JuteReader) => nodes.node(path, reader),
-      inBulk: (awaitsCrcs: boolean) => nodes.inBulk(awaitsCrcs),
+      inBulk: nodes.inBulk.bind(nodes),
       digest: (zxid: bigint, treeDigest: bigint) => {
         foretold = { zxid, treeDigest };
       },

@@ -25,6 +25,9 @@ export interface Snapshotable {
   beginRestore(): SnapshotSink;
 }
 
+/** A chunk of the tree's rows with its CRCs, asked for in rising order; null where no helper has it ready. */
+export type PreparedRows = (chunk: number) => Int32Array | null;
+
 export interface SnapshotSink {
   session(sessionId: bigint, timeoutMs: number): void;
   acl(aclId: bigint, acl: readonly Acl[]): void;
@@ -32,9 +35,9 @@ export interface SnapshotSink {
   node(path: string, reader: JuteReader): void;
   /**
    * Asked before the first node: nobody looks at the state until the returned function is called behind the last. That one
-   * throws like `node`. With `awaitsCrcs` it gets the nodes' CRCs from a helper, or null where the helper failed.
+   * throws like `node`.
    */
-  inBulk?(awaitsCrcs: boolean): (crcs: Int32Array | null) => void;
+  inBulk?(preparedRows: PreparedRows): () => void;
   digest(zxid: bigint, treeDigest: bigint): void;
   /** The whole snapshot was read; it stands for the state at `zxid`. */
   finish(zxid: bigint): void;

@@ -1,42 +1,69 @@
 import { availableParallelism } from 'node:os';
-import { parentPort, Worker, workerData } from 'node:worker_threads';
+import {
+  MessageChannel,
+  receiveMessageOnPort,
+  Worker,
+  workerData,
+  type MessagePort,
+} from 'node:worker_threads';
 import { NodeCrcs } from '@/server/tree/tree-snapshot';
 import type { SnapshotFile } from './files';
 import { readSnapshot, type CrcHelper } from './snapshot-reader';
 
 /**
- * A second thread reads a large snapshot too and computes the CRC of each znode, while the first builds the tree. It is only a
- * help: without its result the tree computes them itself.
+ * A second thread reads a large snapshot ahead of the first, which builds the tree. It computes the CRC of each znode and writes it
+ * into the tree's future rows, so it also pays for their new pages. The first never waits: what is not ready, it makes itself.
  */
 
 /** A smaller file is loaded before a thread has started. */
 const fileBytesMin = 16 << 20;
 
+interface Task {
+  readonly file: SnapshotFile;
+  readonly port: MessagePort;
+}
+
 /** `entry` is a program that calls `runCrcThread` where it is not the main thread. */
 export function crcThread(entry: URL, cores = availableParallelism()): CrcHelper {
   return (file, fileBytes) => {
     if (fileBytes < fileBytesMin || cores < 2) return null;
-    let worker: Worker | undefined;
-    const crcs = new Promise<Int32Array | null>((resolve, reject) => {
-      worker = new Worker(entry, { workerData: file, execArgv: [] });
-      worker
-        .once('message', resolve)
-        .once('error', reject)
-        .once('exit', () => resolve(null));
-    });
-    return { crcs: crcs.catch(() => null), stop: () => void worker?.terminate() };
+    const { port1, port2: port } = new MessageChannel();
+    const worker = startThread(entry, { file, port });
+    let received = 0;
+    return {
+      rows(chunk) {
+        for (let next = receiveMessageOnPort(port1); next !== undefined; next = receiveMessageOnPort(port1))
+          if (received++ === chunk) return next.message as Int32Array;
+        return null;
+      },
+      stop() {
+        port1.close();
+        void worker?.terminate();
+      },
+    };
   };
 }
 
+/** The first thread meets a damaged file too, and reports it. It also does without a thread that the system refuses. */
+function startThread(entry: URL, task: Task): Worker | null {
+  try {
+    return new Worker(entry, { workerData: task, transferList: [task.port], execArgv: [] }).on(
+      'error',
+      () => {},
+    );
+  } catch {
+    return null;
+  }
+}
+
 export async function runCrcThread(): Promise<void> {
-  const nodes = new NodeCrcs();
-  await readSnapshot(workerData as SnapshotFile, {
+  const { file, port } = workerData as Task;
+  const nodes = new NodeCrcs((rows) => port.postMessage(rows));
+  await readSnapshot(file, {
     session() {},
     acl() {},
     node: (path, reader) => nodes.node(path, reader),
     digest() {},
     finish() {},
   });
-  const crcs = nodes.bySlot;
-  parentPort!.postMessage(crcs, [crcs.buffer as ArrayBuffer]);
 }

@@ -6,7 +6,7 @@ import { JuteError } from '@/lib/jute/error';
 import { JuteReader } from '@/lib/jute/reader';
 import { aclList, statPersistedBytes } from '@/lib/protocol/data';
 import { adler32 } from './adler32';
-import type { SnapshotSink } from './contract';
+import type { PreparedRows, SnapshotSink } from './contract';
 import { systemDisk, type Disk } from './disk';
 import { diskError, StorageError } from './errors';
 import type { SnapshotFile } from './files';
@@ -81,7 +81,7 @@ class SnapshotSource {
 export type CrcHelper = (
   file: SnapshotFile,
   fileBytes: number,
-) => { readonly crcs: Promise<Int32Array | null>; stop(): void } | null;
+) => { readonly rows: PreparedRows; stop(): void } | null;
 
 export interface SnapshotReadOptions {
   /** Called where the whole file is read and found good, before the sink finishes. What it throws counts as damage. */
@@ -165,9 +165,9 @@ export async function loadSnapshot(
   helper?: CrcHelper,
 ): Promise<void> {
   const help = disk.exists(file.path) ? (helper?.(file, disk.stat(file.path).size) ?? null) : null;
-  const end = sink.inBulk?.(help !== null);
+  const end = sink.inBulk?.(help?.rows ?? (() => null));
   try {
-    await readSnapshot(file, sink, { disk, beforeFinish: async () => end?.((await help?.crcs) ?? null) });
+    await readSnapshot(file, sink, { disk, beforeFinish: async () => end?.() });
   } finally {
     help?.stop();
   }

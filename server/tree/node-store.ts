@@ -1,3 +1,4 @@
+import { assert } from '@/lib/base/assert';
 import type { JuteWriter } from '@/lib/jute/writer';
 import { Arena } from './arena';
 import { ChildLists } from './child-lists';
@@ -38,9 +39,10 @@ export const column = {
 } as const;
 
 export const statInts = 15;
-const slotInts = 24;
+export const slotInts = 24;
 const chunkBits = 12;
-const chunkMask = (1 << chunkBits) - 1;
+export const chunkSlots = 1 << chunkBits;
+const chunkMask = chunkSlots - 1;
 
 /**
  * A JavaScript Set, which the paths of containers, TTL nodes and a session's ephemerals are in, ends at 2^24 entries and
@@ -160,6 +162,12 @@ export class NodeStore {
     return parent === noSlot || visited[parent] === 1;
   }
 
+  /** The rows of the next `chunkSlots` new slots, made elsewhere. They hold zeros, but for the CRCs of the nodes that follow. */
+  addChunk(rows: Int32Array): void {
+    assert(this.paths.length === this.chunks.length * chunkSlots, 'rows came before the last ones were used');
+    this.chunks.push(rows);
+  }
+
   private allocate(path: string): number {
     const used = this.freeSlots.pop();
     const slot = used ?? this.paths.length;
@@ -182,13 +190,19 @@ export class NodeStore {
     return slot;
   }
 
-  /** Makes the nodes of `addUnindexed` from slot `from` on findable. Returns a slot whose path was there already, or `noSlot`. */
-  indexFrom(from: number): number {
-    return this.index.addAll(from, this.paths.length);
+  /** As `add`, but the node is found by its path only after `indexWaiting`. */
+  addLater(path: string, parent: number): number {
+    const slot = this.addUnindexed(path, parent);
+    this.index.addLater(this.index.hash(path), slot);
+    return slot;
   }
 
-  /** As `add`, but the node is not found by its path yet. */
-  addUnindexed(path: string, parent: number): number {
+  /** Returns a slot whose path was there already, or `noSlot`. */
+  indexWaiting(): number {
+    return this.index.addWaiting();
+  }
+
+  private addUnindexed(path: string, parent: number): number {
     const slot = this.allocate(path);
     this.childrenChange(parent);
     const first = this.get(parent, column.firstChild);
@@ -262,12 +276,14 @@ export class NodeStore {
   }
 
   /** As `setData`, for `length` bytes of `source`; −1 for null. */
-  setDataFrom(slot: number, source: Uint8Array, from: number, length: number): void {
-    if (this.get(slot, column.dataLength) >= 0) this.setData(slot, null);
+  setDataFrom(slot: number, source: DataView, from: number, length: number): void {
+    const row = this.row(slot);
+    const base = this.base(slot);
+    if (row[base + column.dataLength]! >= 0) this.setData(slot, null);
     if (length < 0) return;
     this.approximateBytes += length;
-    this.set(slot, column.valueIndex, this.values.putPart(source, from, length));
-    this.set(slot, column.dataLength, length);
+    row[base + column.valueIndex] = this.values.putPart(source, from, length);
+    row[base + column.dataLength] = length;
   }
 
   /** A view of the data valid until the next change of any node; null is null. */

@@ -9,8 +9,6 @@ const tablesCount = 1 << tableBits;
 /** An entry is the hash, then the slot plus 1; 0 for no entry. */
 const entryInts = 2;
 const entriesFirst = 32;
-/** The most slots that `addAll` takes. */
-export const addedMax = 128;
 const prefixesKept = 16_384;
 
 export class PathIndex {
@@ -19,9 +17,9 @@ export class PathIndex {
   private total = 0;
   /** Slots that `findPrefix` found, by their hash: few parents have most children, and the large tables are not in the cache. */
   private readonly prefixes = new Int32Array(prefixesKept);
-  private readonly hashes = new Int32Array(addedMax);
-  /** Keeps the compiler from dropping reads that only fill the cache. */
-  touched = 0;
+  /** For each table the entries of `addLater`, and how many ints they fill. */
+  private readonly waiting: Int32Array[] = [];
+  private readonly waitingInts = new Int32Array(tablesCount);
   /** Odd, so that multiplying loses nothing. */
   private readonly multiplier: number;
 
@@ -43,6 +41,8 @@ export class PathIndex {
     for (let table = 0; table < tablesCount; table += 1)
       this.tables[table] = new Int32Array(entriesFirst * entryInts);
     this.counts.fill(0);
+    this.waiting.length = 0;
+    this.waitingInts.fill(0);
     this.total = 0;
   }
 
@@ -99,31 +99,57 @@ export class PathIndex {
   /** The path of `slot` must be new. */
   add(hash: number, slot: number): void {
     const number = hash >>> (32 - tableBits);
-    const count = (this.counts[number] = this.counts[number]! + 1);
-    this.total += 1;
-    let table = this.tables[number]!;
-    if (count * 2 * entryInts > table.length) table = this.tables[number] = grown(table);
-    put(table, hash, slot + 1);
+    put(this.withRoom(number, 1), hash, slot + 1);
+  }
+
+  /** Counts `added` more entries of a table, and returns it large enough for them. */
+  private withRoom(number: number, added: number): Int32Array {
+    const count = (this.counts[number] = this.counts[number]! + added);
+    this.total += added;
+    const table = this.tables[number]!;
+    let ints = table.length;
+    while (count * 2 * entryInts > ints) ints *= 2;
+    return ints === table.length ? table : (this.tables[number] = grown(table, ints));
+  }
+
+  /** As `add`, but the slot is found only after `addWaiting`. */
+  addLater(hash: number, slot: number): void {
+    const number = hash >>> (32 - tableBits);
+    const at = this.waitingInts[number]!;
+    let list = (this.waiting[number] ??= new Int32Array(entryInts));
+    if (at === list.length) {
+      const longer = new Int32Array(at * 2);
+      longer.set(list);
+      list = this.waiting[number] = longer;
+    }
+    list[at] = hash;
+    list[at + 1] = slot;
+    this.waitingInts[number] = at + entryInts;
   }
 
   /**
-   * Adds these slots, and returns the first whose path is there already, or −1. Their places are read in one short loop first,
-   * so that the processor waits for all of that memory at once.
+   * Fills one table after the other, so that each grows once and stays in the processor's cache. Returns −1, or a slot whose path
+   * was there already. Then the index is of no use until it is cleared.
    */
-  addAll(from: number, to: number): number {
-    const { hashes, paths, tables } = this;
-    for (let slot = from; slot < to; slot += 1) hashes[slot - from] = this.hash(paths[slot]!);
-    let touched = 0;
-    for (let index = 0; index < to - from; index += 1) {
-      const hash = hashes[index]!;
-      const table = tables[hash >>> (32 - tableBits)]!;
-      touched |= table[(hash << 1) & (table.length - 1)]!;
+  addWaiting(): number {
+    const { paths } = this;
+    for (const [number, ints] of this.waitingInts.entries()) {
+      if (ints === 0) continue;
+      const list = this.waiting[number]!;
+      const table = this.withRoom(number, ints / entryInts);
+      const end = table.length - 1;
+      for (let index = 0; index < ints; index += entryInts) {
+        const hash = list[index]!;
+        const slot = list[index + 1]!;
+        let at = (hash << 1) & end;
+        for (; table[at + 1] !== 0; at = (at + entryInts) & end)
+          if (table[at] === hash && paths[table[at + 1]! - 1] === paths[slot]) return slot;
+        table[at] = hash;
+        table[at + 1] = slot + 1;
+      }
     }
-    this.touched = touched;
-    for (let slot = from; slot < to; slot += 1) {
-      if (this.find(paths[slot]!, hashes[slot - from]!) >= 0) return slot;
-      this.add(hashes[slot - from]!, slot);
-    }
+    this.waiting.length = 0;
+    this.waitingInts.fill(0);
     return -1;
   }
 
@@ -162,8 +188,9 @@ function put(table: Int32Array, hash: number, slotPlusOne: number): void {
   table[at + 1] = slotPlusOne;
 }
 
-function grown(table: Int32Array): Int32Array {
-  const larger = new Int32Array(table.length * 2);
+function grown(table: Int32Array, ints: number): Int32Array {
+  // A new page that is read before it is written costs two faults instead of one.
+  const larger = new Int32Array(ints).fill(0);
   for (let at = 0; at < table.length; at += entryInts)
     if (table[at + 1] !== 0) put(larger, table[at]!, table[at + 1]!);
   return larger;

@@ -4,9 +4,8 @@ import type { JuteWriter } from '@/lib/jute/writer';
 import type { Acl } from '@/lib/protocol/data';
 import { closedAcl } from './acl-cache';
 import type { DataTree } from './data-tree';
-import { compareHalves, longNumber, putInt } from '@/lib/base/ints';
-import { column, noSlot, rootSlot, statInts } from './node-store';
-import { addedMax } from './path-index';
+import { compareHalves, getInt, longNumber, putInt } from '@/lib/base/ints';
+import { chunkSlots, column, noSlot, rootSlot, slotInts, statInts } from './node-store';
 import { nodeCrc } from './tree-digest';
 
 /**
@@ -69,7 +68,8 @@ const slashCode = 47;
 /** Reads the tails of nodes through one view for each buffer. */
 class Tails {
   private bytes: Buffer | null = null;
-  private view: DataView = new DataView(new ArrayBuffer(0));
+  /** Of the buffer that was read last. */
+  view: DataView = new DataView(new ArrayBuffer(0));
 
   /** Copies the Stat of the tail at `at` into a row, and returns the number of the ACL. */
   read(bytes: Buffer, at: number, row: Int32Array, base: number): number {
@@ -89,27 +89,17 @@ class Tails {
 export class TreeRestore {
   private readonly tails = new Tails();
   private lastSlot = rootSlot;
-  private unindexed = 0;
-  private unindexedMax = 1;
-  private countsCrcs: boolean;
+  /** null unless in bulk. */
+  private preparedRows: ((chunk: number) => Int32Array | null) | null = null;
+  /** Whether the present chunk of rows came with its CRCs. */
+  private hasCrcs = false;
 
-  constructor(private readonly tree: DataTree) {
-    this.countsCrcs = tree.digestEnabled;
-  }
+  constructor(private readonly tree: DataTree) {}
 
   /** See server/storage/contract: SnapshotSink. */
-  inBulk(awaitsCrcs: boolean): (crcs: Int32Array | null) => void {
-    const { tree } = this;
-    this.unindexedMax = addedMax;
-    if (awaitsCrcs) this.countsCrcs = false;
-    return (crcs) => {
-      this.index(0);
-      if (!awaitsCrcs || !tree.digestEnabled) return;
-      const isWhole = crcs?.length === this.lastSlot + 1;
-      for (let slot = rootSlot; slot <= this.lastSlot; slot += 1)
-        if (isWhole && slot !== rootSlot) tree.replaceCrc(slot, crcs[slot]!);
-        else tree.recountCrc(slot);
-    };
+  inBulk(preparedRows: (chunk: number) => Int32Array | null): () => void {
+    this.preparedRows = preparedRows;
+    return () => this.index(0);
   }
 
   /** Reads one node after its path: `buffer data, long aclId, StatPersisted`. */
@@ -120,16 +110,19 @@ export class TreeRestore {
     const length = reader.skipBuffer();
     const dataEnd = reader.need(tailBytes);
     const dataStart = dataEnd - Math.max(length, 0);
-    const slot = path.length === 0 ? rootSlot : this.add(path, dataEnd);
+    // A node that never had a child will hardly be looked for as a parent.
+    const canWait = this.preparedRows !== null && getInt(bytes, dataEnd + 8 + column.cversion * 4) === 0;
+    const slot = path.length === 0 ? rootSlot : this.add(path, canWait, dataEnd);
     const row = nodes.row(slot);
     const base = nodes.base(slot);
     row[base + column.aclId] = acls.join(this.tails.read(bytes, dataEnd, row, base));
-    nodes.setDataFrom(slot, bytes, dataStart, length);
-    if (this.countsCrcs) tree.replaceCrc(slot, nodeCrc(path, bytes, row, base, dataStart, dataEnd));
+    nodes.setDataFrom(slot, this.tails.view, dataStart, length);
+    if (this.hasCrcs && slot !== rootSlot) tree.digest.add(row[base + column.crc]!);
+    else if (tree.digestEnabled) tree.replaceCrc(slot, nodeCrc(path, bytes, row, base, dataStart, dataEnd));
     tree.adopt(slot);
   }
 
-  private add(path: string, offset: number): number {
+  private add(path: string, canWait: boolean, offset: number): number {
     const { nodes } = this.tree;
     let parent = nodes.findParent(path);
     if (parent === noSlot) {
@@ -138,42 +131,47 @@ export class TreeRestore {
     }
     if (parent === noSlot || path.charCodeAt(0) !== slashCode)
       throw new JuteError(`the parent of ${path} is missing`, offset);
-    this.lastSlot = nodes.addUnindexed(path, parent);
-    this.unindexed += 1;
-    if (this.unindexed >= this.unindexedMax) this.index(offset);
-    return this.lastSlot;
+    if (((this.lastSlot + 1) & (chunkSlots - 1)) === 0) this.beginChunk();
+    if (canWait) return (this.lastSlot = nodes.addLater(path, parent));
+    if (nodes.find(path) !== noSlot) throw new JuteError(`${path} is there twice`, offset);
+    return (this.lastSlot = nodes.add(path, parent));
+  }
+
+  private beginChunk(): void {
+    const rows = this.preparedRows?.((this.lastSlot + 1) / chunkSlots) ?? null;
+    this.hasCrcs = rows !== null;
+    if (rows !== null) this.tree.nodes.addChunk(rows);
   }
 
   private index(offset: number): void {
     const { nodes } = this.tree;
-    const twice = nodes.indexFrom(this.lastSlot + 1 - this.unindexed);
-    this.unindexed = 0;
+    const twice = nodes.indexWaiting();
     if (twice !== noSlot) throw new JuteError(`${nodes.path(twice)} is there twice`, offset);
   }
 }
 
-/** The CRCs of a snapshot's nodes, without a tree. */
+/** V8 starts no collections for shared memory, and a message does not copy it. */
+const sharedRows = (): Int32Array => new Int32Array(new SharedArrayBuffer(chunkSlots * slotInts * 4));
+
+/** Writes the CRCs of a snapshot's nodes into empty rows, by the slots that `TreeRestore` gives. It hands over each full chunk. */
 export class NodeCrcs {
   private readonly tails = new Tails();
   private readonly stat = new Int32Array(statInts);
-  private crcs = new Int32Array(1024);
+  private rows = sharedRows();
   private count = rootSlot + 1;
 
-  /** By the slots that `TreeRestore` gives; the root's is left out as 0. */
-  get bySlot(): Int32Array {
-    return this.crcs.subarray(0, this.count);
-  }
+  constructor(private readonly prepared: (rows: Int32Array) => void) {}
 
   node(path: string, reader: JuteReader): void {
     const length = Math.max(reader.skipBuffer(), 0);
     const dataEnd = reader.need(tailBytes);
     if (path.length === 0) return;
-    if (this.count === this.crcs.length) {
-      const larger = new Int32Array(this.count * 2);
-      larger.set(this.crcs);
-      this.crcs = larger;
-    }
     this.tails.read(reader.bytes, dataEnd, this.stat, 0);
-    this.crcs[this.count++] = nodeCrc(path, reader.bytes, this.stat, 0, dataEnd - length, dataEnd);
+    const crc = nodeCrc(path, reader.bytes, this.stat, 0, dataEnd - length, dataEnd);
+    this.rows[this.count++ * slotInts + column.crc] = crc;
+    if (this.count < chunkSlots) return;
+    this.prepared(this.rows);
+    this.rows = sharedRows();
+    this.count = 0;
   }
 }

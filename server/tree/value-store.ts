@@ -29,6 +29,7 @@ const classOfUnits = Uint8Array.from({ length: cellBytesMax / 16 + 1 }, (_, unit
 
 class SizeClass {
   private readonly slabs: Buffer[] = [];
+  private readonly views: DataView[] = [];
   private readonly cellsPerSlab: number;
   private cellCount = 0;
   private firstFree = -1;
@@ -47,9 +48,22 @@ class SizeClass {
       return free;
     }
     if (this.cellCount === this.slabs.length * this.cellsPerSlab) {
-      this.slabs.push(this.arena.take(this.cellsPerSlab * this.cellBytes));
+      const slab = this.arena.take(this.cellsPerSlab * this.cellBytes);
+      this.slabs.push(slab);
+      this.views.push(new DataView(slab.buffer, slab.byteOffset, slab.length));
     }
     return this.cellCount++;
+  }
+
+  /** Copies into a new cell, four bytes at a time. */
+  putShort(source: DataView, from: number, length: number): number {
+    const index = this.allocate();
+    const view = this.views[(index / this.cellsPerSlab) | 0]!;
+    const start = this.offsetOf(index);
+    let at = 0;
+    for (; at + 4 <= length; at += 4) view.setInt32(start + at, source.getInt32(from + at, true), true);
+    for (; at < length; at += 1) view.setUint8(start + at, source.getUint8(from + at));
+    return index;
   }
 
   give(index: number): void {
@@ -67,7 +81,7 @@ class SizeClass {
 }
 
 /** Up to this length a loop copies faster than a view and a call. */
-const shortBytesMax = 64;
+const shortBytesMax = 128;
 
 export class ValueStore {
   private readonly classes: readonly SizeClass[];
@@ -94,15 +108,11 @@ export class ValueStore {
   }
 
   /** As `put`, for `length` bytes of `source`. */
-  putPart(source: Uint8Array, from: number, length: number): number {
+  putPart(source: DataView, from: number, length: number): number {
     if (length === 0) return 0;
-    if (length > shortBytesMax) return this.put(source.subarray(from, from + length));
-    const sizeClass = this.classOf(length);
-    const index = sizeClass.allocate();
-    const slab = sizeClass.slabOf(index);
-    const start = sizeClass.offsetOf(index);
-    for (let at = 0; at < length; at += 1) slab[start + at] = source[from + at]!;
-    return index;
+    if (length > shortBytesMax)
+      return this.put(new Uint8Array(source.buffer, source.byteOffset + from, length));
+    return this.classOf(length).putShort(source, from, length);
   }
 
   private putLarge(own: Buffer, value: Uint8Array): number {

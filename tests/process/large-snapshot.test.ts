@@ -4,10 +4,14 @@ import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { crcThread } from '@/server/storage/crc-thread';
 import { listSnapshots, type SnapshotFile } from '@/server/storage/files';
+import { readSnapshot } from '@/server/storage/snapshot-reader';
+import { emptyDatabase } from '@/server/tools/data/empty-database';
+import { chunkSlots, column } from '@/server/tree/node-store';
 import { writeTree } from '../support/big-tree';
 import { mntr } from '../support/four-letter';
 import { root, startMember } from '../support/member';
 import { removeDir, tempDir } from '../support/temp';
+import { until } from '../support/wait';
 
 /** A snapshot that is large enough for a second thread, and for large blocks of memory. */
 
@@ -24,11 +28,20 @@ beforeAll(async () => {
 });
 afterAll(() => removeDir(dataDir));
 
-test('the server’s program computes the CRCs as a thread, and a missing program gives none', async () => {
-  const crcsBy = (program: string) =>
-    crcThread(pathToFileURL(path.join(root, program)), 2)(file, fs.statSync(file.path).size)!.crcs;
-  expect((await crcsBy('dist/server/main.js'))?.length).toBeGreaterThan(nodes);
-  expect(await crcsBy('dist/server/missing.js')).toBeNull();
+test('the server’s program prepares the rows as a thread, and a missing program gives none', async () => {
+  const helpOf = (program: string) => {
+    const help = crcThread(pathToFileURL(path.join(root, program)), 2)(file, fs.statSync(file.path).size)!;
+    onTestFinished(() => help.stop());
+    return help;
+  };
+  const [missing, help] = [helpOf('dist/server/missing.js'), helpOf('dist/server/main.js')];
+  const database = emptyDatabase();
+  await readSnapshot(file, database.beginRestore());
+  for (const chunk of [3, Math.floor(nodes / chunkSlots) - 1]) {
+    const rows = await until(`the thread has chunk ${chunk}`, () => help.rows(chunk) ?? undefined);
+    expect(rows[column.crc]).toBe(database.tree.nodes.get(chunk * chunkSlots, column.crc));
+  }
+  expect(missing.rows(1)).toBeNull();
 });
 
 test('a server passes over a damaged large snapshot, and has the digest of the good one', async () => {

@@ -5,7 +5,7 @@ import { JuteReader } from '@/lib/jute/reader';
 import { JuteWriter } from '@/lib/jute/writer';
 import { crcOfBytes, crcOfInt, crcOfText } from '@/server/tree/crc32';
 import { DataTree } from '@/server/tree/data-tree';
-import { column } from '@/server/tree/node-store';
+import { chunkSlots, column } from '@/server/tree/node-store';
 import { NodeCrcs, TreeRestore } from '@/server/tree/tree-snapshot';
 
 test('the CRC is zlib’s, over any text, bytes and int', () => {
@@ -29,7 +29,7 @@ test('the CRC is zlib’s, over any text, bytes and int', () => {
 
 /** Some are children of the znode right before them, which is not in the index yet. */
 const paths = [''];
-for (let index = 0; index < 1_500; index += 1)
+for (let index = 0; index < 3.5 * chunkSlots; index += 1)
   paths.push(`${paths[index % 200 === 0 ? index : index >> 3]}/ü${index}`);
 const dataOf = (index: number): Buffer | null =>
   index % 7 === 0 ? null : Buffer.alloc(index % 300, `${index}`);
@@ -39,39 +39,51 @@ function feed(sink: Pick<TreeRestore, 'node'>, all: readonly string[]): void {
     const writer = new JuteWriter();
     writer.buffer(dataOf(index));
     writer.long(-1n);
-    writer.raw(Buffer.alloc(60, index));
+    // Most say that they never had a child, some of them wrongly.
+    writer.raw(Buffer.alloc(60, index).fill(index % 3 === 0 ? 1 : 0, 36, 40));
     sink.node(path, new JuteReader(writer.view()));
   }
 }
 
-function restored(all: readonly string[], crcs?: Int32Array | null): DataTree {
+function restored(all: readonly string[], prepared: readonly (Int32Array | null)[] = []): DataTree {
   const tree = new DataTree();
   tree.clear();
   const restore = new TreeRestore(tree);
-  const end = restore.inBulk(crcs !== undefined);
+  const end = restore.inBulk((chunk) => prepared[chunk]?.slice() ?? null);
   feed(restore, all);
-  end(crcs ?? null);
+  end();
   return tree;
 }
 
-test('a tree is the same with the CRCs of a helper, after its failure, and without one', () => {
-  const helper = new NodeCrcs();
-  feed(helper, paths);
-  const [alone, ...others] = [undefined, helper.bySlot, null].map((crcs) => {
-    const { nodes, digest } = restored(paths, crcs);
+function preparedRows(): Int32Array[] {
+  const chunks: Int32Array[] = [];
+  feed(new NodeCrcs((rows) => chunks.push(rows)), paths);
+  return chunks;
+}
+
+test('a tree is the same without a helper, with one, with one that is late, and with one that fails', () => {
+  const all = preparedRows();
+  const [alone, ...others] = [[], all, [null, null, all[2]!], all.slice(0, 2)].map((prepared) => {
+    const { nodes, digest } = restored(paths, prepared);
     const slots = paths.map((path) => nodes.find(path));
     expect(slots.map((slot) => nodes.data(slot)?.toString())).toEqual(
       paths.map((_, index) => dataOf(index)?.toString()),
     );
     return [digest.value, ...slots.map((slot) => nodes.get(slot, column.crc))];
   });
-  expect(others).toEqual([alone, alone]);
-  expect(helper.bySlot).toHaveLength(paths.length);
+  expect(others).toEqual([alone, alone, alone]);
+});
+
+test('a tree does not compute again what a helper has computed', () => {
+  const all = preparedRows();
+  all[1]![column.crc] = 7;
+  expect(restored(paths, all).nodes.get(chunkSlots, column.crc)).toBe(7);
 });
 
 test('a znode that is there twice, or lacks its parent, is found wherever it stands', () => {
-  for (const at of [2, 128, 129, paths.length]) {
-    expect(() => restored(paths.toSpliced(at, 0, '/ü0'))).toThrow('/ü0 is there twice');
+  for (const at of [4, 128, 129, paths.length]) {
+    for (const twice of paths.slice(1, 4))
+      expect(() => restored(paths.toSpliced(at, 0, twice))).toThrow(`${twice} is there twice`);
     expect(() => restored(paths.toSpliced(at, 0, '/no/child'))).toThrow('the parent of /no/child is missing');
   }
 });
