@@ -10,7 +10,7 @@ import { digestVersion, endMark, snapshotHeader } from './snapshot-format';
 import { writePreamble } from '@/lib/protocol/snapshot';
 
 /**
- * Writes a snapshot while the server goes on: nodes are taken from the cursor in slices of a few milliseconds, and
+ * Writes a snapshot while the server goes on: nodes are taken from the cursor in short slices, and
  * between slices the event loop serves whoever waits. Nodes may therefore show later transactions ("fuzzy", as
  * Apache's); replay from the file's zxid on makes them whole.
  *
@@ -18,7 +18,11 @@ import { writePreamble } from '@/lib/protocol/snapshot';
  * complete and on disk, so that a crash never leaves half a snapshot for the next start to reject.
  */
 
-/** How long the server stands still for the snapshot at a time. */
+/**
+ * How long the server stands still for the snapshot at a time. A write waits for up to three slices, so they are short. Between
+ * these limits a slice is as long as the server's other work was, so that a busy server still finishes.
+ */
+const sliceMsMin = 0.4;
 const sliceMsMax = 2;
 const nodesPerCall = 64;
 const sliceBytesMax = 512 << 10;
@@ -32,6 +36,8 @@ const pauseAfterSyncMs = 5;
 
 /** Where bytes go: checksummed here, compressed or not on the way to the file. */
 class SnapshotSinkFile {
+  /** How long the last write took, with all that the server did meanwhile. */
+  awayMs = 0;
   private adler = 1;
   private position = 0;
   private sinceSync = 0;
@@ -65,7 +71,9 @@ class SnapshotSinkFile {
   }
 
   private async writeAll(bytes: Buffer): Promise<void> {
+    const beganMs = this.disk.nowMs();
     await whenDone((done) => writeWhole(this.file, bytes, this.position, done));
+    this.awayMs = this.disk.nowMs() - beganMs;
     this.position += bytes.length;
     this.sinceSync += bytes.length;
     if (this.sinceSync < syncEveryBytes) return;
@@ -139,7 +147,8 @@ async function writeContents(
   await file.flush(writer);
   for (let more = true; more;) {
     if (options.isCancelled?.()) throw new SnapshotCancelled();
-    const stopMs = file.disk.nowMs() + sliceMsMax;
+    const sliceMs = options.isUrgent ? sliceMsMax : Math.min(Math.max(file.awayMs, sliceMsMin), sliceMsMax);
+    const stopMs = file.disk.nowMs() + sliceMs;
     do more = cursor.writeNodes(writer, nodesPerCall);
     while (more && writer.size < sliceBytesMax && file.disk.nowMs() < stopMs);
     await file.flush(writer);

@@ -57,14 +57,30 @@ interface SnapshotCost {
   readonly seconds: number;
 }
 
+/** The first writes after the filling may begin a snapshot that was due. Such a window says nothing of usual times. */
+async function withoutSnapshot(
+  member: Member,
+  target: Target,
+): Promise<Pick<SnapshotCost, 'usualP99Ms' | 'usualStallMs'>> {
+  await untilIdle(target.pids);
+  for (let ms = usualMs; ; ms /= 2) {
+    const taken = await snapshotsTaken(member);
+    await takeStallMs(member);
+    const { p99Ms } = await latency(target, 'set', ms / 5, ms);
+    const usualStallMs = await takeStallMs(member);
+    await untilIdle(target.pids);
+    if ((await snapshotsTaken(member)) === taken) return { usualP99Ms: p99Ms, usualStallMs };
+    console.error(
+      `${member.kind} took a snapshot meanwhile, with a p99 of ${p99Ms.toFixed(2)} ms; measuring again`,
+    );
+  }
+}
+
 async function measure(member: Member, nodes: number): Promise<SnapshotCost> {
   const target: Target = { ports: [member.port], pids: [member.child.pid] };
   await prepare(target);
   await fill(member.port, nodes);
-  await untilIdle(target.pids);
-  await takeStallMs(member);
-  const usual = await latency(target, 'set', 1_000, usualMs);
-  const usualStallMs = await takeStallMs(member);
+  const usual = await withoutSnapshot(member, target);
   const taken = await snapshotsTaken(member);
   await untilSnapshotBegins(member);
   await takeStallMs(member);
@@ -80,7 +96,7 @@ async function measure(member: Member, nodes: number): Promise<SnapshotCost> {
   const seconds = (performance.now() - startedMs) / 1000;
   const stallMs = await takeStallMs(member);
   stop.abort();
-  return { usualP99Ms: usual.p99Ms, p99Ms: (await meanwhile).p99Ms, usualStallMs, stallMs, seconds };
+  return { ...usual, p99Ms: (await meanwhile).p99Ms, stallMs, seconds };
 }
 
 export async function benchSnapshot(
