@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
-import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
 import { ZooKeeperClient } from '@/lib/client/client';
 import type { Dialer } from '@/lib/client/dialer';
 import { openAcl } from '@/lib/protocol/data';
@@ -22,7 +22,8 @@ let supervisor: NodeJS.Timeout;
 const staysDown = new Set<EnsembleMember>();
 const long = { timeout: 200_000 };
 
-beforeAll(async () => {
+// Each test has its own members: after restarts under load, a member of 3.8.0 sometimes fails the check of its data at its next start.
+beforeEach(async () => {
   network = await HiddenNetwork.start();
   ({ ensemble, dialer } = await hiddenEnsemble(network, {
     kinds: ['apache', 'apache', 'apache'],
@@ -49,7 +50,7 @@ beforeAll(async () => {
     restart: { run: ['${script}', '{name}'], over: ssh, user: root, calmSeconds: 2 }`;
   stage = await setStage([], { config });
 });
-afterAll(async () => {
+afterEach(async () => {
   clearInterval(supervisor);
   await stage?.stop();
   await ensemble?.stop();
@@ -128,6 +129,8 @@ test('the plan stops when a second member is killed halfway, and a new console d
   staysDown.add(second);
   const { page, close } = await stage.open({ reducedMotion: 'reduce' });
   const order = await begin(page);
+  const turn = page.getByRole('status').filter({ hasText: /Step 2 of 3: restarting|Stopped at/ });
+  expect(await turn.textContent(long)).toContain(`restarting ${second.address}`);
   await expect.poll(() => second.running, long).toBe(false);
   staysDown.add(first);
   await first.kill();
