@@ -56,6 +56,13 @@ const spreadLiterals = {
   message: 'Write the properties into the object itself.',
 };
 
+const uncheckedJson = {
+  selector:
+    'CallExpression[callee.object.name="JSON"][callee.property.name="parse"]:not(TSAsExpression[typeAnnotation.type="TSUnknownKeyword"] > *)',
+  message:
+    'Read stored JSON with parseStored (lib/base/stored-json.ts). Cast other JSON to unknown, and check it.',
+};
+
 export default defineConfig(
   { ignores: ['.next/**', 'dist/**', 'data/**', 'node_modules/**', 'next-env.d.ts', 'tests/.tmp/**'] },
   { linterOptions: { reportUnusedDisableDirectives: 'error' } },
@@ -76,6 +83,10 @@ export default defineConfig(
   {
     files: ['{app,components,lib,server}/**/*.{ts,tsx}'],
     rules: { 'no-restricted-syntax': ['error', spreadLiterals] },
+  },
+  {
+    files: ['{lib/services,lib/accounts,lib/recorder,lib/sqlite,server/recorder}/**/*.ts'],
+    rules: { 'no-restricted-syntax': ['error', spreadLiterals, uncheckedJson] },
   },
   {
     files: ['**/*.tsx', 'app/**/*.ts', 'components/**/*.ts', 'lib/queries/**/*.ts'],
@@ -107,6 +118,22 @@ export default defineConfig(
             { regex: '^node:(?!(crypto|zlib)$)', message: 'This folder is pure (ARCHITECTURE.md).' },
           ],
         },
+      ],
+    },
+  },
+  {
+    files: ['{app,components}/**/*.tsx'],
+    ignores: ['components/ui/link.tsx'],
+    rules: {
+      'no-restricted-imports': ['error', { name: 'next/link', message: 'Use components/ui/link.tsx.' }],
+    },
+  },
+  {
+    files: ['lib/services/**/*.ts', 'app/api/**/*.ts'],
+    rules: {
+      'no-restricted-properties': [
+        'error',
+        { object: 'Date', property: 'now', message: 'Use clock.now() from lib/config/clock.ts.' },
       ],
     },
   },

@@ -2,6 +2,7 @@ import { builtBasePath } from './lib/launch/built-base-path.mjs';
 
 // Development is not rewritten, so it is built for the sub-path it is started with (lib/launch/console-server.ts).
 const basePath = process.env.ZOODECK_DEV_BASE_PATH ?? builtBasePath;
+const isDevelopment = process.env.ZOODECK_DEV_BASE_PATH !== undefined;
 
 /** @type {import('next').NextConfig} */
 const config = {
@@ -34,6 +35,12 @@ const config = {
     optimizePackageImports: ['lucide-react', '@base-ui/react'],
     // Each route is loaded when it is first asked for: loading all of them would delay the first page.
     preloadEntriesOnStart: false,
+    // Each of these would slow down the first start (docs/performance.md). Development keeps its source maps.
+    turbopackSourceMaps: isDevelopment,
+    turbopackInputSourceMaps: isDevelopment,
+    turbopackFileSystemCacheForBuild: false,
+    // This also keeps the functions' names in the stack traces of the log.
+    turbopackMinify: { server: false },
   },
 };
 

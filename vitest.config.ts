@@ -1,42 +1,26 @@
-import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
+import { projects, steps, type Project } from './tests/tiers.mjs';
 
 const root = fileURLToPath(new URL('.', import.meta.url));
 const alias = { '@': root.replace(/\/$/, ''), 'server-only': `${root}tests/support/server-only.ts` };
 
-/**
- * One project a level (docs/testing.md): what each needs installed differs, how it runs does not. Files run side
- * by side where they share nothing but the machine (tests/support/ports.ts keeps their ports apart): one more than there
- * are cores in a small machine, because many wait for half of their time, for elections and ends of sessions.
- */
-function project(
-  name: string,
-  include: string[],
-  timeoutMs: number,
-  workers: number,
-  more: {
-    readonly exclude?: string[];
-    readonly isolate?: boolean;
-    readonly sequence?: { readonly groupOrder: number };
-    readonly globalSetup?: string;
-    readonly env?: Readonly<Record<string, string>>;
-  } = {},
-) {
+/** Files run side by side, because they share nothing but the machine (tests/support/ports.ts keeps their ports apart). */
+function project({ step, timeoutMs, ...own }: Project) {
   return {
     resolve: { alias },
     test: {
-      name,
-      include,
+      ...own,
       testTimeout: timeoutMs,
       hookTimeout: timeoutMs,
-      maxWorkers: workers,
+      maxWorkers: steps[step]!.workers,
+      // Where one vitest command names projects of several steps, these run one after the other.
+      sequence: { groupOrder: Object.keys(steps).indexOf(step) },
       setupFiles: [`${root}tests/support/property-sizes.ts`],
       environment: 'node' as const,
       // Only ends what never comes: on a busy machine, a second is soon over.
-      expect: { poll: { timeout: 60_000 } },
-      ...more,
+      expect: { poll: { timeout: 60_000, interval: 100 } },
     },
   };
 }
@@ -46,6 +30,11 @@ function project(
  * run alone while the other worker has nothing left to do.
  */
 const longest = [
+  'install/image',
+  'install/project',
+  'sim/seeds',
+  'sim/clients/seeds',
+  'sim/more-seeds',
   'server/storage/power-loss',
   'server/net/fuzz',
   'fuzz/fuzz',
@@ -60,11 +49,10 @@ const longest = [
   'interop/cluster-replaced',
   'interop/read-only',
   'e2e/guide',
-  'e2e/incidents',
   'e2e/hostile-names',
   'e2e/hostile-pages',
   'e2e/pages',
-  'install/image',
+  'install/installed',
 ];
 
 class LongestFirst extends BaseSequencer {
@@ -77,42 +65,6 @@ class LongestFirst extends BaseSequencer {
   }
 }
 
-/** Fetches other releases of servers and clients than Debian has. */
-const globalSetup = `${root}tests/support/with-releases.ts`;
-/** Files whose `apache` is the newest release; elsewhere it is Debian's (docs/testing.md). */
-const newest = [
-  ...['conformance/conformance', 'clients', 'console-probes', 'differences', 'ensemble-mixed', 'zk-cli'],
-  ...['folder-sizes', 'kazoo', 'metrics', 'migration', 'read-only', 'shared-locks', 'zk-data-logs'],
-].map((name) => `tests/interop/${name}.test.ts`);
-const newestEnv = { APACHE_RELEASE: process.env.APACHE_RELEASE ?? 'apache 3.9' };
-
-const unitWorkers = Math.max(3, availableParallelism());
-/** Tests of code that keeps something in its process, such as a host, a journal or sessions: each file has one of its own. */
-const apart = ['tests/{faults,fuzz}/**/*.test.ts', 'tests/lib/{services,client,recipes}/**/*.test.{ts,tsx}'];
-
-/** The others share their modules: to load these anew for each file takes longer than its tests. */
-const pure = ['tests/{rules,server,components,lib}/**/*.test.{ts,tsx}'];
-
-/** It makes networks, and Chromium breaks off requests when those of its machine change: no other browser may run beside it. */
-const alone = ['tests/e2e/outages.test.ts'];
-
 export default defineConfig({
-  test: {
-    sequence: { sequencer: LongestFirst },
-    projects: [
-      project('unit', pure, 90_000, unitWorkers, { exclude: apart, isolate: false }),
-      project('unit-apart', apart, 90_000, unitWorkers),
-      project('sim', ['tests/sim/**/*.test.ts'], 900_000, 1),
-      project('process', ['tests/process/**/*.test.ts'], 120_000, 3),
-      project('interop', ['tests/interop/**/*.test.ts'], 180_000, 3, { globalSetup, exclude: newest }),
-      project('interop-newest', newest, 180_000, 3, { globalSetup, env: newestEnv }),
-      // The console is a process of its own in each file; what these share is Playwright and the tests' support.
-      project('e2e', ['tests/e2e/**/*.test.ts'], 240_000, 3, { exclude: alone, isolate: false }),
-      project('e2e-alone', alone, 240_000, 3, { sequence: { groupOrder: 1 } }),
-      project('install', ['tests/install/**/*.test.ts'], 180_000, 2),
-      project('lenses', ['tests/lenses/*.test.ts'], 180_000, 1),
-      project('lenses-long', ['tests/lenses/long/*.test.ts'], 400_000, 1),
-      project('field', ['tests/field/**/*.test.ts'], 180_000, 2),
-    ],
-  },
+  test: { sequence: { sequencer: LongestFirst }, projects: projects.map(project) },
 });

@@ -5,6 +5,7 @@ import { useTranslations } from 'use-intl';
 import { Badge } from '@/components/ui/badge';
 import { Page, PageHeader, Panel, Skeleton } from '@/components/ui/panel';
 import { EmptyState, ErrorState, Nothing } from '@/components/ui/states';
+import { withRead } from '@/lib/access/rights';
 import type { AccessResponse } from '@/lib/api/access';
 import { useAccess } from '@/lib/queries/access';
 import { AccessAnswer } from './access-answer';
@@ -61,6 +62,11 @@ function Rights() {
             ) : (
               <RoleList roles={data.roles} />
             )}
+            <p className="border-t border-line px-3 py-2 text-xs text-ink-3">
+              {t('includeRead', {
+                permissions: [...withRead].map((right) => t(`names.${right}`)).join(' · '),
+              })}
+            </p>
           </Panel>
         </div>
         <Panel title={t('arrived')}>

@@ -5,7 +5,8 @@ import { useTranslations } from 'use-intl';
 /** Actions in the order in which the filter lists them. */
 export const actNames = [
   ...['login', 'logout', 'request', 'reveal', 'download', 'settings', 'tokenAdd', 'tokenRemove'],
-  ...['create', 'createPath', 'set', 'acl', 'delete', 'quota', 'change', 'approve', 'propose'],
+  ...['create', 'createPath', 'set', 'acl', 'delete', 'quota', 'change', 'propose'],
+  ...['requestApproval', 'approve', 'reject'],
   ...['deleteTree', 'aclTree', 'copyTree', 'moveTree', 'import', 'restore', 'reconfig', 'command'],
   ...['restart', 'rollingRestart', 'stopRestart', 'closeRestart', 'saveCheck', 'removeCheck'],
   ...['read', 'edit', 'jobs', 'members', 'clients', 'backups', 'audit'],

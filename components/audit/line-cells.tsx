@@ -1,8 +1,8 @@
 'use client';
 
-import Link from 'next/link';
 import { useTranslations } from 'use-intl';
 import { Badge, type Tone } from '@/components/ui/badge';
+import { Link } from '@/components/ui/link';
 import { VisibleText } from '@/components/ui/visible-text';
 import type { AuditLineView } from '@/lib/api/audit';
 import { pagePaths } from '@/lib/queries/paths';
@@ -88,6 +88,8 @@ export function DetailsCell({ line }: LineCellProps) {
   const facts = ['name', 'owner', 'file', 'command', 'request', 'way', 'why', 'message'];
   if (line.result !== 'refused') facts.push('code');
   const texts = facts.map((name) => textOf(line, name)).filter((text) => text !== null);
+  const [requester, job] = [textOf(line, 'requester'), textOf(line, 'job')];
+  if (requester !== null) texts.push(t('requestedBy', { name: requester }));
   return (
     <span className="flex flex-col gap-0.5">
       {line.reason !== null && <VisibleText text={line.reason} />}
@@ -102,6 +104,11 @@ export function DetailsCell({ line }: LineCellProps) {
         {typeof change === 'number' && line.cluster !== null && (
           <Link href={pagePaths.change(line.cluster, change)} className="text-accent-text hover:underline">
             {t('history')}
+          </Link>
+        )}
+        {job !== null && line.cluster !== null && (
+          <Link href={pagePaths.jobs(line.cluster, job)} className="text-accent-text hover:underline">
+            {t('plan')}
           </Link>
         )}
       </span>

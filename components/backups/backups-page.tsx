@@ -9,8 +9,7 @@ import { Button } from '@/components/ui/button';
 import { Page, PageHeader, Panel, Skeleton } from '@/components/ui/panel';
 import { EmptyState, ErrorNote, ErrorState } from '@/components/ui/states';
 import type { BackupSchedule } from '@/lib/api/backups';
-import { useBackups } from '@/lib/queries/backups';
-import type { RestoredFile } from './restore-dialog';
+import { useBackups, type RestoredFile } from '@/lib/queries/backups';
 import { SchedulePanel } from './schedule-panel';
 
 const ScheduleDialog = dynamic(() => import('./schedule-dialog').then((module) => module.ScheduleDialog), {

@@ -1,19 +1,21 @@
 'use client';
 
-import { ArchiveRestore, Download, Trash2 } from 'lucide-react';
+import { ArchiveRestore, Download, GitCompareArrows, Trash2 } from 'lucide-react';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Badge } from '@/components/ui/badge';
 import { Button, buttonClass, IconButton } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
 import { AlertDialog } from '@/components/ui/dialog';
+import { Link } from '@/components/ui/link';
 import { ErrorNote } from '@/components/ui/states';
 import { Table, type Column } from '@/components/ui/table';
 import { Tooltip } from '@/components/ui/tooltip';
 import { AbsoluteTime, Bytes, Num } from '@/components/ui/values';
 import type { BackupFileView, BackupSchedule } from '@/lib/api/backups';
-import { backupFileUrl, useBackupStep } from '@/lib/queries/backups';
-import type { RestoredFile } from './restore-dialog';
+import { backupFileUrl, useBackupStep, type RestoredFile } from '@/lib/queries/backups';
+import { useDownloads, type Downloads } from '@/lib/queries/download';
+import { pagePaths } from '@/lib/queries/paths';
 
 const shownAtFirst = 5;
 
@@ -28,10 +30,16 @@ export function FileTable({ cluster, schedule, onRestore }: FileTableProps) {
   const t = useTranslations('backups.files');
   const [showsAll, setShowsAll] = useState(false);
   const [deleted, setDeleted] = useState<string | null>(null);
+  const downloads = useDownloads();
   const step = useBackupStep(cluster);
   const { id, name, files, folder } = schedule;
   const columns = useColumns({
-    urlOf: (file) => backupFileUrl(cluster, id, file),
+    linkOf: (file) => downloads.linkTo(backupFileUrl(cluster, id, file)),
+    comparisonOf: (file, root) =>
+      pagePaths.compare(cluster, {
+        left: `backup:${cluster}:${id}:${encodeURIComponent(file)}:/`,
+        right: `tree:${cluster}:${root}`,
+      }),
     onDelete: setDeleted,
     onRestore: onRestore && ((file) => onRestore({ schedule: id, name: file })),
   });
@@ -42,6 +50,7 @@ export function FileTable({ cluster, schedule, onRestore }: FileTableProps) {
   return (
     <div className="border-t border-line">
       {step.error !== null && <ErrorNote error={step.error} className="m-3" />}
+      {downloads.error !== null && <ErrorNote error={downloads.error} className="m-3" />}
       <Table label={t('label', { name })} columns={columns} rows={shown} rowKey={(file) => file.name} />
       {shown.length < files.length && (
         <div className="border-t border-line px-3 py-1.5">
@@ -66,12 +75,13 @@ export function FileTable({ cluster, schedule, onRestore }: FileTableProps) {
 }
 
 interface FileActions {
-  readonly urlOf: (file: string) => string;
+  readonly linkOf: Downloads['linkTo'];
+  readonly comparisonOf: (file: string, root: string) => string;
   readonly onDelete: (file: string) => void;
   readonly onRestore: ((file: string) => void) | null;
 }
 
-function useColumns({ urlOf, onDelete, onRestore }: FileActions): Column<BackupFileView>[] {
+function useColumns({ linkOf, comparisonOf, onDelete, onRestore }: FileActions): Column<BackupFileView>[] {
   const t = useTranslations('backups.files');
   return [
     { key: 'at', head: t('at'), cell: ({ at }) => <AbsoluteTime at={at} toSecond /> },
@@ -80,17 +90,25 @@ function useColumns({ urlOf, onDelete, onRestore }: FileActions): Column<BackupF
     {
       key: 'actions',
       head: <span className="sr-only">{t('actions')}</span>,
-      cell: ({ name }) => (
+      cell: ({ name, root }) => (
         <span className="flex justify-end">
           <Tooltip content={t('download', { name })}>
             <a
-              href={urlOf(name)}
-              download
+              {...linkOf(name)}
               aria-label={t('download', { name })}
               className={buttonClass('quiet', cx('w-7 !px-0'))}
             >
               <Download aria-hidden size={15} />
             </a>
+          </Tooltip>
+          <Tooltip content={t('compare', { name })}>
+            <Link
+              href={comparisonOf(name, root)}
+              aria-label={t('compare', { name })}
+              className={buttonClass('quiet', cx('w-7 !px-0'))}
+            >
+              <GitCompareArrows aria-hidden size={15} />
+            </Link>
           </Tooltip>
           <IconButton
             icon={ArchiveRestore}

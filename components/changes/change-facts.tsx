@@ -1,8 +1,9 @@
 'use client';
 
-import Link from 'next/link';
 import { useMemo, type ComponentType, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
+import { CertaintyNote } from '@/components/ui/certainty-note';
+import { Link } from '@/components/ui/link';
 import { WhoCell } from '@/components/ui/record-cells';
 import type { ValueChangeProps } from '@/components/ui/value-change';
 import { AbsoluteTime, CopyButton, CopyId, RelativeTime, Unknown } from '@/components/ui/values';
@@ -30,6 +31,7 @@ export function ChangeFacts({ cluster, data, valueChange }: ChangeFactsProps) {
         </Fact>
         {change.recorded ? <Client cluster={cluster} change={change} /> : <Person change={change} />}
       </dl>
+      <CertaintyNote certainty={data.certainty} className="rounded-base" />
       <Difference data={data} valueChange={valueChange} />
     </>
   );

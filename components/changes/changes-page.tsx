@@ -5,6 +5,7 @@ import { useRouter } from 'next/navigation';
 import type { ComponentType, ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
+import { CertaintyNote } from '@/components/ui/certainty-note';
 import { useDisplay } from '@/components/ui/display';
 import { Skeleton } from '@/components/ui/panel';
 import { ErrorNote } from '@/components/ui/states';
@@ -28,6 +29,7 @@ import { RecorderState } from './recorder-state';
 import { saveChanges } from './save-changes';
 import {
   isFiltered,
+  isOfSomeone,
   unfiltered,
   useChangeItems,
   useChangesAddress,
@@ -101,6 +103,10 @@ function List({ cluster, recorder, onRestore, valueChange }: ListProps) {
       )}
       {job === null && !isRecorded && address.by !== 'console' && (
         <WatchList targets={watched.targets} onChange={watched.set} />
+      )}
+      {/* The whole list has a row for each gap. */}
+      {(isOfSomeone(address) || address.kinds !== null || list.items.length === 0) && (
+        <CertaintyNote certainty={list.kept?.certainty} className="border-b border-line" />
       )}
       {list.error !== null && <ErrorNote error={list.error} onRetry={list.retry} className="m-3" />}
       <div className="min-h-0 grow">

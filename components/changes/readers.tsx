@@ -1,10 +1,10 @@
 'use client';
 
 import { Eye } from 'lucide-react';
-import Link from 'next/link';
 import { useTranslations } from 'use-intl';
 import { Badge, type Tone } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
+import { Link } from '@/components/ui/link';
 import { ErrorNote } from '@/components/ui/states';
 import { AbsoluteTime } from '@/components/ui/values';
 import type { ChangeRow } from '@/lib/api/changes';

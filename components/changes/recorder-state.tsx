@@ -44,10 +44,21 @@ function RecorderFacts({ cluster, view }: RecorderStateProps) {
   const { locale } = useDisplay();
   const set = useSetRecorder(cluster);
   const mayStop = useMay(cluster).hasAll('members');
-  const { state, source, fault, reason, addresses, kept, isConfigured } = view;
+  const { state, source, fault, reason, addresses, kept, isConfigured, behindSeconds, pause } = view;
   return (
     <div className="flex flex-col gap-2 text-sm text-ink-2">
       <p>{t(`next.${state}`)}</p>
+      {state === 'lagging' && behindSeconds !== null && (
+        <p className="tnum">{t('behindBy', { seconds: formatNumber(behindSeconds, locale) })}</p>
+      )}
+      {pause !== null && (
+        <>
+          <p>{t(`pauses.${pause.cause}`)}</p>
+          <p>
+            {t('resumes')} <AbsoluteTime at={pause.until} toSecond className="text-ink" />
+          </p>
+        </>
+      )}
       {fault !== null && <p>{t(`faults.${fault}`)}</p>}
       {reason !== null && <p className="font-mono text-xs wrap-anywhere">{reason}</p>}
       {source === 'watch' && <p>{t('byWatch')}</p>}

@@ -1,9 +1,9 @@
 'use client';
 
 import { Undo2 } from 'lucide-react';
-import Link from 'next/link';
 import { useTranslations } from 'use-intl';
 import { Button, buttonClass } from '@/components/ui/button';
+import { Link } from '@/components/ui/link';
 import { VisibleText } from '@/components/ui/visible-text';
 import type { ChangeRow } from '@/lib/api/changes';
 import type { JobRequest } from '@/lib/api/jobs';

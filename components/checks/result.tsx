@@ -1,7 +1,7 @@
 'use client';
 
-import Link from 'next/link';
 import { useTranslations } from 'use-intl';
+import { Link } from '@/components/ui/link';
 import type { CheckResult } from '@/lib/api/checks';
 import { pagePaths } from '@/lib/queries/paths';
 
@@ -30,11 +30,7 @@ export function Result({ cluster, result, isPreview = false }: ResultProps) {
               {isPreview ? (
                 text
               ) : (
-                <Link
-                  prefetch={false}
-                  href={pagePaths.tree(cluster, path)}
-                  className="inline-block underline"
-                >
+                <Link href={pagePaths.tree(cluster, path)} className="inline-block underline">
                   {text}
                 </Link>
               )}

@@ -1,11 +1,11 @@
 'use client';
 
-import Link from 'next/link';
 import { useMemo, type ComponentType } from 'react';
 import { useTranslations } from 'use-intl';
 import { AclChange } from '@/components/ui/acl-change';
 import { Button, buttonClass } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
+import { Link } from '@/components/ui/link';
 import { Skeleton } from '@/components/ui/panel';
 import { ErrorNote } from '@/components/ui/states';
 import type { ValueChangeProps } from '@/components/ui/value-change';
@@ -42,6 +42,8 @@ export function DifferenceView({ cluster, view, path, valueChange: Value, onRule
   if (data === undefined) return <Skeleton className="h-16" />;
   const { left, right, places, difference } = data;
   const omitted = [left, right].find((image) => image !== null && image.dataOmitted !== null);
+  const isNullAndEmpty =
+    !omitted && difference.in.includes('value') && left?.dataLength === 0 && right?.dataLength === 0;
   return (
     <div className="flex flex-col gap-3">
       {omitted ? (
@@ -52,6 +54,9 @@ export function DifferenceView({ cluster, view, path, valueChange: Value, onRule
           beforeLabel={t(left === null ? 'noZnode' : 'left')}
           afterLabel={t(right === null ? 'noZnode' : 'right')}
         />
+      )}
+      {isNullAndEmpty && (
+        <p className="text-ink-2">{t('nullData', { side: left.data === null ? 'left' : 'right' })}</p>
       )}
       {(difference.in.includes('acl') || left === null || right === null) && (
         <AclChange before={left} after={right} />
@@ -101,31 +106,43 @@ function Places({ places, onRule }: PlacesProps) {
     <section aria-label={t('places')}>
       <h4 className="mb-1 text-xs font-medium text-ink-2">{t('places')}</h4>
       <ul className="flex flex-col divide-y divide-line rounded-base border border-line">
-        {places.map(({ place, left, right, ignore, substitute }) => {
-          const [from = '', to = ''] = substitute === null ? [] : wordsOf(substitute);
-          return (
-            <li key={place} className="flex flex-wrap items-center gap-x-3 gap-y-1 px-2 py-1.5 text-xs">
-              <span className="font-mono wrap-anywhere">{place}</span>
-              <span className="font-mono text-ink-2 wrap-anywhere">
-                {left ?? t('missing')} | {right ?? t('missing')}
-              </span>
-              <span className="ml-auto flex flex-wrap gap-1.5">
-                {ignore !== null && <Button onClick={() => onRule({ ignore })}>{t('ignorePlace')}</Button>}
-                {substitute !== null && (
-                  <Button className="max-w-72" onClick={() => onRule({ substitute })}>
-                    <span className="truncate">{t('treat', { left: from, right: to })}</span>
-                  </Button>
-                )}
-              </span>
-            </li>
-          );
-        })}
+        {places.map(({ place, left, right, ignore, substitute, substituteAll, words }, index) => (
+          <li key={index} className="flex flex-wrap items-center gap-x-3 gap-y-1 px-2 py-1.5 text-xs">
+            <span className="font-mono wrap-anywhere">{place}</span>
+            <span className="font-mono text-ink-2 wrap-anywhere">
+              {left ?? t('missing')} | {right ?? t('missing')}
+            </span>
+            <span className="ml-auto flex min-w-0 flex-wrap gap-1.5">
+              {ignore !== null && <Button onClick={() => onRule({ ignore })}>{t('ignorePlace')}</Button>}
+              {words !== null && substitute !== null && (
+                <TreatButton label={t('treat', shortened(words))} onClick={() => onRule({ substitute })} />
+              )}
+              {words !== null && substituteAll !== null && (
+                <TreatButton
+                  label={t('treatAll', shortened(words))}
+                  onClick={() => onRule({ substitute: substituteAll })}
+                />
+              )}
+            </span>
+          </li>
+        ))}
       </ul>
     </section>
   );
 }
 
-function wordsOf(rule: string): [left: string, right: string] {
-  const at = rule.indexOf('=');
-  return [rule.slice(0, at), rule.slice(at + 1)];
+const wordChars = 16;
+
+/** Long words are cut, so that the end of the label still shows where the rule applies. */
+function shortened({ from, to }: NonNullable<PlaceRow['words']>): NonNullable<PlaceRow['words']> {
+  const cut = (word: string): string => (word.length > wordChars ? `${word.slice(0, wordChars - 1)}…` : word);
+  return { from: cut(from), to: cut(to) };
+}
+
+function TreatButton({ label, onClick }: { readonly label: string; readonly onClick: () => void }) {
+  return (
+    <Button className="h-auto! min-h-7 max-w-full" onClick={onClick}>
+      <span className="whitespace-normal">{label}</span>
+    </Button>
+  );
 }

@@ -3,11 +3,13 @@
 import { useState, type ComponentType } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
+import { CertaintyNote } from '@/components/ui/certainty-note';
 import { useDisplay } from '@/components/ui/display';
 import { Panel } from '@/components/ui/panel';
 import { ProgressBar } from '@/components/ui/progress-bar';
 import { Segmented } from '@/components/ui/segmented';
 import type { ValueChangeProps } from '@/components/ui/value-change';
+import type { Certainty } from '@/lib/api/certainty';
 import type { ComparisonList, ComparisonView } from '@/lib/api/comparisons';
 import type { JobRequest } from '@/lib/api/jobs';
 import { formatNumber } from '@/lib/base/format';
@@ -130,10 +132,16 @@ function Lists({ counts, ...props }: Omit<ResultProps, 'onStop'> & { readonly co
   );
 }
 
+function certaintyOfBoth({ left, right }: ComparisonView): Certainty {
+  const reasons = [...new Set([left, right].flatMap(({ certainty }) => certainty?.reasons ?? []))];
+  return { level: reasons.length === 0 ? 'exact' : 'approximate', reasons };
+}
+
 function Summary({ view, counts }: { readonly view: ComparisonView; readonly counts: Counts }) {
   const t = useTranslations('compare');
   const { left, right } = view;
   const count = counts.left + counts.right + counts.different;
+  const { sequential = 0 } = counts;
   const plain = [left, right].filter(({ hasAcls }) => !hasAcls);
   return (
     <div className="flex flex-col gap-1 border-b border-line px-3 py-2.5">
@@ -147,10 +155,12 @@ function Summary({ view, counts }: { readonly view: ComparisonView; readonly cou
         <span aria-hidden>|</span>
         <SideName side={right.side} />
       </p>
+      <CertaintyNote certainty={certaintyOfBoth(view)} className="rounded-base" />
       <ul className="text-xs text-ink-2">
         {counts.unread > 0 && (
           <li className="text-warn-text">{t('notes.unread', { count: counts.unread })}</li>
         )}
+        {sequential > 0 && <li className="text-warn-text">{t('notes.sequential', { count: sequential })}</li>}
         {(['left', 'right'] as const)
           .filter((side) => view[side].changed > 0)
           .map((side) => (

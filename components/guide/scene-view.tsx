@@ -1,11 +1,11 @@
 'use client';
 
 import { ArrowLeft, Eye } from 'lucide-react';
-import Link from 'next/link';
 import { usePathname, useRouter } from 'next/navigation';
 import { useEffect, useRef, useState } from 'react';
 import { useLocale } from 'use-intl';
 import { Button, buttonClass } from '@/components/ui/button';
+import { Link } from '@/components/ui/link';
 import { ErrorNote } from '@/components/ui/states';
 import type { GuideResponse, SceneRun } from '@/lib/api/guide';
 import { sceneOf, type SceneId } from '@/lib/base/scenes';

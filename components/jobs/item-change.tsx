@@ -12,6 +12,7 @@ import type { NodeImage } from '@/lib/api/changes';
 import type { JobItemResponse } from '@/lib/api/jobs';
 import { useJobItem } from '@/lib/queries/jobs';
 import { fromBase64 } from '@/lib/values/bytes';
+import { Substitutions } from './substitutions';
 
 export interface ItemChangeProps {
   readonly cluster: string;
@@ -49,7 +50,7 @@ function bytesOf(image: NodeImage | null): Uint8Array | null {
 }
 
 function Values({
-  data: { before, after },
+  data: { before, after, substitutions },
   valueChange: Value,
 }: {
   readonly data: JobItemResponse;
@@ -65,10 +66,15 @@ function Values({
     return <p className="text-ink-2">{t(`omitted.${omitted.dataOmitted}`, { size })}</p>;
   }
   return (
-    <Value
-      {...bytes}
-      beforeLabel={t(before === null ? 'noZnode' : 'before')}
-      afterLabel={t(after === null ? 'noZnode' : 'after')}
-    />
+    <>
+      {substitutions !== undefined && bytes.after !== null && (
+        <Substitutions value={bytes.after} substitutions={substitutions} />
+      )}
+      <Value
+        {...bytes}
+        beforeLabel={t(before === null ? 'noZnode' : 'before')}
+        afterLabel={t(after === null ? 'noZnode' : 'after')}
+      />
+    </>
   );
 }

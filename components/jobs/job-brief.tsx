@@ -1,8 +1,8 @@
 'use client';
 
-import Link from 'next/link';
 import { useTranslations } from 'use-intl';
 import { SystemWarnings } from '@/components/lenses/system-warnings';
+import { Link } from '@/components/ui/link';
 import type { JobView } from '@/lib/api/jobs';
 import { pagePaths } from '@/lib/queries/paths';
 import { JobFacts } from './job-facts';
@@ -24,11 +24,7 @@ export function JobBrief({ view }: { readonly view: JobView }) {
           {view.items > view.sample.length && t('more', { count: view.items - view.sample.length })}
         </div>
       )}
-      <Link
-        prefetch={false}
-        href={pagePaths.jobs(view.cluster, view.id)}
-        className="w-fit text-accent-text underline"
-      >
+      <Link href={pagePaths.jobs(view.cluster, view.id)} className="w-fit text-accent-text underline">
         {t('openPlan')}
       </Link>
     </div>

@@ -8,6 +8,7 @@ import type { JobRequest, JobView } from '@/lib/api/jobs';
 import { usePlannedJob } from '@/lib/queries/planned-job';
 import type { ValueChangeProps } from '@/components/ui/value-change';
 import { JobWindow } from './job-window';
+import { UndoScope } from './undo-scope';
 import { useDoneToast } from './use-done-toast';
 
 const warnedMax = 3;
@@ -51,9 +52,15 @@ export function JobDialog({ cluster, request, onClose, onDone, valueChange }: Jo
       onStore={request.kind === 'import' ? () => plan({ ...request, asItIs: true }) : null}
       onRestore={null}
       valueChange={valueChange}
-      warnings={touchedBy(request, cluster.id).map((path) => (
-        <SystemWarnings key={path} cluster={cluster.id} path={path} />
-      ))}
+      warnings={
+        request.kind === 'undoChanges' ? (
+          <UndoScope request={request} />
+        ) : (
+          touchedBy(request, cluster.id).map((path) => (
+            <SystemWarnings key={path} cluster={cluster.id} path={path} />
+          ))
+        )
+      }
     />
   );
 }

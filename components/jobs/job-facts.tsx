@@ -1,7 +1,19 @@
 'use client';
 
-import { EyeOff, Gauge, ListRestart, Lock, Repeat, Undo2, Zap, type LucideIcon } from 'lucide-react';
+import {
+  Copy,
+  EyeOff,
+  Gauge,
+  ListRestart,
+  Lock,
+  Repeat,
+  Replace,
+  Undo2,
+  Zap,
+  type LucideIcon,
+} from 'lucide-react';
 import { useTranslations } from 'use-intl';
+import { CertaintyNote } from '@/components/ui/certainty-note';
 import { useDisplay } from '@/components/ui/display';
 import { formatBytes, formatDuration, formatList, formatNumber } from '@/lib/base/format';
 import { Skeleton } from '@/components/ui/panel';
@@ -36,6 +48,7 @@ export function JobFacts({ view }: { readonly view: JobView }) {
   return (
     <div className="flex flex-col gap-3 text-sm">
       <Summary view={view} />
+      <CertaintyNote certainty={view.certainty} className="rounded-base" />
       <Warning
         icon={Zap}
         count={view.ephemeralCount}
@@ -48,9 +61,8 @@ export function JobFacts({ view }: { readonly view: JobView }) {
       >
         {view.ephemerals.map(({ path, owner }) => ({ path, note: t('owner', { owner }) }))}
       </Warning>
-      <Warning icon={EyeOff} count={view.leftCount} words={t('left', { count: view.leftCount })}>
-        {view.left.map(({ path, why }) => ({ path, note: t(`why.${why}`) }))}
-      </Warning>
+      <LeftOut view={view} />
+      <RuleEffects view={view} />
       <Warning icon={Undo2} count={view.lostCount} words={t('lost', { count: view.lostCount })}>
         {view.lost.map(({ path, why }) => ({ path, note: t(`lostWhy.${why}`) }))}
       </Warning>
@@ -95,6 +107,59 @@ export function JobFacts({ view }: { readonly view: JobView }) {
         </p>
       )}
     </div>
+  );
+}
+
+/** What the rules of a sync do to the values. */
+function RuleEffects({ view: { substitutions, ignoredCopied } }: { readonly view: JobView }) {
+  const t = useTranslations('jobs');
+  return (
+    <>
+      {substitutions !== undefined && (
+        <Warning
+          icon={Replace}
+          count={substitutions.count}
+          words={t('substitutions', { count: substitutions.count, znodes: substitutions.znodes })}
+          next={t('substitutionsNext')}
+        >
+          {substitutions.listed.map(({ path, count }) => ({
+            path,
+            note: t('items.substitutions', { count }),
+          }))}
+        </Warning>
+      )}
+      {ignoredCopied !== undefined && (
+        <Warning
+          icon={Copy}
+          count={ignoredCopied.count}
+          words={t('ignoredCopied', { count: ignoredCopied.count })}
+        >
+          {ignoredCopied.listed.map((path) => ({ path, note: null }))}
+        </Warning>
+      )}
+    </>
+  );
+}
+
+/** Znodes that the plan does not touch, and those that it changes only in part. */
+function LeftOut({ view }: { readonly view: JobView }) {
+  const t = useTranslations('jobs');
+  const lines = view.left.map(({ path, why }) => ({
+    path,
+    note: t(`why.${why}`),
+    isPartial: why === 'between' || why === 'aclUncertain',
+  }));
+  const partial = lines.filter(({ isPartial }) => isPartial);
+  const count = view.leftCount - partial.length;
+  return (
+    <>
+      <Warning icon={EyeOff} count={count} words={t('left', { count })}>
+        {lines.filter(({ isPartial }) => !isPartial)}
+      </Warning>
+      <Warning icon={Undo2} count={partial.length} words={t('partial', { count: partial.length })}>
+        {partial}
+      </Warning>
+    </>
   );
 }
 

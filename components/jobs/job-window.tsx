@@ -12,6 +12,7 @@ import { VisibleText } from '@/components/ui/visible-text';
 import type { ClusterView } from '@/lib/api/clusters';
 import type { JobView } from '@/lib/api/jobs';
 import { nodeName } from '@/lib/protocol/path';
+import { useDownloads, type Downloads } from '@/lib/queries/download';
 import { jobPlanUrl, jobReportUrl, type useJobStep } from '@/lib/queries/jobs';
 import { JobApproval, JobProposal } from './job-approval';
 import { JobCommands } from './job-commands';
@@ -46,6 +47,7 @@ export interface JobWindowProps {
 /** One job from its plan to its report. What deletes wants the name typed; Cancel has the focus. */
 export function JobWindow(props: JobWindowProps) {
   const { cluster, title, view, step, error, onRetry, onClose } = props;
+  const downloads = useDownloads();
   const t = useTranslations('jobs');
   const cancel = useRef<HTMLButtonElement>(null);
   const [typed, setTyped] = useState('');
@@ -68,6 +70,7 @@ export function JobWindow(props: JobWindowProps) {
       footer={
         <Footer
           {...props}
+          linkTo={downloads.linkTo}
           waiting={waiting}
           ready={ready}
           cancelRef={cancel}
@@ -84,6 +87,7 @@ export function JobWindow(props: JobWindowProps) {
         {view?.state !== 'done' && props.warnings}
         {error !== null && <ErrorNote error={error} onRetry={onRetry} />}
         {step.error !== null && <ErrorNote error={step.error} />}
+        {downloads.error !== null && <ErrorNote error={downloads.error} />}
         {((view === undefined && error === null) || view?.state === 'planning') && (
           <Planning read={view?.read ?? 0} expected={view?.expected ?? null} />
         )}
@@ -161,6 +165,7 @@ interface FooterProps extends JobWindowProps {
   readonly cancelRef: RefObject<HTMLButtonElement | null>;
   readonly onRun: (without?: 'ask' | 'emergency') => void;
   readonly onStop: () => void;
+  readonly linkTo: Downloads['linkTo'];
 }
 
 /** One button from step to step, so that it keeps the focus. */
@@ -189,7 +194,7 @@ function Footer(props: FooterProps) {
   return (
     <>
       {view !== undefined && isSavable(view) && (
-        <a href={jobPlanUrl(cluster.id, view.id)} download className={buttonClass()}>
+        <a {...props.linkTo(jobPlanUrl(cluster.id, view.id))} className={buttonClass()}>
           {t('savePlan')}
         </a>
       )}

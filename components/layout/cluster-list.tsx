@@ -1,12 +1,12 @@
 'use client';
 
 import { ChevronRight, CircleCheck, CircleX, TriangleAlert } from 'lucide-react';
-import Link from 'next/link';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Badge } from '@/components/ui/badge';
 import { Dot } from '@/components/ui/cluster-name';
 import { SearchInput } from '@/components/ui/input';
+import { Link } from '@/components/ui/link';
 import { Page, PageHeader } from '@/components/ui/panel';
 import { useProblemText } from '@/components/ui/problem-text';
 import { problemKindNames, type ProblemKind } from '@/lib/api/problem-kinds';

@@ -1,9 +1,9 @@
 'use client';
 
-import Link from 'next/link';
 import { useTranslations } from 'use-intl';
 import { OpenNotice } from '@/components/account/open-notice';
 import { UserMenu } from '@/components/account/user-menu';
+import { Link } from '@/components/ui/link';
 import { pagePaths } from '@/lib/queries/paths';
 import { DisplayMenu, LanguageSwitch } from './display-menu';
 import { Logo } from './logo';

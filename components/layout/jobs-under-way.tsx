@@ -1,10 +1,10 @@
 'use client';
 
 import { Hourglass, LoaderCircle, TriangleAlert } from 'lucide-react';
-import Link from 'next/link';
 import { useTranslations } from 'use-intl';
 import { buttonClass } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
+import { Link } from '@/components/ui/link';
 import type { ClusterView } from '@/lib/api/clusters';
 import { pagePaths } from '@/lib/queries/paths';
 

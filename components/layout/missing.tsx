@@ -1,9 +1,9 @@
 'use client';
 
 import { MapPinOff } from 'lucide-react';
-import Link from 'next/link';
 import { useTranslations } from 'use-intl';
 import { buttonClass } from '@/components/ui/button';
+import { Link } from '@/components/ui/link';
 import { EmptyState } from '@/components/ui/states';
 import { pagePaths } from '@/lib/queries/paths';
 

@@ -19,7 +19,8 @@ import { ChoicesProvider } from './choices';
 
 export interface ProvidersProps {
   readonly locale: Locale;
-  readonly messages: Messages;
+  /** JSON text (lib/i18n/compiled.ts). */
+  readonly messages: string;
   readonly theme: Theme;
   readonly visitor: Visitor;
   readonly zone: ZoneChoice;
@@ -29,7 +30,8 @@ export interface ProvidersProps {
 }
 
 export function Providers(props: ProvidersProps) {
-  const { locale, messages, theme, visitor, zone: firstZone, nonce, children } = props;
+  const { locale, theme, visitor, zone: firstZone, nonce, children } = props;
+  const messages = useMemo(() => JSON.parse(props.messages) as Messages, [props.messages]);
   const [client] = useState(newQueryClient);
   const [chosen, setZone] = useState<ZoneChoice | null>(null);
   const sent = useSyncExternalStore(nothingChanges, sentZone, () => '');

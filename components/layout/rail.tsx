@@ -1,11 +1,11 @@
 'use client';
 
 import { Keyboard, PanelLeftClose, PanelLeftOpen } from 'lucide-react';
-import Link from 'next/link';
 import { usePathname } from 'next/navigation';
 import { Fragment, useId } from 'react';
 import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
+import { Link } from '@/components/ui/link';
 import { Tooltip } from '@/components/ui/tooltip';
 import { useMay } from '@/lib/queries/rights';
 import { pageGroups, type PageEntry } from './pages';

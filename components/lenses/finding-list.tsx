@@ -1,12 +1,13 @@
 'use client';
 
 import { CircleCheck, CircleHelp, Info, OctagonAlert, TriangleAlert } from 'lucide-react';
-import Link from 'next/link';
 import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
-import { AbsoluteTime, CopyLine, Since } from '@/components/ui/values';
+import { Link } from '@/components/ui/link';
+import { AbsoluteTime, Since } from '@/components/ui/values';
 import type { LensView } from '@/lib/api/lenses';
 import { pagePaths } from '@/lib/queries/paths';
+import { CommandLine } from './command-line';
 import { firstSentence } from './system-names';
 
 const toneLooks = {
@@ -44,7 +45,7 @@ export function FindingList({ cluster, findings }: FindingListProps) {
   const t = useTranslations('lenses');
   return (
     <ul aria-label={t('findings')} className="flex flex-col gap-4">
-      {findings.map(({ tone, text, since, command, path }) => (
+      {findings.map(({ tone, text, since, command, dataLoss, path }) => (
         <li key={`${text} ${path}`} className="flex items-start gap-2">
           <ToneIcon tone={tone} />
           <div className="flex min-w-0 flex-col items-start gap-1">
@@ -52,7 +53,7 @@ export function FindingList({ cluster, findings }: FindingListProps) {
               <strong className="block font-semibold">{firstSentence(text)}</strong>
               <span className="text-sm">{text.slice(firstSentence(text).length)}</span>
             </p>
-            {command !== null && <CopyLine line={command} what={t('command')} />}
+            <CommandLine command={command} dataLoss={dataLoss} />
             <p className="flex flex-wrap items-baseline gap-x-3">
               {since !== null && <SinceTime at={since} />}
               {path !== undefined && (

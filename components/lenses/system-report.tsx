@@ -1,9 +1,9 @@
 'use client';
 
-import Link from 'next/link';
 import { useTranslations } from 'use-intl';
 import { buttonClass } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
+import { Link } from '@/components/ui/link';
 import { Panel, Skeleton } from '@/components/ui/panel';
 import { ErrorState } from '@/components/ui/states';
 import { Table } from '@/components/ui/table';

@@ -3,8 +3,8 @@
 import { TriangleAlert } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
-import { CopyLine } from '@/components/ui/values';
 import { useLensWarnings } from '@/lib/queries/lenses';
+import { CommandLine } from './command-line';
 
 /** What a deletion or change of a znode does to the system that it belongs to; nothing where it belongs to none. */
 export function SystemWarnings({ cluster, path }: { readonly cluster: string; readonly path: string }) {
@@ -13,7 +13,7 @@ export function SystemWarnings({ cluster, path }: { readonly cluster: string; re
   if (data === undefined || data.warnings.length === 0) return null;
   return (
     <ul aria-label={t('warnings')} className="flex flex-col gap-2">
-      {data.warnings.map(({ system, name, tone, text, command }) => (
+      {data.warnings.map(({ system, name, tone, text, command, dataLoss }) => (
         <li
           key={`${system} ${text}`}
           className={cx(
@@ -28,9 +28,9 @@ export function SystemWarnings({ cluster, path }: { readonly cluster: string; re
           />
           <div className="flex min-w-0 flex-col items-start gap-1">
             <p className="wrap-anywhere">
-              <strong>{name}</strong> {text}
+              <strong className="block">{name}</strong> {text}
             </p>
-            {command !== null && <CopyLine line={command} what={t('command')} />}
+            <CommandLine command={command} dataLoss={dataLoss} />
           </div>
         </li>
       ))}

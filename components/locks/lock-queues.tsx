@@ -1,12 +1,12 @@
 'use client';
 
 import { ArrowLeft, EyeOff, ListOrdered, RotateCw } from 'lucide-react';
-import Link from 'next/link';
 import { useMemo } from 'react';
 import { useTranslations } from 'use-intl';
 import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
+import { Link } from '@/components/ui/link';
 import { formatNumber } from '@/lib/base/format';
 import { NodeName } from '@/components/ui/node-name';
 import { NumbersNote } from '@/components/ui/numbers-note';

@@ -1,10 +1,10 @@
 'use client';
 
 import { HeartOff, Unplug } from 'lucide-react';
-import Link from 'next/link';
 import { useTranslations } from 'use-intl';
 import { Badge } from '@/components/ui/badge';
 import { useDisplay } from '@/components/ui/display';
+import { Link } from '@/components/ui/link';
 import { formatDuration } from '@/lib/base/format';
 import { Duration, RelativeTime } from '@/components/ui/values';
 import { VisibleText } from '@/components/ui/visible-text';

@@ -1,8 +1,8 @@
 'use client';
 
-import Link from 'next/link';
 import { useTranslations } from 'use-intl';
 import { useDisplay } from '@/components/ui/display';
+import { Link } from '@/components/ui/link';
 import { formatMeasure, formatNumber } from '@/lib/base/format';
 import { Panel } from '@/components/ui/panel';
 import { useAgo } from '@/components/ui/reading-notes';

@@ -1,7 +1,7 @@
 'use client';
 
-import Link from 'next/link';
 import { useTranslations } from 'use-intl';
+import { Link } from '@/components/ui/link';
 import { Panel } from '@/components/ui/panel';
 import { RoleBadge } from '@/components/ui/role-badge';
 import { CopyLine } from '@/components/ui/values';

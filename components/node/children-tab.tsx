@@ -7,6 +7,7 @@ import { useDeferredValue, useEffect, useMemo, useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
+import { CertaintyMark } from '@/components/ui/certainty-note';
 import { useDisplay } from '@/components/ui/display';
 import { clockOf, formatNumber } from '@/lib/base/format';
 import { SearchInput } from '@/components/ui/input';
@@ -215,7 +216,8 @@ function ChildCells({
             {t('ephemeral')}
           </Badge>
         )}
-        {row !== undefined && row.fault !== null && (
+        <CertaintyMark certainty={row?.certainty} />
+        {row !== undefined && row.fault !== null && row.certainty?.level !== 'unknown' && (
           <Badge tone="warn" icon={EyeOff} title={row.fault.message}>
             {row.fault.code === 'NO_AUTH' ? t('noAuth') : row.fault.code}
           </Badge>

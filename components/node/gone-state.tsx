@@ -1,9 +1,9 @@
 'use client';
 
 import { CircleSlash2 } from 'lucide-react';
-import Link from 'next/link';
 import { useTranslations } from 'use-intl';
 import { Button, buttonClass } from '@/components/ui/button';
+import { Link } from '@/components/ui/link';
 import { EmptyState } from '@/components/ui/states';
 import { nodeName, parentPath } from '@/lib/protocol/path';
 import { useMoment } from '@/lib/queries/moment';

@@ -1,7 +1,7 @@
 'use client';
 
-import Link from 'next/link';
 import { useTranslations } from 'use-intl';
+import { Link } from '@/components/ui/link';
 import { RelativeTime } from '@/components/ui/values';
 import type { ChangeRow } from '@/lib/api/changes';
 import { useNewestChanges } from '@/lib/queries/changes';

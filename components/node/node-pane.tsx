@@ -21,6 +21,7 @@ import { ChangedBanner, UnsavedBar } from './edit-bars';
 import { GoneState } from './gone-state';
 import { LastChange } from './last-change';
 import { NodeActions } from './node-actions';
+import { PastNote } from './past-note';
 import { PathBar } from './path-bar';
 import { ProvenanceLine } from './provenance-line';
 import { useBookmark } from './use-bookmark';
@@ -126,6 +127,7 @@ export function NodePane(props: NodePaneProps) {
           {present && <LastChange cluster={cluster.id} path={path} mzxid={present.stat.mzxid} />}
         </ProvenanceLine>
       </header>
+      {node !== undefined && !gone && <PastNote node={node} />}
       {node !== undefined && !gone && node.stat.ephemeralOwner !== '0x0' && props.owner(node)}
       {node !== undefined && !gone && (
         <NumbersNote used={nextSequence(node.stat)} className="border-b border-line" />

@@ -2,9 +2,9 @@
 
 import { useQueryClient } from '@tanstack/react-query';
 import { EyeOff, Milestone } from 'lucide-react';
-import Link from 'next/link';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
+import { Link } from '@/components/ui/link';
 import { EmptyState } from '@/components/ui/states';
 import { VisibleText } from '@/components/ui/visible-text';
 import { joinPath } from '@/lib/protocol/path';
@@ -26,11 +26,7 @@ const namesMax = 12;
 export function WayState({ cluster, path, error, onGo }: WayStateProps) {
   const t = useTranslations('node.way');
   const rights = (
-    <Link
-      href={pagePaths.rights()}
-      prefetch={false}
-      className="text-accent-text underline underline-offset-2"
-    >
+    <Link href={pagePaths.rights()} className="text-accent-text underline underline-offset-2">
       {t('rights')}
     </Link>
   );

@@ -1,9 +1,9 @@
 'use client';
 
 import { DatabaseBackup } from 'lucide-react';
-import Link from 'next/link';
 import { useTranslations } from 'use-intl';
 import { buttonClass } from '@/components/ui/button';
+import { Link } from '@/components/ui/link';
 import { RelativeTime } from '@/components/ui/values';
 import type { BackupProblem } from '@/lib/api/backups';
 import { pagePaths } from '@/lib/queries/paths';

@@ -11,9 +11,9 @@ import {
   Unplug,
   type LucideIcon,
 } from 'lucide-react';
-import Link from 'next/link';
 import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
+import { Link } from '@/components/ui/link';
 import { Panel } from '@/components/ui/panel';
 import { Nothing } from '@/components/ui/states';
 import type { MemberRole, OverviewResponse } from '@/lib/api/overview';

@@ -1,10 +1,10 @@
 'use client';
 
-import Link from 'next/link';
 import { parseAsString, useQueryState } from 'nuqs';
 import { useMemo } from 'react';
 import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
+import { Link } from '@/components/ui/link';
 import { Panel } from '@/components/ui/panel';
 import { sortFromText, sortToText } from '@/components/ui/sort';
 import { TermSign } from '@/components/terms/term';

@@ -1,7 +1,7 @@
 'use client';
 
-import Link from 'next/link';
 import { useTranslations } from 'use-intl';
+import { Link } from '@/components/ui/link';
 import { Panel } from '@/components/ui/panel';
 import { Num } from '@/components/ui/values';
 import type { OverviewResponse } from '@/lib/api/overview';

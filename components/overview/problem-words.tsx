@@ -1,11 +1,11 @@
 'use client';
 
-import Link from 'next/link';
 import { Fragment } from 'react';
 import { useTranslations } from 'use-intl';
 import { buttonClass } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
+import { Link } from '@/components/ui/link';
 import { useProblemText } from '@/components/ui/problem-text';
 import { AbsoluteTime, CopyButton } from '@/components/ui/values';
 import { VisibleText } from '@/components/ui/visible-text';

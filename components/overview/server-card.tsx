@@ -1,11 +1,11 @@
 'use client';
 
 import { ChartLine, SquareTerminal } from 'lucide-react';
-import Link from 'next/link';
 import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { buttonClass } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
+import { Link } from '@/components/ui/link';
 import { formatNumber, formatRelative } from '@/lib/base/format';
 import { useNow } from '@/components/ui/now';
 import { Panel } from '@/components/ui/panel';

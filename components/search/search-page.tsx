@@ -1,11 +1,11 @@
 'use client';
 
 import { FolderTree, Search } from 'lucide-react';
-import Link from 'next/link';
 import { parseAsBoolean, parseAsString, useQueryState, useQueryStates } from 'nuqs';
 import { useTranslations } from 'use-intl';
 import { Button, buttonClass } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
+import { Link } from '@/components/ui/link';
 import { formatNumber } from '@/lib/base/format';
 import { Page, PageHeader, Panel } from '@/components/ui/panel';
 import { EmptyState, ErrorNote } from '@/components/ui/states';

@@ -1,10 +1,10 @@
 'use client';
 
 import { Download } from 'lucide-react';
-import Link from 'next/link';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
+import { Link } from '@/components/ui/link';
 import { formatList } from '@/lib/base/format';
 import { EmptyState } from '@/components/ui/states';
 import { saveText } from '@/components/ui/save-text';

@@ -2,10 +2,10 @@
 
 import { ChevronDown, ChevronUp, Zap } from 'lucide-react';
 import dynamic from 'next/dynamic';
-import Link from 'next/link';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
+import { Link } from '@/components/ui/link';
 import { ErrorNote } from '@/components/ui/states';
 import { CopyId, Duration, RelativeTime } from '@/components/ui/values';
 import type { StatView } from '@/lib/api/common';

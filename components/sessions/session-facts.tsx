@@ -1,11 +1,11 @@
 'use client';
 
-import Link from 'next/link';
 import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { Term } from '@/components/terms/term';
 import { Button } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
+import { Link } from '@/components/ui/link';
 import { formatAbsolute, formatDuration, formatNumber } from '@/lib/base/format';
 import { NodeName } from '@/components/ui/node-name';
 import {

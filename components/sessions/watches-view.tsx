@@ -1,12 +1,12 @@
 'use client';
 
 import { Eye, RotateCw, SearchX, X } from 'lucide-react';
-import Link from 'next/link';
 import { useDeferredValue, useMemo } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button, buttonClass, IconButton } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
+import { Link } from '@/components/ui/link';
 import { formatBytes, formatNumber } from '@/lib/base/format';
 import { SearchInput } from '@/components/ui/input';
 import { NodeName } from '@/components/ui/node-name';

@@ -1,8 +1,8 @@
 'use client';
 
-import Link from 'next/link';
 import { Fragment, memo, type ComponentType } from 'react';
 import { useTranslations } from 'use-intl';
+import { Link } from '@/components/ui/link';
 import { ErrorNote } from '@/components/ui/states';
 import { CopyButton } from '@/components/ui/values';
 import type { JobView } from '@/lib/api/jobs';
@@ -19,7 +19,7 @@ const mono = 'font-mono whitespace-pre-wrap wrap-anywhere';
 /** A list may have a thousand, so none is fetched ahead. */
 function Away({ href, text }: { readonly href: string; readonly text: string }) {
   return (
-    <Link prefetch={false} href={href} className="text-accent-text underline">
+    <Link href={href} className="text-accent-text underline">
       {text}
     </Link>
   );

@@ -1,10 +1,10 @@
 'use client';
 
 import { KeyRound, Plus } from 'lucide-react';
-import Link from 'next/link';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button, buttonClass } from '@/components/ui/button';
+import { Link } from '@/components/ui/link';
 import { Page, PageHeader, Panel, Skeleton } from '@/components/ui/panel';
 import { EmptyState, ErrorState } from '@/components/ui/states';
 import type { NewTokenResponse, TokensResponse } from '@/lib/api/tokens';

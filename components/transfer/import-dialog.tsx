@@ -4,13 +4,14 @@ import { useRef, useState, type FormEvent } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
-import { Field, Input } from '@/components/ui/input';
 import { ErrorNote } from '@/components/ui/states';
 import { Switch } from '@/components/ui/switch';
 import type { JobRequest } from '@/lib/api/jobs';
 import { pathFault } from '@/lib/protocol/path';
 import { useUpload } from '@/lib/queries/uploads';
 import { FileChoice } from './file-choice';
+import { PathFields, type RestorePaths } from './path-fields';
+import { subtreeInBackup } from './restore-paths';
 import { UploadProgress } from './upload-progress';
 import type { FileToSend } from './use-chosen-files';
 
@@ -26,17 +27,26 @@ export function ImportDialog({ cluster, path, onClose, onPlan }: ImportDialogPro
   const t = useTranslations('transfer');
   const common = useTranslations('common');
   const [to, setTo] = useState(path);
+  const [typedFrom, setTypedFrom] = useState<string | null>(null);
   const [treatment, setTreatment] = useState({ keepTop: false, asItIs: false });
   const [overwrite, setOverwrite] = useState(true);
   const [prune, setPrune] = useState(false);
   const input = useRef<HTMLInputElement>(null);
-  const wrong = to !== '/' && pathFault(to) !== null;
   const { uploading, start, take } = useUpload(cluster);
   const sent = uploading?.view ?? null;
+  const root = treatment.asItIs ? null : (sent?.root ?? null);
+  const from = typedFrom ?? root ?? '/';
+  const subtree = root === null ? '/' : subtreeInBackup(root, from);
+  const wrong = subtree === null || pathFault(to) !== null;
+  const setPaths = (paths: RestorePaths): void => {
+    if (root !== null) setTypedFrom(paths.from);
+    setTo(paths.to);
+  };
   const send = async (file: File | null): Promise<void> => {
-    const root = (await start(file))?.root ?? null;
+    setTypedFrom(null);
+    const origin = (await start(file))?.root ?? null;
     // From the top of the tree a backup goes back to where it came from.
-    if (root !== null && path === '/') setTo((now) => (now === '/' ? root : now));
+    if (origin !== null && path === '/') setTo((now) => (now === '/' ? origin : now));
   };
   const choose = (choice: FileToSend | null): void => {
     setTreatment({ keepTop: choice?.keepTop ?? false, asItIs: choice?.asItIs ?? false });
@@ -47,7 +57,7 @@ export function ImportDialog({ cluster, path, onClose, onPlan }: ImportDialogPro
     if (uploading === null || sent === null || wrong) return;
     take();
     const { name } = uploading.file;
-    onPlan({ kind: 'import', path: to, upload: sent.id, name, overwrite, prune, ...treatment });
+    onPlan({ kind: 'import', path: to, subtree, upload: sent.id, name, overwrite, prune, ...treatment });
   };
   return (
     <Dialog
@@ -73,9 +83,7 @@ export function ImportDialog({ cluster, path, onClose, onPlan }: ImportDialogPro
             <ErrorNote error={uploading.error} onRetry={() => void send(uploading.file)} />
           )}
         </div>
-        <Field label={t('to')} help={t('toHelp')} error={wrong ? t('toWrong') : undefined}>
-          <Input mono value={to} onChange={(event) => setTo(event.target.value)} />
-        </Field>
+        <PathFields root={root} paths={{ from, to }} toHelp={t('toHelp')} onChange={setPaths} />
         <div className="flex flex-col">
           <Switch checked={overwrite} onChange={setOverwrite}>
             {t('overwrite')}

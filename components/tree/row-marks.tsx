@@ -2,6 +2,7 @@
 
 import { EyeOff, Hash, Settings2, Zap, type LucideIcon } from 'lucide-react';
 import { useTranslations } from 'use-intl';
+import { CertaintyMark } from '@/components/ui/certainty-note';
 import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
 import { formatBytes, formatNumber } from '@/lib/base/format';
@@ -30,6 +31,7 @@ export function RowMarks({
   const sequence = sequenceOf(name);
   return (
     <span className="ml-auto flex shrink-0 items-center gap-1.5 pl-2 text-xs text-ink-3">
+      <CertaintyMark certainty={row?.certainty} />
       {row?.fault?.code === 'NO_AUTH' && (
         <Mark icon={EyeOff} word={t('unreadable')} hint={t('unreadableHint')} className="text-warn-text" />
       )}

@@ -180,6 +180,8 @@ function faultWords(t: ReturnType<typeof useTranslations<'tree'>>, code: string)
       return t('noAuthNote');
     case 'NO_NODE':
       return t('noNodeNote');
+    case 'MOMENT_UNKNOWN':
+      return t('unknownPastNote');
     case 'DISCONNECTED':
       return t('disconnectedNote');
     default:

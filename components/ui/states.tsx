@@ -1,13 +1,16 @@
 'use client';
 
 import { CircleAlert, CircleCheck, Inbox, RotateCw, type LucideIcon } from 'lucide-react';
-import Link from 'next/link';
 import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
-import { ApiError } from '@/lib/api/errors';
+import type { Certainty } from '@/lib/api/certainty';
+import { ApiError, isApiError } from '@/lib/api/errors';
 import { lostCheck } from '@/lib/api/lost-check';
+import { formatAbsolute } from '@/lib/base/format';
 import { pagePaths } from '@/lib/queries/paths';
 import { Button, buttonClass } from './button';
+import { useDisplay } from './display';
+import { Link } from './link';
 import { PlanOffer } from './plan-offer';
 import { cx } from './cx';
 import { CopyLine } from './values';
@@ -151,11 +154,29 @@ export interface ErrorWords {
 /** Every ApiErrorCode has words of its own; a missing one does not compile. */
 export function useErrorWords(error: unknown): ErrorWords {
   const t = useTranslations('errors');
+  const past = useTranslations('recorder.certainty');
+  const { locale, zone } = useDisplay();
   const check = lostCheck(error);
   if (check !== null) {
     const { found, why, path } = check;
     const next = t(`lost.${why}`, { path: path ?? '' });
     return { title: t(`lostAnswer.${found}`), next, detail: null, enableWith: null };
+  }
+  const certainty = error instanceof ApiError && (error.details['certainty'] as Certainty | undefined);
+  if (certainty) {
+    const next = certainty.reasons.map((reason) => past(`reasons.${reason}`)).join(' ');
+    return { title: past('unknownZnode'), next, detail: null, enableWith: null };
+  }
+  const gap =
+    isApiError(error, 'MOMENT_UNKNOWN') && (error.details['gap'] as { from: number; to: number } | undefined);
+  if (gap) {
+    const [from = '', to = ''] = [gap.from, gap.to].map((at) => formatAbsolute(at, locale, zone));
+    return {
+      title: t('MOMENT_UNKNOWN.title'),
+      next: past('inGap', { from, to }),
+      detail: null,
+      enableWith: null,
+    };
   }
   if (error instanceof ApiError) {
     const line = error.details['enableWith'];

@@ -16,7 +16,7 @@ export const rights = [
 export type Right = (typeof rights)[number];
 
 /** Nobody can use these without seeing the znodes, so they include `read`. */
-const withRead: ReadonlySet<Right> = new Set([
+export const withRead: ReadonlySet<Right> = new Set([
   'edit',
   'delete',
   'acl',

@@ -1,5 +1,7 @@
+import { parseStoredOrNull } from '@/lib/base/stored-json';
 import type { Db } from '@/lib/sqlite/open';
 import { hashOf } from './hashes';
+import { storedAuditDetails } from './stored';
 
 /**
  * What people did with the console: logins, refusals, revealed values, downloads and changes. Lines are only added, and each has a
@@ -97,7 +99,7 @@ function lineOf(row: Row): AuditLine {
     path,
     reason,
     result,
-    details: details === null ? null : (JSON.parse(details) as Record<string, unknown>),
+    details: parseStoredOrNull(storedAuditDetails, details, 'audit log entry'),
     id: idOf(row),
   };
 }

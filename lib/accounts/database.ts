@@ -1,6 +1,7 @@
 import { closeSync, mkdirSync, openSync } from 'node:fs';
 import path from 'node:path';
 import { openDatabase, type Db } from '@/lib/sqlite/open';
+import { disableAutoCheckpoints } from '@/lib/sqlite/shared-wal';
 
 /**
  * `<data>/console/access.db`: who may log in, who is logged in, tokens, and what people did. The console and the command line have it
@@ -31,13 +32,17 @@ export const accountMigrations: readonly string[] = [
    CREATE TRIGGER auditCut BEFORE DELETE ON audit WHEN OLD.seq > (SELECT seq FROM auditDropped)
      BEGIN SELECT RAISE(ABORT, 'The audit is only added to.'); END;
    CREATE INDEX auditByTime ON audit (at);`,
+  'ALTER TABLE tokens ADD COLUMN subject TEXT',
 ];
 
+export const accountsFile = (dataDir: string): string => path.join(dataDir, 'console', 'access.db');
+
 export function openAccounts(dataDir: string): Db {
-  const folder = path.join(dataDir, 'console');
-  const file = path.join(folder, 'access.db');
-  mkdirSync(folder, { recursive: true });
+  const file = accountsFile(dataDir);
+  mkdirSync(path.dirname(file), { recursive: true });
   // SQLite gives the files beside it the same mode.
   closeSync(openSync(file, 'a', 0o600));
-  return openDatabase(file, accountMigrations);
+  const db = openDatabase(file, accountMigrations);
+  disableAutoCheckpoints(db);
+  return db;
 }

@@ -1,5 +1,7 @@
+import { parseStored } from '@/lib/base/stored-json';
 import type { Db } from '@/lib/sqlite/open';
 import { hashOf, newLoginId, sealed, unsealed } from './hashes';
+import { storedGroups, storedLoginFacts } from './stored';
 
 /** Who is logged in. Browsers hold a random id alone; groups stay here, so that any number of them works. */
 
@@ -45,8 +47,8 @@ const loginOf = ({ name, groups, way, facts, began, seen, address }: Row): Login
   began,
   seen,
   address,
-  groups: JSON.parse(groups) as string[],
-  facts: JSON.parse(facts) as Record<string, string>,
+  groups: parseStored(storedGroups, groups, 'login'),
+  facts: parseStored(storedLoginFacts, facts, 'login'),
 });
 
 export class Logins {

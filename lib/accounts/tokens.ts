@@ -1,7 +1,9 @@
 import type { Right } from '@/lib/access/rights';
+import { parseStored, parseStoredOrNull } from '@/lib/base/stored-json';
 import type { Db } from '@/lib/sqlite/open';
 import { hashOf, newToken } from './hashes';
 import type { LoginWay } from './logins';
+import { storedGroups, storedTokenLimits } from './stored';
 
 /** Tokens with which programs ask. Each belongs to a person, or to nobody and has rights by its own name. */
 
@@ -26,6 +28,8 @@ export interface TokenRecord {
   readonly name: string;
   readonly owner: string | null;
   readonly way: OwnerWay | null;
+  /** What the owner's provider or directory calls the owner, whatever the name is. */
+  readonly subject: string | null;
   /** The owner's, as of the last login. */
   readonly groups: readonly string[];
   readonly limits: TokenLimits | null;
@@ -36,8 +40,9 @@ export interface TokenRecord {
   readonly usedFrom: string | null;
 }
 
-export type NewToken = Omit<TokenRecord, 'id' | 'way' | 'made' | 'used' | 'usedFrom'> & {
+export type NewToken = Omit<TokenRecord, 'id' | 'way' | 'subject' | 'made' | 'used' | 'usedFrom'> & {
   readonly way?: OwnerWay | null;
+  readonly subject?: string | null;
 };
 
 interface Row extends Omit<TokenRecord, 'id' | 'groups' | 'limits'> {
@@ -47,14 +52,15 @@ interface Row extends Omit<TokenRecord, 'id' | 'groups' | 'limits'> {
 }
 
 function tokenOf({ hash, groups, limits, ...row }: Row): TokenRecord {
-  const { name, owner, way, made, ends, used, usedFrom } = row;
+  const { name, owner, way, subject, made, ends, used, usedFrom } = row;
   return {
     id: hash.slice(0, idLength),
     name,
     owner,
     way,
-    groups: JSON.parse(groups) as string[],
-    limits: limits === null ? null : (JSON.parse(limits) as TokenLimits),
+    subject,
+    groups: parseStored(storedGroups, groups, `token ${name}`),
+    limits: parseStoredOrNull(storedTokenLimits, limits, `token ${name}`),
     made,
     ends,
     used,
@@ -77,7 +83,7 @@ export class Tokens {
     const text = newToken();
     const { changes } = this.db
       .prepare(
-        `INSERT INTO tokens (hash, name, owner, way, groups, limits, made, ends) VALUES (?, ?, ?, ?, ?, ?, ?, ?)
+        `INSERT INTO tokens (hash, name, owner, way, subject, groups, limits, made, ends) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)
          ON CONFLICT DO NOTHING`,
       )
       .run(
@@ -85,6 +91,7 @@ export class Tokens {
         token.name,
         token.owner,
         token.way ?? null,
+        token.subject ?? null,
         JSON.stringify(token.groups),
         token.limits === null ? null : JSON.stringify(token.limits),
         Date.now(),

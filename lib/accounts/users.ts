@@ -1,5 +1,7 @@
+import { parseStored } from '@/lib/base/stored-json';
 import type { Db } from '@/lib/sqlite/open';
 import { hashPassword, isPassword } from './hashes';
+import { storedGroups } from './stored';
 
 /** People who log in with a password that the console keeps. */
 
@@ -19,7 +21,7 @@ interface Row {
 
 const userOf = ({ name, groups, added }: Row): LocalUser => ({
   name,
-  groups: JSON.parse(groups) as string[],
+  groups: parseStored(storedGroups, groups, `user ${name}`),
   added,
 });
 

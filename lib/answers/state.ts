@@ -27,6 +27,8 @@ export interface SrvrAnswer {
   /** Lower-case 0x text. */
   readonly zxid: string | null;
   readonly nodeCount: number | null;
+  /** Only a leader reports it. */
+  readonly lastProposalBytes: number | null;
 }
 
 /** Reads srvr, and the same lines in stat. */
@@ -49,6 +51,7 @@ export function parseSrvr(text: string): SrvrAnswer {
     outstanding: numberOf(field('Outstanding')),
     zxid: zxidOf(field('Zxid'), isKeeper),
     nodeCount: numberOf(field('Node count')),
+    lastProposalBytes: numberOf(field('Proposal sizes last/min/max')?.split('/')[0]),
   };
 }
 

@@ -33,6 +33,8 @@ export const backupFile = z.object({
   name: z.string(),
   at: epochMs,
   bytes: z.int(),
+  /** The nearest znode above all that it holds. Where this console did not write it, that of the schedule. */
+  root: z.string(),
   /** Null where this console did not write it. */
   nodes: z.int().nullable(),
   /** False where some znodes could not be read. */

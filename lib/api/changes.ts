@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { certainty } from './certainty';
 import { aclEntry, base64, epochMs, hexId, znodePath } from './common';
 import { changesPageMax } from './limits';
 
@@ -105,7 +106,7 @@ export const changeRow = z.object({
       sessionEnded: z.boolean(),
       /** Changes of the path that were left out just before this one. */
       thinned: z.int(),
-      /** Of a gap, and of what was found behind one: since when it may have happened. */
+      /** Where the time is not known exactly, as in a gap: it happened between this and `at`. */
       since: epochMs.nullable(),
       /** The user, where members' audit logs tell. */
       user: z.string().nullable(),
@@ -158,6 +159,8 @@ export const changesResponse = z.object({
   kept: z.object({ entries: z.int(), bytes: z.int(), bytesMax: z.int(), dropped: z.int() }).nullable(),
   /** False where the journal lives in memory only, because its file could not be opened. */
   durable: z.boolean(),
+  /** With a recorder: whether the history has all the changes that the filter means. */
+  certainty: certainty.optional(),
 });
 export type ChangesResponse = z.infer<typeof changesResponse>;
 
@@ -169,6 +172,8 @@ export const undoBlock = z.enum([
   'valueNotKept',
   'aclNotKept',
   'aclHidden',
+  /** An ACL hid the old value, and the znode's present ACL would show it. */
+  'valueHidden',
   'wholeJob',
   'otherCluster',
   'noWay',
@@ -189,6 +194,8 @@ export const undoLoss = z.enum([
   ...(['czxid', 'mzxid', 'versions', 'sequence', 'kind', 'children', 'value'] as const),
   /** An application writes the znode all the time, and will soon write it again. */
   'busy',
+  /** Watches recorded it, and the ACL may have been changed after it was last read. */
+  'acl',
 ]);
 export type UndoLoss = z.infer<typeof undoLoss>;
 
@@ -197,6 +204,8 @@ export const changeResponse = z.object({
   change: changeRow,
   before: nodeImage.nullable(),
   after: nodeImage.nullable(),
+  /** Whether `before` is the znode as this change found it. */
+  certainty,
   undo: z.object({
     /** What would be done. */
     does: z.enum(['create', 'set', 'acl', 'delete', 'quota']).nullable(),

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { certainty } from './certainty';
 import { nodeImage } from './changes';
 import { epochMs, partFault, znodePath } from './common';
 import { comparisonRulesMax } from './limits';
@@ -42,7 +43,7 @@ const rule = z.string().min(1).max(10_000);
 export const comparisonRules = z.strictObject({
   /** Patterns of paths as in roles, or with a place inside values: `/app/x#$.server.host`. */
   ignore: z.array(rule).max(comparisonRulesMax).default([]),
-  /** `dev-db=prod-db`: words of the left side that stand for others on the right one. */
+  /** Text of the left side to replace: `dev-db=prod-db` in all values, or `/db#$.pool: 5=20` in one field. */
   substitute: z.array(rule).max(comparisonRulesMax).default([]),
   /** Ephemerals, sequential names and /zookeeper count too. */
   all: z.boolean().default(false),
@@ -63,6 +64,8 @@ export const comparisonCounts = z.object({
   different: z.int(),
   unread: z.int(),
   equal: z.int(),
+  /** Znodes that were left out because a name in their path looks sequential. Results of earlier releases have no count. */
+  sequential: z.int().optional(),
 });
 export type ComparisonCounts = z.infer<typeof comparisonCounts>;
 
@@ -74,6 +77,8 @@ const sideView = z.object({
   expected: z.int().nullable(),
   /** Znodes that somebody changed while the side was read. */
   changed: z.int(),
+  /** Of a side at a moment. Znodes whose value is not certain are in the list `unread`. */
+  certainty: certainty.optional(),
   /** False for files that have no ACLs. */
   hasAcls: z.boolean(),
   /** Of a backup: when it was made, and which znode it has as its root. */
@@ -125,9 +130,18 @@ export const placeRow = z.object({
   left: z.string().nullable(),
   right: z.string().nullable(),
   ignore: z.string().nullable(),
+  /** The substitution rule for this field alone. */
   substitute: z.string().nullable(),
+  /** The same for all values; null for numbers and other common words. */
+  substituteAll: z.string().nullable(),
+  /** The words of both rules. */
+  words: z.object({ from: z.string(), to: z.string() }).nullable(),
 });
 export type PlaceRow = z.infer<typeof placeRow>;
+
+/** One replacement that a rule made. `at` is the offset of `to` in the new value, in UTF-16 code units. */
+export const substitution = z.object({ at: z.int(), from: z.string(), to: z.string() });
+export type Substitution = z.infer<typeof substitution>;
 
 /** GET /comparisons/:id/difference?node=/db */
 export const differenceQuery = z.object({ node: znodePath });

@@ -63,6 +63,8 @@ export const errorStatus = {
   NOT_KEPT: 507,
   /** No room for an import's file where the console keeps its data. */
   DISK_FULL: 507,
+  /** The console is being built or started; nothing was done. */
+  STARTING: 503,
   INTERNAL: 500,
 } as const;
 
@@ -76,17 +78,34 @@ export interface ApiErrorBody {
   };
 }
 
+const messageCharsMax = 2_000;
+const faultsMax = 20;
+
+/** Keeps both ends: a message names its subject first and its advice last. */
+export function shortened(text: string, charsMax: number): string {
+  return text.length <= charsMax ? text : `${text.slice(0, charsMax / 2)}…${text.slice(-charsMax / 2)}`;
+}
+
+/** Errors quote their input, which can have any size. `data` is the stored value in a conflict, and pages need all of it. */
+function shortDetail([name, value]: [string, unknown]): [string, unknown] {
+  if (typeof value === 'string' && name !== 'data') return [name, shortened(value, messageCharsMax)];
+  if (!Array.isArray(value) || name !== 'faults') return [name, value];
+  return [name, value.slice(0, faultsMax).map((fault) => shortened(String(fault), 500))];
+}
+
 /** A failure with a code, thrown by services and turned into `ApiErrorBody` in one place; thrown again by the fetcher. */
 export class ApiError extends Error {
   override readonly name = 'ApiError';
+  readonly details: Readonly<Record<string, unknown>>;
 
   constructor(
     readonly code: ApiErrorCode,
     message: string,
-    readonly details: Readonly<Record<string, unknown>> = {},
+    details: Readonly<Record<string, unknown>> = {},
     options?: ErrorOptions,
   ) {
-    super(message, options);
+    super(shortened(message, messageCharsMax), options);
+    this.details = Object.fromEntries(Object.entries(details).map(shortDetail));
   }
 }
 

@@ -1,9 +1,10 @@
 import { z } from 'zod';
+import { certainty } from './certainty';
 import { inForce } from './quotas';
 import { readingHead } from './reading';
 import { changesFilter, copyPlaces, nodeImage, shownKinds } from './changes';
 import { aclEntry, base64, epochMs, hexId, znodePath } from './common';
-import { comparisonLists } from './comparisons';
+import { comparisonLists, substitution } from './comparisons';
 import { broughtLinesMax, jobRootsMax } from './limits';
 
 /**
@@ -100,6 +101,8 @@ export const jobRequest = z.discriminatedUnion('kind', [
     /** The file itself, up to what a request may carry; or the id of one of any size that was uploaded (lib/api/transfer.ts). */
     file: base64.optional(),
     upload: z.string().max(100).optional(),
+    /** Imports only this znode of the file and what is below it, which then goes to `path`. It is relative to the file's root. */
+    subtree: znodePath.optional(),
     /** The file's name, for messages. */
     name: z.string().max(1_000).optional(),
     /** Whether the one folder that holds all others of a zip becomes a znode too. */
@@ -138,10 +141,22 @@ export const leftWhy = z.enum([
   'notKept',
   /** Members hide the digests of its ACL from the console (`alice:x`). */
   'aclHidden',
+  /** An ACL hid the old value, and the znode's present ACL would show it. */
+  'valueHidden',
   'system',
   'differs',
-  /** It has places that differ on purpose, and the format of its value does not allow to keep them. */
+  /** Its value is masked, and the person who plans may not reveal it. */
+  'notCompared',
+  /** Its value cannot be edited so that the ignored fields stay exactly as they are. */
   'onPurpose',
+  /** Its value may have an ignored field, and cannot be parsed. */
+  'unparsed',
+  /** A substitution rule cannot be applied to its value exactly. */
+  'substitution',
+  /** Applying the rules to its value exceeds a limit of the parser. */
+  'parserLimit',
+  /** Its kind or TTL differs, and cannot be changed. */
+  'kind',
   /** The file has a mask in place of its value. */
   'masked',
   /** The program that wrote the file took bytes for text. */
@@ -160,6 +175,10 @@ export const leftWhy = z.enum([
   'between',
   'hasChildren',
   'noParent',
+  /** The history does not know for certain what it was. */
+  'uncertain',
+  /** Watches do not report when its ACL was changed, so the ACL stays. */
+  'aclUncertain',
 ]);
 export type LeftWhy = z.infer<typeof leftWhy>;
 
@@ -212,6 +231,8 @@ export const jobView = z.object({
   lacksAcls: z.boolean().default(false),
   leftCount: z.int(),
   left: z.array(z.object({ path: z.string(), why: leftWhy })),
+  /** Of a plan that is made from the recorded history. */
+  certainty: certainty.optional(),
   /** Containers and znodes with a TTL that members cannot create, and that become persistent. */
   madePersistent: z.int().default(0),
   /** New znodes of an import whose sequential children begin at a lower number than where they were saved. */
@@ -220,6 +241,16 @@ export const jobView = z.object({
   /** Znodes that an application writes all the time, and will soon write again. */
   busyCount: z.int().default(0),
   busy: z.array(z.string()).default([]),
+  /** Of a sync: the replacements that substitution rules make, and the first znodes that have some. */
+  substitutions: z
+    .object({
+      count: z.int(),
+      znodes: z.int(),
+      listed: z.array(z.object({ path: z.string(), count: z.int() })),
+    })
+    .optional(),
+  /** Of a sync: znodes that get ignored fields from the left side, because the right side has no value yet. */
+  ignoredCopied: z.object({ count: z.int(), listed: z.array(z.string()) }).optional(),
   /** Znodes where the console's identity lacks the permission, as far as ACLs tell. */
   refusedCount: z.int(),
   refused: z.array(z.string()),
@@ -309,6 +340,8 @@ export const jobItemResponse = z.object({
   /** Null where there is no znode. */
   before: nodeImage.nullable(),
   after: nodeImage.nullable(),
+  /** Of a sync: the replacements in the value of `after`, if that is shown. */
+  substitutions: z.array(substitution).optional(),
   /** Why it could not be done now. */
   fault: z.object({ code: z.string(), message: z.string() }).nullable(),
 });

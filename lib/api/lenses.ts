@@ -10,13 +10,20 @@ import { epochMs, hexId, znodePath } from './common';
 
 export const lensTone = z.enum(['note', 'warn', 'danger']);
 
+const suggestedCommand = z.object({
+  /** The system's own command that helps; null where it has none. */
+  command: z.string().nullable(),
+  /** Which data the command can destroy. Show it before the command. Null if it can destroy none. */
+  dataLoss: z.string().nullable(),
+});
+export type SuggestedCommand = z.infer<typeof suggestedCommand>;
+
 const finding = z.object({
   tone: lensTone,
   text: z.string(),
   /** Null where nobody knows. */
   since: epochMs.nullable(),
-  /** The system's own command that helps; null where it has none. */
-  command: z.string().nullable(),
+  ...suggestedCommand.shape,
 });
 const fact = z.object({
   name: z.string(),
@@ -85,7 +92,7 @@ export const lensWarnings = z.object({
       name: z.string(),
       tone: lensTone,
       text: z.string(),
-      command: z.string().nullable(),
+      ...suggestedCommand.shape,
     }),
   ),
 });

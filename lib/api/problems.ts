@@ -52,6 +52,8 @@ export const problem = z.object({
   words: z.record(z.string(), z.string()).optional(),
   /** Absent until members were asked, and where that would cost them too much. */
   origin: problemOrigin.optional(),
+  /** Of comparisons and checks: the subtrees that they read beside `origin`. A null path stands for the cluster's backups. */
+  sources: z.array(z.object({ cluster: z.string(), path: z.string().nullable() })).optional(),
 });
 export type Problem = z.infer<typeof problem>;
 

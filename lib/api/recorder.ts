@@ -18,8 +18,12 @@ export const recorderStates = [
   /** The leader sends what is missing; the first time its whole tree. */
   'receiving',
   'level',
+  /** It is connected, and changes reach the history `behindSeconds` late. */
+  'lagging',
   /** It left the leader until it has written what it has. */
   'behind',
+  /** It stays away to protect the leader; see `pause`. */
+  'paused',
   'failed',
 ] as const;
 export type RecorderState = (typeof recorderStates)[number];
@@ -57,6 +61,10 @@ export const recorderView = z.object({
   fault: z.enum(recorderFaults).nullable(),
   /** The same in the words of who found it. */
   reason: z.string().nullable(),
+  /** How far it is behind the leader while it is `lagging`, or how long it has been `receiving`. */
+  behindSeconds: z.int().nullable(),
+  /** Why it is `paused`, and when it connects again. `snapshots`: the leader had to send its whole tree too often. */
+  pause: z.object({ cause: z.enum(['slowLink', 'snapshots']), until: epochMs }).nullable(),
   /** The configuration file decides, so that the page cannot. */
   isConfigured: z.boolean(),
   /** Where it connects to. */

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { certainty } from './certainty';
 import { aclEntry, base64, epochMs, partFault, provenance, statView, version, znodePath } from './common';
 import { childrenPageMax, statsPageMax, ttlMsMax } from './limits';
 import { protobufHint } from './protobuf';
@@ -10,7 +11,7 @@ export const valueBytesEager = 262_144;
 
 /**
  * Answers as of this moment, in ms, from the history that a recorder keeps. Where it does not reach, the answer is MOMENT_UNKNOWN with
- * `details.oldest`. The `at` of its `provenance` is the moment, and the `member` is empty.
+ * `details.oldest` or `details.certainty`. The `at` of its `provenance` is the moment, the `member` is empty, and it has a `certainty`.
  */
 const moment = epochMs.positive();
 const momentInQuery = z.coerce.number().pipe(moment).optional();
@@ -38,6 +39,7 @@ export const nodeResponse = z.object({
   /** The message that values here are, where somebody said so. */
   protobuf: protobufHint.nullable(),
   provenance,
+  certainty: certainty.optional(),
 });
 export type NodeResponse = z.infer<typeof nodeResponse>;
 
@@ -67,6 +69,7 @@ export const childrenResponse = z.object({
   offset: z.int(),
   names: z.array(z.string()),
   provenance,
+  certainty: certainty.optional(),
 });
 export type ChildrenResponse = z.infer<typeof childrenResponse>;
 
@@ -83,6 +86,7 @@ export const childSummary = z.object({
   fault: partFault.nullable(),
   /** One of the members' own, such as /zookeeper: they let nobody delete it. */
   system: z.boolean(),
+  certainty: certainty.optional(),
 });
 export type ChildSummary = z.infer<typeof childSummary>;
 export const statsResponse = z.object({ path: z.string(), children: z.array(childSummary) });

@@ -62,7 +62,10 @@ export async function writeBackupFile(
   source: BackupSource,
   told: BackupTold,
 ): Promise<string> {
-  const unfinished = path.join(folder, `${nameOf()}.${randomUUID().slice(0, 8)}${unfinishedExtension}`);
+  const unfinished = path.join(
+    /* turbopackIgnore: true */ folder,
+    `${nameOf()}.${randomUUID().slice(0, 8)}${unfinishedExtension}`,
+  );
   try {
     const disk = createWriteStream(unfinished, { flags: 'wx', mode: fileMode, flush: true });
     await pipeline(packed(backupText(source, told)), disk);
@@ -71,7 +74,7 @@ export async function writeBackupFile(
     if (read.nodes !== told.nodes || read.unread !== told.unread)
       throw new BackupError(`read back it has ${read.nodes} znodes, and ${told.nodes} were written`);
     const name = nameOf();
-    await rename(unfinished, path.join(folder, name));
+    await rename(unfinished, path.join(/* turbopackIgnore: true */ folder, name));
     await syncFolder(folder);
     return name;
   } catch (error) {
@@ -93,7 +96,7 @@ export async function makeBackup(
   });
   const nameOf = (): string => backupFileName(owner, began, lackingIn(told) === 0);
   const name = await writeBackupFile(folder, nameOf, source, told);
-  const { size } = await stat(path.join(folder, name));
+  const { size } = await stat(path.join(/* turbopackIgnore: true */ folder, name));
   const at = Math.floor(began / 1_000) * 1_000;
   return { name, at, bytes: size, complete: lackingIn(told) === 0, nodes: told.nodes };
 }

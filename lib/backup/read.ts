@@ -9,6 +9,7 @@ import {
   type BackupHead,
   type BackupNode,
 } from './format';
+import { requireLinePath } from './line-path';
 import { linesOf, type Chunks } from './text-lines';
 
 /** A backup as it is read: nothing is held but what the reader keeps. The end may still say that the file is worth nothing. */
@@ -41,7 +42,10 @@ function jsonOf(text: string, line: number): object {
 
 function nodeOf(json: object, line: number): BackupNode {
   const node = backupNode.safeParse(json);
-  if (node.success) return node.data;
+  if (node.success) {
+    requireLinePath(node.data.path, line);
+    return node.data;
+  }
   const [issue] = node.error.issues;
   throw new BackupError(`${issue?.path.join('.') || 'it'} is not as in a znode: ${issue?.message}`, line);
 }
@@ -81,7 +85,7 @@ class Reading {
       this.hash.update(text).update('\n');
       if (this.head === null) this.head = headOf(json, this.line);
       else if (backupUnread.safeParse(json).success) {
-        unread.push((json as { path: string }).path);
+        unread.push(requireLinePath((json as { path: string }).path, this.line));
         this.unread += 1;
       } else {
         nodes.push({ node: nodeOf(json, this.line), line: this.line });
@@ -105,7 +109,7 @@ class Reading {
     if (this.head?.version === 1) {
       const named = data.unreadablePaths ?? [];
       this.isUnreadKnown = (data.unreadable ?? 0) <= named.length;
-      return named;
+      return named.map((path) => requireLinePath(path, this.line));
     }
     if (data.sha256 !== undefined && data.sha256 !== this.hash.digest('hex'))
       throw new BackupError(

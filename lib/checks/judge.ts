@@ -7,8 +7,7 @@ import type { Stat } from '@/lib/protocol/data';
 import { isSystem, joinPath } from '@/lib/protocol/path';
 import { counterpart, parseAge, parseCount, parseSameAs } from '@/lib/api/check-grammar';
 import { firstDifference, missingAt } from './same';
-import { type CheckedTree, Unread } from './tree';
-import { valueFault } from './value';
+import { type CheckedTree, parserLimit, Unread } from './tree';
 
 /** Runs one check against a tree. */
 
@@ -121,8 +120,9 @@ async function faultAt(
   if (expect.value !== undefined) {
     const value = await tree.value(path, stat);
     if (value === null) return gone;
+    if (value.exceedsLimit === true) throw new Unread(path, parserLimit);
     if (value.text === null) throw new Unread(path, say('its value is not text', '它的值不是文本'));
-    const wrong = valueFault(path, value.text, expect.value);
+    const wrong = await tree.valueFault(path, value.text, expect.value);
     if (wrong !== null) return wrong;
   }
   if (expect.sameAs === undefined) return null;

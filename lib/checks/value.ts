@@ -23,15 +23,20 @@ function jsonOf(text: string): Node | undefined {
   }
 }
 
-const equals = (found: string, wanted: unknown): boolean =>
-  found === String(wanted) ||
-  (typeof wanted === 'number' && /^-?\d[\d.e+-]*$/i.test(found) && Number(found) === wanted);
+/** Numbers are compared as text too: version 1.10 is not 1.1, and mode 0755 is not 755. Only in JSON, 80.0 is the integer 80. */
+const equals = (found: string, wanted: unknown, isJsonNumber: boolean): boolean =>
+  found === String(wanted) || (isJsonNumber && Number.isInteger(wanted) && Number(found) === wanted);
 
-function compare(subject: Words, found: string, { is, isNot, contains }: ExpectedValue): Words | null {
+function compare(
+  subject: Words,
+  found: string,
+  { is, isNot, contains }: ExpectedValue,
+  isJsonNumber = false,
+): Words | null {
   const { en, zh } = subject;
-  if (is !== undefined && !equals(found, is))
+  if (is !== undefined && !equals(found, is, isJsonNumber))
     return say(`${en} is ${shown(found)}, not ${shown(is)}`, `${zh}是 ${shown(found)}，而不是 ${shown(is)}`);
-  if (isNot !== undefined && equals(found, isNot))
+  if (isNot !== undefined && equals(found, isNot, isJsonNumber))
     return say(`${en} is ${shown(found)}`, `${zh}是 ${shown(found)}`);
   if (contains === undefined || found.includes(contains)) return null;
   return say(`${en} does not contain ${shown(contains)}`, `${zh}不包含 ${shown(contains)}`);
@@ -48,5 +53,5 @@ export function valueFault(path: string, whole: string, expected: ExpectedValue)
   if (node === undefined) return say(`${path} has no ${json}`, `${path} 中没有 ${json}`);
   const found =
     node.type === 'string' ? String(node.value) : text.slice(node.offset, node.offset + node.length);
-  return compare(say(`${json} of ${path}`, `${path} 的 ${json} `), found, expected);
+  return compare(say(`${json} of ${path}`, `${path} 的 ${json} `), found, expected, node.type === 'number');
 }

@@ -15,10 +15,16 @@ export function sharedLookup(resolve: LookupFunction): LookupFunction {
     if (waiting !== undefined) return void waiting.push(callback);
     const callbacks = [callback];
     underWay.set(key, callbacks);
-    resolve(hostname, options, (...answer) => {
+    try {
+      resolve(hostname, options, (...answer) => {
+        underWay.delete(key);
+        for (const each of callbacks) each(...answer);
+      });
+    } catch (error) {
+      // Node throws for an invalid name. Later callers must not wait for an answer that never comes.
       underWay.delete(key);
-      for (const each of callbacks) each(...answer);
-    });
+      throw error;
+    }
   };
 }
 

@@ -1,6 +1,8 @@
 import type { Acl } from '@/lib/protocol/data';
-import type { CompareRules } from './rules';
-import { differingPlaces, isSame, parsedText, without, type PlaceDifference } from './structure';
+import { isSameApartFromIgnored, selectedIn } from './keep-ignored';
+import type { CompareRules, ValueRules } from './rules';
+import { substituted } from './substitute';
+import { valueText } from './value-text';
 
 /** Two trees by what they say, and not by when and how often they were written. Pure. */
 
@@ -32,55 +34,30 @@ export interface ContentDifference {
   readonly in: readonly DifferencePart[];
 }
 
-const noBytes = Buffer.alloc(0);
-
-/** Null where the bytes are no text. */
-export function textOf(data: Uint8Array): string | null {
-  try {
-    return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(data);
-  } catch {
-    return null;
-  }
-}
-
-type Value = Pick<Content, 'data'>;
-
 /** Whether both sides say what the value is. */
 export const hasValues = (left: Content, right: Content): boolean =>
   [left, right].every(({ isUnknown, isImplied }) => isUnknown !== true && isImplied !== true);
 
-export function isSameValue(left: Value & Pick<Content, 'path'>, right: Value, rules: CompareRules): boolean {
-  // No data and none at all are the same to programs.
-  const [one, other] = [left.data ?? noBytes, right.data ?? noBytes];
-  if (one.equals(other)) return true;
-  const [oneText, otherText] = [textOf(one), textOf(other)];
-  if (oneText === null || otherText === null) return false;
-  const meant = rules.substitute(oneText);
-  if (meant === otherText) return true;
-  const [first, second] = [parsedText(meant), parsedText(otherText)];
-  if (first === null || second === null) return false;
-  const places = rules.placesOf(left.path);
-  return isSame(places.reduce(without, first.structure), places.reduce(without, second.structure));
+/** In doubt, values differ. Null data differs from empty data, because Java clients get `null`. */
+export function isSameValue(left: Buffer | null, right: Buffer | null, rules: ValueRules): boolean {
+  if (left === null || right === null) return left === right;
+  if (left.equals(right)) return true;
+  const [one, other] = [valueText(left), valueText(right)];
+  if (one === null || other === null || one.mark !== other.mark) return false;
+  const meant = substituted(one.text, rules)?.text;
+  if (meant === undefined || meant === other.text) return meant !== undefined;
+  const first = selectedIn(meant, rules.ignored);
+  const second = first && selectedIn(other.text, rules.ignored);
+  return first !== null && second !== null && isSameApartFromIgnored(first, second);
 }
 
-const placesMax = 100;
+type Kind = Pick<Content, 'kind'> & { readonly ttlMs?: number | undefined };
 
-/** Where two values differ that have a structure, in the words of the right side; null where one has none. */
-export function placesOfDifference(
-  left: Value & Pick<Content, 'path'>,
-  right: Value,
-  rules: CompareRules,
-): PlaceDifference[] | null {
-  const [one, other] = [textOf(left.data ?? noBytes), textOf(right.data ?? noBytes)];
-  if (one === null || other === null) return null;
-  const [first, second] = [parsedText(rules.substitute(one)), parsedText(other)];
-  if (first === null || second === null) return null;
-  const places = rules.placesOf(left.path);
-  return differingPlaces(
-    places.reduce(without, first.structure),
-    places.reduce(without, second.structure),
-    placesMax,
-  );
+/** Compares what both sides know of the kind and the TTL. */
+export function isSameKind(left: Kind, right: Kind): boolean {
+  if (left.kind === null || right.kind === null) return true;
+  const knowsTtls = left.ttlMs !== undefined && right.ttlMs !== undefined;
+  return left.kind === right.kind && (!knowsTtls || left.ttlMs === right.ttlMs);
 }
 
 const aclText = (acl: readonly Acl[]): string =>
@@ -97,26 +74,29 @@ export const isSameAcl = (left: Content['acl'], right: Content['acl']): boolean 
   left === null || right === null || isHidden(left) || isHidden(right) || aclText(left) === aclText(right);
 
 /** In what two znodes differ. */
-export function differingParts(left: Content, right: Content, rules: CompareRules): DifferencePart[] {
-  const parts: DifferencePart[] = [];
-  if (hasValues(left, right) && !isSameValue(left, right, rules)) parts.push('value');
+export function differingParts(left: Content, right: Content, hasSameValue: boolean): DifferencePart[] {
+  const parts: DifferencePart[] = hasSameValue ? [] : ['value'];
   if (!isSameAcl(left.acl, right.acl)) parts.push('acl');
-  if (left.kind !== null && right.kind !== null && left.kind !== right.kind) parts.push('kind');
+  if (!isSameKind(left, right)) parts.push('kind');
   return parts;
 }
 
 /** Null where nothing differs. */
 export function differenceOf(left: Content, right: Content, rules: CompareRules): ContentDifference | null {
-  const parts = differingParts(left, right, rules);
+  const parts = differingParts(
+    left,
+    right,
+    !hasValues(left, right) || isSameValue(left.data, right.data, rules.forValue(left.path)),
+  );
   return parts.length === 0 ? null : { path: left.path, is: 'different', in: parts };
 }
 
-/** Made by ZooKeeper or for a session, or below such a znode: nobody configures these. */
-export function isOfMoment({ path, kind }: Pick<Content, 'path' | 'kind'>): boolean {
-  return (
-    kind === 'ephemeral' ||
-    /\d{10}(\/|$)/.test(path) ||
-    path === '/zookeeper' ||
-    path.startsWith('/zookeeper/')
-  );
-}
+/** Made by ZooKeeper or for a session: nobody configures these. */
+export const isRuntimeState = ({ path, kind }: Pick<Content, 'path' | 'kind'>): boolean =>
+  kind === 'ephemeral' || path === '/zookeeper' || path.startsWith('/zookeeper/');
+
+/**
+ * Whether a name in the path ends like a sequence number: exactly ten digits, with leading zeros. ZooKeeper does not record which znodes
+ * are sequential, so callers must report how many they leave out.
+ */
+export const looksSequential = (path: string): boolean => /(?<!\d)00\d{8}(\/|$)/.test(path);

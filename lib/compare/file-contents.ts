@@ -1,9 +1,9 @@
 import { createReadStream } from 'node:fs';
-import { readFile, stat } from 'node:fs/promises';
 import { BackupError } from '@/lib/backup/error';
 import type { BackupNode } from '@/lib/backup/format';
 import { isBackup, openBackup } from '@/lib/backup/read';
 import { isApiError } from '@/lib/api/errors';
+import { wholeOf } from '@/lib/imports/file-parts';
 import { storeAsItIs, type ImportNode, type ParsedImport } from '@/lib/imports/imported';
 import { parseImport } from '@/lib/imports/parse';
 import { aclOf } from '@/lib/protocol/acl';
@@ -27,8 +27,6 @@ export interface FileSide {
   readonly parts: AsyncIterable<FilePart> | Iterable<FilePart>;
 }
 
-/** Files of other programs are held in memory. */
-const wholeBytesMax = 64 * 1_048_576;
 const headBytes = 65_536;
 const together = 500;
 
@@ -80,17 +78,16 @@ function* partsOf({ nodes, unread }: ParsedImport): Generator<FilePart> {
     kind: null,
     isImplied: true,
   }));
-  yield { contents: above, unread: (unread ?? ['/']).map((path) => path || '/') };
+  for (let at = 0; at < above.length; at += together)
+    yield { contents: above.slice(at, at + together), unread: [] };
+  yield { contents: [], unread: (unread ?? ['/']).map((path) => path || '/') };
   for (let at = 0; at < nodes.length; at += together)
     yield { contents: nodes.slice(at, at + together).map(contentOf), unread: [] };
 }
 
 async function parsed(file: string, name: string): Promise<ParsedImport> {
-  const { size } = await stat(file);
-  if (size > wholeBytesMax)
-    throw new BackupError(`it is no backup, and it has ${size} bytes; other files may have ${wholeBytesMax}`);
   try {
-    return await parseImport(await readFile(file), { name });
+    return await parseImport(await wholeOf(file), { name });
   } catch (error) {
     if (!isApiError(error)) throw error;
     const { reason, line } = error.details;

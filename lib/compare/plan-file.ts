@@ -1,8 +1,10 @@
 import { z } from 'zod';
+import { certainty } from '@/lib/api/certainty';
 import { aclEntry, base64, hexId, znodePath, type AclEntry } from '@/lib/api/common';
 import { BackupError } from '@/lib/backup/error';
+import { requireLinePath } from '@/lib/backup/line-path';
 import { linesOf, type Chunks } from '@/lib/backup/text-lines';
-import { textOf } from './contents';
+import { textOf } from './value-text';
 
 /**
  * A plan of changes as a file: JSON lines, to be reviewed and run later. docs/compare.md describes them.
@@ -11,7 +13,7 @@ import { textOf } from './contents';
  *   {"op":"create","path":"/db/host","text":"db1","acl":[…]}                     parents first
  *   {"op":"set","path":"/db","text":"x=1","version":3,"czxid":"0x1c"}            `data` is base64 where it is no plain text
  *   {"op":"acl","path":"/db","acl":[…],"version":0,"czxid":"0x1c"}
- *   {"op":"delete","path":"/old","version":0,"czxid":"0x1d"}                     children first
+ *   {"op":"delete","path":"/old","version":0,"aversion":0,"czxid":"0x1d"}        children first
  *   {"end":true}
  *
  * Paths are below the root. A line that somebody removes is not done.
@@ -23,6 +25,8 @@ const planHead = z.object({
   cluster: z.string().default(''),
   root: znodePath,
   at: z.string().default(''),
+  /** Of a plan that was made from a history that may lack something. */
+  certainty: certainty.optional(),
 });
 export type PlanHead = z.infer<typeof planHead>;
 
@@ -40,7 +44,7 @@ const planLine = z.discriminatedUnion('op', [
   }),
   z.strictObject({ op: z.literal('set'), path: z.string(), ...value, ...seen }),
   z.strictObject({ op: z.literal('acl'), path: z.string(), acl, ...seen }),
-  z.strictObject({ op: z.literal('delete'), path: z.string(), ...seen }),
+  z.strictObject({ op: z.literal('delete'), path: z.string(), ...seen, aversion: z.int().optional() }),
 ]);
 export type PlanLine = z.infer<typeof planLine>;
 const planEnd = z.strictObject({ end: z.literal(true) });
@@ -65,6 +69,8 @@ export interface PlannedLine {
   readonly data?: Buffer | null;
   readonly acl?: readonly AclEntry[];
   readonly version?: number;
+  /** Of a delete. Plans of earlier releases lack it. */
+  readonly aversion?: number;
   readonly czxid?: string;
   readonly ttlMs?: number;
   readonly container?: true;
@@ -126,7 +132,7 @@ export async function* planLines(file: Chunks): AsyncGenerator<readonly PlanLine
       else {
         const one = parsedLine(z.union([planEnd, planLine]), text, line);
         if ('end' in one) hasEnded = true;
-        else found.push(one);
+        else found.push({ ...one, path: requireLinePath(one.path, line) });
       }
     }
     yield found;

@@ -1,9 +1,10 @@
+import type { Substitution } from '@/lib/api/comparisons';
 import { aclView } from '@/lib/protocol/acl';
 import { openAcl } from '@/lib/protocol/data';
-import { broughtValue } from './bring';
 import type { Content, DifferencePart } from './contents';
 import type { PlannedLine } from './plan-file';
 import type { CompareRules } from './rules';
+import { syncedValue, type SyncRefusal } from './synced-value';
 
 /** What makes the right side like the left one at one znode, over the versions that were compared. Pure. */
 
@@ -13,12 +14,16 @@ export interface Versions {
   readonly aversion: number;
 }
 
-/** Why a znode stays as it is: it is not known, goes with a session, has a kind that cannot change, or has places that must stay. */
-export type StaysWhy = 'unreadable' | 'ephemeral' | 'differs' | 'onPurpose';
+/** Why a difference remains: the znode is not known, belongs to a session, has another kind or TTL, or its value cannot be synced. */
+export type StaysWhy = 'unreadable' | 'ephemeral' | 'kind' | SyncRefusal;
 
 export interface Brought {
   readonly lines: readonly PlannedLine[];
   readonly stays: StaysWhy | null;
+  /** In the value that a line writes. */
+  readonly substitutions?: readonly Substitution[];
+  /** The value has ignored fields of the left side, because the right side has no value yet. */
+  readonly copiesIgnored?: boolean;
 }
 
 const stays = (why: StaysWhy): Brought => ({ lines: [], stays: why });
@@ -26,15 +31,18 @@ const stays = (why: StaysWhy): Brought => ({ lines: [], stays: why });
 function created({ path, data, acl, kind, ttlMs, isUnknown }: Content, rules: CompareRules): Brought {
   if (isUnknown === true) return stays('unreadable');
   if (kind === 'ephemeral') return stays('ephemeral');
+  const value = syncedValue(data, null, rules.forValue(path));
+  if (typeof value === 'string') return stays(value);
+  const { data: written, ...notes } = value;
   const line: PlannedLine = {
     op: 'create',
     path,
-    data: broughtValue(path, data, null, rules)?.data ?? null,
+    data: written,
     acl: aclView(acl ?? openAcl),
     ...(kind === 'ttl' && ttlMs !== undefined && { ttlMs }),
     ...(kind === 'container' && { container: true as const }),
   };
-  return { lines: [line], stays: null };
+  return { lines: [line], stays: null, ...notes };
 }
 
 export function broughtOver(
@@ -46,12 +54,16 @@ export function broughtOver(
   if (right === null) return left === null ? stays('unreadable') : created(left, rules);
   const { path } = right;
   const { czxid, version, aversion } = right.versions;
-  if (left === null) return { lines: [{ op: 'delete', path, version, czxid }], stays: null };
+  if (left === null) return { lines: [{ op: 'delete', path, version, aversion, czxid }], stays: null };
   if (right.kind === 'ephemeral' || left.kind === 'ephemeral') return stays('ephemeral');
-  const lines: PlannedLine[] = [];
-  const value = parts.includes('value') ? broughtValue(path, left.data, right.data, rules) : undefined;
-  if (value) lines.push({ op: 'set', path, data: value.data, version, czxid });
-  if (parts.includes('acl') && left.acl !== null)
-    lines.push({ op: 'acl', path, acl: aclView(left.acl), version: aversion, czxid });
-  return { lines, stays: value === null ? 'onPurpose' : lines.length === 0 ? 'differs' : null };
+  const aclLines: PlannedLine[] =
+    parts.includes('acl') && left.acl !== null
+      ? [{ op: 'acl', path, acl: aclView(left.acl), version: aversion, czxid }]
+      : [];
+  const why = parts.includes('kind') ? 'kind' : null;
+  if (!parts.includes('value')) return { lines: aclLines, stays: why };
+  const value = syncedValue(left.data, right.data, rules.forValue(path));
+  if (typeof value === 'string') return { lines: aclLines, stays: value };
+  const { data, ...notes } = value;
+  return { lines: [{ op: 'set', path, data, version, czxid }, ...aclLines], stays: why, ...notes };
 }

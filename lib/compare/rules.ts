@@ -1,28 +1,31 @@
 import { hasPath, pathPattern, patternFault } from '@/lib/access/path-pattern';
+import { parseFieldPattern, type FieldPattern } from './field-pattern';
 
-/** What differs on purpose: paths, places inside values, and words that stand for each other. Pure. */
+/** The rules of a comparison: ignored paths, ignored fields, and substitutions. Pure. */
+
+export interface FieldRule extends FieldPattern {
+  /** The rule names one znode, so its author expects the field there. */
+  readonly isForOneZnode: boolean;
+}
+
+export interface Replacement {
+  readonly from: string;
+  readonly to: string;
+}
+
+export type FieldReplacement = FieldRule & Replacement;
+
+/** The rules that apply to the value of one znode. */
+export interface ValueRules {
+  readonly ignored: readonly FieldRule[];
+  readonly inFields: readonly FieldReplacement[];
+  readonly everywhere: readonly Replacement[];
+}
 
 export interface CompareRules {
-  /** Left out altogether. */
+  /** Whether the whole znode is left out. */
   readonly ignores: (path: string) => boolean;
-  /** Places inside the value of this znode that do not count. */
-  readonly placesOf: (path: string) => readonly (readonly string[])[];
-  /** The value of the left side, in the words of the right one. */
-  readonly substitute: (text: string) => string;
-}
-
-/** `$.servers[0].host` as names; null where it is none. */
-export function placeNames(text: string): string[] | null {
-  if (!/^\$(\.[^.[\]]+|\[(\d+|\*|'[^']+')\])+$/.test(text)) return null;
-  return [...text.matchAll(/\.([^.[\]]+)|\[(?:'([^']+)'|(\d+|\*))\]/g)].map(
-    ([, name, quoted, index]) => name ?? quoted ?? index!,
-  );
-}
-
-/** The other way round; null for a name that no place can have. */
-export function placeText(names: readonly string[]): string | null {
-  if (names.some((name) => name.includes("'") || name === '')) return null;
-  return `$${names.map((name) => (/^\d+$/.test(name) ? `[${name}]` : /^[^.[\]]+$/.test(name) ? `.${name}` : `['${name}']`)).join('')}`;
+  readonly forValue: (path: string) => ValueRules;
 }
 
 /** A rule that cannot be read; the message is a sentence. */
@@ -30,52 +33,56 @@ export class RuleError extends Error {
   override readonly name = 'RuleError';
 }
 
-interface Ignored {
+interface Scope {
   readonly matches: (path: string) => boolean;
   /** Null for the whole znode. */
-  readonly place: readonly string[] | null;
+  readonly field: FieldRule | null;
 }
 
-function ignoredBy(text: string): Ignored {
-  const [, path = '', place] = /^([^#]*)(?:#(.*))?$/s.exec(text) ?? [];
-  const isAny = path === '' && place !== undefined;
+/** `/path`, `/path#$.field` or `#$.field`. */
+function scopeOf(text: string): Scope {
+  const [, path = '', field] = /^([^#]*)(?:#(.*))?$/s.exec(text) ?? [];
+  const isAny = path === '' && field !== undefined;
   if (!isAny && !path.startsWith('/'))
     throw new RuleError(
       `${text} must begin with /, such as /app/*/host, or with #$., such as #$.server.host.`,
     );
   const fault = isAny ? null : patternFault(path);
-  if (fault !== null) throw new RuleError(`${path} is no pattern: ${fault}.`);
+  if (fault !== null) throw new RuleError(`${path} is not a valid pattern: ${fault}.`);
   const pattern = isAny ? null : pathPattern(path);
   const matches = (one: string): boolean => pattern === null || hasPath(pattern, one);
-  if (place === undefined) return { matches, place: null };
-  const names = placeNames(place);
-  if (names === null) throw new RuleError(`${place} must be a place such as $.server.host or $.servers[0].`);
-  return { matches, place: names };
+  if (field === undefined) return { matches, field: null };
+  const parsed = parseFieldPattern(field);
+  if (parsed === null) throw new RuleError(`${field} must be a field such as $.server.host or $.servers[0].`);
+  return { matches, field: { ...parsed, isForOneZnode: !isAny && !path.includes('*') } };
 }
 
-const literally = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
-
-/** All words at once, the longest first: what was put in is not replaced again. */
-function substitution(substitute: readonly string[]): (text: string) => string {
-  const pairs = new Map(
-    substitute.map((text) => {
-      const at = text.indexOf('=');
-      if (at < 1) throw new RuleError(`${text} must be LEFT=RIGHT, such as dev-db=prod-db.`);
-      return [text.slice(0, at), text.slice(at + 1)] as const;
-    }),
-  );
-  if (pairs.size === 0) return (text) => text;
-  const words = [...pairs.keys()].sort((one, other) => other.length - one.length);
-  const pattern = new RegExp(words.map(literally).join('|'), 'g');
-  return (text) => text.replace(pattern, (word) => pairs.get(word)!);
+/** `LEFT=RIGHT` for all values, or `/path#$.field: LEFT=RIGHT` for one field. */
+function substitutionOf(text: string): { readonly scope: Scope | null; readonly replacement: Replacement } {
+  const isForField = /^(\/[^#=]*)?#\d*\$[.[]/.test(text);
+  const [, scope, words = text] = /^((?:\/[^#]*)?#\d*\$(?:\['[^']+'\]|[^:'])+): (.*)$/s.exec(text) ?? [];
+  if (isForField && scope === undefined)
+    throw new RuleError(`${text} must be FIELD: LEFT=RIGHT, such as /db#$.pool: 5=20.`);
+  const at = words.indexOf('=');
+  if (at < 1) throw new RuleError(`${text} must be LEFT=RIGHT, such as dev-db=prod-db.`);
+  return {
+    scope: scope === undefined ? null : scopeOf(scope),
+    replacement: { from: words.slice(0, at), to: words.slice(at + 1) },
+  };
 }
 
 export function compareRules(ignore: readonly string[], substitute: readonly string[]): CompareRules {
-  const ignored = ignore.map(ignoredBy);
+  const ignored = ignore.map(scopeOf);
+  const substitutions = substitute.map(substitutionOf);
+  const everywhere = substitutions.flatMap(({ scope, replacement }) => (scope === null ? [replacement] : []));
   return {
-    ignores: (path) => ignored.some(({ matches, place }) => place === null && matches(path)),
-    placesOf: (path) =>
-      ignored.flatMap(({ matches, place }) => (place !== null && matches(path) ? [place] : [])),
-    substitute: substitution(substitute),
+    ignores: (path) => ignored.some(({ matches, field }) => field === null && matches(path)),
+    forValue: (path) => ({
+      ignored: ignored.flatMap(({ matches, field }) => (field !== null && matches(path) ? [field] : [])),
+      inFields: substitutions.flatMap(({ scope, replacement }) =>
+        scope?.field && scope.matches(path) ? [{ ...scope.field, ...replacement }] : [],
+      ),
+      everywhere,
+    }),
   };
 }

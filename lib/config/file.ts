@@ -1,5 +1,6 @@
 import { parseDocument } from 'yaml';
 import { noBreakSpaceLine, tabIndentLine } from '@/lib/base/hidden-spaces';
+import { keepCheckValuesAsWritten } from './check-values';
 import { ConfigError, type ConfigFault, issueFaults } from './faults';
 import { configFile, type ConfigFile } from './file-schema';
 
@@ -19,6 +20,7 @@ export function parseConfigFile(source: string, text: string): ConfigFile {
       document.errors.map((error) => ({ source, field: '', message: error.message.split('\n')[0] ?? '' })),
     );
   }
+  keepCheckValuesAsWritten(document);
   const result = configFile.safeParse(document.toJS() ?? {}, { reportInput: true });
   if (result.success) return result.data;
   throw new ConfigError(

@@ -1,4 +1,4 @@
-import type { ChildProcess } from 'node:child_process';
+import type { ChildProcess, SerializationType } from 'node:child_process';
 import type { ConsoleSettings } from './settings';
 
 /**
@@ -19,7 +19,12 @@ export interface ConsoleHost {
   readonly root: string;
   readonly settings: ConsoleSettings;
   /** Starts a program of `dist` as a process that ends with this one. Next would bundle what it sees started. */
-  readonly startProgram: (name: string, args: readonly string[], heapMb?: number) => ChildProcess;
+  readonly startProgram: (
+    name: string,
+    args: readonly string[],
+    heapMb?: number,
+    serialization?: SerializationType,
+  ) => ChildProcess;
   readonly log: Log;
   /** Called once when the console begins to listen. The members that were started with it serve by then. */
   readonly onStart: (() => void)[];

@@ -26,7 +26,10 @@ const nameOf = ({ host, port }: KdcAddress): string =>
 function overUdp({ host, port }: KdcAddress, request: Buffer): Promise<Buffer> {
   return new Promise((resolve, reject) => {
     const socket = dgram.createSocket(net.isIPv6(host) ? 'udp6' : 'udp4');
+    let isOver = false;
     const end = (finish: () => void): void => {
+      if (isOver) return;
+      isOver = true;
       clearTimeout(timer);
       socket.close();
       finish();
@@ -35,7 +38,10 @@ function overUdp({ host, port }: KdcAddress, request: Buffer): Promise<Buffer> {
     socket.once('error', (error) => end(() => reject(error)));
     socket.once('message', (message) => end(() => resolve(message)));
     // Only a connected socket hears that nobody listens there, and nothing from elsewhere.
-    socket.connect(port, host, () => socket.send(request));
+    socket.connect(port, host, (error?: Error) => {
+      if (error !== undefined) end(() => reject(error));
+      else if (!isOver) socket.send(request);
+    });
   });
 }
 

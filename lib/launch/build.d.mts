@@ -5,4 +5,5 @@ export const checkout: boolean;
 export const start: string;
 export const launcherUrl: string;
 export function buildBundles(): Promise<void>;
+export function isConsoleBuilt(): boolean;
 export function buildConsole(stop?: AbortSignal): Promise<void>;

@@ -23,6 +23,7 @@ const bundles = {
   'launch/main': 'lib/launch/main.ts',
   'launch/follow-parent': 'lib/launch/follow-parent.ts',
   'living/main': 'lib/living/main.ts',
+  'parsers/main': 'lib/parsers/main.ts',
   'recipes/examples': 'lib/recipes/examples/main.ts',
   'recorder/main': 'server/recorder/main.ts',
   'server/main': 'server/main.ts',
@@ -79,7 +80,7 @@ const consoleOutputs = [
   'server',
   'static',
   'standalone',
-];
+].map((name) => path.join(root, '.next', name));
 
 /** A failure whose message is all there is to say: shown without a stack. */
 class BuildFault extends Error {
@@ -94,9 +95,9 @@ function filesBelow(name) {
   return entries.filter((entry) => entry.isFile()).map((entry) => path.join(entry.parentPath, entry.name));
 }
 
-/** A digest of the names and contents of the sources, and of the Node that builds them. */
+/** A digest of the names and contents of the sources. A build runs on every supported Node, whichever made it. */
 function fingerprint(sources) {
-  const hash = createHash('sha256').update(process.versions.node.split('.')[0]);
+  const hash = createHash('sha256');
   for (const source of sources) {
     const full = path.join(root, source);
     const files = /\.[a-z]+$/.test(source) ? (existsSync(full) ? [full] : []) : filesBelow(source);
@@ -182,14 +183,17 @@ function showProgress(label) {
   };
 }
 
+export function isConsoleBuilt() {
+  return isFresh('console', fingerprint(consoleSources), consoleOutputs);
+}
+
 /** Builds the console with Next, when stale. `stop` aborts it. */
 export async function buildConsole(stop) {
-  const outputs = consoleOutputs.map((name) => path.join(root, '.next', name));
-  await whenStale('console', consoleSources, outputs, () => buildWithNext(stop));
+  await whenStale('console', consoleSources, consoleOutputs, () => buildWithNext(stop));
 }
 
 async function buildWithNext(stop) {
-  const done = showProgress('Building the console (only after an update) …');
+  const done = showProgress('Building the console (first start, or after an update) …');
   const next = path.join(root, 'node_modules', 'next', 'dist', 'bin', 'next');
   const child = spawn(process.execPath, [next, 'build'], {
     cwd: root,

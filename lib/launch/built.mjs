@@ -8,4 +8,5 @@ export const checkout = false;
 export const start = 'zoodeck';
 
 export async function buildBundles() {}
+export const isConsoleBuilt = () => true;
 export async function buildConsole() {}

@@ -1,14 +1,15 @@
 import { type IncomingMessage, type ServerResponse } from 'node:http';
 import type { Duplex } from 'node:stream';
-import type { ApiErrorBody, ApiErrorCode } from '@/lib/api/errors';
 import { pageHeader, subPathHeader, type ConsoleHost } from '@/lib/config/host';
 import { builtBasePath } from './built-base-path.mjs';
 import { settleForwarded, settleTarget, trustedAddresses, withoutPrefix, type Forwarded } from './forwarded';
 import { contentSecurityPolicy, fixedHeaders, newNonce } from './headers';
 import { hostAsSent, hostNames, isAllowedHost, isInnerHost, isProbe, type HostNames } from './hosts';
-import { createHttpServer, type HttpServer } from './http-server';
-import { startNext } from './next-app';
+import { createHttpServer } from './http-server';
+import { startNext, type NextApp } from './next-app';
+import { refuse } from './refuse';
 import { encodingOf, rewriteAnswer } from './rewrite';
+import type { Admitted, StartProgress } from './start-progress';
 import { StaticFiles } from './static-files';
 
 /**
@@ -18,63 +19,102 @@ import { StaticFiles } from './static-files';
 
 const stopHookTimeoutMs = 3_000;
 
-export interface RunningConsole {
-  stop(): Promise<void>;
-}
+type Answer = (
+  request: IncomingMessage,
+  response: ServerResponse,
+  admitted: Admitted,
+) => Promise<void> | void;
 
-/** Gets ready at once, and listens when `mayListen` settles. */
-export async function startConsole(
-  root: string,
-  dev: boolean,
-  host: ConsoleHost,
-  mayListen: Promise<unknown>,
-): Promise<RunningConsole> {
-  const { settings } = host;
-  const app = await startNext(root, dev, settings);
-  await mayListen;
-  const upgrade = app.getUpgradeHandler();
-  const names = hostNames(settings.host, settings.allowedHosts);
-  const answer = answerer(app.getRequestHandler(), root, dev, host);
-  const http = createHttpServer((request, response) => {
-    answer(request, response, names).catch((error: unknown) => {
-      host.log.error({ event: 'requestFailed', err: error }, 'request failed outside its route');
+export class ConsoleServer {
+  private readonly names: HostNames;
+  private readonly trusts: ReturnType<typeof trustedAddresses>;
+  private readonly http = createHttpServer((request, response) => {
+    this.admit(request, response).catch((error: unknown) => {
+      this.host.log.error({ event: 'requestFailed', err: error }, 'request failed outside its route');
       if (!response.headersSent) response.writeHead(500);
       response.end();
     });
   });
-  // Only development's reloading uses sockets. Without a listener, Node answers as if no upgrade were offered.
-  if (dev) {
-    http.server.on('upgrade', (request: IncomingMessage, socket: Duplex, head: Buffer) => {
-      if (isAllowedHost(request.headers.host, names.allowed)) void upgrade(request, socket, head);
-      else socket.destroy();
-    });
+  private answer: Answer | null = null;
+  private app: NextApp | null = null;
+
+  constructor(
+    private readonly host: ConsoleHost,
+    private readonly dev: boolean,
+  ) {
+    const { settings } = host;
+    this.names = hostNames(settings.host, settings.allowedHosts);
+    this.trusts = trustedAddresses(settings.trustedProxies);
   }
-  await http.listen(settings.host, settings.port);
-  for (const start of host.onStart) start();
-  return { stop: () => stopConsole(http, host, () => app.close()) };
-}
 
-type Handle = (request: IncomingMessage, response: ServerResponse) => Promise<void>;
+  /** Listens before the console is built. The port stays open when `serve` takes over. */
+  showProgress(progress: StartProgress): Promise<void> {
+    return this.listen((request, response, admitted) => progress.answer(request, response, admitted));
+  }
 
-/** Who asks and under which sub-path is settled first; then Next gets the address it was built for. */
-function answerer(handle: Handle, root: string, dev: boolean, { settings }: ConsoleHost) {
-  const trusts = trustedAddresses(settings.trustedProxies);
-  const built = dev ? settings.basePath : builtBasePath;
-  const files = dev ? null : new StaticFiles(root);
-  return async (request: IncomingMessage, response: ServerResponse, names: HostNames): Promise<void> => {
+  /** Prepares Next at once, and serves the console when `mayServe` resolves. `root` is the folder that Next runs in. */
+  async serve(root: string, mayServe: Promise<unknown>): Promise<void> {
+    const { host, dev } = this;
+    const app = await startNext(root, dev, host.settings);
+    await mayServe;
+    // Only development's reloading uses sockets. Without a listener, Node answers as if no upgrade were offered.
+    if (dev) {
+      const upgrade = app.getUpgradeHandler();
+      this.http.server.on('upgrade', (request: IncomingMessage, socket: Duplex, head: Buffer) => {
+        if (isAllowedHost(request.headers.host, this.names.allowed)) void upgrade(request, socket, head);
+        else socket.destroy();
+      });
+    }
+    await this.listen(answerWithNext(app, root, dev, host.settings.basePath));
+    this.app = app;
+    for (const start of host.onStart) start();
+  }
+
+  /** New connections are refused, streams and sessions end, answers under way get a moment, then the rest is cut. */
+  async stop(): Promise<void> {
+    const { http, host } = this;
+    if (!http.server.listening) return;
+    const closed = http.close();
+    const hooks = Promise.allSettled(host.onStop.map(async (hook) => hook()));
+    await Promise.race([hooks, new Promise((resolve) => setTimeout(resolve, stopHookTimeoutMs).unref())]);
+    const cut = setTimeout(() => http.server.closeAllConnections(), 1_000);
+    await closed;
+    clearTimeout(cut);
+    await this.app?.close();
+  }
+
+  private async listen(answer: Answer): Promise<void> {
+    this.answer = answer;
+    const { host, port } = this.host.settings;
+    if (!this.http.server.listening) await this.http.listen(host, port);
+  }
+
+  /** Settles who asks and under which sub-path, and refuses foreign host names. */
+  private async admit(request: IncomingMessage, response: ServerResponse): Promise<void> {
     settleTarget(request);
     let forwarded: Forwarded;
     try {
-      forwarded = settleForwarded(request, trusts, settings.basePath);
+      forwarded = settleForwarded(request, this.trusts, this.host.settings.basePath);
     } catch (error) {
-      if (error instanceof RangeError) return refuse(response, 400, 'BAD_REQUEST', error.message);
+      if (error instanceof RangeError) return refuse(response, 'BAD_REQUEST', error.message);
       throw error;
     }
     const { prefix } = forwarded;
     const url = withoutPrefix(request.url ?? '/', prefix);
-    const foreign = foreignHost(request, url, forwarded, names);
+    const foreign = foreignHost(request, url, forwarded, this.names);
     if (foreign !== null) return refuseHost(foreign, response);
-    guard(request, response, dev);
+    const nonce = newNonce();
+    guard(request, response, contentSecurityPolicy(nonce, this.dev));
+    await this.answer?.(request, response, { url, prefix, nonce });
+  }
+}
+
+/** Next gets the address that it was built for. */
+function answerWithNext(app: NextApp, root: string, dev: boolean, basePath: string): Answer {
+  const handle = app.getRequestHandler();
+  const built = dev ? basePath : builtBasePath;
+  const files = dev ? null : new StaticFiles(root);
+  return async (request, response, { url, prefix }) => {
     if ((await files?.serve(request, response, url, prefix)) === true) return;
     if (!dev && !/^\/api(\/|\?|$)/.test(url)) {
       rewriteAnswer(response, prefix, encodingOf(request.headers['accept-encoding']));
@@ -112,8 +152,7 @@ function foreignHost(
 }
 
 /** Sets what every answer carries, and keeps anything the client sent in its place from being believed. */
-function guard(request: IncomingMessage, response: ServerResponse, dev: boolean): void {
-  const policy = contentSecurityPolicy(newNonce(), dev);
+function guard(request: IncomingMessage, response: ServerResponse, policy: string): void {
   // Next reads the nonce for its own script elements from this request header.
   request.headers['content-security-policy'] = policy;
   delete request.headers['content-security-policy-report-only'];
@@ -127,30 +166,5 @@ function refuseHost(name: string, response: ServerResponse): void {
   const message =
     `This console does not answer to the host name "${name.slice(0, 200)}". ` +
     'If it should, start it with that name in ZOODECK_ALLOWED_HOSTS.';
-  refuse(response, 421, 'BAD_ORIGIN', message);
-}
-
-function refuse(response: ServerResponse, status: number, code: ApiErrorCode, message: string): void {
-  const body: ApiErrorBody = { error: { code, message, details: {} } };
-  response.writeHead(status, {
-    ...fixedHeaders,
-    'content-type': 'application/json',
-    'cache-control': 'no-store',
-  });
-  response.end(JSON.stringify(body));
-}
-
-/** New connections are refused, streams and sessions end, answers under way get a moment, then the rest is cut. */
-async function stopConsole(
-  http: HttpServer,
-  host: ConsoleHost,
-  closeNext: () => Promise<void>,
-): Promise<void> {
-  const closed = http.close();
-  const hooks = Promise.allSettled(host.onStop.map(async (hook) => hook()));
-  await Promise.race([hooks, new Promise((resolve) => setTimeout(resolve, stopHookTimeoutMs).unref())]);
-  const cut = setTimeout(() => http.server.closeAllConnections(), 1_000);
-  await closed;
-  clearTimeout(cut);
-  await closeNext();
+  refuse(response, 'BAD_ORIGIN', message, 421);
 }

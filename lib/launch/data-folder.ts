@@ -34,6 +34,16 @@ export function holdDataFolder(dataDir: string): () => void {
   return () => held.close();
 }
 
+/** This file exists while `zoodeck restore` swaps the data. */
+export const restoreMarkOf = (dataDir: string): string => path.join(dataDir, 'restore-in-progress');
+
+export function refuseInterruptedRestore(dataDir: string, start: string): void {
+  if (!existsSync(restoreMarkOf(dataDir))) return;
+  throw new StartFault(
+    `A restore into ${dataDir} was interrupted, so its data is incomplete. Run "${start} restore FILE --force" again.`,
+  );
+}
+
 /** Node's own recursive mkdir never returns where the system denies that a parent exists (below /proc). */
 function makeFolder(folder: string): void {
   if (existsSync(folder)) return;

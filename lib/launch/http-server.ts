@@ -62,7 +62,8 @@ export function createHttpServer(answer: RequestListener): HttpServer {
     server,
     listen: (host, port) =>
       new Promise((resolve, reject) => {
-        server.once('error', (error: NodeJS.ErrnoException) =>
+        // The listener stays, because a server also reports each connection that it could not accept.
+        server.on('error', (error: NodeJS.ErrnoException) =>
           reject(new StartFault(listenFault(host, port, error.code ?? error.message), { cause: error })),
         );
         server.listen({ host, port }, resolve);

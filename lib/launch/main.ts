@@ -5,25 +5,26 @@ import { type BundledPlan, ensembleMembers } from '@/lib/config/bundled';
 import { installBundledControl } from '@/lib/config/bundled-control';
 import { type ConsoleHost, installHost } from '@/lib/config/host';
 import type { ConsoleSettings } from '@/lib/config/settings';
-import { announce, tell } from './announce';
+import { announce, consoleUrl, tell } from './announce';
 import { startBundledEnsemble } from './bundled-ensemble';
 import { type BundledServers, startBundledServer } from './bundled-server';
 import { isCommand, runCommand } from './cli/commands';
-import { type RunningConsole, startConsole } from './console-server';
-import { holdDataFolder } from './data-folder';
+import { ConsoleServer } from './console-server';
+import { holdDataFolder, refuseInterruptedRestore } from './data-folder';
 import { type ConsoleLog, createLog } from './log';
 import { type Installation, parseOptions } from './options';
 import { requireFreePorts } from './ports';
 import { startProgram } from './program';
 import { readConfig } from './read-config';
+import { StartProgress } from './start-progress';
 import { stopSignal } from './stop-signal';
 import { refuseEnsembleData } from './upgrade-data';
 import { userDataDir } from './user-data';
 
 /**
  * `npm start` after the bundles stand: options and configuration are checked first, then the data folder and the ports,
- * so that every reason not to start is told before the minute a first build takes. Then the console is built if stale,
- * the bundled servers started if wanted, and the console served until a signal stops all.
+ * so that every reason not to start is reported before a build. A stale console is built while its port shows the progress.
+ * Then the bundled servers are started if wanted, and the console is served until a signal stops all.
  */
 
 /** build.mjs in a checkout, built.mjs in an installed package. */
@@ -31,6 +32,7 @@ export interface Builder extends Installation {
   readonly root: string;
   /** The folder that Next runs in. */
   readonly consoleRoot: string;
+  isConsoleBuilt(): boolean;
   buildConsole(stop?: AbortSignal): Promise<void>;
 }
 
@@ -52,30 +54,44 @@ export async function main(argv: readonly string[], builder: Builder): Promise<v
   // A closed terminal makes every further line fail; that is no reason to fail on the way out.
   for (const stream of [process.stdout, process.stderr]) stream.on('error', () => undefined);
   const release = holdDataFolder(settings.dataDir);
-  const running: { servers?: BundledServers; console?: RunningConsole } = {};
+  refuseInterruptedRestore(settings.dataDir, builder.start);
+  const server = new ConsoleServer(hostOf(version, builder.root, settings, log), options.dev);
+  const progress = new StartProgress(
+    bundled === null ? ['build', 'console'] : ['build', 'members', 'console'],
+  );
+  let servers: BundledServers | undefined;
+  let isServing = false;
   try {
     if (bundled?.kind === 'single') refuseEnsembleData(settings.dataDir, ensembleMembers(bundled));
     await requireFreePorts(settings, bundled, builder.start);
     tell(`Data:              ${settings.dataDir}`);
-    if (!options.dev) await builder.buildConsole(stopping.signal);
+    if (!options.dev && !builder.isConsoleBuilt()) {
+      await server.showProgress(progress);
+      tell(`Progress:          ${consoleUrl(settings)}  (opens the console when it is ready)`);
+      await builder.buildConsole(stopping.signal);
+    }
     if (!stopping.signal.aborted) {
-      const servers = startServers(bundled, builder.root, settings.dataDir, stopping.signal);
-      const host = hostOf(version, builder.root, settings, log);
-      const starting = startConsole(builder.consoleRoot, options.dev, host, servers);
+      if (bundled !== null) progress.begin('members');
+      const starting = startServers(bundled, builder.root, settings.dataDir, stopping.signal);
+      const serving = server.serve(builder.consoleRoot, starting);
       // Whichever fails, servers that have started are known here and stopped.
-      starting.catch(() => undefined);
-      running.servers = await servers;
-      if (running.servers !== undefined) installBundledControl(running.servers.control);
-      running.console = await starting;
-      announce(settings, running.servers);
+      serving.catch(() => undefined);
+      servers = await starting;
+      if (servers !== undefined) installBundledControl(servers.control);
+      progress.begin('console');
+      await serving;
+      isServing = true;
+      progress.end('ready');
+      announce(settings, servers);
     }
     await stopping.requested;
   } catch (error) {
     if (!stopping.signal.aborted) throw error;
   } finally {
-    if (running.console !== undefined || running.servers !== undefined) tell('Stopping …');
-    await running.console?.stop();
-    await running.servers?.stop();
+    progress.end(stopping.signal.aborted ? 'stopped' : 'failed');
+    if (isServing || servers !== undefined) tell('Stopping …');
+    await server.stop();
+    await servers?.stop();
     release();
   }
   // Next keeps timers that would hold the process for a while.
@@ -106,7 +122,7 @@ function hostOf(version: string, root: string, settings: ConsoleSettings, log: C
     root,
     settings,
     log,
-    startProgram: (name, args, heapMb) => startProgram(root, name, args, heapMb),
+    startProgram: (...args) => startProgram(root, ...args),
     onStart: [],
     onStop: [],
   };

@@ -6,7 +6,7 @@ import type next from 'next';
 import type nextConfig from 'next/dist/server/config';
 import type { ConsoleSettings } from '@/lib/config/settings';
 
-type NextApp = ReturnType<typeof next>;
+export type NextApp = ReturnType<typeof next>;
 
 /** Next, ready to answer what the console's server hands to it. `root` holds `.next`, and Next among its packages. */
 export async function startNext(root: string, dev: boolean, settings: ConsoleSettings): Promise<NextApp> {

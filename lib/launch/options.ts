@@ -20,6 +20,7 @@ ZOODECK_TRUSTED_PROXIES (addresses whose X-Forwarded-Prefix, -Host and -For are 
 ZOODECK_SAMPLE_SECONDS (how often metrics are sampled) and ZOODECK_LOG_LEVEL (warn, info, debug).
 
 Commands for a console with a login, also while it runs: user, token, access, audit (${start} user --help).
+The commands backup and restore save and restore the console's own data (${start} backup --help).
 The command mcp connects an assistant to a running console (${start} mcp --help).
 
 Examples:

@@ -1,4 +1,4 @@
-import { spawn, type ChildProcess } from 'node:child_process';
+import { spawn, type ChildProcess, type SerializationType } from 'node:child_process';
 import path from 'node:path';
 
 /**
@@ -10,10 +10,12 @@ export function startProgram(
   name: string,
   args: readonly string[],
   heapMb = 128,
+  serialization: SerializationType = 'json',
 ): ChildProcess {
   const file = path.join(root, 'dist', `${name}.js`);
   return spawn(process.execPath, [`--max-old-space-size=${heapMb}`, file, ...args], {
     stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
+    serialization,
     detached: true,
     windowsHide: true,
   });

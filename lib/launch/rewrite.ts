@@ -16,10 +16,10 @@ export const varies = 'accept-encoding, x-forwarded-prefix';
 
 const compressedFromBytes = 1_024;
 /**
- * Brotli's quality: of what is made anew for each request near its best, at a tenth of the time; of what is kept a twentieth
- * smaller still, at twice the time once.
+ * Brotli's quality. For pages, which are compressed on each request, 5 is within 1 % of 9 at a fraction of the time. Files that are
+ * compressed once get 10, which is 6 % smaller.
  */
-const brotliQualities = { once: 9, kept: 10 } as const;
+const brotliQualities = { once: 5, kept: 10 } as const;
 const rewritten = /^(text\/html|text\/x-component|text\/css|(text|application)\/javascript)\b/;
 
 /** What the browser takes, best first. */

@@ -1,6 +1,7 @@
 import type { System } from '@/lib/base/systems';
 import { say, type Words } from '@/lib/base/words';
 import type { Stat } from '@/lib/protocol/data';
+import type { Command } from './command';
 
 /**
  * What a lens is: it recognises what another system keeps in ZooKeeper, and says what its state means. A lens reads through the `Look` that it
@@ -57,8 +58,8 @@ export interface Finding {
   readonly next: Words;
   /** Null where the znodes do not tell. */
   readonly since: number | null;
-  /** Of the system itself; null where it has none. */
-  readonly command: string | null;
+  /** Null where the system has none that helps. */
+  readonly command: Command | null;
   /** The znode that shows it. */
   readonly path: string;
   /** It is ordinary for a moment, such as during an election, and is reported if the next round finds it again. */
@@ -99,7 +100,7 @@ export interface Warning {
   readonly tone: 'warn' | 'danger';
   readonly text: Words;
   /** The system's own way to do the same. */
-  readonly command: string | null;
+  readonly command: Command | null;
 }
 
 export interface Report {
@@ -133,8 +134,15 @@ export interface Lens {
   readonly countsLongLists?: (path: string, root: string) => boolean;
   /** Reads for one root in one round. Beyond it the report fails. */
   readonly readsMax: number;
-  /** Places below a root with values that are hidden until somebody reveals them, as roles name paths. */
-  readonly secrets?: readonly string[];
+  /** Values that are hidden until somebody reveals them. */
+  readonly secrets?: {
+    /** Below a root, as roles name paths. */
+    readonly places: readonly string[];
+    /** Only znodes with such a name. A place that begins with `*` needs it. */
+    readonly name?: RegExp;
+    /** The children by which `rootAt` recognises a root that has secrets. */
+    readonly signs: readonly string[];
+  };
   /** Null where the root only looked like one. `wasSeen`: it was recognised before, and may have lost what it was known by. */
   readonly report: (look: Look, root: string, wasSeen: boolean) => Promise<Report | null>;
 }

@@ -1,3 +1,4 @@
+import type { Command } from './command';
 import { listMax, say, type Finding, type Lens, type Look, type Report, type Say, type Words } from './lens';
 import { counted, few, figure } from './words';
 
@@ -9,8 +10,8 @@ const cut = (text: string): string => (text.length <= textMax ? text : `${text.s
 const cutWords = ({ en, zh }: Words): Words => say(cut(en), cut(zh));
 const cutSay = (text: Say): Say => (typeof text === 'string' ? cut(text) : cutWords(text));
 /** Half a command could do something else. */
-const whole = (command: string | null): string | null =>
-  command !== null && command.length > textMax ? null : command;
+const whole = (command: Command | null): Command | null =>
+  command !== null && command.line.length > textMax ? null : command;
 
 function bounded({ title, facts, findings, tables, warnings, names }: Report): Report {
   return {

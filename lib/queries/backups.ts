@@ -13,6 +13,12 @@ const restingPollMs = 10_000;
 /** A large file is copied. */
 const uploadTimeoutMs = 300_000;
 
+/** A file of a schedule. */
+export interface RestoredFile {
+  readonly schedule: string;
+  readonly name: string;
+}
+
 export function useBackups(cluster: string) {
   return useQuery({
     queryKey: ['backups', cluster],

@@ -66,8 +66,11 @@ async function send<Result>(url: string, options: RequestOptions): Promise<Resul
   } finally {
     deadline.clear();
   }
-  if (!response.ok) throw errorOf(response.status, text);
-  return (text === '' ? undefined : JSON.parse(text)) as Result;
+  if (response.ok) return (text === '' ? undefined : JSON.parse(text)) as Result;
+  const error = errorOf(response.status, text);
+  // An open page waits for a console that is starting as it does for one that is down.
+  if (method === 'GET' && error.code === 'STARTING') throw new ConsoleUnreachableError(error.message);
+  throw error;
 }
 
 /** A signal that aborts with the caller's or after the time. `AbortSignal.any` is missing in supported browsers. */

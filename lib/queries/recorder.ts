@@ -8,7 +8,7 @@ import { apiPaths } from './paths';
 const movingMs = 1_000;
 const restingMs = 15_000;
 
-const resting: ReadonlySet<RecorderState> = new Set<RecorderState>(['off', 'level']);
+const resting: ReadonlySet<RecorderState> = new Set<RecorderState>(['off', 'level', 'paused']);
 
 const recorderKey = (cluster: string) => ['recorder', cluster] as const;
 

@@ -17,6 +17,8 @@ export interface RowStat {
   readonly fault: ChildSummary['fault'];
   /** One of the members' own. */
   readonly system: boolean;
+  /** Of a row at a moment. */
+  readonly certainty?: ChildSummary['certainty'];
   /** Counts the changes seen while the row was known: a new number makes the row glow once. */
   readonly changes: number;
 }
@@ -93,7 +95,7 @@ export class RowStats {
         });
         for (const child of answer.children) {
           const path = joinPath(parent, child.name);
-          this.set(path, child.stat, child.fault, child.system);
+          this.set(path, child.stat, child.fault, child);
           this.seen(path, child.stat);
         }
         this.changed();
@@ -105,7 +107,7 @@ export class RowStats {
     }
   }
 
-  private set(path: string, stat: StatView | null, fault: ChildSummary['fault'], system?: boolean): void {
+  private set(path: string, stat: StatView | null, fault: ChildSummary['fault'], more?: ChildSummary): void {
     const before = this.rows.get(path);
     this.rows.delete(path);
     const differs =
@@ -118,7 +120,8 @@ export class RowStats {
     this.rows.set(path, {
       stat,
       fault,
-      system: system ?? before?.system ?? false,
+      system: more?.system ?? before?.system ?? false,
+      ...(more?.certainty !== undefined && { certainty: more.certainty }),
       changes: (before?.changes ?? 0) + (differs ? 1 : 0),
     });
     if (this.rows.size > rowsMax) this.rows.delete(this.rows.keys().next().value as string);

@@ -20,13 +20,13 @@ export interface Image {
 export interface ChangeFacts {
   readonly kind: RecordedKind;
   readonly path: string;
-  /** When the leader made the transaction, ms. */
+  /** When the transaction was made, by the console's clock (`leader-clock.ts`). */
   readonly atMs: number;
   /** 0 where it is not known, as after a gap. */
   readonly zxid: bigint;
   /** Who did it; 0 where it is not known. */
   readonly session: bigint;
-  /** Of a gap, and of a change that was found behind one: since when it may have happened. */
+  /** Where the time is not known exactly, as in a gap: it happened between this and `atMs`. */
   readonly sinceMs: number | null;
 }
 
@@ -35,11 +35,12 @@ export interface ChangeDraft extends ChangeFacts {
   /** Null where there was no znode, undefined where that is not known. */
   readonly before: Image | null | undefined;
   readonly after: Image | null;
+  /** Writes of the same path just before this one that the history lacks. */
+  readonly thinned?: number;
 }
 
 export interface KeptDraft extends ChangeDraft {
   readonly id: number;
-  /** Values of the same path that were left out before this one: too many within a minute. */
   readonly thinned: number;
 }
 

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { BlockDamage, imageOf } from './block';
 import { recordedKinds, type Image, type RecordedKind, type StoredChange } from './changes';
+import { Periods, type Period, type PeriodKind } from './periods';
 import { belowPlace, childrenPlace, ownPlace, sessionPlace } from './places';
 import { kindsMask, Segment, type WholeBlock } from './segment';
 import { listSegments } from './segments';
@@ -35,8 +36,8 @@ export interface Images {
   readonly after: Image | null;
 }
 
-/** Newest first. Changes with the id `from` and higher ones were looked through. */
-export type FoundChanges = ReadChange[] & { readonly from: number };
+/** Newest first. Changes with the id `from` and higher ones were looked through. `isDamaged`: some of them could not be read. */
+export type FoundChanges = ReadChange[] & { readonly from: number; readonly isDamaged: boolean };
 
 /** Whole blocks that are kept in memory. */
 const blocksHeld = 8;
@@ -61,7 +62,7 @@ function placesFor({ path, scope = 'own', znodes, sessions }: HistoryQuery): num
 const structural: ReadonlySet<RecordedKind> = new Set(['create', 'delete', 'sessionEnd']);
 
 /** Whether a change of a path that was asked for is what was asked for. */
-function matches(query: HistoryQuery, change: StoredChange): boolean {
+export function matches(query: HistoryQuery, change: StoredChange): boolean {
   const { path, scope = 'own', znodes, sessions, kinds, fromMs = 0, untilMs = Infinity } = query;
   if (change.atMs < fromMs || change.atMs >= untilMs) return false;
   if (sessions !== undefined && !sessions.includes(change.session)) return false;
@@ -122,10 +123,10 @@ export class HistoryReader {
     };
     for (const { segment, first } of this.current()) {
       if (first >= before) continue;
-      for (const { from, changes } of segment.find(blocks)) {
+      for (const { from, changes, isDamaged } of segment.find(blocks)) {
         const fitting = changes.filter((change) => matches(query, change)).reverse();
         const read = fitting.map((change) => ({ ...change, images: () => this.images(change.id) }));
-        yield Object.assign(read, { from });
+        yield Object.assign(read, { from, isDamaged });
       }
     }
   }
@@ -159,16 +160,30 @@ export class HistoryReader {
     return block;
   }
 
+  /** From when on something is known; null before a recorder was level. */
+  get sinceMs(): number | null {
+    const began = this.current().at(-1)?.segment.state('began') ?? null;
+    return began === null ? null : Number(began);
+  }
+
   /** From when on something is known, and how much is kept; null before a recorder was level. */
   kept(): { readonly sinceMs: number; readonly changes: number; readonly bytes: number } | null {
     const segments = this.current().map(({ segment }) => segment);
-    const began = segments.at(-1)?.state('began') ?? null;
-    if (began === null) return null;
+    const { sinceMs } = this;
+    if (sinceMs === null) return null;
     return {
-      sinceMs: Number(began),
+      sinceMs,
       changes: segments.reduce((sum, segment) => sum + (segment.span()?.count ?? 0), 0),
       bytes: segments.reduce((sum, { bytes }) => sum + bytes, 0),
     };
+  }
+
+  /** Those of a kind, or the one with a key. A period may have begun in one file and ended in another. */
+  periods(kind: PeriodKind, key?: string): Period[] {
+    const found = new Periods();
+    for (const { segment } of this.current().reverse())
+      for (const period of segment.periods(kind, key)) found.add(period);
+    return found.take();
   }
 
   /** The last transaction whose changes are all here; null before the first. */

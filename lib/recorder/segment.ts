@@ -4,6 +4,7 @@ import { BlockDamage, readBody, readHead, writeBlock, type BlockBody } from './b
 import { chaptersTable, ChapterWriter, spansToRead, type Span } from './chapters';
 import { recordedKinds, type KeptDraft, type RecordedKind, type StoredChange } from './changes';
 import { filterOf, mayHave } from './filter';
+import { periodsTable, readPeriods, writePeriods, type Period, type PeriodKind } from './periods';
 import { placesOf } from './places';
 import { removeSegment, unfinishedName } from './segments';
 
@@ -12,7 +13,7 @@ import { removeSegment, unfinishedName } from './segments';
  * deleted whole. Recent blocks are `open`: small, without places, and soon written again together.
  */
 
-const migrations: readonly string[] = [
+export const segmentMigrations: readonly string[] = [
   `CREATE TABLE blocks (
      first INTEGER PRIMARY KEY, last INTEGER NOT NULL, fromMs INTEGER NOT NULL, toMs INTEGER NOT NULL,
      count INTEGER NOT NULL, kinds INTEGER NOT NULL, open INTEGER NOT NULL, places BLOB NOT NULL, head BLOB NOT NULL,
@@ -20,6 +21,7 @@ const migrations: readonly string[] = [
    );
    CREATE TABLE state (name TEXT PRIMARY KEY, value TEXT NOT NULL) WITHOUT ROWID;`,
   chaptersTable,
+  periodsTable,
 ];
 
 export const kindsMask = (kinds: readonly RecordedKind[]): number =>
@@ -45,6 +47,8 @@ export interface FoundInBlock {
   readonly from: number;
   /** Oldest first. */
   readonly changes: readonly StoredChange[];
+  /** The block may have what was asked for, and cannot be read. */
+  readonly isDamaged: boolean;
 }
 
 export interface WholeBlock {
@@ -84,16 +88,17 @@ export class Segment {
   private isClosed = false;
 
   constructor(readonly file: string) {
-    this.db = openDatabase(file, migrations);
+    this.db = openDatabase(file, segmentMigrations);
     this.chapters = new ChapterWriter(this.db);
   }
 
   /** A new file that has this from its first moment on, whatever ends the process. */
-  static create(file: string, state: ReadonlyMap<string, string>): Segment {
+  static create(file: string, state: ReadonlyMap<string, string>, periods: readonly Period[] = []): Segment {
     const unfinished = unfinishedName(file);
     removeSegment(unfinished);
     const made = new Segment(':memory:');
     state.forEach((value, name) => made.setState(name, value));
+    made.addPeriods(periods);
     made.db.exec(`VACUUM INTO '${unfinished.replaceAll("'", "''")}'`);
     made.close();
     renameSync(unfinished, file);
@@ -144,6 +149,10 @@ export class Segment {
     this.db.prepare('INSERT OR REPLACE INTO state VALUES (?, ?)').run(name, value);
   }
 
+  addPeriods(periods: readonly Period[]): void {
+    writePeriods(this.db, periods);
+  }
+
   dropState(name: string): void {
     this.db.prepare('DELETE FROM state WHERE name = ?').run(name);
   }
@@ -154,6 +163,10 @@ export class Segment {
     const row = this.db.prepare('SELECT value FROM state WHERE name = ?').get(name) as
       { value: string } | undefined;
     return row?.value ?? null;
+  }
+
+  periods(kind: PeriodKind, key?: string): Period[] {
+    return readPeriods(this.db, kind, key);
   }
 
   /** Ids and times of the oldest and the newest change; null without any. */
@@ -198,8 +211,9 @@ export class Segment {
         const unread = below;
         below = one.first;
         if (row === null) continue;
-        const read = ifWhole(() => readHead(row.head, row.open === 0, isWanted)) ?? [];
-        yield { from: one.first, changes: read.filter(({ id }) => id < unread) };
+        const read = ifWhole(() => readHead(row.head, row.open === 0, isWanted));
+        const changes = (read ?? []).filter(({ id }) => id < unread);
+        yield { from: one.first, changes, isDamaged: read === null };
       }
       if (isAsListed && some.length < lookedAtTogether) return;
     }

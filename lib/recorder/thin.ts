@@ -1,8 +1,8 @@
 import type { KeptDraft } from './changes';
 
 /**
- * A path that is written all the time keeps the first and the last value of each minute, and how many were between. What is rare or cannot be
- * made good by the next write stays whole: creations, deletions and ACLs.
+ * A path that is written all the time loses most of its values. Within a minute, and between two changes of another kind, it keeps each
+ * session's first and last write. It also keeps the write with which the last session took over, because undoing that session returns to it.
  */
 
 /** So many writes of a path within a minute are kept as they are: somebody who corrects a value finds each version again. */
@@ -20,25 +20,66 @@ function hasBusyPath(changes: readonly KeptDraft[]): boolean {
   });
 }
 
-export function thinned(changes: readonly KeptDraft[]): readonly KeptDraft[] {
-  if (!hasBusyPath(changes)) return changes;
-  const counts = new Map<string, { total: number; seen: number; left: number }>();
-  const keyOf = ({ path, atMs }: KeptDraft): string => `${Math.floor(atMs / minuteMs)} ${path}`;
+const minuteOf = ({ path, atMs }: KeptDraft): string => `${Math.floor(atMs / minuteMs)} ${path}`;
+
+/** Writes that follow each other on a busy path. */
+function busyRuns(changes: readonly KeptDraft[]): KeptDraft[][] {
+  const totals = new Map<string, number>();
+  const open = new Map<string, KeptDraft[]>();
+  const runs: KeptDraft[][] = [];
   for (const change of changes) {
-    if (change.kind !== 'set') continue;
-    const key = keyOf(change);
-    const count = counts.get(key);
-    if (count === undefined) counts.set(key, { total: 1, seen: 0, left: 0 });
-    else count.total += 1;
+    const key = minuteOf(change);
+    if (change.kind === 'gap') open.clear();
+    else if (change.kind !== 'set') open.delete(change.path);
+    else {
+      totals.set(key, (totals.get(key) ?? 0) + 1);
+      const run = open.get(change.path);
+      if (run !== undefined && minuteOf(run[0]!) === key) run.push(change);
+      else open.set(change.path, runs[runs.push([change]) - 1]!);
+    }
   }
-  return changes.flatMap((change) => {
-    const count = change.kind === 'set' ? counts.get(keyOf(change))! : null;
-    if (count === null || count.total <= writesMax) return [change];
-    count.seen += 1;
-    if (count.seen === 1) return [change];
-    count.left += change.thinned;
-    if (count.seen === count.total) return [{ ...change, thinned: count.left }];
-    count.left += 1;
-    return [];
-  });
+  return runs.filter((run) => totals.get(minuteOf(run[0]!))! > writesMax);
+}
+
+function keptOf(run: readonly KeptDraft[]): Set<KeptDraft> {
+  const [first, last] = [new Map<bigint, KeptDraft>(), new Map<bigint, KeptDraft>()];
+  let takeover = run[0]!;
+  for (const write of run) {
+    if (!first.has(write.session)) first.set(write.session, write);
+    last.set(write.session, write);
+    if (write.session !== takeover.session) takeover = write;
+  }
+  return new Set([...first.values(), ...last.values(), takeover]);
+}
+
+/** `leftOut` hears of each write that is dropped. The next one of its path counts it. */
+export function thinned(
+  changes: readonly KeptDraft[],
+  leftOut: (write: KeptDraft) => void = () => undefined,
+): readonly KeptDraft[] {
+  if (!hasBusyPath(changes)) return changes;
+  const runs = busyRuns(changes);
+  const busy = new Set(runs.flat());
+  // A transaction that changes other znodes too stays whole, so that it can be undone as one.
+  const whole = new Set(changes.filter((change) => !busy.has(change)).map(({ zxid }) => zxid));
+  const outcomes = new Map<KeptDraft, KeptDraft | null>();
+  for (const run of runs) {
+    const kept = keptOf(run);
+    let dropped: KeptDraft[] = [];
+    for (const write of run) {
+      const isKept = kept.has(write) || whole.has(write.zxid);
+      outcomes.set(write, isKept ? counting(write, dropped) : null);
+      if (!isKept) leftOut(write);
+      if (isKept) dropped = [];
+      else dropped.push(write);
+    }
+  }
+  return changes.flatMap((change) => (busy.has(change) ? (outcomes.get(change) ?? []) : change));
+}
+
+function counting(write: KeptDraft, dropped: readonly KeptDraft[]): KeptDraft {
+  if (dropped.length === 0) return write;
+  const count = dropped.reduce((sum, one) => sum + one.thinned + 1, write.thinned);
+  // What was left out reaches back to the change before.
+  return { ...write, thinned: count, sinceMs: null };
 }

@@ -1,7 +1,10 @@
 import { chmodSync, mkdirSync } from 'node:fs';
+import { formatSessionId } from '@/lib/protocol/session-id';
 import { BlockDamage, imageOf, type BlockBody } from './block';
 import { nextChangeId } from './change-ids';
 import type { ChangeDraft, KeptDraft, StoredChange, StoredImage } from './changes';
+import { LeaderClock } from './leader-clock';
+import { Periods, watchedRoots, type Period } from './periods';
 import { Segment } from './segment';
 import { listSegments, removeSegment, segmentFile, setAside } from './segments';
 import { thinned } from './thin';
@@ -48,9 +51,16 @@ const state = {
   known: 'known',
   /** Changes behind this id are taken back unless their end was written. */
   tentative: 'tentative',
+  /** The console's clock minus the leader's. */
+  offset: 'offset',
 } as const;
 
 export class HistoryWriter {
+  readonly clock: LeaderClock;
+  /** Noted and not written. */
+  private readonly periods = new Periods();
+  /** While watches record. */
+  private watch: Period | null;
   private segment: Segment;
   private lastId: number;
   /** Recorded and not written. */
@@ -79,6 +89,9 @@ export class HistoryWriter {
     this.madeMs = Number(this.segment.state(state.made) ?? nowMs());
     const [position, known] = [state.position, state.known].map((name) => this.segment.state(name));
     this.written = position ? { position: BigInt(position), knownMs: Number(known ?? nowMs()) } : null;
+    const offsetMs = Number(this.segment.state(state.offset) ?? 0);
+    this.clock = new LeaderClock(offsetMs, Math.min(this.knownMs ?? 0, nowMs()), (one) => this.note(one));
+    this.watch = this.segment.periods('watch').find(({ toMs }) => toMs === null) ?? null;
     if (this.segment.state(state.tentative) !== null) this.takeBack();
     this.setOpen(this.segment.openBlocks().flatMap((first) => readAgain(this.segment, first)));
   }
@@ -111,17 +124,42 @@ export class HistoryWriter {
     this.pendingBytes += bytesOf(change);
   }
 
+  /** It is written with the next `flush`. */
+  note(period: Period): void {
+    this.periods.add(period);
+  }
+
+  /** The subtrees that watches record; null where a leader is followed. */
+  get watched(): readonly string[] | null {
+    return this.watch && watchedRoots(this.watch);
+  }
+
+  setWatched(roots: readonly string[] | null, fromMs: number): void {
+    if (this.watch !== null) this.note({ ...this.watch, toMs: fromMs });
+    this.watch = roots && {
+      kind: 'watch',
+      key: String(fromMs),
+      fromMs,
+      toMs: null,
+      detail: roots.join('\n'),
+    };
+    if (this.watch !== null) this.note(this.watch);
+  }
+
   /** `position` is the last transaction whose changes were added, and there were no others until `untilMs`. */
   flush(position: bigint, untilMs = this.nowMs()): void {
     const { written } = this;
     const knownMs = Math.max(untilMs, written?.knownMs ?? 0);
-    const isNew = this.pending.length > 0 || position !== written?.position || this.isTentative;
+    const isNew =
+      this.pending.length + this.periods.size > 0 || position !== written?.position || this.isTentative;
     if (!isNew && knownMs - written!.knownMs < knownEveryMs) return;
     this.segment.together(() => {
       if (this.segment.state(state.began) === null) this.segment.setState(state.began, String(this.nowMs()));
       this.segment.setState(state.position, String(position));
       this.segment.setState(state.known, String(knownMs));
+      this.segment.setState(state.offset, String(this.clock.offsetMs));
       if (this.isTentative) this.segment.dropState(state.tentative);
+      this.segment.addPeriods(this.periods.take());
       this.write();
     });
     this.isTentative = false;
@@ -171,10 +209,23 @@ export class HistoryWriter {
 
   /** Where a few paths are written all the time, leaving out most of it is enough. */
   private makeRoom(): void {
-    this.setOpen(thinned(this.open));
+    this.setOpen(this.thinned(this.open));
     if (this.open.length > worthPacking || this.openBytes > openBytesMax / 2) return this.pack(Infinity);
     this.segment.dropOpen();
     this.segment.add(this.open, true);
+  }
+
+  private thinned(changes: readonly KeptDraft[]): readonly KeptDraft[] {
+    const times = new Map<bigint, { fromMs: number; toMs: number }>();
+    const kept = thinned(changes, ({ session, atMs }) => {
+      const known = times.get(session);
+      if (known === undefined) times.set(session, { fromMs: atMs, toMs: atMs });
+      else Object.assign(known, { fromMs: Math.min(known.fromMs, atMs), toMs: Math.max(known.toMs, atMs) });
+    });
+    this.segment.addPeriods(
+      [...times].map(([id, time]) => ({ kind: 'thinned', key: formatSessionId(id), ...time, detail: null })),
+    );
+    return kept;
   }
 
   private setOpen(changes: readonly KeptDraft[]): void {
@@ -184,10 +235,10 @@ export class HistoryWriter {
 
   private identified(change: ChangeDraft): KeptDraft {
     const nowMs = this.nowMs();
-    // The clock of a leader that is ahead must not put later changes into the future.
+    // A clock that was set back must not put later changes into the future.
     this.lastId = nextChangeId(this.lastId, Math.min(change.atMs, nowMs), 'recorder');
-    const { kind, path, atMs, zxid, session, sinceMs, before, after } = change;
-    return { id: this.lastId, kind, path, atMs, zxid, session, sinceMs, before, after, thinned: 0 };
+    const { kind, path, atMs, zxid, session, sinceMs, before, after, thinned: count = 0 } = change;
+    return { id: this.lastId, kind, path, atMs, zxid, session, sinceMs, before, after, thinned: count };
   }
 
   /** Once in a while: packs whole minutes, begins a new file, and deletes what is too old or too much. */
@@ -208,7 +259,7 @@ export class HistoryWriter {
     const ripe = later < 0 ? this.open : this.open.slice(0, later);
     this.setOpen(later < 0 ? [] : this.open.slice(later));
     this.segment.dropOpen();
-    for (const block of inBlocks(thinned(ripe))) this.segment.add(block, false);
+    for (const block of inBlocks(this.thinned(ripe))) this.segment.add(block, false);
     if (this.open.length > 0) this.segment.add(this.open, true);
   }
 
@@ -216,14 +267,20 @@ export class HistoryWriter {
     const { written } = this;
     if (written === null || this.segment.span() === null) return;
     this.segment.together(() => this.pack(Infinity));
+    const lastMs = this.segment.span()?.toMs ?? 0;
     this.segment.finish();
     this.madeMs = this.nowMs();
     this.lastId = nextChangeId(this.lastId, 0, 'recorder');
     const first = this.firstState()
-      .set(state.began, String(this.madeMs))
+      .set(state.began, String(Math.max(this.madeMs, lastMs + 1)))
+      .set(state.offset, String(this.clock.offsetMs))
       .set(state.position, String(written.position))
       .set(state.known, String(written.knownMs));
-    this.segment = Segment.create(segmentFile(this.folder, this.lastId), first);
+    this.segment = Segment.create(
+      segmentFile(this.folder, this.lastId),
+      first,
+      this.watch === null ? [] : [this.watch],
+    );
   }
 
   private forget(nowMs: number): void {

@@ -43,3 +43,7 @@ export function downloadOf(
     },
   });
 }
+
+/** See `downloadQuery`. */
+export const isDownloadCheck = (request: Request): boolean =>
+  new URL(request.url).searchParams.get('check') === '1';

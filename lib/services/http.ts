@@ -1,7 +1,14 @@
 import 'server-only';
-import { Readable } from 'node:stream';
 import type { z } from 'zod';
-import { ApiError, type ApiErrorBody, type ApiErrorCode, errorStatus, isApiError } from '@/lib/api/errors';
+import {
+  ApiError,
+  type ApiErrorBody,
+  type ApiErrorCode,
+  errorStatus,
+  isApiError,
+  shortened,
+} from '@/lib/api/errors';
+import { lengthsFirst } from '@/lib/api/lengths-first';
 import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { Right } from '@/lib/access/rights';
@@ -13,14 +20,15 @@ import { noteDownload, noteEnd, noteRefusal } from './audit/requests';
 import { findCluster } from './clusters/find';
 import { asPurpose, purposeOf } from './meter/meter';
 import { clusterChanged } from './probes/changed';
+import { readBody, releaseBody } from './request-body';
 
 /**
  * The one wrapper of every JSON route: what comes in and what goes out passes a schema, requests are refused from
  * other origins and mutations on read-only clusters, failures become the one error body, and the unexpected is logged and hidden.
  */
 
-/** Largest request body read: a value at ZooKeeper's largest useful size in base64, and room for the rest. */
-export const requestBytesMax = 16 * 1_048_576;
+/** A refusal lists this many errors of a request, and counts the rest. */
+const listedFaultsMax = 10;
 
 export interface RouteInput<Query, Body> {
   readonly query: Query;
@@ -103,51 +111,29 @@ export function requireSameOrigin(request: Request): void {
   }
 }
 
+function validated<Schema extends z.ZodType>(schema: Schema, input: unknown, what: string) {
+  try {
+    return lengthsFirst(schema).safeParse(input);
+  } catch (cause) {
+    // A pattern overflows the stack on a long text that has no maximum length.
+    if (!(cause instanceof RangeError)) throw cause;
+    throw new ApiError('BAD_REQUEST', `The ${what} is not valid: a text is too long.`, {}, { cause });
+  }
+}
+
 export function parsed<Schema extends z.ZodType>(
   schema: Schema,
   input: unknown,
   what: string,
 ): z.output<Schema> {
-  const result = schema.safeParse(input);
+  const result = validated(schema, input, what);
   if (result.success) return result.data;
-  const faults = result.error.issues.map((issue) => {
-    const field = issue.path.join('.');
-    return field === '' ? issue.message : `${field}: ${issue.message}`;
+  const { issues } = result.error;
+  const faults = issues.slice(0, listedFaultsMax).map(({ path, message }) => {
+    return shortened(path.length === 0 ? message : `${path.join('.')}: ${message}`, 400);
   });
-  throw new ApiError('BAD_REQUEST', `The ${what} is not valid: ${faults.join('; ')}.`, { faults });
-}
-
-/** No type that a form can send: other sites then need the preflight that this server never answers. */
-function requireType(request: Request, wanted: 'application/json' | 'application/octet-stream'): void {
-  const type = request.headers.get('content-type') ?? '';
-  if (type.toLowerCase().split(';')[0]!.trim() === wanted) return;
-  throw new ApiError('BAD_REQUEST', `The body must be ${wanted}, not ${type === '' ? 'untyped' : type}.`);
-}
-
-/** The body of a request as it arrives, of any size. */
-export function requireBytes(request: Request): AsyncIterable<Uint8Array> {
-  requireType(request, 'application/octet-stream');
-  return (request.body ?? Readable.from([])) as unknown as AsyncIterable<Uint8Array>;
-}
-
-export async function readBody(request: Request): Promise<unknown> {
-  requireType(request, 'application/json');
-  const declared = Number(request.headers.get('content-length') ?? 0);
-  const tooLarge = new ApiError('TOO_LARGE', `The body is above ${requestBytesMax} bytes.`);
-  if (declared > requestBytesMax) throw tooLarge;
-  const chunks: Uint8Array[] = [];
-  let bytes = 0;
-  const reader = request.body?.getReader();
-  for (let part = await reader?.read(); part !== undefined && !part.done; part = await reader?.read()) {
-    bytes += part.value.byteLength;
-    if (bytes > requestBytesMax) throw tooLarge;
-    chunks.push(part.value);
-  }
-  try {
-    return JSON.parse(Buffer.concat(chunks).toString('utf8')) as unknown;
-  } catch (cause) {
-    throw new ApiError('BAD_REQUEST', 'The body is not JSON.', {}, { cause });
-  }
+  const more = issues.length > faults.length ? `; and ${issues.length - faults.length} more` : '';
+  throw new ApiError('BAD_REQUEST', `The ${what} is not valid: ${faults.join('; ')}${more}.`, { faults });
 }
 
 const written = new WeakMap<object, string>();
@@ -199,6 +185,8 @@ async function answered(request: Request, door: Door, work: () => Promise<Respon
   } catch (error) {
     noteRefusal(asked, error, actor ?? strangerOf(request));
     return toErrorResponse(error, request);
+  } finally {
+    releaseBody(request);
   }
 }
 

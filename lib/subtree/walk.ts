@@ -51,7 +51,7 @@ export interface WalkWants {
   /** Of whom the subtrees are read for: what they do not see is left out, in counts too. */
   readonly sight?: Sight;
   /** Whose values are left unread, as if their ACLs forbade it. */
-  readonly isMasked?: (path: string) => boolean;
+  readonly isMasked?: (path: string) => Promise<boolean>;
   /** Told before a list of children is asked for, and of each that came; throws where it is too much. */
   readonly expect?: (path: string, children: number) => void;
 }
@@ -93,8 +93,9 @@ async function readOne(client: ZooKeeperClient, place: Place, wants: WalkWants):
   if (wants.withoutSystem === true && place.above !== null && client.isSystem(path)) return null;
   try {
     if (part?.sees(path) === false) return await passThrough(client, place, part);
+    const readsValue = wants.data === true && (wants.isMasked === undefined || !(await wants.isMasked(path)));
     const [read, acl] = await Promise.all([
-      wants.data === true && wants.isMasked?.(path) !== true ? readable(client.getData(path)) : null,
+      readsValue ? readable(client.getData(path)) : null,
       wants.acl === true ? readable(client.getACL(path)) : null,
     ]);
     // An ACL comes with the Stat. Older members tell that a znode is there where they do not tell what it holds.

@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net';
 import type { HostPort } from '@/server/quorum/contract';
 import { SocketIo } from '@/server/runtime/socket-io';
-import { remoteOf } from '@/server/transport/transport';
+import { remoteOf, startingAfter } from '@/server/transport/transport';
 import type { LinkHandler, PeerLink } from '@/server/zab/contract';
 import type { Dialling, QuorumNetwork } from './ports';
 import { QuorumDoor, type DoorParts } from './quorum-door';
@@ -31,6 +31,7 @@ export class SocketNetwork implements QuorumNetwork {
     const { parts } = this;
     const deadlineMs = performance.now() + timeoutMs;
     let stop = (): void => {};
+    let order = addresses;
     const again = (reason: string): void => {
       if (performance.now() + parts.retryDelayMs < deadlineMs) {
         const timer = setTimeout(attempt, parts.retryDelayMs);
@@ -41,7 +42,7 @@ export class SocketNetwork implements QuorumNetwork {
     };
     const attempt = (): void => {
       const leftMs = Math.max(deadlineMs - performance.now(), 1);
-      const dialled = parts.transport.connect(addresses, leftMs, prove, again);
+      const dialled = parts.transport.connect(order, leftMs, prove, again);
       stop = () => dialled.cancel();
     };
     const prove = (socket: Socket, address: Address): void => {
@@ -54,6 +55,8 @@ export class SocketNetwork implements QuorumNetwork {
         passed: () => parts.handle((nowMs) => this.attach(socket, (link) => connected(link, nowMs, address))),
         failed: (reason) => {
           socket.destroy();
+          // A port forwarder accepts even if nobody listens behind it.
+          order = startingAfter(order, address);
           if (!isStopped) again(reason);
         },
       });

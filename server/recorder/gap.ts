@@ -25,6 +25,11 @@ export class Gap {
     private readonly doubted: readonly ChangeDraft[] | null,
   ) {}
 
+  /** The new tree is whole. Until now, some of its znodes may have been ahead of others. */
+  extend(toMs: number): void {
+    this.toMs = Math.max(this.toMs, toMs);
+  }
+
   add(changes: readonly ChangeDraft[]): void {
     if (this.known === null) return;
     for (const change of changes) {
@@ -36,7 +41,7 @@ export class Gap {
 
   /** All that was missed goes to the writer, with the gap itself. */
   async close(database: Database, oldTree: OldTree, writer: HistoryWriter, nowMs: number): Promise<void> {
-    if (this.known === null) this.toMs = nowMs;
+    if (this.known === null) this.extend(nowMs);
     const isCompared = oldTree.zxid !== null && (await this.compare(database, oldTree, writer));
     if (isCompared !== 'equal') writer.add(this.line(isCompared ? null : undefined));
     for (const change of this.known ?? []) writer.add(change);
@@ -56,6 +61,7 @@ export class Gap {
       known: firstImages(this.known ?? []),
       fromMs: this.fromMs,
       toMs: this.toMs,
+      offsetMs: writer.clock.offsetMs,
       found: (changes) => {
         count += changes.length;
         for (const change of changes) writer.add(change);

@@ -14,9 +14,11 @@ import { tickMs } from './usual-settings';
  */
 
 const tellEveryMs = 250;
+const aliveEveryMs = 1_000;
 
 function tell(message: FromRecorder): void {
-  if (process.connected) process.send?.(message);
+  // Without a callback, a channel that has just broken would end the process before it has written what it has.
+  if (process.connected) process.send?.(message, () => {});
 }
 
 function fail(error: Error): void {
@@ -42,7 +44,7 @@ async function start(settings: RecorderSettings): Promise<Recorder> {
   const database = new Database(new SessionTracker(tickMs, nowMs()), true, nowMs, 'on', hashSeed);
   const told = new ToldChanges((znode) => imageAt(database.tree, znode), tell);
   const writer = new TellingWriter(path.join(settings.folder, 'changes'), settings.bounds, told);
-  const recorder = new Recorder({ settings, database, writer, storage, warn, failed: fail });
+  const recorder = new Recorder({ settings, database, writer, storage, warn, failed: fail, nowMs: Date.now });
   await recorder.start();
   watch = (message) => told.watch(message, database.lastApplied, recorder.status().phase === 'level');
   return recorder;
@@ -50,6 +52,7 @@ async function start(settings: RecorderSettings): Promise<Recorder> {
 
 function tellOf(recorder: Recorder): NodeJS.Timeout {
   let told = '';
+  setInterval(() => tell({ type: 'alive' }), aliveEveryMs).unref();
   return setInterval(() => {
     const status = recorder.status();
     const text = JSON.stringify(status);
@@ -75,6 +78,8 @@ process.on('message', (message: ToRecorder) => {
     recorder = start(message.settings);
     recorder.then((started) => void (telling = tellOf(started)), fail);
   } else if (message.type === 'watch') void recorder?.then(() => watch(message)).catch(() => undefined);
+  else if (message.type === 'writes')
+    void recorder?.then((started) => started.observe(message)).catch(() => undefined);
   else void recorder?.then((started) => started.follow(message.leader)).catch(() => undefined);
 });
 process.once('disconnect', () => void stop().catch(fail));

@@ -2,11 +2,13 @@ import { Fifo } from '@/lib/base/fifo';
 import { ops } from '@/lib/protocol/ops';
 import { formatZxid } from '@/lib/protocol/zxid';
 import type { ChangeDraft } from '@/lib/recorder/changes';
+import { toleranceMs } from '@/lib/recorder/leader-clock';
 import type { HistoryWriter } from '@/lib/recorder/writer';
 import type { Database } from '@/server/processors/database';
 import { readTxn, type Txn } from '@/server/tree/txn';
 import { Gap } from './gap';
 import type { OldTree } from './old-tree';
+import { SessionLives } from './session-lives';
 import { TreeChanges } from './tree-changes';
 
 /**
@@ -18,6 +20,15 @@ import { TreeChanges } from './tree-changes';
 const sliceMs = 8;
 /** A tree that does not fit is got whole again, but not more often: digests of Apache's members may differ by themselves. */
 const doubtEveryMs = 3_600_000;
+
+/** A leader pings more often. After a longer silence, what arrives may be old. */
+const silenceMs = 3_000;
+
+interface Received {
+  readonly payload: Buffer;
+  readonly receivedMs: number;
+  readonly isLive: boolean;
+}
 
 export interface BeganSession {
   readonly id: string;
@@ -32,10 +43,12 @@ export interface NotesParts {
   readonly doubts: (reason: string) => void;
   readonly failed: (error: Error) => void;
   readonly warn: (sentence: string) => void;
+  /** The console's clock. */
+  readonly nowMs: () => number;
 }
 
 export class Notes {
-  private readonly waiting = new Fifo<Buffer | (() => Promise<void>)>();
+  private readonly waiting = new Fifo<Received | (() => Promise<void>)>();
   private waitingBytes = 0;
   private isScheduled = false;
   /** Something else works on the tree. */
@@ -50,11 +63,17 @@ export class Notes {
   private doubted: ChangeDraft[] | null = null;
   private doubtedMs = -Infinity;
   private mismatch = false;
-  private lastTxnMs = 0;
+  private readonly sessions: SessionLives;
   private isLevel = false;
+  /** The leader has sent all that was missing; some of it may still wait here. */
+  private isLive = false;
+  private heardMs = 0;
+  private confirmedMs = 0;
+  private steadySinceMs = 0;
 
   constructor(private readonly parts: NotesParts) {
     this.changes = new TreeChanges(parts.database);
+    this.sessions = new SessionLives((period) => parts.writer.note(period));
     parts.database.onDigestMismatch = () => void (this.mismatch = true);
   }
 
@@ -71,8 +90,22 @@ export class Notes {
     return !this.isPartial && this.doubted === null;
   }
 
+  /** How long the oldest transaction that is not applied has waited. */
+  get waitedMs(): number {
+    const oldest = this.waiting.at(0);
+    return typeof oldest === 'object' ? this.parts.nowMs() - oldest.receivedMs : 0;
+  }
+
+  /** Something came from the leader, if only a ping. Transactions of the last `unconfirmedMs` may still be on their way. */
+  heard(unconfirmedMs: number): void {
+    const nowMs = this.parts.nowMs();
+    if (nowMs - this.heardMs > silenceMs) this.steadySinceMs = nowMs;
+    this.heardMs = nowMs;
+    this.confirmedMs = nowMs - Math.max(Math.ceil(unconfirmedMs), toleranceMs);
+  }
+
   push(payload: Buffer): void {
-    this.waiting.push(payload);
+    this.waiting.push({ payload, receivedMs: this.parts.nowMs(), isLive: this.isLive });
     this.waitingBytes += payload.length;
     this.schedule();
   }
@@ -93,8 +126,8 @@ export class Notes {
   private work(untilMs: number): void {
     for (let next = this.waiting.shift(); next !== undefined; next = this.waiting.shift()) {
       if (typeof next === 'function') return this.hold(next);
-      this.waitingBytes -= next.length;
-      this.replay(next);
+      this.waitingBytes -= next.payload.length;
+      this.apply(next);
       if (performance.now() < untilMs) continue;
       this.schedule();
       break;
@@ -114,8 +147,13 @@ export class Notes {
     }, this.parts.failed);
   }
 
-  /** Applies a transaction now, and notes its changes unless the history has them. */
+  /** A transaction from the recorder's own log. */
   replay(payload: Buffer): void {
+    this.apply({ payload, receivedMs: this.parts.nowMs(), isLive: false });
+  }
+
+  /** Applies a transaction now, and notes its changes unless the history has them. */
+  private apply({ payload, receivedMs, isLive }: Received): void {
     if (this.doubted !== null) return;
     const { database, writer } = this.parts;
     const txn = readTxn(payload);
@@ -123,30 +161,28 @@ export class Notes {
     if (this.gap === null && position !== null && txn.zxid <= position) return void database.apply(txn);
     const { lastApplied } = database;
     this.mismatch = false;
-    const changes = this.changes.apply(txn);
-    if ((this.mismatch || this.changes.isMisfit) && this.doubt(txn, changes, lastApplied)) return;
-    this.lastTxnMs = txn.timeMs;
-    this.noteSession(txn);
+    const beforeMs = writer.clock.lastMs;
+    const atMs = writer.clock.date({ leaderMs: txn.timeMs, receivedMs, isLive });
+    const changes = this.changes.apply(txn, atMs);
+    if ((this.mismatch || this.changes.isMisfit) && this.doubt(txn, changes, lastApplied, beforeMs)) return;
+    if (txn.type === ops.createSession.code) this.began.push({ id: formatZxid(txn.clientId), atMs });
+    this.sessions.add(txn, atMs, changes.length > 0);
     if (this.gap !== null) return this.gap.add(changes);
     for (const change of changes) writer.add(change);
     if (writer.isLarge) this.flush();
   }
 
-  private doubt({ zxid }: Txn, changes: ChangeDraft[], before: bigint): boolean {
+  private doubt({ zxid }: Txn, changes: ChangeDraft[], before: bigint, beforeMs: number): boolean {
     const what = this.mismatch ? 'the digest of' : 'what is there before';
     const reason = `${what} ${formatZxid(zxid)} does not fit the recorded tree`;
     const nowMs = performance.now();
     if (nowMs - this.doubtedMs < doubtEveryMs) return false;
     this.doubtedMs = nowMs;
-    if (this.gap === null) this.parts.writer.flush(before, this.knownMs);
+    if (this.gap === null) this.parts.writer.flush(before, beforeMs);
     this.doubted = changes;
     this.parts.warn(`The tree is got whole again: ${reason}.`);
     this.parts.doubts(reason);
     return true;
-  }
-
-  private noteSession({ type, clientId, timeMs }: Txn): void {
-    if (type === ops.createSession.code) this.began.push({ id: formatZxid(clientId), atMs: timeMs });
   }
 
   /** Sessions that began since the last call. */
@@ -162,23 +198,33 @@ export class Notes {
 
   /** What was applied is in the history. */
   flush(): void {
-    const { database, writer } = this.parts;
+    const { database } = this.parts;
     // Before the first tree came, there is nothing to go on from. That of a new ensemble is level at 0.
     const hasNone = database.lastApplied <= 0n && !this.isLevel;
     if (hasNone || this.isPartial || this.gap !== null || this.doubted !== null) return;
+    this.write();
+  }
+
+  private write(): void {
+    const { database, writer, nowMs } = this.parts;
+    if (writer.watched !== null) writer.setWatched(null, nowMs());
     writer.flush(database.lastApplied, this.knownMs);
   }
 
-  /** While the leader has nothing new, the history is complete until now. */
+  /** The history is complete up to its last transaction, and while pings arrive steadily, up to the last probe that the leader answered. */
   private get knownMs(): number {
-    const known = Math.max(this.lastTxnMs, this.parts.writer.knownMs ?? 0);
-    return (this.isLevel && this.isIdle) || known === 0 ? Date.now() : known;
+    const { writer, nowMs } = this.parts;
+    const { confirmedMs } = this;
+    const isCurrent =
+      this.isLevel && this.isIdle && !writer.clock.isLate && confirmedMs >= this.steadySinceMs;
+    return Math.max(writer.clock.lastMs, writer.knownMs ?? nowMs(), isCurrent ? confirmedMs : 0);
   }
 
   /** The connection ended: from now on there may be changes that nobody tells. */
   left(): void {
     this.flush();
-    this.isLevel = false;
+    this.isLevel = this.isLive = false;
+    this.parts.writer.clock.disconnected();
   }
 
   // --- Another tree takes the place of this one. ------------------------------------------------------------------
@@ -216,14 +262,18 @@ export class Notes {
         sink.finish(zxid);
         this.isPartial = zxid < 0n;
         this.doubted = null;
+        this.gap?.extend(this.parts.nowMs());
         if (from === 'disk') this.findGap(zxid);
       },
     };
   }
 
   private beginGap(): void {
-    const { knownMs } = this.parts.writer;
-    if (knownMs !== null) this.gap ??= new Gap(knownMs, Date.now(), this.doubted);
+    const { knownMs, clock } = this.parts.writer;
+    this.sessions.forget();
+    if (knownMs === null) return;
+    clock.lastMs = Math.max(clock.lastMs, knownMs);
+    this.gap ??= new Gap(knownMs, Math.max(knownMs, this.parts.nowMs()), this.doubted);
   }
 
   /** An earlier process may have ended between two trees; its history then ends before this one, or in another one. */
@@ -250,6 +300,7 @@ export class Notes {
    * leader is still followed.
    */
   level(isStill: () => boolean): void {
+    this.isLive = true;
     this.waiting.push(async () => {
       if (this.doubted !== null) return;
       this.isExact();
@@ -263,9 +314,9 @@ export class Notes {
     const { gap } = this;
     const { database, oldTree, writer } = this.parts;
     if (gap === null) return;
-    await gap.close(database, oldTree, writer, Date.now());
+    await gap.close(database, oldTree, writer, this.parts.nowMs());
     this.gap = null;
-    writer.flush(database.lastApplied, this.knownMs);
+    this.write();
     oldTree.drop();
   }
 }

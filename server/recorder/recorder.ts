@@ -1,5 +1,7 @@
 import path from 'node:path';
 import { formatZxid, zxidNone } from '@/lib/protocol/zxid';
+import type { Budget } from '@/lib/recorder/budget';
+import { openBudget } from '@/lib/recorder/budget-file';
 import type { HistoryWriter } from '@/lib/recorder/writer';
 import { KerberosClient } from '@/lib/sasl/kerberos-client';
 import { PeerStorage } from '@/server/peer/peer-storage';
@@ -8,13 +10,15 @@ import type { Database } from '@/server/processors/database';
 import type { HostPort } from '@/server/quorum/contract';
 import { Storage } from '@/server/storage/storage';
 import { SocketTransport } from '@/server/transport/socket-transport';
+import { startingAfter } from '@/server/transport/transport';
 import { History } from '@/server/zab/history';
 import { FollowedLeader, noEpochs } from './followed-leader';
+import { currentMs } from './lag';
 import { Notes } from './notes';
 import { OldTree } from './old-tree';
 import { relayed } from './relayed';
 import { ReplacedTree } from './replaced-tree';
-import type { RecorderPhase, RecorderSettings, RecorderStatus } from './settings';
+import type { RecorderPhase, RecorderSettings, RecorderStatus, WritesMessage } from './settings';
 import { storageSettings, tickMs, tlsSettings, zabSettings } from './usual-settings';
 
 /**
@@ -28,6 +32,8 @@ const writeEveryMs = 200;
 const tidyEveryMs = 10_000;
 const retryMsMin = 500;
 const retryMsMax = 30_000;
+/** How often a recorder that left by itself asks again while the leader has not applied what it sent. That is 15 s in all. */
+const lateAnswersMax = 5;
 
 export interface RecorderParts {
   readonly settings: RecorderSettings;
@@ -35,6 +41,10 @@ export interface RecorderParts {
   readonly writer: HistoryWriter;
   readonly storage: Storage;
   readonly warn: (sentence: string) => void;
+  /** The console's clock. */
+  readonly nowMs: () => number;
+  /** Measures the lag; `performance.now` unless it is given. */
+  readonly monotonicMs?: () => number;
   /** It cannot go on. */
   readonly failed: (error: Error) => void;
 }
@@ -43,8 +53,12 @@ export class Recorder {
   readonly notes: Notes;
   private history!: History;
   private leader: readonly HostPort[] = [];
+  /** The same addresses, in the order of the next attempt. */
+  private order: readonly HostPort[] = [];
+  private readonly budget: Budget;
   private following: FollowedLeader | null = null;
   private phase: RecorderPhase = 'waiting';
+  private lateAnswersLeft = 0;
   private reason: string | null = null;
   private retryMs = retryMsMin;
   private retry: NodeJS.Timeout | undefined;
@@ -54,10 +68,11 @@ export class Recorder {
   private readonly network: SocketNetwork;
 
   constructor(private readonly parts: RecorderParts) {
-    const { settings, database, writer, warn, failed } = parts;
+    const { settings, database, writer, warn, failed, nowMs } = parts;
+    this.budget = openBudget(settings.folder, nowMs, settings.firstPauseMs);
     const oldTree = new OldTree(path.join(settings.folder, 'before'));
     const doubts = (reason: string): void => this.startAnew(reason);
-    this.notes = new Notes({ database, writer, oldTree, doubts, failed, warn });
+    this.notes = new Notes({ database, writer, oldTree, doubts, failed, warn, nowMs });
     const common = { keepAlive: true, listensOnAllIps: false, patienceMs: null, authTimeoutMs: 10_000 };
     const { tls, sasl } = settings;
     const login = sasl !== null && 'naming' in sasl ? new KerberosClient(sasl.login, sasl.naming) : sasl;
@@ -93,10 +108,20 @@ export class Recorder {
       });
     storage.log.onFailure = failed;
     this.timers.push(
-      setInterval(() => this.handle((nowMs) => this.following?.tick(nowMs)), tickMs / 2),
+      setInterval(() => this.handle((nowMs) => this.tick(nowMs)), tickMs / 2),
       setInterval(() => this.attempt(() => notes.flush()), writeEveryMs),
       setInterval(() => this.attempt(() => this.parts.writer.tidy()), tidyEveryMs),
     );
+  }
+
+  private tick(nowMs: number): void {
+    this.following?.tick(nowMs);
+    this.budget.tick(this.status().phase === 'level');
+    if (this.phase === 'paused') this.connect();
+  }
+
+  private monotonicMs(): number {
+    return this.parts.monotonicMs?.() ?? performance.now();
   }
 
   private attempt(work: () => void): void {
@@ -109,7 +134,7 @@ export class Recorder {
 
   private handle(event: (nowMs: number) => void): void {
     this.attempt(() => {
-      event(performance.now());
+      event(this.monotonicMs());
       this.following?.flush();
     });
   }
@@ -117,17 +142,23 @@ export class Recorder {
   /** Who leads now; nobody's address ends the connection. */
   follow(leader: readonly HostPort[]): void {
     const isSame = JSON.stringify(leader) === JSON.stringify(this.leader);
-    this.leader = leader;
+    this.leader = this.order = leader;
     if (isSame && this.following !== null) return;
     this.retryMs = retryMsMin;
     this.leave('another server leads');
     this.connect();
   }
 
+  observe({ zxid, proposalBytes }: WritesMessage): void {
+    this.following?.observe({ zxid: BigInt(zxid), proposalBytes });
+  }
+
+  /** Every connection begins here. */
   private connect(): void {
     clearTimeout(this.retry);
     if (this.isStopping) return;
     if (this.leader.length === 0) return void (this.phase = 'waiting');
+    if (!this.budget.mayDial()) return void (this.phase = 'paused');
     this.phase = 'connecting';
     // The leader judges by what the tree has.
     this.notes.whenApplied(() => this.history.whenSettled(() => this.handle(() => this.dial())));
@@ -136,35 +167,54 @@ export class Recorder {
   private dial(): void {
     if (this.following !== null || this.phase !== 'connecting' || this.isStopping) return;
     const { settings, storage, warn, failed } = this.parts;
-    const { history, notes, network } = this;
+    const { history, notes, network, budget } = this;
     const handle = (event: () => void): void => this.handle(event);
     const disk = new PeerStorage(storage, noEpochs(), handle, failed);
-    const tree = new ReplacedTree(disk, notes, history, handle, failed);
+    const tree = new ReplacedTree(disk, notes, history, handle, failed, () => this.askLater());
     const { serverId, juteMaxBufferBytes } = settings;
     const packetBytesMax = Math.max(zabSettings.packetBytesMax, juteMaxBufferBytes * 2);
     const zab = { ...zabSettings, packetBytesMax };
     const parts = { serverId, settings: zab, network, warn, history, state: tree, storage: tree };
-    const following: FollowedLeader = new FollowedLeader(parts, this.leader, {
-      connected: () => {
+    const following: FollowedLeader = new FollowedLeader(parts, this.order, {
+      offered: (epoch) => {
+        if (!budget.admits(epoch)) return this.pause();
         this.phase = 'receiving';
         this.reason = null;
       },
+      snapshotBegins: () => budget.snapshotBegins(),
+      heard: (unconfirmedMs) => notes.heard(unconfirmedMs),
       committed: (payload) => this.received(payload),
-      level: () =>
+      level: (syncBytes) =>
         notes.level(() => {
           if (this.following !== following) return false;
+          budget.caughtUp(syncBytes);
           this.phase = 'level';
           this.retryMs = retryMsMin;
+          this.lateAnswersLeft = 0;
           return true;
         }),
+      tooSlow: (reason) => {
+        warn(`The recorder leaves the leader because the link is too slow: ${reason}.`);
+        budget.linkTooSlow(reason);
+        this.pause();
+      },
       ended: (reason) => {
         if (this.following !== following) return;
         this.following = null;
         notes.left();
+        // An address that takes up a whole attempt must not always come first.
+        if (this.phase === 'connecting') this.order = startingAfter(this.order, this.order[0]!);
         this.again(reason);
       },
     });
     this.following = following;
+  }
+
+  /** Each tick asks the budget whether the pause is over. */
+  private pause(): void {
+    this.leave('the recorder pauses');
+    this.phase = 'paused';
+    this.reason = null;
   }
 
   private again(reason: string): void {
@@ -174,6 +224,16 @@ export class Recorder {
     this.retryMs = Math.min(this.retryMs * 2, retryMsMax);
   }
 
+  /** Waiting costs the leader less than sending its whole tree, and leaves no gap in the history. */
+  private askLater(): boolean {
+    if (this.lateAnswersLeft === 0) return false;
+    this.lateAnswersLeft -= 1;
+    const reason = 'the leader has not yet applied what it sent';
+    this.leave(reason);
+    this.again(reason);
+    return true;
+  }
+
   private received(payload: Buffer): void {
     this.notes.push(payload);
     const most = this.parts.settings.queuedBytesMax ?? queuedBytesMax;
@@ -181,6 +241,7 @@ export class Recorder {
     this.parts.warn('The recorder leaves the leader until it has written what it received.');
     this.leave('too much waits to be written');
     this.phase = 'behind';
+    this.lateAnswersLeft = lateAnswersMax;
     this.notes.whenApplied(() => this.connect());
   }
 
@@ -209,12 +270,25 @@ export class Recorder {
     this.notes.left();
   }
 
+  private condition(): Pick<RecorderStatus, 'phase' | 'reason' | 'behindSeconds' | 'pause'> {
+    const { phase, reason, following } = this;
+    if (phase === 'paused') {
+      const pause = this.budget.pause();
+      if (pause === null) return { phase: 'connecting', reason: null };
+      return { phase, reason: pause.reason, pause: { cause: pause.cause, untilMs: pause.untilMs } };
+    }
+    if (following === null || phase === 'connecting') return { phase, reason };
+    const behindMs = following.behindMs(this.monotonicMs()) + this.notes.waitedMs;
+    if (phase === 'level' && behindMs <= currentMs) return { phase, reason };
+    const behindSeconds = Math.round(behindMs / 1000);
+    return { phase: phase === 'level' ? 'lagging' : phase, reason, behindSeconds };
+  }
+
   status(): RecorderStatus {
     const { writer, database } = this.parts;
     const { position } = writer;
     return {
-      phase: this.phase,
-      reason: this.reason,
+      ...this.condition(),
       zxid: position === null ? null : formatZxid(position),
       znodes: database.tree.nodes.size - 1,
       newestId: writer.newestId,

@@ -1,7 +1,7 @@
 import type { PeerStorage } from '@/server/peer/peer-storage';
 import type { LoggedTxn, ZabState, ZabStorage } from '@/server/zab/contract';
 import type { History } from '@/server/zab/history';
-import { zxidNone } from '@/lib/protocol/zxid';
+import { zxidEpoch, zxidNone } from '@/lib/protocol/zxid';
 import type { Notes } from './notes';
 
 /**
@@ -15,6 +15,8 @@ export class ReplacedTree implements ZabStorage, ZabState {
     private readonly history: History,
     private readonly handle: (event: () => void) => void,
     private readonly failed: (error: Error) => void,
+    /** The leader may only be late. Returns true if the recorder has left it, to ask again later. */
+    private readonly asksLater: () => boolean,
   ) {}
 
   get log() {
@@ -47,13 +49,16 @@ export class ReplacedTree implements ZabStorage, ZabState {
   }
 
   /**
-   * Asked for in two cases. Where the leader left out numbers, all that it sent is committed and in the history: digests say whether something
-   * is missing. Else it does not share what is here.
+   * Asked for in three cases. Where the leader left out numbers, all that it sent is committed and in the history: digests say whether something
+   * is missing. Apache's leader sends commits before it applies them, and asks to truncate those that it has not applied yet. Else it does
+   * not share what is here.
    */
   truncate(zxid: bigint, _reload: boolean, done: (reached: bigint) => void): void {
-    const isShared = zxid === this.history.lastLogged && this.notes.hasTree;
+    const { lastLogged } = this.history;
+    const isLate = zxid < lastLogged && zxidEpoch(zxid) === zxidEpoch(lastLogged) && this.asksLater();
+    const isShared = (isLate || zxid === lastLogged) && this.notes.hasTree;
     if (isShared) for (const { payload } of this.history.uncommitted) this.notes.push(payload);
-    setImmediate(() => this.handle(() => done(isShared ? zxid : zxidNone)));
+    setImmediate(() => this.handle(() => done(isShared ? lastLogged : zxidNone)));
   }
 
   installSnapshot(done: () => void): void {

@@ -1,6 +1,7 @@
 import type { KerberosLogin } from '@/lib/kerberos/login';
 import type { ServiceNaming } from '@/lib/kerberos/service-names';
 import type { Acl } from '@/lib/protocol/data';
+import type { PauseCause } from '@/lib/recorder/budget';
 import type { HistoryBounds } from '@/lib/recorder/writer';
 import type { HostPort } from '@/server/quorum/contract';
 
@@ -20,6 +21,8 @@ export interface RecorderSettings {
   readonly juteMaxBufferBytes: number;
   /** Of what was received and is not written yet: with more, the recorder leaves the leader for a while. */
   readonly queuedBytesMax?: number;
+  /** Replaces the length of the budget's first pause. */
+  readonly firstPauseMs?: number;
   /** The console's socket that leads through its jump hosts or proxy; absent where the recorder connects by itself. */
   readonly relay?: string;
 }
@@ -52,7 +55,16 @@ export type ToRecorder =
   | { readonly type: 'start'; readonly settings: RecorderSettings }
   /** Where the leader that serves now takes learners in; empty while none is known. */
   | { readonly type: 'follow'; readonly leader: readonly HostPort[] }
+  | WritesMessage
   | WatchMessage;
+
+/** What members report while the recorder receives a sync, in which the leader says nothing about its queue. */
+export interface WritesMessage {
+  readonly type: 'writes';
+  readonly zxid: string;
+  /** The size of the leader's last proposal; null where it is not known. */
+  readonly proposalBytes: number | null;
+}
 
 /** Which znodes somebody looks at, besides those named before: changes of these are told at once. */
 export interface WatchMessage {
@@ -79,14 +91,20 @@ export interface ToldChange {
 
 /**
  * `waiting` for a leader to be named, `connecting`, `receiving` what is missing, `level` with the leader, or `behind` by more than may wait:
- * then it left until it has written what it has.
+ * then it left until it has written what it has. It is `lagging` while changes reach the history late, and `paused` while it stays away
+ * to protect the leader.
  */
-export type RecorderPhase = 'waiting' | 'connecting' | 'receiving' | 'level' | 'behind';
+export type RecorderPhase =
+  'waiting' | 'connecting' | 'receiving' | 'level' | 'lagging' | 'behind' | 'paused';
 
 export interface RecorderStatus {
   readonly phase: RecorderPhase;
   /** Why it is not connected; null where it is, or never was. */
   readonly reason: string | null;
+  /** Whole seconds, while it is `receiving` or `lagging`. */
+  readonly behindSeconds?: number;
+  /** Present while it is `paused`. */
+  readonly pause?: { readonly cause: PauseCause; readonly untilMs: number };
   /** The last transaction in the history; null before the first. */
   readonly zxid: string | null;
   readonly znodes: number;
@@ -96,6 +114,8 @@ export interface RecorderStatus {
 
 export type FromRecorder =
   | { readonly type: 'status'; readonly status: RecorderStatus }
+  /** Once a second, so that the console notices a process that hangs. */
+  | { readonly type: 'alive' }
   /** Sessions that began, so that somebody can note their clients' addresses while they are there. */
   | { readonly type: 'sessions'; readonly began: readonly { readonly id: string; readonly atMs: number }[] }
   /** The Stats of what was named, nodes first, as of `zxid`. Null while the recorder is not level, so that it tells late. */

@@ -18,24 +18,28 @@ export class TreeChanges {
 
   constructor(private readonly database: Database) {}
 
-  apply(txn: Txn): ChangeDraft[] {
+  /** `atMs` is its time by the console's clock. */
+  apply(txn: Txn, atMs: number): ChangeDraft[] {
     const { tree } = this.database;
     const touched = [...touchedBy(txn, tree.ephemerals(txn.clientId))];
     const before = touched.map(([path]) => imageAt(tree, path));
     const code = this.database.apply(txn);
     this.isMisfit = !this.isFuzzy && code !== 0 && txn.type !== ops.error.code && txn.type !== ops.multi.code;
+    const made = { atMs, zxid: txn.zxid, session: txn.clientId };
     const parts = this.isFuzzy ? partsOf(txn) : null;
     return touched.flatMap(([path, kind], index) => {
       const was = before[index]!;
       const after = imageAt(tree, path);
-      if (parts === null) return exactly(txn, path, kind, was, after);
-      return roughly(txn, path, kind, was, after, parts.get(path));
+      if (parts === null) return exactly(made, path, kind, was, after);
+      return roughly(made, path, kind, was, after, parts.get(path));
     });
   }
 }
 
+type Made = Pick<ChangeDraft, 'atMs' | 'zxid' | 'session'>;
+
 function change(
-  txn: Txn,
+  made: Made,
   path: string,
   kind: Touch,
   before: Image | null | undefined,
@@ -44,9 +48,9 @@ function change(
   return {
     kind,
     path,
-    atMs: txn.timeMs,
-    zxid: txn.zxid,
-    session: txn.clientId,
+    atMs: made.atMs,
+    zxid: made.zxid,
+    session: made.session,
     sinceMs: null,
     before,
     after,
@@ -54,7 +58,7 @@ function change(
 }
 
 function exactly(
-  txn: Txn,
+  made: Made,
   path: string,
   kind: Touch,
   before: Image | null,
@@ -63,13 +67,13 @@ function exactly(
   // Made and deleted in one transaction: nobody saw it.
   if (after === null && before === null) return [];
   const isReplaced = before !== null && after !== null && before.stat.czxid !== after.stat.czxid;
-  if (!isReplaced) return [change(txn, path, kind, before, after)];
-  return [change(txn, path, 'delete', before, null), change(txn, path, 'create', null, after)];
+  if (!isReplaced) return [change(made, path, kind, before, after)];
+  return [change(made, path, 'delete', before, null), change(made, path, 'create', null, after)];
 }
 
 /** The tree may have this transaction already, or later ones. */
 function roughly(
-  txn: Txn,
+  made: Made,
   path: string,
   kind: Touch,
   was: Image | null,
@@ -77,12 +81,12 @@ function roughly(
   part: Parts | undefined,
 ): ChangeDraft[] {
   const isGone = kind === 'delete' || kind === 'sessionEnd';
-  const isBefore = was !== null && was.stat.mzxid < txn.zxid;
+  const isBefore = was !== null && was.stat.mzxid < made.zxid;
   if (isGone && !isBefore && part?.isMade === true) return [];
   const before = isBefore ? was : kind === 'create' ? null : undefined;
-  if (isGone) return [change(txn, path, kind, before, null)];
-  const isAfter = after !== null && after.stat.mzxid <= txn.zxid;
-  return [change(txn, path, kind, before, isAfter || part === undefined ? after : leftBy(part.last, after))];
+  if (isGone) return [change(made, path, kind, before, null)];
+  const isAfter = after !== null && after.stat.mzxid <= made.zxid;
+  return [change(made, path, kind, before, isAfter || part === undefined ? after : leftBy(part.last, after))];
 }
 
 interface Parts {

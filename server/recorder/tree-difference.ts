@@ -21,6 +21,8 @@ export interface DifferenceParts {
   /** The last moment of the old tree, and the first from which on changes are known. */
   readonly fromMs: number;
   readonly toMs: number;
+  /** The console's clock minus the leader's. */
+  readonly offsetMs: number;
   /** Differences come in order of time as far as memory allows. */
   readonly found: (changes: readonly ChangeDraft[]) => void;
 }
@@ -155,7 +157,9 @@ export class TreeDifference implements SnapshotSink {
   private compare(path: string, old: Image | null, now: Image | null): void {
     if (old !== null && now !== null && old.stat.czxid === now.stat.czxid)
       return this.changed(path, old, now);
-    if (old !== null) this.add(path, this.isEnded(old) ? 'sessionEnd' : 'delete', old, null, 0n, null);
+    // A znode that was replaced is gone when its successor comes.
+    const goneBy = now?.stat.ctime ?? null;
+    if (old !== null) this.add(path, this.isEnded(old) ? 'sessionEnd' : 'delete', old, null, 0n, goneBy);
     if (now !== null) this.add(path, 'create', null, now, now.stat.czxid, now.stat.ctime);
   }
 
@@ -163,7 +167,7 @@ export class TreeDifference implements SnapshotSink {
   private changed(path: string, old: Image, now: Image): void {
     const isSet = old.stat.mzxid !== now.stat.mzxid || !isEqual(old.data, now.data);
     const hasAcl = old.stat.aversion !== now.stat.aversion;
-    const between = hasAcl ? { stat: now.stat, data: now.data, acl: old.acl } : now;
+    const between = { stat: { ...now.stat, aversion: old.stat.aversion }, data: now.data, acl: old.acl };
     if (isSet) this.add(path, 'set', old, between, now.stat.mzxid, now.stat.mtime);
     if (hasAcl) this.add(path, 'acl', isSet ? between : old, now, 0n, null);
   }
@@ -182,8 +186,8 @@ export class TreeDifference implements SnapshotSink {
     zxid: bigint,
     time: bigint | null,
   ): void {
-    const { fromMs, toMs } = this.parts;
-    const atMs = time === null ? toMs : Number(time);
+    const { fromMs, toMs, offsetMs } = this.parts;
+    const atMs = time === null ? toMs : Math.min(Math.max(Number(time) + offsetMs, fromMs), toMs);
     this.batch.push({ kind, path, atMs, zxid, session: 0n, sinceMs: fromMs, before, after });
     this.batchBytes += 500 + (before?.data?.length ?? 0) + (after?.data?.length ?? 0);
     if (this.batchBytes > bytesTogether) this.flush();

@@ -167,7 +167,7 @@ function addCompare(zkData: Command): void {
     )
     .option(
       '--substitute <left=right>',
-      'words that stand for each other, such as dev-db=prod-db',
+      "text to replace in all values (dev-db=prod-db) or in one field ('/db#$.pool: 5=20')",
       oneMore,
       [],
     )
@@ -193,7 +193,12 @@ async function runCompareCommand(a: string, b: string, given: CompareGiven): Pro
   }
   const rules = compareRules(ignore, substitute);
   const plan = file === undefined ? null : new ComparePlan(file, b, rules, isNewOnly, complain);
-  const options = { ...common, hasAll: all, rules, ...(plan && { onDifference: plan.add.bind(plan) }) };
+  const options = {
+    ...common,
+    hasAll: all,
+    rules,
+    ...(plan && { onDifference: plan.add.bind(plan), onRight: plan.count.bind(plan) }),
+  };
   const { differences, isPartial } = await compareContents([a, b], options, out);
   plan?.write(out);
   if (isPartial) process.exitCode = exitPartial;

@@ -1,8 +1,10 @@
 import type { Socket } from 'node:net';
+import { assert } from '@/lib/base/assert';
 import { KerberosError } from '@/lib/kerberos/fault';
 import { formatPrincipal } from '@/lib/kerberos/principal';
 import { defaultNaming, namesOfHost } from '@/lib/kerberos/service-names';
 import { DigestClient, DigestServer, quorumService, type Login } from '@/lib/sasl/digest-md5';
+import type { GssapiClient } from '@/lib/sasl/gssapi';
 import { KerberosClient } from '@/lib/sasl/kerberos-client';
 import type { QuorumSaslConfig } from '@/server/config/ensemble-config';
 import {
@@ -48,10 +50,25 @@ export class PeerAuth {
     this.login = isLogin ? settings : ownLoginOf(settings);
   }
 
-  /** On a connection that was dialled; `host` as the configuration has it. */
-  prove(socket: Socket, host: string, verdict: Verdict): void {
+  get needsTicket(): boolean {
+    return this.provesItself && this.login instanceof KerberosClient;
+  }
+
+  /** For one connection to `host`, as the configuration has it. It never rejects. */
+  async fetchTicket(host: string): Promise<GssapiClient | { readonly fault: string }> {
+    try {
+      assert(this.login instanceof KerberosClient, 'a ticket was fetched without a Kerberos login');
+      const named = this.canonicalizesHosts ? ((await namesOfHost(host)).canonical ?? host) : host;
+      return await this.login.begin(named);
+    } catch (error) {
+      return { fault: `Kerberos: ${(error as Error).message}` };
+    }
+  }
+
+  /** On a connection that was dialled. `ticket` is present if `needsTicket` is true. */
+  prove(socket: Socket, ticket: GssapiClient | undefined, verdict: Verdict): void {
     if (!this.provesItself) verdict.passed();
-    else if (this.login instanceof KerberosClient) void this.proveByTicket(this.login, socket, host, verdict);
+    else if (this.login instanceof KerberosClient) this.proveByTicket(this.login, socket, ticket!, verdict);
     else this.proveByPassword(this.login, socket, verdict);
   }
 
@@ -72,18 +89,12 @@ export class PeerAuth {
     });
   }
 
-  private async proveByTicket(
+  private proveByTicket(
     client: KerberosClient,
     socket: Socket,
-    host: string,
+    exchange: GssapiClient,
     verdict: Verdict,
-  ): Promise<void> {
-    // What happens to it meanwhile is seen below.
-    socket.on('error', () => {});
-    const named = this.canonicalizesHosts ? ((await namesOfHost(host)).canonical ?? host) : host;
-    const exchange = await client.begin(named).catch(faultOf);
-    if ('fault' in exchange) return verdict.failed(exchange.fault);
-    if (socket.destroyed) return verdict.failed('it hung up while a ticket was fetched');
+  ): void {
     converse(socket, this.timeoutMs, verdict, {
       start: authPacket(authStatus.inProgress, exchange.start()),
       heard({ status, token }) {

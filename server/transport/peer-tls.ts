@@ -79,8 +79,8 @@ export class PeerTls {
         if (isOver) return;
         if (fault !== null) return over(fault);
         isOver = true;
+        // The listeners stay: a socket without one for errors would end the process.
         secured(secure);
-        secure.off('error', failed).off('close', hungUp);
       });
     });
   }
@@ -121,13 +121,11 @@ export class PeerTls {
     secure: TLSSocket,
     waiting: { readonly secured: Secured; readonly refused: Refused } | undefined,
   ): Promise<void> {
-    const ignore = (): void => {};
-    secure.on('error', ignore);
+    secure.on('error', () => {});
     const fault = waiting === undefined ? 'it is late' : await this.clientFault(secure);
     if (secure.destroyed) return;
     if (fault === null) {
       waiting!.secured(secure);
-      secure.off('error', ignore);
     } else {
       waiting?.refused(fault);
       secure.destroy();
@@ -150,7 +148,9 @@ export class PeerTls {
     if (!secure.authorized) return `${what} is not trusted: ${trustReason(secure.authorizationError)}`;
     if (!checksName) return null;
     const { allowReverseDnsLookup } = this.settings;
-    const fault = await nameFault(secure, certificate, { host, allowReverseDnsLookup });
+    const fault = await nameFault(secure, certificate, { host, allowReverseDnsLookup }).catch(
+      (error: Error) => `has names that cannot be read: ${error.message}`,
+    );
     return fault === null ? null : `${what} ${fault}`;
   }
 

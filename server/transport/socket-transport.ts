@@ -1,5 +1,6 @@
 import net, { type Server, type Socket } from 'node:net';
 import type { Login } from '@/lib/sasl/digest-md5';
+import type { GssapiClient } from '@/lib/sasl/gssapi';
 import type { KerberosClient } from '@/lib/sasl/kerberos-client';
 import type { QuorumSaslConfig, QuorumTlsConfig } from '@/server/config/ensemble-config';
 import { PeerAuth, type IsMemberHost } from './peer-auth';
@@ -35,13 +36,27 @@ export interface TransportSettings {
   readonly open?: OpenSocket;
 }
 
+/** Stays on each socket, so that an error between two of its owners does not end the process. They learn of it by `close`. */
+const ignore = (): void => {};
+
+/** Node throws for an invalid host or port, which may come from a peer's message. */
+const directly =
+  (keepAlive: boolean): OpenSocket =>
+  (address, opened) => {
+    try {
+      return net.connect({ ...address, noDelay: true, keepAlive }, opened);
+    } catch (error) {
+      return new net.Socket().destroy(error as Error);
+    }
+  };
+
 export class SocketTransport implements PeerTransport {
   /** null where TLS is neither spoken nor understood. */
   private readonly tls: PeerTls | null;
   private readonly auth: PeerAuth | null;
   private readonly settings: QuorumTlsConfig;
-  /** The host that each connection was dialled by. */
-  private readonly hosts = new WeakMap<Socket, string>();
+  /** The ticket that was fetched for each connection. */
+  private readonly tickets = new WeakMap<Socket, GssapiClient>();
 
   /** Throws a CredentialsError where certificates or passwords cannot be used. */
   constructor(
@@ -55,6 +70,53 @@ export class SocketTransport implements PeerTransport {
   }
 
   connect<To extends Address>(
+    addresses: readonly To[],
+    timeoutMs: number,
+    connected: (socket: Socket, address: To) => void,
+    failed: (reason: string) => void,
+  ): Attempt {
+    const { auth } = this;
+    if (auth === null || !auth.needsTicket) return this.reach(addresses, timeoutMs, connected, failed);
+    // Apache authenticates on its only accepting thread, so a connection that waits for a KDC would keep all others out.
+    let isCancelled = false;
+    let attempt: Attempt | null = null;
+    let ticketFault: string | null = null;
+    const next = async ([address, ...others]: readonly To[], leftMs: number, reason: string) => {
+      if (address === undefined) return failed(ticketFault ?? reason);
+      const ticket = await auth.fetchTicket(address.host);
+      if (isCancelled) return;
+      if ('fault' in ticket) {
+        this.log.warn(`There is no ticket for the server at ${address.host}: ${ticket.fault}.`);
+        ticketFault ??= ticket.fault;
+        return void next(others, leftMs, reason);
+      }
+      const shareMs = others.length === 0 ? leftMs : this.patienceMs(leftMs, others.length);
+      const beganMs = performance.now();
+      attempt = this.reach(
+        [address],
+        Math.max(Math.round(Math.min(shareMs, leftMs)), 1),
+        (socket) => {
+          this.tickets.set(socket, ticket);
+          connected(socket, address);
+        },
+        (why) => void next(others, leftMs - (performance.now() - beganMs), why),
+      );
+    };
+    void next(addresses, timeoutMs, 'the list of addresses is empty');
+    return {
+      cancel() {
+        isCancelled = true;
+        attempt?.cancel();
+      },
+    };
+  }
+
+  /** How long an address may take while `others` more are to be tried. */
+  private patienceMs(leftMs: number, others: number): number {
+    return this.options.patienceMs ?? Math.max(leftMs / (others + 1), 1);
+  }
+
+  private reach<To extends Address>(
     addresses: readonly To[],
     timeoutMs: number,
     connected: (socket: Socket, address: To) => void,
@@ -83,22 +145,20 @@ export class SocketTransport implements PeerTransport {
       if (isOver) return;
       if (address === undefined) return stop(reason);
       const ready = (open: Socket): void => {
-        this.hosts.set(open, address.host);
         if (end()) connected(open, address);
         else open.destroy();
       };
       const dialled = this.dial(address, ready, (why) => socket === dialled && next(why));
       socket = dialled;
       if (others.length === 0) return;
-      const waitMs =
-        this.options.patienceMs ?? Math.max((deadlineMs - performance.now()) / (others.length + 1), 1);
+      const waitMs = this.patienceMs(deadlineMs - performance.now(), others.length);
       patience = setTimeout(() => {
         socket = null;
         dialled.destroy();
         next(`no answer from ${address.host} within ${Math.round(waitMs)} ms`);
       }, waitMs);
     };
-    next('there is no address');
+    next('the list of addresses is empty');
     return {
       cancel() {
         if (end()) socket?.destroy();
@@ -112,20 +172,18 @@ export class SocketTransport implements PeerTransport {
     ready: (socket: Socket) => void,
     failed: (reason: string) => void,
   ): Socket {
-    const { keepAlive, open = (to, opened) => net.connect({ ...to, noDelay: true, keepAlive }, opened) } =
-      this.options;
+    const { keepAlive, open = directly(keepAlive) } = this.options;
     const refused = (error: Error): void => failed(error.message);
     const socket: Socket = open({ host, port }, () => {
       socket.off('error', refused);
       const { tls } = this;
       if (tls === null || !this.settings.sslQuorum) return ready(socket);
-      socket.on('error', () => {});
       tls.dial(socket, host, ready, (reason) => {
         this.log.warn(`The server dialled at ${host}:${port} is not believed: ${reason}.`);
         failed(reason);
       });
     });
-    return socket.once('error', refused);
+    return socket.on('error', ignore).once('error', refused);
   }
 
   listen(
@@ -137,8 +195,12 @@ export class SocketTransport implements PeerTransport {
     const options = { noDelay: true, keepAlive: this.options.keepAlive };
     const take = door === null ? accepted : (socket: Socket) => door.admit(socket, accepted);
     const servers = this.bindings(addresses).map((binding): Server => {
-      const server = net.createServer(options, take);
-      server.on('error', failed);
+      const server = net.createServer(options, (socket) => take(socket.on('error', ignore)));
+      server.on('error', (error) => {
+        // Without a free file descriptor, for example, one connection is lost and the port stays open.
+        if (server.listening) this.log.warn(`A connection was not accepted: ${error.message}.`);
+        else failed(error);
+      });
       server.listen(binding);
       return server;
     });
@@ -163,7 +225,7 @@ export class SocketTransport implements PeerTransport {
 
   prove(socket: Socket, verdict: Verdict): void {
     if (this.auth === null) verdict.passed();
-    else this.auth.prove(socket, this.hosts.get(socket) ?? '', verdict);
+    else this.auth.prove(socket, this.tickets.get(socket), verdict);
   }
 
   verify(socket: Socket, verdict: Verdict): void {

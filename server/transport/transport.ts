@@ -23,7 +23,7 @@ export interface Verdict {
 }
 
 export interface PeerTransport {
-  /** Tries the addresses one after the other, all within `timeoutMs`. */
+  /** Tries the addresses one after the other, all within `timeoutMs`. The time that a Kerberos ticket takes is not counted. */
   connect<To extends Address>(
     addresses: readonly To[],
     timeoutMs: number,
@@ -40,6 +40,12 @@ export interface PeerTransport {
   prove(socket: Socket, verdict: Verdict): void;
   /** Lets the member that connected prove it. */
   verify(socket: Socket, verdict: Verdict): void;
+}
+
+/** The same addresses in their cycle, with `last` at the end. */
+export function startingAfter<To extends Address>(addresses: readonly To[], last: To): readonly To[] {
+  const next = addresses.indexOf(last) + 1;
+  return [...addresses.slice(next), ...addresses.slice(0, next)];
 }
 
 /** Who is at the other end, for messages. */

@@ -56,7 +56,7 @@ export async function benchFeed(
   const connection = await LoadConnection.open(member.port);
   await sendAll(connection, plainCreate('/feed'), 1);
   await sendAll(connection, createTemplate('/feed/n', Buffer.from('x')), paths);
-  const { page, close } = await openPage(browser);
+  const { page, close } = await openPage(browser, { reducedMotion: 'no-preference' });
   const session = await page.context().newCDPSession(page);
   let received = 0;
   await session.send('Network.enable');

@@ -84,7 +84,7 @@ export async function benchInteraction(
   cluster: string,
   znodes: number,
 ): Promise<Line[]> {
-  const { page, close } = await openPage(browser);
+  const { page, close } = await openPage(browser, { reducedMotion: 'no-preference' });
   await observe(page);
   await page.goto(`${console.url}${pagePaths.tree(cluster, '/')}`);
   await page.getByRole('treeitem').filter({ hasText: /^many/ }).click();

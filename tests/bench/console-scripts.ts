@@ -39,7 +39,7 @@ async function scriptsOf(
   drawn: string,
   begin: (page: Page) => Promise<void> = () => Promise.resolve(),
 ): Promise<Scripts> {
-  const { page, close } = await openPage(browser);
+  const { page, close } = await openPage(browser, { reducedMotion: 'no-preference' });
   const session = await page.context().newCDPSession(page);
   await session.send('Network.enable');
   const urls = new Map<string, string>();

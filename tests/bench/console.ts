@@ -87,7 +87,7 @@ async function benchMany(browser: Browser, console: RunningConsole, rounds: numb
   let frames = 0;
   let blank = 0;
   for (let round = 0; round < rounds; round += 1) {
-    const { page, close } = await openPage(browser);
+    const { page, close } = await openPage(browser, { reducedMotion: 'no-preference' });
     await page.goto(`${console.url}${pagePaths.tree(cluster, '/')}`);
     opened.push(await openManyMs(page));
     const found = await blankFrames(page);
@@ -116,7 +116,7 @@ async function benchMany(browser: Browser, console: RunningConsole, rounds: numb
 async function benchWrites(browser: Browser, console: RunningConsole, member: Member): Promise<Line> {
   const writer = new Writer(member.port);
   await writer.create('/shown', 'value 0');
-  const { page, close } = await openPage(browser);
+  const { page, close } = await openPage(browser, { reducedMotion: 'no-preference' });
   await page.goto(`${console.url}${pagePaths.tree(cluster, '/shown')}`);
   await page.getByText('value 0').waitFor();
   const took: number[] = [];
@@ -191,7 +191,7 @@ async function watchLikeABrowser(console: RunningConsole, stop: AbortSignal): Pr
 }
 
 async function benchBrowsers(browser: Browser, console: RunningConsole, member: Member): Promise<Line[]> {
-  const { page, close } = await openPage(browser);
+  const { page, close } = await openPage(browser, { reducedMotion: 'no-preference' });
   await page.goto(`${console.url}${pagePaths.tree(cluster, '/shown')}`);
   await page.getByText('value').first().waitFor();
   await watchLikeABrowser(console, AbortSignal.timeout(600_000));

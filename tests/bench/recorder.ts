@@ -102,7 +102,8 @@ async function withRecorder<Result>(
   measure: (recorder: TestRecorder) => Promise<Result>,
 ): Promise<Result> {
   const folder = await tempDir('bench-recorder');
-  const recorder = new TestRecorder(folder);
+  // It is measured in turns, and each may cost a snapshot.
+  const recorder = new TestRecorder(folder, { firstPauseMs: 0 });
   try {
     recorder.start();
     recorder.follow(...ensemble.members);
@@ -138,11 +139,13 @@ async function benchFlood(kind: MemberKind, options: RecorderBenchOptions): Prom
     const found = recorder.changes({ path: '/r', scope: 'below', kinds: ['set'] }, false);
     const kept = found.reduce((sum, { thinned }) => sum + thinned + 1, 0);
     const peak = peakResidentMb(recorder.pid);
+    const left = recorder.output.match(/leaves the leader/g)?.length ?? 0;
     const cost = await leaderCost(recorder, ensemble, options);
     const what = `${options.changes.toLocaleString('en')} changes a second asked for, in transactions of ${partsOfMulti}, for ${options.seconds} s`;
     return [
       { what: `${what}: made a second`, value: Math.round(reached).toLocaleString('en') },
       { what: 'of these, missing in the history', value: String(flood.changes - kept) },
+      { what: 'times that the recorder left the leader', value: String(left) },
       { what: 'the recorder has the last one after', value: `${lagMs.toFixed(0)} ms` },
       { what: 'most memory of the recorder', value: `${peak.toFixed(0)} MiB` },
       { what: 'more processor time of the leader for a change (95 % interval)', value: cost },

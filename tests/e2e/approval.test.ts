@@ -1,9 +1,10 @@
+import { readFile } from 'node:fs/promises';
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { openAcl } from '@/lib/protocol/data';
 import { pagePaths } from '@/lib/queries/paths';
-import { launchBrowser } from '../support/browser';
+import { closePages, sharedBrowser } from '../support/browser';
 import type { RunningConsole } from '../support/console';
 import { otherClient } from '../support/other-client';
 import { until } from '../support/wait';
@@ -18,10 +19,14 @@ let client: ZooKeeperClient;
 beforeAll(async () => {
   [running, browser] = await Promise.all([
     startWithLogin({
-      users: { ann: [], bob: [] },
+      users: { ann: ['team'], bob: ['team'], eve: [] },
+      roles: [
+        "{ name: team, who: ['group:team'], can: [all] }",
+        "{ name: editors, who: ['user:eve'], can: [edit, jobs] }",
+      ],
       config: "approval: [{ paths: ['/live/**'] }]\nmasked: [{ paths: ['/live/secrets/**'] }]\n",
     }),
-    launchBrowser(),
+    sharedBrowser(),
   ]);
   client = otherClient(running.serverPort);
   for (const path of ['/live', '/live/secrets', '/live/secrets/key'])
@@ -29,7 +34,7 @@ beforeAll(async () => {
 });
 afterAll(async () => {
   client?.close();
-  await Promise.all([browser?.close(), running?.stop()]);
+  await Promise.all([closePages(), running?.stop()]);
 });
 
 const valueOf = async (path: string) => (await client.getData(path)).value.data?.toString();
@@ -83,4 +88,26 @@ test('a masked value is shown once somebody reveals it, and masked again when on
   await page.getByText('This value is masked').waitFor();
   expect(faults).toEqual([]);
   await close();
+});
+
+test('a plan with a masked value is saved with the right to reveal it, and says why not without', async () => {
+  const change = { op: 'set', path: '/live/secrets/key', data: btoa('new'), version: 0 };
+  const opened = async (name: string) => {
+    const { page, faults, close } = await openPageAs(browser, running, name, {}, [/status of 403/]);
+    const planned = await page.request.post(`${running.url}/api/clusters/local/jobs`, {
+      data: { kind: 'change', change },
+    });
+    await page.goto(`${running.url}${pagePaths.jobs('local', (await planned.json()).id)}`);
+    return { page, faults, close, save: page.getByRole('dialog').getByRole('link', { name: 'Save plan' }) };
+  };
+  const eve = await opened('eve');
+  await eve.save.click();
+  await eve.page.getByRole('alert').getByText('No role of yours allows this').waitFor();
+  const ann = await opened('ann');
+  const [file] = await Promise.all([ann.page.waitForEvent('download'), ann.save.click()]);
+  expect(await readFile(await file.path(), 'utf8')).toContain('/live/secrets/key');
+  for (const { faults, close } of [eve, ann]) {
+    expect(faults).toEqual([]);
+    await close();
+  }
 });

@@ -6,7 +6,7 @@ import type { ZooKeeperClient } from '@/lib/client/client';
 import { openAcl, type Stat } from '@/lib/protocol/data';
 import { formatSessionId } from '@/lib/protocol/session-id';
 import { assistantOn } from '../support/assistant';
-import { launchBrowser } from '../support/browser';
+import { closePages, sharedBrowser } from '../support/browser';
 import { runToEnd } from '../support/child';
 import type { RunningConsole } from '../support/console';
 import { otherClient } from '../support/other-client';
@@ -89,8 +89,8 @@ test('a person opens the address of a proposal and runs it', async () => {
     value: 'new',
     reason: '<b>as asked</b>',
   });
-  const browser = await launchBrowser();
-  onTestFinished(() => browser.close());
+  const browser = await sharedBrowser();
+  onTestFinished(() => closePages());
   const { page, faults } = await openPageAs(browser, running, 'ann');
   await page.goto(data.url);
   const plan = page.getByRole('dialog');

@@ -1,7 +1,7 @@
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { pagePaths } from '@/lib/queries/paths';
-import { launchBrowser } from '../support/browser';
+import { closePages, sharedBrowser } from '../support/browser';
 import { runToEnd } from '../support/child';
 import type { RunningConsole } from '../support/console';
 import { until } from '../support/wait';
@@ -20,10 +20,10 @@ beforeAll(async () => {
       ],
       config: 'audit: { to: [stdout] }\n',
     }),
-    launchBrowser(),
+    sharedBrowser(),
   ]);
 });
-afterAll(() => Promise.all([browser?.close(), running?.stop()]));
+afterAll(() => Promise.all([closePages(), running?.stop()]));
 
 test('a token is made, copied once, used from a terminal and removed', async () => {
   const { page, faults, close } = await openPageAs(browser, running, 'ann');

@@ -88,6 +88,12 @@ test('a backup is restored from its row, by way of a plan', async () => {
   await files.getByText(/_prod_app_/).waitFor();
   await writer.set('/app/settings', 'timeout=broken');
   await files
+    .getByRole('link', { name: /^Compare/ })
+    .first()
+    .click();
+  await page.getByRole('main').getByText('/settings').first().waitFor();
+  await page.goto(pageUrl(stage.console.url, 'prod', 'backups'));
+  await files
     .getByRole('button', { name: /^Restore/ })
     .first()
     .click();
@@ -102,7 +108,11 @@ test('a backup is restored from its row, by way of a plan', async () => {
     .first()
     .click();
   await expect.poll(() => dialog.getByLabel('Into path').inputValue()).toBe('/app');
+  await dialog.getByLabel('Into path').fill('/app/settings');
+  await dialog.getByRole('alert').getByText('it becomes /app/settings/settings').waitFor();
   expect(await axeFaultsLightAndDark(page)).toEqual([]);
+  await dialog.getByRole('button', { name: 'Restore only this path' }).click();
+  expect(await dialog.getByLabel('Subtree to restore').inputValue()).toBe('/app/settings');
   await dialog.getByRole('button', { name: 'Plan' }).click();
   await dialog.getByText('/app/settings').first().waitFor();
   await dialog.getByRole('button', { name: /^(Import|Change|Run|Restore)/ }).click();

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { launchBrowser, openPage } from '../support/browser';
+import { closePages, openPage, sharedBrowser } from '../support/browser';
 import { startConsole, type RunningConsole } from '../support/console';
 import { Writer } from '../support/writer';
 import { axeFaults, axeFaultsLightAndDark } from './axe';
@@ -14,11 +14,11 @@ let console: RunningConsole;
 let browser: Browser;
 beforeAll(async () => {
   console = await startConsole({ ensemble: true, env: { ZOODECK_SAMPLE_SECONDS: '2' } });
-  browser = await launchBrowser();
+  browser = await sharedBrowser();
   await loadSample(console.url, cluster);
 });
 afterAll(async () => {
-  await browser?.close();
+  await closePages();
   await console?.stop();
 });
 
@@ -32,7 +32,7 @@ async function leaderShown(page: Page): Promise<string> {
 }
 
 test('the overview shows one leader, two followers and an observer, their numbers and what may be lost', async () => {
-  const { page, faults, close } = await openPage(browser);
+  const { page, faults, close } = await openPage(browser, { reducedMotion: 'no-preference' });
   await page.goto(overviewUrl());
   await page.getByText('Writes continue if any one voter fails.').waitFor();
   await page.getByText('4 of 4 up').waitFor();
@@ -55,7 +55,7 @@ test('the overview shows one leader, two followers and an observer, their number
 });
 
 test('the ensemble page compares its members, and names the observer first to be restarted', async () => {
-  const { page, faults, close } = await openPage(browser);
+  const { page, faults, close } = await openPage(browser, { reducedMotion: 'no-preference' });
   await page.goto(pageUrl(console.url, cluster, 'members'));
   await page.getByText('No unexpected differences').waitFor();
   await page.getByText('The connection string matches the ensemble').waitFor();
@@ -95,7 +95,7 @@ test('the leader is killed: the election is seen live, and the member comes back
 
 describe.each(pageNames)('%s', (name) => {
   test('works over the ensemble, and is accessible in light and dark', async () => {
-    const { page, faults, close } = await openPage(browser, { reducedMotion: 'reduce' });
+    const { page, faults, close } = await openPage(browser);
     await page.goto(pageUrl(console.url, cluster, name));
     await page.getByRole('main').waitFor();
     if (name === 'overview') await page.getByText('4 of 4 up').waitFor();

@@ -13,7 +13,7 @@ test.each(memberKinds)(
   async (kind) => {
     for (const path of ['/app', '/app/a', '/app/a/leader', '/app/<b>'])
       await scene.writers[kind].create(path);
-    const { page, faults, close } = await scene.open({ reducedMotion: 'reduce' });
+    const { page, faults, close } = await scene.open();
     await page.goto(pageUrl(scene.console.url, kind, 'checks'));
     await page.getByText('No checks yet').waitFor();
     await page.getByRole('button', { name: 'Add a check' }).press('Enter');

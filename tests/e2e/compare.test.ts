@@ -47,10 +47,10 @@ test('differences are found, five of them left out by rules, and the rest is bro
   const open = async (path: string) =>
     page.getByRole('button', { name: new RegExp(`^${path}( |$)`) }).click();
   await open('/orders/db');
-  await page.getByRole('button', { name: 'Treat dev-db as prod-db' }).click();
+  await page.getByRole('button', { name: 'Treat dev-db as prod-db in all values' }).click();
   await page.getByText('17 znodes differ.').waitFor();
   await open('/orders/limits.properties');
-  await page.getByRole('button', { name: 'Ignore this place' }).click();
+  await page.getByRole('button', { name: 'Ignore this field' }).click();
   await page.getByText('16 znodes differ.').waitFor();
   await page.getByRole('button', { name: /^Only right/ }).click();
   await open('/common/pager');
@@ -89,6 +89,13 @@ test('differences are found, five of them left out by rules, and the rest is bro
   await dialog.getByRole('button', { name: 'Save', exact: true }).click();
   const saved = page.getByRole('region', { name: 'Saved comparisons' });
   await saved.getByText('Equal').waitFor();
+
+  // The plan counts and marks substitutions.
+  await clients[0]!.create('/config/report', Buffer.from('url=dev-db:1'), openAcl, 'persistent');
+  await page.getByRole('button', { name: 'Compare again' }).click();
+  await page.getByRole('button', { name: 'Bring over what is new' }).click();
+  await dialog.getByText('Rules make 1 substitution in 1 znode:').waitFor();
+  expect(await dialog.getByRole('insertion').first().textContent()).toBe('prod-db');
   expect(faults).toEqual([]);
   await close();
 });

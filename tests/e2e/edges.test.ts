@@ -8,7 +8,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { openAcl } from '@/lib/protocol/data';
 import { pagePaths } from '@/lib/queries/paths';
-import { launchBrowser, openPage } from '../support/browser';
+import { closePages, openPage, sharedBrowser } from '../support/browser';
 import { startConsole, type RunningConsole } from '../support/console';
 import { memberKinds, startMember, type Member } from '../support/member';
 import { createChildren, otherClient } from '../support/other-client';
@@ -78,11 +78,11 @@ beforeAll(async () => {
     '',
   ].join('\n');
   console = await startConsole({ config });
-  browser = await launchBrowser();
+  browser = await sharedBrowser();
 });
 afterAll(async () => {
   for (const client of clients.values()) client.close();
-  await browser?.close();
+  await closePages();
   await console?.stop();
   for (const stop of stops) await stop();
   await narrow?.stop();
@@ -94,7 +94,7 @@ async function inPage(
   work: (page: Page) => Promise<void>,
   options: { expected?: readonly RegExp[]; script?: string } = {},
 ): Promise<void> {
-  const { page, faults, close } = await openPage(browser, { reducedMotion: 'reduce' }, options.expected);
+  const { page, faults, close } = await openPage(browser, {}, options.expected);
   if (options.script !== undefined) await page.addInitScript(options.script);
   try {
     await work(page);

@@ -1,6 +1,6 @@
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { launchBrowser, openPage } from '../support/browser';
+import { closePages, openPage, sharedBrowser } from '../support/browser';
 import { startConsole, type RunningConsole } from '../support/console';
 import { startApacheEnsemble, type Ensemble } from '../support/ensemble';
 import { fourLetter } from '../support/four-letter';
@@ -15,10 +15,10 @@ let browser: Browser;
 beforeAll(async () => {
   ensemble = await startApacheEnsemble(3);
   console = await startConsole({ connect: ensemble.address, env: { ZOODECK_SAMPLE_SECONDS: '2' } });
-  browser = await launchBrowser();
+  browser = await sharedBrowser();
 });
 afterAll(async () => {
-  await browser?.close();
+  await closePages();
   await console?.stop();
   await ensemble?.stop();
 });

@@ -2,7 +2,7 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { openAcl } from '@/lib/protocol/data';
-import { launchBrowser, openPage } from '../support/browser';
+import { closePages, openPage, sharedBrowser } from '../support/browser';
 import { connectTo } from '../support/connect';
 import { startConsole, type RunningConsole } from '../support/console';
 import { pageUrl } from './pages';
@@ -13,12 +13,12 @@ let running: RunningConsole;
 let browser: Browser;
 let client: ZooKeeperClient;
 beforeAll(async () => {
-  [running, browser] = await Promise.all([startConsole(), launchBrowser()]);
+  [running, browser] = await Promise.all([startConsole(), sharedBrowser()]);
   client = connectTo(running.serverPort);
 });
 afterAll(async () => {
   client?.close();
-  await Promise.all([browser?.close(), running?.stop()]);
+  await Promise.all([closePages(), running?.stop()]);
 });
 
 const choose = async (page: Page, path: string, action: RegExp): Promise<void> => {

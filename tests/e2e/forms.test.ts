@@ -1,7 +1,7 @@
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { ops } from '@/lib/protocol/ops';
-import { launchBrowser, openPage } from '../support/browser';
+import { closePages, openPage, sharedBrowser } from '../support/browser';
 import { startConsole, type RunningConsole } from '../support/console';
 import { MixedEnsemble } from '../support/ensemble-members';
 import { startMember, type Member } from '../support/member';
@@ -36,10 +36,10 @@ beforeAll(async () => {
   ];
   console = await startConsole({ config: config.join('\n'), env: { SUPER: superAuth } });
   await new Writer(members[1]!.port).create('/quiet');
-  browser = await launchBrowser();
+  browser = await sharedBrowser();
 });
 afterAll(async () => {
-  await browser?.close();
+  await closePages();
   await console?.stop();
   await proxy?.stop();
   await ensemble?.stop();
@@ -58,7 +58,7 @@ async function isForEveryone(
   expected: readonly RegExp[] = [],
 ): Promise<void> {
   for (const way of ways) {
-    const { page, faults, close } = await openPage(browser, { ...way, reducedMotion: 'reduce' }, expected);
+    const { page, faults, close } = await openPage(browser, { ...way }, expected);
     await open(page);
     expect(await axeFaults(page)).toEqual([]);
     const cut = await page

@@ -4,7 +4,7 @@ import { guidePath, sceneIds, sceneOf, type SceneId } from '@/lib/base/scenes';
 import { guide as texts } from '@/lib/i18n/en/guide';
 import type { ClustersResponse } from '@/lib/api/clusters';
 import type { OverviewResponse } from '@/lib/api/overview';
-import { launchBrowser, openPage } from '../support/browser';
+import { closePages, openPage, sharedBrowser } from '../support/browser';
 import { startConsole, type RunningConsole } from '../support/console';
 import { until } from '../support/wait';
 import { Writer } from '../support/writer';
@@ -18,11 +18,11 @@ let console: RunningConsole;
 let browser: Browser;
 beforeAll(async () => {
   console = await startConsole({ ensemble: true });
-  browser = await launchBrowser();
+  browser = await sharedBrowser();
   await call('living', 'POST');
 });
 afterAll(async () => {
-  await browser?.close();
+  await closePages();
   await console?.stop();
 });
 
@@ -70,6 +70,8 @@ const ownPart: { readonly [Id in SceneId]?: (page: Page) => Promise<void> } = {
     await replaceValue(page, guidePath, 'price = 11');
     await page.getByRole('button', { name: texts.scenes.versions.cue }).press('Enter');
     await page.getByText('Your colleague saved').waitFor();
+    // The editor hears of it separately. Until then, saving opens the usual review.
+    await page.getByText('The znode changed while you were editing').waitFor();
     await page.locator('.cm-content').focus();
     await page.keyboard.press('Control+s');
     await page.getByRole('button', { name: 'Overwrite theirs' }).press('Enter');

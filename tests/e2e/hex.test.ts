@@ -133,7 +133,6 @@ test.each([
   );
   const { page, faults, close } = await scene.open({
     ...look,
-    reducedMotion: 'reduce',
     viewport: { width, height: 800 },
   });
   await page.goto(pageUrl(scene.console.url, 'zoodeck', 'tree', `/axe-${look.colorScheme}-${width}`));

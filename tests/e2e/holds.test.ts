@@ -8,6 +8,7 @@ import { otherClient } from '../support/other-client';
 import { axeFaults } from './axe';
 import { election, holders, makeHolders, splitTask } from './holders';
 import { setScene, type Scene } from './scene';
+import { readingEveryMs } from '@/lib/base/readings';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { openAcl } from '@/lib/protocol/data';
 import { formatSessionId } from '@/lib/protocol/session-id';
@@ -31,6 +32,8 @@ beforeAll(async () => {
     await client.create(instance, null, openAcl, 'ephemeralSequential');
   }
   locks = await Promise.all(memberKinds.map((kind) => startLocks(scene.members[kind].address, '/locks')));
+  // The console may have read the sessions by itself meanwhile, and would give that reading to the first page too.
+  await scene.console.advance(readingEveryMs);
 });
 afterAll(async () => {
   for (const client of clients.values()) client.close();
@@ -39,7 +42,7 @@ afterAll(async () => {
 });
 
 async function inPage(url: string, work: (page: Page) => Promise<void>): Promise<void> {
-  const { page, faults, close } = await scene.open({ reducedMotion: 'reduce' });
+  const { page, faults, close } = await scene.open();
   try {
     await page.goto(`${scene.console.url}${url}`);
     await work(page);
@@ -95,11 +98,9 @@ describe.each(memberKinds)('over %s', (kind) => {
         await goByPalette(page, path);
         const owner = page.getByRole('region', { name: 'Owner' });
         await owner.getByText(id).waitFor();
-        const ask = owner.getByRole('button', { name: 'Who holds this' });
-        const client = owner.getByText(/client 127\.0\.0\.1:\d+ on 127\.0\.0\.1:\d+/);
-        await ask.or(client).first().waitFor();
-        if (await ask.isVisible()) await ask.click();
-        await client.waitFor();
+        // The button is renamed as soon as the page has a reading of the sessions, also one that somebody else asked for.
+        await owner.getByRole('button', { name: /Who holds this|Refresh/ }).click();
+        await owner.getByText(/client 127\.0\.0\.1:\d+ on 127\.0\.0\.1:\d+/).waitFor();
         if (value.includes('{')) await page.getByText('"brokerid"').waitFor();
       }
       await goByPalette(page, splitTask);

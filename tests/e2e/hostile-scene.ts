@@ -45,7 +45,7 @@ export async function setHostileScene(): Promise<HostileScene> {
     go: (page, address) => page.goto(`${scene.console.url}${address}`),
     async inPage(work, { phone = false, expected } = {}) {
       const viewport = phone ? { width: 390, height: 844 } : { width: 1280, height: 800 };
-      const { page, faults, close } = await scene.open({ viewport, reducedMotion: 'reduce' }, expected);
+      const { page, faults, close } = await scene.open({ viewport }, expected);
       try {
         await work(page);
         await harmless(page);

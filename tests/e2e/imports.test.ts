@@ -2,7 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { launchBrowser, openPage } from '../support/browser';
+import { closePages, openPage, sharedBrowser } from '../support/browser';
 import { startConsole, type RunningConsole } from '../support/console';
 import { removeDir, tempDir } from '../support/temp';
 import { until } from '../support/wait';
@@ -14,9 +14,9 @@ import { pageUrl } from './pages';
 let running: RunningConsole;
 let browser: Browser;
 beforeAll(async () => {
-  [running, browser] = await Promise.all([startConsole(), launchBrowser()]);
+  [running, browser] = await Promise.all([startConsole(), sharedBrowser()]);
 });
-afterAll(() => Promise.all([browser?.close(), running?.stop()]));
+afterAll(() => Promise.all([closePages(), running?.stop()]));
 
 const acl = [{ scheme: 'world', id: 'anyone', permissions: ['READ', 'WRITE', 'CREATE', 'DELETE', 'ADMIN'] }];
 /** An export of /big as this console writes it. */

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { openAcl } from '@/lib/protocol/data';
 import { formatSessionId } from '@/lib/protocol/session-id';
-import { launchBrowser, openPage } from '../support/browser';
+import { closePages, openPage, sharedBrowser } from '../support/browser';
 import { startConsole, type RunningConsole } from '../support/console';
 import { MixedEnsemble } from '../support/ensemble-members';
 import { root } from '../support/member';
@@ -32,6 +32,7 @@ async function writeOn(): Promise<void> {
 beforeAll(async () => {
   ensemble = await MixedEnsemble.start({
     kinds: ['zoodeck', 'apache', 'apache'],
+    isSteady: true,
     wrap: (id) => (id === slowId ? ['env', `NODE_OPTIONS=--import=${slowDisk}`, 'SLOW_DISK_MS=700'] : []),
   });
   client = ensemble.client([2, 3]);
@@ -41,12 +42,12 @@ beforeAll(async () => {
   console = await startConsole({ connect, env: { ZOODECK_SAMPLE_SECONDS: '2' } });
   cluster = await bundledCluster(console.url);
   await rememberHour(console, cluster, ensemble.member(2).address, { connections: 4, znodes: 12 });
-  browser = await launchBrowser();
+  browser = await sharedBrowser();
 });
 afterAll(async () => {
   isWriting = false;
   await writing;
-  await browser?.close();
+  await closePages();
   await console?.stop();
   await ensemble?.stop();
 });
@@ -86,8 +87,11 @@ test('a watch storm, leaked sessions and a growing queue are named with their pl
   await Promise.all(leaked.map((one) => one.addWatch('/config', 'persistent')));
   const names = Array.from({ length: 50_100 }, (_, index) => `item-${index}`);
   await createChildren(producer, '/queue', names);
+  // A storm needs 10 changes a second. A busy process drops ticks of a timer, so each tick sends all that are due at 20 a second.
+  let dueAt = performance.now();
   const changes = setInterval(() => {
-    void setter.setData('/config', Buffer.from('x'), -1).catch(() => undefined);
+    for (; dueAt <= performance.now(); dueAt += 50)
+      void setter.setData('/config', Buffer.from('x'), -1).catch(() => undefined);
     void producer.create('/queue/more-', null, openAcl, 'persistentSequential').catch(() => undefined);
   }, 80);
   try {

@@ -3,7 +3,7 @@ import path from 'node:path';
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { pagePaths } from '@/lib/queries/paths';
-import { launchBrowser, openPage } from '../support/browser';
+import { closePages, openPage, sharedBrowser } from '../support/browser';
 import { startConsole, type RunningConsole } from '../support/console';
 import { krb5Section } from '../support/jaas-krb5';
 import { startKdc, type Kdc } from '../support/kdc';
@@ -32,10 +32,10 @@ beforeAll(async () => {
   console = await startConsole({
     config: `clusters:\n${entry('good', '')}${entry('misnamed', ', service: zk')}`,
   });
-  browser = await launchBrowser();
+  browser = await sharedBrowser();
 });
 afterAll(async () => {
-  await browser?.close();
+  await closePages();
   await console?.stop();
   await member?.stop();
   await kdc?.stop();

@@ -38,7 +38,7 @@ test.each([
   },
   { locale: 'zh-CN', language: 'zh', healthy: '未发现问题。', list: '问题与提示', unread: '未读取' },
 ] as const)('every system shows its finding and its command in $locale', async (words) => {
-  const { page, faults, close } = await stage.open({ reducedMotion: 'reduce', locale: words.locale });
+  const { page, faults, close } = await stage.open({ locale: words.locale });
   const button = (root: string) =>
     page.locator('button[aria-pressed]').filter({ has: page.getByText(root, { exact: true }) });
   const choose = async (root: string): Promise<void> => {
@@ -59,6 +59,8 @@ test.each([
       expect(await finding.locator('code').allTextContents()).toEqual(
         example.command === null ? [] : [expect.stringContaining(example.command)],
       );
+      const isDestructive = ['clickhouse', 'kafka', 'solr', 'patroni'].includes(example.system);
+      expect(await finding.getByRole('note').count()).toBe(isDestructive ? 1 : 0);
     }
     expect(await axeFaults(page)).toEqual([]);
 

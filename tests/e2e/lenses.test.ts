@@ -49,7 +49,7 @@ afterAll(async () => {
 });
 
 async function inPage(url: string, work: (page: Page) => Promise<void>, locale = 'en-US'): Promise<void> {
-  const { page, faults, close } = await stage.open({ reducedMotion: 'reduce', locale });
+  const { page, faults, close } = await stage.open({ locale });
   try {
     await page.goto(`${stage.console.url}${url}`);
     await work(page);

@@ -1,7 +1,7 @@
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { ZooKeeperClient } from '@/lib/client/client';
-import { launchBrowser, openPage } from '../support/browser';
+import { closePages, openPage, sharedBrowser } from '../support/browser';
 import { connectTo } from '../support/connect';
 import { startConsole, type RunningConsole } from '../support/console';
 import { axeFaultsLightAndDark } from './axe';
@@ -14,12 +14,12 @@ let browser: Browser;
 let client: ZooKeeperClient;
 beforeAll(async () => {
   console = await startConsole();
-  browser = await launchBrowser();
+  browser = await sharedBrowser();
   client = connectTo(console.serverPort);
 });
 afterAll(async () => {
   client?.close();
-  await browser?.close();
+  await closePages();
   await console?.stop();
 });
 

@@ -1,7 +1,7 @@
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { pagePaths } from '@/lib/queries/paths';
-import { launchBrowser, openPage } from '../support/browser';
+import { closePages, openPage, sharedBrowser } from '../support/browser';
 import type { RunningConsole } from '../support/console';
 import { axeFaultsLightAndDark } from './axe';
 import { addUsers, openPageAs, passwordOf, startWithLogin } from './people';
@@ -19,10 +19,10 @@ beforeAll(async () => {
       ],
     }),
     startWithLogin({ users: { ann: [] }, config: 'basePath: /zk\n' }),
-    launchBrowser(),
+    sharedBrowser(),
   ]);
 });
-afterAll(() => Promise.all([browser?.close(), running?.stop(), below?.stop()]));
+afterAll(() => Promise.all([closePages(), running?.stop(), below?.stop()]));
 
 const words = {
   'en-GB': {

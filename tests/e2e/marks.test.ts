@@ -165,7 +165,6 @@ test.each([
 ] as const)('it is accessible, $colorScheme, $locale, $width pixels', async ({ width, ...look }) => {
   const { page, faults, close } = await scene.open({
     ...look,
-    reducedMotion: 'reduce',
     viewport: { width, height: 800 },
   });
   await page.goto(`${scene.console.url}/c/zoodeck/tree`);

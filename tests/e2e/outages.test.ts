@@ -10,6 +10,7 @@ import { otherClient } from '../support/other-client';
 import { mountSmallDisk, type SmallDisk } from '../support/small-disk';
 import { startTcpProxy } from '../support/tcp-proxy';
 import { removeDir, tempDir } from '../support/temp';
+import { until } from '../support/wait';
 import { bundledCluster, pageUrl, problemsOn } from './pages';
 
 // Members that fail, of Apache and ours, and a client that dies with a lock: the page that opens says what happened.
@@ -126,6 +127,16 @@ test('a member with a full disk is named, and with the quorum lost the page says
   const { page, end } = await openOverview();
   await ensemble.allServing();
   const small = ensemble.member(smallId);
+  // A leader of Apache with a full disk may be elected again, and then exits instead.
+  if ((await ensemble.leader()) === small) {
+    small.suspend();
+    await until('another member leads', async () => {
+      const roles = await Promise.all(others(small).map((member) => member.role()));
+      return roles.includes('leader') || undefined;
+    });
+    small.resume();
+    await until('it follows', async () => (await small.role()) === 'follower' || undefined);
+  }
   const client = ensemble.client([1, 3]);
   await client.create('/filler', null, openAcl, 'persistent');
   smallDisk.fill();

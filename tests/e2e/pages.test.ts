@@ -53,7 +53,7 @@ test.each([
 
 describe.each(memberKinds)('over %s', (kind) => {
   test.each(pageNames)('%s has what it asked for, and breaks no policy', async (name) => {
-    const { page, faults, close } = await scene.open({ reducedMotion: 'reduce' });
+    const { page, faults, close } = await scene.open();
     await page.goto(pageUrl(scene.console.url, kind, name));
     await landmarks[name](page).first().waitFor();
     // Over ours, bundled.test.ts reads them.

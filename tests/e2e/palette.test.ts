@@ -276,7 +276,6 @@ test.each([
 ] as const)('it is accessible, $colorScheme at $width pixels, and fits', async ({ colorScheme, width }) => {
   const { page, faults, close } = await scene.open({
     colorScheme,
-    reducedMotion: 'reduce',
     viewport: { width, height: 800 },
   });
   await page.goto(pageUrl(scene.console.url, 'zoodeck', 'tree', '/'));

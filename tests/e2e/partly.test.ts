@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { openAcl } from '@/lib/protocol/data';
 import { pagePaths } from '@/lib/queries/paths';
-import { launchBrowser } from '../support/browser';
+import { closePages, sharedBrowser } from '../support/browser';
 import { connectTo } from '../support/connect';
 import type { RunningConsole } from '../support/console';
 import { axeFaults, axeFaultsLightAndDark } from './axe';
@@ -21,7 +21,7 @@ beforeAll(async () => {
       users: { ann: [] },
       roles: ["{ name: orders, who: ['user:ann'], on: { paths: ['/app/orders/**'] }, can: [edit] }"],
     }),
-    launchBrowser(),
+    sharedBrowser(),
   ]);
   client = connectTo(running.serverPort);
   await create('/app', 'xmark');
@@ -30,7 +30,7 @@ beforeAll(async () => {
 });
 afterAll(async () => {
   client?.close();
-  await Promise.all([browser?.close(), running?.stop()]);
+  await Promise.all([closePages(), running?.stop()]);
 });
 
 const address = (path?: string) => `${running.url}${pagePaths.tree('local', path)}`;

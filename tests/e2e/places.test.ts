@@ -124,7 +124,6 @@ test.each([
   async ({ width, title, ...look }) => {
     const { page, faults, close } = await scene.open({
       ...look,
-      reducedMotion: 'reduce',
       viewport: { width, height: 800 },
     });
     await page.goto(pageUrl(scene.console.url, 'zoodeck', 'tree', '/'));

@@ -4,7 +4,7 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { MetricRange, MetricsResponse } from '@/lib/api/metrics';
 import { pagePaths } from '@/lib/queries/paths';
-import { launchBrowser, openPage } from '../support/browser';
+import { closePages, openPage, sharedBrowser } from '../support/browser';
 import { runToEnd, startChild, type Child } from '../support/child';
 import { startConsole, type RunningConsole } from '../support/console';
 import { memberKinds, startMember, type Member, type MemberKind } from '../support/member';
@@ -93,10 +93,10 @@ beforeAll(async () => {
     config: ['clusters:', ...clusters, ''].join('\n'),
     env: { ZOODECK_SAMPLE_SECONDS: '2' },
   });
-  browser = await launchBrowser();
+  browser = await sharedBrowser();
 });
 afterAll(async () => {
-  await browser?.close();
+  await closePages();
   await console?.stop();
   await prometheus?.stop();
   await Promise.all(Object.values(members ?? {}).map((member) => member.stop()));
@@ -109,7 +109,7 @@ async function inPage(
   work: (page: Page) => Promise<void>,
   at?: number,
 ) {
-  const { page, faults, close } = await openPage(browser, { reducedMotion: 'reduce' });
+  const { page, faults, close } = await openPage(browser);
   const held = at === undefined ? '' : `&at=${at}`;
   await page.goto(`${console.url}${pagePaths.metrics(kind, { range })}${held}`);
   await work(page);

@@ -269,7 +269,6 @@ test.each([
   await scene.writers.zoodeck.create(path, text);
   const { page, faults, close } = await scene.open({
     ...look,
-    reducedMotion: 'reduce',
     viewport: { width, height: 800 },
   });
   await page.goto(pageUrl(scene.console.url, 'zoodeck', 'tree', path));

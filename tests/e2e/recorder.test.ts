@@ -123,6 +123,7 @@ test('all that one client did is undone as one plan', async () => {
     await page.getByText('3 shown').waitFor();
     await page.getByRole('button', { name: 'Undo these changes…' }).click();
     await dialog.getByText('1 znode to create · 1 value to set · 1 znode to delete').waitFor();
+    await dialog.getByText(new URL(page.url()).searchParams.get('session')!, { exact: true }).waitFor();
     const typed = dialog.getByLabel(/^Type .* to confirm$/);
     if ((await typed.count()) > 0) await typed.fill('/');
     await dialog.getByRole('button', { name: 'Undo 3 changes in prod' }).click();
@@ -132,6 +133,17 @@ test('all that one client did is undone as one plan', async () => {
   expect((await writer.data('/shop/old')).text).toBe('c');
   expect(await writer.exists('/shop/new')).toBe(false);
   expect((await writer.data('/shop/cart')).text).toBe('b');
+});
+
+test('a list and a plan that reach back further than the history say so', async () => {
+  await inPage(async (page) => {
+    const missing = /Changes from before the start of the history are missing/;
+    await page.goto(`${pageUrl(stage.console.url, 'prod', 'changes')}?path=/shop&kinds=set&from=1000`);
+    await page.getByRole('note').getByText(missing).waitFor();
+    await page.getByRole('button', { name: 'Undo these changes…' }).click();
+    await page.getByRole('dialog').getByRole('note').getByText(missing).waitFor();
+    expect(await axeFaultsLightAndDark(page)).toEqual([]);
+  });
 });
 
 test('a value that its ACL hides from the console stays hidden in the history', async () => {

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
-import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { ZooKeeperClient } from '@/lib/client/client';
 import type { Dialer } from '@/lib/client/dialer';
 import { openAcl } from '@/lib/protocol/data';
@@ -22,8 +22,8 @@ let supervisor: NodeJS.Timeout;
 const staysDown = new Set<EnsembleMember>();
 const long = { timeout: 200_000 };
 
-// Each test has its own members: after restarts under load, a member of 3.8.0 sometimes fails the check of its data at its next start.
-beforeEach(async () => {
+// The tests share the members, so the second plan restarts members whose logs were written during restarts under load.
+beforeAll(async () => {
   network = await HiddenNetwork.start();
   ({ ensemble, dialer } = await hiddenEnsemble(network, {
     kinds: ['apache', 'apache', 'apache'],
@@ -50,7 +50,7 @@ beforeEach(async () => {
     restart: { run: ['${script}', '{name}'], over: ssh, user: root, calmSeconds: 2 }`;
   stage = await setStage([], { config });
 });
-afterEach(async () => {
+afterAll(async () => {
   clearInterval(supervisor);
   await stage?.stop();
   await ensemble?.stop();
@@ -102,7 +102,7 @@ test('three Apache members restart through a jump host under load, and no write 
   };
   const writers = [clientAt(ensemble.members), clientAt(ensemble.members)];
   const load = writers.map((client) => until('the load ends', () => write(client), Infinity, 20));
-  const { page, faults, close } = await stage.open({ reducedMotion: 'reduce' });
+  const { page, faults, close } = await stage.open();
   const order = await begin(page);
   const end = page.getByRole('status').filter({ hasText: /restarted all members|Stopped at/ });
   expect(await end.textContent(long)).toContain('restarted all members');
@@ -127,7 +127,7 @@ test('the plan stops when a second member is killed halfway, and a new console d
     EnsembleMember,
   ];
   staysDown.add(second);
-  const { page, close } = await stage.open({ reducedMotion: 'reduce' });
+  const { page, close } = await stage.open();
   const order = await begin(page);
   const turn = page.getByRole('status').filter({ hasText: /Step 2 of 3: restarting|Stopped at/ });
   expect(await turn.textContent(long)).toContain(`restarting ${second.address}`);

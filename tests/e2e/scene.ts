@@ -1,6 +1,6 @@
 import type { BrowserContextOptions, Page } from 'playwright-core';
 import { expect } from 'vitest';
-import { launchBrowser, openPage, type WatchedPage } from '../support/browser';
+import { closePages, openPage, sharedBrowser, type WatchedPage } from '../support/browser';
 import { startConsole, type ConsoleOptions, type RunningConsole } from '../support/console';
 import { memberKinds, startMember, type Member, type MemberKind } from '../support/member';
 import { Writer } from '../support/writer';
@@ -16,13 +16,16 @@ export interface Stage {
 }
 
 export async function setStage(members: readonly Member[], options: ConsoleOptions): Promise<Stage> {
-  const running = await startConsole(options);
-  const browser = await launchBrowser();
+  const [running, browser] = await Promise.all([startConsole(options), sharedBrowser()]);
   return {
     console: running,
-    open: (context, expected) => openPage(browser, context, expected),
+    open(context, expected) {
+      // Each console would spend a second or two on compressing its scripts. Pages that other files open directly cover that.
+      const extraHTTPHeaders = { 'accept-encoding': 'identity', ...context?.extraHTTPHeaders };
+      return openPage(browser, { ...context, extraHTTPHeaders }, expected);
+    },
     async stop() {
-      await browser.close();
+      await closePages();
       await running.stop();
       await Promise.all(members.map((member) => member.stop()));
     },

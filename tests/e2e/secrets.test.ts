@@ -3,7 +3,7 @@ import path from 'node:path';
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { costOf, fourLetterWords } from '@/lib/api/words';
-import { launchBrowser, openPage } from '../support/browser';
+import { closePages, openPage, sharedBrowser } from '../support/browser';
 import { startConsole, type RunningConsole } from '../support/console';
 import { memberKinds, startMember, type Member } from '../support/member';
 import { loadSample, pageNames, pageUrl } from './pages';
@@ -45,10 +45,10 @@ beforeAll(async () => {
     config: `clusters:\n${clusters.join('\n')}\n`,
     env: { ZK_DIGEST: secrets.digest, PROM_TOKEN: secrets.prometheus },
   });
-  browser = await launchBrowser();
+  browser = await sharedBrowser();
 });
 afterAll(async () => {
-  await browser?.close();
+  await closePages();
   await console?.stop();
   await Promise.all((members ?? []).map((member) => member.stop()));
 });

@@ -3,7 +3,7 @@ import path from 'node:path';
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { pagePaths } from '@/lib/queries/paths';
-import { launchBrowser, openPage } from '../support/browser';
+import { closePages, openPage, sharedBrowser } from '../support/browser';
 import { startConsole, type RunningConsole } from '../support/console';
 import { serverJaasText } from '../support/jaas';
 import { startMember, type Member } from '../support/member';
@@ -44,10 +44,10 @@ beforeAll(async () => {
   console = await startConsole({
     config: `clusters:\n${entry('secured', `, sasl: { username: console, secretFile: ${secret} }`)}${entry('unknown', '')}`,
   });
-  browser = await launchBrowser();
+  browser = await sharedBrowser();
 });
 afterAll(async () => {
-  await browser?.close();
+  await closePages();
   await console?.stop();
   await member?.stop();
   await removeDir(home);

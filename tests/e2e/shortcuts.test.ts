@@ -21,7 +21,6 @@ test.each([
 ] as const)('it has all of the table, $colorScheme, $locale, $width pixels', async ({ width, ...look }) => {
   const { page, faults, close } = await scene.open({
     ...look,
-    reducedMotion: 'reduce',
     viewport: { width, height: 800 },
   });
   await page.goto(pageUrl(scene.console.url, 'zoodeck', 'overview'));

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { gunzipSync } from 'node:zlib';
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { launchBrowser, openPage } from '../support/browser';
+import { closePages, openPage, sharedBrowser } from '../support/browser';
 import { startConsole, type RunningConsole } from '../support/console';
 import { startHttpProxy, type HttpProxyOptions } from '../support/http-proxy';
 import { Writer } from '../support/writer';
@@ -17,11 +17,11 @@ beforeAll(async () => {
   running = await startConsole({
     env: { ZOODECK_BASE_PATH: '/zk', ZOODECK_TRUSTED_PROXIES: '127.0.0.1', ZOODECK_SAMPLE_SECONDS: '2' },
   });
-  browser = await launchBrowser();
+  browser = await sharedBrowser();
   writer = new Writer(running.serverPort);
 });
 afterAll(async () => {
-  await browser?.close();
+  await closePages();
   await running?.stop();
 });
 

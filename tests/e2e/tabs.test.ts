@@ -1,6 +1,6 @@
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { launchBrowser, openPage } from '../support/browser';
+import { closePages, openPage, sharedBrowser } from '../support/browser';
 import { startConsole, type RunningConsole } from '../support/console';
 import { Writer } from '../support/writer';
 import { pageUrl, valueText } from './pages';
@@ -10,9 +10,9 @@ import { pageUrl, valueText } from './pages';
 let running: RunningConsole;
 let browser: Browser;
 beforeAll(async () => {
-  [running, browser] = await Promise.all([startConsole(), launchBrowser()]);
+  [running, browser] = await Promise.all([startConsole(), sharedBrowser()]);
 });
-afterAll(() => Promise.all([browser?.close(), running?.stop()]));
+afterAll(() => Promise.all([closePages(), running?.stop()]));
 
 /** Somebody else's pages use up the watches that the console sets on one cluster. */
 async function useUpWatches(): Promise<() => void> {

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { sentenceOf } from '@/lib/terms/sentence';
 import { texts as en } from '@/lib/terms/en';
 import { texts as zhCN } from '@/lib/terms/zh-CN';
-import { launchBrowser, openPage } from '../support/browser';
+import { closePages, openPage, sharedBrowser } from '../support/browser';
 import { startConsole, type RunningConsole } from '../support/console';
 import { axeFaults } from './axe';
 import { pageUrl } from './pages';
@@ -13,9 +13,9 @@ import { pageUrl } from './pages';
 let running: RunningConsole;
 let browser: Browser;
 beforeAll(async () => {
-  [running, browser] = await Promise.all([startConsole(), launchBrowser()]);
+  [running, browser] = await Promise.all([startConsole(), sharedBrowser()]);
 });
-afterAll(() => Promise.all([browser?.close(), running?.stop()]));
+afterAll(() => Promise.all([closePages(), running?.stop()]));
 
 async function tabTo(page: Page, control: Locator): Promise<void> {
   const focused = control.and(page.locator(':focus'));

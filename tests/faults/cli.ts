@@ -1,6 +1,7 @@
 import { Command, InvalidArgumentError } from 'commander';
 import { memberKinds, type MemberKind } from '../support/member';
 import { faultNames, type FaultName } from './nemesis';
+import { compareRecorderFaults, recorderFaultNames, type RecorderFaultName } from './recorder-faults';
 import { FaultRun, type RoundResult } from './fault-run';
 
 /**
@@ -14,6 +15,7 @@ interface Options {
   readonly seed: number;
   readonly members: readonly MemberKind[];
   readonly faults: readonly FaultName[];
+  readonly recorder?: true | readonly RecorderFaultName[];
 }
 
 /** Of load; what follows in a round, mending and looking, takes some seconds more. */
@@ -84,9 +86,18 @@ async function main(): Promise<void> {
       'zoodeck',
     ])
     .option('--faults <names>', 'which may happen', listOf(faultNames, 'Faults'), [...faultNames])
+    .option(
+      '--recorder [faults]',
+      'instead, compare an Apache ensemble without a recorder and with one that has a fault',
+      listOf(recorderFaultNames, 'Faults of the recorder'),
+    )
     .parse()
     .opts<Options>();
   for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => process.exit(130));
+  if (options.recorder !== undefined) {
+    const names = options.recorder === true ? recorderFaultNames : options.recorder;
+    process.exit((await compareRecorderFaults(names)) ? 0 : 1);
+  }
   console.log(`seed ${options.seed}, members ${options.members.join(', ')}`);
   const run = await FaultRun.start({ seed: options.seed, kinds: options.members, faults: options.faults });
   const totals = new Totals();

@@ -83,7 +83,8 @@ export class FaultRun {
     readonly ensemble: MixedEnsemble,
   ) {
     this.random = new Random(options.seed);
-    this.recorder = new TestRecorder(path.join(home, 'recorder'));
+    // These faults come far more often than its budget allows.
+    this.recorder = new TestRecorder(path.join(home, 'recorder'), { firstPauseMs: 0 });
     this.recorder.start();
     this.recorder.follow(...ensemble.members);
   }

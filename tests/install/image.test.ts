@@ -25,7 +25,7 @@ beforeAll(async () => {
   await builder.buildBase('base');
   image = await builder.build('base', 'zoodeck');
   network = new MemberNetwork(4);
-}, 1_200_000);
+}, 2_000_000);
 afterEach(async () => {
   await Promise.all(running.splice(0).map((container) => container.stop()));
 });

@@ -27,7 +27,7 @@ beforeAll(async () => {
   const types = `@types/node@${manifest.devDependencies['@types/node']}`;
   const env = { ...userEnv, PATH: `${await nodeOfVersion(newestNode)}:${process.env.PATH}` };
   const install = ['install', '--allow-git=root', `git+${pathToFileURL(root).href}`, types];
-  await runToEnd('npm', install, { cwd: folder, env, timeoutMs: 1_000_000 });
+  await runToEnd('npm', install, { cwd: folder, env, timeoutMs: 1_800_000 });
   const bin = path.join(folder, 'node_modules/.bin');
   user = { ...(await userOf(path.join(folder, 'home'), bin)), cwd: folder };
   const [port, serverPort] = await freePorts(2);
@@ -39,7 +39,7 @@ beforeAll(async () => {
     if (!zoodeck.running()) throw new Error(zoodeck.output());
     return zoodeck.output().includes('Press Ctrl-C to stop.') || undefined;
   });
-}, 1_200_000);
+}, 2_000_000);
 afterAll(async () => {
   await zoodeck?.stop(20_000);
   await removeDir(folder);

@@ -3,6 +3,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { ZooKeeperClient } from '@/lib/client/client';
+import { openAcl } from '@/lib/protocol/data';
 import { connectTo } from '../support/connect';
 import { root, startMember, type Member } from '../support/member';
 import { config, makeConfig, onPurpose, plant, rules, treeOf } from '../support/planted';
@@ -72,6 +73,25 @@ test('the plan of a comparison brings over the rest, and nothing else is changed
   const again = await zkData('apply', file, ...server);
   expect([again.code, again.out]).toEqual([1, expect.stringContaining('0 changes made, 15 left out')]);
   expect(JSON.parse((await readFile(file, 'utf8')).split('\n')[0]!)).toMatchObject({ root: '/config' });
+});
+
+test('a znode is not deleted above a child that stays, nor after its ACL was changed', async () => {
+  const right = clients[1]!;
+  await clients[0]!.create('/few', null, openAcl, 'persistent');
+  for (const at of ['', '/gone', '/gone/host', '/closed', '/filled'])
+    await right.create(`/few${at}`, null, openAcl, 'persistent');
+  const file = path.join(dir, 'few.jsonl');
+  const sides = members.map(({ port }) => `127.0.0.1:${port}/few`);
+  const found = await zkData('compare', ...sides, '--ignore', '/*/host', '--plan', file);
+  expect(found.errors).toContain('/gone is not in the plan: it has children that stay.');
+  await right.setACL('/few/closed', openAcl, -1);
+  await right.create('/few/filled/new', null, openAcl, 'persistent');
+  const dry = await zkData('apply', file, '--server', `127.0.0.1:${members[1]!.port}`, '--dry-run');
+  expect(dry.out.trimEnd().split('\n').sort()).toEqual([
+    '0 changes possible, 2 left out',
+    'delete /few/closed: not done, somebody changed it since',
+    'delete /few/filled: not done, it has children',
+  ]);
 });
 
 test('a file of another program is a side, and one that is damaged is named', async () => {

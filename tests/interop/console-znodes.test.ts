@@ -123,11 +123,16 @@ describe.each(memberKinds)('the console on %s', (kind) => {
     });
   });
 
+  /** A plan of 100,000 znodes is 300,000 requests, with a share of one processor. */
   async function follow(id: string, moving: string) {
-    return until(`the job is no longer ${moving}`, async () => {
-      const { body } = await callRoute(job.GET, 'GET', kind, { params: { id } });
-      return body.state === moving ? undefined : body;
-    });
+    return until(
+      `the job is no longer ${moving}`,
+      async () => {
+        const { body } = await callRoute(job.GET, 'GET', kind, { params: { id } });
+        return body.state === moving ? undefined : body;
+      },
+      400_000,
+    );
   }
   const ended = (id: string) => follow(id, 'running');
   async function plannedJob(body: object) {

@@ -1,12 +1,18 @@
-// `npm run lenses` runs all real systems; `npm run lenses -- kafka solr` only these files.
+// `npm run lenses` runs all real systems; `npm run lenses -- kafka solr` only these files. `--install` installs what they need.
 // Several systems listen on every address and on fixed ports, so they get a network namespace that has only loopback.
 import { spawnSync } from 'node:child_process';
 import { buildBundles } from '../../lib/launch/build.mjs';
-import { systemPackagesReady } from '../support/system-packages.mjs';
+import { install, needs, needsOf, reportMissing } from '../runner/needs.mjs';
+import { projectFiles } from '../support/project-files.mjs';
 import { classPathOf, releases } from './long/archives.mjs';
 
-const args = process.argv.slice(2);
-if (!systemPackagesReady((line) => console.log(line))) process.exit(1);
+const args = process.argv.slice(2).filter((arg) => arg !== '--install');
+const used = projectFiles()
+  .filter((file) => /^tests\/lenses\/(run\.mjs|.*\.test\.ts)$/.test(file))
+  .flatMap(needsOf);
+const wanted = needs.filter((need) => used.includes(need));
+if (process.argv.includes('--install')) await install(wanted, console.log);
+if (reportMissing(wanted, console.log).length > 0) process.exit(1);
 console.log('Maven fetches the systems that are missing. The first run takes some minutes.');
 for (const release of Object.keys(releases)) await classPathOf(release);
 

@@ -2,9 +2,11 @@ import { expect, test } from 'vitest';
 import { en } from '@/lib/i18n/en';
 import { loginFaults as loginFaultsEn } from '@/lib/i18n/en/login-faults';
 import { sample as sampleEn } from '@/lib/i18n/en/sample';
+import { startPage as startPageEn } from '@/lib/i18n/en/start-page';
 import { zhCN } from '@/lib/i18n/zh-CN';
 import { loginFaults as loginFaultsZh } from '@/lib/i18n/zh-CN/login-faults';
 import { sample as sampleZh } from '@/lib/i18n/zh-CN/sample';
+import { startPage as startPageZh } from '@/lib/i18n/zh-CN/start-page';
 
 // Both languages say the same things: the same keys, and in each message the same arguments and tags.
 
@@ -28,8 +30,18 @@ function slots(message: string): string[] {
 }
 
 // These words are loaded apart from the pages.
-const english = flatten({ ...en, sample: sampleEn, loginFaults: loginFaultsEn } as Catalogue);
-const chinese = flatten({ ...zhCN, sample: sampleZh, loginFaults: loginFaultsZh } as Catalogue);
+const english = flatten({
+  ...en,
+  sample: sampleEn,
+  loginFaults: loginFaultsEn,
+  startPage: startPageEn,
+} as Catalogue);
+const chinese = flatten({
+  ...zhCN,
+  sample: sampleZh,
+  loginFaults: loginFaultsZh,
+  startPage: startPageZh,
+} as Catalogue);
 
 test('both catalogues have the same keys', () => {
   expect([...chinese.keys()].sort()).toEqual([...english.keys()].sort());

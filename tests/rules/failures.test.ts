@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { excerpt, failuresOf } from '../support/failures.mjs';
+import { excerpt, failuresOf } from '../runner/failures.mjs';
 
 // What `npm test` names again at its end.
 const titles = { ancestorTitles: ['over Apache’s server'], title: 'its path is copied' };

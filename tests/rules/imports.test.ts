@@ -1,18 +1,15 @@
-import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { homeOf, layerOf, mayImport } from '../support/layers.mjs';
+import { projectFiles } from '../support/project-files.mjs';
 
 // Every import between folders goes the way ARCHITECTURE.md draws it. Text is enough: the project has no computed imports.
 const importPattern =
   /(?:^|\n)\s*(?:import|export)\s[^'"]*?from\s*['"]([^'"]+)['"]|import\(\s*['"]([^'"]+)['"]\s*\)|(?:^|\n)import\s*['"]([^'"]+)['"]/g;
 
 function sources(): string[] {
-  const listed = execFileSync('git', ['ls-files', '-co', '--exclude-standard', '*.ts', '*.tsx'], {
-    encoding: 'utf8',
-  });
-  return listed.split('\n').filter((file) => file !== '' && existsSync(file) && layerOf(file) !== null);
+  return projectFiles().filter((file) => /\.tsx?$/.test(file) && layerOf(file) !== null);
 }
 
 function importsOf(file: string): string[] {
@@ -114,4 +111,11 @@ test('no files import each other in a circle, also not for types', () => {
     }),
   );
   expect(circlesIn(imported)).toEqual([]);
+});
+
+// The bundler names a shared chunk by the order of its modules. With different orders it emits one copy of 400 kB for each route.
+test('every route imports lib/services/http first', () => {
+  const routes = sources().filter((file) => /^app\/.*\/route\.ts$/.test(file));
+  expect(routes.length).toBeGreaterThan(90);
+  expect(routes.filter((file) => importsOf(file)[0] !== '@/lib/services/http')).toEqual([]);
 });

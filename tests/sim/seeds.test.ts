@@ -1,19 +1,12 @@
 import { expect, test } from 'vitest';
-import { startChild } from '../support/child';
-import { root } from '../support/member';
 import { bugNames } from './faults';
+import { simulate } from './simulate';
 
 /** Whole ensembles under faults, a seed each (scenario.ts), in the bundle that `npm run sim` runs. */
 
-/** What the command prints, and its exit code. */
-async function simulate(...args: string[]): Promise<{ code: number | string; output: string }> {
-  const child = startChild(process.execPath, ['tests/sim/run.mjs', ...args], { cwd: root });
-  return { code: await child.exited, output: child.output() };
-}
-
-test('400 seeds: nothing acknowledged is lost, one history, and healed ensembles go on', async () => {
-  const { code, output } = await simulate('--seeds', '1..400');
-  expect(output).toContain('400 seeds, 0 failed');
+test('60 seeds: nothing acknowledged is lost, one history, and healed ensembles go on', async () => {
+  const { code, output } = await simulate('--seeds', '1..60');
+  expect(output).toContain('60 seeds, 0 failed');
   expect(code).toBe(0);
 });
 

@@ -17,11 +17,22 @@ export function launchBrowser(options: { readonly localNames?: readonly string[]
       '--disable-background-networking',
       '--disable-component-update',
       '--disable-sync',
-      // Pages live for seconds: the middle compiler costs them more than it gives. Long loops still get the best one.
-      '--js-flags=--no-maglev',
+      // Pages live for seconds, and never earn back the best compiler. Only their hottest functions get the middle one.
+      '--js-flags=--no-turbofan --invocation-count-for-maglev=3000',
       `--host-resolver-rules=${localNames.map((name) => `MAP ${name} 127.0.0.1`).join(', ')}`,
     ],
   });
+}
+
+let shared: Promise<Browser> | undefined;
+
+/** One Chromium for all files of a worker, which ends with the worker. Call `closePages` instead of closing it. */
+export function sharedBrowser(): Promise<Browser> {
+  return (shared ??= launchBrowser());
+}
+
+export async function closePages(): Promise<void> {
+  await Promise.all((await shared)?.contexts().map((context) => context.close()) ?? []);
 }
 
 /** A page that remembers everything a user would never see: violations of the CSP, console errors, thrown errors. */
@@ -40,6 +51,8 @@ export async function openPage(
   const context = await browser.newContext({
     viewport: { width: 1280, height: 800 },
     locale: 'en-GB',
+    // Without a GPU, each spinner costs 60 frames a second for as long as a test waits.
+    reducedMotion: 'reduce',
     ...options,
   });
   const page = await context.newPage();

@@ -81,7 +81,7 @@ export async function runToEnd(
   options: ChildOptions & { timeoutMs?: number } = {},
 ): Promise<string> {
   const child = startChild(command, args, options);
-  const timeoutMs = options.timeoutMs ?? 120_000;
+  const timeoutMs = options.timeoutMs ?? 300_000;
   let late = false;
   const timer = setTimeout(() => {
     late = true;

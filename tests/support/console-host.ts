@@ -86,7 +86,7 @@ export function startServices(
   installHost({
     version: '0.0.0-test',
     root,
-    startProgram: (name, args, heapMb) => startProgram(root, name, args, heapMb),
+    startProgram: (...args) => startProgram(root, ...args),
     settings: {
       host: '127.0.0.1',
       port: 0,

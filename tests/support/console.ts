@@ -1,5 +1,6 @@
 import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
+import type { Ask } from './change-kinds';
 import { startChild, type Child } from './child';
 import { root } from './member';
 import { ensemblePorts, freePorts } from './ports';
@@ -19,6 +20,8 @@ export interface RunningConsole {
   readonly child: Child;
   /** SIGKILL, and the same console anew over what it left. */
   killAndRestart(): Promise<void>;
+  /** Moves the clock of its services ahead, and waits for the background work that falls due. A restart puts the clock back. */
+  advance(ms: number): Promise<void>;
   stop(): Promise<void>;
 }
 
@@ -30,14 +33,17 @@ export interface ConsoleOptions {
   /** The text of a configuration file naming clusters, instead. */
   readonly config?: string;
   readonly env?: Record<string, string>;
+  /** Fills the data folder before the first start. */
+  readonly prepare?: (dataDir: string) => unknown;
 }
 
 /** Starts it, building first what is stale, and waits until it answers. With no options it has one bundled server. */
 export async function startConsole(options: ConsoleOptions = {}): Promise<RunningConsole> {
   const home = await tempDir('console');
-  const [port, singlePort] = (await freePorts(2)) as [number, number];
+  const [port, singlePort, clockPort] = (await freePorts(3)) as [number, number, number];
   const serverPort = options.ensemble ? await ensemblePorts() : singlePort;
   const dataDir = path.join(home, 'data');
+  await options.prepare?.(dataDir);
   const args = [
     '--port',
     String(port),
@@ -55,11 +61,16 @@ export async function startConsole(options: ConsoleOptions = {}): Promise<Runnin
   }
   const url = `http://127.0.0.1:${port}`;
   const launch = async () => {
-    const started = startChild(process.execPath, [path.join(root, 'lib/launch/start.mjs'), ...args], {
+    const program = [
+      '--import=./tests/support/test-clock-server.mjs',
+      path.join(root, 'lib/launch/start.mjs'),
+    ];
+    const env = { NODE_ENV: undefined, VITEST: undefined, NODE_OPTIONS: undefined, ...options.env };
+    const started = startChild(process.execPath, [...program, ...args], {
       cwd: root,
-      env: { NODE_ENV: undefined, VITEST: undefined, NODE_OPTIONS: undefined, ...options.env },
+      env: { ...env, ZOODECK_TEST_CLOCK_PORT: String(clockPort) },
     });
-    await answers(started, url);
+    await answers(started);
     return started;
   };
   let child = await launch();
@@ -67,32 +78,45 @@ export async function startConsole(options: ConsoleOptions = {}): Promise<Runnin
     await child.kill();
     child = await launch();
   };
+  const advance = async (ms: number) =>
+    void (await fetch(`http://127.0.0.1:${clockPort}/${ms}`, { method: 'POST' }));
   const stop = async () => {
     await child.stop(20_000);
     await removeDir(home);
   };
   return {
-    ...{ url, port, serverPort, dataDir, killAndRestart, stop },
+    ...{ url, port, serverPort, dataDir, killAndRestart, advance, stop },
     get child() {
       return child;
     },
   };
 }
 
-async function answers(child: Child, url: string): Promise<void> {
+async function answers(child: Child): Promise<void> {
   try {
     await until(
       'the console answers',
-      async () => {
+      () => {
         if (!child.running()) return true;
-        return (await fetch(url, { redirect: 'manual' })).status < 500 ? true : undefined;
+        return child.output().includes('Press Ctrl-C to stop.') || undefined;
       },
       300_000,
-      200,
     );
     if (!child.running()) throw new Error('it ended');
   } catch (error) {
     await child.kill();
     throw new Error(`the console did not start:\n${child.output()}`, { cause: error });
   }
+}
+
+/** Sends requests to the routes of one cluster, as a page of the console does. */
+export function askerOf({ url }: RunningConsole, cluster: string): Ask {
+  return async (method, resource, body) => {
+    const answer = await fetch(`${url}/api/clusters/${cluster}/${resource}`, {
+      method,
+      headers: { origin: url, 'content-type': 'application/json' },
+      body: body === undefined ? undefined : JSON.stringify(body),
+    });
+    return { status: answer.status, body: await answer.json() };
+  };
 }

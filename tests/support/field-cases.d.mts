@@ -1,1 +1,2 @@
 export const fieldCases: string;
+export const unfixedCases: readonly string[];

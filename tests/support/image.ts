@@ -16,7 +16,7 @@ export interface Image {
   readonly stopSignal: string;
 }
 
-const buildMsMax = 1_000_000;
+const buildMsMax = 1_800_000;
 const certificates = '/etc/ssl/certs/ca-certificates.crt';
 const debian = 'base-files,base-passwd,bash,coreutils,dash,findutils,grep,libc-bin,libstdc++6,sed,util-linux';
 

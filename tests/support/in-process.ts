@@ -1,5 +1,6 @@
 import { parseConfig } from '@/server/config/parse';
 import { startServer, type RunningServer } from '@/server/node/node';
+import { systemClock, type Clock } from '@/server/runtime/clock';
 import { createLog } from '@/server/runtime/log';
 
 /** A real server in the test's own process, on a port the system chose, with what it logged at hand. */
@@ -14,6 +15,7 @@ export async function startInProcess(
   dataDir: string,
   settings: Readonly<Record<string, string | number | null>> = {},
   properties: Readonly<Record<string, string>> = {},
+  clock: Clock = systemClock,
 ): Promise<InProcessServer> {
   const logged: string[] = [];
   const lines = {
@@ -36,6 +38,7 @@ export async function startInProcess(
     properties: new Map(Object.entries(properties)),
   });
   const server = await startServer(config, {
+    clock,
     log: createLog((line) => void logged.push(line)),
     onFailure(failure) {
       throw failure;

@@ -9,7 +9,7 @@ import { removeDir, tempDir } from './temp';
 import { until } from './wait';
 
 /**
- * One ZooKeeper server as a process of its own: Apache's, of the release that the project names (vitest.config.ts), or ours through
+ * One ZooKeeper server as a process of its own: Apache's, of the release that the project names (tests/tiers.mjs), or ours through
  * `server/bin/zkServer`. Both are started from a zoo.cfg with the same lines, so a suite can run on either.
  */
 export type MemberKind = 'apache' | 'zoodeck';
@@ -81,8 +81,11 @@ export function curatorClassPath(): string {
   return [...folders, ...debian('commons-io slf4j-api slf4j-nop')].join(':');
 }
 
-/** For JVMs that live for seconds: what the second compiler and a collector with threads cost them, they never earn back. */
-const shortLived = ['-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1'];
+/** For JVMs that live for seconds. They never earn back the second compiler or a collector with threads, and need not verify classes. */
+const shortLived = [
+  ...['-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-XX:CompileThresholdScaling=4', '-XX:-UsePerfData'],
+  ...['-XX:+UnlockDiagnosticVMOptions', '-XX:-BytecodeVerificationRemote'],
+];
 
 /** The command that serves a configuration file with Apache's server. */
 export function apacheCommand(

@@ -9,7 +9,8 @@ import path from 'node:path';
  * process id of the claimant: test files run side by side, and each must get others.
  */
 const [lowest, highest] = [10_000, 31_000];
-const claims = path.join(tmpdir(), 'zoodeck-test-ports');
+/** One folder for each user, who cannot write in another's. */
+const claims = path.join(tmpdir(), `zoodeck-test-ports-${process.getuid?.()}`);
 const claimed = new Set<number>();
 
 process.on('exit', () => {

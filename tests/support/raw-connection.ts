@@ -10,6 +10,7 @@ export class RawConnection {
   private rest: Buffer = Buffer.alloc(0);
   private waiting: ((frame: Buffer | null) => void) | null = null;
   private ended = false;
+  framesReceived = 0;
 
   private constructor(readonly socket: Socket) {
     socket.on('data', (chunk) => this.take(chunk));
@@ -58,6 +59,7 @@ export class RawConnection {
   }
 
   private deliver(frame: Buffer): void {
+    this.framesReceived += 1;
     const waiting = this.waiting;
     this.waiting = null;
     if (waiting === null) this.frames.push(frame);

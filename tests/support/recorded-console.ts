@@ -2,7 +2,7 @@ import { afterAll, beforeAll } from 'vitest';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import type { AccessSettings } from '@/lib/config/access-settings';
 import { openAcl } from '@/lib/protocol/data';
-import { clusterHistory } from '@/lib/services/recorder/history';
+import { clusterHistory } from '@/lib/services/journal/recorded-history';
 import { setRecorder } from '@/lib/services/recorder/recorder';
 import { cluster, startServices, type HostOptions, type ServicesHost } from './console-host';
 import { MixedEnsemble } from './ensemble-members';

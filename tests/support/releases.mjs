@@ -39,10 +39,12 @@ const store = path.join(cache, 'zoodeck-tests');
 /** Another version in the tables gets a folder of its own. */
 const home = path.join(store, [...Object.values(releases), netty].join('_'));
 
+export const hasReleases = () => existsSync(home);
+
 /** @param {keyof typeof archives | 'kazoo'} name */
 export function releaseFolder(name) {
   if (existsSync(home)) return path.join(home, name);
-  throw new Error('The releases that the tests run are not here. Run: node tests/support/releases.mjs');
+  throw new Error('The releases that the tests run are not here. Run: npm run test:system -- --install');
 }
 
 function project(folder) {

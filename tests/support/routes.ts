@@ -131,6 +131,7 @@ export interface Answered {
   readonly code: string | null;
   /** All of it; nothing of a stream that does not end. */
   readonly text: string;
+  readonly bytes: Buffer;
 }
 
 /** Calls a route as Next would. */
@@ -139,14 +140,17 @@ export async function askRoute({ method, handler }: Route, asked: Asked): Promis
   const request = new Request(`http://127.0.0.1:3000/api/x?${query}`, {
     method,
     headers: { host: '127.0.0.1:3000', 'content-type': 'application/json', ...headers },
-    body: body === null ? undefined : JSON.stringify(body),
+    body: body === null ? undefined : body instanceof Blob ? body : JSON.stringify(body),
   });
   const response = await handler(request, { params: Promise.resolve(params) });
   const type = response.headers.get('content-type') ?? '';
   if (type.startsWith('text/event-stream')) await response.body?.cancel();
-  const text = type.startsWith('text/event-stream') ? '' : await response.text();
+  const bytes = type.startsWith('text/event-stream')
+    ? Buffer.alloc(0)
+    : Buffer.from(await response.arrayBuffer());
+  const text = new TextDecoder().decode(bytes);
   const { error } = (type.startsWith('application/json') ? JSON.parse(text) : {}) as {
     error?: { code: string };
   };
-  return { status: response.status, code: error?.code ?? null, text };
+  return { status: response.status, code: error?.code ?? null, text, bytes };
 }

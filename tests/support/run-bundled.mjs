@@ -24,8 +24,8 @@ const serverOnly = {
  * are given
  */
 export async function runBundled(entry, { args = process.argv.slice(2), plugins = [] } = {}) {
-  // With plugins it is a bundle of this process alone.
-  const name = `${entry.replaceAll('/', '-')}${plugins.length === 0 ? '' : `-${process.pid}`}.mjs`;
+  // Several of these commands may run at once.
+  const name = `${entry.replaceAll('/', '-')}-${process.pid}.mjs`;
   const outfile = path.join(root, 'tests/.tmp/bundles', name);
   await buildBundles();
   await build({
@@ -48,7 +48,7 @@ export async function runBundled(entry, { args = process.argv.slice(2), plugins 
     stdio: 'inherit',
   });
   child.once('close', (code) => {
-    if (plugins.length > 0) rmSync(outfile, { force: true });
+    rmSync(outfile, { force: true });
     process.exitCode = code ?? 1;
   });
 }

@@ -1,5 +1,6 @@
-import { execFileSync } from 'node:child_process';
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
+import path from 'node:path';
+import { projectFiles, root } from './project-files.mjs';
 
 /** One file of the project's own code, as the rules read it. */
 export interface Source {
@@ -8,11 +9,9 @@ export interface Source {
   readonly text: string;
 }
 
-/** Every tracked or new file under the root whose path matches; ignored files are not the project's. */
+/** Every file of the project whose path matches. */
 export function sources(matching: RegExp): Source[] {
-  const listed = execFileSync('git', ['ls-files', '-co', '--exclude-standard'], { encoding: 'utf8' });
-  return listed
-    .split('\n')
-    .filter((file) => matching.test(file) && existsSync(file))
-    .map((file) => ({ file, text: readFileSync(file, 'utf8') }));
+  return projectFiles()
+    .filter((file) => matching.test(file))
+    .map((file) => ({ file, text: readFileSync(path.join(root, file), 'utf8') }));
 }

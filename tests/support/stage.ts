@@ -49,6 +49,11 @@ export class Stage {
     return { baseZxid: this.baseZxid, sessions: this.sessions };
   }
 
+  /** How many frames have arrived on all connections. */
+  get framesReceived(): number {
+    return [...this.actors.values()].reduce((sum, { connection }) => sum + connection.framesReceived, 0);
+  }
+
   say(line: string): void {
     this.lines.push(line);
   }

@@ -1,11 +1,14 @@
+/** A long wait asks less often, so that it does not take the processors from what it waits for. */
+const pauseAfter = (waitedMs: number): number => Math.min(400, Math.max(50, waitedMs / 10));
+
 /** Tries `attempt` until it returns something other than undefined; an attempt that throws counts as not yet. */
 export async function until<Value>(
   what: string,
   attempt: () => Promise<Value | undefined> | Value | undefined,
   timeoutMs = 90_000,
-  everyMs = 50,
+  everyMs?: number,
 ): Promise<Value> {
-  const deadline = performance.now() + timeoutMs;
+  const began = performance.now();
   let last: unknown;
   for (;;) {
     try {
@@ -14,9 +17,10 @@ export async function until<Value>(
     } catch (error) {
       last = error;
     }
-    if (performance.now() > deadline) {
+    const waitedMs = performance.now() - began;
+    if (waitedMs > timeoutMs) {
       throw new Error(`${what}: not within ${timeoutMs} ms`, { cause: last });
     }
-    await new Promise((resolve) => setTimeout(resolve, everyMs));
+    await new Promise((resolve) => setTimeout(resolve, everyMs ?? pauseAfter(waitedMs)));
   }
 }

@@ -1,5 +1,5 @@
-import { accessQuery, accessResponse } from '@/lib/api/access';
 import { route } from '@/lib/services/http';
+import { accessQuery, accessResponse } from '@/lib/api/access';
 import { explainAccess } from '@/lib/services/login/explain';
 
 export const dynamic = 'force-dynamic';

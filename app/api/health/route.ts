@@ -1,8 +1,9 @@
-import { healthResponse } from '@/lib/api/health';
-import { health } from '@/lib/services/console/health';
 import { route } from '@/lib/services/http';
+import { healthResponse } from '@/lib/api/health';
+import { clock } from '@/lib/config/clock';
+import { health } from '@/lib/services/console/health';
 
 export const dynamic = 'force-dynamic';
 
 /** Says that the console answers, and how it is. */
-export const GET = route({ door: 'everybody', reply: healthResponse }, () => health(Date.now()));
+export const GET = route({ door: 'everybody', reply: healthResponse }, () => health(clock.now()));

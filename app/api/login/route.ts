@@ -1,6 +1,6 @@
+import { route } from '@/lib/services/http';
 import { loginRequest, meResponse } from '@/lib/api/login';
 import { ApiError } from '@/lib/api/errors';
-import { route } from '@/lib/services/http';
 import { loginByPassword } from '@/lib/services/login/by-password';
 import { meOf, visitorOf } from '@/lib/services/login/me';
 

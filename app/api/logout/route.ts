@@ -1,6 +1,6 @@
+import { route } from '@/lib/services/http';
 import { logoutResponse } from '@/lib/api/login';
 import { needsLogin } from '@/lib/services/access/person';
-import { route } from '@/lib/services/http';
 import { endLogin } from '@/lib/services/login/end';
 
 export const dynamic = 'force-dynamic';

@@ -1,6 +1,7 @@
+import { parsed, rawRoute } from '@/lib/services/http';
+import { readBody } from '@/lib/services/request-body';
 import { mcpMessage } from '@/lib/api/assistants';
 import { answerAssistant } from '@/lib/services/assistants/server';
-import { parsed, rawRoute, readBody } from '@/lib/services/http';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';

@@ -1,6 +1,6 @@
+import { route } from '@/lib/services/http';
 import { meResponse } from '@/lib/api/login';
 import { currentActor } from '@/lib/services/access/actor';
-import { route } from '@/lib/services/http';
 import { meOf } from '@/lib/services/login/me';
 
 export const dynamic = 'force-dynamic';

@@ -1,13 +1,14 @@
+import { rawRoute } from '@/lib/services/http';
 import { ApiError } from '@/lib/api/errors';
 import { currentReach } from '@/lib/services/access/decide';
 import { needsLogin } from '@/lib/services/access/person';
+import { currentViewer } from '@/lib/services/access/viewer';
 import { conditionsOf } from '@/lib/services/alerts/conditions';
 import { backupFigures } from '@/lib/services/backups/views';
 import { knownClusters } from '@/lib/services/clusters/find';
 import { meter } from '@/lib/services/meter/meter';
 import { prometheusText } from '@/lib/services/console/prometheus';
 import { consoleReport } from '@/lib/services/console/report';
-import { rawRoute } from '@/lib/services/http';
 
 export const dynamic = 'force-dynamic';
 
@@ -21,7 +22,8 @@ export const GET = rawRoute('people', () => {
       { right: 'read' },
     );
   const backups = clusters.flatMap(backupFigures);
-  const text = prometheusText(consoleReport(clusters), meter(), backups, clusters.flatMap(conditionsOf));
+  const problems = clusters.flatMap((cluster) => conditionsOf(cluster, currentViewer(cluster.id)));
+  const text = prometheusText(consoleReport(clusters), meter(), backups, problems);
   return new Response(text, {
     headers: { 'content-type': 'text/plain; version=0.0.4; charset=utf-8', 'cache-control': 'no-store' },
   });

@@ -1,9 +1,10 @@
+import { route, type RouteHandler } from '@/lib/services/http';
 import { z } from 'zod';
 import { consoleHost } from '@/lib/config/host';
+import { Turn } from '@/lib/services/meter/turn';
 import { needsLogin } from '@/lib/services/access/person';
 import { knownClusters } from '@/lib/services/clusters/find';
 import { openApiOf, type DescribedRoute } from '@/lib/services/description/document';
-import { route, type RouteHandler } from '@/lib/services/http';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';
@@ -17,22 +18,27 @@ interface Modules {
 }
 type Bundler = { context(folder: string, isDeep: boolean, names: RegExp): Modules };
 
-function allRoutes(): DescribedRoute[] {
+/** Loading a route takes some milliseconds, and there are many. */
+async function allRoutes(): Promise<DescribedRoute[]> {
   const modules = (require as unknown as Bundler).context('..', true, /route\.ts$/);
-  return modules.keys().flatMap((file) => {
+  const routes: DescribedRoute[] = [];
+  const turn = new Turn();
+  for (const file of modules.keys()) {
+    await turn.giveWay();
     const path = file.replace(/^\.\//, '').replace(/\/route\.ts$/, '');
-    return methods.flatMap((method) => {
+    for (const method of methods) {
       const handler = modules(file)[method];
-      return handler === undefined ? [] : [{ path, method, spec: handler.spec }];
-    });
-  });
+      if (handler !== undefined) routes.push({ path, method, spec: handler.spec });
+    }
+  }
+  return routes;
 }
 
 /** This API, described. */
-export const GET = route({ door: 'people', reply: z.record(z.string(), z.unknown()) }, () => {
+export const GET = route({ door: 'people', reply: z.record(z.string(), z.unknown()) }, async () => {
   const { settings, version } = consoleHost();
   return {
-    ...openApiOf(allRoutes(), {
+    ...openApiOf(await allRoutes(), {
       version,
       url: settings.access.publicUrl ?? settings.basePath,
       needsLogin: needsLogin(),

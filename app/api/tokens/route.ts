@@ -1,5 +1,5 @@
-import { newTokenRequest, newTokenResponse, tokensResponse } from '@/lib/api/tokens';
 import { route } from '@/lib/services/http';
+import { newTokenRequest, newTokenResponse, tokensResponse } from '@/lib/api/tokens';
 import { makeToken, tokensOf } from '@/lib/services/tokens/tokens';
 
 export const runtime = 'nodejs';

@@ -1,17 +1,19 @@
+import { route } from '@/lib/services/http';
 import { ApiError } from '@/lib/api/errors';
 import { zstdRequest, zstdResponse } from '@/lib/api/values';
-import { route } from '@/lib/services/http';
 import { unpackedBytesMax } from '@/lib/values/reading';
-import { unpackZstd } from '@/lib/values/zstd';
+import { parseOne, requireParsed } from '@/lib/services/parsers/parse';
 
 export const dynamic = 'force-dynamic';
 
 export const POST = route({ door: 'people', body: zstdRequest, reply: zstdResponse }, async ({ body }) => {
-  try {
-    const content = await unpackZstd(Buffer.from(body.data, 'base64'), unpackedBytesMax);
-    return { data: Buffer.from(content).toString('base64') };
-  } catch (cause) {
-    const message = `This is not Zstandard, or unpacks to more than ${unpackedBytesMax} bytes.`;
-    throw new ApiError('BAD_REQUEST', message, {}, { cause });
-  }
+  const data = requireParsed(
+    await parseOne('unpackZstd', null, Buffer.from(body.data, 'base64')),
+    'the value',
+  );
+  if (data !== null) return { data };
+  throw new ApiError(
+    'BAD_REQUEST',
+    `This is not Zstandard, or unpacks to more than ${unpackedBytesMax} bytes.`,
+  );
 });

@@ -1,11 +1,11 @@
 'use client';
 
 import { ChartLine, History, Pencil, Trash2 } from 'lucide-react';
-import Link from 'next/link';
 import { useTranslations } from 'use-intl';
 import { buttonClass, IconButton } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
+import { Link } from '@/components/ui/link';
 import { Duration, RelativeTime } from '@/components/ui/values';
 import { VisibleText } from '@/components/ui/visible-text';
 import type { Note, TimelineEntry } from '@/lib/api/timeline';

@@ -1,9 +1,9 @@
 'use client';
 
 import { Code } from 'lucide-react';
-import Link from 'next/link';
 import { useState, type ReactNode } from 'react';
 import { Button, buttonClass } from '@/components/ui/button';
+import { Link } from '@/components/ui/link';
 import { Panel } from '@/components/ui/panel';
 import type { LivingActor, LivingRole } from '@/lib/api/living';
 import { pagePaths, sampleTreePath } from '@/lib/queries/paths';

@@ -2,11 +2,11 @@
 
 import { useQuery } from '@tanstack/react-query';
 import { FlaskConical } from 'lucide-react';
-import Link from 'next/link';
 import { useState, type ReactNode } from 'react';
 import { useLocale } from 'use-intl';
 import { Button, buttonClass } from '@/components/ui/button';
 import { AlertDialog } from '@/components/ui/dialog';
+import { Link } from '@/components/ui/link';
 import { ErrorNote } from '@/components/ui/states';
 import { useToast } from '@/components/ui/toast';
 import { useLiving, useStartLiving } from '@/lib/queries/living';

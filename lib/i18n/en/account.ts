@@ -101,6 +101,8 @@ export const account = {
       approve: 'Approve changes',
       audit: 'Read the audit',
     },
+    includeRead:
+      'These permissions include Read, so they also show names, values and the history: {permissions}',
     why: 'Why?',
     noLogin: 'This console has no login',
     noLoginNext: 'Everyone who can reach it may do everything.',

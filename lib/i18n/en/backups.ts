@@ -60,6 +60,7 @@ export const backups = {
     beforeHint:
       'Made before another cluster, or older data, was found at this address. Schedules never remove it.',
     download: 'Download {name}',
+    compare: 'Compare {name} with the current tree',
     restore: 'Restore {name}',
     delete: 'Delete {name}',
     deleteTitle: 'Delete this backup?',
@@ -70,7 +71,7 @@ export const backups = {
   restore: {
     title: 'Restore a backup',
     toHelp:
-      'Where the backup was made. Another path gets a copy. You see the plan before anything is changed.',
+      'The subtree is restored here. Another path gets a copy. You see the plan before anything is changed.',
   },
   form: {
     newTitle: 'New schedule',

@@ -42,7 +42,7 @@ export const changes = {
     last: { '15m': 'Last 15 min', '1h': 'Last hour', '24h': 'Last 24 h', '7d': 'Last 7 days' },
   },
   recorded: {
-    between: 'between {from} and {to}, while nothing was recorded',
+    between: 'between {from} and {to}',
     sessionEnded: 'its session ended',
     thinned: '{count} earlier changes left out',
     session: 'session {id}',

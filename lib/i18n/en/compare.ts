@@ -26,9 +26,10 @@ export const compare = {
     title: 'What differs on purpose',
     count: '{count, plural, =0 {No rules} one {# rule} other {# rules}}',
     ignore: 'Ignore',
-    ignoreHelp: 'One per line: /app/*/host, /app/** or a place in values such as /app/db#$.server.host',
+    ignoreHelp: 'One per line: /app/*/host, /app/** or a field such as /app/db#$.server.host',
     substitute: 'Treat as equal',
-    substituteHelp: 'One per line, left=right: dev-db=prod-db. Also applied when a value is brought over.',
+    substituteHelp:
+      'One per line: dev-db=prod-db for all values, or /db#$.pool: 5=20 for one field. A sync writes these substitutions.',
     all: 'Include ephemerals, sequential names and /zookeeper',
     apply: 'Apply rules',
   },
@@ -48,6 +49,8 @@ export const compare = {
       '{side, select, left {On the left} other {On the right}}, {count, plural, one {# znode} other {# znodes}} changed while it was read. Compare again for an exact result.',
     noAcls: 'ACLs were not compared: {name} has none.',
     unread: '{count, plural, one {# znode} other {# znodes}} could not be compared.',
+    sequential:
+      '{count, plural, one {# znode was} other {# znodes were}} not compared because of sequential names. You can include them in the rules.',
     kinds: 'Members report containers and znodes with a TTL as persistent, so these kinds were not compared.',
   },
   lists: {
@@ -80,11 +83,14 @@ export const compare = {
       noAuth: 'The value could not be read.',
     },
     places: 'Differences in the value',
-    place: 'Place',
+    place: 'Field',
     missing: 'missing',
     ignorePath: 'Ignore this path',
-    ignorePlace: 'Ignore this place',
-    treat: 'Treat {left} as {right}',
+    ignorePlace: 'Ignore this field',
+    treat: 'Treat {from} as {to} in this field',
+    treatAll: 'Treat {from} as {to} in all values',
+    nullData:
+      '{side, select, left {The left} other {The right}} znode has null data, and the other has empty data.',
     open: 'Open in Tree',
   },
   bring: {

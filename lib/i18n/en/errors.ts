@@ -179,6 +179,7 @@ export const errors = {
     title: 'The member cannot be reached',
     next: 'Check that it runs and that the console can reach its client port.',
   },
+  STARTING: { title: 'The console is starting', next: 'Nothing was changed. Try again in a minute.' },
   INTERNAL: {
     title: 'The console had an internal error',
     next: 'Try again. If it fails again, see the console’s log.',

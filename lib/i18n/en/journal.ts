@@ -76,7 +76,7 @@ export const journal = {
     },
   },
   recorded: {
-    between: 'Between <from></from> and <to></to>, while nothing was recorded',
+    between: 'Between <from></from> and <to></to>',
     user: 'User',
     client: 'Client',
     noClient: 'Its address is not known.',
@@ -117,6 +117,7 @@ export const journal = {
       sequence: 'the counter for sequential children',
       kind: 'container and TTL: it comes back persistent',
       children: 'its children',
+      acl: 'an ACL that was set after the console last read this znode',
       busy: 'the old value for long: an application writes this znode all the time',
       value: 'its value: the console may not read it, so the history cannot keep it',
     },
@@ -128,6 +129,7 @@ export const journal = {
       aclNotKept: 'The history does not have the old ACL, because it was too long or not readable.',
       aclHidden:
         'ZooKeeper hid the password digests of the old ACL from the console. Restoring it would lock the owners out.',
+      valueHidden: 'An ACL hid the old value, and the current ACL would show it. Restore the old ACL first.',
       wholeJob: 'This entry stands for many changes. Undo all of them together, or each one separately.',
       otherCluster: 'Since then, another cluster or older data has appeared at this address.',
       noWay:

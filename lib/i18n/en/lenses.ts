@@ -17,6 +17,7 @@ export const lenses = {
   warnings: 'Effects on other systems',
   since: 'since',
   command: 'command',
+  dataLoss: 'This command can lose data.',
   tree: 'Open in Tree',
   changes: 'Show changes',
   session: 'session',

@@ -6,8 +6,32 @@ export const recorder = {
     connecting: 'Connecting',
     receiving: 'Catching up',
     level: 'Recording',
+    lagging: 'Recording with delay',
     behind: 'Catching up',
+    paused: 'Recording paused',
     failed: 'Recording failed',
+  },
+  certainty: {
+    approximate: 'Approximate.',
+    unknown: 'Not known.',
+    later: 'The value shown was written after this moment, at <time></time>.',
+    unknownZnode: 'The history does not know this znode at this moment',
+    inGap: 'Nothing was recorded from {from} to {to}. Choose a moment before or after that.',
+    reasons: {
+      thinned:
+        'Some writes are missing, because the history keeps only a few values of a znode that is written very often.',
+      gap: 'The history has a gap. Who changed what during the gap, and when, is not known.',
+      beforeHistory: 'Changes from before the start of the history are missing.',
+      behind: 'The recorder does not have the latest changes.',
+      notWatched: 'Only some subtrees are recorded. Nothing is known about the others.',
+      watch: 'Watches recorded this. They can miss quick changes, and seldom report who made them.',
+      acl: 'Watches do not report ACL changes, so an ACL may have been different.',
+      unreadable: 'The console may not read some znodes here, so their changes are not recorded.',
+      clocks:
+        'The clocks of the console and the leader differed, so a change near this time may be on the wrong side of it.',
+      damaged: 'A part of the history is damaged.',
+      addresses: 'Very short sessions may be missing, because their address is not known.',
+    },
   },
   states: {
     off: 'Changes of other clients are not recorded',
@@ -16,7 +40,9 @@ export const recorder = {
     connecting: 'The recorder is connecting to the leader',
     receiving: 'The recorder is catching up',
     level: 'All changes are recorded',
+    lagging: 'The recorder is behind the leader',
     behind: 'The recorder is catching up',
+    paused: 'The recorder has paused to protect the leader',
     failed: 'The recorder failed',
   },
   next: {
@@ -27,9 +53,19 @@ export const recorder = {
     connecting: 'It then gets the changes that it missed.',
     receiving: 'The leader is sending what changed meanwhile. The first time, this is the whole tree.',
     level: 'The list has each change by any client, seconds after it was made.',
+    lagging: 'The latest changes are not in the list yet. If the delay grows, the recorder disconnects.',
+    paused: 'Changes are not recorded now. Afterwards, the history may have a gap for this time.',
     behind: 'It left the leader until everything is written. Then it gets the changes that it missed.',
     failed: 'The console starts it again within seconds. It then gets the changes that it missed.',
   },
+  behindBy: 'It is {seconds} s behind.',
+  pauses: {
+    slowLink:
+      'The link to the leader is too slow for the writes, so they would fill the leader’s memory. Run the console closer to the ensemble.',
+    snapshots:
+      'The leader had to send its whole tree several times. Check the free disk space of the console and its link to the leader.',
+  },
+  resumes: 'The next attempt is at',
   faults: {
     standalone: 'This is a single server, which has no leader to follow.',
     keeper: 'ClickHouse Keeper does not accept followers.',

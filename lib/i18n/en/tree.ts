@@ -13,6 +13,7 @@ export const tree = {
   noMatch: 'None of {total} names matches the filter',
   faultRetry: 'Try again',
   tooLargeNote: 'The list of children is larger than jute.maxbuffer',
+  unknownPastNote: 'Not known at this moment',
   noAuthNote: 'No permission to read the children',
   noNodeNote: 'The znode no longer exists',
   disconnectedNote: 'No session with the cluster',

@@ -101,6 +101,7 @@ export const account: Translation<typeof source> = {
       approve: '批准更改',
       audit: '查看审计',
     },
+    includeRead: '以下权限包含“读取”，因此也能查看名称、值和历史记录：{permissions}',
     why: '为什么？',
     noLogin: '此控制台没有登录功能',
     noLoginNext: '能访问它的任何人都可以执行任何操作。',

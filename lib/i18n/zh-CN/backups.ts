@@ -60,6 +60,7 @@ export const backups: Translation<typeof source> = {
     before: '先前的集群',
     beforeHint: '生成于此地址出现另一个集群或较旧数据之前。计划不会删除它。',
     download: '下载 {name}',
+    compare: '将 {name} 与当前树比较',
     restore: '恢复 {name}',
     delete: '删除 {name}',
     deleteTitle: '删除此备份？',
@@ -69,7 +70,7 @@ export const backups: Translation<typeof source> = {
   },
   restore: {
     title: '恢复备份',
-    toHelp: '默认为备份时的路径，也可恢复为其他路径下的副本。更改前您会先看到计划。',
+    toHelp: '子树将恢复到此路径，也可恢复为其他路径下的副本。更改前您会先看到计划。',
   },
   form: {
     newTitle: '新建计划',

@@ -44,7 +44,7 @@ export const changes: Translation<typeof source> = {
     last: { '15m': '最近 15 分钟', '1h': '最近 1 小时', '24h': '最近 24 小时', '7d': '最近 7 天' },
   },
   recorded: {
-    between: '在 {from} 至 {to} 之间，期间未记录',
+    between: '在 {from} 至 {to} 之间',
     sessionEnded: '其会话已结束',
     thinned: '省略了此前的 {count} 次变更',
     session: '会话 {id}',

@@ -181,6 +181,7 @@ export const errors: Translation<typeof source> = {
     title: '无法连接该成员',
     next: '请确认它正在运行，且本机可访问其客户端端口。',
   },
+  STARTING: { title: '控制台正在启动', next: '未做任何更改。请稍后重试。' },
   INTERNAL: {
     title: '控制台处理失败',
     next: '请重试。若仍然失败，可在控制台日志中查看原因。',

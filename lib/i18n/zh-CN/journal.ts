@@ -78,7 +78,7 @@ export const journal: Translation<typeof source> = {
     },
   },
   recorded: {
-    between: '在 <from></from> 与 <to></to> 之间，期间未记录',
+    between: '在 <from></from> 与 <to></to> 之间',
     user: '用户',
     client: '客户端',
     noClient: '地址未知。',
@@ -112,6 +112,7 @@ export const journal: Translation<typeof source> = {
       quota: '恢复之前的配额',
     },
     loses: {
+      acl: '控制台最后一次读取此 znode 之后设置的 ACL',
       busy: '旧值可能很快被覆盖：有应用程序一直在写入此 znode',
       czxid: 'czxid 与 ctime：它将是新的 znode，监视者会看到创建事件',
       mzxid: 'mzxid 与 mtime：写回旧数据是一次新的写入',
@@ -128,6 +129,7 @@ export const journal: Translation<typeof source> = {
       valueNotKept: '之前的数据未保留：过大或无权读取。',
       aclNotKept: '之前的 ACL 未保留：无权读取或条目过多。',
       aclHidden: '成员对控制台隐藏了该 ACL 中的摘要。写回会使其所有者失去权限。',
+      valueHidden: '旧值曾被 ACL 隐藏，而当前 ACL 会使其可见。请先恢复旧的 ACL。',
       wholeJob: '它包含许多变更：可一并撤销所有保留的部分，也可逐个撤销。',
       otherCluster: '此后在该地址发现了另一个集群，或更早的数据。',
       noWay: '这不是 znode 的变更：成员可在“成员”页改回，已重置的统计则无法恢复。',

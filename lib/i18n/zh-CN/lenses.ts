@@ -18,6 +18,7 @@ export const lenses: Translation<typeof english> = {
   warnings: '对其他系统的影响',
   since: '自',
   command: '命令',
+  dataLoss: '此命令可能丢失数据。',
   tree: '在节点树中打开',
   changes: '显示变更',
   session: '会话',

@@ -24,7 +24,7 @@ export const search: Translation<typeof source> = {
     failed: '提前结束：在 {read, plural, other {#}} 个 znode 中找到 {found} 个',
   },
   full: '在 {read, plural, other {#}} 个 znode 中的前 {found} 个匹配；可能还有更多',
-  unreadable: '{count, plural, other {#}} 个无权读取。',
+  unreadable: '{count, plural, other {#}} 个无法读取。',
   nothing: '没有匹配项',
   nothingNext: '请在更多位置搜索，或从更上层开始。',
   results: '结果',

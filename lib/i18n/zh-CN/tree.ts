@@ -16,6 +16,7 @@ export const tree: Translation<typeof source> = {
   noMatch: '{total} 个名称均不匹配',
   faultRetry: '重试',
   tooLargeNote: '子节点列表超出 jute.maxbuffer 的限制',
+  unknownPastNote: '该时刻的状态未知',
   noAuthNote: '无权读取子节点',
   noNodeNote: '该 znode 已不存在',
   disconnectedNote: '与集群之间没有会话',

@@ -64,7 +64,7 @@ interface Accounts {
 }
 
 /** Files that root makes in a service's folder would keep the service from writing them. */
-function becomeOwner(dataDir: string): void {
+export function becomeOwner(dataDir: string): void {
   if (process.getuid?.() !== 0) return;
   const owner = statSync(dataDir, { throwIfNoEntry: false });
   if (owner === undefined || owner.uid === 0) return;

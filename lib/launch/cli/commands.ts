@@ -1,6 +1,7 @@
 import { Command } from 'commander';
 import { accessCommand } from './access';
 import type { Place } from './accounts';
+import { backupCommand, restoreCommand } from './archive';
 import { auditCommand } from './audit';
 import { kerberosCommand } from './kerberos';
 import { mcpCommand } from './mcp';
@@ -9,7 +10,7 @@ import { userCommand } from './user';
 
 /** What `zoodeck` does besides starting the console. */
 
-const names = ['user', 'token', 'access', 'audit', 'kerberos', 'mcp'];
+const names = ['user', 'token', 'access', 'audit', 'kerberos', 'mcp', 'backup', 'restore'];
 
 export function isCommand([first]: readonly string[]): boolean {
   return first !== undefined && names.includes(first);
@@ -17,12 +18,14 @@ export function isCommand([first]: readonly string[]): boolean {
 
 export async function runCommand(argv: readonly string[], place: Place): Promise<void> {
   const program = new Command(place.start.replace(/ --$/, ''))
-    .description('Manages who may use the console. It works while the console runs.')
+    .description("Manages the console's users and data.")
     .addCommand(userCommand(place))
     .addCommand(tokenCommand(place))
     .addCommand(accessCommand(place))
     .addCommand(auditCommand(place))
     .addCommand(kerberosCommand(place))
-    .addCommand(mcpCommand(place));
+    .addCommand(mcpCommand(place))
+    .addCommand(backupCommand(place))
+    .addCommand(restoreCommand(place));
   await program.parseAsync(argv, { from: 'user' });
 }

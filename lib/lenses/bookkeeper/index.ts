@@ -1,6 +1,6 @@
 import { joinPath, nodeName } from '@/lib/protocol/path';
+import { destructive, harmless, shell } from '../command';
 import { say, type Cell, type Finding, type Lens, type Look, type Report } from '../lens';
-import { shell } from '../shell';
 import { createdAt, plain } from '../values';
 import { counted, few, figure, short } from '../words';
 
@@ -17,6 +17,11 @@ interface Under {
   /** Bookies that ledgers miss, with how many of those read. */
   readonly missing: ReadonlyMap<string, number>;
 }
+
+const decommissioned = say(
+  'The bookie cannot return with its data afterwards. Keep its disks until all its ledgers have other copies.',
+  '之后该 bookie 无法带着原有数据重新加入。在其所有 ledger 都有其他副本之前，请保留它的磁盘。',
+);
 
 /** Below four levels of hex digits. Empty levels may stay for a while. */
 async function underReplicated(look: Look, root: string): Promise<Under> {
@@ -65,7 +70,7 @@ function bookieFindings(root: string, missing: readonly string[], readOnly: read
       '请启动它，或检查它到 ZooKeeper 的连接。仅当它不再恢复时，才将其 ledger 复制到其他 bookie 并移除它：',
     ),
     since: null,
-    command: tool + shell` decommissionbookie -bookieid ${bookie}`,
+    command: destructive(tool + shell` decommissionbookie -bookieid ${bookie}`, decommissioned),
     path: joinPath(root, `cookies/${bookie}`),
     isBrief: true,
   }));
@@ -85,7 +90,7 @@ function bookieFindings(root: string, missing: readonly string[], readOnly: read
         '通常是磁盘已满。请在那里释放空间。此命令显示磁盘：',
       ),
       since: null,
-      command: `${tool} bookieinfo`,
+      command: harmless(`${tool} bookieinfo`),
       path: joinPath(root, 'available/readonly'),
     },
   ];
@@ -105,7 +110,7 @@ async function recoveryFindings(look: Look, root: string, under: Under): Promise
       ),
       next: say('If maintenance is over, switch it on:', '如果维护已结束，请打开它：'),
       since: createdAt(disabled),
-      command: `${tool} autorecovery -enable`,
+      command: harmless(`${tool} autorecovery -enable`),
       path,
     });
   if (under.count > 0) {
@@ -123,7 +128,7 @@ async function recoveryFindings(look: Look, root: string, under: Under): Promise
         '如果自动恢复正在运行，它会复制它们。此命令列出它们：',
       ),
       since: under.oldest,
-      command: `${tool} listunderreplicated`,
+      command: harmless(`${tool} listunderreplicated`),
       path: under.path,
       isBrief: true,
     });
@@ -192,7 +197,7 @@ async function report(look: Look, root: string, wasSeen: boolean): Promise<Repor
           'A bookie refuses to start if its cookie is missing, because its disks may be another’s. To remove a bookie for good:',
           '如果缺少 cookie，bookie 会拒绝启动，因为其磁盘可能属于其他 bookie。要永久移除一个 bookie：',
         ),
-        command: `${tool} decommissionbookie -bookieid BOOKIE`,
+        command: destructive(`${tool} decommissionbookie -bookieid BOOKIE`, decommissioned),
       },
       {
         at: `${root}/**`,
@@ -201,7 +206,10 @@ async function report(look: Look, root: string, wasSeen: boolean): Promise<Repor
           'Without its metadata, the data of a ledger cannot be found any more. To delete a ledger:',
           '没有元数据，就无法再找到 ledger 的数据。要删除一个 ledger：',
         ),
-        command: `${tool} deleteledger -ledgerid LEDGER`,
+        command: destructive(
+          `${tool} deleteledger -ledgerid LEDGER`,
+          say('It deletes all entries of the ledger.', '它会删除该 ledger 的所有条目。'),
+        ),
       },
     ],
   };
@@ -216,6 +224,6 @@ export const bookkeeper: Lens = {
   countsLongLists: (path) => path.includes('/underreplication/'),
   readsMax: 5_000,
   // Metadata of ledgers has their password. It is three or five levels deep.
-  secrets: ['*/*/*', '*/*/*/*/*'],
+  secrets: { places: ['*/*/*', '*/*/*/*/*'], name: /^L\d+$/, signs: ['LAYOUT', 'cookies', 'available'] },
   report,
 };

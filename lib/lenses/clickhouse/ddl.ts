@@ -1,5 +1,6 @@
 import { joinPath, nodeName } from '@/lib/protocol/path';
 import { nextSequence } from '@/lib/base/sequence-numbers';
+import { harmless } from '../command';
 import { say, type Finding, type Look, type Report, type Znode } from '../lens';
 import { createdAt, linesOf, plain } from '../values';
 import { few, figure, short } from '../words';
@@ -79,7 +80,9 @@ function waiting({ path, what, since, silent, working }: Query): Finding {
       '请检查那里的 ClickHouse 是否运行并能连接 ZooKeeper。此查询显示每台主机的回应：',
     ),
     since,
-    command: `SELECT host, status, exception_text FROM system.distributed_ddl_queue WHERE entry = ${quoted(id)}`,
+    command: harmless(
+      `SELECT host, status, exception_text FROM system.distributed_ddl_queue WHERE entry = ${quoted(id)}`,
+    ),
     path,
   };
 }

@@ -1,4 +1,5 @@
 import { joinPath, nodeName } from '@/lib/protocol/path';
+import { harmless } from '../command';
 import { say, type Finding, type Look, type Report } from '../lens';
 import { beganAt, linesOf, plain } from '../values';
 import { few, short } from '../words';
@@ -69,11 +70,11 @@ export function mutationFindings(
         `${table.name}：变更 ${id}（${mutation.command}）正在等待 ${names.zh}`,
       ),
       next: say(
-        'latest_fail_reason in system.mutations shows why. This gives the mutation up:',
-        'system.mutations 中的 latest_fail_reason 显示原因。此命令放弃该变更：',
+        'latest_fail_reason in system.mutations shows why. This cancels the mutation; what it has changed stays changed:',
+        'system.mutations 中的 latest_fail_reason 显示原因。此命令取消该变更，已完成的修改不会回滚：',
       ),
       since: mutation.since,
-      command: `KILL MUTATION WHERE ${table.where} AND mutation_id = ${quoted(id)}`,
+      command: harmless(`KILL MUTATION WHERE ${table.where} AND mutation_id = ${quoted(id)}`),
       path: mutation.path,
     };
   });

@@ -1,4 +1,5 @@
 import { joinPath } from '@/lib/protocol/path';
+import { destructive, harmless, type Command } from '../command';
 import { say, type Finding, type Look } from '../lens';
 import { createdAt, linesOf, numberOf, plain } from '../values';
 import { counted, few, figure, short } from '../words';
@@ -62,6 +63,16 @@ export async function readReplica(look: Look, parent: string, name: string): Pro
   };
 }
 
+/** `FROM ZKPATH` names one shard, whichever server runs it. */
+export const dropReplica = (root: string, name: string): Command =>
+  destructive(
+    `SYSTEM DROP REPLICA ${quoted(name)} FROM ZKPATH ${quoted(root)}`,
+    say(
+      'The table loses the parts that only this replica has. Older releases refuse FROM ZKPATH on a server that has the table; write FROM TABLE there.',
+      '表会丢失只有此副本才有的数据片段。较旧的版本在拥有该表的服务器上会拒绝 FROM ZKPATH，请在那里改用 FROM TABLE。',
+    ),
+  );
+
 const hostOf = ({ host, name }: Replica): string => short(host ?? name);
 
 function awayFinding(table: Table, replica: Replica, isOnly: boolean): Finding {
@@ -87,7 +98,7 @@ function awayFinding(table: Table, replica: Replica, isOnly: boolean): Finding {
       `请在 ${host} 上启动 ClickHouse，或检查它到 ZooKeeper 的连接。仅当此副本不再恢复时，才移除它：`,
     ),
     since: awaySince,
-    command: `SYSTEM DROP REPLICA ${quoted(name)} FROM ZKPATH ${quoted(table.root)}`,
+    command: dropReplica(table.root, name),
     path: replica.path,
     isBrief: true,
   };
@@ -114,7 +125,7 @@ function lagFinding(table: Table, replica: Replica): Finding[] {
       ),
       next: lookWhy(replica),
       since: null,
-      command: reasons(table),
+      command: harmless(reasons(table)),
       path: joinPath(replica.path, 'log_pointer'),
       isBrief: true,
     },
@@ -129,7 +140,7 @@ async function queueFinding(look: Look, table: Table, replica: Replica): Promise
   const [oldest = null] = names?.[0] === undefined ? [] : await look.znodes([joinPath(path, names[0])]);
   const since = oldest === null ? null : createdAt(oldest.stat);
   const shown = short(replica.name);
-  const common = { next: lookWhy(replica), command: reasons(table), path, since } as const;
+  const common = { next: lookWhy(replica), command: harmless(reasons(table)), path, since } as const;
   if (replica.queue > queueMax)
     return [
       {
@@ -172,7 +183,7 @@ function lostFinding(table: Table, replica: Replica): Finding {
       `它启动时会从其他副本复制全部数据。如果它正在运行，此命令让它开始：`,
     ),
     since: null,
-    command: table.sqlName === null ? null : `SYSTEM RESTART REPLICA ${table.sqlName}`,
+    command: table.sqlName === null ? null : harmless(`SYSTEM RESTART REPLICA ${table.sqlName}`),
     path: joinPath(replica.path, 'is_lost'),
   };
 }

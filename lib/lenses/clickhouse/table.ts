@@ -1,12 +1,13 @@
 import { nextSequence } from '@/lib/base/sequence-numbers';
 import type { Stat } from '@/lib/protocol/data';
 import { joinPath, nodeName, parentPath } from '@/lib/protocol/path';
+import { destructive, harmless } from '../command';
 import { say, type Finding, type Look, type Report, type Warning } from '../lens';
 import { changedAt, plain } from '../values';
 import { counted, few, figure, short } from '../words';
 import { mutationFindings, mutationRows, readMutations, waitingMutations } from './mutations';
 import { partitionFindings } from './partitions';
-import { readReplica, replicaFindings, type Replica } from './replica';
+import { dropReplica, readReplica, replicaFindings, type Replica } from './replica';
 import { quoted, tableName, type Table } from './sql';
 
 /**
@@ -90,7 +91,9 @@ async function columnFindings(look: Look, table: Table, replicas: readonly Repli
       ),
       next: say('This query shows why:', '此查询显示原因：'),
       since: changedAt(columns.stat),
-      command: `SELECT replica_name, last_exception FROM system.replication_queue WHERE ${table.where} AND type = 'ALTER_METADATA'`,
+      command: harmless(
+        `SELECT replica_name, last_exception FROM system.replication_queue WHERE ${table.where} AND type = 'ALTER_METADATA'`,
+      ),
       path: behind[0]!.path,
     },
   ];
@@ -108,7 +111,7 @@ function warningsOf({ root, name, sqlName }: Table, replicas: readonly Replica[]
             `This is the replica ${replica} of ${name}. It is not active. ClickHouse removes it with all that belongs to it:`,
             `这是 ${name} 的副本 ${replica}，目前不活跃。ClickHouse 可以完整地移除它：`,
           ),
-          command: `SYSTEM DROP REPLICA ${quoted(replica)} FROM ZKPATH ${quoted(root)}`,
+          command: dropReplica(root, replica),
         },
       ];
     return [
@@ -119,7 +122,16 @@ function warningsOf({ root, name, sqlName }: Table, replicas: readonly Replica[]
           `The replica ${replica} of ${name} is active and uses this znode. Without it, the table becomes read-only there or loses data. Drop the table on that server instead:`,
           `${name} 的副本 ${replica} 处于活跃状态并使用此 znode。没有它，那里的表会变为只读或丢失数据。请改为在该服务器上删除表：`,
         ),
-        command: sqlName === null ? null : `DROP TABLE ${sqlName} SYNC`,
+        command:
+          sqlName === null
+            ? null
+            : destructive(
+                `DROP TABLE ${sqlName} SYNC`,
+                say(
+                  'It deletes the table’s data on that server. Parts that no other replica has are lost.',
+                  '它会删除该服务器上此表的数据。其他副本没有的数据片段将会丢失。',
+                ),
+              ),
       },
     ];
   });
@@ -130,10 +142,10 @@ function warningsOf({ root, name, sqlName }: Table, replicas: readonly Replica[]
       at: `${root}/**`,
       tone: active > 0 ? 'danger' : 'warn',
       text: say(
-        `ClickHouse keeps the table ${name} here, with ${counted(active, 'active replica')}. ${active > 0 ? 'Without these znodes, they become read-only.' : 'A server that comes back needs these znodes.'}`,
-        `ClickHouse 在此保存表 ${name}，它有 ${active} 个活跃副本。${active > 0 ? '没有这些 znode，它们会变为只读。' : '恢复的服务器需要这些 znode。'}`,
+        `ClickHouse keeps the table ${name} here, with ${counted(active, 'active replica')}. ${active > 0 ? 'Without these znodes, they become read-only, until this restores them:' : 'A server that comes back needs these znodes.'}`,
+        `ClickHouse 在此保存表 ${name}，它有 ${active} 个活跃副本。${active > 0 ? '没有这些 znode，它们会变为只读，直到用此命令恢复：' : '恢复的服务器需要这些 znode。'}`,
       ),
-      command: active > 0 && sqlName !== null ? `SYSTEM RESTORE REPLICA ${sqlName}` : null,
+      command: active > 0 && sqlName !== null ? harmless(`SYSTEM RESTORE REPLICA ${sqlName}`) : null,
     },
   ];
 }

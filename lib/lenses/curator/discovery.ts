@@ -1,6 +1,6 @@
 import { joinPath } from '@/lib/protocol/path';
+import { harmless, shell } from '../command';
 import { say, type Cell, type Finding, type Look, type Report } from '../lens';
-import { shell } from '../shell';
 import { groupBy } from '@/lib/base/group-by';
 import { createdAt, fieldsIn, fieldsOf, numberOf, textOf } from '../values';
 import { few, figure, short } from '../words';
@@ -132,7 +132,7 @@ function outOfService(instances: readonly Instance[]): Finding[] {
       since: null,
       command:
         first.flavour === 'springcloud'
-          ? shell`curl -H 'Content-Type: application/json' -d '{"status":"UP"}' ${endpoint}`
+          ? harmless(shell`curl -H 'Content-Type: application/json' -d '{"status":"UP"}' ${endpoint}`)
           : null,
       path: first.path,
       isBrief: true,

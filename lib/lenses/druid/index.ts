@@ -1,5 +1,6 @@
 import type { Stat } from '@/lib/protocol/data';
 import { joinPath } from '@/lib/protocol/path';
+import { harmless } from '../command';
 import { say, type Cell, type Finding, type Lens, type Look, type Report } from '../lens';
 import { createdAt, plain } from '../values';
 import { few, short } from '../words';
@@ -91,7 +92,7 @@ async function report(look: Look, root: string): Promise<Report | null> {
             is: say(`Druid has no leading ${name}. ${en}`, `Druid 没有担任 leader 的 ${name}。${zh}`),
             next: say(`Start a ${name}, and read its log:`, `请启动一个 ${name}，并查看其日志：`),
             since: null,
-            command: 'bin/run-druid coordinator-overlord conf/druid/cluster/master',
+            command: harmless('bin/run-druid coordinator-overlord conf/druid/cluster/master'),
             path: places[index]!,
             isBrief: true,
           },

@@ -1,4 +1,5 @@
 import { joinPath } from '@/lib/protocol/path';
+import { harmless } from '../command';
 import { say, type Cell, type Finding, type Look, type Report } from '../lens';
 import { groupBy } from '@/lib/base/group-by';
 import { createdAt } from '../values';
@@ -242,7 +243,7 @@ export async function registryReport(look: Look, root: string): Promise<Report |
           'Consumers do not call this provider any more, though it runs. To take it out of service, run the QoS command on its host:',
           '消费者将不再调用此提供者，尽管它仍在运行。要让它下线，请在其主机上执行 QoS 命令：',
         ),
-        command: `echo offline | nc localhost 22222`,
+        command: harmless(`echo offline | nc localhost 22222`),
       },
       {
         at: `${root}/**`,

@@ -1,4 +1,5 @@
 import { joinPath } from '@/lib/protocol/path';
+import { harmless } from '../command';
 import { say, type Cell, type Finding, type Lens, type Look, type Report } from '../lens';
 import { changedAt } from '../values';
 import { counted, figure, short } from '../words';
@@ -64,7 +65,7 @@ function findingsOf(
           )
         : say('Start one. It goes on from the last checkpoints:', '请启动一个。它会从最近的检查点继续：'),
       since: changed,
-      command: isLeft ? null : 'bin/jobmanager.sh start',
+      command: isLeft ? null : harmless('bin/jobmanager.sh start'),
       path: root,
       isBrief: true,
     },
@@ -148,7 +149,7 @@ async function report(look: Look, root: string): Promise<Report | null> {
           'This says which jobs run and where their checkpoints are. Without it, a JobManager that starts or takes over does not continue them. To end a job:',
           '这里记录运行中的作业及其检查点位置。没有它，启动或接管的 JobManager 将无法继续这些作业。要结束作业：',
         ),
-        command: 'bin/flink stop JOB',
+        command: harmless('bin/flink stop JOB'),
       },
     ],
   };

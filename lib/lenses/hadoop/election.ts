@@ -1,6 +1,6 @@
 import { joinPath, nodeName, parentPath } from '@/lib/protocol/path';
+import { destructive, harmless, shell } from '../command';
 import { say, type Finding, type Look, type Report } from '../lens';
-import { shell } from '../shell';
 import { createdAt, fieldsIn, numberOf, textOf, type Fields } from '../values';
 import { short } from '../words';
 
@@ -34,7 +34,7 @@ function warningsOf(root: string, name: string, isYarn: boolean): Report['warnin
         `The active ${service} of ${name} loses its lock, and a failover begins. To change the active one in order:`,
         `${name} 的活跃 ${service} 会失去锁，并开始故障转移。要有序地切换：`,
       ),
-      command: isYarn ? null : 'hdfs haadmin -failover FROM TO',
+      command: isYarn ? null : harmless('hdfs haadmin -failover FROM TO'),
     },
     {
       at: `${root}/**`,
@@ -45,7 +45,15 @@ function warningsOf(root: string, name: string, isYarn: boolean): Report['warnin
             `This znode says which NameNode has to be fenced. Without it, two can be active at once and damage the file system. To create it anew while all are stopped:`,
             `此 znode 说明需要隔离哪个 NameNode。没有它，两个 NameNode 可能同时活跃并损坏文件系统。要在全部停止时重新创建：`,
           ),
-      command: isYarn ? null : 'hdfs zkfc -formatZK',
+      command: isYarn
+        ? null
+        : destructive(
+            'hdfs zkfc -formatZK',
+            say(
+              'It deletes the record of which NameNode must be fenced. Stop all NameNodes and failover controllers first.',
+              '它会删除记录哪个 NameNode 必须被隔离的信息。请先停止所有 NameNode 和故障转移控制器。',
+            ),
+          ),
     },
   ];
 }
@@ -86,7 +94,7 @@ export async function electionReport(look: Look, root: string, wasSeen: boolean)
             '请检查 NameNode 及其故障转移控制器（zkfc）是否运行。此命令显示各自的状态：',
           ),
       since: null,
-      command: `${ask} -getAllServiceState`,
+      command: harmless(`${ask} -getAllServiceState`),
       path: root,
       isBrief: true,
     });
@@ -105,7 +113,7 @@ export async function electionReport(look: Look, root: string, wasSeen: boolean)
         `在隔离成功之前，没有 NameNode 会变为活跃。${short(active.id)} 的故障转移控制器（zkfc）日志说明失败原因。请检查 ${short(last.id)} 是否仍在运行：`,
       ),
       since: lock === null ? null : createdAt(lock.stat),
-      command: shell`hdfs haadmin -getServiceState ${last.id}`,
+      command: harmless(shell`hdfs haadmin -getServiceState ${last.id}`),
       path: crumbPath,
       isBrief: true,
     });

@@ -14,7 +14,10 @@ export const hadoop: Lens = {
   // An orderly stop removes both the lock and the breadcrumb.
   emptyBelow: usualParents,
   readsMax: 2_000,
-  secrets: ['ProxyCARoot/**', 'AMRMTokenSecretManagerRoot/**', 'RMDTSecretManagerRoot/**'],
+  secrets: {
+    places: ['ProxyCARoot/**', 'AMRMTokenSecretManagerRoot/**', 'RMDTSecretManagerRoot/**'],
+    signs: ['RMAppRoot', 'RMVersionNode'],
+  },
   async report(look, root, wasSeen) {
     const names = (await look.children(root)) ?? [];
     return names.includes('RMAppRoot') ? storeReport(look, root) : electionReport(look, root, wasSeen);

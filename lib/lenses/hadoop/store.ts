@@ -1,4 +1,5 @@
 import { joinPath } from '@/lib/protocol/path';
+import { destructive } from '../command';
 import { ifAllowed } from '../hidden';
 import { say, type Finding, type Look, type Report } from '../lens';
 import { figure } from '../words';
@@ -42,7 +43,13 @@ export async function storeReport(look: Look, root: string): Promise<Report | nu
               '每次故障转移都会读取全部应用。请降低此设置，并重启 ResourceManager：',
             ),
             since: null,
-            command: 'yarn.resourcemanager.state-store.max-completed-applications=1000',
+            command: destructive(
+              'yarn.resourcemanager.state-store.max-completed-applications=1000',
+              say(
+                'YARN deletes the records of older completed applications.',
+                'YARN 会删除较早完成的应用的记录。',
+              ),
+            ),
             path: applications,
           },
         ];
@@ -67,7 +74,13 @@ export async function storeReport(look: Look, root: string): Promise<Report | nu
           'A ResourceManager that starts or takes over reads its applications and tokens here. Those that are missing end. To remove one application:',
           '启动或接管的 ResourceManager 会在此读取应用和令牌，缺少的应用会终止。要移除一个应用：',
         ),
-        command: 'yarn resourcemanager -remove-application-from-state-store APPLICATION',
+        command: destructive(
+          'yarn resourcemanager -remove-application-from-state-store APPLICATION',
+          say(
+            'YARN cannot recover the application afterwards. Run it only while all ResourceManagers are stopped.',
+            '之后 YARN 无法再恢复该应用。只能在所有 ResourceManager 都已停止时执行。',
+          ),
+        ),
       },
     ],
   };

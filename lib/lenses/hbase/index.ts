@@ -1,4 +1,5 @@
 import { joinPath } from '@/lib/protocol/path';
+import { destructive, harmless } from '../command';
 import { ifAllowed } from '../hidden';
 import { say, type Cell, type Finding, type Lens, type Look, type Report, type Warning } from '../lens';
 import { changedAt, createdAt, fieldsIn, fieldsOf, numberOf, objectIn, textOf } from '../values';
@@ -26,35 +27,41 @@ const switches = [
     field: 'balancer_on',
     en: 'The balancer',
     zh: '负载均衡器',
-    command: 'balance_switch true',
+    command: harmless('balance_switch true'),
   },
   {
     name: 'normalizer',
     field: 'normalizer_on',
     en: 'The normalizer',
     zh: 'normalizer',
-    command: 'normalizer_switch true',
+    command: harmless('normalizer_switch true'),
   },
   {
     name: 'switch/split',
     field: 'enabled',
     en: 'Splitting of regions',
     zh: 'region 拆分',
-    command: "splitormerge_switch 'SPLIT', true",
+    command: harmless("splitormerge_switch 'SPLIT', true"),
   },
   {
     name: 'switch/merge',
     field: 'enabled',
     en: 'Merging of regions',
     zh: 'region 合并',
-    command: "splitormerge_switch 'MERGE', true",
+    command: harmless("splitormerge_switch 'MERGE', true"),
   },
   {
     name: 'snapshot-cleanup',
     field: 'snapshot_cleanup_enabled',
     en: 'The cleanup of snapshots',
     zh: '快照清理',
-    command: 'snapshot_cleanup_switch true',
+    command: destructive(
+      'snapshot_cleanup_switch true',
+      say(
+        'HBase then deletes all snapshots whose TTL has passed.',
+        'HBase 随后会删除所有已超过 TTL 的快照。',
+      ),
+    ),
   },
 ] as const;
 /** After so long, a switch was forgotten rather than set for maintenance. */
@@ -103,7 +110,7 @@ function stateFindings({ root, master, servers, isRunning, meta }: State): Findi
         tone: 'danger',
         is: say('HBase is shut down', 'HBase 已关闭'),
         next: say('Start it:', '请启动它：'),
-        command: 'start-hbase.sh',
+        command: harmless('start-hbase.sh'),
         path: root,
         ...common,
       },
@@ -118,7 +125,7 @@ function stateFindings({ root, master, servers, isRunning, meta }: State): Findi
         'Reads and writes go on, but regions of a failed server are not moved. Start a master:',
         '读写仍可继续，但故障服务器的 region 不会被移走。请启动一个 master：',
       ),
-      command: 'hbase-daemon.sh start master',
+      command: harmless('hbase-daemon.sh start master'),
       path: root,
       ...common,
     });
@@ -128,7 +135,7 @@ function stateFindings({ root, master, servers, isRunning, meta }: State): Findi
       tone: 'danger',
       is: say('No region server runs', '没有正在运行的 region server'),
       next: say('Start them on their hosts:', '请在各主机上启动它们：'),
-      command: 'hbase-daemon.sh start regionserver',
+      command: harmless('hbase-daemon.sh start regionserver'),
       path: joinPath(root, 'rs'),
       ...common,
     });
@@ -155,7 +162,7 @@ function stateFindings({ root, master, servers, isRunning, meta }: State): Findi
         'The master assigns it by itself. If it does not, assign it with HBCK2:',
         'master 会自动分配它。如果没有，请用 HBCK2 分配：',
       ),
-      command: 'hbase hbck -j hbase-hbck2.jar assigns 1588230740',
+      command: harmless('hbase hbck -j hbase-hbck2.jar assigns 1588230740'),
       path: joinPath(root, 'meta-region-server'),
       ...common,
       since: isGone ? null : meta.since,
@@ -173,7 +180,7 @@ function warningsOf(root: string): Warning[] {
         'The master regards this region server as dead without its znode: it moves its regions, and the server ends itself. To stop it in order, run there:',
         '没有此 znode，master 会认为该 region server 已死亡并移走其 region，该服务器会自行终止。要有序停止，请在那里执行：',
       ),
-      command: 'graceful_stop.sh HOST',
+      command: harmless('graceful_stop.sh HOST'),
     },
     {
       at: at('master'),
@@ -182,7 +189,7 @@ function warningsOf(root: string): Warning[] {
         'Another master becomes active without this znode, while the present one may go on. Stop that one on its host instead:',
         '没有此 znode，另一个 master 会变为活跃，而当前的可能仍在运行。请改为在其主机上停止它：',
       ),
-      command: 'hbase-daemon.sh stop master',
+      command: harmless('hbase-daemon.sh stop master'),
     },
     {
       at: at('running'),
@@ -191,7 +198,7 @@ function warningsOf(root: string): Warning[] {
         'All region servers stop without this znode. To stop HBase:',
         '没有此 znode，所有 region server 都会停止。要停止 HBase：',
       ),
-      command: 'stop-hbase.sh',
+      command: harmless('stop-hbase.sh'),
     },
     {
       at: at('replication/**'),
@@ -200,7 +207,13 @@ function warningsOf(root: string): Warning[] {
         'What was not sent to other clusters yet is lost there without these znodes. To end replication, in the HBase shell:',
         '没有这些 znode，尚未发送到其他集群的数据会在那里丢失。要结束复制，请在 HBase shell 中执行：',
       ),
-      command: "remove_peer 'ID'",
+      command: destructive(
+        "remove_peer 'ID'",
+        say(
+          'Edits that were not sent to the peer yet never reach it.',
+          '尚未发送到该 peer 的修改将永远不会到达。',
+        ),
+      ),
     },
     {
       at: `${root}/**`,

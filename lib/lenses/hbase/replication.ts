@@ -1,4 +1,5 @@
 import { joinPath } from '@/lib/protocol/path';
+import { harmless } from '../command';
 import { ifAllowed } from '../hidden';
 import { say, type Cell, type Finding, type Look, type Report } from '../lens';
 import { changedAt, fieldsIn, textOf } from '../values';
@@ -96,7 +97,9 @@ export function replicationFindings({ peers, queues }: Replication): Finding[] {
         '其他 region server 会在几分钟内接管。如果没有，请重启其中一个。此命令列出所有队列：',
       ),
       since: null,
-      command: 'hbase org.apache.hadoop.hbase.replication.regionserver.DumpReplicationQueues --distributed',
+      command: harmless(
+        'hbase org.apache.hadoop.hbase.replication.regionserver.DumpReplicationQueues --distributed',
+      ),
       path: first.path,
       isBrief: true,
     });
@@ -117,7 +120,7 @@ export function replicationFindings({ peers, queues }: Replication): Finding[] {
           '日志在发送之前会留在 HDFS 中并占用空间。请在 HBase shell 中启用或移除该 peer：',
         ),
         since: peer.changedAt,
-        command: `enable_peer '${peer.id.replace(/['\\]/g, '\\$&')}'`,
+        command: harmless(`enable_peer '${peer.id.replace(/['\\]/g, '\\$&')}'`),
         path: peer.path,
       });
     // Each queue always has the log that its server writes.
@@ -134,7 +137,7 @@ export function replicationFindings({ peers, queues }: Replication): Finding[] {
           '请检查对端集群及其网络。在 HBase shell 中：',
         ),
         since: null,
-        command: "status 'replication'",
+        command: harmless("status 'replication'"),
         path: peer.path,
         isBrief: true,
       });

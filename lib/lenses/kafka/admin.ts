@@ -1,6 +1,6 @@
 import { joinPath } from '@/lib/protocol/path';
+import { harmless, shell } from '../command';
 import { say, type Finding, type Look } from '../lens';
-import { shell } from '../shell';
 import { createdAt, fieldsIn, numberOf } from '../values';
 import { few, short } from '../words';
 
@@ -51,7 +51,7 @@ export function controllerFindings(root: string, { since, kraft }: Controller): 
           '不要在 ZooKeeper 中修改它。此命令显示 controller 的状态：',
         ),
         since: null,
-        command: 'kafka-metadata-quorum.sh --bootstrap-controller HOST:PORT describe --status',
+        command: harmless('kafka-metadata-quorum.sh --bootstrap-controller HOST:PORT describe --status'),
         path: joinPath(root, 'migration'),
       },
     ];
@@ -121,7 +121,9 @@ export async function diskFindings(look: Look, root: string): Promise<Finding[]>
         '此磁盘上的副本已离线。请更换磁盘并重启 broker。此命令显示目录：',
       ),
       since: createdAt(znode.stat),
-      command: shell`kafka-log-dirs.sh --bootstrap-server HOST:PORT --describe --broker-list ${broker}`,
+      command: harmless(
+        shell`kafka-log-dirs.sh --bootstrap-server HOST:PORT --describe --broker-list ${broker}`,
+      ),
       path: znode.path,
     });
   }

@@ -1,6 +1,6 @@
 import { joinPath } from '@/lib/protocol/path';
+import { destructive, harmless, shell } from '../command';
 import { say, type Finding, type Look } from '../lens';
-import { shell } from '../shell';
 import { counted, few, figure, short } from '../words';
 import type { Broker, Partition, Topic } from './partitions';
 
@@ -44,6 +44,8 @@ function offline({ brokers, partitions, address, isMoving }: Cluster): Finding[]
   const wanted = isMoving ? [] : [...new Set(away)];
   const names = few(found.map(nameOf));
   const start = few(wanted.map(String));
+  const elect = (type: string): string =>
+    shell`kafka-leader-election.sh --bootstrap-server ${address} --election-type ${type} --topic ${worst.topic.name} --partition ${worst.id}`;
   return [
     {
       kind: 'offline',
@@ -55,15 +57,21 @@ function offline({ brokers, partitions, address, isMoving }: Cluster): Finding[]
       next:
         wanted.length > 0
           ? say(
-              `Nobody can write or read there. Start broker ${start.en}, which has the newest data. Only if it is gone for good, elect another replica. Messages that this one lacks are lost:`,
-              `这些分区无法读写。请启动拥有最新数据的 broker ${start.zh}。仅当它永久丢失时，才选举其他副本，其缺少的消息将会丢失：`,
+              `Nobody can write or read there. Start broker ${start.en}, which has the newest data. Only if it is gone for good, elect another replica:`,
+              `这些分区无法读写。请启动拥有最新数据的 broker ${start.zh}。仅当它永久丢失时，才选举其他副本：`,
             )
           : say(
               'Nobody can write or read there. Check the logs of the controller and of its brokers. This elects a leader:',
               '这些分区无法读写。请查看 controller 和 broker 的日志。此命令选举 leader：',
             ),
       since: brokers.length === 0 ? null : oldest(found),
-      command: shell`kafka-leader-election.sh --bootstrap-server ${address} --election-type ${wanted.length > 0 ? 'unclean' : 'preferred'} --topic ${worst.topic.name} --partition ${worst.id}`,
+      command:
+        wanted.length > 0
+          ? destructive(
+              elect('unclean'),
+              say('Messages that the elected replica lacks are lost.', '当选副本缺少的消息将会丢失。'),
+            )
+          : harmless(elect('preferred')),
       path: worst.path,
       isBrief: true,
     },
@@ -89,7 +97,7 @@ function behind({ partitions, address }: Cluster): Finding[] {
         'acks=all 的生产者无法写入。请启动缺少的 broker。此命令列出这些分区：',
       ),
       since: oldest(below),
-      command: list('--under-min-isr-partitions'),
+      command: harmless(list('--under-min-isr-partitions')),
       path: first(below),
       isBrief: true,
     });
@@ -106,7 +114,7 @@ function behind({ partitions, address }: Cluster): Finding[] {
         '再失去一个副本，acks=all 的生产者就无法写入。此命令列出这些分区：',
       ),
       since: oldest(atMinimum),
-      command: list('--at-min-isr-partitions'),
+      command: harmless(list('--at-min-isr-partitions')),
       path: first(atMinimum),
       isBrief: true,
     });
@@ -123,7 +131,7 @@ function behind({ partitions, address }: Cluster): Finding[] {
         '有 broker 停止或跟不上。此命令列出这些分区：',
       ),
       since: oldest(under),
-      command: list('--under-replicated-partitions'),
+      command: harmless(list('--under-replicated-partitions')),
       path: first(under),
       isBrief: true,
     });
@@ -170,7 +178,7 @@ async function missing(look: Look, cluster: Cluster): Promise<Finding[]> {
       '请在其主机上启动它。如果它正在运行，其日志会说明为何无法连接 ZooKeeper。',
     ),
     since,
-    command: 'kafka-server-start.sh -daemon config/server.properties',
+    command: harmless('kafka-server-start.sh -daemon config/server.properties'),
     path: joinPath(root, 'brokers/ids'),
     isBrief: true,
   }));
@@ -218,7 +226,9 @@ function notPreferred({ brokers, partitions, address }: Cluster): Finding[] {
       ),
       next: say('This moves the leaders back:', '此命令将 leader 移回：'),
       since: oldest(moved),
-      command: shell`kafka-leader-election.sh --bootstrap-server ${address} --election-type preferred --all-topic-partitions`,
+      command: harmless(
+        shell`kafka-leader-election.sh --bootstrap-server ${address} --election-type preferred --all-topic-partitions`,
+      ),
       path: first(moved),
     },
   ];
@@ -237,7 +247,7 @@ function reassignments({ topics, address }: Cluster): Finding[] {
       is: say(`Partitions of ${names.en} are being reassigned`, `正在重新分配 ${names.zh} 的分区`),
       next: say('This shows what is left:', '此命令显示剩余部分：'),
       since: moving.reduce((least, { changedAt }) => Math.min(least, changedAt), Infinity),
-      command: shell`kafka-reassign-partitions.sh --bootstrap-server ${address} --list`,
+      command: harmless(shell`kafka-reassign-partitions.sh --bootstrap-server ${address} --list`),
       path: moving[0]!.path,
     },
   ];

@@ -1,4 +1,5 @@
 import { joinPath } from '@/lib/protocol/path';
+import { harmless, shell } from '../command';
 import {
   say,
   type Cell,
@@ -9,7 +10,6 @@ import {
   type Report,
   type Table,
 } from '../lens';
-import { shell } from '../shell';
 import { counted, figure, short } from '../words';
 import {
   controllerFindings,
@@ -39,7 +39,9 @@ function tooManyTopics(root: string, total: number, address: string): Finding {
     ),
     next: say('Kafka lists partitions with a problem:', 'Kafka 可以列出有问题的分区：'),
     since: null,
-    command: shell`kafka-topics.sh --bootstrap-server ${address} --describe --unavailable-partitions`,
+    command: harmless(
+      shell`kafka-topics.sh --bootstrap-server ${address} --describe --unavailable-partitions`,
+    ),
     path: joinPath(root, 'brokers/topics'),
   };
 }
@@ -257,6 +259,9 @@ export const kafka: Lens = {
   countsLongLists: (path, root) => path === joinPath(root, 'brokers/topics'),
   readsMax: partitionsMax + 10_000,
   // ZkData.SensitiveRootPaths
-  secrets: ['config/users/**', 'config/brokers/**', 'delegation_token/tokens/**'],
+  secrets: {
+    places: ['config/users/**', 'config/brokers/**', 'delegation_token/tokens/**'],
+    signs: ['brokers', 'controller_epoch', 'admin', 'cluster'],
+  },
   report,
 };

@@ -1,6 +1,6 @@
 import { joinPath, nodeName } from '@/lib/protocol/path';
+import { destructive, harmless, shell } from '../command';
 import { say, type Warning } from '../lens';
-import { shell } from '../shell';
 import { counted, figure } from '../words';
 import type { Controller } from './admin';
 import type { Cluster } from './findings';
@@ -29,7 +29,7 @@ function ofBrokers({ brokers, partitions }: Cluster): Warning[] {
         `Broker ${id} is running. Without this znode, Kafka regards it as dead: ${counted(leads, 'partition gets', 'partitions get')} another leader or none, and the broker does not register again before a restart. To stop it, run on its host:`,
         `Broker ${id} 正在运行。没有此 znode，Kafka 会认为它已死亡：${figure(leads).zh} 个分区会更换或失去 leader，且该 broker 重启前不会再次注册。要停止它，请在其主机上执行：`,
       ),
-      command: 'kafka-server-stop.sh',
+      command: harmless('kafka-server-stop.sh'),
     };
   });
 }
@@ -39,6 +39,8 @@ export function warningsOf(cluster: Cluster, { id, kraft }: Controller): Warning
   const at = (path: string) => joinPath(root, path);
   const tool = (name: string, rest: string) => shell`${name}.sh --bootstrap-server ${address} ` + rest;
   const topic = topics.length === 1 ? nodeName(topics[0]!.path) : 'TOPIC';
+  // kafka-topics takes a regular expression, in which a dot would match other topics too.
+  const pattern = topic.replaceAll('.', '\\.');
   return [
     ...(kraft === null ? [] : [ofMove(root, kraft)]),
     ...ofBrokers(cluster),
@@ -58,7 +60,10 @@ export function warningsOf(cluster: Cluster, { id, kraft }: Controller): Warning
         'Kafka keeps replicas and leaders of its topics here. A deletion leaves the data on the brokers and breaks the topic. Delete a topic with:',
         'Kafka 在此保存 topic 的副本和 leader。删除会把数据留在 broker 上并损坏 topic。请用以下命令删除 topic：',
       ),
-      command: tool('kafka-topics', shell`--delete --topic ${topic}`),
+      command: destructive(
+        tool('kafka-topics', shell`--delete --topic ${pattern}`),
+        say('It deletes all messages of the topic.', '它会删除该 topic 的所有消息。'),
+      ),
     },
     {
       at: at('config/**'),
@@ -67,19 +72,25 @@ export function warningsOf(cluster: Cluster, { id, kraft }: Controller): Warning
         'Brokers notice a change here only if Kafka’s tool makes it:',
         '只有通过 Kafka 的工具更改，broker 才会注意到：',
       ),
-      command: tool(
-        'kafka-configs',
-        `--alter --entity-type topics --entity-name ${topic} --add-config KEY=VALUE`,
+      command: destructive(
+        tool(
+          'kafka-configs',
+          shell`--alter --entity-type topics --entity-name ${topic} --add-config KEY=VALUE`,
+        ),
+        say(
+          'A shorter retention or another cleanup policy deletes messages.',
+          '缩短保留期限或更改清理策略会删除消息。',
+        ),
       ),
     },
     {
       at: at('kafka-acl/**'),
       tone: 'danger',
       text: say(
-        'These are the permissions of Kafka’s users. Change them with:',
-        '这些是 Kafka 用户的权限。请用以下命令更改：',
+        'These are the permissions of Kafka’s users. Change them with Kafka’s tool. This lists them:',
+        '这些是 Kafka 用户的权限。请用 Kafka 的工具更改。此命令列出它们：',
       ),
-      command: tool('kafka-acls', '--list'),
+      command: harmless(tool('kafka-acls', '--list')),
     },
     {
       at: at('controller_epoch'),

@@ -1,4 +1,5 @@
 import { joinPath } from '@/lib/protocol/path';
+import { harmless } from '../command';
 import { ifAllowed } from '../hidden';
 import { say, type Cell, type Finding, type Lens, type Look, type Report, type Znode } from '../lens';
 import { changedAt, fieldsOf, jsonOf, plain, textOf } from '../values';
@@ -60,7 +61,7 @@ function findingsOf(
               '没有节点参与选举。请在各节点上启动 NiFi：',
             ),
             since: null,
-            command: 'bin/nifi.sh start',
+            command: harmless('bin/nifi.sh start'),
             path: joinPath(root, `leaders/${role}`),
             isBrief: true,
           },
@@ -78,7 +79,7 @@ function findingsOf(
         '除非 NiFi 在别处选举 leader，否则所有节点都已停止。请在各节点上启动 NiFi：',
       ),
       since: null,
-      command: 'bin/nifi.sh start',
+      command: harmless('bin/nifi.sh start'),
       path: root,
       isBrief: true,
     });

@@ -1,6 +1,6 @@
 import { joinPath } from '@/lib/protocol/path';
+import { destructive, harmless, shell } from '../command';
 import { say, type Finding, type Look, type Warning } from '../lens';
-import { shell } from '../shell';
 import { changedAt, fieldsIn, isTrue, numberOf, textOf, type Fields } from '../values';
 import { bytes, few, short } from '../words';
 
@@ -54,7 +54,21 @@ export function leaderless({ root, scope, members }: Cluster): Finding {
           '如果有成员健康且数据足够新，Patroni 会自动选举。请查看 Patroni 的日志，或选择一个成员：',
         ),
     since: null,
-    command: isEmpty ? 'systemctl start patroni' : shell`patronictl failover ${scope}`,
+    command: isEmpty
+      ? destructive(
+          'systemctl start patroni',
+          say(
+            'If a member with older data starts first, it can become leader, and the last commits are lost.',
+            '如果数据较旧的成员先启动，它可能成为 leader，最后的提交将会丢失。',
+          ),
+        )
+      : destructive(
+          shell`patronictl failover ${scope}`,
+          say(
+            'Commits that the chosen member has not received are lost.',
+            '所选成员尚未收到的提交将会丢失。',
+          ),
+        ),
     path: root,
     isBrief: true,
   };
@@ -84,7 +98,7 @@ export function memberFindings(cluster: Cluster, member: Member): Finding[] {
         'Read the log of PostgreSQL there. This starts it again:',
         '请查看那里的 PostgreSQL 日志。此命令重新启动它：',
       ),
-      command: shell`patronictl restart ${scope} ${member.name}`,
+      command: harmless(shell`patronictl restart ${scope} ${member.name}`),
       ...common,
     });
   if (member.pendingRestart)
@@ -96,14 +110,20 @@ export function memberFindings(cluster: Cluster, member: Member): Finding[] {
         `${scope}：${name} 需要重启才能使用新设置`,
       ),
       next: say('This restarts it:', '此命令重启它：'),
-      command: shell`patronictl restart ${scope} ${member.name}`,
+      command: harmless(shell`patronictl restart ${scope} ${member.name}`),
       ...common,
     });
   if (member.name === leader || leader === null) return findings;
   const timeline = members.find((one) => one.name === leader)?.timeline ?? null;
   const lagMax = numberOf(config['maximum_lag_on_failover']) ?? lagMaxUsual;
   const lag = behind(cluster, member);
-  const rebuild = shell`patronictl reinit ${scope} ${member.name}`;
+  const rebuild = destructive(
+    shell`patronictl reinit ${scope} ${member.name}`,
+    say(
+      'It empties the member’s data directory. After a failover, that may hold the only copy of the last commits. Copy the directory first.',
+      '它会清空该成员的数据目录。故障转移之后，那里可能保存着最后提交的唯一副本。请先复制该目录。',
+    ),
+  );
   if (member.timeline !== null && timeline !== null && member.timeline < timeline)
     findings.push({
       kind: `timeline ${member.name}`,
@@ -112,7 +132,7 @@ export function memberFindings(cluster: Cluster, member: Member): Finding[] {
         `${scope}: ${name} is on timeline ${member.timeline}, the leader on ${timeline}`,
         `${scope}：${name} 位于时间线 ${member.timeline}，leader 位于 ${timeline}`,
       ),
-      next: say('If it does not follow soon, copy the data anew:', '如果它不能很快跟上，请重新复制数据：'),
+      next: say('If it does not follow soon, reinitialize it:', '如果它不能很快跟上，请重新初始化它：'),
       command: rebuild,
       ...common,
     });
@@ -125,8 +145,8 @@ export function memberFindings(cluster: Cluster, member: Member): Finding[] {
         `${scope}：${name} 落后 ${bytes(lag)}，无法成为 leader（maximum_lag_on_failover 为 ${bytes(lagMax)}）`,
       ),
       next: say(
-        'Check its disk, its network and long queries. If it does not catch up, copy the data anew:',
-        '请检查其磁盘、网络和长时间查询。如果它无法追上，请重新复制数据：',
+        'Check its disk, its network and long queries. If it does not catch up, reinitialize it:',
+        '请检查其磁盘、网络和长时间查询。如果它无法追上，请重新初始化它：',
       ),
       command: rebuild,
       ...common,
@@ -151,7 +171,13 @@ export async function missingMembers(look: Look, { root, scope, members }: Clust
         '请在那里启动 Patroni，或检查它到 ZooKeeper 的连接。',
       ),
       since: null,
-      command: 'systemctl start patroni',
+      command: destructive(
+        'systemctl start patroni',
+        say(
+          'If the member was the leader, Patroni may rewind it and discard commits that only it has. Copy its data directory first.',
+          '如果该成员曾是 leader，Patroni 可能会回退它，并丢弃只有它才有的提交。请先复制其数据目录。',
+        ),
+      ),
       path: joinPath(root, 'members'),
       isBrief: true,
     },
@@ -177,7 +203,7 @@ export async function modeFindings(look: Look, cluster: Cluster): Promise<Findin
       ),
       next: say('When the maintenance is over, resume it:', '维护结束后，请恢复它：'),
       since: configChangedAt,
-      command: shell`patronictl resume ${scope}`,
+      command: harmless(shell`patronictl resume ${scope}`),
       path: joinPath(root, 'config'),
     });
   const isStrict = isTrue(config['synchronous_mode_strict']);
@@ -210,7 +236,7 @@ export async function modeFindings(look: Look, cluster: Cluster): Promise<Findin
       ),
       next: say('This cancels it:', '此命令取消它：'),
       since: failover === null ? null : changedAt(failover.stat),
-      command: shell`patronictl flush ${scope} switchover`,
+      command: harmless(shell`patronictl flush ${scope} switchover`),
       path: joinPath(root, 'failover'),
     });
   return findings;
@@ -241,7 +267,7 @@ export function warningsOf({ root, scope, leader }: Cluster): Warning[] {
         `The leader of ${scope} steps down or takes this lock again, and a failover can follow. To move the leader:`,
         `${scope} 的 leader 会降级或重新获取此锁，随后可能发生故障转移。要更换 leader：`,
       ),
-      command: shell`patronictl switchover ${scope}`,
+      command: harmless(shell`patronictl switchover ${scope}`),
     },
     {
       at: joinPath(root, 'config'),
@@ -250,7 +276,7 @@ export function warningsOf({ root, scope, leader }: Cluster): Warning[] {
         `These are the settings of ${scope}. Change them with:`,
         `这是 ${scope} 的设置。请用以下命令更改：`,
       ),
-      command: shell`patronictl edit-config ${scope}`,
+      command: harmless(shell`patronictl edit-config ${scope}`),
     },
     {
       at: `${root}/**`,
@@ -259,7 +285,13 @@ export function warningsOf({ root, scope, leader }: Cluster): Warning[] {
         `Patroni keeps the state of ${scope} here, and needs it to agree on a leader. To remove a cluster that is stopped for good:`,
         `Patroni 在此保存 ${scope} 的状态，并依靠它确定 leader。要移除永久停用的集群：`,
       ),
-      command: shell`patronictl remove ${scope}`,
+      command: destructive(
+        shell`patronictl remove ${scope}`,
+        say(
+          'It deletes the cluster’s settings and history from ZooKeeper. A member with an empty data directory can then create a new, empty database.',
+          '它会从 ZooKeeper 删除该集群的设置和历史。之后，数据目录为空的成员可能会创建一个新的空数据库。',
+        ),
+      ),
     },
   ];
 }

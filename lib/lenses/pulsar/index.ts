@@ -1,4 +1,5 @@
 import { joinPath } from '@/lib/protocol/path';
+import { destructive, harmless } from '../command';
 import { say, type Cell, type Finding, type Lens, type Look, type Report } from '../lens';
 import { createdAt, fieldsIn, textOf } from '../values';
 import { figure, short } from '../words';
@@ -22,7 +23,7 @@ async function findingsOf(
       is: say('No Pulsar broker runs', '没有正在运行的 Pulsar broker'),
       next: say('Start the brokers:', '请启动 broker：'),
       since: null,
-      command: 'bin/pulsar-daemon start broker',
+      command: harmless('bin/pulsar-daemon start broker'),
       path: joinPath(root, 'loadbalance/brokers'),
       isBrief: true,
     });
@@ -128,16 +129,22 @@ async function report(look: Look, root: string): Promise<Report | null> {
           'This says where the messages of topics are. Without it, they are lost. To delete a topic:',
           '这里记录 topic 的消息位置。没有它，消息会丢失。要删除 topic：',
         ),
-        command: 'bin/pulsar-admin topics delete TOPIC',
+        command: destructive(
+          'bin/pulsar-admin topics delete TOPIC',
+          say(
+            'It deletes all messages and subscriptions of the topic.',
+            '它会删除该 topic 的所有消息和订阅。',
+          ),
+        ),
       },
       ...['admin', 'namespace', 'loadbalance', 'schemas'].map((name) => ({
         at: joinPath(root, `${name}/**`),
         tone: 'danger' as const,
         text: say(
-          'Pulsar’s brokers use this znode. Change policies with:',
-          'Pulsar 的 broker 使用此 znode。请用以下命令更改策略：',
+          'Pulsar’s brokers use this znode. Change policies with Pulsar’s tool. This shows them:',
+          'Pulsar 的 broker 使用此 znode。请用 Pulsar 的工具更改策略。此命令显示它们：',
         ),
-        command: 'bin/pulsar-admin namespaces policies NAMESPACE',
+        command: harmless('bin/pulsar-admin namespaces policies NAMESPACE'),
       })),
     ],
   };

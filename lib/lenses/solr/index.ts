@@ -1,6 +1,6 @@
 import { joinPath } from '@/lib/protocol/path';
+import { destructive, harmless, shell } from '../command';
 import { say, type Cell, type Finding, type Lens, type Look, type Report, type Warning } from '../lens';
-import { shell } from '../shell';
 import { fieldsIn, isName, textOf } from '../values';
 import { bytes, counted, few, figure, short } from '../words';
 import {
@@ -21,6 +21,12 @@ const toldMax = 5;
 
 /** `10.0.0.1:8983_solr` */
 const hostOf = (node: string): string => node.replace(/_[^_]*$/, '');
+
+/** No command starts Solr: only the node's own settings have the ZooKeeper that it must get (SOLR-13396). */
+const sameZooKeeper = say(
+  'Start it with the same ZooKeeper and chroot as before (-z or ZK_HOST). With any other, Solr before 9.3 deletes the node’s indexes.',
+  '启动时请使用与之前相同的 ZooKeeper 和 chroot（-z 或 ZK_HOST）。否则，9.3 之前的 Solr 会删除该节点的索引。',
+);
 
 const curl = (url: string): string => shell`curl ${url}`;
 
@@ -59,17 +65,26 @@ async function leaderless(look: Look, root: string, shard: Shard, api: string): 
       : say(`The shard ${name} has no leader`, `分片 ${name} 没有 leader`),
     next: isStuck
       ? say(
-          `Start Solr on ${away.en} now. After leaderVoteWait (3 minutes by default), a replica with older data may take the lead, and documents that it lacks are lost. Only if none does and the node is gone for good, force it${refusal.en}:`,
-          `请立即在 ${away.zh} 上启动 Solr。超过 leaderVoteWait（默认 3 分钟）后，数据较旧的副本可能成为 leader，其缺少的文档将会丢失。仅当没有副本接任且该节点永久丢失时，才强制选举${refusal.zh}：`,
+          `Start Solr on ${away.en} now. ${sameZooKeeper.en} After leaderVoteWait (3 minutes by default), a replica with older data may take the lead, and documents that it lacks are lost. Only if none does and the node is gone for good, force it${refusal.en}:`,
+          `请立即在 ${away.zh} 上启动 Solr。${sameZooKeeper.zh}超过 leaderVoteWait（默认 3 分钟）后，数据较旧的副本可能成为 leader，其缺少的文档将会丢失。仅当没有副本接任且该节点永久丢失时，才强制选举${refusal.zh}：`,
         )
       : live.length === 0
-        ? say(`Start Solr on ${away.en}.`, `请在 ${away.zh} 上启动 Solr。`)
+        ? say(
+            `Start Solr on ${away.en}. ${sameZooKeeper.en}`,
+            `请在 ${away.zh} 上启动 Solr。${sameZooKeeper.zh}`,
+          )
         : say(
             'Solr elects one within leaderVoteWait (3 minutes by default). If it does not, read the logs of its nodes, and then try this:',
             'Solr 会在 leaderVoteWait（默认 3 分钟）内选举。如果没有，请查看各节点的日志，然后尝试：',
           ),
     since: null,
-    command: live.length === 0 ? 'bin/solr start -c' : force,
+    command:
+      live.length === 0
+        ? null
+        : destructive(
+            force,
+            say('Documents that the new leader lacks are lost.', '新 leader 缺少的文档将会丢失。'),
+          ),
     path: joinPath(root, `collections/${shard.collection}/leaders`),
     isBrief: true,
   };
@@ -92,11 +107,11 @@ function nodeFindings(root: string, placed: readonly Placed[]): Finding[] {
       `节点 ${short(hostOf(node))} 不在线。它有 ${figure(replicas).zh} 个副本`,
     ),
     next: say(
-      'Start Solr there, or check its connection to ZooKeeper.',
-      '请在那里启动 Solr，或检查它到 ZooKeeper 的连接。',
+      `Check whether Solr runs there and reaches ZooKeeper. ${sameZooKeeper.en}`,
+      `请检查那里的 Solr 是否在运行，以及能否连接 ZooKeeper。${sameZooKeeper.zh}`,
     ),
     since: null,
-    command: 'bin/solr start -c',
+    command: null,
     path: joinPath(root, 'live_nodes'),
     isBrief: true,
   }));
@@ -124,7 +139,13 @@ function replicaFindings(placed: readonly Placed[]): Finding[] {
       since: null,
       command: isRecovering
         ? null
-        : curl(`${url}/admin/cores?action=REQUESTRECOVERY&core=${encodeURIComponent(core)}`),
+        : destructive(
+            curl(`${url}/admin/cores?action=REQUESTRECOVERY&core=${encodeURIComponent(core)}`),
+            say(
+              'The leader’s index can replace this one. Documents that only this replica has are lost.',
+              'leader 的索引可能会替换此索引。只有此副本才有的文档将会丢失。',
+            ),
+          ),
       path: shard.path,
       isBrief: true,
     };
@@ -190,7 +211,9 @@ async function collectionFindings(
       ),
       next: say('Its cores cannot start again. Upload it:', '其 core 无法再次启动。请上传它：'),
       since: null,
-      command: shell`bin/solr zk upconfig -n ${config!} -d FOLDER`,
+      command: harmless(
+        shell`bin/solr zk upconfig -n ${config!} -d FOLDER -z ${`HOST:PORT${root === '/' ? '' : root}`}`,
+      ),
       path,
     })),
     ...collections
@@ -207,8 +230,10 @@ async function collectionFindings(
           '超过 jute.maxbuffer 后，Solr 无法更改该集合。请减少分片，或使用 per-replica states：',
         ),
         since: null,
-        command: curl(
-          `http://HOST:8983/solr/admin/collections?action=MODIFYCOLLECTION&collection=${encodeURIComponent(one.name)}&perReplicaState=true`,
+        command: harmless(
+          curl(
+            `http://HOST:8983/solr/admin/collections?action=MODIFYCOLLECTION&collection=${encodeURIComponent(one.name)}&perReplicaState=true`,
+          ),
         ),
         path: one.path,
       })),
@@ -254,7 +279,7 @@ function warningsOf(root: string, api: string): Warning[] {
         'Solr regards this node as dead without its znode, and moves its leaders. The node does not register again before a restart. To stop it, run there:',
         '没有此 znode，Solr 会认为该节点已死亡并移走其 leader。该节点重启前不会再次注册。要停止它，请在那里执行：',
       ),
-      command: 'bin/solr stop',
+      command: harmless('bin/solr stop -p PORT'),
     },
     {
       at: at('collections/**'),
@@ -263,13 +288,16 @@ function warningsOf(root: string, api: string): Warning[] {
         'Solr keeps its collections here. Delete one with:',
         'Solr 在此保存集合。请用以下命令删除集合：',
       ),
-      command: curl(`${api}/admin/collections?action=DELETE&name=COLLECTION`),
+      command: destructive(
+        curl(`${api}/admin/collections?action=DELETE&name=COLLECTION`),
+        say('It deletes all documents of the collection.', '它会删除该集合的所有文档。'),
+      ),
     },
     {
       at: at('configs/**'),
       tone: 'warn',
       text: say('Collections use this config set after they are reloaded:', '集合重新加载后会使用此配置集：'),
-      command: curl(`${api}/admin/collections?action=RELOAD&name=COLLECTION`),
+      command: harmless(curl(`${api}/admin/collections?action=RELOAD&name=COLLECTION`)),
     },
     ...['overseer/**', 'overseer_elect/**', 'security.json', 'aliases.json', 'clusterprops.json'].map(
       (path): Warning => ({
@@ -367,6 +395,6 @@ export const solr: Lens = {
     'security.json',
   ],
   readsMax: 20_000,
-  secrets: ['security.json'],
+  secrets: { places: ['security.json'], signs: ['live_nodes', 'collections', 'overseer_elect'] },
   report,
 };

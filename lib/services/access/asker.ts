@@ -1,5 +1,6 @@
 import 'server-only';
 import { isApiError } from '@/lib/api/errors';
+import { clock } from '@/lib/config/clock';
 import { currentActor, type Actor } from './actor';
 import { personOf } from './identify';
 import { needsLogin } from './person';
@@ -20,9 +21,9 @@ export function askerKey({ person }: Pick<Actor, 'person'> = currentActor()): st
 export function stillAsks(request: Request, proxyMs = Infinity): () => boolean {
   if (!needsLogin()) return () => true;
   const key = askerKey();
-  const endsAt = personOf(request)?.way === 'proxy' ? Date.now() + proxyMs : Infinity;
+  const endsAt = personOf(request)?.way === 'proxy' ? clock.now() + proxyMs : Infinity;
   return () => {
-    if (Date.now() > endsAt) return false;
+    if (clock.now() > endsAt) return false;
     try {
       return askerKey({ person: personOf(request) }) === key;
     } catch (error) {

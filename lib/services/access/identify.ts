@@ -2,6 +2,8 @@ import 'server-only';
 import { LRUCache } from 'lru-cache';
 import type { TokenRecord } from '@/lib/accounts/tokens';
 import { ApiError } from '@/lib/api/errors';
+import { cookieValue } from '@/lib/base/cookie';
+import { clock } from '@/lib/config/clock';
 import { consoleHost, remoteAddressHeader, trustedProxyHeader } from '@/lib/config/host';
 import { accounts } from './accounts';
 import { textOfHeader } from './header-text';
@@ -37,9 +39,7 @@ export function loginCookie(): string {
 }
 
 export function cookieOf(request: Asked, name: string): string | null {
-  const cookies = (request.headers.get('cookie') ?? '').split(';').map((pair) => pair.trim());
-  const found = cookies.find((pair) => pair.startsWith(`${name}=`));
-  return found === undefined ? null : found.slice(name.length + 1);
+  return cookieValue(request.headers.get('cookie'), name) ?? null;
 }
 
 function byToken(request: Asked): Person | null {
@@ -51,17 +51,17 @@ function byToken(request: Asked): Person | null {
       'LOGIN_REQUIRED',
       'This token is not known here: it was removed, or is of another console.',
     );
-  if (token.ends !== null && token.ends <= Date.now())
+  if (token.ends !== null && token.ends <= clock.now())
     throw new ApiError(
       'LOGIN_REQUIRED',
       `The token ${token.name} ended at ${new Date(token.ends).toISOString()}.`,
     );
-  const { name, owner, limits } = token;
+  const { name, owner, subject, limits } = token;
   const claims =
     owner === null
       ? { user: null, groups: [], token: name }
       : { user: owner, groups: groupsNow(token), token: null };
-  return { claims, limits, way: 'token', facts: { token: name } };
+  return { claims, limits, way: 'token', facts: { token: name, ...(subject !== null && { subject }) } };
 }
 
 /** Of a token's owner: as set for a local user, else as of the last login. */

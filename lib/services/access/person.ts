@@ -32,6 +32,12 @@ export function nameOf({ claims }: Person): string {
   return claims.token === null ? `user:${claims.user}` : `token:${claims.token}`;
 }
 
+/** What stays when a person is renamed: the provider's subject or the directory's entry. Null for other ways to log in. */
+export function subjectOf({ way, facts }: Person): string | null {
+  if (way === 'ldap') return facts['dn'] ?? null;
+  return way === 'oidc' || way === 'token' ? (facts['subject'] ?? null) : null;
+}
+
 export const needsLogin = (): boolean => consoleHost().settings.access.login !== null;
 
 function limitsReach(limits: TokenLimits, cluster: string): Reach {

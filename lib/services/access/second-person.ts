@@ -4,7 +4,7 @@ import { ApiError } from '@/lib/api/errors';
 import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { Actor } from './actor';
-import { nameOf, type Person } from './person';
+import { nameOf, subjectOf, type Person } from './person';
 
 /** Znodes where a change needs a second person: `approval` in the configuration. */
 
@@ -22,8 +22,9 @@ export function requireNoSecond(cluster: ClusterSettings, path: string, actor: A
   );
 }
 
-/** Also a token of the same person. */
+/** Also a token of the same person. Directories ignore case, so names that differ only in case count as one. */
 export function isSamePerson(one: Person | 'console' | null, other: Person | 'console' | null): boolean {
   if (one === null || other === null || one === 'console' || other === 'console') return one === other;
-  return nameOf(one) === nameOf(other);
+  const isOneSubject = subjectOf(one) !== null && subjectOf(one) === subjectOf(other);
+  return isOneSubject || nameOf(one).toLowerCase() === nameOf(other).toLowerCase();
 }

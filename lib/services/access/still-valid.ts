@@ -1,4 +1,5 @@
 import 'server-only';
+import { clock } from '@/lib/config/clock';
 import { accounts } from './accounts';
 import type { Actor } from './actor';
 
@@ -6,7 +7,7 @@ import type { Actor } from './actor';
  * Whether the account with which somebody began something still exists: a token, or a user of the console's own. Of others only their
  * provider or proxy knows. Work that goes on without its person asks.
  */
-export function isStillValid({ person }: Actor, now = Date.now()): boolean {
+export function isStillValid({ person }: Actor, now = clock.now()): boolean {
   if (person === null || person === 'console') return true;
   const { way, claims, facts } = person;
   if (way === 'password') return claims.user !== null && accounts().users.find(claims.user) !== null;

@@ -1,9 +1,15 @@
 import 'server-only';
+import { ApiError } from '@/lib/api/errors';
 import { subjectOf } from '@/lib/api/problem-kinds';
 import type { Silence } from '@/lib/api/problems';
+import { clock } from '@/lib/config/clock';
 import { consoleHost, processSingleton } from '@/lib/config/host';
 import type { AlertTarget } from '@/lib/config/alert-targets';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { currentViewer } from '../access/viewer';
+import { clusterChecks } from '../checks/rounds';
+import { seesCheck } from '../checks/sources';
+import { every } from '../periodic/every';
 import { journalDatabase } from '../store/journal-database';
 import { alertedOf } from './conditions';
 import { Delivery } from './delivery';
@@ -16,29 +22,23 @@ const everyMs = 10_000;
 
 class Watch {
   private readonly deliveries: readonly Delivery[];
-  private readonly timer = setInterval(() => this.look(), everyMs).unref();
+  private readonly loop = every('alerts', everyMs, () => this.look());
 
   constructor(
     private readonly clusters: readonly ClusterSettings[],
     targets: readonly AlertTarget[],
   ) {
     settleTold(targets.flatMap(receiversOf));
-    this.deliveries = targets.map((target) => new Delivery(target, clusters, Date.now()));
+    this.deliveries = targets.map((target) => new Delivery(target, clusters, clock.now()));
   }
 
   private look(): void {
-    try {
-      const now = Date.now();
-      const silences = this.silencesNow(now);
-      const isSilenced = ({ cluster, kind, ...rest }: Condition): boolean =>
-        silences.some(
-          (one) => one.cluster === cluster && one.kind === kind && one.member === subjectOf(rest),
-        );
-      const conditions = this.clusters.flatMap(alertedOf);
-      for (const delivery of this.deliveries) void delivery.look(conditions, now, isSilenced);
-    } catch (error) {
-      consoleHost().log.error({ event: 'alertsFailed', err: error }, 'alerts could not be judged');
-    }
+    const now = clock.now();
+    const silences = this.silencesNow(now);
+    const isSilenced = ({ cluster, kind, ...rest }: Condition): boolean =>
+      silences.some((one) => one.cluster === cluster && one.kind === kind && one.member === subjectOf(rest));
+    const conditions = this.clusters.flatMap(alertedOf);
+    for (const delivery of this.deliveries) void delivery.look(conditions, now, isSilenced);
   }
 
   /** None where they cannot be read: an alert too many does less harm than none. */
@@ -52,7 +52,7 @@ class Watch {
   }
 
   stop(): void {
-    clearInterval(this.timer);
+    this.loop.stop();
   }
 }
 
@@ -70,18 +70,32 @@ export function startAlerts(): void {
 }
 
 /** The silences of a cluster that have not ended. */
-export function silencesOf(cluster: string, now = Date.now()): Silence[] {
+function silencesOf(cluster: string, now = clock.now()): Silence[] {
   return journalDatabase()
     .prepare("SELECT kind, nullif(member, '') AS member, until FROM silences WHERE cluster = ? AND until > ?")
     .all(cluster, now) as Silence[];
 }
 
+/** The silence of a check has its name. */
+function seesSilence(cluster: ClusterSettings, { kind, member }: Silence): boolean {
+  if (kind !== 'check') return true;
+  const viewer = currentViewer(cluster.id);
+  const known = clusterChecks(cluster).checks.find(({ check }) => check.name === member);
+  return known === undefined ? viewer.readsAll : seesCheck(viewer, known.check);
+}
+
+export const seenSilences = (cluster: ClusterSettings): Silence[] =>
+  silencesOf(cluster.id).filter((one) => seesSilence(cluster, one));
+
 /** Until a time; one in the past ends it. */
-export function silence(cluster: string, { kind, member, until }: Silence): Silence[] {
+export function silence(cluster: ClusterSettings, wanted: Silence): Silence[] {
+  const { kind, member, until } = wanted;
+  if (!seesSilence(cluster, wanted))
+    throw new ApiError('UNKNOWN_CHECK', `The cluster ${cluster.id} has no such check.`);
   const db = journalDatabase();
-  db.prepare('DELETE FROM silences WHERE until <= ?').run(Date.now());
+  db.prepare('DELETE FROM silences WHERE until <= ?').run(clock.now());
   db.prepare('INSERT OR REPLACE INTO silences (cluster, kind, member, until) VALUES (?, ?, ?, ?)').run(
-    ...[cluster, kind, member ?? '', until],
+    ...[cluster.id, kind, member ?? '', until],
   );
-  return silencesOf(cluster);
+  return seenSilences(cluster);
 }

@@ -1,4 +1,5 @@
 import 'server-only';
+import type { Viewer } from '@/lib/access/viewer';
 import { processSingleton } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { problemsOf } from '../diagnosis/diagnosis';
@@ -15,8 +16,8 @@ export function alertedOf(cluster: ClusterSettings): Condition[] {
 }
 
 /** The problems of a cluster as alerts tell them. */
-export function conditionsOf(cluster: ClusterSettings): Condition[] {
-  return problemsOf(cluster).map((problem) => ({
+export function conditionsOf(cluster: ClusterSettings, viewer?: Viewer): Condition[] {
+  return problemsOf(cluster, viewer).map((problem) => ({
     cluster: cluster.id,
     kind: problem.kind,
     tone: problem.tone,

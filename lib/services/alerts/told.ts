@@ -1,5 +1,8 @@
 import 'server-only';
 import { createHash } from 'node:crypto';
+import { z } from 'zod';
+import { problem } from '@/lib/api/problems';
+import { parseStored } from '@/lib/base/stored-json';
 import type { AlertTarget } from '@/lib/config/alert-targets';
 import { journalDatabase } from '../store/journal-database';
 import type { Condition } from './rounds';
@@ -35,6 +38,11 @@ function keyOf(target: AlertTarget, to: readonly string[]): string {
   return createHash('sha256').update(text).digest('hex').slice(0, 32);
 }
 
+const storedCondition = problem
+  .pick({ tone: true, member: true, check: true, since: true })
+  .extend({ kind: z.string(), text: z.string() })
+  .loose();
+
 interface Row {
   readonly cluster: string;
   readonly condition: string;
@@ -46,7 +54,7 @@ export function toldTo(target: string, clusters: readonly string[]): Condition[]
     .all(target) as Row[];
   return rows
     .filter(({ cluster }) => clusters.includes(cluster))
-    .map(({ cluster, condition }) => ({ ...(JSON.parse(condition) as Condition), cluster }));
+    .map(({ cluster, condition }) => ({ ...parseStored(storedCondition, condition, 'alert'), cluster }));
 }
 
 /** Rows of other clusters stay: their ids may be configured again. */

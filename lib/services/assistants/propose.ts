@@ -5,6 +5,7 @@ import { ApiError } from '@/lib/api/errors';
 import type { JobRequest } from '@/lib/api/jobs';
 import { reasonLengthMax } from '@/lib/api/reason';
 import { valueBytesEager } from '@/lib/api/znodes';
+import { clock } from '@/lib/config/clock';
 import { processSingleton } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { hiddenDigest } from '@/lib/protocol/acl';
@@ -76,13 +77,13 @@ const windowMinutes = 5;
 /** Returns what gives the place back. */
 function takePlace(): () => void {
   const recent = processSingleton('proposals', () => new Set<{ readonly at: number }>());
-  for (const one of recent) if (Date.now() - one.at > windowMinutes * 60_000) recent.delete(one);
+  for (const one of recent) if (clock.now() - one.at > windowMinutes * 60_000) recent.delete(one);
   if (recent.size >= proposalsMax)
     throw new ApiError(
       'TOO_MANY',
       `Assistants may make ${proposalsMax} proposals in ${windowMinutes} minutes.`,
     );
-  const place = { at: Date.now() };
+  const place = { at: clock.now() };
   recent.add(place);
   return () => void recent.delete(place);
 }
@@ -101,7 +102,7 @@ export const proposeChange: Tool = clusterTool(
     const request = await requestOf(cluster, proposal);
     const actor = { ...currentActor(), reason: oneLine(proposal.reason) };
     const giveBack = takePlace();
-    const said = { name: actor.name, at: Date.now(), note: actor.reason };
+    const said = { name: actor.name, at: clock.now(), note: actor.reason };
     const { id } = await planJob(cluster, request, said).catch((error: unknown) => {
       giveBack();
       throw error;

@@ -3,6 +3,7 @@ import { McpServer } from '@modelcontextprotocol/sdk/server/mcp.js';
 import { WebStandardStreamableHTTPServerTransport } from '@modelcontextprotocol/sdk/server/webStandardStreamableHttp.js';
 import type { CallToolResult } from '@modelcontextprotocol/sdk/types.js';
 import { ApiError, isApiError } from '@/lib/api/errors';
+import { lengthsFirst } from '@/lib/api/lengths-first';
 import { consoleHost, processSingleton } from '@/lib/config/host';
 import { currentActor } from '../access/actor';
 import { currentAsked } from '../audit/asked';
@@ -63,7 +64,7 @@ export async function answerAssistant(request: Request, message: unknown): Promi
       'TURNED_OFF',
       'This console does not answer assistants. Add "mcp: true" to its configuration and restart it.',
     );
-  const server = new McpServer({ name: 'zoodeck', version }, { instructions });
+  const server = new McpServer({ name: 'zoodeck', version }, { instructions, maxToolInputElements: 200 });
   const call = { url: consoleUrl(request), signal: request.signal };
   for (const [name, tool] of Object.entries(tools)) {
     const annotations = {
@@ -73,7 +74,7 @@ export async function answerAssistant(request: Request, message: unknown): Promi
     };
     server.registerTool(
       name,
-      { description: tool.description, inputSchema: tool.input, annotations },
+      { description: tool.description, inputSchema: lengthsFirst(tool.input), annotations },
       (input) => resultOf(tool, input, call),
     );
   }

@@ -77,12 +77,12 @@ export async function followed<View extends { readonly state: string; readonly e
   read: () => View,
   stop: () => unknown,
 ): Promise<View> {
-  const end = Date.now() + waitSecondsMax * 1_000;
+  const end = performance.now() + waitSecondsMax * 1_000;
   for (;;) {
     const view = read();
     if (view.error !== null) throw new ApiError(view.error.code as ApiErrorCode, view.error.message);
     if (view.state !== 'running' && view.state !== 'planning') return view;
-    if (signal.aborted || Date.now() > end) {
+    if (signal.aborted || performance.now() > end) {
       stop();
       return view;
     }

@@ -6,13 +6,13 @@ import { comparisonRequest } from '@/lib/api/comparisons';
 import { ApiError } from '@/lib/api/errors';
 import { searchPlaces } from '@/lib/api/searches';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { readValue } from '@/lib/values/read';
 import { readChildren } from '../browse/children';
 import { readNode } from '../browse/node';
 import { readStats } from '../browse/stats';
 import { listAllChanges } from '../changes/all-changes';
 import { listDifferences, readComparison, startComparison, stopComparison } from '../compare/comparisons';
 import { parsed } from '../http';
+import { parseOne, requireParsed } from '../parsers/parse';
 import { schemasByPath } from '../protobuf/schemas';
 import { readSearch, startSearch, stopSearch } from '../search/searches';
 import { textLengthMax, valueLengthMax } from './answer';
@@ -61,10 +61,11 @@ const withoutDigest = (entry: AclEntry): AclEntry =>
   entry.scheme === 'digest' ? { ...entry, id: entry.id.replace(/:[^]*/, ':x') } : entry;
 
 async function decoded(cluster: ClusterSettings, path: string, base64: string) {
-  const schema = (await schemasByPath(cluster))(path);
-  const { text, form, layers } = await readValue(Buffer.from(base64, 'base64'), { path, schema });
+  const { set, messageAt } = await schemasByPath(cluster);
+  const value = { path, data: Buffer.from(base64, 'base64'), message: messageAt(path) };
+  const { text, form, packings } = requireParsed(await parseOne('decode', set, value), 'the value');
   if (text === null) return { text: base64, readAs: ['bytes in base64'] };
-  return { text, readAs: [...layers.map(({ packing }) => packing), form] };
+  return { text, readAs: [...packings, form] };
 }
 
 const read = clusterTool(
@@ -149,7 +150,7 @@ const changes = clusterTool(
       Object.fromEntries(Object.entries(row).filter(([, value]) => value !== null)),
     );
     return {
-      data: { changes: rows },
+      data: { changes: rows, ...(page.certainty?.level === 'approximate' && { certainty: page.certainty }) },
       next: page.more ? `Pass before ${page.next ?? page.changes.at(-1)?.id} for older ones.` : undefined,
     };
   },

@@ -5,6 +5,7 @@ import type { Audit } from '@/lib/accounts/audit';
 import type { AuditTarget } from '@/lib/config/audit-schema';
 import { consoleHost, processSingleton, type Log } from '@/lib/config/host';
 import { accounts } from '../access/accounts';
+import { every } from '../periodic/every';
 import { jsonLine } from './line-text';
 import { syslogTo, type Send } from './syslog';
 
@@ -98,11 +99,8 @@ const forwarders = () =>
 export function startForwarding(): void {
   const { settings, onStop } = consoleHost();
   if (settings.audit.targets.length === 0) return;
-  const run = () => void Promise.all(forwarders().map((forwarder) => forwarder.run()));
-  run();
-  const timer = setInterval(run, lookEveryMs);
-  timer.unref();
-  onStop.push(() => clearInterval(timer));
+  forwardLines();
+  onStop.push(every('auditForwarding', lookEveryMs, forwardLines).stop);
 }
 
 /** Called after each new line. */

@@ -1,5 +1,6 @@
 import 'server-only';
 import type { AuditEntry, AuditResult } from '@/lib/accounts/audit';
+import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import { nearest } from '@/lib/subtree/roots';
 import { accounts } from '../access/accounts';
@@ -56,7 +57,7 @@ export function noteAct(noted: Noted, actor: Actor = currentActor()): void {
   const isActor = by.name === actor.name && by.address === actor.address;
   const facts = { ...(isActor && tokenOf(actor)), ...details };
   writeLine({
-    at: Date.now(),
+    at: clock.now(),
     // The history has no more than a name, which may be a person's or a token's.
     who: isActor ? whoIs(actor) : by.name,
     from: by.address,

@@ -23,6 +23,10 @@ export function auditSight(): Sees {
   return ({ cluster, path, details }) => {
     const reach = cluster === null ? undefined : reaches.get(cluster);
     if (seesAll || reach === undefined) return seesAll;
+    // A check that compares with another subtree names that one too.
+    const { otherCluster, otherPath } = details ?? {};
+    if (typeof otherCluster === 'string' && !reaches.get(otherCluster)?.below('audit', String(otherPath)))
+      return false;
     if (path === null) return reach.hasAll('audit');
     // The number of znodes that a job changed concerns all below.
     return details?.items === undefined ? reach.at('audit', path) : reach.below('audit', path);
@@ -42,8 +46,13 @@ function placeOf(id: string | undefined): number | null {
   return place;
 }
 
-/** The oldest first. */
-export async function* auditLines(query: AuditQuery, sees: Sees): AsyncGenerator<AuditLine> {
+/** The oldest first. An unknown line is refused at once, before a download begins. */
+export function auditLines(query: AuditQuery, sees: Sees): AsyncGenerator<AuditLine> {
+  for (const id of [query.after, query.before]) placeOf(id);
+  return linesOf(query, sees);
+}
+
+async function* linesOf(query: AuditQuery, sees: Sees): AsyncGenerator<AuditLine> {
   const { audit } = accounts();
   const [dropped, last] = audit.range();
   const start = Math.max(placeOf(query.after) ?? 0, dropped);

@@ -1,9 +1,12 @@
 import 'server-only';
 import { randomBytes } from 'node:crypto';
+import { z } from 'zod';
 import type { BackupSettings } from '@/lib/api/backups';
+import { parseStored, parseStoredOrNull } from '@/lib/base/stored-json';
 
 import type { History, NotedRun } from './due';
 import type { Db } from '../store/db';
+import { storedStrings } from '../store/stored-values';
 
 /** Schedules that were made on the page, and what came of each backup, of those in the configuration file too. */
 
@@ -14,6 +17,15 @@ export interface StoredSchedule {
   readonly settings: BackupSettings;
   readonly changedAt: number;
 }
+
+const storedSettings = z.looseObject({
+  name: z.string(),
+  paths: storedStrings,
+  when: z.string(),
+  timeZone: z.string(),
+  folder: z.string(),
+  keep: z.int(),
+});
 
 interface FileContent {
   /** How many znodes. */
@@ -33,7 +45,7 @@ interface RunRow {
 }
 
 const pathsOf = (text: string | null): readonly string[] | null =>
-  text === null ? null : (JSON.parse(text) as string[]);
+  parseStoredOrNull(storedStrings, text, 'backup run');
 const runOf = ({ ended, paths, ...run }: RunRow): NotedRun => ({
   ...run,
   endedAt: ended,
@@ -48,7 +60,7 @@ export class BackupStore {
       .prepare('SELECT settings, changed FROM backupSchedules WHERE cluster = ? ORDER BY name')
       .all(cluster) as { settings: string; changed: number }[];
     return rows.map(({ settings, changed }) => ({
-      settings: JSON.parse(settings) as BackupSettings,
+      settings: parseStored(storedSettings, settings, 'backup schedule'),
       changedAt: changed,
     }));
   }

@@ -5,10 +5,14 @@ import path from 'node:path';
 import { ApiError } from '@/lib/api/errors';
 import { BackupError } from '@/lib/backup/error';
 import { folderFault, listBackups, type StoredBackup } from '@/lib/backup/folder';
+import { backupHeadOf } from '@/lib/backup/read';
+import { clock } from '@/lib/config/clock';
 import { processSingleton } from '@/lib/config/host';
 import { currentReach } from '../access/decide';
+import { concernsPaths } from '../audit/asked';
 import { mayHave } from './may-have';
 import { backupStore, type Schedule } from './schedules';
+import { requireRevealed } from './secrets';
 
 /** The files of schedules. A network disk may hang, so nobody waits for it longer than a few seconds. */
 
@@ -20,6 +24,7 @@ export interface FolderReading {
   readonly faultSince: number;
 }
 
+const headBytes = 65_536;
 const waitMs = 3_000;
 const unread: FolderReading = { files: null, fault: null, faultSince: 0 };
 
@@ -33,7 +38,7 @@ type Found = Pick<FolderReading, 'files' | 'fault'>;
 
 function keep(schedule: Schedule, { files, fault }: Found): FolderReading {
   const { faultSince } = lastReading(schedule);
-  const read = { files, fault, faultSince: fault === null ? 0 : faultSince || Date.now() };
+  const read = { files, fault, faultSince: fault === null ? 0 : faultSince || clock.now() };
   readings().set(schedule.id, read);
   return read;
 }
@@ -97,9 +102,27 @@ export async function findFile(
   );
 }
 
-export async function downloadFile(schedule: Schedule, name: string): Promise<Response> {
+/** The file, if the caller may take all of its values. */
+export async function allowedFile(schedule: Schedule, name: string) {
+  const { cluster, settings } = schedule;
   const file = await findFile(schedule, name);
-  const stream = createReadStream(file.path);
+  // The schedule may have had other paths when the file was made.
+  const known = backupStore().contents(cluster.id, settings.name).get(name)?.paths;
+  const paths = known ?? [
+    (await backupHeadOf(createReadStream(file.path, { end: headBytes - 1 })))?.root ?? '/',
+  ];
+  await requireRevealed(cluster, file.path, paths);
+  concernsPaths(paths);
+  return file;
+}
+
+export async function openFile(schedule: Schedule, name: string) {
+  const file = await allowedFile(schedule, name);
+  return { file, stream: createReadStream(file.path) };
+}
+
+export async function downloadFile(schedule: Schedule, name: string): Promise<Response> {
+  const { file, stream } = await openFile(schedule, name);
   const chunks = stream.iterator({ destroyOnReturn: true });
   const body = new ReadableStream<Uint8Array>({
     async pull(controller) {

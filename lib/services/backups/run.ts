@@ -6,6 +6,7 @@ import { BackupError } from '@/lib/backup/error';
 import { listBackups, surplusOf, type StoredBackup } from '@/lib/backup/folder';
 import { lackingIn, makeBackup, type MadeBackup, type ToldOfSubtrees } from '@/lib/backup/make';
 import { backedUp } from '@/lib/backup/subtrees';
+import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import { nearest } from '@/lib/subtree/roots';
 import { asApiError } from '../clusters/failures';
@@ -28,7 +29,7 @@ export interface BackupWork {
 export const otherBefore = (cluster: string): number => lineageOf(cluster).setBack?.at ?? 0;
 
 export async function runBackup(schedule: Schedule, work: BackupWork): Promise<NotedRun> {
-  const at = Date.now();
+  const at = clock.now();
   const { told } = work;
   const { paths } = schedule.settings;
   try {
@@ -36,7 +37,7 @@ export async function runBackup(schedule: Schedule, work: BackupWork): Promise<N
     await dropSurplus(schedule);
     return {
       at,
-      endedAt: Date.now(),
+      endedAt: clock.now(),
       file: made.name,
       nodes: made.nodes,
       unread: lackingIn(told),
@@ -48,7 +49,7 @@ export async function runBackup(schedule: Schedule, work: BackupWork): Promise<N
     const fault = faultText(schedule, error);
     return {
       at,
-      endedAt: Date.now(),
+      endedAt: clock.now(),
       file: null,
       nodes: told.nodes,
       unread: lackingIn(told),
@@ -70,7 +71,7 @@ async function make({ id, cluster, settings }: Schedule, work: BackupWork): Prom
     // Once a session is open, the cluster is known to be the same as before, or another one.
     await reader.run((client) => client.exists('/'));
     await lineage.isOtherSince(0);
-    const at = Date.now();
+    const at = clock.now();
     for await (const some of backedUp(reader, paths, work.told)) {
       if (work.cancelled()) throw new BackupError('the console stopped');
       yield some;

@@ -1,8 +1,10 @@
 import 'server-only';
+import { clock } from '@/lib/config/clock';
 import { consoleHost, dropSingleton, processSingleton } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { ToldOfSubtrees } from '@/lib/backup/make';
 import { asActor, nobody } from '../access/actor';
+import { every } from '../periodic/every';
 import { dueAt, type History, type NotedRun } from './due';
 import { readFolder } from './files';
 import { runBackup } from './run';
@@ -22,7 +24,7 @@ export interface UnderWay {
 }
 
 class Scheduler {
-  readonly startedAt = Date.now();
+  readonly startedAt = clock.now();
   private readonly underWay = new Map<string, UnderWay>();
   private readonly asked = new Set<string>();
   /** By schedule, the last one where the console's own disk was too full to note it. */
@@ -30,22 +32,22 @@ class Scheduler {
   private readonly working = new Set<Promise<void>>();
   private isStopped = false;
   private readonly filesSeenAt = new Map<string, number>();
-  private readonly timer = setInterval(() => this.look(), lookEveryMs);
+  private readonly loop = every('backupScheduling', lookEveryMs, () => this.look());
 
   constructor() {
-    this.timer.unref();
+    this.loop.runIn(0);
   }
 
   /** Begins what is due. */
-  look(): void {
+  private look(): void {
     for (const cluster of consoleHost().settings.clusters) this.lookAt(cluster);
   }
 
   /** Whether the files are still there, for the overview. */
   private lookForFiles(schedules: readonly Schedule[]): void {
     for (const schedule of schedules) {
-      if (Date.now() - (this.filesSeenAt.get(schedule.id) ?? 0) < filesEveryMs) continue;
-      this.filesSeenAt.set(schedule.id, Date.now());
+      if (clock.now() - (this.filesSeenAt.get(schedule.id) ?? 0) < filesEveryMs) continue;
+      this.filesSeenAt.set(schedule.id, clock.now());
       void readFolder(schedule);
     }
   }
@@ -69,7 +71,7 @@ class Scheduler {
       if (this.asked.has(schedule.id)) return [{ schedule, at: 0 }];
       const { calendar, changedAt, correctedAt } = schedule;
       const at = dueAt(calendar, this.historyOf(schedule), changedAt, correctedAt);
-      return at !== null && at <= Date.now() ? [{ schedule, at }] : [];
+      return at !== null && at <= clock.now() ? [{ schedule, at }] : [];
     });
     return due.sort((a, b) => a.at - b.at)[0]?.schedule;
   }
@@ -78,7 +80,7 @@ class Scheduler {
     const { cluster, settings, id } = schedule;
     this.asked.delete(id);
     const told = { nodes: 0, unread: 0, masked: 0, bytes: 0 };
-    this.underWay.set(cluster.id, { schedule: id, at: Date.now(), told });
+    this.underWay.set(cluster.id, { schedule: id, at: clock.now(), told });
     const work = runBackup(schedule, { told, cancelled: () => this.isStopped })
       .then((run) => {
         // One that the console's end cut off is made again when it is back.
@@ -134,7 +136,7 @@ class Scheduler {
 
   async stop(): Promise<void> {
     this.isStopped = true;
-    clearInterval(this.timer);
+    this.loop.stop();
     // A file that is being read back is given up, and removed by a later backup.
     const patience = new Promise((resolve) => setTimeout(resolve, stopWaitMs).unref());
     await Promise.race([Promise.all(this.working), patience]);
@@ -145,7 +147,6 @@ class Scheduler {
 export function backupScheduler(): Scheduler {
   return processSingleton('backupScheduler', () => {
     const scheduler = new Scheduler();
-    setImmediate(() => scheduler.look());
     consoleHost().onStop.push(async () => {
       dropSingleton('backupScheduler');
       await scheduler.stop();

@@ -4,6 +4,7 @@ import type { BackupSettings } from '@/lib/api/backups';
 import { ApiError } from '@/lib/api/errors';
 import { backupTimesText, parseBackupTimes } from '@/lib/base/backup-times';
 import { BackupCalendar } from '@/lib/config/backup-calendar';
+import { clock } from '@/lib/config/clock';
 import { consoleHost, processSingleton } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { pathFault } from '@/lib/protocol/path';
@@ -28,7 +29,7 @@ export interface Schedule {
 }
 
 const schedulesMax = 50;
-const startedAt = (): number => processSingleton('backupSettingsRead', () => Date.now());
+const startedAt = (): number => processSingleton('backupSettingsRead', () => clock.now());
 
 export const backupStore = (): BackupStore => new BackupStore(journalDatabase());
 
@@ -38,7 +39,7 @@ export function schedulesOf(cluster: ClusterSettings): Schedule[] {
     const calendar = BackupCalendar.of(settings.when, settings.timeZone);
     // It was one when it was set up; a runtime may forget a time zone.
     if (typeof calendar === 'string') return [];
-    const { mark, since } = store.markOf(cluster.id, settings.name, Date.now());
+    const { mark, since } = store.markOf(cluster.id, settings.name, clock.now());
     const changed = changedAt ?? since;
     const correctedAt = origin === 'file' ? startedAt() : changed;
     return [{ id: mark, cluster, origin, settings, calendar, changedAt: changed, correctedAt }];
@@ -101,7 +102,7 @@ export function addSchedule(cluster: ClusterSettings, settings: BackupSettings):
     );
   if (all.length >= schedulesMax)
     throw new ApiError('TOO_MANY', `A cluster has at most ${schedulesMax} schedules; remove one first.`);
-  backupStore().put(cluster.id, checked(cluster, settings), Date.now());
+  backupStore().put(cluster.id, checked(cluster, settings), clock.now());
 }
 
 function onPage(cluster: ClusterSettings, id: string): Schedule {
@@ -116,7 +117,7 @@ function onPage(cluster: ClusterSettings, id: string): Schedule {
 /** Its files know it by its name, which therefore stays. */
 export function changeSchedule(cluster: ClusterSettings, id: string, settings: BackupSettings): void {
   const { name } = onPage(cluster, id).settings;
-  backupStore().put(cluster.id, checked(cluster, { ...settings, name }), Date.now());
+  backupStore().put(cluster.id, checked(cluster, { ...settings, name }), clock.now());
 }
 
 /** The files stay, and belong to the next schedule of this name. */

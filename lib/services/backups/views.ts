@@ -1,7 +1,9 @@
 import 'server-only';
 import type { BackupProblem, BackupSchedule, BackupsResponse } from '@/lib/api/backups';
 import { ownTimeZone } from '@/lib/config/backup-calendar';
+import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { nearest } from '@/lib/subtree/roots';
 import { currentReach } from '../access/decide';
 import { dueAt, problemOf, type History } from './due';
 import { lastReading, ownFiles, readFolder, type FolderReading } from './files';
@@ -20,7 +22,7 @@ function problemView(
   const { id, cluster, settings, calendar, changedAt } = schedule;
   const scheduler = backupScheduler();
   const problem = problemOf(calendar, history, {
-    now: Date.now(),
+    now: clock.now(),
     changedAt,
     files,
     folderFault: fault === null ? null : { message: fault, since: faultSince },
@@ -53,6 +55,7 @@ async function viewOf(schedule: Schedule): Promise<BackupSchedule> {
     problem: problemView(schedule, history, folder),
     files: ownFiles(schedule, folder.files ?? []).map((file) => ({
       ...file,
+      root: nearest(contents.get(file.name)?.paths ?? settings.paths),
       nodes: contents.get(file.name)?.nodes ?? null,
       before: file.at < before,
     })),

@@ -5,6 +5,7 @@ import type { ChildrenResponse } from '@/lib/api/znodes';
 import { nameHas } from '@/lib/base/readable-names';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import type { Answered } from '@/lib/client/session-client';
+import { clock } from '@/lib/config/clock';
 import { processSingleton } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { Stat } from '@/lib/protocol/data';
@@ -72,10 +73,10 @@ function listKey(cluster: string, path: string): string {
 }
 
 async function fetchList(client: ZooKeeperClient, key: string, path: string): Promise<Answered<Kept>> {
-  const askedAt = Date.now();
+  const askedAt = clock.now();
   const read = await client.getChildren(path);
   const names = await sortChildren(read.value.children);
-  const againAt = Date.now() + Math.min(pauseMaxMs, pauseFactor * (Date.now() - askedAt));
+  const againAt = clock.now() + Math.min(pauseMaxMs, pauseFactor * (clock.now() - askedAt));
   const kept = { names, stat: read.value.stat, askedAt, againAt };
   shelf().lists.set(key, kept);
   return { ...read, value: kept };
@@ -88,7 +89,7 @@ async function fetchList(client: ZooKeeperClient, key: string, path: string): Pr
 async function currentList(
   session: ClusterSession,
   path: string,
-  since = Date.now(),
+  since = clock.now(),
 ): Promise<Answered<Kept>> {
   const { lists, fetching } = shelf();
   const client = session.use();
@@ -101,7 +102,7 @@ async function currentList(
   }
   if (kept !== undefined && kept.askedAt >= since) return { ...found, value: kept };
   const underway = fetching.get(key);
-  const pauseMs = (kept?.againAt ?? 0) - Date.now();
+  const pauseMs = (kept?.againAt ?? 0) - clock.now();
   if (underway === undefined && pauseMs <= 0) {
     const fetch = fetchList(client, key, path).finally(() => fetching.delete(key));
     fetching.set(key, fetch);
@@ -138,7 +139,7 @@ async function seenList(session: ClusterSession, sight: Sight, path: string): Pr
   return {
     names,
     stat: found === null ? null : statView(partStat(found.value, names.length)),
-    provenance: { member: member ?? '', at: Date.now(), zxid: formatZxid(client.lastZxid) },
+    provenance: { member: member ?? '', at: clock.now(), zxid: formatZxid(client.lastZxid) },
   };
 }
 

@@ -4,9 +4,8 @@ import type { ZooKeeperClient } from '@/lib/client/client';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { requireRight } from '../access/decide';
-import { isMasked } from '../access/masks';
 import { requireShown } from '../access/sight';
-import { noteAct } from '../audit/note';
+import { ValueGate } from '../values/gate';
 import { guarded } from '../clusters/failures';
 import { clusterSession } from '../clusters/sessions';
 import { seenStat } from '../clusters/seen-children';
@@ -46,10 +45,15 @@ async function readValue(
   client: ZooKeeperClient,
   { path, full, reveal }: NodeOptions,
 ): Promise<Value> {
+  const gate = new ValueGate(cluster, { reveals: reveal ? 'all' : undefined });
   const valueOf = async (read: Awaited<ReturnType<ZooKeeperClient['getData']>>): Promise<Value> => {
     const { data, stat } = read.value;
     const seen = await seenStat(cluster.id, client, path, stat);
-    return { stat: seen, data: dataView(data), dataOmitted: null, provenance: provenanceOf(read) };
+    // It may have got its value after the Stat was read.
+    const dataOmitted = stat.dataLength > 0 ? await gate.refusal(path) : null;
+    const shown = dataOmitted === null ? dataView(data) : null;
+    if (dataOmitted === null && stat.dataLength > 0) await gate.noteRevealed(path);
+    return { stat: seen, data: shown, dataOmitted, provenance: provenanceOf(read) };
   };
   const found = await readStat(client, path);
   if (found.value === null) {
@@ -58,10 +62,8 @@ async function readValue(
   }
   const stat = await seenStat(cluster.id, client, path, found.value);
   const omitted = { stat, data: null, provenance: provenanceOf(found) };
-  if (isMasked(cluster.id, path) && found.value.dataLength > 0) {
-    if (!reveal) return { ...omitted, dataOmitted: 'masked' };
-    noteAct({ act: 'reveal', cluster: cluster.id, paths: [path] });
-  }
+  const refusal = found.value.dataLength > 0 ? await gate.refusal(path) : null;
+  if (refusal !== null) return { ...omitted, dataOmitted: refusal };
   if (!full && found.value.dataLength > valueBytesEager) return { ...omitted, dataOmitted: 'tooLarge' };
   try {
     return valueOf(await client.getData(path));

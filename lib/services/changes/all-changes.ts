@@ -1,18 +1,21 @@
 import 'server-only';
+import { certaintyOf } from '@/lib/api/certainty';
 import type { ChangeRow, ChangesQuery, ChangesResponse } from '@/lib/api/changes';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { parseZxid, formatZxid } from '@/lib/protocol/zxid';
 import { firstIdAt } from '@/lib/recorder/change-ids';
 import { currentSight } from '../access/sight';
 import { journal } from '../journal/journal';
+import { clusterHistory } from '../journal/recorded-history';
 import { listChanges, seenChange } from '../journal/seen-changes';
 import { Turn } from '../meter/turn';
-import { clusterHistory } from '../recorder/history';
 import { historyQuery, rowOf } from '../recorder/recorded-rows';
 import { idAfter } from '../recorder/transactions';
 import { journalIsDurable } from '../store/journal-database';
+import { completenessOf, type Completeness } from './completeness';
 import { merged, type Step } from './merge';
 import { OwnRows } from './own-rows';
+import { inZxidOrder } from './zxid-order';
 
 /** Everybody's changes as one list: what was made here, with who asked for it and why, and what a recorder knows of others. */
 
@@ -26,7 +29,12 @@ const slackMs = 1_000;
 
 type Steps = AsyncGenerator<Step<ChangeRow>, void>;
 
-async function* recorded(cluster: ClusterSettings, query: ChangesQuery, own: OwnRows): Steps {
+async function* recorded(
+  cluster: ClusterSettings,
+  query: ChangesQuery,
+  own: OwnRows,
+  damaged: () => void,
+): Steps {
   const { path, session, client, from, to, kinds, zxid } = query;
   const wanted = zxid === undefined ? null : (parseZxid(zxid) ?? 0n);
   const end = wanted === null ? Infinity : idAfter(clusterHistory(cluster), wanted);
@@ -37,6 +45,7 @@ async function* recorded(cluster: ClusterSettings, query: ChangesQuery, own: Own
   const turn = new Turn();
   for (const some of clusterHistory(cluster).find(historyQuery(cluster, filter))) {
     await turn.giveWay();
+    if (some.isDamaged) damaged();
     for (const change of some) {
       if (change.kind === 'gap' || (wanted !== null && change.zxid !== wanted)) {
         if (wanted !== null && change.zxid !== 0n && change.zxid < wanted) return;
@@ -50,14 +59,17 @@ async function* recorded(cluster: ClusterSettings, query: ChangesQuery, own: Own
   }
 }
 
-/** Nobody knows whose changes are missing there, so that a gap is in each list that names nobody. */
-async function* gaps(cluster: ClusterSettings, { from, to, before }: ChangesQuery): Steps {
-  const range = { ...(from !== undefined && { fromMs: from }), ...(to !== undefined && { untilMs: to }) };
-  const query = { ...range, kinds: ['gap'], ...(before !== undefined && { before }) } as const;
+/** Nobody knows whose changes are missing there, so that a gap is also in the list of a session that may have made some. */
+async function* gaps(
+  cluster: ClusterSettings,
+  { from = 0, before }: ChangesQuery,
+  { overlaps }: Completeness,
+): Steps {
+  const query = { fromMs: from, kinds: ['gap'], ...(before !== undefined && { before }) } as const;
   for (const some of clusterHistory(cluster).find(query)) {
     for (const change of some) {
       const row = rowOf(cluster, change);
-      if (row !== null) yield row;
+      if (row !== null && overlaps(change)) yield row;
     }
     yield some.from;
   }
@@ -87,10 +99,6 @@ async function* ownChanges(cluster: ClusterSettings, query: ChangesQuery, own: O
   }
 }
 
-/** Whether only a row that says who made it can be meant. */
-const namesSomebody = ({ session, client, zxid, kinds }: ChangesQuery): boolean =>
-  session !== undefined || client !== undefined || zxid !== undefined || kinds !== undefined;
-
 export async function listAllChanges(
   cluster: ClusterSettings,
   asked: ChangesQuery,
@@ -103,13 +111,21 @@ export async function listAllChanges(
   const zxid = asked.zxid === undefined ? undefined : formatZxid(parseZxid(asked.zxid) ?? 0n);
   const query = { ...asked, zxid };
   const own = new OwnRows(cluster, query);
+  const whole = await completenessOf(cluster, historyQuery(cluster, { ...query, below: true }));
+  // A list without a start begins where the history does, and says so by itself.
+  const isOpen = [query.session, query.client, query.from].every((one) => one === undefined);
+  const doubts = [...whole.doubts].filter((one) => !(isOpen && one === 'beforeHistory'));
+  const hasGaps = query.by !== 'console' && query.zxid === undefined && query.kinds === undefined;
   const lists = [
     ...(query.by === 'others' ? [] : [ownChanges(cluster, query, own)]),
-    recorded(cluster, query, own),
-    ...(query.by === 'console' || namesSomebody(query) ? [] : [gaps(cluster, query)]),
+    recorded(cluster, query, own, () => doubts.push('damaged')),
+    ...(hasGaps ? [gaps(cluster, query, whole)] : []),
   ];
   const began = performance.now();
   const isLate = (found: number): boolean => performance.now() - began > (found === 0 ? emptyWorkMs : workMs);
   const { rows, next } = await merged(lists, query.limit, isLate);
-  return { changes: rows, more: next !== null, next, kept: isWhole ? journal().kept() : null, durable };
+  const kept = isWhole ? journal().kept() : null;
+  const isRecorded = query.by !== 'console' && clusterHistory(cluster).exists;
+  const answer = { changes: inZxidOrder(rows), more: next !== null, next, kept, durable };
+  return isRecorded ? { ...answer, certainty: certaintyOf(doubts) } : answer;
 }

@@ -1,69 +1,159 @@
 import 'server-only';
 import pMap from 'p-map';
+import { pastOf, type Doubt, type Past } from '@/lib/api/certainty';
+import type { ZooKeeperClient } from '@/lib/client/client';
 import type { ClusterSettings } from '@/lib/config/settings';
+import type { Stat } from '@/lib/protocol/data';
+import { joinPath, nodeName, parentPath } from '@/lib/protocol/path';
+import type { StoredChange } from '@/lib/recorder/changes';
 import type { ReadChange } from '@/lib/recorder/reader';
+import { belowChroot, fromChroot } from '../clusters/chroot';
 import { clusterSession } from '../clusters/sessions';
 import { shownStat } from '../clusters/shown-stat';
+import { clusterHistory } from '../journal/recorded-history';
 import { Turn } from '../meter/turn';
-import { clusterHistory } from '../recorder/history';
-import { requireLevel, requireMoment } from '../recorder/reach';
-import { belowChroot, fromChroot } from '../sessions/chroot';
-import { Rewind, type Was } from './rewind';
+import { Coverage } from '../recorder/coverage';
+import { requireLevel, requireMoment, syncFor } from '../recorder/reach';
+import { Rewind } from './rewind';
 
 /** Goes back to a moment: reads what is there now, and takes away what was recorded since. */
 
 /** Stats read at a time. */
 const concurrency = 16;
 
-export type PastChange = ReadChange;
+export interface PastZnode {
+  /** Null where there was none. `hidden`: there is one, and its Stat may not be read. */
+  readonly stat: Stat | null | 'hidden';
+  /** The first change since then, whose `before` is the znode as it was; null for one that is as it was. */
+  readonly change: ReadChange | null;
+  /** Children came or went since then, so that its `pzxid` is a later one. */
+  readonly hadOthers: boolean;
+}
 
-function newestIn(stats: readonly (readonly [string, Was])[]): bigint {
-  const zxids = stats.flatMap(([, was]) =>
-    was === null || typeof was === 'string' ? [] : [was.mzxid, was.pzxid],
-  );
-  return zxids.reduce((newest, zxid) => (zxid > newest ? zxid : newest), 0n);
+/** A znode as it is now, and what happened to its list of children since the moment. */
+class Parent {
+  /** By how many it has more than it had. */
+  added = 0;
+  /** Children created between the moment and its own oldest change, or now. */
+  created = 0;
+  hadOthers = false;
+  readonly doubts = new Set<Doubt>();
+
+  constructor(
+    readonly now: Stat | null | 'hidden',
+    /** The last transaction that its count of children has. */
+    private readonly zxid: bigint,
+  ) {}
+
+  takeAway({ zxid, before, after }: StoredChange): void {
+    if (zxid > this.zxid) return;
+    this.added += (after === null ? 0 : 1) - (before === null ? 0 : 1);
+    if (before === null) this.created += 1;
+    this.hadOthers = true;
+  }
+
+  /** `stat` is how its oldest change found it, or how it is now. ZooKeeper's `cversion` counts creations and deletions. */
+  statThen(stat: Stat): Stat {
+    const numChildren =
+      this.now === 'hidden' ? stat.numChildren : Math.max(0, (this.now?.numChildren ?? 0) - this.added);
+    const cversion = stat.cversion + stat.numChildren - 2 * this.created - numChildren;
+    return { ...stat, numChildren, cversion: Math.max(cversion, numChildren) };
+  }
+}
+
+async function parentAt(client: ZooKeeperClient, path: string): Promise<Parent> {
+  const now = await shownStat(client, path);
+  return new Parent(now, now === null || now === 'hidden' ? client.lastZxid : now.pzxid);
+}
+
+export interface MomentOptions {
+  readonly paths: readonly string[];
+  /** Whether the name of a child matters; the count of children is known without. */
+  readonly isNamed: (path: string) => boolean;
+  /** A transaction before any list of children that is given to `names` was read. */
+  readonly settledZxid?: bigint;
 }
 
 /** What these znodes were, and which children they had. Paths are the cluster's own. */
 export class Moment {
   private constructor(
     private readonly cluster: ClusterSettings,
-    private readonly rewind: Rewind<PastChange>,
+    private readonly atMs: number,
+    private readonly parents: ReadonlyMap<string, Parent>,
+    private readonly coverage: Coverage,
+    private readonly rewind: Rewind,
   ) {}
 
-  /** `isNamed`: whether the name of a child matters; the count of children is known without. */
-  static async of(
-    cluster: ClusterSettings,
-    atMs: number,
-    paths: readonly string[],
-    isNamed: (path: string) => boolean,
-  ): Promise<Moment> {
-    await requireMoment(cluster, atMs);
+  static async of(cluster: ClusterSettings, atMs: number, options: MomentOptions): Promise<Moment> {
+    const { paths, isNamed } = options;
     const client = clusterSession(cluster).use();
-    const full = (path: string): string => fromChroot(cluster, path);
-    const stats = await pMap(
-      paths,
-      async (path): Promise<[string, Was]> => [full(path), await shownStat(client, path)],
-      { concurrency },
+    await syncFor(cluster, atMs);
+    const settledZxid = options.settledZxid ?? client.lastZxid;
+    const found = await pMap(paths, async (path) => [path, await parentAt(client, path)] as const, {
+      concurrency,
+    });
+    const stats = found.flatMap(([path, { now }]) =>
+      now === null || now === 'hidden' ? [] : { path, stat: now },
     );
-    await requireLevel(cluster, atMs, client.lastZxid, newestIn(stats));
-    const rewind = new Rewind<PastChange>(new Map(stats), (path) =>
-      isNamed(belowChroot(cluster, path) ?? ''),
-    );
+    await requireLevel(cluster, atMs, { stats });
+    const history = clusterHistory(cluster);
+    const coverage = Coverage.of(history);
+    const rewind = new Rewind({ coverage, fromMs: atMs, settledZxid });
+    const parents = new Map(found.map(([path, parent]) => [fromChroot(cluster, path), parent]));
     const turn = new Turn();
-    const query = { znodes: new Set(paths.map(full)), fromMs: atMs };
-    for (const some of clusterHistory(cluster).find(query)) {
+    for (const some of history.find({ znodes: new Set(parents.keys()), fromMs: rewind.readsFromMs })) {
       await turn.giveWay();
-      for (const change of some) rewind.takeAway(change);
+      rewind.isDamaged ||= some.isDamaged;
+      for (const change of some) {
+        const { path, kind } = change;
+        if (kind === 'gap') continue;
+        const own = parents.get(path);
+        if (own !== undefined || isNamed(belowChroot(cluster, path) ?? '')) rewind.takeAway(change);
+        if (own !== undefined && rewind.isAfter(change)) own.created = 0;
+        const parent =
+          path === '/' || kind === 'set' || kind === 'acl' ? undefined : parents.get(parentPath(path));
+        const doubt = rewind.timeDoubt(change);
+        if (doubt !== null) parent?.doubts.add(doubt);
+        if (rewind.isAfter(change)) parent?.takeAway(change);
+      }
     }
-    return new Moment(cluster, rewind);
+    // Afterwards, because the history may have dropped its oldest part or found a gap meanwhile.
+    await requireMoment(cluster, atMs);
+    return new Moment(cluster, atMs, parents, coverage, rewind);
   }
 
-  at(path: string) {
-    return this.rewind.at(fromChroot(this.cluster, path));
+  at(path: string): Past<PastZnode> {
+    const full = fromChroot(this.cluster, path);
+    const past = this.rewind.at(full);
+    if (past.level === 'unknown') return past;
+    const parent = this.parents.get(full)!;
+    const change = past.state && clusterHistory(this.cluster).get(past.state.oldest);
+    if (past.state !== null && change === null) return { level: 'unknown', reasons: ['damaged'] };
+    const found = change === null ? parent.now : (change.before?.stat ?? null);
+    const stat = found === null || found === 'hidden' ? found : parent.statThen(found);
+    const doubts = [...past.reasons, ...(stat === null ? [] : parent.doubts)];
+    const lacks = (of: string): boolean => this.coverage.lacksUnreadable(of, 'children', this.atMs);
+    if (lacks(full) || (full !== '/' && (change === null || stat === null) && lacks(parentPath(full))))
+      doubts.push('unreadable');
+    return pastOf({ stat, change, hadOthers: parent.hadOthers }, doubts);
   }
 
+  /** Whether the znode is not recorded itself, and only leads to some that are. */
+  isWay(path: string): boolean {
+    return this.coverage.of(fromChroot(this.cluster, path), this.atMs) === 'way';
+  }
+
+  /** Names of a znode's children, given those that it has now. Those that are not recorded are left out. */
   names(path: string, now: readonly string[]): string[] {
-    return this.rewind.names(fromChroot(this.cluster, path), now);
+    const full = fromChroot(this.cluster, path);
+    const names = new Set(now);
+    for (const child of this.rewind.paths()) {
+      if (child === '/' || parentPath(child) !== full) continue;
+      const past = this.rewind.at(child);
+      if (past.level === 'unknown' || past.state?.before) names.add(nodeName(child));
+      else if (past.state !== null) names.delete(nodeName(child));
+    }
+    if (!this.isWay(path)) return [...names];
+    return [...names].filter((name) => this.coverage.of(joinPath(full, name), this.atMs) !== 'none');
   }
 }

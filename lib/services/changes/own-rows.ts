@@ -6,14 +6,14 @@ import { formatSessionId, parseSessionId } from '@/lib/protocol/session-id';
 import { formatZxid } from '@/lib/protocol/zxid';
 import type { ReadChange } from '@/lib/recorder/reader';
 import { isBelow } from '@/lib/subtree/roots';
+import { fromChroot } from '../clusters/chroot';
 import { journal } from '../journal/journal';
 import { madeAt, oldestKept, place, placedIn, unplacedAt, type Placed } from '../journal/places';
 import { currentReach } from '../access/decide';
+import { clusterHistory } from '../journal/recorded-history';
 import { seenChange } from '../journal/seen-changes';
-import { clusterHistory } from '../recorder/history';
 import { rowOf } from '../recorder/recorded-rows';
 import { clientOf, sessionsOf } from '../recorder/session-clients';
-import { fromChroot } from '../sessions/chroot';
 import { isOwnSession, isTold } from '../store/own-sessions';
 
 /**

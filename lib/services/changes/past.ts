@@ -1,10 +1,11 @@
 import 'server-only';
 import { LRUCache } from 'lru-cache';
 import pMap from 'p-map';
+import { everything } from '@/lib/access/roles';
 import type { Sight } from '@/lib/access/sight';
+import { certaintyOf, type Certainty, type Past } from '@/lib/api/certainty';
 import { keptAclEntries, type NodeImage } from '@/lib/api/changes';
 import type { Provenance, StatView } from '@/lib/api/common';
-import { ApiError } from '@/lib/api/errors';
 import {
   valueBytesEager,
   type ChildrenResponse,
@@ -13,6 +14,7 @@ import {
   type StatsResponse,
   type WayResponse,
 } from '@/lib/api/znodes';
+import { clock } from '@/lib/config/clock';
 import { processSingleton } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { Stat } from '@/lib/protocol/data';
@@ -20,12 +22,13 @@ import { KeeperError } from '@/lib/protocol/errors';
 import { joinPath } from '@/lib/protocol/path';
 import { formatZxid } from '@/lib/protocol/zxid';
 import type { Image } from '@/lib/recorder/changes';
+import type { ReadChange } from '@/lib/recorder/reader';
 import { partStat } from '@/lib/subtree/part-stat';
 import { requireRight } from '../access/decide';
-import { isMasked } from '../access/masks';
+import { fromChroot } from '../clusters/chroot';
+import { clusterHistory } from '../journal/recorded-history';
+import { ValueGate } from '../values/gate';
 import { requireShown } from '../access/sight';
-import { shownImage } from '../acls/hidden-images';
-import { noteAct } from '../audit/note';
 import { sortChildren } from '../browse/child-order';
 import { matchingNames, namesNow, type ChildrenOptions } from '../browse/children';
 import { readNode, type NodeOptions } from '../browse/node';
@@ -37,10 +40,8 @@ import { clusterSession, type ClusterSession } from '../clusters/sessions';
 import { requirePath, statView } from '../clusters/views';
 import { imageOf } from '../journal/image';
 import { protobufAt } from '../protobuf/schemas';
-import { clusterHistory } from '../recorder/history';
-import { knownIdentities, laterAcls } from '../recorder/shown-images';
-import { fromChroot } from '../sessions/chroot';
-import { Moment, type PastChange } from './moments';
+import { syncFor, unknownPast } from '../recorder/reach';
+import { Moment, type PastZnode } from './moments';
 
 /** The tree as it was: the same answers as of now (lib/services/browse), as of a moment. */
 
@@ -49,6 +50,15 @@ const provenanceAt = (atMs: number, stat: Stat | null): Provenance => ({
   at: atMs,
   zxid: formatZxid(stat === null ? 0n : stat.mzxid),
 });
+
+/** What can be shown of a znode. That there was none is said only where it is certain, because an error carries no mark. */
+function shownPast(past: Past<PastZnode>, path: string, atMs: number) {
+  if (past.level === 'unknown' || (past.level !== 'exact' && past.state.stat === null))
+    throw unknownPast(path, atMs, past.reasons);
+  const { stat } = past.state;
+  if (stat === 'hidden') throw new KeeperError('NOAUTH', { path });
+  return { ...past.state, stat, certainty: certaintyOf(past.reasons) };
+}
 
 /** Somebody who sees only a part counts children by their names. */
 const namesFor =
@@ -82,23 +92,6 @@ const isSame = (seen: StatView, was: Stat): boolean =>
   seen.mzxid === formatZxid(was.mzxid) &&
   seen.aversion === was.aversion;
 
-type Value = Pick<NodeResponse, 'data' | 'dataOmitted'>;
-
-/** As much of an older value as would be shown of one that is there now. */
-function valueOf(
-  cluster: ClusterSettings,
-  { path, full, reveal }: NodeOptions,
-  { data, dataOmitted, dataLength }: NodeImage,
-): Value {
-  if (dataOmitted !== null) return { data, dataOmitted };
-  if (isMasked(cluster.id, path) && dataLength > 0) {
-    if (!reveal) return { data: null, dataOmitted: 'masked' };
-    noteAct({ act: 'reveal', cluster: cluster.id, paths: [path] });
-  }
-  if (!full && dataLength > valueBytesEager) return { data: null, dataOmitted: 'tooLarge' };
-  return { data, dataOmitted };
-}
-
 function aclOfPast({ acl }: NodeImage, { acl: whole }: Image): Pick<NodeResponse, 'acl' | 'aclFault'> {
   if (acl !== null) return { acl, aclFault: null };
   const isLong = whole.length > keptAclEntries;
@@ -121,15 +114,14 @@ export function nodeAt(
   const session = clusterSession(cluster);
   return guarded(session, path, async () => {
     for (;;) {
-      const moment = await Moment.of(cluster, atMs, [path], namesFor(sight));
-      const { was, change, hadOthers } = moment.at(path);
+      const moment = await Moment.of(cluster, atMs, { paths: [path], isNamed: namesFor(sight) });
+      const { stat: was, change, hadOthers, certainty } = shownPast(moment.at(path), path, atMs);
       if (was === null) throw new KeeperError('NONODE', { path });
-      if (was === 'unknown') throw unknownBefore(path, atMs);
-      if (was === 'hidden') throw new KeeperError('NOAUTH', { path });
       const stat = hadOthers ? lastChildren(cluster, path, was, atMs) : was;
       const facts = {
         stat: await seenPast(session, sight, moment, path, stat),
         provenance: provenanceAt(atMs, was),
+        certainty,
       };
       if (change !== null) return { path, ...(await pastValue(cluster, options, change)), ...facts };
       const now = await readNode(cluster, options);
@@ -139,25 +131,23 @@ export function nodeAt(
   });
 }
 
-function unknownBefore(path: string, atMs: number): ApiError {
-  const message = `What ${path} was at ${new Date(atMs).toISOString()} is not recorded.`;
-  return new ApiError('MOMENT_UNKNOWN', message, { path });
-}
-
 async function pastValue(
   cluster: ClusterSettings,
   options: NodeOptions,
-  change: PastChange,
+  change: ReadChange,
 ): Promise<Omit<NodeResponse, 'path' | 'stat' | 'provenance'>> {
-  const { path } = options;
+  const { path, full, reveal } = options;
   const client = clusterSession(cluster).use();
   const whole = change.images().before;
   // Dropped since, with the oldest part of the history.
-  if (!whole) throw unknownBefore(path, change.atMs);
-  const who = await knownIdentities(cluster, client);
-  const image = shownImage(imageOf(whole), who, await laterAcls(cluster, path))!;
+  if (!whole) throw unknownPast(path, change.atMs, ['beforeHistory']);
+  const gate = new ValueGate(cluster, { reveals: reveal ? 'all' : undefined });
+  const image = (await gate.image(path, imageOf(whole), { isRecorded: true }))!;
+  const isTooLarge = !full && image.dataOmitted === null && image.dataLength > valueBytesEager;
+  if (!isTooLarge && image.dataOmitted === null && image.dataLength > 0) await gate.noteRevealed(path);
   return {
-    ...valueOf(cluster, options, image),
+    data: isTooLarge ? null : image.data,
+    dataOmitted: isTooLarge ? 'tooLarge' : image.dataOmitted,
     ...aclOfPast(image, whole),
     protobuf: await protobufAt(cluster, path),
     system: client.isSystem(path),
@@ -168,12 +158,13 @@ interface PastList {
   readonly names: readonly string[];
   /** Null where there was no znode. */
   readonly stat: Stat | null;
-  readonly change: PastChange | null;
+  readonly change: ReadChange | null;
+  readonly certainty: Certainty;
 }
 
 /** Names kept of all lists: what was does not change any more, so that further pages cost nothing. */
 const keptNamesMax = 500_000;
-/** Clocks differ, so that a moment this close may still get changes. */
+/** A moment this close may still get changes, or doubts. */
 const settledMs = 60_000;
 
 const lists = () =>
@@ -191,25 +182,27 @@ async function listAt(cluster: ClusterSettings, sight: Sight, path: string, atMs
   const key = `${cluster.id} ${lineageOf(cluster.id).setBack?.at ?? 0} ${atMs} ${path}`;
   const held = isWhole ? lists().get(key) : undefined;
   if (held !== undefined) return held;
+  await syncFor(cluster, atMs);
+  const settledZxid = clusterSession(cluster).use().lastZxid;
   // First, so that the history has each change that the list lacks.
   const now = await namesNow(clusterSession(cluster), sight, path);
-  const moment = await Moment.of(cluster, atMs, [path], (child) => sight.shows(child));
-  const { was, change, hadOthers } = moment.at(path);
-  if (was === 'unknown') throw unknownBefore(path, atMs);
-  if (was === 'hidden') throw new KeeperError('NOAUTH', { path });
-  const names = was === null ? [] : await sortChildren(moment.names(path, now));
+  const isNamed = (child: string): boolean => sight.shows(child);
+  const moment = await Moment.of(cluster, atMs, { paths: [path], isNamed, settledZxid });
+  const names = await sortChildren(moment.names(path, now));
+  if (moment.isWay(path)) return { names, stat: null, change: null, certainty: certaintyOf(['notWatched']) };
+  const { stat: was, change, hadOthers, certainty } = shownPast(moment.at(path), path, atMs);
   const stat = was === null || !hadOthers ? was : lastChildren(cluster, path, was, atMs);
-  const list = { names, stat, change };
-  if (isWhole && atMs < Date.now() - settledMs) lists().set(key, list);
+  const list = { names: was === null ? [] : names, stat, change, certainty };
+  if (isWhole && atMs < clock.now() - settledMs) lists().set(key, list);
   return list;
 }
 
 /** A list of children needs READ, as it does now. */
-async function requireReadable(cluster: ClusterSettings, path: string, change: PastChange): Promise<void> {
-  const client = clusterSession(cluster).use();
+async function requireReadable(cluster: ClusterSettings, path: string, change: ReadChange): Promise<void> {
   const whole = change.images().before;
-  const who = await knownIdentities(cluster, client);
-  const image = whole ? shownImage(imageOf(whole), who, await laterAcls(cluster, path)) : null;
+  // The caller's roles may name only znodes below this one, and the list is filtered by them.
+  const gate = new ValueGate(cluster, { reach: everything });
+  const image = whole ? await gate.image(path, imageOf(whole), { isRecorded: true }) : null;
   if (image?.dataOmitted === 'noAuth') throw new KeeperError('NOAUTH', { path });
 }
 
@@ -221,8 +214,8 @@ export function childrenAt(
   requirePath(path);
   const sight = requireShown(cluster, path);
   return guarded(clusterSession(cluster), path, async () => {
-    const { names, stat, change } = await listAt(cluster, sight, path, atMs);
-    const isWay = !sight.sees(path);
+    const { names, stat, change, certainty } = await listAt(cluster, sight, path, atMs);
+    const isWay = !sight.sees(path) || certainty.reasons.includes('notWatched');
     if (stat === null && !isWay) throw new KeeperError('NONODE', { path });
     if (change !== null && stat !== null) await requireReadable(cluster, path, change);
     const matching = matchingNames(names, filter);
@@ -236,6 +229,7 @@ export function childrenAt(
       offset,
       names: matching.slice(offset, offset + limit),
       provenance: provenanceAt(atMs, isWay ? null : stat),
+      certainty,
     };
   });
 }
@@ -256,8 +250,8 @@ export function statsAt(
     const paths = names.map((name) => joinPath(path, name));
     paths.forEach(requirePath);
     const seen = paths.filter((one) => sight.sees(one));
-    const moment = await Moment.of(cluster, atMs, seen, namesFor(sight));
-    const who = await knownIdentities(cluster, session.use());
+    const moment = await Moment.of(cluster, atMs, { paths: seen, isNamed: namesFor(sight) });
+    const gate = new ValueGate(cluster);
     const children = await pMap(
       names,
       async (name): Promise<ChildSummary> => {
@@ -266,15 +260,29 @@ export function statsAt(
         const noNode = { code: 'NO_NODE', message: `There was no node ${child}.` };
         if (!sight.sees(child))
           return { name, stat: null, fault: sight.shows(child) ? null : noNode, system };
-        const { was, change } = moment.at(child);
-        if (was === null || was === 'unknown') return { name, stat: null, fault: noNode, system };
+        const past = moment.at(child);
+        if (past.level === 'unknown' || (past.level !== 'exact' && past.state.stat === null)) {
+          const { code, message } = unknownPast(child, atMs, past.reasons);
+          const certainty = { ...certaintyOf(past.reasons), level: 'unknown' } as const;
+          return {
+            name,
+            stat: null,
+            fault: moment.isWay(child) ? null : { code, message },
+            system,
+            certainty,
+          };
+        }
+        const { stat: was, change } = past.state;
+        const row = { name, system, certainty: certaintyOf(past.reasons) };
+        if (was === null) return { ...row, stat: null, fault: noNode };
         const noAuth = { code: 'NO_AUTH', message: `READ is missing on ${child}.` };
-        if (was === 'hidden') return { name, stat: null, fault: noAuth, system };
+        if (was === 'hidden') return { ...row, stat: null, fault: noAuth };
         const stat = await seenPast(session, sight, moment, child, was);
-        if (change === null) return { name, stat, fault: await readFault(session.use(), child), system };
+        if (change === null) return { ...row, stat, fault: await readFault(session.use(), child) };
         const image = change.images().before;
-        const isHidden = !image || shownImage(imageOf(image), who)?.dataOmitted === 'noAuth';
-        return { name, stat, fault: isHidden ? noAuth : null, system };
+        const shown = image && (await gate.image(child, imageOf(image), { isRecorded: true, acls: [] }));
+        const isHidden = !shown || shown.dataOmitted === 'noAuth';
+        return { ...row, stat, fault: isHidden ? noAuth : null };
       },
       { concurrency },
     );

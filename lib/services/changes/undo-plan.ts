@@ -60,7 +60,8 @@ export function planUndo(change: KeptChange, found: Standing | 'noParent' | null
     return { does, block: null, loses: ['versions'] };
   }
   if (now.numChildren > 0) return blocked(does, 'hasChildren');
-  if (after?.version !== now.version) return blocked(does, 'changedSince');
+  if (after?.version !== now.version || (after.aversion ?? 0) !== now.aversion)
+    return blocked(does, 'changedSince');
   return { does, block: null, loses: now.isReadable ? ['sequence'] : ['sequence', 'value'] };
 }
 

@@ -1,14 +1,17 @@
 import 'server-only';
+import { certaintyOf, type Doubt } from '@/lib/api/certainty';
 import type { ChangeResponse, UndoBlock, UndoResponse } from '@/lib/api/changes';
 import { ApiError, isApiError } from '@/lib/api/errors';
 import type { JobRequest } from '@/lib/api/jobs';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { aclOf } from '@/lib/protocol/acl';
 import { parentPath } from '@/lib/protocol/path';
 import { limitsPath, parseLimits } from '@/lib/protocol/quota';
 import { formatZxid } from '@/lib/protocol/zxid';
 import { makerOf } from '@/lib/recorder/change-ids';
 import { currentReach } from '../access/decide';
-import { maskedImage } from '../access/masks';
+import { clusterHistory } from '../journal/recorded-history';
+import { ValueGate } from '../values/gate';
 import { guarded } from '../clusters/failures';
 import { lineageOf } from '../clusters/lineage';
 import { clusterSession } from '../clusters/sessions';
@@ -24,9 +27,8 @@ import { journal } from '../journal/journal';
 import { seenChange } from '../journal/seen-changes';
 import type { KeptChange } from '../journal/journal-store';
 import { busyPaths } from '../recorder/busy-paths';
-import { clusterHistory } from '../recorder/history';
+import { Coverage } from '../recorder/coverage';
 import { keptOf } from '../recorder/recorded-rows';
-import { shownImages } from '../recorder/shown-images';
 import { toldBy, withSeenClient } from './own-rows';
 import { isOwnSession } from '../store/own-sessions';
 import { planUndo, type Standing, type UndoView } from './undo-plan';
@@ -84,6 +86,21 @@ function isGranted(cluster: ClusterSettings, path: string, does: NonNullable<Und
   return reach.at(rightFor[does], path);
 }
 
+/** Why the znode may have been in another state just before the change than its `before` shows. */
+export function doubtsOfChange(cluster: ClusterSettings, { row, before, after }: KeptChange): Doubt[] {
+  if (!row.recorded || before === null) return [];
+  const isWatched = Coverage.of(clusterHistory(cluster)).isWatchedAt(row.at);
+  if (!isWatched) return row.recorded.since === null ? [] : ['gap'];
+  if (before.aversion !== after?.aversion) return ['acl'];
+  return row.recorded.since === null ? [] : ['watch'];
+}
+
+export async function wouldDisclose(cluster: ClusterSettings, { row, before }: KeptChange): Promise<boolean> {
+  if (row.kind !== 'set' || makerOf(row.id) !== 'recorder' || before === null || before.dataLength === 0)
+    return false;
+  return new ValueGate(cluster).wouldDisclose(row.path, before.acl && aclOf(before.acl));
+}
+
 async function undoView(cluster: ClusterSettings, change: KeptChange): Promise<UndoView> {
   const offline = planUndo(change, null);
   if (offline.block !== null && lastingBlocks.has(offline.block)) return offline;
@@ -95,8 +112,11 @@ async function undoView(cluster: ClusterSettings, change: KeptChange): Promise<U
   if (await lineageOf(cluster.id).isOtherSince(change.row.at)) return { ...offline, block: 'otherCluster' };
   if (now === 'hidden') return { ...offline, block: 'hidden' };
   const undo = planUndo(change, now);
+  if (undo.block === null && (await wouldDisclose(cluster, change))) return { ...undo, block: 'valueHidden' };
   const isBusy = undo.block === null && (await busyPaths(cluster, path, 'own')).has(path);
-  return isBusy ? { ...undo, loses: [...undo.loses, 'busy'] } : undo;
+  const lacksAcl = undo.block === null && doubtsOfChange(cluster, change).includes('acl');
+  const more = [...(lacksAcl ? (['acl'] as const) : []), ...(isBusy ? (['busy'] as const) : [])];
+  return { ...undo, loses: [...more, ...undo.loses] };
 }
 
 /** Whether its images may have what only a recorder sees. */
@@ -111,12 +131,13 @@ export function readChange(cluster: ClusterSettings, id: number): Promise<Change
   const change = find(cluster, id);
   const { row } = change;
   return guarded(clusterSession(cluster), row.path, async () => {
-    const images = [change.before, change.after] as const;
-    const [before, after] = isRecorded(change) ? await shownImages(cluster, row.path, images) : images;
+    const gate = new ValueGate(cluster);
+    const origin = { isRecorded: isRecorded(change) };
     return {
       change: withSeenClient(cluster.id, row),
-      before: maskedImage(cluster.id, row.path, before),
-      after: maskedImage(cluster.id, row.path, after),
+      before: await gate.image(row.path, change.before, origin),
+      after: await gate.image(row.path, change.after, origin),
+      certainty: certaintyOf(doubtsOfChange(cluster, change)),
       undo: await undoView(cluster, change),
     };
   });
@@ -129,6 +150,7 @@ const blocks: Record<NonNullable<UndoView['block']>, string> = {
   valueNotKept: 'the value before it is not kept',
   aclNotKept: 'the ACL before it is not kept',
   aclHidden: 'members hid the digests of its ACL from the console',
+  valueHidden: 'an ACL hid the value before it, and the current ACL would show it',
   wholeJob: 'it is many changes at once',
   otherCluster: 'the cluster is another one since, or was set back to older data',
   noWay: 'this kind of change is not one of a znode',
@@ -190,7 +212,8 @@ async function perform(
     const limits = text === null ? null : limitsView(parseLimits(text));
     await writeQuota(cluster, { path, limits, version: after?.version ?? null }, id);
   } else if (undo.does === 'delete') {
-    await deleteNode(cluster, { path, version: after?.version ?? 0, czxid: after?.czxid ?? '', undoes: id });
+    const left = { version: after?.version ?? 0, aversion: after?.aversion ?? 0, czxid: after?.czxid ?? '' };
+    await deleteNode(cluster, { path, ...left, undoes: id });
   } else {
     const { data = null, acl = null } = before ?? {};
     await createNode(cluster, { path, data, acl, mode: 'persistent', ttlMs: null }, id);

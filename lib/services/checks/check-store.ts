@@ -1,14 +1,17 @@
 import 'server-only';
-import type { Check } from '@/lib/api/checks';
+import { check as checkSchema, type Check } from '@/lib/api/checks';
+import { parseStored } from '@/lib/base/stored-json';
 import { journalDatabase } from '../store/journal-database';
 
 /** Checks that were made on the page. */
+
+const storedCheck = checkSchema.loose();
 
 export function storedChecks(cluster: string): { id: string; check: Check }[] {
   const rows = journalDatabase().prepare('SELECT id, settings FROM checks WHERE cluster = ?').all(cluster);
   return (rows as { id: string; settings: string }[]).map(({ id, settings }) => ({
     id,
-    check: JSON.parse(settings) as Check,
+    check: parseStored(storedCheck, settings, `check ${id}`),
   }));
 }
 

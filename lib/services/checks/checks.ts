@@ -9,17 +9,19 @@ import {
 } from '@/lib/api/checks';
 import { ApiError } from '@/lib/api/errors';
 import { inLanguage } from '@/lib/base/words';
-import { parseSameAs, rootOf } from '@/lib/api/check-grammar';
+import { rootOf } from '@/lib/api/check-grammar';
 import { isConnectionFault } from '@/lib/client/faults';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { currentReach, requireRight } from '../access/decide';
+import { requireRight } from '../access/decide';
+import { currentViewer } from '../access/viewer';
 import { noteAct } from '../audit/note';
 import { findCluster } from '../clusters/find';
 import { journalFirst } from '../journal/journal';
 import { dropCheck, putCheck } from './check-store';
 import { clusterChecks, type KnownCheck, type Ran, runCheck } from './rounds';
+import { otherSources, seesCheck } from './sources';
 
-/** Lists, previews, saves and removes checks. People see a check if they may read all below its root. */
+/** Lists, previews, saves and removes checks. People see a check if they may read all that it reads. */
 
 export const placeOf = ({ path }: Check): { below: string[] } => ({ below: [rootOf(path)] });
 
@@ -37,8 +39,8 @@ const viewOf = ({ last, ...known }: KnownCheck, locale: string): CheckView => ({
 });
 
 function seenChecks(cluster: ClusterSettings): KnownCheck[] {
-  const reach = currentReach(cluster.id);
-  return clusterChecks(cluster).checks.filter(({ check }) => reach.below('read', rootOf(check.path)));
+  const viewer = currentViewer(cluster.id);
+  return clusterChecks(cluster).checks.filter(({ check }) => seesCheck(viewer, check));
 }
 
 /** Those that do not pass come first. */
@@ -52,9 +54,9 @@ export function listChecks(cluster: ClusterSettings, locale: string): ChecksResp
   return { checks: ordered.map((known) => viewOf(known, locale)), everyMs, isStale };
 }
 
-function requireOtherSide({ path, expect: { sameAs } }: Check): void {
-  const other = sameAs === undefined ? null : parseSameAs(sameAs, path);
-  if (other !== null) requireRight(findCluster(other.cluster), 'read', { below: [rootOf(other.path)] });
+function requireOtherSide(check: Check): void {
+  for (const { cluster, path } of otherSources(check))
+    requireRight(findCluster(cluster), 'read', { below: [path ?? '/'] });
 }
 
 export async function previewCheck(
@@ -82,8 +84,10 @@ function changeable(cluster: ClusterSettings, id = ''): KnownCheck {
   );
 }
 
-function note(act: 'saveCheck' | 'removeCheck', cluster: ClusterSettings, { name, path }: Check): void {
-  noteAct({ act, cluster: cluster.id, paths: [rootOf(path)], details: { name } });
+function note(act: 'saveCheck' | 'removeCheck', cluster: ClusterSettings, check: Check): void {
+  const [other] = otherSources(check);
+  const details = { name: check.name, ...(other && { otherCluster: other.cluster, otherPath: other.path }) };
+  noteAct({ act, cluster: cluster.id, paths: [rootOf(check.path)], details });
 }
 
 /** Without an id it is a new one. */

@@ -1,8 +1,11 @@
 import 'server-only';
 import { createHash } from 'node:crypto';
 import { LRUCache } from 'lru-cache';
-import { say } from '@/lib/base/words';
-import { type CheckedTree, type CheckedValue, Unread } from '@/lib/checks/tree';
+import { everything } from '@/lib/access/roles';
+import type { ExpectedValue } from '@/lib/api/checks';
+import { say, type Words } from '@/lib/base/words';
+import { type CheckedTree, type CheckedValue, parserLimit, Unread } from '@/lib/checks/tree';
+import { valueFault } from '@/lib/checks/value';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { isConnectionFault } from '@/lib/client/faults';
 import { processSingleton } from '@/lib/config/host';
@@ -11,13 +14,12 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import type { Stat } from '@/lib/protocol/data';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { Pacer } from '@/lib/subtree/pace';
-import { readValue } from '@/lib/values/read';
-import { isMasked, systemSecrets } from '../access/masks';
+import { ValueGate } from '../values/gate';
 import { pacesOf } from '../clusters/paces';
 import { clusterSession } from '../clusters/sessions';
 import { readStat } from '../clusters/shown-stat';
-import { clusterLenses } from '../lenses/rounds';
 import { Turn } from '../meter/turn';
+import { parseOne } from '../parsers/parse';
 import { schemasByPath } from '../protobuf/schemas';
 
 /** A cluster as one run of a check reads it. A Stat comes first, so the size of each list and value is known before it is read. */
@@ -41,12 +43,6 @@ const knownValues = () =>
       }),
   );
 
-/** Lenses mask the secrets of the systems that they find. Right after the start they have not looked yet. */
-async function secretsAreKnown(cluster: ClusterSettings): Promise<boolean> {
-  const isFound = (): boolean => systemSecrets().has(cluster.id);
-  return isFound() || (await clusterLenses(cluster).ready(30_000)) || isFound();
-}
-
 /** What one run has used, in both of its clusters. */
 export interface Spent {
   /** Requests that were sent. */
@@ -59,7 +55,7 @@ export interface Spent {
 export class ClusterTree implements CheckedTree {
   private readonly turn = new Turn();
   private isLost = false;
-  private knowsSecrets: Promise<boolean> | undefined;
+  private readonly gate: ValueGate;
   private schemas: ReturnType<typeof schemasByPath> | undefined;
 
   /** `isOther`: the cluster of `sameAs`. Its outage is a finding, while that of the check's own cluster ends the run. */
@@ -67,7 +63,10 @@ export class ClusterTree implements CheckedTree {
     private readonly cluster: ClusterSettings,
     private readonly spent: Spent,
     private readonly isOther: boolean,
-  ) {}
+  ) {
+    // A result is shared by all who see the check.
+    this.gate = new ValueGate(cluster, { reach: everything });
+  }
 
   async stat(path: string): Promise<Stat | null> {
     this.spend(path, 0);
@@ -89,28 +88,33 @@ export class ClusterTree implements CheckedTree {
   }
 
   async value(path: string, stat: Stat): Promise<CheckedValue | null> {
-    if (!(await (this.knowsSecrets ??= secretsAreKnown(this.cluster))))
-      throw this.unread(
-        path,
-        'the console is still looking for secrets of systems',
-        '控制台仍在识别各系统的机密值',
-      );
     // Whoever can write a check could otherwise guess a secret.
-    if (isMasked(this.cluster.id, path)) throw this.unread(path, 'its value is masked', '它的值已被遮蔽');
+    if (await this.gate.hides(path)) throw this.unread(path, 'its value is masked', '它的值已被遮蔽');
     this.spend(path, stat.dataLength);
-    const schema = (await (this.schemas ??= schemasByPath(this.cluster)))(path);
+    const { set, messageAt } = await (this.schemas ??= schemasByPath(this.cluster));
+    const message = messageAt(path);
     const keyOf = ({ mzxid, mtime, aversion }: Stat): string =>
-      [this.cluster.id, mzxid, mtime, aversion, schema?.name, path].join(' ');
+      [this.cluster.id, mzxid, mtime, aversion, message, path].join(' ');
     await this.turn.giveWay();
     const known = knownValues().get(keyOf(stat));
     if (known !== undefined) return known;
     const answer = await this.ask(path, async (client) => (await client.getData(path)).value);
     if (answer === null) return null;
     const data = answer.data ?? Buffer.alloc(0);
-    const { text } = await readValue(data, { path, bytesMax: unpackedBytesMax, schema });
-    const value = { text, hash: createHash('sha256').update(data).digest('base64') };
+    const decoded = await parseOne('decode', set, { data, path, message, bytesMax: unpackedBytesMax });
+    // Null data differs from empty data.
+    const hash = answer.data === null ? '' : createHash('sha256').update(data).digest('base64');
+    const value: CheckedValue =
+      'value' in decoded ? { text: decoded.value.text, hash } : { text: null, hash, exceedsLimit: true };
     knownValues().set(keyOf(answer.stat), value);
     return value;
+  }
+
+  async valueFault(path: string, text: string, expected: ExpectedValue): Promise<Words | null> {
+    if (expected.json === undefined) return valueFault(path, text, expected);
+    const outcome = await parseOne('checkValue', null, { path, text, expected });
+    if ('exceeded' in outcome) throw new Unread(path, parserLimit);
+    return outcome.value;
   }
 
   /** Names in the other cluster stay hidden from the check's readers. */

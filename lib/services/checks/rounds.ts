@@ -4,11 +4,12 @@ import { say } from '@/lib/base/words';
 import { judge, type Verdict } from '@/lib/checks/judge';
 import { Unread } from '@/lib/checks/tree';
 import { isConnectionFault } from '@/lib/client/faults';
+import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { asActor, nobody } from '../access/actor';
 import { asPurpose } from '../meter/meter';
+import { every } from '../periodic/every';
 import { storedChecks } from './check-store';
 import { ClusterTree } from './cluster-tree';
 
@@ -41,7 +42,7 @@ export async function runCheck(cluster: ClusterSettings, check: Check): Promise<
       throw new Unread(id, say('the configuration has no such cluster', '配置中没有该集群'));
     return (other ??= new ClusterTree(found, spent, true));
   };
-  const now = Date.now();
+  const now = clock.now();
   const tree = new ClusterTree(cluster, spent, false);
   const verdict = await asPurpose(cluster.id, 'probe', () => judge(check, { tree, treeOf, now }));
   return { ...verdict, at: now, reads: spent.reads };
@@ -52,7 +53,12 @@ class ClusterChecks {
   everyMs = usualEveryMs;
   /** Results stay as they were meanwhile: an outage has problems of its own, and corrects nothing. */
   isStale = false;
-  private timer: NodeJS.Timeout | undefined;
+  private pauseMs = usualEveryMs;
+  private readonly loop = every(
+    'checks',
+    () => this.pauseMs,
+    () => this.round(),
+  );
   private isStopped = false;
 
   constructor(private readonly cluster: ClusterSettings) {
@@ -68,11 +74,7 @@ class ClusterChecks {
       ({ check }) => !cluster.checks.some(({ name }) => name === check.name),
     );
     this.checks = [...configured, ...stored.map((one) => ({ ...one, ...fresh, isConfigured: false }))];
-    this.roundIn(0);
-  }
-
-  private roundIn(ms: number): void {
-    if (!this.isStopped) this.timer = setTimeout(() => void asActor(nobody, () => this.round()), ms).unref();
+    this.loop.runIn(0);
   }
 
   private async round(): Promise<void> {
@@ -85,7 +87,7 @@ class ClusterChecks {
       if (this.isStale) break;
     }
     this.everyMs = Math.max(usualEveryMs, (1000 * reads) / readsPerSecond);
-    this.roundIn(Math.max(1_000, this.everyMs - (performance.now() - began)));
+    this.pauseMs = Math.max(1_000, this.everyMs - (performance.now() - began));
   }
 
   /** Never rejects. */
@@ -106,7 +108,7 @@ class ClusterChecks {
 
   stop(): void {
     this.isStopped = true;
-    clearTimeout(this.timer);
+    this.loop.stop();
   }
 }
 

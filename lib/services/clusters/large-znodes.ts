@@ -1,5 +1,6 @@
 import 'server-only';
 import { nextSequence, sequenceMax, sequenceNearEnd } from '@/lib/base/sequence-numbers';
+import { clock } from '@/lib/config/clock';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { Stat } from '@/lib/protocol/data';
 import { knownRequestLimit } from './request-limit';
@@ -29,7 +30,7 @@ export class LargeZnodes {
   constructor(private readonly requestLimit: () => number) {}
 
   /** `listBytes` is the size of a list of children; null for an answer without one. */
-  note(path: string, stat: Stat, listBytes: number | null, now = Date.now()): void {
+  note(path: string, stat: Stat, listBytes: number | null, now = clock.now()): void {
     this.set(path, 'sequence', nextSequence(stat), sequenceMax, now);
     const limit = this.requestLimit();
     this.set(path, 'value', stat.dataLength, limit, now);

@@ -2,6 +2,7 @@ import 'server-only';
 import type { SetBack } from '@/lib/api/overview';
 import { ApiError } from '@/lib/api/errors';
 import type { ZooKeeperClient } from '@/lib/client/client';
+import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import { perCluster } from '@/lib/config/per-cluster';
 import { formatZxid, parseZxid } from '@/lib/protocol/zxid';
@@ -66,9 +67,9 @@ export class Lineage {
       .sync('/')
       .then(() => client.exists('/'))
       .then(async ({ zxid }) => {
-        const isBehind = this.judge(zxid, Date.now());
+        const isBehind = this.judge(zxid, clock.now());
         const areOthers = await this.landmarks.areOthers(client);
-        if (areOthers && !isBehind) this.replaced(zxid, Date.now());
+        if (areOthers && !isBehind) this.replaced(zxid, clock.now());
       })
       // The session is lost again; the next one is asked.
       .catch(() => undefined);

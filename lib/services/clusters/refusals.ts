@@ -1,3 +1,4 @@
+import { clock } from '@/lib/config/clock';
 import { perCluster } from '@/lib/config/per-cluster';
 import { isSystem } from '@/lib/protocol/path';
 import { isBelow } from '@/lib/subtree/roots';
@@ -19,7 +20,7 @@ export class Refusals {
   /** What is refused while somebody only looks whether it still is, is no news. */
   private readonly checked = new Set<string>();
 
-  note(path: string, now = Date.now()): void {
+  note(path: string, now = clock.now()): void {
     if (isSystem(path) || this.checked.has(path)) return;
     // Below a closed znode there may be many more, and the highest one says enough.
     const above = [...this.kept.values()].find((one) => path === one.path || isBelow(path, one.path));

@@ -1,7 +1,9 @@
 import 'server-only';
 import type { SessionView } from '@/lib/api/clusters';
-import type { ZooKeeperClient } from '@/lib/client/client';
+import { ZooKeeperClient } from '@/lib/client/client';
+import type { ClientOptions } from '@/lib/client/client-options';
 import type { SessionStatus } from '@/lib/client/session-status';
+import { clock } from '@/lib/config/clock';
 import { consoleHost, processSingleton } from '@/lib/config/host';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
@@ -41,13 +43,13 @@ export class ClusterSession {
   private readonly lists = new LongLists();
   private client: ZooKeeperClient | null = null;
   private holders = 0;
-  private usedAt = Date.now();
-  private idleSince = Date.now();
+  private usedAt = clock.now();
+  private idleSince = clock.now();
   private readonly listeners = new Set<(view: SessionView) => void>();
   private readonly openListeners = new Set<(client: ZooKeeperClient) => void>();
   private readonly sweep = setInterval(() => {
     this.keepLineage();
-    this.closeIfIdle(Date.now());
+    this.closeIfIdle(clock.now());
   }, sweepEveryMs).unref();
 
   /** Its tickets outlive a session, and are renewed meanwhile. */
@@ -60,21 +62,25 @@ export class ClusterSession {
 
   /** The client, connecting if it was not; its operations wait for the session as long as they may. */
   use(): ZooKeeperClient {
-    this.usedAt = Date.now();
+    this.usedAt = clock.now();
     return this.client ?? this.open();
   }
 
-  private open(): ZooKeeperClient {
+  /** Opens another session and closes it again. These are two transactions that change no znode. Never rejects. */
+  async causeTransactions(): Promise<void> {
+    const client = new ZooKeeperClient(this.connecting());
+    client.connect();
+    await client.sync('/').catch(() => undefined);
+    await client.close();
+  }
+
+  private connecting(): ClientOptions {
     const { settings } = this;
-    const onUntold = (zxid: bigint): void => noteUntoldWrite(settings.id, zxid);
-    const client = new WritingClient(this.writes, this.lists, () => requestLimit(settings), onUntold, {
+    return {
       connection: { members: settings.members, chroot: settings.chroot },
       sessionTimeoutMs: settings.sessionTimeoutMs,
-      readOnly: true,
       dialer: clusterDialer(settings),
       onRequest: () => countRequest(settings.id),
-      onStat: (path, stat, listBytes) => largeZnodes(settings.id).note(path, stat, listBytes),
-      onRefused: (path) => refusals(settings.id).note(path),
       versionOf: (member) => memberVersion(settings.id, member),
       sasl:
         this.kerberos ??
@@ -86,6 +92,17 @@ export class ClusterSession {
         scheme,
         auth: Buffer.from(secret.reveal(), 'utf8'),
       })),
+    };
+  }
+
+  private open(): ZooKeeperClient {
+    const { settings } = this;
+    const onUntold = (zxid: bigint): void => noteUntoldWrite(settings.id, zxid);
+    const client = new WritingClient(this.writes, this.lists, () => requestLimit(settings), onUntold, {
+      ...this.connecting(),
+      readOnly: true,
+      onStat: (path, stat, listBytes) => largeZnodes(settings.id).note(path, stat, listBytes),
+      onRefused: (path) => refusals(settings.id).note(path),
     });
     this.client = client;
     client.onStatus((status) => this.onStatus(status));
@@ -135,7 +152,7 @@ export class ClusterSession {
       if (!held) return;
       held = false;
       this.holders -= 1;
-      this.usedAt = Date.now();
+      this.usedAt = clock.now();
     };
   }
 
@@ -200,7 +217,7 @@ export class ClusterSession {
     const { client } = this;
     if (client === null) return;
     this.client = null;
-    this.idleSince = Date.now();
+    this.idleSince = clock.now();
     lineageOf(this.settings.id).saw(client.lastZxid);
     client.close();
     for (const listener of this.listeners) listener(this.view());

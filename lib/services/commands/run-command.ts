@@ -3,6 +3,7 @@ import { type CommandRequest, type CommandResponse } from '@/lib/api/commands';
 import { costOf, type FourLetterWord, isKeeperWord } from '@/lib/api/words';
 import { ApiError } from '@/lib/api/errors';
 import type { Member } from '@/lib/base/connection-string';
+import { clock } from '@/lib/config/clock';
 import { processSingleton } from '@/lib/config/host';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
@@ -41,7 +42,7 @@ export class RateLimit {
 function requireTurn(cluster: ClusterSettings, word: FourLetterWord): void {
   if (costOf(word) !== 'expensive') return;
   const limit = processSingleton('expensiveWords', () => new RateLimit(expensiveEveryMs));
-  const waitMs = limit.reserve(cluster.id, Date.now());
+  const waitMs = limit.reserve(cluster.id, clock.now());
   if (waitMs === 0) return;
   throw new ApiError(
     'TOO_MANY',
@@ -115,7 +116,7 @@ async function ask(
 ): Promise<CommandResponse> {
   const { word } = request;
   requireTurn(cluster, word);
-  const at = Date.now();
+  const at = clock.now();
   const startedAt = performance.now();
   const options = { dialer: clusterDialer(cluster), timeoutMs: commandTimeoutMs, bytesMax: replyBytesMax };
   const asked = bounded(cluster, () => askWord(member, word, options));

@@ -1,6 +1,5 @@
 import 'server-only';
 import type { ComparisonCounts, ComparisonRules, ComparisonView } from '@/lib/api/comparisons';
-import { compareRules } from '@/lib/compare/rules';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { clusterSession } from '../clusters/sessions';
 import { Run } from '../running/run';
@@ -47,10 +46,6 @@ export class Comparison extends Run {
 
   side(name: SideName): Side {
     return this.sides[name];
-  }
-
-  get compareRules() {
-    return compareRules(this.rules.ignore, this.rules.substitute);
   }
 
   /** The lists are there. */
@@ -124,8 +119,7 @@ export class Comparison extends Run {
       used = own;
       this.counts = null;
       const counts = await judge(this.pairs, {
-        rules: this.compareRules,
-        hasAll: own.all,
+        rules: own,
         cancelled: () => this.stopAsked || this.rules !== own,
         sees: { left: left.sees, right: right.sees },
       });

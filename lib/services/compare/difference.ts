@@ -1,14 +1,12 @@
 import 'server-only';
 import type { NodeImage } from '@/lib/api/changes';
-import type { DifferenceResponse, PlaceRow } from '@/lib/api/comparisons';
+import type { DifferenceResponse } from '@/lib/api/comparisons';
 import { ApiError } from '@/lib/api/errors';
 import { valueBytesEager } from '@/lib/api/znodes';
-import { hasValues, placesOfDifference } from '@/lib/compare/contents';
-import { placeText } from '@/lib/compare/rules';
-import type { PlaceDifference } from '@/lib/compare/structure';
-import { suggestedWords } from '@/lib/compare/suggest';
+import { hasValues } from '@/lib/compare/contents';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { imageOf } from '../journal/image';
+import { parseOne } from '../parsers/parse';
 import { readyComparison } from './comparisons';
 import type { StagedNode } from './pairs';
 
@@ -22,33 +20,22 @@ function imageFor(node: StagedNode | null): NodeImage | null {
   return { ...image, data: null, dataOmitted: 'tooLarge' };
 }
 
-function placeRow(path: string, { place, left, right }: PlaceDifference): PlaceRow {
-  const text = placeText(place);
-  const words = left === null || right === null ? null : suggestedWords(left, right);
-  return {
-    place: text ?? place.join('.'),
-    left,
-    right,
-    ignore: text === null || place.length === 0 ? null : `${path}#${text}`,
-    substitute: words && words.join('='),
-  };
-}
-
-export function readDifference(cluster: ClusterSettings, id: string, path: string): DifferenceResponse {
+export async function readDifference(
+  cluster: ClusterSettings,
+  id: string,
+  path: string,
+): Promise<DifferenceResponse> {
   const run = readyComparison(cluster, id);
   const difference = run.pairs.foundAt(path);
   if (difference === null)
     throw new ApiError('NO_NODE', `${path} is not in the lists of this comparison.`, { path });
   const { left, right } = run.pairs.pair(path);
   const [one, other] = [left?.content(), right?.content()];
-  const places =
+  const images = { left: imageFor(left), right: imageFor(right) };
+  const fields =
     one === undefined || other === undefined || !hasValues(one, other) || !difference.in.includes('value')
       ? null
-      : placesOfDifference(one, other, run.compareRules);
-  return {
-    difference,
-    left: imageFor(left),
-    right: imageFor(right),
-    places: places && places.map((place) => placeRow(path, place)),
-  };
+      : await parseOne('fieldDifferences', run.view.rules, { path, left: one.data, right: other.data });
+  // Without fields, the page shows both values as they are.
+  return { difference, ...images, places: fields !== null && 'value' in fields ? fields.value : null };
 }

@@ -1,16 +1,21 @@
 import 'server-only';
-import type { ComparisonCounts, ComparisonList } from '@/lib/api/comparisons';
-import { differingParts, isOfMoment, type DifferencePart } from '@/lib/compare/contents';
-import type { CompareRules } from '@/lib/compare/rules';
+import type { ComparisonCounts, ComparisonList, ComparisonRules } from '@/lib/api/comparisons';
+import {
+  differingParts,
+  isRuntimeState,
+  isSameKind,
+  looksSequential,
+  type DifferencePart,
+} from '@/lib/compare/contents';
+import { compareRules } from '@/lib/compare/rules';
 import { isBelow } from '@/lib/subtree/roots';
-import { Turn } from '../meter/turn';
+import { parseEach } from '../parsers/parse';
 import type { Pair, Pairs, SideName, StagedNode } from './pairs';
 
 /** Compares what was read of both sides, and keeps the lists. */
 
 export interface Judging {
-  readonly rules: CompareRules;
-  readonly hasAll: boolean;
+  readonly rules: ComparisonRules;
   readonly cancelled: () => boolean;
   /** Whether whoever asks sees what would be there on a side. */
   readonly sees: Readonly<Record<SideName, (path: string) => boolean>>;
@@ -35,49 +40,71 @@ interface Verdict {
   readonly in?: readonly DifferencePart[];
 }
 
-function judged(left: StagedNode, right: StagedNode, rules: CompareRules): Verdict {
-  const known = ![left, right].some(({ isUnknown, isImplied }) => isUnknown || isImplied);
-  const isSame =
-    (!known || left.dataId === right.dataId) &&
-    (left.aclId === right.aclId || left.aclId === null || right.aclId === null) &&
-    (left.kind === null || right.kind === null || left.kind === right.kind);
-  const parts = isSame ? [] : differingParts(left.content(), right.content(), rules);
+/** A znode that both sides have. */
+interface Both {
+  readonly left: StagedNode;
+  readonly right: StagedNode;
+}
+
+const hasOtherBytes = ({ left, right }: Both): boolean =>
+  left.dataId !== right.dataId && ![left, right].some(({ isUnknown, isImplied }) => isUnknown || isImplied);
+
+function judged({ left, right }: Both, hasSameValue: boolean): Verdict {
+  const isRestSame =
+    (left.aclId === right.aclId || left.aclId === null || right.aclId === null) && isSameKind(left, right);
+  const parts: DifferencePart[] = isRestSame ? [] : differingParts(left.content(), right.content(), true);
+  if (!hasSameValue) parts.unshift('value');
+  // Members do not report the kind of a lasting znode, but they do report that it is not ephemeral.
+  const isOneEphemeral = (left.kind === 'ephemeral') !== (right.kind === 'ephemeral');
+  if (isOneEphemeral && left.stamp && right.stamp && !parts.includes('kind')) parts.push('kind');
   if (parts.length > 0) return { is: 'different', in: parts };
   const isOpen = !left.isUnknown && !right.isUnknown && !left.isClosed && !right.isClosed;
   return { is: isOpen ? 'equal' : 'unread' };
 }
 
-export async function judge(
-  pairs: Pairs,
-  { rules, hasAll, cancelled, sees }: Judging,
-): Promise<ComparisonCounts> {
-  const counts = { left: 0, right: 0, different: 0, unread: 0, equal: 0 };
+export async function judge(pairs: Pairs, { rules, cancelled, sees }: Judging): Promise<ComparisonCounts> {
+  const hasAll = rules.all;
+  const { ignores } = compareRules(rules.ignore, rules.substitute);
+  const counts = { left: 0, right: 0, different: 0, unread: 0, equal: 0, sequential: 0 };
   const closed = { left: new Closed(), right: new Closed() };
   const counted = (node: StagedNode | null): StagedNode | null =>
-    node === null || (!hasAll && (node.isSystem || isOfMoment(node))) ? null : node;
-  const verdictOf = (pair: Pair): Verdict | null => {
+    node === null || (!hasAll && (node.isSystem || isRuntimeState(node))) ? null : node;
+  const verdictOf = (pair: Pair): Verdict | Both | null => {
     const { path } = pair;
     closed.left.enter(path, pair.left);
     closed.right.enter(path, pair.right);
-    if (rules.ignores(path)) return null;
+    if (ignores(path)) return null;
     const [left, right] = [counted(pair.left), counted(pair.right)];
-    if (left !== null && right !== null) return judged(left, right, rules);
     if (left === null && right === null) return null;
+    if (!hasAll && looksSequential(path)) {
+      counts.sequential += 1;
+      return null;
+    }
+    if (left !== null && right !== null) return { left, right };
     const has = left !== null ? 'left' : 'right';
     const lacks = left !== null ? 'right' : 'left';
     // The root of a file that names only what is below it.
     if (path === '/') return null;
-    return { is: closed[lacks].has(path) || !sees[lacks](path) ? 'unread' : has };
+    const isOpen = closed[lacks].has(path) || !sees[lacks](path) || (left ?? right)!.isUncertain;
+    return { is: isOpen ? 'unread' : has };
   };
   pairs.clearFound();
-  const turn = new Turn();
-  for (const pair of pairs.pairs()) {
-    await turn.giveWay();
+  function* found() {
+    for (const pair of pairs.pairs()) yield { path: pair.path, verdict: verdictOf(pair) };
+  }
+  const parsed = parseEach('isSameValue', rules, found(), ({ path, verdict }) =>
+    verdict === null || 'is' in verdict || !hasOtherBytes(verdict)
+      ? null
+      : { path, left: verdict.left.content().data, right: verdict.right.content().data },
+  );
+  for await (const [{ path, verdict: known }, outcome] of parsed) {
     if (cancelled()) break;
-    const verdict = verdictOf(pair);
-    if (verdict === null) continue;
+    if (known === null) continue;
+    // Values that exceed a limit of the parser differ, because their bytes do.
+    const verdict =
+      'is' in known ? known : judged(known, outcome === null || ('value' in outcome && outcome.value));
     counts[verdict.is] += 1;
-    if (verdict.is !== 'equal') pairs.addFound(verdict.is, pair.path, verdict.in ?? []);
+    if (verdict.is !== 'equal') pairs.addFound(verdict.is, path, verdict.in ?? []);
   }
   return counts;
 }

@@ -2,8 +2,10 @@ import 'server-only';
 import { rmSync, statfsSync } from 'node:fs';
 import path from 'node:path';
 import Database from 'libsql';
+import { z } from 'zod';
 import type { ComparisonList, DifferenceRow, DifferencesQuery } from '@/lib/api/comparisons';
 import { comparisonLists } from '@/lib/api/comparisons';
+import { parseStored } from '@/lib/base/stored-json';
 import { differencePart, type Content, type ContentKind, type DifferencePart } from '@/lib/compare/contents';
 import type { Acl } from '@/lib/protocol/data';
 import type { Db } from '../store/db';
@@ -15,6 +17,7 @@ import { diskFull, makePrivate } from '../transfer/uploads';
  */
 
 const pragmas = `PRAGMA journal_mode = OFF; PRAGMA synchronous = OFF; PRAGMA locking_mode = EXCLUSIVE; PRAGMA temp_store = FILE;`;
+const storedEntries = z.array(z.tuple([z.string(), z.string(), z.number()]));
 const schema = `CREATE TABLE acls (id INTEGER PRIMARY KEY, entries TEXT NOT NULL UNIQUE);
   CREATE TABLE data (id INTEGER PRIMARY KEY, bytes BLOB NOT NULL);
   CREATE TABLE nodes (
@@ -22,10 +25,7 @@ const schema = `CREATE TABLE acls (id INTEGER PRIMARY KEY, entries TEXT NOT NULL
     PRIMARY KEY (key, side)
   ) WITHOUT ROWID;
   CREATE TABLE found (seq INTEGER PRIMARY KEY, list INTEGER NOT NULL, key TEXT NOT NULL UNIQUE, parts INTEGER NOT NULL);
-  CREATE INDEX foundByList ON found (list, seq);
-  CREATE TABLE changes (
-    side INTEGER NOT NULL, key TEXT NOT NULL, newest INTEGER NOT NULL, first INTEGER, PRIMARY KEY (side, key)
-  ) WITHOUT ROWID;`;
+  CREATE INDEX foundByList ON found (list, seq);`;
 
 /** SQLite keeps so much of the file in memory while much is asked of it, and then. */
 const busyCacheKb = 24_000;
@@ -46,7 +46,9 @@ export type SideName = keyof typeof sides;
 const kinds: readonly (ContentKind | null)[] = [null, 'persistent', 'container', 'ephemeral', 'ttl'];
 /** A TTL is kept with its milliseconds. */
 const ttlFrom = 16;
-const flag = { unknown: 1, implied: 2, closed: 4, system: 8 } as const;
+/** Empty data needs no row, and differs from null data. */
+const emptyDataId = 0;
+const flag = { unknown: 1, implied: 2, closed: 4, system: 8, uncertain: 16 } as const;
 
 /** What a member said of the znode, by which a plan tells whether somebody changed it since. */
 export interface Stamp {
@@ -58,6 +60,8 @@ export interface Stamp {
 export interface SideNode extends Content {
   /** Its children may not be read. */
   readonly isClosed?: boolean;
+  /** Not even that it was there is certain. */
+  readonly isUncertain?: boolean;
   /** The members' own. */
   readonly isSystem?: boolean;
   readonly stamp?: Stamp;
@@ -100,6 +104,14 @@ export class StagedNode {
     return this.row.kind >= ttlFrom ? 'ttl' : (kinds[this.row.kind] ?? null);
   }
 
+  get isUncertain(): boolean {
+    return (this.row.flags & flag.uncertain) !== 0;
+  }
+
+  get ttlMs(): number | undefined {
+    return this.row.kind > ttlFrom ? this.row.kind - ttlFrom : undefined;
+  }
+
   get isClosed(): boolean {
     return (this.row.flags & flag.closed) !== 0;
   }
@@ -123,13 +135,13 @@ export class StagedNode {
   }
 
   content(): Content {
-    const { path: at, kind, row, isUnknown, isImplied } = this;
+    const { path: at, kind, ttlMs, row, isUnknown, isImplied } = this;
     return {
       path: at,
       kind,
       data: this.pairs.data(row.data),
       acl: this.pairs.acl(row.acl),
-      ...(row.kind >= ttlFrom && { ttlMs: row.kind - ttlFrom }),
+      ...(ttlMs !== undefined && { ttlMs }),
       ...(isUnknown && { isUnknown }),
       ...(isImplied && { isImplied }),
     };
@@ -174,6 +186,7 @@ export class Pairs {
         (isUnknown === true ? flag.unknown : 0) |
         (isImplied === true ? flag.implied : 0) |
         (isClosed === true ? flag.closed : 0) |
+        (node.isUncertain === true ? flag.uncertain : 0) |
         (isSystem === true ? flag.system : 0);
       const kindId = kind === 'ttl' ? ttlFrom + (ttlMs ?? 0) : kinds.indexOf(kind);
       const said = stamp === undefined ? null : `${stamp.czxid} ${stamp.version} ${stamp.aversion}`;
@@ -194,9 +207,9 @@ export class Pairs {
     this.db.prepare('DELETE FROM nodes WHERE key = ? AND side = ?').run(keyOf(at), sides[name]);
   }
 
-  /** No value is kept as none at all: programs cannot tell them apart. */
   private dataId(key: string, side: number, data: Buffer | null): number | null {
-    if (data === null || data.byteLength === 0) return null;
+    if (data === null) return null;
+    if (data.byteLength === 0) return emptyDataId;
     this.bytes[side]! += data.byteLength;
     const other = this.otherData.get(key, 1 - side, data.byteLength) as
       { id: number; bytes: Buffer } | undefined;
@@ -225,30 +238,9 @@ export class Pairs {
     return id;
   }
 
-  /** Of changes that come newest first, the newest and the first of those that count. */
-  noteChange(name: SideName, at: string, id: number, counts: boolean): void {
-    this.db
-      .prepare(
-        `INSERT INTO changes VALUES (?, ?, ?, ?)
-         ON CONFLICT (side, key) DO UPDATE SET first = coalesce(excluded.first, first)`,
-      )
-      .run(sides[name], keyOf(at), id, counts ? id : null);
-  }
-
-  *changes(name: SideName): Generator<NotedChange> {
-    const page = this.db.prepare(
-      `SELECT key, newest, first FROM changes WHERE side = ? AND key >= ? ORDER BY key LIMIT ${pageRows}`,
-    );
-    for (let from: string | null = ''; from !== null;) {
-      const rows = page.all(sides[name], from) as (NotedChange & { key: string })[];
-      const next = rows.length < pageRows ? null : rows.pop()!.key;
-      for (const { key, newest, first } of rows) yield { path: pathOf(key), newest, first };
-      from = next;
-    }
-  }
-
   data(id: number | null): Buffer | null {
     if (id === null) return null;
+    if (id === emptyDataId) return Buffer.alloc(0);
     const row = this.db.prepare('SELECT bytes FROM data WHERE id = ?').get(id) as { bytes: Buffer };
     return Buffer.from(row.bytes);
   }
@@ -258,7 +250,7 @@ export class Pairs {
     const { entries } = this.db.prepare('SELECT entries FROM acls WHERE id = ?').get(id) as {
       entries: string;
     };
-    return (JSON.parse(entries) as [string, string, number][]).map(([scheme, name, perms]) => ({
+    return parseStored(storedEntries, entries, 'ACL').map(([scheme, name, perms]) => ({
       scheme,
       id: name,
       perms,
@@ -348,13 +340,6 @@ export class Pairs {
     if (this.db.open) this.db.close();
     rmSync(this.file, { force: true });
   }
-}
-
-/** Ids of recorded changes of a znode. */
-export interface NotedChange {
-  readonly path: string;
-  readonly newest: number;
-  readonly first: number | null;
 }
 
 interface FoundRow {

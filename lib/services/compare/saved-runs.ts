@@ -1,9 +1,11 @@
 import 'server-only';
 import type { SavedResponse, SavedRun } from '@/lib/api/saved-comparisons';
+import { clock } from '@/lib/config/clock';
 import { consoleHost, dropSingleton, processSingleton } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { asActor } from '../access/actor';
 import { isStillValid } from '../access/still-valid';
+import { every } from '../periodic/every';
 import { addRun, savedComparisons, type StoredComparison } from '../store/comparison-store';
 import { Comparison } from './comparison';
 import { comparisonFolder, newPairs } from './comparisons';
@@ -20,7 +22,7 @@ interface Waiting {
 }
 
 async function runOf({ cluster, saved }: Waiting, cancelled: () => boolean): Promise<SavedRun> {
-  const at = Date.now();
+  const at = clock.now();
   const { left, right, ignore, substitute, all } = saved.settings;
   const actor = actorOf(saved);
   try {
@@ -38,9 +40,9 @@ async function runOf({ cluster, saved }: Waiting, cancelled: () => boolean): Pro
         });
       return comparison.view;
     });
-    return { at, endedAt: Date.now(), counts: run.counts, fault: run.error?.message ?? null };
+    return { at, endedAt: clock.now(), counts: run.counts, fault: run.error?.message ?? null };
   } catch (error) {
-    return { at, endedAt: Date.now(), counts: null, fault: (error as Error).message };
+    return { at, endedAt: clock.now(), counts: null, fault: (error as Error).message };
   }
 }
 
@@ -48,7 +50,7 @@ class SavedRuns {
   private readonly asked = new Map<string, Waiting>();
   private current: string | null = null;
   private isStopped = false;
-  private readonly timer = setInterval(() => this.look(), lookEveryMs).unref();
+  private readonly loop = every('savedComparisons', lookEveryMs, () => this.look());
 
   get running(): ReadonlySet<string> {
     return new Set([...this.asked.keys(), ...(this.current === null ? [] : [this.current])]);
@@ -64,7 +66,7 @@ class SavedRuns {
     if (asked !== undefined) return asked;
     for (const cluster of consoleHost().settings.clusters)
       for (const saved of savedComparisons(cluster.id))
-        if ((dueAt(cluster.id, saved) ?? Infinity) <= Date.now()) return { cluster, saved };
+        if ((dueAt(cluster.id, saved) ?? Infinity) <= clock.now()) return { cluster, saved };
     return undefined;
   }
 
@@ -104,7 +106,7 @@ class SavedRuns {
 
   stop(): void {
     this.isStopped = true;
-    clearInterval(this.timer);
+    this.loop.stop();
   }
 }
 

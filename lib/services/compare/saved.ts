@@ -1,13 +1,17 @@
 import 'server-only';
 import { randomUUID } from 'node:crypto';
-import type { ComparedSide } from '@/lib/api/comparisons';
+import { seesSources } from '@/lib/access/viewer';
 import { ApiError } from '@/lib/api/errors';
 import type { SavedComparison, SavedResponse, SavedView } from '@/lib/api/saved-comparisons';
+import { parseStoredOrNull } from '@/lib/base/stored-json';
 import { BackupCalendar, ownTimeZone } from '@/lib/config/backup-calendar';
+import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { currentActor, nobody, type Actor } from '../access/actor';
-import { currentReach, knowsCluster } from '../access/decide';
+import { storedActor } from '../access/stored-actor';
+import { currentViewer } from '../access/viewer';
 import {
+  comparedSources,
   comparisonRuns,
   driftedSince,
   forgetRuns,
@@ -23,16 +27,9 @@ import { openSide } from './sides';
 
 const savedMax = 100;
 
-/** Whether whoever asks may see all that a side has: for others there is no such comparison. */
-function seesSide(side: ComparedSide): boolean {
-  if (side.kind === 'upload') return true;
-  const reach = currentReach(side.cluster);
-  if (!knowsCluster(side.cluster)) return false;
-  return side.kind === 'tree' ? reach.below('read', side.path) : reach.hasAll('backups');
-}
-
-export const sees = ({ settings: { left, right } }: Pick<StoredComparison, 'settings'>): boolean =>
-  seesSide(left) && seesSide(right);
+/** For a caller who may not see all of both sides, there is no such comparison. */
+const sees = (cluster: ClusterSettings, { settings }: StoredComparison): boolean =>
+  seesSources(currentViewer(cluster.id), comparedSources(settings));
 
 export function calendarOf({ when, timeZone }: SavedComparison): BackupCalendar | null {
   const calendar = when === null ? null : BackupCalendar.of(when, timeZone);
@@ -48,7 +45,7 @@ export function dueAt(cluster: string, { id, settings, changedAt }: StoredCompar
 }
 
 export const actorOf = ({ actor }: StoredComparison): Actor =>
-  actor === null ? nobody : (JSON.parse(actor) as Actor);
+  parseStoredOrNull(storedActor, actor, 'author of a comparison') ?? nobody;
 
 function viewOf(cluster: ClusterSettings, one: StoredComparison, running: ReadonlySet<string>): SavedView {
   const runs = comparisonRuns(cluster.id, one.id);
@@ -63,13 +60,13 @@ function viewOf(cluster: ClusterSettings, one: StoredComparison, running: Readon
 }
 
 export function listSaved(cluster: ClusterSettings, running: ReadonlySet<string>): SavedResponse {
-  const seen = savedComparisons(cluster.id).filter(sees);
+  const seen = savedComparisons(cluster.id).filter((one) => sees(cluster, one));
   return { comparisons: seen.map((one) => viewOf(cluster, one, running)), timeZone: ownTimeZone() };
 }
 
 export function findSaved(cluster: ClusterSettings, id: string): StoredComparison {
   const found = savedComparisons(cluster.id).find((one) => one.id === id);
-  if (found !== undefined && sees(found)) return found;
+  if (found !== undefined && sees(cluster, found)) return found;
   throw new ApiError('UNKNOWN_JOB', 'This comparison is not saved any more.', { id });
 }
 
@@ -102,7 +99,7 @@ export async function save(
   await check(cluster, settings, id);
   const own = id ?? randomUUID();
   const actor = JSON.stringify(currentActor());
-  putComparison(cluster.id, { id: own, settings, actor, changedAt: Date.now() });
+  putComparison(cluster.id, { id: own, settings, actor, changedAt: clock.now() });
   forgetRuns(cluster.id, own);
   return own;
 }

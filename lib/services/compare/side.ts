@@ -7,7 +7,7 @@ import {
   type ComparisonView,
 } from '@/lib/api/comparisons';
 import type { ClusterSettings } from '@/lib/config/settings';
-import type { NotedChange, Pairs, SideName, SideNode } from './pairs';
+import type { Pairs, SideName, SideNode } from './pairs';
 
 /** One side of a comparison, checked before anything is read, and where its znodes go. */
 
@@ -39,14 +39,6 @@ export class Reading {
     state.read += nodes.length;
     if (state.read > comparedNodesMax) throw tooLarge(name, `${comparedNodesMax} znodes`);
     if (pairs.bytesOf(name) > comparedBytesMax) throw tooLarge(name, `${comparedBytesMax} bytes of values`);
-  }
-
-  noteChange(path: string, id: number, counts: boolean): void {
-    this.pairs.noteChange(this.name, path, id, counts);
-  }
-
-  changes(): Iterable<NotedChange> {
-    return this.pairs.changes(this.name);
   }
 
   /** Puts another znode in the place of one that was read, or none. */

@@ -2,40 +2,43 @@ import 'server-only';
 import type { ComparedSide } from '@/lib/api/comparisons';
 import { ApiError } from '@/lib/api/errors';
 import { BackupError } from '@/lib/backup/error';
-import { openFileSide, partsWithin } from '@/lib/compare/file-contents';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { isMasked } from '../access/masks';
 import { requireRight } from '../access/decide';
+import type { ValueGate } from '../values/gate';
 import { findFile, ownFiles, readFolder } from '../backups/files';
 import { findSchedule } from '../backups/schedules';
+import { backupGate } from '../backups/secrets';
 import { findCluster } from '../clusters/find';
 import { requirePath } from '../clusters/views';
 import { Turn } from '../meter/turn';
+import { parseFile } from '../parsers/parse';
 import { uploadedFile } from '../transfer/uploads';
 import { newState, placeBelow, type Reading, type Side, type SideState } from './side';
 import { openTree } from './tree-side';
 
 /** What a side may be: a subtree, a backup, or a file that was uploaded. */
 
-/** Both are files; `masked` is of a backup, whose cluster may hide values. */
+/** Both are files; `gate` is null for an upload, whose values the caller already has. */
 async function readFileSide(
   { file, name, path }: { readonly file: string; readonly name: string; readonly path: string },
   state: SideState,
   into: Reading,
-  masksOf: (root: string) => (path: string) => boolean,
+  gate: ValueGate | null,
 ): Promise<void> {
   const turn = new Turn();
   try {
-    const { root, hasAcls, parts } = await openFileSide(file, name);
-    state.hasAcls = hasAcls;
-    state.file = { name, root };
-    const isHidden = masksOf(placeBelow(root ?? '/', path));
-    for await (const { contents, unread } of partsWithin(parts, path)) {
+    for await (const { head, contents, unread } of parseFile('comparedParts', { file, name, path })) {
+      state.hasAcls = head.hasAcls;
+      state.file = { name, root: head.root };
+      const top = placeBelow(head.root ?? '/', path);
       await turn.giveWay();
       if (into.cancelled()) return;
-      into.add(
-        contents.map((one) => (isHidden(one.path) ? { ...one, data: null, isUnknown: true as const } : one)),
-      );
+      const shown = [];
+      for (const one of contents) {
+        const isHidden = gate !== null && (await gate.hides(placeBelow(top, one.path)));
+        shown.push(isHidden ? { ...one, data: null, isUnknown: true as const } : one);
+      }
+      into.add(shown);
       into.add(
         unread.map((at) => ({
           path: at,
@@ -73,12 +76,12 @@ async function openBackup({
   const found = await findFile(schedule, file ?? newest!.name);
   const state = newState({ ...side, cluster: id, schedule: scheduleId, file, path });
   state.file = { name: found.name, root: null };
-  const masksOf = (root: string) => (at: string) => isMasked(cluster.id, placeBelow(root, at));
+  const gate = backupGate(cluster, found.path);
   return {
     state,
     cluster: null,
     sees: () => true,
-    read: (into) => readFileSide({ file: found.path, name: found.name, path }, state, into, masksOf),
+    read: (into) => readFileSide({ file: found.path, name: found.name, path }, state, into, gate),
   };
 }
 
@@ -92,7 +95,7 @@ function openUpload(cluster: ClusterSettings, side: ComparedSide & { kind: 'uplo
     state,
     cluster: null,
     sees: () => true,
-    read: (into) => readFileSide({ file, name, path }, state, into, () => () => false),
+    read: (into) => readFileSide({ file, name, path }, state, into, null),
   };
 }
 

@@ -5,9 +5,9 @@ import { nodeKindOf } from '@/lib/protocol/owners';
 import { formatZxid } from '@/lib/protocol/zxid';
 import { rootsBelow } from '@/lib/access/sight';
 import { walkTree, type Walked, type WalkWants } from '@/lib/subtree/walk';
-import { isMasked } from '../access/masks';
+import { ValueGate } from '../values/gate';
 import { requireShown } from '../access/sight';
-import { requireMoment } from '../recorder/reach';
+import { requirePast, syncFor } from '../recorder/reach';
 import { findCluster } from '../clusters/find';
 import { seenRoots, type SeenRoots } from '../clusters/require-readable';
 import { requirePath } from '../clusters/views';
@@ -18,7 +18,7 @@ import { Turn } from '../meter/turn';
 import { countOf } from '../edit/count';
 import type { SideNode } from './pairs';
 import { newState, placeBelow, placeWithin, tooLarge, type Reading, type Side, type SideState } from './side';
-import { takeBack } from './tree-past';
+import { recordedOnly, takeBack, type PastTree } from './tree-past';
 
 /** A subtree of a cluster as one side of a comparison. */
 
@@ -33,7 +33,7 @@ function kindOf({ stat }: Walked): SideNode['kind'] {
   return stat === null || stat.ephemeralOwner === 0n ? null : nodeKindOf(stat.ephemeralOwner).kind;
 }
 
-function sideNode(cluster: string, node: Walked, root: string, isSystem: boolean): SideNode {
+function sideNode(node: Walked, root: string, isSystem: boolean, isMasked: boolean): SideNode {
   const { path, stat, acl, data, readable } = node;
   return {
     path: placeWithin(root, path),
@@ -43,7 +43,7 @@ function sideNode(cluster: string, node: Walked, root: string, isSystem: boolean
     // A znode without a value is read, too; what was not read has neither.
     ...(!readable && data === null && { isUnknown: true as const }),
     // A masked value hides no children.
-    ...(!readable && !isMasked(cluster, path) && { isClosed: (stat?.numChildren ?? 1) > 0 }),
+    ...(!readable && !isMasked && { isClosed: (stat?.numChildren ?? 1) > 0 }),
     ...(isSystem && { isSystem }),
     ...(stat !== null && {
       stamp: { czxid: formatZxid(stat.czxid), version: stat.version, aversion: stat.aversion },
@@ -67,6 +67,7 @@ async function walked(
   const client = clusterSession(cluster).use();
   const began = client.lastZxid;
   const turn = new Turn();
+  const gate = new ValueGate(cluster);
   let read = 0;
   const expect = (_: string, children: number): void => {
     if (read + children > comparedNodesMax) throw tooLarge(into.name, `${comparedNodesMax} znodes`);
@@ -75,7 +76,7 @@ async function walked(
     ...wants,
     expect,
     sight: seen.sight,
-    isMasked: (at) => isMasked(cluster.id, at),
+    isMasked: gate.hides,
   })) {
     await turn.giveWay();
     if (into.cancelled()) return;
@@ -83,30 +84,42 @@ async function walked(
     const later = nodes.filter(
       ({ stat }) => stat !== null && stat.mzxid > began && stat.ephemeralOwner === 0n,
     );
-    visit(
-      nodes.map((node) => sideNode(cluster.id, node, path, client.isSystem(node.path))),
-      later.length,
-    );
+    const shown: SideNode[] = [];
+    for (const node of nodes) {
+      const isMasked = !node.readable && (await gate.hides(node.path));
+      shown.push(sideNode(node, path, client.isSystem(node.path), isMasked));
+    }
+    visit(shown, later.length);
   }
 }
 
+async function pastTree(
+  { cluster, path, seen }: TreeRoot,
+  moments: readonly (number | null)[],
+): Promise<PastTree> {
+  for (const at of moments) if (at !== null) await syncFor(cluster, at);
+  const settledZxid = clusterSession(cluster).use().lastZxid;
+  return { cluster, path, sees: (one) => seen.sight.sees(one), settledZxid };
+}
+
 async function readTree(root: TreeRoot, state: SideState, at: number | null, into: Reading): Promise<void> {
-  const { cluster, path, seen } = root;
-  state.expected = await countOf(cluster, seen.roots);
+  state.expected = await countOf(root.cluster, root.seen.roots);
+  const tree = await pastTree(root, [at]);
+  const known = recordedOnly(tree, at);
   await walked(root, into, { acl: true, data: true }, (nodes, changed) => {
-    into.add(nodes);
+    into.add(known(nodes));
     state.changed += at === null ? changed : 0;
   });
   if (at === null || into.cancelled()) return;
-  await takeBack({ cluster, path, sees: (one) => seen.sight.sees(one) }, [{ into, at }], false);
+  await takeBack(tree, [{ into, state, at }]);
 }
 
 export async function openTree(side: ComparedSide & { kind: 'tree' }): Promise<Side> {
   const cluster = findCluster(side.cluster);
   const { path } = side;
   const at = side.at ?? null;
-  if (at !== null) await requireMoment(cluster, at);
   const seen = at === null ? await seenRoots(cluster, [path]) : await rootsAt(cluster, path);
+  if (at !== null) await requirePast(cluster, path, at);
   const state = newState(side);
   const root = { cluster, path, seen };
   const sees = (one: string): boolean => seen.sight.sees(one);
@@ -118,18 +131,19 @@ export async function openTree(side: ComparedSide & { kind: 'tree' }): Promise<S
     readWith: (other, into, otherInto) =>
       asPurpose(cluster.id, 'search', async () => {
         state.expected = other.state.expected = await countOf(cluster, seen.roots);
-        await walked(root, into, {}, (nodes) => {
-          into.add(nodes);
-          otherInto.add(nodes);
-        });
-        if (into.cancelled()) return;
         const { side: asked } = other.state;
         const otherAt = asked.kind === 'tree' ? (asked.at ?? null) : null;
-        const both = [
-          { into, at },
-          { into: otherInto, at: otherAt },
-        ];
-        await takeBack({ cluster, path, sees }, both, true);
+        const tree = await pastTree(root, [at, otherAt]);
+        const [known, otherKnown] = [recordedOnly(tree, at), recordedOnly(tree, otherAt)];
+        await walked(root, into, {}, (nodes) => {
+          into.add(known(nodes));
+          otherInto.add(otherKnown(nodes));
+        });
+        if (into.cancelled()) return;
+        await takeBack(tree, [
+          { into, state, at },
+          { into: otherInto, state: other.state, at: otherAt },
+        ]);
       }),
   };
 }

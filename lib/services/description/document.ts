@@ -37,10 +37,16 @@ const errorBody = {
   },
 };
 
+/** Converting all schemas blocks the event loop, so each is converted once. */
+const converted = { input: new WeakMap<object, JsonSchema>(), output: new WeakMap<object, JsonSchema>() };
+
 function schemaOf(schema: z.ZodType, io: 'input' | 'output'): JsonSchema {
+  const known = converted[io].get(schema);
+  if (known !== undefined) return known;
   const { $schema: _, ...rest } = z.toJSONSchema(schema, { io, unrepresentable: 'any' }) as JsonSchema & {
     $schema?: string;
   };
+  converted[io].set(schema, rest);
   return rest;
 }
 

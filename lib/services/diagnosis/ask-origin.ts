@@ -5,17 +5,18 @@ import type { Problem, ProblemOrigin } from '@/lib/api/problems';
 import { readingEveryMs } from '@/lib/api/reading';
 import { hostOf } from '@/lib/answers/connections';
 import { ownReadBytesMax, sessionsBytes, watchesBytes } from '@/lib/base/readings';
+import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { Stat } from '@/lib/protocol/data';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { parentPath } from '@/lib/protocol/path';
 import { formatSessionId, parseSessionId } from '@/lib/protocol/session-id';
+import { belowChroot } from '../clusters/chroot';
 import { isTooLongList } from '../clusters/long-lists';
 import { pacesOf } from '../clusters/paces';
 import { clusterSession } from '../clusters/sessions';
 import { shownStat } from '../clusters/shown-stat';
 import { clusterProber } from '../probes/prober';
-import { belowChroot } from '../sessions/chroot';
 import { clusterSessions, type SessionReading } from '../sessions/session-reading';
 import { clusterWatchCounts, clusterWatches, type WatchReading } from '../sessions/watch-reading';
 import { mainHolder, mainSubtree } from './holders';
@@ -41,12 +42,12 @@ export async function sessionsWithin(cluster: ClusterSettings): Promise<SessionR
       ephemerals: reading?.ephemerals ?? null,
     }));
   if (sessionsBytes(figures) > ownReadBytesMax) return null;
-  return clusterSessions(cluster).fresh(Date.now());
+  return clusterSessions(cluster).fresh(clock.now());
 }
 
 async function watchesWithin(cluster: ClusterSettings): Promise<WatchReading | null> {
-  const counts = await clusterWatchCounts(cluster).fresh(Date.now());
-  return watchesBytes(counts) > ownReadBytesMax ? null : clusterWatches(cluster).fresh(Date.now());
+  const counts = await clusterWatchCounts(cluster).fresh(clock.now());
+  return watchesBytes(counts) > ownReadBytesMax ? null : clusterWatches(cluster).fresh(clock.now());
 }
 
 async function readStats(cluster: ClusterSettings, paths: readonly string[]): Promise<(Stat | null)[]> {
@@ -80,7 +81,7 @@ async function watchWriters(
 ): Promise<Seen> {
   const zxids = new Map<string, Set<bigint>>(paths.map((path) => [path, new Set()]));
   const note = async (some = paths) => {
-    const at = Date.now();
+    const at = clock.now();
     const stats = await readStats(cluster, some);
     return new Map(
       some.flatMap((path, index): [string, Version][] => {

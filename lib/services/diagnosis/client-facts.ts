@@ -1,5 +1,6 @@
 import 'server-only';
 import { memberName } from '@/lib/base/connection-string';
+import { clock } from '@/lib/config/clock';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
 import {
@@ -9,12 +10,12 @@ import {
 } from '@/lib/answers/namespace-reads';
 import { parseSessionId } from '@/lib/protocol/session-id';
 import { isBelow } from '@/lib/subtree/roots';
+import { belowChroot } from '../clusters/chroot';
 import { largeZnodes } from '../clusters/large-znodes';
 import { clusterSession } from '../clusters/sessions';
 import { askMember, type Question } from '../probes/ask-member';
 import type { MemberTrail } from '../probes/not-serving';
 import { QuietReads } from '../running/quiet-reads';
-import { belowChroot } from '../sessions/chroot';
 import { sessionsWithin, treeLook } from './ask-origin';
 import { clientHints, keysOf, type ClientHints } from './client-hints';
 import type { ClientLook } from './client-looks';
@@ -118,7 +119,7 @@ class ClientWatch {
 
   /** The top-level znode below which large values or lists are read. */
   private async readNamespaces(name: string): Promise<string | null> {
-    const at = Date.now();
+    const at = clock.now();
     const answer = await this.askReads(name);
     if (answer === null) return null;
     const others = this.namespaces.filter((look) => look.member !== name);
@@ -134,7 +135,7 @@ class ClientWatch {
   }
 
   private async findLarge(name: string): Promise<void> {
-    const now = Date.now();
+    const now = clock.now();
     if (now - (this.walkedAt.get(name) ?? -Infinity) < walkEveryMs) return;
     this.walkedAt.set(name, now);
     const { cluster } = this;

@@ -1,5 +1,6 @@
 import 'server-only';
 import pMap from 'p-map';
+import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
@@ -45,7 +46,7 @@ async function look(cluster: ClusterSettings, { path, since }: Refusal): Promise
 
 async function readClosed(cluster: ClusterSettings): Promise<readonly ClosedSubtree[]> {
   const known = refusals(cluster.id);
-  const checked = known.list(Date.now()).slice(0, checkedMax);
+  const checked = known.list(clock.now()).slice(0, checkedMax);
   const found = await pMap(
     checked,
     async (refusal) => {

@@ -1,8 +1,9 @@
 import 'server-only';
 import os from 'node:os';
-import { everything, type Reach } from '@/lib/access/roles';
+import { consoleViewer, type Viewer } from '@/lib/access/viewer';
 import { gaugeNames } from '@/lib/api/measures';
 import type { Difference, Problem } from '@/lib/api/problems';
+import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
@@ -124,19 +125,18 @@ function factsOf(cluster: ClusterSettings, now: number): Facts {
  * All that is to be told of a cluster to somebody with these rights, in its order. Pages, alerts and the timeline show parts of this
  * one list.
  */
-export function findingsOf(cluster: ClusterSettings, reach: Reach = everything): Problem[] {
-  const now = Date.now();
-  const facts = factsOf(cluster, now);
+export function findingsOf(cluster: ClusterSettings, viewer: Viewer = consoleViewer): Problem[] {
+  const now = clock.now();
+  const found = diagnose(factsWithin(factsOf(cluster, now), viewer));
   const known = originsOf(cluster);
-  if (isToldAll(reach)) return known.explain(diagnose(facts), now);
-  const found = known.recall(diagnose(factsWithin(facts, reach)));
-  return found.flatMap((problem) => problemWithin(problem, reach) ?? []);
+  const explained = isToldAll(viewer.reach) ? known.explain(found, now) : known.recall(found);
+  return explained.flatMap((problem) => problemWithin(problem, viewer) ?? []);
 }
 
-export const problemsOf = (cluster: ClusterSettings, reach?: Reach): Problem[] =>
-  findingsOf(cluster, reach).filter(({ tone }) => tone !== 'note');
+export const problemsOf = (cluster: ClusterSettings, viewer?: Viewer): Problem[] =>
+  findingsOf(cluster, viewer).filter(({ tone }) => tone !== 'note');
 
 /** The figures that are far from what they were an hour or a day ago. */
 export function differencesOf(cluster: ClusterSettings): Difference[] {
-  return differences(trailsOf(cluster), baselinesOf(cluster, Date.now()));
+  return differences(trailsOf(cluster), baselinesOf(cluster, clock.now()));
 }

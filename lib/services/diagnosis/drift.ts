@@ -19,6 +19,12 @@ export function driftProblems(drifts: readonly DriftFact[]): Problem[] {
         value,
         against: null,
         isCertain: true,
+        // It counts the others too.
+        sources: [
+          ...new Map(
+            found.flatMap(({ sources }) => sources).map((one) => [`${one.cluster} ${one.path}`, one]),
+          ).values(),
+        ],
         words: {
           comparison: name,
           fault: fault ?? '',

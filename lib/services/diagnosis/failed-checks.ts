@@ -1,10 +1,12 @@
 import type { Problem } from '@/lib/api/problems';
 import { rootOf } from '@/lib/api/check-grammar';
+import { otherSources } from '../checks/sources';
 import type { Judge } from './facts';
 
 /** One problem for each check that fails or cannot read its znodes. Pure. */
 export const failedChecks: Judge = ({ checks }) =>
-  checks.flatMap(({ check: { name, path, severity }, last, since }): Problem[] => {
+  checks.flatMap(({ check, last, since }): Problem[] => {
+    const { name, path, severity } = check;
     const first = last?.findings[0];
     if (last === null || first === undefined || since === null) return [];
     return [
@@ -19,6 +21,7 @@ export const failedChecks: Judge = ({ checks }) =>
         isCertain: true,
         words: { check: name, ...first.is, unread: first.isUnread ? 'yes' : 'no' },
         origin: { place: { path: rootOf(path), count: 0, watches: null }, client: null },
+        sources: otherSources(check),
       },
     ];
   });

@@ -1,4 +1,5 @@
 import 'server-only';
+import { clock } from '@/lib/config/clock';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { certificatesOf } from '../clusters/certificates';
@@ -38,7 +39,7 @@ const regular = perCluster('limits', (cluster: ClusterSettings) => {
     await requestLimit(cluster);
     await readLarge(cluster).catch(() => undefined);
     const quotas = cluster.chroot === '' ? await readQuotas(cluster).catch(() => []) : [];
-    return { quotas, quotasAt: Date.now() };
+    return { quotas, quotasAt: clock.now() };
   };
   return new SharedReading(() => asPurpose(cluster.id, 'holds', read), everyMs);
 });
@@ -56,7 +57,7 @@ const near = perCluster('nearLimits', (cluster: ClusterSettings) => {
     const full = (regular(cluster).current()?.quotas ?? []).filter(isNearLimit);
     for (const path of [...new Set(full.map((quota) => quota.path))].slice(0, nearMax))
       quotas.set(path, await readQuota(cluster, path));
-    return { at: Date.now(), quotas };
+    return { at: clock.now(), quotas };
   };
   return new SharedReading(() => asPurpose(cluster.id, 'holds', read), nearEveryMs);
 });
@@ -75,7 +76,7 @@ export function watchNearLimits(cluster: ClusterSettings): void {
   if (clusterSession(cluster).view().state !== 'connected') return;
   // A member that fails is told of elsewhere.
   near(cluster)
-    .fresh(Date.now())
+    .fresh(clock.now())
     .catch(() => undefined);
 }
 

@@ -1,5 +1,6 @@
 import 'server-only';
 import pMap from 'p-map';
+import { clock } from '@/lib/config/clock';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { compareSequence, recognise } from '@/lib/locks/names';
@@ -56,7 +57,7 @@ class QueueWatch {
     const client = clusterSession(this.cluster).use();
     const next = await pMap(this.uses, async (use) => {
       const stat = await shownStat(client, use.path);
-      return follow(use, stat === 'hidden' ? null : stat, Date.now());
+      return follow(use, stat === 'hidden' ? null : stat, clock.now());
     });
     this.uses = next.filter(({ isEmptied, at, addedAt }) => !isEmptied && at - addedAt < keptMs);
   }
@@ -87,7 +88,7 @@ class QueueWatch {
     const [oldest] = entries.sort((left, right) => compareSequence(left.sequence, right.sequence));
     const first = oldest === undefined ? null : await shownStat(client, joinPath(path, oldest.name));
     if (first === null || first === 'hidden' || first.ephemeralOwner !== 0n) return null;
-    return firstSight(path, stat, Number(first.ctime), Date.now());
+    return firstSight(path, stat, Number(first.ctime), clock.now());
   }
 }
 

@@ -1,6 +1,8 @@
-import { systems as systemNames } from '@/lib/base/systems';
 import type { Reach } from '@/lib/access/roles';
+import { seesSources, type Viewer } from '@/lib/access/viewer';
+import type { ProblemKind } from '@/lib/api/problem-kinds';
 import type { Problem } from '@/lib/api/problems';
+import { seesCheck } from '../checks/sources';
 import type { Facts } from './facts';
 
 /**
@@ -8,39 +10,120 @@ import type { Facts } from './facts';
  * are only for those who may read them. Pure.
  */
 
-/** Whoever sees all znodes and all clients is told everything. */
+/** Whether somebody sees all znodes and all clients of this cluster. */
 export const isToldAll = (reach: Reach): boolean => reach.hasAll('read') && reach.hasAll('clients');
 
-/** Judged by these, the worst znode that somebody sees speaks for its kind, and not a hidden one. */
-export function factsWithin(facts: Facts, reach: Reach): Facts {
+/**
+ * Judged by these, the worst znode that somebody sees speaks for its kind, and not a hidden one. Nothing is spread here, so a new fact
+ * does not compile until it has a line.
+ */
+export function factsWithin(facts: Facts, viewer: Viewer): Facts {
+  const { reach } = viewer;
   const seen = ({ path }: { readonly path: string }): boolean => reach.at('read', path);
-  const usedBy = ({ path }: { readonly path: string }): boolean => reach.at('clients', path);
-  const { limits, locks, circles, closed, queues, systems } = facts;
-  return {
-    ...facts,
-    limits: { ...limits, znodes: limits.znodes.filter(seen), quotas: limits.quotas.filter(seen) },
-    locks: locks.filter(usedBy),
-    circles: circles.filter(({ paths }) => paths.every((path) => reach.at('clients', path))),
-    closed: closed.filter(seen),
-    queues: queues.filter(seen),
-    // A finding speaks of all that is below its root.
-    systems: systems.filter(({ root }) => reach.below('read', root)),
-    // They count znodes of others too.
-    drifts: [],
+  const { limits } = facts;
+  const within: Required<Facts> = {
+    // Of members, which everybody sees.
+    now: facts.now,
+    rows: facts.rows,
+    trails: facts.trails,
+    quorum: facts.quorum,
+    baselines: facts.baselines,
+    restart: facts.restart,
+    answerLimit: facts.answerLimit,
+    host: facts.host,
+    settings: facts.settings,
+    // Their load concerns everybody. `problemWithin` removes the client and the znode.
+    clients: facts.clients,
+    limits: {
+      certificates: limits.certificates,
+      quotasAt: limits.quotasAt,
+      znodes: limits.znodes.filter(seen),
+      quotas: limits.quotas.filter(seen),
+    },
+    locks: facts.locks.filter(({ path }) => reach.at('clients', path)),
+    circles: facts.circles.filter(({ paths }) => paths.every((path) => reach.at('clients', path))),
+    closed: facts.closed.filter(seen),
+    queues: facts.queues.filter(seen),
+    systems: facts.systems.filter(({ root }) => reach.below('read', root)),
+    drifts: facts.drifts.filter(({ sources }) => seesSources(viewer, sources)),
+    checks: facts.checks.filter(({ check }) => seesCheck(viewer, check)),
   };
+  return within;
 }
 
-/** Without the znode, nothing is left to say of these. */
-const ofOneZnode: ReadonlySet<Problem['kind']> = new Set([
-  'stuckQueue',
-  'closedSubtree',
-  ...systemNames,
-  'sequenceNearEnd',
-  'answerNearLimit',
-  'quotaZnodesNearLimit',
-  'quotaDataNearLimit',
-]);
-const ofClients: ReadonlySet<Problem['kind']> = new Set(['deadlock', 'ownerlessLock', 'stuckLock']);
+/**
+ * What the words of a problem can name. `members`: no znode and no client, except in its origin. `subtree`: any znode below its place.
+ * `sources`: also those of its sources.
+ */
+type Subject = 'members' | 'znode' | 'subtree' | 'sources' | 'clients';
+
+const subjects: Readonly<Record<ProblemKind, Subject>> = {
+  tunnel: 'members',
+  strangers: 'members',
+  noneAnswers: 'members',
+  noLeader: 'members',
+  crashLoop: 'members',
+  memberDown: 'members',
+  notJoined: 'members',
+  notServing: 'members',
+  outOfReach: 'members',
+  restartStopped: 'members',
+  slowConsole: 'members',
+  heavyReads: 'members',
+  passingSessions: 'members',
+  slowDisk: 'members',
+  slowNetwork: 'members',
+  hangs: 'members',
+  slowWrites: 'members',
+  slowReads: 'members',
+  filesNearLimit: 'members',
+  watchStorm: 'members',
+  refusesClients: 'members',
+  breakingConnections: 'members',
+  failedHandshakes: 'members',
+  refusedLogins: 'members',
+  settingsDiffer: 'members',
+  certificateNearEnd: 'members',
+  moreConnections: 'members',
+  moreWatches: 'members',
+  moreZnodes: 'members',
+  newZnodes: 'members',
+  moreData: 'members',
+  moreEphemerals: 'members',
+  stuckQueue: 'znode',
+  closedSubtree: 'znode',
+  sequenceNearEnd: 'znode',
+  answerNearLimit: 'znode',
+  quotaZnodesNearLimit: 'znode',
+  quotaDataNearLimit: 'znode',
+  clickhouse: 'subtree',
+  kafka: 'subtree',
+  curator: 'subtree',
+  dubbo: 'subtree',
+  springcloud: 'subtree',
+  solr: 'subtree',
+  hbase: 'subtree',
+  hadoop: 'subtree',
+  patroni: 'subtree',
+  pulsar: 'subtree',
+  bookkeeper: 'subtree',
+  nifi: 'subtree',
+  druid: 'subtree',
+  flink: 'subtree',
+  check: 'sources',
+  drift: 'sources',
+  notCompared: 'sources',
+  deadlock: 'clients',
+  ownerlessLock: 'clients',
+  stuckLock: 'clients',
+};
+
+/** Earlier releases stored no sources, so their problems may name any cluster. */
+function seesAllSources({ kind, sources, origin }: Problem, viewer: Viewer): boolean {
+  if (sources === undefined) return viewer.readsAll;
+  if (kind === 'check' && !viewer.reach.below('read', origin?.place?.path ?? '/')) return false;
+  return seesSources(viewer, sources);
+}
 
 /** How many others there are counts hidden ones too. */
 function withoutOthers(problem: Problem): Problem {
@@ -50,20 +133,22 @@ function withoutOthers(problem: Problem): Problem {
 }
 
 /** One problem without hidden znodes and clients; null where nothing is left of it. */
-export function problemWithin(problem: Problem, reach: Reach): Problem | null {
-  if (isToldAll(reach)) return problem;
+export function problemWithin(problem: Problem, viewer: Viewer): Problem | null {
+  const { reach } = viewer;
   const { kind, words, origin } = problem;
+  const subject = subjects[kind];
+  if (subject === 'sources') return seesAllSources(problem, viewer) ? problem : null;
+  if (isToldAll(reach)) return problem;
   const { place = null, client = null } = origin ?? {};
-  // It may name any znode below its root.
-  if (kind === 'check') return reach.below('read', place?.path ?? '/') ? problem : null;
   const isPlaceSeen = place !== null && reach.at('read', place.path);
   const isClientSeen = reach.hasAll('clients') || (place !== null && reach.at('clients', place.path));
-  if (ofClients.has(kind)) {
+  if (subject === 'clients') {
     // A deadlock names a znode for each of its clients.
     const paths = words?.['paths']?.split(', ') ?? [];
     return isClientSeen && paths.every((path) => reach.at('clients', path)) ? withoutOthers(problem) : null;
   }
-  if (ofOneZnode.has(kind) && place !== null && !isPlaceSeen) return null;
+  if (subject === 'subtree' && !reach.below('read', place?.path ?? '/')) return null;
+  if (subject === 'znode' && !(place === null ? reach.hasAll('read') : isPlaceSeen)) return null;
   if (kind === 'breakingConnections' && !isClientSeen) return null;
   const left = { place: isPlaceSeen ? place : null, client: isClientSeen ? client : null };
   const told = origin === undefined ? withoutOthers(problem) : { ...withoutOthers(problem), origin: left };

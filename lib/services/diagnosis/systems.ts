@@ -1,10 +1,23 @@
 import { systems } from '@/lib/base/systems';
 import type { Problem } from '@/lib/api/problems';
+import { say, type Words } from '@/lib/base/words';
+import type { SystemFinding } from '../lenses/problems';
 import type { Judge } from './facts';
 
 /** One problem for each system that has any: its worst finding speaks for the others. Pure. */
 
 const tones = { danger: 0, warn: 1 } as const;
+
+/** Alerts and assistants get plain text, so the warning is a part of it. */
+function adviceOf({ next, command }: SystemFinding): Words {
+  if (command === null) return next;
+  const { line, dataLoss } = command;
+  if (dataLoss === null) return say(`${next.en} ${line}`, `${next.zh} ${line}`);
+  return say(
+    `${next.en} (Warning: this command can lose data. ${dataLoss.en}) ${line}`,
+    `${next.zh}（警告：此命令可能丢失数据。${dataLoss.zh}）${line}`,
+  );
+}
 
 export const systemProblems: Judge = ({ systems: findings }) =>
   systems.flatMap((system): Problem[] => {
@@ -13,8 +26,8 @@ export const systemProblems: Judge = ({ systems: findings }) =>
       (left, right) => tones[left.tone] - tones[right.tone] || left.since - right.since,
     );
     if (worst === undefined) return [];
-    const { tone, since, root, label, is, next, command } = worst;
-    const step = command === null ? '' : ` ${command}`;
+    const { tone, since, root, label, is } = worst;
+    const advice = adviceOf(worst);
     return [
       {
         kind: system,
@@ -28,8 +41,8 @@ export const systemProblems: Judge = ({ systems: findings }) =>
           system: label,
           en: is.en,
           zh: is.zh,
-          nextEn: `${next.en}${step}`,
-          nextZh: `${next.zh}${step}`,
+          nextEn: advice.en,
+          nextZh: advice.zh,
           others: found.length > 1 ? String(found.length - 1) : 'no',
         },
         origin: { place: { path: root, count: 0, watches: null }, client: null },

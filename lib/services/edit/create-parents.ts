@@ -4,6 +4,7 @@ import { ApiError } from '@/lib/api/errors';
 import { type CreateNodeRequest, type MissingParentsResponse } from '@/lib/api/znodes';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import type { Answered } from '@/lib/client/session-client';
+import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { type Acl, createdStat, type Stat } from '@/lib/protocol/data';
 import type { MultiOp } from '@/lib/protocol/multi';
@@ -144,7 +145,7 @@ export async function createTogether(
   const job = randomUUID();
   const entry = {
     cluster: cluster.id,
-    at: Date.now(),
+    at: clock.now(),
     actor: currentActor(),
     job,
     before: null,

@@ -7,7 +7,7 @@ import { aclView } from '@/lib/protocol/acl';
 import { dataView, provenanceOf, requirePath } from '../clusters/views';
 import { imageOf, intendedOf, readParts } from '../journal/image';
 import { journalled } from '../journal/journal';
-import { isMasked } from '../access/masks';
+import { ValueGate } from '../values/gate';
 import { guarded } from '../clusters/failures';
 import { seenStat } from '../clusters/seen-children';
 import { clusterSession, type ClusterSession } from '../clusters/sessions';
@@ -27,7 +27,7 @@ export async function conflict(
     path,
     expectedVersion,
     stat: value === null ? null : await seenStat(session.settings.id, client, path, value.stat),
-    data: value === null || isMasked(session.settings.id, path) ? null : dataView(value.data),
+    data: value === null || (await new ValueGate(session.settings).hides(path)) ? null : dataView(value.data),
     acl: acl.status === 'fulfilled' ? aclView(acl.value.value.acl) : null,
   };
   const now = value === null ? 'it has another version now' : `it has version ${value.stat.version} now`;

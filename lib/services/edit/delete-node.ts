@@ -16,19 +16,23 @@ export interface NodeDeletion {
   readonly version: number;
   /** The zxid that created the node meant: a version alone does not tell one that was deleted and created anew. */
   readonly czxid: string;
+  /** Of its ACL, where a later one must stop the deletion. ZooKeeper cannot check this itself. */
+  readonly aversion?: number;
   readonly undoes?: number;
 }
 
 /** Deletes one znode without children, if it is still the one that is meant. */
 export function deleteNode(cluster: ClusterSettings, deletion: NodeDeletion): Promise<void> {
-  const { path, version, czxid, undoes } = deletion;
+  const { path, version, czxid, aversion, undoes } = deletion;
   requirePath(path);
   const session = clusterSession(cluster);
   return guarded(session, path, async () => {
     const parts = await readParts(session.use(), path);
     if (parts === null) throw new KeeperError('NONODE', { path });
-    if (parts.stat !== null && formatZxid(parts.stat.czxid) !== czxid) {
-      throw new ApiError('VERSION_CONFLICT', `${path} was deleted and created anew since.`, {
+    const isOther = parts.stat !== null && formatZxid(parts.stat.czxid) !== czxid;
+    if (parts.stat !== null && (isOther || (aversion ?? parts.stat.aversion) !== parts.stat.aversion)) {
+      const what = isOther ? 'was deleted and created again' : 'got another ACL';
+      throw new ApiError('VERSION_CONFLICT', `${path} ${what} since.`, {
         path,
         expectedVersion: version,
         stat: await seenStat(cluster.id, session.use(), path, parts.stat),

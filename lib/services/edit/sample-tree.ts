@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { gzipSync } from 'node:zlib';
+import { recordOf } from '@/lib/answers/text';
 import { samplePath } from '@/lib/api/znodes';
 import { openAcl, permissions, type Acl } from '@/lib/protocol/data';
 import { createFlags } from '@/lib/protocol/proto';
@@ -27,8 +28,7 @@ const marker = {
 export function isSampleMarker(data: Uint8Array | null): boolean {
   if (data === null) return false;
   try {
-    const value = JSON.parse(Buffer.from(data).toString('utf8')) as Partial<typeof marker> | null;
-    return value?.zoodeck === marker.zoodeck;
+    return recordOf(JSON.parse(Buffer.from(data).toString('utf8')) as unknown).zoodeck === marker.zoodeck;
   } catch {
     return false;
   }

@@ -1,6 +1,7 @@
 import 'server-only';
 import { guidePath } from '@/lib/base/scenes';
 import type { ZooKeeperClient } from '@/lib/client/client';
+import { clock } from '@/lib/config/clock';
 import { clusterSession } from '../clusters/sessions';
 import { withScratch } from './scratch';
 import type { Readings, Script, Stage } from './stage';
@@ -42,7 +43,7 @@ const quorum: Script<'quorum'> = async (stage) => {
   const voters = stage.withRole(await stage.whole(), 'leader', 'follower');
   const rest = voters.filter((voter) => voter !== before.leader).at(-1)!;
   const [first, second] = voters.filter((voter) => voter !== rest) as [string, string];
-  const stoppedAt = Date.now();
+  const stoppedAt = clock.now();
   await stage.stop([first, second], awayMs);
   stage.tell('stopped', { first, second });
   const isLooking = (readings: Readings) => (readings.get(rest)?.role === 'looking' ? true : null);

@@ -3,6 +3,7 @@ import { ApiError } from '@/lib/api/errors';
 import type { GuideResponse, SceneRun } from '@/lib/api/guide';
 import { sceneIds, sceneOf, type SceneId } from '@/lib/base/scenes';
 import { bundledControl, type BundledControl } from '@/lib/config/bundled-control';
+import { clock } from '@/lib/config/clock';
 import { consoleHost, processSingleton } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { clusterSession } from '../clusters/sessions';
@@ -76,7 +77,7 @@ export async function play(cluster: ClusterSettings, scene: SceneId): Promise<Gu
 }
 
 function begin(scene: SceneId): Playing {
-  const run: SceneRun = { scene, startedAt: Date.now(), state: 'running', moments: [], fault: null };
+  const run: SceneRun = { scene, startedAt: clock.now(), state: 'running', moments: [], fault: null };
   let cue: () => void = () => undefined;
   const cued = new Promise<void>((resolve) => (cue = resolve));
   return { run, cue, cued, end: new AbortController(), finished: Promise.resolve() };

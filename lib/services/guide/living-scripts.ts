@@ -1,5 +1,6 @@
 import 'server-only';
 import type { LivingActor } from '@/lib/api/living';
+import { clock } from '@/lib/config/clock';
 import { clusterSession } from '../clusters/sessions';
 import { livingStatus, stopActor } from '../living/living';
 import { withValue } from '../living/borrowed-value';
@@ -13,7 +14,7 @@ const lookEveryMs = 100;
 const lock: Script<'lock'> = async (stage) => {
   const holds = ({ role, doing }: LivingActor): boolean => role === 'worker' && doing === 'holds';
   const holder = await untilActors(stage, (actors) => actors.find(holds) ?? null);
-  const stoppedAt = Date.now();
+  const stoppedAt = clock.now();
   const { name, path } = await stopActor(stage.cluster, holder.name);
   stage.tell('stopped', { name, path });
   const isNext = (actor: LivingActor): boolean =>
@@ -33,14 +34,14 @@ const configuration: Script<'configuration'> = async (stage) => {
   stage.tell('shown', { path, version: before.stat.version });
   await stage.pause(shownMs);
   const value = { path, from: before.data, to: withOtherNumber(before.data) };
-  const changedAt = Date.now();
+  const changedAt = clock.now();
   await withValue(client, value, before.stat.version, async (version) => {
     stage.tell('changed', { version });
     const learned = await untilActors(stage, (actors) => {
       const all = subscribersOf(actors);
       return all.every(({ detail }) => detail === String(version)) ? all : null;
     });
-    stage.tell('learned', { names: learned.map(({ name }) => name).join(', '), ms: Date.now() - changedAt });
+    stage.tell('learned', { names: learned.map(({ name }) => name).join(', '), ms: clock.now() - changedAt });
     await stage.pause(shownMs);
   });
   stage.tell('restored');

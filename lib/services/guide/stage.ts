@@ -4,6 +4,7 @@ import type { LeaderTerm, MemberRole } from '@/lib/api/overview';
 import type { MomentOf, SceneId } from '@/lib/base/scenes';
 import type { MemberFault } from '@/lib/base/staged-faults';
 import type { BundledControl } from '@/lib/config/bundled-control';
+import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { clusterHistory, clusterProber } from '../probes/prober';
 import type { Reading } from '../probes/reading';
@@ -45,7 +46,7 @@ export class Stage<Moment extends string = string> {
   }
 
   tell(id: Moment, facts: SceneMoment['facts'] = {}): void {
-    this.options.tell({ id, at: Date.now(), facts });
+    this.options.tell({ id, at: clock.now(), facts });
   }
 
   /** Readings of now, which all pages show. */
@@ -63,8 +64,8 @@ export class Stage<Moment extends string = string> {
     what: string,
     { everyMs = lookEveryMs, forMs = patienceMs } = {},
   ): Promise<Found> {
-    const deadline = Date.now() + forMs;
-    while (Date.now() < deadline) {
+    const deadline = performance.now() + forMs;
+    while (performance.now() < deadline) {
       this.options.signal.throwIfAborted();
       const found = await look();
       if (found !== null) return found;

@@ -81,9 +81,10 @@ function sameData(left: ImageParts['data'], right: Uint8Array | null): boolean {
 }
 
 function isNode(stat: Stat | null, item: NewItem): boolean {
-  const { czxid, mzxid } = item.args;
+  const { czxid, mzxid, aversion } = item.args;
   if (stat === null) return true;
   return (
+    (aversion === undefined || stat.aversion === aversion) &&
     (czxid === undefined || formatZxid(stat.czxid) === czxid) &&
     (mzxid === undefined || formatZxid(stat.mzxid) === mzxid)
   );

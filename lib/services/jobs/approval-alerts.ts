@@ -1,4 +1,5 @@
 import 'server-only';
+import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { moreConditions } from '../alerts/conditions';
@@ -26,7 +27,7 @@ function linkOf({ cluster }: JobRecord): string {
 }
 
 function conditionOf(job: JobRecord, now: number): Condition[] {
-  const approval = job.facts.approval ?? null;
+  const { approval } = job.facts;
   if (approval === null) return [];
   const { asked, decided } = approval;
   const common = { cluster: job.cluster, member: null, since: asked.at };
@@ -46,6 +47,6 @@ export function startApprovalAlerts(): void {
   moreConditions().set('approvals', ({ id }: ClusterSettings) =>
     jobs()
       .store.withApproval(id)
-      .flatMap((job) => conditionOf(job, Date.now())),
+      .flatMap((job) => conditionOf(job, clock.now())),
   );
 }

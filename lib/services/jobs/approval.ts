@@ -1,8 +1,11 @@
 import 'server-only';
 import { ApiError } from '@/lib/api/errors';
 import type { ApprovalRequest, ApprovalView, JobRunRequest, JobView } from '@/lib/api/jobs';
+import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { currentActor, type Actor } from '../access/actor';
+import { concernsPaths } from '../audit/asked';
+import { noteAct } from '../audit/note';
 import type { JobRecord } from './job-store';
 import { findJob, jobs, mayDecide, viewOf } from './registry';
 
@@ -13,21 +16,30 @@ import { findJob, jobs, mayDecide, viewOf } from './registry';
 
 const waitingMax = 200;
 
-const approvalOf = (job: JobRecord): ApprovalView | null => job.facts.approval ?? null;
+const approvalOf = (job: JobRecord): ApprovalView | null => job.facts.approval;
 
 export function isApproved(job: JobRecord): boolean {
   const how = approvalOf(job)?.decided?.how;
-  return job.facts.needsApproval !== true || how === 'approved' || how === 'emergency';
+  return !job.facts.needsApproval || how === 'approved' || how === 'emergency';
 }
 
 function said(actor: Actor, note: string | null) {
-  return { name: actor.name, at: Date.now(), note: note === '' ? null : note };
+  return { name: actor.name, at: clock.now(), note: note === '' ? null : note };
 }
 
 const withApproval = (job: JobRecord, approval: ApprovalView): JobRecord => ({
   ...job,
   facts: { ...job.facts, approval },
 });
+
+/** The request and the decision each have an entry in the audit log, under the name of the person who made it. */
+export function noteApproval(act: 'requestApproval' | 'approve' | 'reject', job: JobRecord): void {
+  const { asked, decided } = approvalOf(job)!;
+  const { items } = jobs().store.counts(job.id);
+  const details = { job: job.id, items, ...(decided !== null && { requester: asked.name }) };
+  const actor = { ...currentActor(), reason: (decided ?? asked).note };
+  noteAct({ act, cluster: job.cluster, paths: [job.path], details }, actor);
+}
 
 /** Leaves a plan to a second person. */
 function ask(job: JobRecord, actor: Actor): JobRecord {
@@ -36,13 +48,14 @@ function ask(job: JobRecord, actor: Actor): JobRecord {
     throw new ApiError('TOO_MANY', `${waitingMax} plans wait for approval already.`, { limit: waitingMax });
   }
   const asked = withApproval(
-    { ...job, actor, state: 'waiting' },
+    { ...job, facts: { ...job.facts, author: job.actor ?? actor }, actor, state: 'waiting' },
     {
       asked: said(actor, actor.reason),
       decided: null,
     },
   );
   store.put(asked);
+  noteApproval('requestApproval', asked);
   return asked;
 }
 
@@ -77,12 +90,13 @@ export function decide(
   { decision, note = '' }: ApprovalRequest,
 ): { readonly job: JobRecord; readonly actor: Actor } | JobView {
   const job = findJob(cluster, id);
+  concernsPaths([job.path]);
   const approval = approvalOf(job);
   if (job.state !== 'waiting' || approval === null || job.actor === null) return viewOf(job);
   const actor = currentActor();
   if (!mayDecide(job)) {
     const message =
-      'Somebody else than the one who asked, with the right to approve there, must decide on this plan.';
+      'Only somebody who neither made this plan nor asked for approval, and who may approve there, can decide on it.';
     throw new ApiError('FORBIDDEN', message, { right: 'approve', cluster: cluster.id });
   }
   const how = decision === 'approve' ? ('approved' as const) : ('refused' as const);
@@ -90,6 +104,7 @@ export function decide(
   if (how === 'refused') {
     const refused: JobRecord = { ...decided, state: 'refused' };
     jobs().store.put(refused);
+    noteApproval('reject', refused);
     return viewOf(refused);
   }
   const words = [job.actor.reason, `approved by ${actor.name ?? actor.address ?? '?'}`, note.trim()];

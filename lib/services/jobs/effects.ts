@@ -1,11 +1,12 @@
 import 'server-only';
 import { jobListedMax, type JobEffects } from '@/lib/api/jobs';
 import type { ReadingSource } from '@/lib/api/reading';
+import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { requireRight } from '../access/decide';
+import { fromChroot } from '../clusters/chroot';
 import { findCluster } from '../clusters/find';
 import { Turn } from '../meter/turn';
-import { fromChroot } from '../sessions/chroot';
 import { clusterSessions } from '../sessions/session-reading';
 import { clusterWatches } from '../sessions/watch-reading';
 import { plannedOf } from './read-jobs';
@@ -21,7 +22,7 @@ export async function readEffects(cluster: ClusterSettings, id: string): Promise
   for (const { cluster: of, paths, isSource } of touchedBy(findJob(cluster, id)))
     if (isSource !== true) requireRight(findCluster(of), 'clients', { below: paths });
   const { clusters, changed, ephemerals } = plannedOf(cluster, id);
-  const now = Date.now();
+  const now = clock.now();
   const sources: ReadingSource[] = [];
   const watched: { path: string; watchers: number }[] = [];
   const watchers = new Set<bigint>();

@@ -4,21 +4,21 @@ import type { NodeImage } from '@/lib/api/changes';
 import type { JobItemResponse } from '@/lib/api/jobs';
 import { valueBytesEager } from '@/lib/api/znodes';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { maskedImage } from '../access/masks';
 import { guarded } from '../clusters/failures';
 import { findCluster } from '../clusters/find';
 import { clusterSession } from '../clusters/sessions';
 import { readParts } from '../journal/image';
 import { journal } from '../journal/journal';
-import { shownImages } from '../recorder/shown-images';
 import { previewItem } from './apply';
 import type { JobItem } from './job-items';
+import { JobGate } from './job-gate';
 import { findJob, jobs } from './registry';
 
 /** One item of a job with the znode before and after it: as it would be done now, or as the history kept it. */
 export async function readItem(cluster: ClusterSettings, id: string, seq: number): Promise<JobItemResponse> {
   const job = findJob(cluster, id);
   const { items } = jobs().store;
+  const gate = new JobGate(job);
   const item = Number.isSafeInteger(seq) ? items.get(job.id, seq) : null;
   const [row] = items.page(job.id, { after: seq - 1, limit: 1 });
   if (item === null || row === undefined)
@@ -26,8 +26,8 @@ export async function readItem(cluster: ClusterSettings, id: string, seq: number
   if (row.state !== 'pending') {
     const kept = journal().ofItem(job.id, item);
     const isKnown = kept !== null && (kept.before !== null || kept.after !== null);
-    const [before, after] = await shown(item, kept?.before ?? null, kept?.after ?? null);
-    return { item: row, isKnown, before, after, fault: null };
+    const [before, after] = await shown(gate, item, kept?.before ?? null, kept?.after ?? null);
+    return { item: row, isKnown, before, after, fault: null, ...substitutionsIn(after, item) };
   }
   const session = clusterSession(findCluster(item.cluster));
   const preview = await guarded(session, item.path, () =>
@@ -35,23 +35,24 @@ export async function readItem(cluster: ClusterSettings, id: string, seq: number
       readParts(clusterSession(findCluster(source.cluster)).use(), source.path),
     ),
   );
-  const [before, after] = await shown(item, preview.before, preview.after);
-  return { item: row, isKnown: true, before, after, fault: preview.fault };
+  const [before, after] = await shown(gate, item, preview.before, preview.after);
+  return { item: row, isKnown: true, before, after, fault: preview.fault, ...substitutionsIn(after, item) };
+}
+
+/** They quote the value, so they are hidden with it. */
+function substitutionsIn(after: NodeImage | null, { args }: JobItem): Pick<JobItemResponse, 'substitutions'> {
+  const isShown = after !== null && after.data !== null;
+  return isShown && args.substitutions !== undefined ? { substitutions: [...args.substitutions] } : {};
 }
 
 type Images = [NodeImage | null, NodeImage | null];
 
-/** What comes from a recorder is shown as far as ACLs allow it to the console. */
-async function shown(item: JobItem, ...images: Images): Promise<Images> {
-  const allowed =
-    item.args.isRecorded === true ? await shownImages(findCluster(item.cluster), item.path, images) : images;
-  return allowed.map((image) => shownImage(item, image)) as Images;
+async function shown(gate: JobGate, item: JobItem, ...[before, after]: Images): Promise<Images> {
+  return [small(await gate.image(item, before, 'before')), small(await gate.image(item, after, 'after'))];
 }
 
-/** Without a value that is masked, or too large to be compared on the page. */
-function shownImage({ cluster, path, args }: JobItem, whole: NodeImage | null): NodeImage | null {
-  const { source = { cluster, path } } = args;
-  const image = maskedImage(source.cluster, source.path, maskedImage(cluster, path, whole));
+/** Without a value that is too large to be compared on the page. */
+function small(image: NodeImage | null): NodeImage | null {
   if (image === null || image.data === null || image.dataLength <= valueBytesEager) return image;
   return { ...image, data: null, dataOmitted: 'tooLarge' };
 }

@@ -1,11 +1,14 @@
 import 'server-only';
 import type { AclEntry } from '@/lib/api/common';
+import type { Substitution } from '@/lib/api/comparisons';
 import type { JobItemRow, JobOp } from '@/lib/api/jobs';
+import { parseStored } from '@/lib/base/stored-json';
 import { consoleHost } from '@/lib/config/host';
 import type { NodeKind } from '@/lib/protocol/owners';
 
 import { countWithin } from '../store/within-bytes';
 import type { Db } from '../store/db';
+import { storedItemArgs } from './stored-job';
 
 /**
  * The items of all jobs, in the order of their numbers. There may be millions: each question reads a bounded part of them by an
@@ -27,6 +30,8 @@ const pageRows = 1_000;
 export interface ItemArgs {
   /** Of the data, for set and delete; of the ACL for acl. */
   readonly version?: number;
+  /** Of the ACL, for a delete. */
+  readonly aversion?: number;
   /** What identifies the znode meant, in hex. */
   readonly czxid?: string;
   readonly mzxid?: string;
@@ -37,6 +42,12 @@ export interface ItemArgs {
   readonly kind?: NodeKind;
   /** The value comes from a recorder, which sees what ACLs hide. */
   readonly isRecorded?: boolean;
+  /** Of a recorded value that is set: the ACL that the znode had with it. */
+  readonly recordedAcl?: readonly AclEntry[];
+  /** Of a sync: the replacements that rules made in the value. */
+  readonly substitutions?: readonly Substitution[];
+  /** Of a sync: the value has ignored fields of the left side. */
+  readonly copiesIgnored?: boolean;
   /** Where a create's value is read from when its turn comes. */
   readonly source?: {
     readonly cluster: string;
@@ -182,6 +193,11 @@ export class JobItems {
     }
   }
 
+  has(job: string, cluster: string, path: string): boolean {
+    const one = this.db.prepare('SELECT 1 FROM jobItems WHERE job = ? AND cluster = ? AND path = ? LIMIT 1');
+    return one.get(job, cluster, path) !== undefined;
+  }
+
   /** Where items that are still to be done create, set or delete; ACLs are not noticed by watches. */
   *pending(job: string): Generator<{ cluster: string; path: string }> {
     const some = this.db.prepare(
@@ -259,5 +275,9 @@ export class JobItems {
 }
 
 function itemOf({ args, data, ...row }: StoredItem): JobItem {
-  return { ...row, args: JSON.parse(args) as ItemArgs, data: data === null ? null : Buffer.from(data) };
+  return {
+    ...row,
+    args: parseStored(storedItemArgs, args, 'job item'),
+    data: data === null ? null : Buffer.from(data),
+  };
 }

@@ -1,6 +1,7 @@
 import 'server-only';
 import { keptJobBytesMax, type NodeImage } from '@/lib/api/changes';
 import type { JobView } from '@/lib/api/jobs';
+import { clock } from '@/lib/config/clock';
 import { aclOf } from '@/lib/protocol/acl';
 import { journal, journalFirst, journalSafely } from '../journal/journal';
 import { intendedOf } from '../journal/image';
@@ -21,12 +22,6 @@ type Place = Pick<JobItem, 'cluster' | 'op' | 'path'>;
 const keyOf = ({ cluster, op, path }: Place) => `${cluster}\n${op}\n${path}`;
 
 type Kept = JobView['undo']['kept'];
-
-/** Plans of earlier versions do not say it. */
-function keptOf({ facts }: JobRecord): Kept {
-  const undo = facts.undo as Partial<JobView['undo']> | undefined;
-  return undo?.kept ?? (undo?.isTooLarge === true ? 'versions' : 'all');
-}
 
 const withoutValue = (image: NodeImage | null): NodeImage | null =>
   image === null || image.data === null ? image : { ...image, data: null, dataOmitted: 'tooLarge' };
@@ -61,7 +56,7 @@ export class JobJournal {
   /** Makes room for what the job is about to change. */
   async reserve(): Promise<void> {
     const { id, facts } = this.job;
-    const bytes = facts.undo?.bytes ?? 0;
+    const { bytes } = facts.undo;
     // Plans of earlier versions count values that are not kept.
     if (bytes <= keptJobBytesMax) await journal().reserve(id, bytes);
   }
@@ -69,7 +64,7 @@ export class JobJournal {
   private readonly kept: Kept;
 
   constructor(private readonly job: JobRecord) {
-    this.kept = keptOf(job);
+    this.kept = job.facts.undo.kept;
     const held = journalSafely((journal) => journal.openItems(job.id)) ?? [];
     for (const { id, cluster, kind, path, before } of held)
       this.open.set(keyOf({ cluster, op: kind as JobItem['op'], path }), { id, before });
@@ -136,7 +131,7 @@ export class JobJournal {
     const { before, after = null, outcome, code, message } = more;
     return {
       cluster: item.cluster,
-      at: Date.now(),
+      at: clock.now(),
       path: item.path,
       kind: item.op,
       job: this.job.id,

@@ -1,9 +1,13 @@
 import 'server-only';
 import type { JobKind, JobState, JobView } from '@/lib/api/jobs';
+import { parseStored, parseStoredOrNull } from '@/lib/base/stored-json';
+import { clock } from '@/lib/config/clock';
 import type { Actor } from '../access/actor';
+import { storedActor } from '../access/stored-actor';
 
 import { JobItems } from './job-items';
 import type { Db } from '../store/db';
+import { storedError, storedFacts } from './stored-job';
 
 /**
  * Jobs with their plans, in the journal's database: one that the console's end interrupted is there to be run on. An
@@ -48,6 +52,8 @@ export type JobFacts = Omit<
 > & {
   /** What it touches, by which it is decided who sees it. Kept only where people log in. */
   readonly touched?: readonly Touched[];
+  /** Who made a plan that waits for approval or has it. Somebody else may have asked for that. */
+  readonly author?: Actor;
 };
 
 export interface JobRecord {
@@ -106,7 +112,7 @@ export class JobStore {
       )
       .run(
         ...[job.id, job.cluster, job.kind, job.path, job.state, job.at, JSON.stringify(job.facts)],
-        ...[text(job.actor), job.head, text(job.error), underWay.includes(job.state) ? null : Date.now()],
+        ...[text(job.actor), job.head, text(job.error), underWay.includes(job.state) ? null : clock.now()],
       );
     this.prune();
   }
@@ -130,7 +136,7 @@ export class JobStore {
 
   /** Those that a second person was asked about, newest first. */
   withApproval(cluster: string): JobRecord[] {
-    return this.list(cluster, approvalsMax).filter(({ facts }) => (facts.approval ?? null) !== null);
+    return this.list(cluster, approvalsMax).filter(({ facts }) => facts.approval !== null);
   }
 
   underWay(cluster: string): { running: number; interrupted: number; waiting: number } {
@@ -165,18 +171,11 @@ export class JobStore {
 }
 
 function jobOf({ facts, actor, error, ...row }: StoredJob): JobRecord {
-  const parsed = (text: string | null): unknown => (text === null ? null : JSON.parse(text));
+  const subject = `job ${row.id}`;
   return {
     ...row,
-    facts: JSON.parse(facts) as JobFacts,
-    actor: actorOf(parsed(actor) as (Omit<Actor, 'person'> & Partial<Actor>) | null),
-    error: parsed(error) as JobRecord['error'],
+    facts: parseStored(storedFacts, facts, subject),
+    actor: parseStoredOrNull(storedActor, actor, subject),
+    error: parseStoredOrNull(storedError, error, subject),
   };
-}
-
-/** Jobs that were stored before people logged in have nobody's rights. */
-function actorOf(stored: (Omit<Actor, 'person'> & Partial<Actor>) | null): Actor | null {
-  if (stored === null) return null;
-  const { address, name, reason, person = null } = stored;
-  return { address, name, reason, person };
 }

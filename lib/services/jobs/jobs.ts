@@ -2,10 +2,12 @@ import 'server-only';
 import { randomUUID } from 'node:crypto';
 import { ApiError, isApiError } from '@/lib/api/errors';
 import type { ApprovalRequest, JobRequest, JobRunRequest, JobView } from '@/lib/api/jobs';
+import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { nodeName } from '@/lib/protocol/path';
-import { currentActor, type Actor } from '../access/actor';
+import { asActor, currentActor, type Actor } from '../access/actor';
+import { currentAsked, type Asked } from '../audit/asked';
 import { journalFirst, journalSafely } from '../journal/journal';
 import { asApiError } from '../clusters/failures';
 import { findCluster } from '../clusters/find';
@@ -16,12 +18,12 @@ import { requireAllowed } from '../access/decide';
 import { needsLogin } from '../access/person';
 import { needsSecond } from '../access/second-person';
 import { clusterChanged } from '../probes/changed';
-import { decide, settleWish } from './approval';
+import { decide, noteApproval, settleWish } from './approval';
 import { JobRun } from './job-run';
 import type { JobRecord, JobStore } from './job-store';
 import { PlanBuilder } from './plan';
 import { readJob } from './read-jobs';
-import { findJob, isResumable, jobs, planning, unkept, viewOf, type Busy } from './registry';
+import { findJob, isOwnJob, isResumable, jobs, planning, unkept, viewOf, type Busy } from './registry';
 import { checkRequest, copyOf, planOf, requireUndo, rootsOf } from './requests';
 import { requireItems, requireJobs, requireRequest } from './touched';
 import { nearest } from '@/lib/subtree/roots';
@@ -31,16 +33,18 @@ import { nearest } from '@/lib/subtree/roots';
 /** Jobs planned or run at the same time, over all clusters. */
 const busyMax = 4;
 
+function requireRoom(): void {
+  if (jobs().busy.size < busyMax) return;
+  throw new ApiError(
+    'TOO_MANY',
+    `${busyMax} jobs are planned or run at the moment; wait for one, or stop it.`,
+  );
+}
+
 function hold(id: string): Busy {
-  const { busy } = jobs();
-  if (busy.size >= busyMax) {
-    throw new ApiError(
-      'TOO_MANY',
-      `${busyMax} jobs are planned or run at the moment; wait for one, or stop it.`,
-    );
-  }
+  requireRoom();
   const own: Busy = { stopAsked: false };
-  busy.set(id, own);
+  jobs().busy.set(id, own);
   return own;
 }
 
@@ -78,7 +82,7 @@ export async function planJob(
     kind: request.kind,
     path: nearest(roots),
     state: 'planning',
-    at: Date.now(),
+    at: clock.now(),
     facts: { ...plan.facts },
     actor,
     head: null,
@@ -153,13 +157,23 @@ async function requireSameClusters(job: JobRecord): Promise<void> {
     await lineageOf(touched).requireSameSince(job.at, 'The plan');
 }
 
+/** Running, forwarding or stopping somebody else's plan needs the rights that the plan itself needs. */
+function requireControl(job: JobRecord): void {
+  Object.assign(currentAsked(), { act: 'jobs', paths: [job.path] } satisfies Partial<Asked>);
+  requireJobs(job);
+  if (job.kind !== 'change' || !needsLogin() || isOwnJob(job)) return;
+  const items = [...jobs().store.items.whole(job.id)];
+  const unknown = { cluster: job.cluster, op: 'set', path: job.path, args: {} } as const;
+  requireItems(items.length > 0 ? items : [unknown], currentActor(), job.kind);
+}
+
 /** Runs a planned job, or one that was interrupted or stopped on; asked again while it runs, only tells how it stands. */
 export async function runJob(cluster: ClusterSettings, id: string, run: JobRunRequest): Promise<JobView> {
   await requireSameClusters(findJob(cluster, id));
   const job = findJob(cluster, id);
   if (!(job.state === 'planned' || isResumable(job)) || jobs().busy.has(id)) return viewOf(job);
   const actor = currentActor();
-  requireJobs(job);
+  requireControl(job);
   requireChanges(job, actor);
   requireConfirmed(job, run);
   const wish = settleWish(job, run, actor);
@@ -178,6 +192,8 @@ export async function decideJob(
   if (!('job' in decided)) return decided;
   const { job, actor } = decided;
   requireChanges(job, actor);
+  requireRoom();
+  noteApproval('approve', job);
   return begin(cluster, job, actor);
 }
 
@@ -192,11 +208,12 @@ function begin(cluster: ClusterSettings, job: JobRecord, actor: Actor): JobView 
   const { store } = jobs();
   const clusters = store.items.clustersOf(id).map(findCluster);
   const own = hold(id);
-  const head = job.head ?? openHead(job, actor);
+  // After an approval, the request is the approver's and the work is the requester's.
+  const head = job.head ?? asActor(actor, () => openHead(job, actor));
   const running: JobRecord = { ...job, state: 'running', actor, head, error: null };
   store.put(running);
   unkept().delete(id);
-  void work(cluster, running, clusters, own);
+  void asActor(actor, () => work(cluster, running, clusters, own));
   return viewOf(running);
 }
 
@@ -204,7 +221,7 @@ function openHead(job: JobRecord, actor: Actor): number {
   const { items } = jobs().store.counts(job.id);
   const entry = {
     cluster: job.cluster,
-    at: Date.now(),
+    at: clock.now(),
     path: job.path,
     kind: job.kind,
     actor,
@@ -255,7 +272,7 @@ function settleHead(store: JobStore, { id, head, state }: JobRecord, sent?: Told
 /** Stops after the chunk under way, or gives up what was interrupted; what is done stays done. */
 export function stopJob(cluster: ClusterSettings, id: string): JobView {
   const job = findJob(cluster, id);
-  requireJobs(job);
+  requireControl(job);
   const { store, busy } = jobs();
   const own = busy.get(id);
   if (own !== undefined) own.stopAsked = true;

@@ -1,15 +1,17 @@
 import 'server-only';
-import type { ComparisonList, DifferenceRow } from '@/lib/api/comparisons';
+import type { ComparisonList, ComparisonRules, DifferenceRow } from '@/lib/api/comparisons';
 import { ApiError } from '@/lib/api/errors';
 import type { JobRequest } from '@/lib/api/jobs';
 import { broughtOver, type Brought } from '@/lib/compare/plan';
 import type { PlannedLine } from '@/lib/compare/plan-file';
+import { compareRules } from '@/lib/compare/rules';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { parentPath } from '@/lib/protocol/path';
 import type { Comparison } from '../compare/comparison';
 import { comparisonAnywhere } from '../compare/comparisons';
 import { placeBelow } from '../compare/side';
 import { Turn } from '../meter/turn';
+import { parseEach } from '../parsers/parse';
 import type { NewItem } from './job-items';
 import type { PlanBuilder } from './plan';
 import { addInverse, targetOf } from './plan-restore';
@@ -23,6 +25,9 @@ type BringOver = JobRequest & { kind: 'bringOver' };
 
 /** Planned together. */
 const pageItems = 500;
+/** A page ends early after this many substitutions or bytes of values, because rules can make values large. */
+const pageSubstitutions = 20_000;
+const pageBytes = 8 * 1_048_576;
 
 /** A new znode needs its parents, and one that is deleted takes along what is below it. */
 class Wanted {
@@ -46,7 +51,7 @@ class Wanted {
 
 /** As a job keeps it, with the path that the cluster has. */
 export function itemOf(cluster: ClusterSettings, root: string, line: PlannedLine): NewItem {
-  const { op, path, data = null, acl, version, czxid, ttlMs, container } = line;
+  const { op, path, data = null, acl, version, aversion, czxid, ttlMs, container } = line;
   return {
     cluster: cluster.id,
     op,
@@ -54,6 +59,7 @@ export function itemOf(cluster: ClusterSettings, root: string, line: PlannedLine
     args: {
       ...(acl !== undefined && { acl }),
       ...(version !== undefined && { version }),
+      ...(aversion !== undefined && { aversion }),
       ...(czxid !== undefined && { czxid }),
       ...(ttlMs !== undefined && { kind: { kind: 'ttl' as const, ttlMs } }),
       ...(container === true && { kind: { kind: 'container' as const } }),
@@ -73,16 +79,35 @@ export function requireTarget(cluster: ClusterSettings, { comparison, path }: Br
   );
 }
 
-function broughtAt(run: Comparison, row: DifferenceRow): Brought {
+function sidesAt(run: Comparison, row: DifferenceRow) {
   const { left, right } = run.pairs.pair(row.path);
   const versions = right?.stamp;
   const standing = right === null || !versions ? null : { ...right.content(), versions };
-  return broughtOver(
-    row.is === 'right' ? null : (left?.content() ?? null),
-    standing,
-    row.in,
-    run.compareRules,
-  );
+  return { left: row.is === 'right' ? null : (left?.content() ?? null), right: standing, parts: row.in };
+}
+
+const noRules = compareRules([], []);
+
+/** Only rules make a sync parse values. */
+async function* broughtAt(run: Comparison, rules: ComparisonRules, rows: readonly DifferenceRow[]) {
+  const hasRules = rules.ignore.length + rules.substitute.length > 0;
+  for await (const [row, outcome] of parseEach('sync', rules, rows, (one) =>
+    hasRules ? sidesAt(run, one) : null,
+  )) {
+    const sides = outcome === null ? sidesAt(run, row) : null;
+    if (sides !== null) yield { row, brought: broughtOver(sides.left, sides.right, sides.parts, noRules) };
+    else yield { row, brought: outcome !== null && 'value' in outcome ? outcome.value : null };
+  }
+}
+
+/** Adds what the rules did to a value, so that the plan can show it. */
+function withNotes(item: NewItem, { substitutions = [], copiesIgnored = false }: Brought): NewItem {
+  if (item.op !== 'create' && item.op !== 'set') return item;
+  const notes = {
+    ...(substitutions.length > 0 && { substitutions }),
+    ...(copiesIgnored && { copiesIgnored }),
+  };
+  return { ...item, args: { ...item.args, ...notes } };
 }
 
 /** The rows of a list, page by page; deletions go the other way, children first. */
@@ -102,20 +127,36 @@ export async function planBringOver(
   plan: PlanBuilder,
 ): Promise<void> {
   const run = requireTarget(cluster, request);
+  const { certainty } = run.side('left').state;
+  if (certainty !== undefined) plan.doubt(certainty.reasons);
   const wanted = new Wanted(request);
+  const { rules } = run.view;
   const target = await targetOf(cluster, plan);
   const turn = new Turn();
   for (const is of ['left', 'different', 'right'] as const)
     for (const rows of rowsOf(run, is)) {
       await turn.giveWay();
       if (plan.cancelled()) return;
-      const items: NewItem[] = [];
-      for (const row of rows.filter((one) => wanted.has(one))) {
+      let page = { items: [] as NewItem[], substitutions: 0, bytes: 0 };
+      for await (const { row, brought } of broughtAt(
+        run,
+        rules,
+        rows.filter((one) => wanted.has(one)),
+      )) {
+        if (plan.cancelled()) return;
         plan.facts.read += 1;
-        const { lines, stays } = broughtAt(run, row);
+        const stays = brought === null ? 'parserLimit' : brought.stays;
         if (stays !== null) plan.leave(placeBelow(request.path, row.path), stays);
-        items.push(...lines.map((line) => itemOf(cluster, request.path, line)));
+        if (brought === null) continue;
+        page.items.push(
+          ...brought.lines.map((line) => withNotes(itemOf(cluster, request.path, line), brought)),
+        );
+        page.substitutions += brought.substitutions?.length ?? 0;
+        page.bytes += brought.lines[0]?.data?.byteLength ?? 0;
+        if (page.substitutions < pageSubstitutions && page.bytes < pageBytes) continue;
+        await addInverse(page.items, target, plan);
+        page = { items: [], substitutions: 0, bytes: 0 };
       }
-      await addInverse(items, target, plan);
+      await addInverse(page.items, target, plan);
     }
 }

@@ -8,13 +8,14 @@ import { KeeperError } from '@/lib/protocol/errors';
 import { isEphemeral } from '@/lib/protocol/owners';
 import { identitiesOf } from '../acls/identities';
 import { lostUnder } from '../acls/lockout';
+import { doubtsOfChange, wouldDisclose } from '../changes/undo';
 import { lineageOf } from '../clusters/lineage';
 import { clusterSession } from '../clusters/sessions';
 import { shownStat } from '../clusters/shown-stat';
 import { readMissingParents } from '../edit/create-parents';
 import { journal } from '../journal/journal';
+import { clusterHistory } from '../journal/recorded-history';
 import { seenChange } from '../journal/seen-changes';
-import { clusterHistory } from '../recorder/history';
 import { keptOf } from '../recorder/recorded-rows';
 import { zxidsOf, type PlanBuilder } from './plan';
 import { addInverse, inverseOf, targetOf } from './plan-restore';
@@ -55,11 +56,14 @@ async function planUndo(
   if (change === null || change.row.path !== path || seenChange(cluster.id, change.row) === null)
     throw new ApiError('UNKNOWN_CHANGE', `There is no change ${id} of ${path}.`);
   lineageOf(cluster.id).requireSame(change.row.at, 'The change');
+  plan.doubt(doubtsOfChange(cluster, change));
   const { before } = change;
   if (isEphemeral(BigInt(before?.ephemeralOwner ?? '0x0'))) return plan.leave(path, 'ephemeral');
   const item = inverseOf(change);
   if (item === null) return plan.leave(path, 'notKept');
-  const args = { ...item.args, isRecorded: recorded !== null };
+  if (await wouldDisclose(cluster, change)) return plan.leave(path, 'valueHidden');
+  const recordedAcl = recorded !== null && item.op === 'set' ? before?.acl : null;
+  const args = { ...item.args, isRecorded: recorded !== null, ...(recordedAcl && { recordedAcl }) };
   await addInverse([{ ...item, args }], await targetOf(cluster, plan), plan);
 }
 

@@ -2,6 +2,7 @@ import 'server-only';
 import type { CommandList } from '@/lib/api/commands';
 import { planCommandsMax } from '@/lib/api/limits';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { hiddenDigest } from '@/lib/protocol/acl';
 import {
   aclCommands,
   aclTreeCommands,
@@ -31,7 +32,7 @@ async function commandsOf(cluster: ClusterSettings, job: string, item: JobItem):
   if (op !== 'acl' && dataOmitted !== null)
     return without(dataOmitted === 'tooLarge' ? 'tooLarge' : 'hidden');
   if (op === 'set') return setCommands(path, bytesOf(data), args.version);
-  if (acl === null) return without('hidden');
+  if (acl === null || hiddenDigest(acl) !== null) return without('hidden');
   if (op === 'acl') return aclCommands(path, acl, args.version);
   const { kind } = args;
   if (kind?.kind === 'ttl')

@@ -15,6 +15,7 @@ import { aclHash, readParts, type ImageParts } from '../journal/image';
 import { Turn } from '../meter/turn';
 import type { ImportNode } from '@/lib/imports/imported';
 import { withStaged, type ImportFile, type StagedImport } from '../transfer/stage';
+import { ValueGate } from '../values/gate';
 import { ImportAncestors, placeOf, type Ancestor, type Wanted } from './import-ancestors';
 import { pruneTrees } from './import-deletes';
 import { aclLoss, valueLoss } from './losses';
@@ -26,6 +27,7 @@ import type { PlanBuilder } from './plan';
 export interface ImportPlan {
   readonly path: string;
   readonly file: ImportFile;
+  readonly subtree?: string | undefined;
   readonly overwrite: boolean;
   readonly prune: boolean;
   readonly name?: string | undefined;
@@ -62,6 +64,7 @@ export async function planImport(
 class ImportComparison {
   private readonly above: ImportAncestors;
   private readonly kinds: NewKinds;
+  private readonly gate: ValueGate;
   private readonly window = new ReadWindow();
 
   constructor(
@@ -72,6 +75,7 @@ class ImportComparison {
   ) {
     this.above = new ImportAncestors(options.path, (path) => plan.counter(path));
     this.kinds = new NewKinds(cluster, plan);
+    this.gate = new ValueGate(cluster, { reveals: 'all' });
   }
 
   async add(pages: Iterable<readonly ImportNode[]>): Promise<void> {
@@ -128,7 +132,7 @@ class ImportComparison {
       // It is its session's to write.
       if (!node.implied) plan.leave(path, 'ephemeral');
       return false;
-    } else if (!node.implied) this.change(node, now);
+    } else if (!node.implied) await this.change(node, now);
     return now !== null;
   }
 
@@ -150,17 +154,20 @@ class ImportComparison {
     return true;
   }
 
-  private change({ path, data, acl }: Wanted, now: ImageParts): void {
+  private async change({ path, data, acl }: Wanted, now: ImageParts): Promise<void> {
     const { plan } = this;
     const cluster = this.cluster.id;
     if (now.stat === null || now.data === 'noAuth') return plan.leave(path, 'unreadable');
-    const same = now.data === null || data === null ? now.data === data : data.equals(now.data);
+    // To call a masked value unchanged would confirm a guess.
+    const isHidden = now.stat.dataLength > 0 && (await this.gate.refusal(path)) === 'masked';
+    const same =
+      !isHidden && (now.data === null || data === null ? now.data === data : data.equals(now.data));
     const sameAcl = acl === null || (now.acl !== null && aclHash(aclView(now.acl)) === aclHash(acl));
     if (same && sameAcl) {
       plan.facts.unchanged += 1;
       return;
     }
-    if (!this.options.overwrite) return plan.leave(path, 'differs');
+    if (!this.options.overwrite) return plan.leave(path, isHidden ? 'notCompared' : 'differs');
     const czxid = formatZxid(now.stat.czxid);
     if (!same) {
       const args = { version: now.stat.version, czxid };

@@ -41,7 +41,12 @@ export function inverseOf({ cluster, row, before, after }: KeptChange): NewItem 
       return { cluster, op: 'create', path, args: { acl, ...kindOf(before) }, data };
     case 'create':
       if (after === null || after.version === null || after.czxid === null) return null;
-      return { cluster, op: 'delete', path, args: { version: after.version, czxid: after.czxid } };
+      return {
+        cluster,
+        op: 'delete',
+        path,
+        args: { version: after.version, aversion: after.aversion ?? 0, czxid: after.czxid },
+      };
     case 'set':
       if (!isKept || after === null || after.version === null) return null;
       return { cluster, op: 'set', path, args: { version: after.version, ...sameNode(after) }, data };

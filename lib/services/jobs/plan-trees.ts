@@ -7,6 +7,7 @@ import { isEphemeral, nodeKindOf } from '@/lib/protocol/owners';
 import type { Place, Walked } from '@/lib/subtree/walk';
 import { identitiesOf } from '../acls/identities';
 import { lostUnder, mayUnder } from '../acls/lockout';
+import { ValueGate } from '../values/gate';
 import { PlannedAcls } from '../acls/planned-acls';
 import { clusterSession } from '../clusters/sessions';
 import { walk } from '../clusters/walk';
@@ -107,6 +108,7 @@ export async function planCopy({ source, target, copies, move }: CopyPlan, plan:
   const sourceAcls = await PlannedAcls.of(source, plan.cancelled);
   const kinds = new NewKinds(target, plan);
   const deletes = move ? new TreeDeletes(source, sourceAcls, plan) : null;
+  const gate = new ValueGate(source);
   const copied = new WeakMap<Place, Copy>();
 
   /** Null, and told in the plan, where a znode is left out. */
@@ -121,6 +123,7 @@ export async function planCopy({ source, target, copies, move }: CopyPlan, plan:
       const at = above === null ? roots.get(path)! : above.path + path.slice(path.lastIndexOf('/'));
       const isAllowed = above === null ? await acls.allow(at, 'CREATE') : acls.gives(above.acl, 'CREATE');
       if (!isAllowed) plan.refuse(at);
+      await gate.recognise(path);
       plan.facts.bytes += stat.dataLength;
       const args = {
         acl: aclView(acl),

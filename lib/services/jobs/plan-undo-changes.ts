@@ -1,22 +1,18 @@
 import 'server-only';
-import { ApiError } from '@/lib/api/errors';
-import type { JobRequest } from '@/lib/api/jobs';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { aclView } from '@/lib/protocol/acl';
+import { aclOf, aclView } from '@/lib/protocol/acl';
 import { nodeKindOf } from '@/lib/protocol/owners';
 import { isSystem, parentPath } from '@/lib/protocol/path';
-import { formatZxid, parseZxid } from '@/lib/protocol/zxid';
+import { formatZxid } from '@/lib/protocol/zxid';
 import type { Image } from '@/lib/recorder/changes';
-import { clusterSession } from '../clusters/sessions';
+import { isValueKnown, type Marks, type Rewind, type Trail } from '../changes/rewind';
+import { belowChroot } from '../clusters/chroot';
+import { clusterHistory } from '../journal/recorded-history';
 import { Turn } from '../meter/turn';
 import { busyPaths } from '../recorder/busy-paths';
-import { clusterHistory } from '../recorder/history';
-import { requireLevel } from '../recorder/reach';
-import { historyQuery } from '../recorder/recorded-rows';
-import { idAfter } from '../recorder/transactions';
-import { belowChroot } from '../sessions/chroot';
+import { ValueGate } from '../values/gate';
+import { chosenChanges, type UndoRequest } from './chosen-changes';
 import type { NewItem } from './job-items';
-import { NetChanges, type Marks, type Net } from './net-changes';
 import type { PlanBuilder } from './plan';
 import { addInverse, targetOf } from './plan-restore';
 
@@ -25,50 +21,12 @@ import { addInverse, targetOf } from './plan-restore';
  * since is left out, and named. Values are read when their turn comes, so that a plan holds few of them at a time.
  */
 
-type UndoRequest = JobRequest & { readonly kind: 'undoChanges' };
-
-/** Znodes of one plan: about 300 bytes each are held while it is made. */
-const undoneMax = 300_000;
-
-/** Whether it is all that happened since a moment, whoever did it. */
-export const isWholeMoment = ({ from, to, session, client, zxid, kinds }: UndoRequest): boolean =>
-  from !== undefined && [to, session, client, zxid, kinds].every((one) => one === undefined);
-
-async function netChanges(
-  cluster: ClusterSettings,
-  { kind: _, zxid, ...filter }: UndoRequest,
-  plan: PlanBuilder,
-): Promise<Map<string, Net>> {
-  const { session, client, kinds } = filter;
-  const nets = new NetChanges([zxid, session, client, kinds].every((one) => one === undefined));
-  const history = clusterHistory(cluster);
-  const wanted = zxid === undefined ? null : (parseZxid(zxid) ?? 0n);
-  const before = wanted === null ? undefined : idAfter(history, wanted);
-  const turn = new Turn();
-  for (const some of history.find(historyQuery(cluster, { ...filter, below: true, before }))) {
-    if (plan.cancelled()) break;
-    for (const change of some) {
-      await turn.giveWay();
-      if (change.kind === 'gap' || (wanted !== null && change.zxid !== wanted)) {
-        if (wanted !== null && change.zxid !== 0n && change.zxid < wanted) return nets.byPath;
-        continue;
-      }
-      plan.facts.read += 1;
-      nets.add(change);
-    }
-    if (nets.byPath.size > undoneMax)
-      throw new ApiError(
-        'TOO_MANY',
-        `These changes are of more than ${undoneMax} znodes; choose a path further down, or a shorter time.`,
-      );
-  }
-  return nets.byPath;
-}
-
 interface Step {
   /** The cluster's own. */
   readonly path: string;
-  readonly net: Net;
+  readonly net: Trail;
+  /** Nobody knows whether its ACL was changed before or after the moment. */
+  readonly keepsAcl: boolean;
 }
 
 interface Steps {
@@ -78,19 +36,27 @@ interface Steps {
 }
 
 /** What is to be done about each znode, and in which order; what cannot be done is named in the plan. */
-function stepsOf(cluster: ClusterSettings, nets: ReadonlyMap<string, Net>, plan: PlanBuilder): Steps {
+function stepsOf(cluster: ClusterSettings, rewind: Rewind, plan: PlanBuilder): Steps {
   const steps: Steps = { deletes: [], creates: [], writes: [] };
-  for (const [full, net] of nets) {
+  for (const full of rewind.paths()) {
     const path = belowChroot(cluster, full);
-    const { before, after } = net;
-    // Made and gone again, or outside.
-    if (path === null || (before === null && after === null)) continue;
+    const past = rewind.at(full);
+    const net = past.level === 'unknown' ? null : past.state;
+    // Outside, or made and gone again.
+    if (path === null || (past.level === 'exact' && net?.before === null && net.after === null)) continue;
+    plan.doubt(past.reasons);
     if (isSystem(path)) plan.leave(path, 'system');
-    else if (before === undefined) plan.leave(path, 'notKept');
-    else if (before?.isEphemeral === true || after?.isEphemeral === true) plan.leave(path, 'ephemeral');
+    else if (net?.before?.isEphemeral === true || net?.after?.isEphemeral === true)
+      plan.leave(path, 'ephemeral');
+    else if (net === null || !isValueKnown(past)) plan.leave(path, 'uncertain');
+    else if (net.isOvertaken) plan.leave(path, 'changed');
     else {
-      if (net.isOver) plan.leave(path, 'between');
-      (before === null ? steps.deletes : after === null ? steps.creates : steps.writes).push({ path, net });
+      const { before, after } = net;
+      const keepsAcl = past.level !== 'exact' && before?.czxid === after?.czxid;
+      if (net.isCut) plan.leave(path, 'between');
+      else if (keepsAcl) plan.leave(path, 'aclUncertain');
+      const list = before === null ? steps.deletes : after === null ? steps.creates : steps.writes;
+      list.push({ path, net, keepsAcl });
     }
   }
   const depth = ({ path }: Step): number => path.split('/').length;
@@ -119,10 +85,11 @@ function writesOf(
   left: Marks,
   before: Image,
   after: Image,
+  keepsAcl: boolean,
 ): NewItem[] {
   const czxid = formatZxid(left.czxid);
   const acl = aclView(before.acl);
-  const hasAcl = JSON.stringify(acl) === JSON.stringify(aclView(after.acl));
+  const hasAcl = keepsAcl || JSON.stringify(acl) === JSON.stringify(aclView(after.acl));
   return [
     ...(isEqual(before.data, after.data)
       ? []
@@ -130,7 +97,7 @@ function writesOf(
           {
             ...base,
             op: 'set' as const,
-            args: { version: left.version, czxid, isRecorded: true },
+            args: { version: left.version, czxid, isRecorded: true, recordedAcl: acl },
             data: before.data,
           },
         ]),
@@ -139,11 +106,17 @@ function writesOf(
 }
 
 /** Null where the history has lost it meanwhile. */
-function itemsOf(cluster: ClusterSettings, { path, net }: Step): NewItem[] | null {
+function itemsOf(cluster: ClusterSettings, { path, net, keepsAcl }: Step): NewItem[] | null {
   const base = { cluster: cluster.id, path };
   const { before, after } = net;
   if (before === null && after !== null)
-    return [{ ...base, op: 'delete', args: { version: after.version, czxid: formatZxid(after.czxid) } }];
+    return [
+      {
+        ...base,
+        op: 'delete',
+        args: { version: after.version, aversion: after.aversion, czxid: formatZxid(after.czxid) },
+      },
+    ];
   const was = clusterHistory(cluster).get(net.oldest)?.images().before;
   if (!was) return null;
   if (after === null) {
@@ -152,7 +125,7 @@ function itemsOf(cluster: ClusterSettings, { path, net }: Step): NewItem[] | nul
     return [{ ...base, op: 'create', args, data: was.data }];
   }
   const is = clusterHistory(cluster).get(net.newest)?.images().after;
-  return is ? writesOf(base, after, was, is) : null;
+  return is ? writesOf(base, after, was, is, keepsAcl) : null;
 }
 
 /** Planned together. */
@@ -164,16 +137,12 @@ export async function planUndoChanges(
   request: UndoRequest,
   plan: PlanBuilder,
 ): Promise<void> {
-  if (isWholeMoment(request)) {
-    const client = clusterSession(cluster).use();
-    await client.sync('/');
-    await requireLevel(cluster, request.from!, client.lastZxid);
-  }
-  const nets = await netChanges(cluster, request, plan);
+  const rewind = await chosenChanges(cluster, request, plan);
   const busy = await busyPaths(cluster, request.path, 'below');
   const target = await targetOf(cluster, plan);
-  const { deletes, creates, writes } = stepsOf(cluster, nets, plan);
+  const { deletes, creates, writes } = stepsOf(cluster, rewind, plan);
   const turn = new Turn();
+  const gate = new ValueGate(cluster);
   let page: NewItem[] = [];
   let bytes = 0;
   const add = async (): Promise<void> => {
@@ -189,6 +158,11 @@ export async function planUndoChanges(
     else if (items.length === 0) plan.facts.unchanged += 1;
     else if (busy.has(step.path)) plan.busy(step.path);
     for (const item of items ?? []) {
+      const { recordedAcl } = item.args;
+      if (recordedAcl && item.data?.length && (await gate.wouldDisclose(item.path, aclOf(recordedAcl)))) {
+        plan.leave(item.path, 'valueHidden');
+        continue;
+      }
       page.push(item);
       bytes += item.data?.byteLength ?? 0;
     }

@@ -1,5 +1,6 @@
 import 'server-only';
 import { LRUCache } from 'lru-cache';
+import { certaintyOf, type Doubt } from '@/lib/api/certainty';
 import { jobListedMax, type LeftWhy, type LostWhy } from '@/lib/api/jobs';
 import { parentPath } from '@/lib/protocol/path';
 import { formatSessionId } from '@/lib/protocol/session-id';
@@ -120,10 +121,26 @@ export class PlanBuilder {
     this.batch.push({ ...item, args: reads > notedBytes ? { ...item.args, reads } : item.args, seq });
     this.quotas.grow(item, bytes, stage);
     this.facts.ops[op] += 1;
+    this.noteRules(item);
     this.facts.undo = this.history.add(item, bytes);
     this.batchedBytes += item.data?.byteLength ?? 0;
     if (this.batch.length >= batchItems || this.batchedBytes >= batchBytes) this.flush();
     return { seq, item, bytes };
+  }
+
+  /** Counts what the rules of a sync do to the value of an item. */
+  private noteRules({ path, args: { substitutions = [], copiesIgnored = false } }: NewItem): void {
+    if (substitutions.length > 0) {
+      const total = (this.facts.substitutions ??= { count: 0, znodes: 0, listed: [] });
+      total.count += substitutions.length;
+      total.znodes += 1;
+      if (total.listed.length < jobListedMax) total.listed.push({ path, count: substitutions.length });
+    }
+    if (copiesIgnored) {
+      const total = (this.facts.ignoredCopied ??= { count: 0, listed: [] });
+      total.count += 1;
+      if (total.listed.length < jobListedMax) total.listed.push(path);
+    }
   }
 
   /** Takes a delete out again: something below it turned out to stay. `isLost` if undo would not have restored it. */
@@ -156,6 +173,11 @@ export class PlanBuilder {
   leave(path: string, why: LeftWhy): void {
     this.facts.leftCount += 1;
     if (this.facts.left.length < jobListedMax) this.facts.left.push({ path, why });
+  }
+
+  /** The plan is made from the recorded history, which may lack something for these reasons. */
+  doubt(reasons: Iterable<Doubt>): void {
+    this.facts.certainty = certaintyOf([...(this.facts.certainty?.reasons ?? []), ...reasons]);
   }
 
   /** Undo will not restore what the znode is now. */

@@ -55,7 +55,7 @@ function leastSecondsOf(left: number, deletes: number): number {
 export function viewOf(job: JobRecord): JobView {
   const { store } = jobs();
   const { items, done, faults } = store.counts(job.id);
-  const facts = planning().get(job.id)?.facts ?? job.facts;
+  const { author: _, ...facts } = planning().get(job.id)?.facts ?? job.facts;
   const reach = currentReach(job.cluster);
   return {
     ...facts,
@@ -80,9 +80,15 @@ export function viewOf(job: JobRecord): JobView {
   };
 }
 
-/** Somebody else than the one who asked, with the right to approve there. */
+/** Whether the person who asks now made the plan, or asked for its approval. */
+export function isOwnJob({ actor, facts }: JobRecord): boolean {
+  return [actor, facts.author ?? actor].some((one) =>
+    isSamePerson(currentActor().person, one?.person ?? null),
+  );
+}
+
 export function mayDecide(job: JobRecord): boolean {
-  return hasRightFor(job, 'approve') && !isSamePerson(currentActor().person, job.actor?.person ?? null);
+  return hasRightFor(job, 'approve') && !isOwnJob(job);
 }
 
 export function findJob(cluster: ClusterSettings, id: string): JobRecord {

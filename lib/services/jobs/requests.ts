@@ -17,14 +17,15 @@ import { type PlanBuilder } from './plan';
 import { withStaged, type ImportFile } from '../transfer/stage';
 import { uploadedFile } from '../transfer/uploads';
 import { countOf } from '../edit/count';
+import { isWholeMoment } from './chosen-changes';
 import { planBringOver, requireTarget } from './plan-bring-over';
 import { planChange } from './plan-change';
 import { isPlanFile, planSaved } from './plan-file';
 import { planImport } from './plan-import';
 import { planRestore } from './plan-restore';
-import { isWholeMoment, planUndoChanges } from './plan-undo-changes';
+import { planUndoChanges } from './plan-undo-changes';
 import { requireHistory } from '../recorder/history';
-import { requireMoment } from '../recorder/reach';
+import { requirePast } from '../recorder/reach';
 import { jobs } from './registry';
 import { requireJobs, seesJob, touchedBy } from './touched';
 import { planAcl, planCopy, planDelete, type Copied } from './plan-trees';
@@ -123,6 +124,15 @@ function fileOf(cluster: ClusterSettings, { file, upload }: JobRequest & { kind:
   return upload === undefined ? Buffer.from(file ?? '', 'base64') : uploadedFile(cluster, upload);
 }
 
+async function checkSubtree(file: ImportFile, subtree = '/'): Promise<void> {
+  requirePath(subtree);
+  if (subtree !== '/' && (await isPlanFile(file)))
+    throw new ApiError(
+      'BAD_REQUEST',
+      'A plan file runs as a whole. Omit subtree, or remove lines from the file.',
+    );
+}
+
 export async function checkRequest(cluster: ClusterSettings, request: JobRequest): Promise<void> {
   switch (request.kind) {
     case 'deleteTree':
@@ -142,7 +152,7 @@ export async function checkRequest(cluster: ClusterSettings, request: JobRequest
     case 'undoChanges':
       requirePath(request.path);
       requireHistory(cluster);
-      return isWholeMoment(request) ? requireMoment(cluster, request.from!) : undefined;
+      return isWholeMoment(request) ? requirePast(cluster, request.path, request.from!) : undefined;
     case 'bringOver':
       requireTarget(cluster, request);
       return requireThere(cluster, request.path);
@@ -153,6 +163,7 @@ export async function checkRequest(cluster: ClusterSettings, request: JobRequest
       requirePath(request.path);
       if (isSystem(cluster, request.path)) requireNotSystem(cluster, request.path);
       const file = fileOf(cluster, request);
+      await checkSubtree(file, request.subtree);
       // One that was uploaded may be long: its faults end the plan.
       if (typeof file !== 'string' && !(await isPlanFile(file)))
         await withStaged(file, request, async () => undefined);

@@ -3,14 +3,15 @@ import type { Right } from '@/lib/access/rights';
 import type { Reach } from '@/lib/access/roles';
 import { ApiError } from '@/lib/api/errors';
 import type { JobKind, JobOp, JobRequest } from '@/lib/api/jobs';
+import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { joinPath, nodeName } from '@/lib/protocol/path';
 import { topmost } from '@/lib/subtree/roots';
 import type { Actor } from '../access/actor';
 import { currentReach, requireRight } from '../access/decide';
-import { isMasked } from '../access/masks';
 import { needsLogin } from '../access/person';
 import { isStillValid } from '../access/still-valid';
+import { isKnownMasked } from '../values/gate';
 import { findCluster } from '../clusters/find';
 import type { JobItem } from './job-items';
 import type { JobRecord, Touched } from './job-store';
@@ -122,6 +123,11 @@ export function requireJobs(job: Job, right = rightOfKind(job.kind)): void {
     if (isSource !== true) requireRight(findCluster(cluster), right, { below: paths });
 }
 
+function isMasked(id: string, path: string): boolean {
+  const cluster = consoleHost().settings.clusters.find((one) => one.id === id);
+  return cluster !== undefined && isKnownMasked(cluster, path);
+}
+
 /** Refuses what is done with single znodes: when it is planned, and again when its turn comes. */
 export function requireItems(
   items: readonly Pick<JobItem, 'cluster' | 'op' | 'path' | 'args'>[],
@@ -135,10 +141,13 @@ export function requireItems(
       `The account of ${actor.name ?? 'who started this'} was removed, or has ended.`,
     );
   const known = new Map<string, Reach>();
-  const requireAt = (cluster: string, right: Right, path: string): void => {
+  const reachAt = (cluster: string): Reach => {
     const reach = known.get(cluster) ?? currentReach(cluster, actor ?? stranger);
     known.set(cluster, reach);
-    if (reach.at(right, path)) return;
+    return reach;
+  };
+  const requireAt = (cluster: string, right: Right, path: string): void => {
+    if (reachAt(cluster).at(right, path)) return;
     const message = `No role of yours has the right "${right}" for ${path}.`;
     throw new ApiError('FORBIDDEN', message, { right, cluster });
   };
@@ -148,8 +157,9 @@ export function requireItems(
     const { source } = args;
     if (source === undefined) continue;
     requireAt(source.cluster, 'read', source.path);
-    // A copy at another place would show the value to whoever may read there.
-    if (isMasked(source.cluster, source.path) && !isMasked(cluster, path))
+    if (!isMasked(source.cluster, source.path)) continue;
+    // The copy must not show a value that the original hides.
+    if (!isMasked(cluster, path) || reachAt(cluster).at('reveal', path))
       requireAt(source.cluster, 'reveal', source.path);
   }
 }

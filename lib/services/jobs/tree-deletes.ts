@@ -38,7 +38,7 @@ export class TreeDeletes {
     const isAllowed =
       above === undefined ? await acls.allow(path, 'DELETE') : acls.gives(above.acl, 'DELETE');
     if (!isAllowed) plan.refuse(path);
-    const args = { version: stat.version, ...zxidsOf(stat) };
+    const args = { version: stat.version, aversion: stat.aversion, ...zxidsOf(stat) };
     const planned = plan.addFound({ cluster: cluster.id, op: 'delete', path, args }, -stat.dataLength);
     // The session of an ephemeral creates it again, and nobody else can.
     const loss = isEphemeral(stat.ephemeralOwner) ? null : await this.lossOf(path, stat, acl);

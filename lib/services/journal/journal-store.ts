@@ -20,6 +20,7 @@ import { countWithin } from '../store/within-bytes';
 import { marksOf, type Intended, type SentChange } from './outcome-of';
 import { imageFrom, storedImage, type StoredImage } from './stored-image';
 import type { Db } from '../store/db';
+import { copyFrom, intendedFrom } from './stored-change';
 
 /**
  * The journal's rows. An entry is written before its change is sent, as of unknown outcome, and settled when the answer
@@ -341,7 +342,7 @@ export class JournalStore {
       .all(cluster, leftOpenMax) as (StoredRow & StoredImages & { intended: string })[];
     return rows.map(({ intended, ...row }) => ({
       ...keptOf(row),
-      intended: JSON.parse(intended) as Intended,
+      intended: intendedFrom(intended),
     }));
   }
 
@@ -431,7 +432,7 @@ export class JournalStore {
 }
 
 export function rowOf({ cluster: _cluster, copy, ...row }: StoredRow): ChangeRow {
-  return { ...row, copy: copy === null ? null : (JSON.parse(copy) as CopyPlaces) };
+  return { ...row, copy: copyFrom(copy) };
 }
 
 function keptOf({ before, after, ...row }: StoredRow & StoredImages): KeptChange {

@@ -4,6 +4,7 @@ import { ApiError, isApiError } from '@/lib/api/errors';
 import { lostCheck } from '@/lib/api/lost-check';
 import type { OutcomeCheck } from '@/lib/api/znodes';
 import { isConnectionFault } from '@/lib/client/faults';
+import { clock } from '@/lib/config/clock';
 import { consoleHost, processSingleton } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { isKeeperError } from '@/lib/protocol/errors';
@@ -120,7 +121,7 @@ export async function journalled<T>(
   // The others are no changes of a znode.
   if (['create', 'set', 'acl', 'delete'].includes(change.kind))
     requireNoSecond(cluster, change.path, currentActor());
-  const entry = { ...change, cluster: cluster.id, at: Date.now(), actor: currentActor(), after: null };
+  const entry = { ...change, cluster: cluster.id, at: clock.now(), actor: currentActor(), after: null };
   const id = journalFirst((store) => store.add(entry));
   const sent: ToldWrite = { session: null, zxid: null };
   const settle = (settlement: Settlement) =>

@@ -77,14 +77,14 @@ async function look(
   change: SentChange,
   ways: Ways,
 ): Promise<Outcome<Found> | Error> {
-  const deadline = Date.now() + checkMs;
+  const deadline = performance.now() + checkMs;
   for (;;) {
     try {
       const client = session.use();
       await client.sync(change.path);
       return outcomeOf(change, await (ways.look?.(client) ?? lookAt(client, change)));
     } catch (error) {
-      if (!isConnectionFault(error) || Date.now() + retryEveryMs > deadline) return error as Error;
+      if (!isConnectionFault(error) || performance.now() + retryEveryMs > deadline) return error as Error;
       await new Promise((resolve) => setTimeout(resolve, retryEveryMs));
     }
   }

@@ -1,11 +1,17 @@
 import { constants, deflateRawSync, inflateRawSync } from 'node:zlib';
-import type { NodeImage } from '@/lib/api/changes';
+import { z } from 'zod';
+import { nodeImage, type NodeImage } from '@/lib/api/changes';
+import { parseStored } from '@/lib/base/stored-json';
+import { storedAcl } from '../store/stored-values';
 
 /** A znode's image as the journal's database has it: as JSON, or deflated where that saves much. */
 export type StoredImage = string | Buffer;
 
 /** Shorter texts stay readable in the database, and cost no time. */
 const plainCharacters = 65_536;
+
+/** A value may have megabytes, so its base64 is not checked. */
+const imageSchema = nodeImage.extend({ data: z.string().nullable(), acl: storedAcl.nullable() }).loose();
 
 export function storedImage(image: NodeImage | null): StoredImage | null {
   if (image === null) return null;
@@ -17,5 +23,5 @@ export function storedImage(image: NodeImage | null): StoredImage | null {
 export function imageFrom(stored: StoredImage | null): NodeImage | null {
   if (stored === null) return null;
   const text = typeof stored === 'string' ? stored : inflateRawSync(stored).toString('utf8');
-  return JSON.parse(text) as NodeImage;
+  return parseStored(imageSchema, text, 'state of a znode');
 }

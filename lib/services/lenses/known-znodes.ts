@@ -8,7 +8,7 @@ import type { Stat } from '@/lib/protocol/data';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { parentPath } from '@/lib/protocol/path';
 import { Pacer } from '@/lib/subtree/pace';
-import { isMaskedByUser } from '../access/masks';
+import { isMaskedByUser } from '../values/gate';
 import { pacesOf } from '../clusters/paces';
 import { shownStat } from '../clusters/shown-stat';
 import { persistently } from '../clusters/walk';

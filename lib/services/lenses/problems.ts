@@ -1,6 +1,7 @@
 import 'server-only';
 import type { System } from '@/lib/base/systems';
 import type { ClusterSettings } from '@/lib/config/settings';
+import type { Command } from '@/lib/lenses/command';
 import type { Words } from '@/lib/lenses/lens';
 import { clusterLenses, type SeenFinding, type SeenRoot } from './rounds';
 
@@ -15,7 +16,7 @@ export interface SystemFinding {
   readonly since: number;
   readonly is: Words;
   readonly next: Words;
-  readonly command: string | null;
+  readonly command: Command | null;
 }
 
 function labelOf({ lens, path, report }: SeenRoot, { is }: SeenFinding): string {

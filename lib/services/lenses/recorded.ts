@@ -1,9 +1,9 @@
 import 'server-only';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { belowChroot } from '../clusters/chroot';
+import { clusterHistory } from '../journal/recorded-history';
 import { Turn } from '../meter/turn';
-import { clusterHistory } from '../recorder/history';
 import { clusterRecorder } from '../recorder/recorder';
-import { belowChroot } from '../sessions/chroot';
 
 /** Which znodes changed since the last round, from a recorder that follows the leader. Then lenses read only these again. */
 

@@ -1,6 +1,7 @@
 import 'server-only';
 import pMap from 'p-map';
 import { mayWarn, sessionsBytes } from '@/lib/base/readings';
+import { clock } from '@/lib/config/clock';
 import { perCluster } from '@/lib/config/per-cluster';
 import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
@@ -9,16 +10,17 @@ import { findRoots, type Root } from '@/lib/lenses/find-roots';
 import { Hidden, ifAllowed } from '@/lib/lenses/hidden';
 import type { Finding, Look, Report } from '@/lib/lenses/lens';
 import { readReport } from '@/lib/lenses/read-report';
-import { readValue } from '@/lib/values/read';
+import { rememberSecretRoots } from '../values/system-secrets';
 import { clusterSession } from '../clusters/sessions';
 import { liveHub } from '../live/feeds';
 import { asPurpose } from '../meter/meter';
 import { Turn } from '../meter/turn';
+import { parseOne } from '../parsers/parse';
+import { every } from '../periodic/every';
 import { clusterProber } from '../probes/prober';
 import { clusterSessions, type SessionReading } from '../sessions/session-reading';
 import { KnownZnodes } from './known-znodes';
 import { RecordedChanges } from './recorded';
-import { hideSecrets } from './secrets';
 
 /**
  * Finds the systems of a cluster and reads their state, in rounds. The more a round reads, the later comes the next, so that all lenses together
@@ -76,8 +78,13 @@ export class ClusterLenses {
   private readonly znodes: KnownZnodes;
   private readonly recorded: RecordedChanges;
   private sessions: SessionReading | null = null;
-  private timer: NodeJS.Timeout | null = null;
-  private underWay: Promise<void> | null = null;
+  /** Null before `start`, and while the cluster has no system and nobody looks at it. */
+  private pauseMs: number | null = null;
+  private readonly loop = every(
+    'lenses',
+    () => this.pauseMs,
+    () => asPurpose(this.cluster.id, 'holds', () => this.round()),
+  );
   private release: (() => void) | null = null;
   private isStopped = false;
   private rounds = 0;
@@ -92,15 +99,15 @@ export class ClusterLenses {
 
   /** Begins the rounds; nothing where they go on. */
   start(): void {
-    if (this.timer === null && this.underWay === null && !this.isStopped) this.later(0);
+    if (this.loop.isIdle) this.loop.runIn(0);
   }
 
   /** Resolves when all systems were read once, or `ms` later with false. */
   async ready(ms: number): Promise<boolean> {
     this.start();
-    const deadline = Date.now() + ms;
+    const deadline = performance.now() + ms;
     // A system would look healthy while its findings wait for the second round.
-    while (this.rounds < (this.pending.size > 0 ? 2 : 1) && Date.now() < deadline && !this.isStopped)
+    while (this.rounds < (this.pending.size > 0 ? 2 : 1) && performance.now() < deadline && !this.isStopped)
       await new Promise((resolve) => setTimeout(resolve, 50));
     return this.rounds > 0;
   }
@@ -115,23 +122,13 @@ export class ClusterLenses {
 
   stop(): void {
     this.isStopped = true;
-    if (this.timer !== null) clearTimeout(this.timer);
+    this.loop.stop();
     this.release?.();
-  }
-
-  private later(ms: number): void {
-    if (this.isStopped) return;
-    this.timer = setTimeout(() => {
-      this.timer = null;
-      this.underWay = asPurpose(this.cluster.id, 'holds', () => this.round()).finally(() => {
-        this.underWay = null;
-      });
-    }, ms).unref();
   }
 
   private async round(): Promise<void> {
     const before = this.znodes.requests;
-    const began = Date.now();
+    const began = clock.now();
     this.release ??= clusterSession(this.cluster).hold();
     let isRead = false;
     try {
@@ -154,9 +151,10 @@ export class ClusterLenses {
     if (isRead) this.rounds += 1;
     const cost = (this.znodes.requests - before) * msPerRead;
     const usual = Math.min(roundMs.most, Math.max(roundMs.least, cost));
-    if (this.roots.length > 0 || !isRead) this.later(this.rounds === 1 ? secondRoundMs : usual);
+    if (this.roots.length > 0 || !isRead) this.pauseMs = this.rounds === 1 ? secondRoundMs : usual;
     else if (clusterSession(this.cluster).isHeld)
-      this.later(Math.max(this.searchAt - Date.now(), roundMs.least));
+      this.pauseMs = Math.max(this.searchAt - clock.now(), roundMs.least);
+    else this.pauseMs = null;
   }
 
   private async forgetChanged(now: number): Promise<void> {
@@ -211,7 +209,7 @@ export class ClusterLenses {
     const next = new Map(read.flatMap((one) => (one === null ? [] : [[keyOf(one), one] as const])));
     this.forgetFindings(next);
     this.seen = next;
-    hideSecrets(this.cluster.id, [...next.values()]);
+    rememberSecretRoots(this.cluster, [...next.values()]);
   }
 
   private async readOne(root: Root, now: number): Promise<SeenRoot | null> {
@@ -287,7 +285,7 @@ export class ClusterLenses {
       );
     };
     return {
-      now: Date.now(),
+      now: clock.now(),
       stats,
       znodes(paths) {
         spend(paths.length);
@@ -297,8 +295,11 @@ export class ClusterLenses {
         spend(1);
         return isLenient ? ifAllowed(() => znodes.children(path), []) : znodes.children(path);
       },
-      text: async ({ data, path }) => (await readValue(data, { path })).text,
-      momentOf: (zxid) => znodes.moments.of(zxid, Date.now()),
+      async text({ data, path }) {
+        const outcome = await parseOne('decode', null, { data, path, message: null });
+        return 'value' in outcome ? outcome.value.text : null;
+      },
+      momentOf: (zxid) => znodes.moments.of(zxid, clock.now()),
       isConnected: (session) => this.isConnected(session),
       follow: (path) => this.follow(path),
       rest: () => turn.giveWay(),

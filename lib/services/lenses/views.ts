@@ -2,9 +2,17 @@ import 'server-only';
 import { hasPath, pathPattern } from '@/lib/access/path-pattern';
 import type { Reach } from '@/lib/access/roles';
 import { ApiError } from '@/lib/api/errors';
-import type { LensCell, LensesResponse, LensNames, LensReport, LensWarnings } from '@/lib/api/lenses';
+import type {
+  LensCell,
+  LensesResponse,
+  LensNames,
+  LensReport,
+  LensWarnings,
+  SuggestedCommand,
+} from '@/lib/api/lenses';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { Locale } from '@/lib/i18n/locale';
+import type { Command } from '@/lib/lenses/command';
 import { say, type Cell, type Say, type Warning, type Words } from '@/lib/lenses/lens';
 import { figure } from '@/lib/lenses/words';
 import { formatSessionId } from '@/lib/protocol/session-id';
@@ -48,16 +56,22 @@ function sentence(locale: Locale, { is, next }: Pick<SeenFinding, 'is' | 'next'>
   return locale === 'zh-CN' ? `${is.zh}。${next.zh}` : `${is.en}. ${next.en}`;
 }
 
+const commandIn = (locale: Locale, command: Command | null): SuggestedCommand => ({
+  command: command?.line ?? null,
+  dataLoss: command?.dataLoss ? wordIn(locale, command.dataLoss) : null,
+});
+const noCommand: SuggestedCommand = { command: null, dataLoss: null };
+
 function findingsOf({ findings, fault, path }: SeenRoot, locale: Locale): LensReport['findings'] {
   const failed =
     fault === null
       ? []
-      : [{ tone: 'note' as const, text: wordIn(locale, notRead(fault)), since: null, command: null, path }];
+      : [{ tone: 'note' as const, text: wordIn(locale, notRead(fault)), since: null, ...noCommand, path }];
   const found = [...findings].sort(worstFirst).map((finding) => ({
     tone: finding.tone,
     text: sentence(locale, finding),
     since: finding.since,
-    command: finding.command,
+    ...commandIn(locale, finding.command),
     path: finding.path,
   }));
   return [...failed, ...found];
@@ -72,7 +86,7 @@ function unread(cluster: ClusterSettings, reach: Reach, locale: Locale): LensesR
       `已读取 ${figure(total).zh} 个中的 ${figure(rootsMax).zh} 个`,
     );
     const text = wordIn(locale, words);
-    return { system, root: '/', facts: [], findings: [{ tone: 'note', text, since: null, command: null }] };
+    return { system, root: '/', facts: [], findings: [{ tone: 'note', text, since: null, ...noCommand }] };
   });
 }
 
@@ -158,13 +172,15 @@ export function lensWarningsOf(cluster: ClusterSettings, path: string, locale: L
     const own = report?.warnings.find((warning) => concerns(warning, path));
     const { system, name } = lens;
     if (own !== undefined)
-      return [{ system, name, tone: own.tone, text: wordIn(locale, own.text), command: own.command }];
+      return [
+        { system, name, tone: own.tone, text: wordIn(locale, own.text), ...commandIn(locale, own.command) },
+      ];
     if (report === null || !isAbove(path, root)) return [];
     const text = say(
       `${name} keeps what it needs at ${root}. It goes with this znode.`,
       `${name} 在 ${root} 保存所需数据，它会随此 znode 一起被删除。`,
     );
-    return [{ system, name, tone: 'danger', text: wordIn(locale, text), command: null }];
+    return [{ system, name, tone: 'danger', text: wordIn(locale, text), ...noCommand }];
   });
   return { warnings: warnings.slice(0, warningsMax) };
 }

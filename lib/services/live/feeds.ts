@@ -1,4 +1,5 @@
 import 'server-only';
+import { clock } from '@/lib/config/clock';
 import type { Stat } from '@/lib/protocol/data';
 import { formatZxid } from '@/lib/protocol/zxid';
 import { perCluster } from '@/lib/config/per-cluster';
@@ -22,7 +23,7 @@ export function publishAclChange(cluster: ClusterSettings, path: string, stat: S
   hub.publish({
     kind: 'aclChanged',
     path,
-    at: Date.now(),
+    at: clock.now(),
     zxid: formatZxid(zxid),
     stat: statView(stat),
     folded: 0,

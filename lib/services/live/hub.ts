@@ -3,6 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { ApiError } from '@/lib/api/errors';
 import type { WatchesResponse, WatchTarget, ZnodeEvent, ZnodeEventKind } from '@/lib/api/live';
 import type { WatchEvent } from '@/lib/client/session-client';
+import { clock } from '@/lib/config/clock';
 import type { Stat } from '@/lib/protocol/data';
 import type { EventName } from '@/lib/protocol/proto';
 import { formatZxid } from '@/lib/protocol/zxid';
@@ -95,7 +96,7 @@ export class LiveHub {
     session.onChange((view) => {
       for (const stream of this.streams.values()) stream.offerSession(view);
     });
-    this.sweep = setInterval(() => this.dropStale(Date.now()), sweepEveryMs);
+    this.sweep = setInterval(() => this.dropStale(clock.now()), sweepEveryMs);
     this.sweep.unref();
   }
 
@@ -138,7 +139,7 @@ export class LiveHub {
     this.publish({
       kind,
       path,
-      at: Date.now(),
+      at: clock.now(),
       zxid: zxid === null ? null : formatZxid(zxid),
       stat: stat === null ? null : statView(stat),
       folded: zxids.length - 1,

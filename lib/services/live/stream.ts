@@ -9,6 +9,7 @@ import type {
   WatchTarget,
   ZnodeEvent,
 } from '@/lib/api/live';
+import { clock } from '@/lib/config/clock';
 import type { Listener } from './audience';
 import { hiddenPlaces, plainPlaces } from './event-places';
 import type { EventRing, RingEntry } from './event-ring';
@@ -110,7 +111,7 @@ export class LiveStream implements Listener {
 
   /** A browser reads it, or will ask for its next brief answer in a moment. */
   get isRead(): boolean {
-    return this.sink !== null || (this.isBrief && Date.now() - (this.detachedAt ?? 0) < 2 * briefRetryMs);
+    return this.sink !== null || (this.isBrief && clock.now() - (this.detachedAt ?? 0) < 2 * briefRetryMs);
   }
 
   private eventId(seq: number): string {
@@ -175,7 +176,7 @@ export class LiveStream implements Listener {
     const { sink } = this;
     if (sink === null || (of !== undefined && of !== sink)) return;
     this.sink = null;
-    this.detachedAt = Date.now();
+    this.detachedAt = clock.now();
     if (this.heartbeat !== null) clearInterval(this.heartbeat);
     if (this.pace !== null) clearTimeout(this.pace);
     this.heartbeat = this.pace = null;

@@ -1,6 +1,8 @@
 import 'server-only';
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { z } from 'zod';
+import { parseStored } from '@/lib/base/stored-json';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { consoleHost, processSingleton } from '@/lib/config/host';
 import { isKeeperError } from '@/lib/protocol/errors';
@@ -19,6 +21,15 @@ interface BorrowedValue {
   /** The version that the scene's change makes. */
   readonly version: number;
 }
+
+const storedValue = z.looseObject({
+  path: z.string(),
+  before: z.string().nullable().default(null),
+  during: z.string().nullable().default(null),
+  version: z.int(),
+  /** The earlier name of `before`. */
+  base64: z.string().nullable().optional(),
+});
 
 const file = (): string => path.join(consoleHost().settings.dataDir, 'console', 'guide-value.json');
 const scene = () => processSingleton('guideValue', () => ({ isPlaying: false }));
@@ -66,8 +77,8 @@ async function giveBack(client: ZooKeeperClient): Promise<void> {
 
 function read(): BorrowedValue | null {
   try {
-    const kept = JSON.parse(readFileSync(file(), 'utf8')) as BorrowedValue & { readonly base64?: string };
-    return kept.base64 === undefined ? kept : { ...kept, before: kept.base64, during: null };
+    const { base64, ...kept } = parseStored(storedValue, readFileSync(file(), 'utf8'), 'value of a scene');
+    return base64 === undefined ? kept : { ...kept, before: base64 };
   } catch {
     // There is none, or its writing was cut off before the value was changed.
     return null;

@@ -3,19 +3,20 @@ import pMap from 'p-map';
 import { everything, type Reach } from '@/lib/access/roles';
 import { lockListMax, type LockListResponse, type LockRow } from '@/lib/api/locks';
 import type { ZooKeeperClient } from '@/lib/client/client';
+import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { deadlocksOf, type HeldLock } from '@/lib/locks/deadlocks';
 import { locksAmong } from '@/lib/locks/ephemerals';
 import { mayEndNumbers, nextAfter, type Queue } from '@/lib/locks/queue';
 import { nextSequence } from '@/lib/base/sequence-numbers';
 import { joinPath } from '@/lib/protocol/path';
-import { isMasked } from '../access/masks';
+import { belowChroot } from '../clusters/chroot';
+import { ValueGate } from '../values/gate';
 import { currentReach } from '../access/decide';
 import { guarded } from '../clusters/failures';
 import { clusterSession } from '../clusters/sessions';
 import { shownStat } from '../clusters/shown-stat';
 import { SharedReading } from '../probes/shared-reading';
-import { belowChroot } from '../sessions/chroot';
 import { clusterSessions, type SessionReading } from '../sessions/session-reading';
 import { longWaits } from './lock-watch';
 import { circlesView, ownersAt } from './owners';
@@ -63,7 +64,7 @@ async function numbersUsed(client: ZooKeeperClient, path: string): Promise<numbe
 }
 
 async function rowOf(
-  cluster: string,
+  gate: ValueGate,
   client: ZooKeeperClient,
   held: HeldLock,
   ownerOf: Owners,
@@ -83,10 +84,7 @@ async function rowOf(
     holder: {
       ...ownerOf(holder.owner),
       name: holder.name,
-      value:
-        isGroup || isMasked(cluster, joinPath(path, holder.name))
-          ? null
-          : await shortValue(client, joinPath(path, holder.name)),
+      value: isGroup ? null : await shortValue(gate, client, joinPath(path, holder.name)),
       createdAt,
     },
     longWait: longWaitOf(held),
@@ -109,11 +107,11 @@ async function readList(
   if (reading.ephemerals === null) return { at: null, total: 0, locks: [], deadlocks: [] };
   const all = locksAmong(reading.ephemerals, (path) => belowChroot(cluster, path));
   const held = reach.hasAll('clients') ? all : all.filter(({ path }) => reach.below('clients', path));
-  const ownerOf = ownersAt(reading, Date.now());
-  const longWaitOf = longWaits(cluster, Date.now());
+  const ownerOf = ownersAt(reading, clock.now());
+  const longWaitOf = longWaits(cluster, clock.now());
   const client = clusterSession(cluster).use();
   const shown = inOrder(held, ownerOf, longWaitOf).slice(0, lockListMax);
-  const rows = await pMap(shown, (lock) => rowOf(cluster.id, client, lock, ownerOf, longWaitOf), {
+  const rows = await pMap(shown, (lock) => rowOf(new ValueGate(cluster), client, lock, ownerOf, longWaitOf), {
     concurrency,
   });
   return {
@@ -136,5 +134,5 @@ export function listLocks(cluster: ClusterSettings): Promise<LockListResponse> {
   lists.set(reading, shared);
   const list = shared.get(reach) ?? new SharedReading(() => readList(cluster, reading, reach), listEveryMs);
   shared.set(reach, list);
-  return guarded(clusterSession(cluster), '/', () => list.fresh(Date.now()));
+  return guarded(clusterSession(cluster), '/', () => list.fresh(clock.now()));
 }

@@ -1,6 +1,7 @@
 import 'server-only';
 import { ApiError } from '@/lib/api/errors';
 import type { ScanView } from '@/lib/api/locks';
+import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { deadlocksOf } from '@/lib/locks/deadlocks';
 import { currentReach } from '../access/decide';
@@ -57,7 +58,7 @@ class Scan extends Run {
     for (const { path, queue } of this.scan.progress.found)
       if (queue.entries.some(({ holds }) => !holds)) followLock(this.cluster, path);
     // Who holds what was found is wanted next; what members do not tell stands in the reading itself.
-    if (!this.stopAsked) await clusterSessions(this.cluster).fresh(Date.now());
+    if (!this.stopAsked) await clusterSessions(this.cluster).fresh(clock.now());
   }
 }
 

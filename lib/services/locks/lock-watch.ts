@@ -1,7 +1,9 @@
 import 'server-only';
+import { everything } from '@/lib/access/roles';
 import pMap from 'p-map';
 import { mayWarn, sessionsBytes } from '@/lib/base/readings';
 import type { ZooKeeperClient } from '@/lib/client/client';
+import { clock } from '@/lib/config/clock';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { circlesAmong, type LastingCircle } from '@/lib/locks/circles';
@@ -19,12 +21,12 @@ import {
   type LockUse,
 } from '@/lib/locks/uses';
 import { joinPath } from '@/lib/protocol/path';
-import { isMasked } from '../access/masks';
+import { belowChroot } from '../clusters/chroot';
+import { ValueGate } from '../values/gate';
 import { clusterSession } from '../clusters/sessions';
 import { shownStat } from '../clusters/shown-stat';
 import { clusterProber } from '../probes/prober';
 import { QuietReads } from '../running/quiet-reads';
-import { belowChroot } from '../sessions/chroot';
 import { clusterSessions, type SessionReading } from '../sessions/session-reading';
 import { ownersAt } from './owners';
 import { lockQueuesAt } from './read-queues';
@@ -115,7 +117,7 @@ class LockWatch {
     const held = (await this.fromSessions(now)) ?? (await this.fromKnown());
     // Members were not read yet, or there is no session.
     if (held === null) return void (this.readAt = -Infinity);
-    this.uses = followUses(this.uses, held, Date.now());
+    this.uses = followUses(this.uses, held, clock.now());
     for (const key of this.values.keys()) if (!this.uses.has(key)) this.values.delete(key);
     this.circles = circlesAmong(this.uses);
     const wanted = [...this.uses.values()].filter((use) => this.wantsLook(use));
@@ -172,7 +174,7 @@ class LockWatch {
 
   private async lookAt(uses: readonly LockUse[]): Promise<void> {
     if (uses.length === 0) return;
-    this.lookedAt = Date.now();
+    this.lookedAt = clock.now();
     const client = clusterSession(this.cluster).use();
     await pMap(uses, (use) => this.lookAtOne(client, use), { concurrency });
     this.circles = circlesAmong(this.uses);
@@ -180,7 +182,7 @@ class LockWatch {
 
   private async lookAtOne(client: ZooKeeperClient, use: LockUse): Promise<void> {
     const found = await standing(client, use);
-    const next = advance(use, found?.queue ?? null, Date.now());
+    const next = advance(use, found?.queue ?? null, clock.now());
     const key = keyOf(use);
     if (found === null) return void this.uses.set(key, next);
     const waiting = firstWaiting(next);
@@ -196,7 +198,7 @@ class LockWatch {
   }
 
   private async valueAt(client: ZooKeeperClient, path: string): Promise<string | null> {
-    return isMasked(this.cluster.id, path) ? null : shortValue(client, path);
+    return shortValue(new ValueGate(this.cluster, { reach: everything }), client, path);
   }
 
   private waited(now: number): { key: string; use: LockUse; wait: LongWait }[] {

@@ -5,16 +5,17 @@ import { lockChildrenMax, lockEntriesMax, type LockQueue, type LocksResponse } f
 import { mayWarn } from '@/lib/base/readings';
 import { nextSequence } from '@/lib/base/sequence-numbers';
 import type { ZooKeeperClient } from '@/lib/client/client';
+import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { nextAfter, type Queue, type QueueEntry } from '@/lib/locks/queue';
 import { KeeperError } from '@/lib/protocol/errors';
 import { joinPath } from '@/lib/protocol/path';
-import { isMasked } from '../access/masks';
+import { fromChroot } from '../clusters/chroot';
+import { ValueGate } from '../values/gate';
 import { requirePath } from '../clusters/views';
 import { guarded } from '../clusters/failures';
 import { clusterSession } from '../clusters/sessions';
 import { readStat } from '../clusters/shown-stat';
-import { fromChroot } from '../sessions/chroot';
 import { followLock, longWaits } from './lock-watch';
 import { ownersAt } from './owners';
 import { readQueues } from './read-queues';
@@ -30,7 +31,7 @@ function queueView(
   queue: Queue,
   values: ReadonlyMap<string, string>,
 ): LockQueue {
-  const now = Date.now();
+  const now = clock.now();
   const ownerOf = ownersAt(clusterSessions(cluster).current(), now);
   const watched = clusterWatches(cluster).current();
   const watches = ({ owner, waitsFor: name, createdAt }: QueueEntry): boolean | null => {
@@ -63,12 +64,12 @@ function queueView(
 /** Values are read of so many, the first in line first. */
 const valuesMax = 50;
 
-async function firstValues(cluster: string, client: ZooKeeperClient, path: string, queues: readonly Queue[]) {
+async function firstValues(gate: ValueGate, client: ZooKeeperClient, path: string, queues: readonly Queue[]) {
   const names = queues.flatMap(({ entries }) => entries.map(({ name }) => name)).slice(0, valuesMax);
   const values = new Map<string, string>();
   const read = async (name: string): Promise<void> => {
     const at = joinPath(path, name);
-    const value = isMasked(cluster, at) ? null : await shortValue(client, at);
+    const value = await shortValue(gate, client, at);
     if (value !== null) values.set(name, value);
   };
   await pMap(names, read, { concurrency: 8 });
@@ -89,11 +90,11 @@ export function readLocks(cluster: ClusterSettings, path: string): Promise<Locks
         { path, numChildren: stat.numChildren, limit: lockChildrenMax },
       );
     }
-    const at = Date.now();
+    const at = clock.now();
     const { children } = (await client.getChildren(path)).value;
     const { queues, recognised } = await readQueues(client, path, children, lockEntriesMax);
     if (queues.length > 0) followLock(cluster, path);
-    const values = await firstValues(cluster.id, client, path, queues);
+    const values = await firstValues(new ValueGate(cluster), client, path, queues);
     return {
       path,
       at,

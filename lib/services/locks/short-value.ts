@@ -2,13 +2,19 @@ import 'server-only';
 import { isReadable } from '@/lib/base/readable';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { isKeeperError } from '@/lib/protocol/errors';
+import type { ValueGate } from '../values/gate';
 
 /** Longer values are no names of owners, and are not read. */
 const bytesMax = 4_096;
 const shownMax = 200;
 
 /** The beginning of a short text; null for anything else, and for what is gone or may not be read. */
-export async function shortValue(client: ZooKeeperClient, path: string): Promise<string | null> {
+export async function shortValue(
+  gate: ValueGate,
+  client: ZooKeeperClient,
+  path: string,
+): Promise<string | null> {
+  if (await gate.hides(path)) return null;
   try {
     const length = (await client.exists(path)).value?.dataLength ?? 0;
     if (length === 0 || length > bytesMax) return null;

@@ -1,5 +1,6 @@
 import 'server-only';
 import type { LoginWay } from '@/lib/accounts/logins';
+import { clock } from '@/lib/config/clock';
 import { consoleHost, remoteAddressHeader, subPathHeader } from '@/lib/config/host';
 import { accounts } from '../access/accounts';
 import { cookieOf, loginCookie } from '../access/identify';
@@ -41,7 +42,7 @@ export function beginLogin(request: Request, known: Known): string {
   });
   tokens.follow(known.name, known.way, known.groups);
   writeLine({
-    at: Date.now(),
+    at: clock.now(),
     who: `user:${known.name}`,
     from: address,
     act: 'login',
@@ -59,7 +60,7 @@ export function refuseLogin(request: Request, way: LoginWay, name: string | null
   const address = request.headers.get(remoteAddressHeader);
   consoleHost().log.warn({ event: 'loginRefused', way, name, address, reason }, 'login refused');
   writeLine({
-    at: Date.now(),
+    at: clock.now(),
     who: null,
     from: address,
     act: 'login',

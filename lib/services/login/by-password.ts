@@ -1,5 +1,6 @@
 import 'server-only';
 import { ApiError } from '@/lib/api/errors';
+import { clock } from '@/lib/config/clock';
 import { processSingleton, remoteAddressHeader } from '@/lib/config/host';
 import { accounts } from '../access/accounts';
 import { cookieOf, loginCookie } from '../access/identify';
@@ -46,16 +47,16 @@ export async function loginByPassword(
   password: string,
 ): Promise<{ readonly known: Known; readonly cookie: string }> {
   const guesser = guesserOf(request, name);
-  const waitMs = guesses().take(guesser, Date.now());
+  const waitMs = guesses().take(guesser, clock.now());
   if (waitMs > 0)
     throw tooMany(waitMs, `Too many logins failed. Try again in ${Math.ceil(waitMs / 1_000)} s.`);
   const result = await checked(name, password).catch((error: unknown) => {
     // A directory that is down says nothing about the password. Another place that was asked before it did.
-    if (passwordChecks().length === 1) guesses().forgive(guesser, Date.now());
+    if (passwordChecks().length === 1) guesses().forgive(guesser, clock.now());
     throw error;
   });
   if (result === null) {
-    guesses().forgive(guesser, Date.now());
+    guesses().forgive(guesser, clock.now());
     throw tooMany(2_000, 'Many people log in at this moment. Try again in a few seconds.');
   }
   const { known } = result;
@@ -63,6 +64,6 @@ export async function loginByPassword(
     refuseLogin(request, 'password', name, 'wrong name or password');
     throw new ApiError('LOGIN_REFUSED', 'No user has this name and password.');
   }
-  guesses().forgive(guesser, Date.now());
+  guesses().forgive(guesser, clock.now());
   return { known, cookie: beginLogin(request, known) };
 }

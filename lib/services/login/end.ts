@@ -1,4 +1,5 @@
 import 'server-only';
+import { clock } from '@/lib/config/clock';
 import { remoteAddressHeader } from '@/lib/config/host';
 import { accounts } from '../access/accounts';
 import { cookieOf, loginCookie } from '../access/identify';
@@ -24,7 +25,7 @@ export async function endLogin(request: Request): Promise<Ended | null> {
   const next = await logoutAddress(id);
   const cookie = cookieLine(request, logins.end(id));
   writeLine({
-    at: Date.now(),
+    at: clock.now(),
     who: `user:${login.name}`,
     from: request.headers.get(remoteAddressHeader),
     act: 'logout',

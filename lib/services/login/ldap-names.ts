@@ -6,16 +6,46 @@ export function textsOf(value: Entry[string] | undefined): readonly string[] {
   return [value ?? []].flat().map(String);
 }
 
-/** Attributes that the filter compares with what was typed, such as `uid` in `(uid={user})`. */
-export function nameAttributes(userFilter: string): readonly string[] {
-  return [...userFilter.matchAll(/\(\s*([\w-]+)\s*=\s*\{user\}\s*\)/g)].map(([, name]) => name!);
+/** An attribute that has a person's name, with the text around it: `mail`, nothing and `@example.org` in `(mail={user}@example.org)`. */
+interface NameSource {
+  readonly attribute: string;
+  readonly before: string;
+  readonly after: string;
 }
 
-export function firstText(entry: Entry, attributes: readonly string[]): string | null {
-  for (const attribute of attributes) {
-    const [text] = textsOf(entry[attribute]);
-    if (text !== undefined && text !== '') return text;
-  }
+/** For filters that compare with no readable attribute, such as Active Directory's `(anr={user})`. */
+const usualSources = ['sAMAccountName', 'uid'].map((attribute) => ({ attribute, before: '', after: '' }));
+
+/** Those that are the name alone come first. */
+function nameSources(userFilter: string): readonly NameSource[] {
+  const comparisons = userFilter.matchAll(/\(\s*([\w-]+)[\w:.;-]*\s*=([^()*]*)\{user\}([^()*]*)\)/g);
+  const found = [...comparisons].map(([, attribute, before, after]) => ({
+    attribute: attribute!,
+    before: before!.trim(),
+    after: after!.trim(),
+  }));
+  const isWhole = ({ before, after }: NameSource): boolean => before === '' && after === '';
+  return [...found.filter(isWhole), ...found.filter((source) => !isWhole(source)), ...usualSources];
+}
+
+export const nameAttributes = (userFilter: string): readonly string[] => [
+  ...new Set(nameSources(userFilter).map(({ attribute }) => attribute)),
+];
+
+/** Names of attributes ignore case, and a server answers with its own spelling. */
+function valuesOf(entry: Entry, attribute: string): readonly string[] {
+  return Object.entries(entry)
+    .filter(([name]) => name.toLowerCase() === attribute.toLowerCase())
+    .flatMap(([, value]) => textsOf(value));
+}
+
+/** The name of the person as the entry spells it. It does not depend on what was typed. Null if the entry shows none. */
+export function nameIn(entry: Entry, userFilter: string): string | null {
+  for (const { attribute, before, after } of nameSources(userFilter))
+    for (const text of valuesOf(entry, attribute)) {
+      const name = text.slice(before.length, text.length - after.length);
+      if (name !== '' && `${before}${name}${after}`.toLowerCase() === text.toLowerCase()) return name;
+    }
   return null;
 }
 

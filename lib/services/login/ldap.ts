@@ -14,7 +14,7 @@ import { systemAuthorities } from '@/lib/client/authorities';
 import type { LdapLogin } from '@/lib/config/access-settings';
 import { consoleHost } from '@/lib/config/host';
 import type { Known } from './begin';
-import { domainOf, firstText, groupNames, nameAttributes, textsOf } from './ldap-names';
+import { domainOf, groupNames, nameAttributes, nameIn, textsOf } from './ldap-names';
 
 /**
  * Login at a directory: it finds the person's entry, and proves the password by a bind with it. Referrals to other servers are not
@@ -141,7 +141,12 @@ class Directory {
       );
     if (entry === undefined || entries.length > 1 || !(await this.accepts(entry.dn, password))) return null;
     // The directory ignores case and blanks; roles do not, so its own writing counts.
-    const name = firstText(entry, nameAttributes(this.login.userFilter)) ?? typed;
+    const { userFilter } = this.login;
+    const name = nameIn(entry, userFilter);
+    if (name === null)
+      throw new Error(
+        `${entry.dn} has no name that the console may read (${nameAttributes(userFilter).join(', ')})`,
+      );
     await this.bindAsSearcher();
     const groups = await this.groupsOf(entry, name);
     return { name, groups, way: 'ldap', facts: { dn: entry.dn, server: this.login.url } };

@@ -5,6 +5,7 @@ import {
   ResponseBodyError,
   WWWAuthenticateChallengeError,
 } from 'openid-client';
+import { clock } from '@/lib/config/clock';
 import { oneLine } from '../access/one-line';
 import { LoginFaultError } from './fault-words';
 
@@ -61,7 +62,7 @@ function issuedAt(error: unknown): number | null {
 }
 
 export function clockFault(provider: string, issuedSeconds: number): LoginFaultError {
-  const [issued, now] = [issuedSeconds * 1_000, Date.now()];
+  const [issued, now] = [issuedSeconds * 1_000, clock.now()];
   const [theirs, ours] = [issued, now].map((time) => `${new Date(time).toISOString().slice(0, 19)}Z`) as [
     string,
     string,

@@ -39,12 +39,16 @@ function claimsInAccessToken(token: string): ProviderClaims | null {
   const [, payload, signature] = token.split('.');
   if (payload === undefined || signature === undefined) return null;
   try {
-    const claims: unknown = JSON.parse(Buffer.from(payload, 'base64url').toString('utf8'));
+    const claims = JSON.parse(Buffer.from(payload, 'base64url').toString('utf8')) as unknown;
     return typeof claims === 'object' && claims !== null ? (claims as ProviderClaims) : null;
   } catch {
     return null;
   }
 }
+
+/** Cognito sends it as text. */
+const isUnverified = (claims: ProviderClaims): boolean =>
+  String(claims['email_verified']).toLowerCase() === 'false';
 
 function nameOf(login: OidcLogin, sources: readonly Source[], provider: string): string {
   const [, claims] = sources.find(([, found]) => textAt(found, login.userClaim) !== null) ?? [];
@@ -55,7 +59,7 @@ function nameOf(login: OidcLogin, sources: readonly Source[], provider: string):
       `it sent ${listed(sources)}`,
     );
   // Whoever may write any address into their profile could be anybody.
-  if (login.userClaim === 'email' && claims['email_verified'] === false)
+  if (login.userClaim === 'email' && sources.some(([, said]) => isUnverified(said)))
     throw new LoginFaultError({ kind: 'emailUnverified', values: { provider } }, name);
   return oneLine(name);
 }
@@ -80,7 +84,12 @@ export async function identityOf(
 ): Promise<Known> {
   const { host } = new URL(login.issuer);
   const sources: Source[] = [['idToken', claims]];
-  if (textAt(claims, login.userClaim) === null || namesAt(claims, login.groupsClaim) === null) {
+  const mayBeUnverified = login.userClaim === 'email' && claims['email_verified'] === undefined;
+  if (
+    mayBeUnverified ||
+    textAt(claims, login.userClaim) === null ||
+    namesAt(claims, login.groupsClaim) === null
+  ) {
     const more = await userinfo(provider, tokens, claims.sub);
     if (more !== null) sources.push(['userinfo', more]);
   }
@@ -104,6 +113,7 @@ export async function identityOf(
     way: 'oidc',
     facts: {
       provider: login.issuer,
+      subject: claims.sub,
       userClaim: login.userClaim,
       groupsClaim: login.groupsClaim,
       groupsFrom: from,

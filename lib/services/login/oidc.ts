@@ -8,6 +8,7 @@ import {
 import { ApiError } from '@/lib/api/errors';
 import { ownPath } from '@/lib/base/own-path';
 import type { OidcLogin } from '@/lib/config/access-settings';
+import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import { beginLogin, refuseLogin } from './begin';
 import { LoginFaultError, wordsOf } from './fault-words';
@@ -81,7 +82,7 @@ async function loggedIn(request: Request, attempt: Attempt): Promise<string> {
     );
     const claims = tokens.claims()!;
     // The library looks only at when a token ends.
-    if (claims.iat > Date.now() / 1_000 + clockToleranceSeconds)
+    if (claims.iat > clock.now() / 1_000 + clockToleranceSeconds)
       throw clockFault(new URL(login.issuer).host, claims.iat);
     return identityOf(login, provider, tokens, claims);
   };

@@ -1,5 +1,6 @@
 import 'server-only';
 import type { KerberosResponse, KerberosStep } from '@/lib/api/kerberos';
+import { clock } from '@/lib/config/clock';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { checkKerberos } from '@/lib/kerberos-check/check';
@@ -20,12 +21,12 @@ class KerberosTest {
   private async walk(): Promise<KerberosResponse> {
     const { id, kerberos, members } = this.settings;
     const steps: KerberosStep[] = [];
-    if (kerberos === null) return { at: Date.now(), steps };
+    if (kerberos === null) return { at: clock.now(), steps };
     const { login, naming } = kerberos;
     const dialer = clusterDialer(this.settings);
     const onRequest = (): void => countRequest(id);
     for await (const step of checkKerberos({ login, naming, members, dialer, onRequest })) steps.push(step);
-    return { at: Date.now(), steps };
+    return { at: clock.now(), steps };
   }
 }
 

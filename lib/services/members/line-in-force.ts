@@ -1,5 +1,6 @@
 import 'server-only';
 import type { InForce } from '@/lib/api/quotas';
+import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { clusterReading } from '../probes/shared-reading';
 import { fromAdmin } from './members-reading';
@@ -26,7 +27,7 @@ async function readLines(cluster: ClusterSettings): Promise<readonly Lines[]> {
 
 /** `on` where all members have it, `off` where one is known not to, `unknown` where their AdminServers do not say. */
 export async function lineInForce(cluster: ClusterSettings, key: string): Promise<InForce> {
-  const members = await clusterReading('lines', cluster, () => readLines(cluster)).fresh(Date.now());
+  const members = await clusterReading('lines', cluster, () => readLines(cluster)).fresh(clock.now());
   const told = members.map((lines) =>
     lines.size === 0
       ? 'unknown'

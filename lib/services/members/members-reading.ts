@@ -1,6 +1,7 @@
 import 'server-only';
 import type { ReadingSource } from '@/lib/api/reading';
 import { memberName, type Member } from '@/lib/base/connection-string';
+import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { withDefaultNames } from '../../answers/monitor-keys';
 import { parseMntr } from '../../answers/state';
@@ -116,7 +117,7 @@ async function readMember(
 
 async function askMembers(cluster: ClusterSettings): Promise<MembersReading> {
   const last = clusterMembers(cluster).current();
-  const at = Date.now();
+  const at = clock.now();
   const members = await Promise.all(cluster.members.map((member) => readMember(cluster, member)));
   return {
     at,

@@ -1,5 +1,6 @@
 import 'server-only';
 import type { MembersView as EnsembleView, RestartResponse } from '@/lib/api/members';
+import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { hostOf } from '@/lib/answers/connections';
 import { clusterSessions } from '../sessions/session-reading';
@@ -82,7 +83,7 @@ export async function lastMembers(cluster: ClusterSettings): Promise<EnsembleVie
 }
 
 export async function readMembers(cluster: ClusterSettings): Promise<EnsembleView> {
-  return view(cluster, await clusterMembers(cluster).fresh(Date.now()));
+  return view(cluster, await clusterMembers(cluster).fresh(clock.now()));
 }
 
 const eventsMax = 200;
@@ -91,7 +92,7 @@ const eventsMax = 200;
 export async function restartOrder(cluster: ClusterSettings, since: number | null): Promise<RestartResponse> {
   const { members, quorum, terms } = await overview(cluster, 0);
   const { config } = await ensembleConfig(cluster, firstWaitMs);
-  const now = Date.now();
+  const now = clock.now();
   const restartedAt = new Map<string, number>();
   if (since !== null) {
     const happened = new EventStore(consoleDatabase()).list(cluster.id, {

@@ -4,6 +4,7 @@ import type { InForce } from '@/lib/api/quotas';
 import type { ConfigMember, ReconfigDone, ReconfigRequest, ReconfigResponse } from '@/lib/api/reconfig';
 import { memberName } from '@/lib/base/connection-string';
 import type { ZooKeeperClient } from '@/lib/client/client';
+import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { permissions, type Stat } from '@/lib/protocol/data';
 import { isKeeperError, type ErrorName } from '@/lib/protocol/errors';
@@ -52,7 +53,7 @@ async function readConfig(client: ZooKeeperClient): Promise<Config> {
 async function membersOf(cluster: ClusterSettings, text: string): Promise<ConfigMember[]> {
   const config = parseEnsembleConfig(text);
   if (config === null) return [];
-  const now = Date.now();
+  const now = clock.now();
   const rows = await clusterProber(cluster).look();
   const states = new Map<string, ConfigMember['state']>();
   rows.forEach((row, index) => {

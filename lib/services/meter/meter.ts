@@ -1,6 +1,7 @@
 import 'server-only';
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { purposes, type Purpose } from '@/lib/api/console';
+import { clock } from '@/lib/config/clock';
 import { processSingleton } from '@/lib/config/host';
 
 /**
@@ -52,7 +53,7 @@ export class Meter {
   private readonly probed = new Map<string, Map<string, Durations>>();
   private readonly jobs = new Map<string, { done: number; failed: number }>();
 
-  constructor(private readonly now: () => number = Date.now) {}
+  constructor(private readonly now: () => number = clock.now) {}
 
   request(cluster: string, purpose: Purpose): void {
     this.ratesOf(cluster).get(purpose)!.add(this.now());

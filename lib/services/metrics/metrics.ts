@@ -3,6 +3,7 @@ import type { z } from 'zod';
 import { metricRanges, type metricsQuery, type MetricsResponse } from '@/lib/api/metrics';
 import type { ClusterEvent } from '@/lib/api/overview';
 import { memberName } from '@/lib/base/connection-string';
+import { clock } from '@/lib/config/clock';
 import { consoleHost, processSingleton } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { consoleDatabase } from '../store/database';
@@ -127,7 +128,7 @@ export async function metrics(
   query: z.output<typeof metricsQuery>,
 ): Promise<MetricsResponse> {
   const { sampleEveryMs } = consoleHost().settings;
-  const own = ownMetrics(cluster, query, { now: Date.now(), sampleEveryMs });
+  const own = ownMetrics(cluster, query, { now: clock.now(), sampleEveryMs });
   const { prometheus } = cluster;
   if (prometheus === null) return own;
   const known = { ...own, longHistory: true };

@@ -54,7 +54,7 @@ function faultOf({ url }: PrometheusSettings, error: unknown): HistoryFault {
 /** Prometheus and its likes say why in JSON: `{"status":"error","errorType":"bad_data","error":"…"}`. */
 function reasonOf(body: string): string {
   try {
-    const { error } = JSON.parse(body) as { error?: unknown };
+    const { error } = recordOf(JSON.parse(body) as unknown);
     return typeof error === 'string' && error !== '' ? `: ${error.slice(0, 500).replace(/\.$/, '')}` : '';
   } catch {
     const line = body.trim().split('\n')[0] ?? '';

@@ -1,8 +1,10 @@
 import 'server-only';
 import { memberName } from '@/lib/base/connection-string';
+import { clock } from '@/lib/config/clock';
 import { consoleHost, processSingleton } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { processFigures } from '../meter/process-figures';
+import { every, type Loop } from '../periodic/every';
 import { clusterHistory, clusterProber, type Prober } from '../probes/prober';
 import type { Reading } from '../probes/reading';
 import { consoleDatabase } from '../store/database';
@@ -32,8 +34,7 @@ export interface Sampled {
  * more to clear away.
  */
 export class Sampler {
-  private readonly timers = new Set<NodeJS.Timeout>();
-  private readonly busy = new Set<string>();
+  private readonly loops: Loop[] = [];
   /** When the reading was taken that a member's last sample has. */
   private readonly takenTo = new Map<string, number>();
   private rolledAt = 0;
@@ -44,50 +45,38 @@ export class Sampler {
     private readonly clusters: readonly Sampled[],
     private readonly samples: SampleStore,
     private readonly pruned: readonly { prune(now: number): void }[],
-    private readonly onFault: (error: unknown) => void,
   ) {}
 
   /** Begins at once, then each cluster at its own moment of every interval. */
   start(): void {
-    const now = Date.now();
     this.clusters.forEach((cluster, index) => {
-      this.round(cluster, now);
       const turnMs = Math.floor((index * this.everyMs) / this.clusters.length);
-      this.repeat(turnMs, (due) => this.round(cluster, due));
+      this.repeat(turnMs, (due) => this.sample(cluster, due), clock.now());
     });
     this.repeat(0, (due) => this.housekeeping(due));
   }
 
   stop(): void {
     this.stopped = true;
-    for (const timer of this.timers) clearTimeout(timer);
+    for (const loop of this.loops) loop.stop();
   }
 
-  /** Calls it so long after each multiple of the interval. */
-  private repeat(turnMs: number, act: (due: number) => void): void {
-    const now = Date.now();
-    const due = (Math.floor((now - turnMs) / this.everyMs) + 1) * this.everyMs + turnMs;
-    const timer = setTimeout(() => {
-      this.timers.delete(timer);
-      act(due);
-      if (!this.stopped) this.repeat(turnMs, act);
-    }, due - now).unref();
-    this.timers.add(timer);
-  }
-
-  /** A round that some member holds up is not joined by a second one of the same cluster. */
-  private round(cluster: Sampled, due: number): void {
-    if (this.busy.has(cluster.id)) return;
-    this.busy.add(cluster.id);
-    this.sample(cluster, due)
-      .catch(this.onFault)
-      .finally(() => this.busy.delete(cluster.id));
+  /** Runs `work` at `firstDue`, and `turnMs` after each multiple of the interval. A slow run skips the turns that it overlaps. */
+  private repeat(turnMs: number, work: (due: number) => Promise<void> | void, firstDue?: number): void {
+    let due = 0;
+    const untilDue = (): number => {
+      const now = clock.now();
+      due = firstDue ?? (Math.floor((now - turnMs) / this.everyMs) + 1) * this.everyMs + turnMs;
+      firstDue = undefined;
+      return Math.max(0, due - now);
+    };
+    this.loops.push(every('sampling', untilDue, () => work(due)));
   }
 
   private async sample({ id, prober, trailOf }: Sampled, due: number): Promise<void> {
     const readings = await prober.refresh(this.everyMs / 2);
     if (this.stopped) return;
-    rounds().set(id, Date.now());
+    rounds().set(id, clock.now());
     const rows = [...readings].flatMap(([member, reading]) => {
       const key = `${id} ${member}`;
       const sample = sampleOf(reading, trailOf(member), this.takenTo.get(key) ?? 0);
@@ -101,15 +90,11 @@ export class Sampler {
     // The clock may have been put back.
     if (Math.abs(now - this.rolledAt) < minuteMs) return;
     this.rolledAt = now;
-    try {
-      this.samples.prune(now);
-      // A round still under way may belong to the minute just over: the one before is surely complete.
-      this.samples.rollUp(now - minuteMs / 2);
-      this.samples.coarsen(now);
-      for (const store of this.pruned) store.prune(now);
-    } catch (error) {
-      this.onFault(error);
-    }
+    this.samples.prune(now);
+    // A round still under way may belong to the minute just over: the one before is surely complete.
+    this.samples.rollUp(now - minuteMs / 2);
+    this.samples.coarsen(now);
+    for (const store of this.pruned) store.prune(now);
   }
 }
 
@@ -119,7 +104,6 @@ export function startSampler(): void {
     processFigures();
     const { settings, log, onStop } = consoleHost();
     const db = consoleDatabase();
-    let lastFault = '';
     const sampler = new Sampler(
       settings.sampleEveryMs,
       settings.clusters.map((cluster: ClusterSettings) => ({
@@ -129,13 +113,6 @@ export function startSampler(): void {
       })),
       new SampleStore(db),
       [new EventStore(db), new TermStore(db)],
-      (error) => {
-        // A full disk fails every round; its first line says what all would.
-        const fault = String(error);
-        if (fault !== lastFault)
-          log.error({ event: 'samplingFailed', err: error }, 'metrics could not be sampled');
-        lastFault = fault;
-      },
     );
     const members = settings.clusters.flatMap((cluster) => cluster.members.map(memberName));
     log.info(

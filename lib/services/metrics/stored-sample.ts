@@ -1,4 +1,6 @@
+import { z } from 'zod';
 import { counters, findings, gauges } from '@/lib/api/measures';
+import { parseStored } from '@/lib/base/stored-json';
 import type { Sample } from './fields';
 
 /**
@@ -15,6 +17,9 @@ export const storedFields = [...places]
   .sort(([, left], [, right]) => left - right)
   .map(([field]) => field as keyof Sample);
 
+const figure = z.number().nullable();
+const storedValues = z.union([z.array(figure), z.record(z.string(), figure)]);
+
 /** Averages have more digits than anybody can see. */
 const digits = 1_000;
 
@@ -27,11 +32,10 @@ export function storedText(sample: Sample): string {
 }
 
 export function storedSample(text: string): Sample {
-  const stored = JSON.parse(text) as Sample | (number | null)[];
-  if (!Array.isArray(stored)) return stored;
+  const stored = parseStored(storedValues, text, 'sample');
   const sample: Sample = {};
   storedFields.forEach((field, index) => {
-    const value = stored[index] ?? null;
+    const value = (Array.isArray(stored) ? stored[index] : stored[field]) ?? null;
     if (value !== null) sample[field] = value;
   });
   return sample;

@@ -5,6 +5,7 @@ import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { changeRefusal, currentReach } from '../access/decide';
 import { currentGrants } from '../access/grants';
+import { currentViewer } from '../access/viewer';
 import { problemsOf } from '../diagnosis/diagnosis';
 import { jobsUnderWay } from '../jobs/read-jobs';
 import { clusterProber } from '../probes/prober';
@@ -23,7 +24,7 @@ function clusterHealth(settings: ClusterSettings): ClusterHealth | null {
     down: readings.filter(({ up }) => !up).map(({ name }) => name),
     leader: head?.name ?? null,
     looking: readings.some(({ role }) => role === 'looking'),
-    problem: problemsOf(settings, currentReach(settings.id))[0] ?? null,
+    problem: problemsOf(settings, currentViewer(settings.id))[0] ?? null,
   };
 }
 

@@ -1,8 +1,8 @@
 import 'server-only';
 import type { MemberView, OverviewResponse } from '@/lib/api/overview';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { currentReach } from '../access/decide';
-import { sendsAlerts, silencesOf } from '../alerts/alerts';
+import { currentViewer } from '../access/viewer';
+import { seenSilences, sendsAlerts } from '../alerts/alerts';
 import { backupProblems } from '../backups/views';
 import { differencesOf, findingsOf } from '../diagnosis/diagnosis';
 import { watchNearLimits } from '../diagnosis/limit-facts';
@@ -20,8 +20,9 @@ const withoutZxid = (member: MemberView): MemberView => ({
 export async function seenOverview(cluster: ClusterSettings): Promise<OverviewResponse> {
   const standing = await overview(cluster, consoleCost(cluster).browsers);
   watchNearLimits(cluster);
-  const reach = currentReach(cluster.id);
-  const findings = findingsOf(cluster, reach);
+  const viewer = currentViewer(cluster.id);
+  const { reach } = viewer;
+  const findings = findingsOf(cluster, viewer);
   const seesTree = reach.hasAll('read');
   const offersSample = seesTree && reach.hasAll('members');
   return {
@@ -32,7 +33,7 @@ export async function seenOverview(cluster: ClusterSettings): Promise<OverviewRe
     problems: findings.filter(({ tone }) => tone !== 'note'),
     notes: findings.filter(({ tone }) => tone === 'note'),
     differences: differencesOf(cluster),
-    silences: sendsAlerts() && reach.hasAll('members') ? silencesOf(cluster.id) : null,
+    silences: sendsAlerts() && reach.hasAll('members') ? seenSilences(cluster) : null,
     backups: backupProblems(cluster),
   };
 }

@@ -1,3 +1,5 @@
+import { clock } from '@/lib/config/clock';
+
 /**
  * Answers that are read now and then and never waited for long: the last one known is given, and a fresh reading begun
  * where it is old.
@@ -33,10 +35,10 @@ export class LastKnown<T> {
   /** What is known; the very first reading is awaited for `waitMs` at most, and null is given before it has come. */
   async look(key: string, waitMs: number, read: () => Promise<T>): Promise<T | null> {
     const last = this.known.get(key);
-    if (last !== undefined && Math.abs(Date.now() - last.at) < this.everyMs) return last.value;
+    if (last !== undefined && Math.abs(clock.now() - last.at) < this.everyMs) return last.value;
     let round = this.reading.get(key);
     if (round === undefined) {
-      const keep = (value: T) => void this.known.set(key, { at: Date.now(), value });
+      const keep = (value: T) => void this.known.set(key, { at: clock.now(), value });
       round = read()
         .then(keep)
         .catch(() => keep(this.onFailure(last?.value ?? null)))

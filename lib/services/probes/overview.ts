@@ -1,5 +1,6 @@
 import 'server-only';
 import type { OverviewResponse } from '@/lib/api/overview';
+import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { lineageOf } from '../clusters/lineage';
 import { clusterSession } from '../clusters/sessions';
@@ -33,7 +34,7 @@ export async function overview(
     treeSummary(settings, treeWaitMs),
     ensembleConfig(settings, treeWaitMs),
   ]);
-  const now = Date.now();
+  const now = clock.now();
   const history = clusterHistory(settings);
   const events = new EventStore(consoleDatabase()).list(settings.id, {
     from: 0,

@@ -1,6 +1,7 @@
 import 'server-only';
 import type { BlindSpot } from '@/lib/api/overview';
 import { type Member, memberName } from '@/lib/base/connection-string';
+import { clock } from '@/lib/config/clock';
 import { formatZxid } from '@/lib/protocol/zxid';
 import { AskFault, askWord, type WordAnswer } from '../four-letter/ask';
 import { linesOf } from '../../answers/monitor-keys';
@@ -82,9 +83,9 @@ function isAnswer(asked: Asked): asked is { kind: 'answer'; text: string } {
  * that cannot be read is a reading too.
  */
 export async function probeMember(target: ProbeTarget): Promise<Reading> {
-  const startedAt = Date.now();
+  const startedAt = clock.now();
   const finish = (told: ReadingParts, measured = nothingMeasured): Reading =>
-    readingOf({ at: startedAt, probeMs: Date.now() - startedAt }, told, measured);
+    readingOf({ at: startedAt, probeMs: clock.now() - startedAt }, told, measured);
   const [mntr, srvr] = await Promise.all([ask(target, 'mntr'), ask(target, 'srvr')]);
   const srvrLines = isAnswer(srvr) ? parseSrvr(srvr.text) : null;
   if (isAnswer(mntr)) {

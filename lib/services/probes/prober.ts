@@ -1,6 +1,7 @@
 import 'server-only';
 import type { ClusterEvent } from '@/lib/api/overview';
 import { memberName, type Member } from '@/lib/base/connection-string';
+import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
@@ -9,6 +10,7 @@ import { clusterSession, type ClusterSession } from '../clusters/sessions';
 import { withLateness } from '../meter/lateness';
 import { asPurpose, meter } from '../meter/meter';
 import { publishOverview } from '../live/feeds';
+import { every, type Loop } from '../periodic/every';
 import { consoleDatabase } from '../store/database';
 import { EventStore } from '../store/events';
 import { TermStore } from '../store/terms';
@@ -53,14 +55,14 @@ export class Prober {
   private readonly underWay = new Map<string, Promise<Reading>>();
   private readonly probes = new LastMinute();
   private lookedAt = 0;
-  private timer: NodeJS.Timeout | null = null;
+  private loop: Loop | null = null;
   private early: NodeJS.Timeout | null = null;
   private telling: NodeJS.Timeout | null = null;
   private unsettledSince: number | null = null;
   private stopped = false;
 
   constructor(private readonly options: ProberOptions) {
-    const now = Date.now();
+    const now = clock.now();
     for (const member of options.members)
       this.rows.set(memberName(member), firstRow(memberName(member), now));
   }
@@ -72,28 +74,28 @@ export class Prober {
 
   /** A screen looks: members are read regularly from now on, until none has looked for a while. */
   async look(): Promise<MemberRow[]> {
-    this.lookedAt = Date.now();
+    this.lookedAt = clock.now();
     const unread = this.list().some((row) => row.reading === null);
-    const round = this.timer === null ? this.refresh(probeEveryMs) : null;
-    this.timer ??= setInterval(() => this.tick(), probeEveryMs).unref();
+    const round = this.loop === null ? this.refresh(probeEveryMs) : null;
+    this.loop ??= every('probing', probeEveryMs, () => this.tick());
     if (unread) await Promise.race([round ?? this.refresh(probeEveryMs), delay(firstLookMs)]);
     return this.list();
   }
 
   private tick(): void {
-    if (Date.now() - this.lookedAt <= lookingMs) return void this.refresh(probeEveryMs / 2);
+    if (clock.now() - this.lookedAt <= lookingMs) return void this.refresh(probeEveryMs / 2);
     this.pause();
   }
 
   private pause(): void {
-    if (this.timer !== null) clearInterval(this.timer);
+    this.loop?.stop();
     if (this.early !== null) clearTimeout(this.early);
-    this.timer = this.early = null;
+    this.loop = this.early = null;
   }
 
   /** Something was changed: where a screen looks, members are read again before the next regular reading. */
   soon(): void {
-    if (this.timer !== null) this.early ??= this.readEarly();
+    if (this.loop !== null) this.early ??= this.readEarly();
   }
 
   /** Something happened to members: they are read again soon, looked at or not, so that an election is timed well. */
@@ -138,7 +140,7 @@ export class Prober {
         const name = memberName(member);
         const last = this.rows.get(name)?.reading ?? null;
         // One from the future is of before the clock was put back.
-        const fresh = last !== null && Math.abs(Date.now() - last.at) < ageMaxMs;
+        const fresh = last !== null && Math.abs(clock.now() - last.at) < ageMaxMs;
         return [name, fresh ? last : await this.probe(name, member)] as const;
       }),
     );
@@ -148,7 +150,7 @@ export class Prober {
   private probe(name: string, member: Member): Promise<Reading> {
     let probe = this.underWay.get(name);
     if (probe === undefined) {
-      this.probes.add(Date.now());
+      this.probes.add(clock.now());
       probe = this.options.probe(member).then((reading) => this.keep(name, reading));
       this.underWay.set(name, probe);
       const forget = () => this.underWay.delete(name);
@@ -175,13 +177,13 @@ export class Prober {
     if (this.stopped || this.telling !== null) return;
     this.telling = setTimeout(() => {
       this.telling = null;
-      this.options.onRead?.(Date.now());
+      this.options.onRead?.(clock.now());
     }, tellMs).unref();
   }
 
   /** Probes started in the last minute. */
   probesPerMinute(): number {
-    return this.probes.total(Date.now());
+    return this.probes.total(clock.now());
   }
 }
 
@@ -245,7 +247,7 @@ function noteSession(session: ClusterSession, prober: Prober): void {
     const state = view.state === 'connected' || view.state === 'readOnly';
     const lost = connected === true && view.state === 'disconnected';
     const back = connected === false && state;
-    const event = { at: Date.now(), member: null };
+    const event = { at: clock.now(), member: null };
     if (lost) {
       prober.note({ ...event, kind: 'sessionLost', from: view.fault, to: null });
       // A session is often lost with the leader.

@@ -1,4 +1,5 @@
 import 'server-only';
+import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { EnsembleConfig } from './ensemble-config';
 import type { MemberRow } from './member-row';
@@ -27,7 +28,7 @@ export function quorumNow(cluster: ClusterSettings, config: EnsembleConfig | nul
   const view = quorumView(members, config);
   // A member that ends again and again cannot stand in for one that fails, though it runs at the moment.
   const isUnsteady = (row: MemberRow) =>
-    row.reading?.up === true && !idle.has(row.name) && restartLoop(row, rows, Date.now()) !== null;
+    row.reading?.up === true && !idle.has(row.name) && restartLoop(row, rows, clock.now()) !== null;
   const unsteady = rows.filter((row) => row.lastRole !== 'observer' && isUnsteady(row)).length;
   return view.canLose === null ? view : { ...view, canLose: Math.max(0, view.canLose - unsteady) };
 }

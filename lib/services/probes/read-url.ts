@@ -38,7 +38,7 @@ export async function readUrl(
   const stream = await dialer.connect({ host, port }, { tls, withinMs: timeoutMs });
   const request = tls ? https.get : http.get;
   const response = await new Promise<IncomingMessage>((resolve, reject) => {
-    request(url, { createConnection: () => stream, headers, signal }, resolve).once('error', reject);
+    request(url, { createConnection: () => stream, headers, signal }, resolve).on('error', reject);
   });
   const chunks: Buffer[] = [];
   let bytes = 0;

@@ -37,6 +37,8 @@ export interface EnsemblePart {
   readonly observerSyncs: number | null;
   /** The largest answer that its process gave a client. */
   readonly largestAnswer: number | null;
+  /** The size of a leader's last proposal; -1 before its first. */
+  readonly lastProposalBytes: number | null;
 }
 
 /** What its process counted of its clients since it started. */
@@ -88,6 +90,7 @@ const otherNumbers = [
   ['elections', 'cnt_election_time'],
   ['observerSyncs', 'cnt_observer_sync_time'],
   ['largestAnswer', 'max_client_response_size'],
+  ['lastProposalBytes', 'last_proposal_size'],
   ['answerBytes', 'response_bytes'],
   ['connects', 'connection_request_count'],
   ['reconnects', 'connection_revalidate_count'],
@@ -210,5 +213,6 @@ export function fromSrvr(answer: SrvrAnswer): typeof nothingMeasured {
     znodes: answer.nodeCount,
     packetsReceived: answer.received,
     packetsSent: answer.sent,
+    lastProposalBytes: answer.lastProposalBytes,
   };
 }

@@ -3,8 +3,8 @@ import { readdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { protoFileBytesMax, protoFilesMax } from '@/lib/api/limits';
 import type { ProtobufSettings } from '@/lib/config/protobuf-schema';
-import type { ProtoFault } from './fault';
-import type { ProtoFile } from './read-file';
+import type { ProtoFault } from '@/lib/protobuf/fault';
+import type { ProtoFile } from '@/lib/protobuf/read-file';
 
 /** The files that the configuration names; of a folder, its `.proto` files and those of its folders. */
 export function configuredFiles({ files }: ProtobufSettings, faults: ProtoFault[]): ProtoFile[] {

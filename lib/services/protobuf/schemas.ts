@@ -3,56 +3,53 @@ import { createHash } from 'node:crypto';
 import { ApiError } from '@/lib/api/errors';
 import { protoFilesMax } from '@/lib/api/limits';
 import type { AddProtobufFiles, ProtobufHint, ProtobufResponse, SetProtobufPath } from '@/lib/api/protobuf';
+import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { fromBase64, toBase64 } from '@/lib/values/bytes';
-import type { Schema } from '@/lib/values/reading';
 import { currentReach } from '../access/decide';
+import { parseOne, requireParsed, type Result } from '../parsers/parse';
 import { configuredFiles } from './configured';
-import { faultText, type ProtoFault } from './fault';
-import type { Pool } from './pool';
-import type { ProtoFile } from './read-file';
+import { faultText, type ProtoFault } from '@/lib/protobuf/fault';
+import type { ProtoFile } from '@/lib/protobuf/read-file';
 import { ruleFor, type Rule } from '@/lib/values/proto/rules';
 import { forgetFile, storeFiles, storeRule, storedFiles, storedRules } from './store';
 
 /**
  * What users added to read protobuf by names: files with messages, and which paths hold which message. The configuration
- * names some, others were set up on the page. They are read when they are first needed, and again when one changes; the
- * libraries for it load only then.
+ * names some, others were set up on the page. They are read when they are first needed, and again when one changes.
  */
 
 interface Known {
-  readonly pool: Pool;
+  readonly pool: Result<'protobufPool'>;
   readonly revision: string;
   readonly files: readonly ProtoFile[];
-  readonly schemaOf: (message: string) => Schema | null;
 }
 
 async function make(cluster: ClusterSettings): Promise<Known> {
   const faults: ProtoFault[] = [];
   const files = [...configuredFiles(cluster.protobuf, faults), ...storedFiles(cluster.id)];
-  const { makePool } = await import('./pool');
-  const made = makePool(files);
+  const outcome = await parseOne('protobufPool', null, files);
+  if ('exceeded' in outcome)
+    faults.push(
+      ...files.map(({ name }) => ({
+        file: name,
+        line: null,
+        reason: `parsing all files ${outcome.exceeded}`,
+      })),
+    );
+  const made =
+    'value' in outcome
+      ? outcome.value
+      : { set: new Uint8Array(), messages: new Map(), faults: [], defined: [] };
   const pool = { ...made, faults: [...faults, ...made.faults] };
   for (const fault of pool.faults)
     consoleHost().log.warn(
       { event: 'protobufFile', cluster: cluster.id, reason: faultText(fault) },
       'a file with protobuf messages is not used',
     );
-  const { openSchemas, schemaOf } = await import('@/lib/values/proto/schemas');
-  const registry = openSchemas(pool.set);
-  const schemas = new Map<string, Schema | null>();
-  return {
-    pool,
-    files,
-    revision: createHash('sha256').update(pool.set).digest('hex').slice(0, 16),
-    schemaOf(message) {
-      const found = schemas.get(message) ?? schemaOf(registry, message);
-      schemas.set(message, found);
-      return found;
-    },
-  };
+  return { pool, files, revision: createHash('sha256').update(pool.set).digest('hex').slice(0, 16) };
 }
 
 const knownTo = perCluster(
@@ -74,22 +71,30 @@ function rulesOf({ id, protobuf }: ClusterSettings): Rule[] {
 export async function protobufAt(cluster: ClusterSettings, path: string): Promise<ProtobufHint | null> {
   const rule = ruleFor(rulesOf(cluster), path);
   if (rule === null) return null;
-  const { revision, schemaOf, pool } = await knownTo(cluster);
+  const { revision, pool } = await knownTo(cluster);
   const { message } = rule;
-  const isKnown = schemaOf(message) !== null;
+  const isKnown = pool.defined.includes(message);
   const reasons = [`No file defines ${message}`, ...pool.faults.slice(0, 3).map(faultText)];
   return { message, revision, fault: isKnown ? null : `${reasons.join('. ')}.` };
 }
 
+export interface Schemas {
+  /** The descriptors; null if no path has a message. */
+  readonly set: Uint8Array | null;
+  readonly messageAt: (path: string) => string | null;
+}
+
 /** Finds the message of each path, for reading many values. */
-export async function schemasByPath(cluster: ClusterSettings): Promise<(path: string) => Schema | null> {
+export async function schemasByPath(cluster: ClusterSettings): Promise<Schemas> {
   const rules = rulesOf(cluster);
-  if (rules.length === 0) return () => null;
-  const { schemaOf } = await knownTo(cluster);
-  return (path) => {
-    const rule = ruleFor(rules, path);
-    return rule === null ? null : schemaOf(rule.message);
+  if (rules.length === 0) return { set: null, messageAt: () => null };
+  const { set, defined } = (await knownTo(cluster)).pool;
+  const names = new Set(defined);
+  const messageAt = (path: string): string | null => {
+    const message = ruleFor(rules, path)?.message;
+    return message !== undefined && names.has(message) ? message : null;
   };
+  return { set, messageAt };
 }
 
 /** Whoever sees a part of the tree is told of the messages that may be there. */
@@ -97,14 +102,15 @@ export async function protobufOf(cluster: ClusterSettings): Promise<ProtobufResp
   const all = await allProtobuf(cluster);
   const reach = currentReach(cluster.id);
   if (reach.hasAll('read')) return all;
-  const { descriptorsOf, mayConcern } = await import('./part');
+  const { mayConcern } = await import('@/lib/protobuf/part');
   const paths = all.paths.filter(({ path }) => mayConcern(reach, path));
   const messages = new Set(paths.map(({ message }) => message));
+  const part = await parseOne('protobufPart', (await knownTo(cluster)).pool.set, [...messages]);
   return {
     ...all,
     paths,
     files: all.files.filter((file) => file.messages.some((message) => messages.has(message))),
-    set: toBase64(descriptorsOf(fromBase64(all.set), messages)),
+    set: toBase64(requireParsed(part, 'the protobuf files')),
   };
 }
 
@@ -134,14 +140,17 @@ export async function addFiles(
   { files }: AddProtobufFiles,
   by: string | null,
 ): Promise<ProtobufResponse> {
-  const at = Date.now();
+  const at = clock.now();
   const fresh = files.map(({ name, data }) => ({ name, bytes: fromBase64(data), at, by }));
   const names = new Set(fresh.map(({ name }) => name));
   const others = (await knownTo(cluster)).files.filter(({ name }) => !names.has(name));
   if (others.length + fresh.length > protoFilesMax)
     throw new ApiError('TOO_MANY', `A cluster has at most ${protoFilesMax} files with protobuf messages.`);
-  const { makePool } = await import('./pool');
-  const faults = makePool([...others, ...fresh]).faults.filter(({ file }) => names.has(file));
+  const pool = requireParsed(
+    await parseOne('protobufPool', null, [...others, ...fresh]),
+    'the protobuf files',
+  );
+  const faults = pool.faults.filter(({ file }) => names.has(file));
   if (faults.length > 0) {
     const lines = faults.map(faultText);
     throw new ApiError('BAD_REQUEST', lines.join('\n'), { faults: lines });

@@ -1,9 +1,10 @@
 import 'server-only';
+import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { belowChroot, fromChroot } from '../clusters/chroot';
+import { clusterHistory } from '../journal/recorded-history';
 import { Turn } from '../meter/turn';
-import { belowChroot, fromChroot } from '../sessions/chroot';
 import { isOwnSession } from '../store/own-sessions';
-import { clusterHistory } from './history';
 
 /** Znodes that an application writes all the time, such as offsets: what is written back there is soon overwritten. */
 
@@ -22,7 +23,7 @@ export async function busyPaths(
   const writes = new Map<string, number>();
   const turn = new Turn();
   const began = performance.now();
-  const fromMs = Date.now() - lookBackMs;
+  const fromMs = clock.now() - lookBackMs;
   const query = { path: fromChroot(cluster, path), scope, kinds: ['set'], fromMs } as const;
   for (const some of clusterHistory(cluster).find(query)) {
     await turn.giveWay();

@@ -33,6 +33,8 @@ export class KnownTree {
   private readonly db: Db;
   /** Of the znodes seen in the present walk. */
   private walk: number;
+  /** Not on the disk before the history has their changes: a console that is killed must find these again. */
+  private readonly staged = new Map<string, Image | null>();
 
   constructor(file: string) {
     this.db = openDatabase(file, migrations);
@@ -55,8 +57,21 @@ export class KnownTree {
     return text === null ? null : BigInt(text);
   }
 
-  set position(zxid: bigint) {
-    this.setState('position', String(zxid));
+  stage(path: string, image: Image | null): void {
+    this.staged.set(path, image);
+  }
+
+  /** Call it when the history takes the changes so far, and the result when it has them up to a transaction. */
+  prepare(): (zxid: bigint) => void {
+    const images = [...this.staged];
+    return (zxid) =>
+      this.together(() => {
+        for (const [path, image] of images) {
+          this.set(path, image);
+          if (this.staged.get(path) === image) this.staged.delete(path);
+        }
+        this.setState('position', String(zxid));
+      });
   }
 
   get size(): number {
@@ -88,6 +103,7 @@ export class KnownTree {
   }
 
   get(path: string): Image | null {
+    if (this.staged.has(path)) return this.staged.get(path)!;
     const row = this.db.prepare('SELECT stat, acl, data FROM znodes WHERE path = ?').get(path) as
       Row | undefined;
     if (row === undefined) return null;
@@ -111,6 +127,7 @@ export class KnownTree {
   }
 
   clear(): void {
+    this.staged.clear();
     this.db.exec("DELETE FROM znodes; DELETE FROM state WHERE name = 'position'");
   }
 

@@ -5,8 +5,8 @@ import { JuteReader } from '@/lib/jute/reader';
 import { stat as statRecord, type Stat } from '@/lib/protocol/data';
 import { parseZxid } from '@/lib/protocol/zxid';
 import type { ToldChange, WatchMessage } from '@/server/recorder/settings';
+import { belowChroot, fromChroot } from '../clusters/chroot';
 import type { ChangeFeed, FeedChange } from '../live/change-feed';
-import { belowChroot, fromChroot } from '../sessions/chroot';
 import type { RecorderProcess } from './process';
 
 /** What a recorder's process tells, in the words of the live stream: paths begin at the chroot. */

@@ -11,7 +11,9 @@ import type {
   ToldChange,
   ToRecorder,
   WatchMessage,
+  WritesMessage,
 } from '@/server/recorder/settings';
+import { Heartbeat } from './heartbeat';
 import { Relay } from './relay';
 
 /** A recorder's process as the console holds it. It ends with the console, and says by itself how far it is. */
@@ -51,6 +53,7 @@ export class RecorderProcess {
   private readonly gone: Promise<void>;
   private readonly asked = new Map<number, (answer: Watched | null) => void>();
   private lastAsked = 0;
+  private readonly heartbeat = new Heartbeat((status) => !this.isEnding && this.events.status(status));
 
   constructor(
     settings: RecorderSettings,
@@ -71,13 +74,15 @@ export class RecorderProcess {
     });
     this.child.on('message', (message: FromRecorder) => this.heard(message));
     this.gone = new Promise((resolve) => {
-      this.child.once('error', (error) => {
+      this.child.on('error', (error) => {
         this.lastWords = error.message;
         resolve();
       });
       this.child.once('exit', () => resolve());
     });
+    const beats = setInterval(() => this.heartbeat.secondPassed(), 1_000).unref();
     void this.gone.then(() => {
+      clearInterval(beats);
       this.relay?.close();
       for (const answer of this.asked.values()) answer(null);
       if (!this.isEnding) events.ended(this.lastWords.trim().split('\n').at(-1) ?? '');
@@ -89,7 +94,9 @@ export class RecorderProcess {
     if (this.isEnding) return;
     switch (message.type) {
       case 'status':
-        return this.events.status(message.status);
+        return this.heartbeat.heard(message.status);
+      case 'alive':
+        return this.heartbeat.heard();
       case 'sessions':
         return this.events.sessions();
       case 'changed':
@@ -103,12 +110,17 @@ export class RecorderProcess {
   }
 
   private tell(message: ToRecorder): boolean {
-    return this.child.connected && this.child.send(message);
+    // A send fails only when the process is ending, and `exit` reports that with the better reason.
+    return this.child.connected && this.child.send(message, () => {});
   }
 
   follow(leader: readonly Member[]): void {
     if (this.relay !== null) this.relay.allowed = leader;
     this.tell({ type: 'follow', leader });
+  }
+
+  report(writes: Omit<WritesMessage, 'type'>): void {
+    this.tell({ type: 'writes', ...writes });
   }
 
   /** Changes of these are told from now on; null where the process has ended. */

@@ -8,10 +8,11 @@ import {
 } from '@/lib/api/readers';
 import { hostOf } from '@/lib/answers/connections';
 import { ownReadBytesMax, watchesBytes } from '@/lib/base/readings';
+import { clock } from '@/lib/config/clock';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { formatSessionId } from '@/lib/protocol/session-id';
-import { fromChroot } from '../sessions/chroot';
+import { fromChroot } from '../clusters/chroot';
 import { clusterConnections, type ConnectionReading } from '../sessions/session-reading';
 import { clusterWatchCounts, clusterWatches, type WatchReading } from '../sessions/watch-reading';
 import { clientOf } from './session-clients';
@@ -84,11 +85,11 @@ function addressOf(cluster: ClusterSettings, connected: ConnectionReading | null
 /** Reads nothing where members would have much to tell. */
 export async function readReaders(cluster: ClusterSettings, query: ReadersQuery): Promise<ReadersResponse> {
   keep(cluster);
-  const counts = await clusterWatchCounts(cluster).fresh(Date.now());
+  const counts = await clusterWatchCounts(cluster).fresh(clock.now());
   if (watchesBytes(counts) <= ownReadBytesMax)
     await Promise.all([
-      clusterWatches(cluster).fresh(Date.now()),
-      clusterConnections(cluster).fresh(Date.now()),
+      clusterWatches(cluster).fresh(clock.now()),
+      clusterConnections(cluster).fresh(clock.now()),
     ]);
   return readersOf(cluster, query);
 }

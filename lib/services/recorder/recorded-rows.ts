@@ -5,9 +5,9 @@ import { parseSessionId, formatSessionId } from '@/lib/protocol/session-id';
 import { formatZxid } from '@/lib/protocol/zxid';
 import type { Image, RecordedKind } from '@/lib/recorder/changes';
 import type { HistoryQuery, ReadChange } from '@/lib/recorder/reader';
+import { belowChroot, fromChroot } from '../clusters/chroot';
 import { imageOf } from '../journal/image';
 import type { KeptChange } from '../journal/journal-store';
-import { belowChroot, fromChroot } from '../sessions/chroot';
 import { clientOf, sessionsOf } from './session-clients';
 
 /** Recorded changes in the shape of the console's own, for lists and for undoing. */

@@ -1,25 +1,28 @@
 import 'server-only';
-import { createHash } from 'node:crypto';
 import { ApiError } from '@/lib/api/errors';
 import type { RecorderFault, RecorderRequest, RecorderView } from '@/lib/api/recorder';
 import { memberName, type Member } from '@/lib/base/connection-string';
+import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { resetBudget } from '@/lib/recorder/budget-file';
 import type { RecorderSettings, RecorderStatus } from '@/server/recorder/settings';
 import { currentReach } from '../access/decide';
 import { clusterDialer, hasTunnel } from '../clusters/dialer';
 import { clusterSession } from '../clusters/sessions';
+import { clusterHistory, recorderFolder } from '../journal/recorded-history';
 import { changeFeed } from '../live/change-feed';
 import { asPurpose } from '../meter/meter';
+import { every, type Loop } from '../periodic/every';
 import { clusterProber } from '../probes/prober';
 import { AuditLogs } from './audit-logs';
-import { clusterHistory, recorderFolder } from './history';
 import { feedChanges, feedOf } from './live-feed';
+import { observerId } from './observer-id';
 import { RecorderProcess } from './process';
 import { noteSessions } from './session-clients';
 import { choose, chosenSubtrees, isWanted } from './wanted';
-import { WatchRecorder } from './watch-recorder';
+import { WatchRecorder, type Checked } from './watch-recorder';
 import { speakTls, wayToLeader } from './way-to-leader';
 
 /**
@@ -30,6 +33,9 @@ import { speakTls, wayToLeader } from './way-to-leader';
 const lookEveryMs = 10_000;
 /** While nobody says where a leader is. */
 const lookSoonMs = 1_000;
+/** How often members are read during a long sync. */
+const writesEveryMs = 2_000;
+/** A restart costs the leader nothing: the process connects only when its budget allows it. */
 const restartMs = 5_000;
 /** How long a closed port is tried before a watch takes its place, and how soon it is tried again. */
 const closedMs = 10_000;
@@ -53,12 +59,13 @@ export class ClusterRecorder {
   private status: RecorderStatus | null = null;
   private fault: Fault | null = null;
   private addresses: readonly Member[] = [];
-  private timer: NodeJS.Timeout | undefined;
+  private loop: Loop | null = null;
   private auditLogs: AuditLogs | null = null;
   private explained: string | null = null;
   /** Since when nobody answers where a leader should be, and until when a watch takes its place. */
   private closedSince: number | null = null;
   private watchUntil = -Infinity;
+  private ownId: number | null = null;
   private readonly listeners = new Set<(status: RecorderStatus) => void>();
 
   constructor(private readonly cluster: ClusterSettings) {}
@@ -78,21 +85,26 @@ export class ClusterRecorder {
     return this.status?.phase === 'level';
   }
 
+  /** Has the watch record all that happened until now. False where it cannot. */
+  async catchUp(checked: Checked): Promise<boolean> {
+    return (await this.watcher?.settle(checked)) ?? false;
+  }
+
   start(): void {
     if (this.isOn) return;
     this.isOn = true;
     this.fault = null;
     this.auditLogs = new AuditLogs(this.cluster);
-    this.lookIn(0);
-  }
-
-  private lookIn(delayMs: number): void {
-    clearTimeout(this.timer);
     const failed = (error: Error): void => {
       this.endSources();
       this.ended(error.message);
     };
-    this.timer = setTimeout(() => void this.look().catch(failed), delayMs);
+    this.loop = every('recorder', lookEveryMs, () => this.look().catch(failed));
+    this.lookIn(0);
+  }
+
+  private lookIn(delayMs: number): void {
+    this.loop?.runIn(delayMs);
   }
 
   /** Where learners are taken in may change with a reconfiguration. */
@@ -105,7 +117,6 @@ export class ClusterRecorder {
     if (way.fault !== null) this.fault = { fault: way.fault, reason: null };
     if (way.fault === null && !this.isClosed(performance.now())) this.follow(way.addresses);
     else this.watch();
-    this.lookIn(lookEveryMs);
   }
 
   // --- a leader ---------------------------------------------------------------------------------------------------
@@ -129,12 +140,16 @@ export class ClusterRecorder {
     this.process.follow(addresses);
   }
 
+  private get serverId(): number {
+    return (this.ownId ??= observerId(consoleHost().settings.dataDir, this.cluster.id));
+  }
+
   private settings(): RecorderSettings {
     const { juteMaxBuffer, history } = this.cluster;
     const { tls, sasl, kerberos } = history;
     return {
       folder: recorderFolder(this.cluster),
-      serverId: serverIdOf(this.cluster),
+      serverId: this.serverId,
       bounds: { days: history.days, bytes: history.bytes },
       tls: tls && {
         ca: tls.ca ?? '',
@@ -153,9 +168,33 @@ export class ClusterRecorder {
     if (this.isLevel !== wasLevel) this.levelled();
     if (this.process !== null) {
       if (status.phase === 'level') this.fault = this.explained = this.closedSince = null;
+      else if (status.phase === 'paused' || status.phase === 'receiving' || status.phase === 'lagging')
+        this.reachedLeader();
       else if (status.reason !== null) void this.explain(status.reason);
+      if (status.phase === 'receiving' && (status.behindSeconds ?? 0) > 1)
+        void this.reportWrites(this.process);
     }
     for (const listener of this.listeners) listener(status);
+  }
+
+  /** Earlier connection failures no longer apply. The reason for a crash does, because it may have caused a pause. */
+  private reachedLeader(): void {
+    this.explained = this.closedSince = null;
+    if (this.fault?.fault !== 'ended') this.fault = null;
+  }
+
+  /** The status changes each second of a sync, and a long one needs to know how much the leader queues behind it. */
+  private async reportWrites(process: RecorderProcess): Promise<void> {
+    const prober = clusterProber(this.cluster);
+    // Without readings, the recorder limits the sync by time.
+    await prober.refresh(writesEveryMs).catch(() => undefined);
+    const readings = prober
+      .list()
+      .flatMap(({ reading }) => (reading?.up === true && reading.zxid !== null ? [reading] : []));
+    const reading = readings.find(({ role }) => role === 'leader') ?? readings[0];
+    if (reading === undefined) return;
+    const bytes = reading.lastProposalBytes ?? 0;
+    process.report({ zxid: reading.zxid!, proposalBytes: bytes > 0 ? bytes : null });
   }
 
   /** The live stream follows a recorder that is level, and sets watches while it is not. */
@@ -177,7 +216,8 @@ export class ClusterRecorder {
       () => true,
       () => false,
     );
-    const isTls = isServing && (await speakTls(cluster, this.addresses));
+    // Without a ticket, nothing may connect to the leader.
+    const isTls = isServing && !reason.includes('Kerberos: ') && (await speakTls(cluster, this.addresses));
     if (this.explained !== reason) return;
     if (!isServing) return void (this.explained = null);
     const isClosed = reason.includes('cannot be reached');
@@ -246,7 +286,7 @@ export class ClusterRecorder {
 
   async stop(): Promise<void> {
     this.isOn = false;
-    clearTimeout(this.timer);
+    this.loop?.stop();
     this.auditLogs?.stop();
     this.fault = this.explained = this.closedSince = null;
     this.watchUntil = -Infinity;
@@ -263,14 +303,17 @@ export class ClusterRecorder {
   view(): RecorderView {
     const { history } = this.cluster;
     const kept = clusterHistory(this.cluster).kept();
+    const pause = this.status?.pause;
     return {
       state: this.state,
       source: this.watcher === null ? 'leader' : 'watch',
       fault: this.fault?.fault ?? null,
       reason: this.fault?.reason ?? this.status?.reason ?? null,
+      behindSeconds: this.status?.behindSeconds ?? null,
+      pause: pause === undefined ? null : { cause: pause.cause, until: pause.untilMs },
       isConfigured: history.recorder !== null,
       addresses: this.addresses.map(memberName),
-      serverId: serverIdOf(this.cluster),
+      serverId: this.serverId,
       subtrees: [...chosenSubtrees(this.cluster)],
       cost: costOf(this.cluster),
       kept: kept && {
@@ -295,12 +338,6 @@ function costOf(cluster: ClusterSettings): RecorderView['cost'] {
     znodes: most(readings.map(({ znodes }) => znodes)),
     bytes: most(readings.map(({ dataBytes }) => dataBytes)),
   };
-}
-
-/** The same after each restart, and hardly that of another console's recorder. Servers have small numbers. */
-function serverIdOf({ id }: ClusterSettings): number {
-  const text = `${consoleHost().settings.dataDir}\n${id}`;
-  return 1_000_000_000 + (createHash('sha256').update(text).digest().readUInt32BE() % 1_000_000_000);
 }
 
 export const clusterRecorder = perCluster(
@@ -345,7 +382,11 @@ export async function setRecorder(
   if (subtrees !== undefined) await recorder.stop();
   choose(cluster, on, subtrees ?? chosenSubtrees(cluster));
   if (on) recorder.start();
-  else await recorder.stop();
+  else {
+    await recorder.stop();
+    // So an operator who has fixed the cause can end a pause.
+    if (recorder.view().state === 'off') resetBudget(recorderFolder(cluster));
+  }
   return recorder.view();
 }
 
@@ -354,6 +395,5 @@ export function startRecorders(): void {
   const begin = (): void => {
     for (const cluster of settings.clusters) if (isWanted(cluster)) clusterRecorder(cluster).start();
   };
-  const timer = setTimeout(begin, startAfterMs).unref();
-  onStop.push(() => clearTimeout(timer));
+  onStop.push(clock.after(startAfterMs, begin));
 }

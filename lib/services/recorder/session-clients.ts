@@ -1,6 +1,7 @@
 import 'server-only';
 import { hostOf } from '@/lib/answers/connections';
 import { connectionsBytes } from '@/lib/base/readings';
+import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
@@ -34,7 +35,7 @@ const dayMs = 86_400_000;
 const knownMax = 100_000;
 
 /** Adds what is known of some sessions to what was known before. */
-export function noteClients(cluster: string, clients: readonly KnownClient[], atMs = Date.now()): void {
+export function noteClients(cluster: string, clients: readonly KnownClient[], atMs = clock.now()): void {
   const db = journalDatabase();
   const insert = db.prepare(
     `INSERT INTO sessionClients (cluster, session, at, address, user) VALUES (?, ?, ?, ?, ?)
@@ -72,7 +73,7 @@ class SessionNotes {
     this.askedAt = performance.now();
     this.timer = null;
     const { cluster } = this;
-    const askedAtMs = Date.now();
+    const askedAtMs = clock.now();
     try {
       const reading = await asPurpose(cluster.id, 'probe', () =>
         clusterConnections(cluster).fresh(askedAtMs),

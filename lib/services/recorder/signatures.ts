@@ -1,5 +1,6 @@
 import 'server-only';
 import { connectionsBytes } from '@/lib/base/readings';
+import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { parseSessionId } from '@/lib/protocol/session-id';
 import type { ChangeDraft } from '@/lib/recorder/changes';
@@ -38,7 +39,7 @@ export async function signed(
     .map(({ reading }) => reading?.connections ?? null);
   if (!first.some(isOpen) || connectionsBytes(connections) > readBytesMax) return first;
   const reading = await clusterConnections(cluster)
-    .fresh(Date.now())
+    .fresh(clock.now())
     .catch(() => null);
   if (reading === null) return first;
   return first.map((change) =>

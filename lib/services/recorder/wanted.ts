@@ -1,6 +1,8 @@
 import 'server-only';
+import { parseStored } from '@/lib/base/stored-json';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { journalDatabase } from '../store/journal-database';
+import { storedStrings } from '../store/stored-values';
 
 /** Whose changes are recorded, by the configuration file, else by what somebody chose on the page. */
 
@@ -23,7 +25,7 @@ export function isWanted(cluster: ClusterSettings): boolean {
 /** What is watched where no leader can be followed; empty for everything. Below the chroot. */
 export function chosenSubtrees(cluster: ClusterSettings): readonly string[] {
   if (cluster.history.subtrees.length > 0) return cluster.history.subtrees;
-  return JSON.parse(chosen(cluster)?.subtrees ?? '[]') as string[];
+  return parseStored(storedStrings, chosen(cluster)?.subtrees ?? '[]', 'list of recorded subtrees');
 }
 
 export function choose(cluster: ClusterSettings, on: boolean, subtrees: readonly string[]): void {

@@ -1,25 +1,33 @@
 import 'server-only';
+import { rmSync } from 'node:fs';
 import path from 'node:path';
 import type { RecorderFault } from '@/lib/api/recorder';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { isConnectionFault } from '@/lib/client/faults';
 import type { WatchEvent } from '@/lib/client/session-client';
+import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
+import type { Stat } from '@/lib/protocol/data';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { parentPath } from '@/lib/protocol/path';
 import { formatZxid, parseZxid } from '@/lib/protocol/zxid';
 import type { ChangeDraft, Image } from '@/lib/recorder/changes';
+import { toleranceMs } from '@/lib/recorder/leader-clock';
 import { HistoryWriter } from '@/lib/recorder/writer';
 import { untilAnswered } from '@/lib/subtree/again';
+import { isBelow } from '@/lib/subtree/roots';
 import { walkTree } from '@/lib/subtree/walk';
 import type { RecorderPhase, RecorderStatus } from '@/server/recorder/settings';
+import { fromChroot } from '../clusters/chroot';
 import { pacesOf } from '../clusters/paces';
 import { ClusterSession, clusterSession } from '../clusters/sessions';
+import { treeReader } from '../clusters/walk';
 import { asPurpose } from '../meter/meter';
-import { fromChroot } from '../sessions/chroot';
 import { KnownTree } from './known-tree';
-import { changesBetween } from './seen-changes';
+import { ReportedZnodes } from './reported';
+import { changesBetween, soleChangeTime, type Look } from './seen-changes';
 import { signed } from './signatures';
+import { everywhere, UnreadableZnodes } from './unreadable';
 
 /**
  * Records changes where no leader can be followed: a recursive watch tells which znode changed, and the console reads it. After a lost
@@ -41,11 +49,17 @@ export interface WatchRecorderParts {
   readonly failed: (fault: RecorderFault, reason: string) => void;
 }
 
+/** What somebody is about to ask the history for: znodes with their Stats, or a subtree. */
+export type Checked =
+  | { readonly stats: readonly { readonly path: string; readonly stat: Stat | null }[] }
+  | { readonly below: string };
+
 export class WatchRecorder {
   private readonly session: ClusterSession;
   private readonly writer: HistoryWriter;
   private readonly known: KnownTree;
-  private readonly waiting = new Map<string, bigint>();
+  private readonly waiting = new ReportedZnodes();
+  private readonly unreadable = new UnreadableZnodes();
   private drafts: ChangeDraft[] = [];
   private phase: RecorderPhase = 'connecting';
   /** Counts connections, so that what belongs to an earlier one ends. */
@@ -53,13 +67,16 @@ export class WatchRecorder {
   private reading: Promise<void> | null = null;
   private writing: Promise<void> = Promise.resolve();
   private newestZxid = 0n;
+  /** Everything before this time is in the drafts or the history. */
+  private completeMs = 0;
+  private isFirstWalk = false;
   private isOver = false;
   private readonly timers: NodeJS.Timeout[];
 
   constructor(private readonly parts: WatchRecorderParts) {
     const { cluster, folder } = parts;
     const { days, bytes } = cluster.history;
-    this.writer = new HistoryWriter(path.join(folder, 'changes'), { days, bytes });
+    this.writer = new HistoryWriter(path.join(folder, 'changes'), { days, bytes }, () => clock.now());
     this.known = new KnownTree(path.join(folder, 'known.db'));
     this.newestZxid = this.writer.position ?? 0n;
     this.session = new ClusterSession(cluster);
@@ -91,6 +108,14 @@ export class WatchRecorder {
     }
   }
 
+  private get roots(): readonly string[] {
+    return this.parts.subtrees.length === 0 ? ['/'] : this.parts.subtrees;
+  }
+
+  private full(node: string): string {
+    return fromChroot(this.parts.cluster, node);
+  }
+
   private enter(phase: RecorderPhase): void {
     this.phase = phase;
     this.tell();
@@ -114,7 +139,8 @@ export class WatchRecorder {
     this.round += 1;
     const { round } = this;
     this.enter('receiving');
-    const roots = this.parts.subtrees.length === 0 ? ['/'] : this.parts.subtrees;
+    this.writer.clock.disconnected();
+    const { roots } = this;
     try {
       for (const root of roots) await client.addWatch(root, 'persistentRecursive');
       await this.compare(client, roots, () => this.isOver || round !== this.round);
@@ -135,9 +161,15 @@ export class WatchRecorder {
     isOver: () => boolean,
   ): Promise<void> {
     const { known, writer } = this;
-    const isFirst = known.position === null || known.position !== writer.position;
-    const sinceMs = writer.knownMs;
+    const watched = roots.map((root) => this.full(root));
+    const isSame = (writer.watched ?? watched).join('\n') === watched.join('\n');
+    if (isSame && known.position === writer.position && known.position !== null) await this.write();
+    const isFirst = !isSame || known.position === null || known.position !== writer.position;
+    const [sinceMs, position] = [writer.knownMs, writer.position ?? 0n];
+    this.isFirstWalk = isFirst;
     if (isFirst) known.clear();
+    // Earlier releases did not note what they watched.
+    else if (writer.watched === null) writer.setWatched(watched, 0);
     const from = client.lastZxid;
     const reader = {
       run: <T>(work: (client: ZooKeeperClient) => Promise<T>) => untilAnswered(() => work(client), isOver),
@@ -156,22 +188,39 @@ export class WatchRecorder {
         for (const { path: node, stat } of nodes) {
           const before = known.meet(node);
           if (before?.mzxid !== stat?.mzxid || before?.aversion !== stat?.aversion) other.push(node);
+          if (stat === null) this.unreadable.refused(node);
+          else this.unreadable.walked(node, stat);
+          // Children that came and went again leave no other trace.
+          if (stat !== null && stat.pzxid > position) found += 1;
         }
       });
       await look(other);
     }
     await look(known.unmet());
+    if (isOver()) return;
+    if (isFirst) this.takeOver(watched);
+    this.noteUnreadable();
+    this.completeMs = clock.now();
     if (sinceMs !== null && (isFirst || found > 0))
       this.drafts.push(gapLine(sinceMs, isFirst ? undefined : null));
     this.note(from);
     await this.write();
   }
 
+  /** The copy of the tree that a recorder of the leader left is out of date from now on. */
+  private takeOver(watched: readonly string[]): void {
+    for (const name of ['tree', 'before'])
+      rmSync(path.join(this.parts.folder, name), { recursive: true, force: true });
+    this.writer.setWatched(watched, clock.now());
+    this.isFirstWalk = false;
+  }
+
   // --- changes ----------------------------------------------------------------------------------------------------
 
-  private onWatch({ type, path: node, zxid }: WatchEvent): void {
-    if (type === 'NodeChildrenChanged') return;
-    this.waiting.set(node, zxid ?? this.waiting.get(node) ?? 0n);
+  private onWatch(event: WatchEvent): void {
+    if (event.type === 'NodeChildrenChanged') return;
+    this.waiting.add(event, clock.now());
+    this.unreadable.reported(event);
     if (this.waiting.size > waitingMax) {
       this.waiting.clear();
       return void this.catchUp(this.session.use());
@@ -180,21 +229,23 @@ export class WatchRecorder {
   }
 
   private readSoon(): void {
-    if (this.phase !== 'level') return;
-    this.reading ??= this.readWaiting().finally(() => (this.reading = null));
+    if (this.phase !== 'level' || this.waiting.size === 0 || this.isOver) return;
+    this.reading ??= this.readSome().then((goesOn) => {
+      this.reading = null;
+      if (goesOn) this.readSoon();
+    });
   }
 
-  private async readWaiting(): Promise<void> {
-    while (this.waiting.size > 0 && this.phase === 'level' && !this.isOver) {
-      const some = [...this.waiting.keys()].slice(0, readTogether);
-      try {
-        await pacesOf(this.parts.cluster).reads.wait(some.length * 2);
-        await this.look(this.session.use(), some, null);
-      } catch (error) {
-        // After a lost connection, all is compared.
-        if (!isConnectionFault(error)) this.fail(error);
-        return;
-      }
+  private async readSome(): Promise<boolean> {
+    const some = this.waiting.next(readTogether);
+    try {
+      await pacesOf(this.parts.cluster).reads.wait(some.length * 2);
+      await this.look(this.session.use(), some, null);
+      return true;
+    } catch (error) {
+      // After a lost connection, all is compared.
+      if (!isConnectionFault(error)) this.fail(error);
+      return false;
     }
   }
 
@@ -204,35 +255,46 @@ export class WatchRecorder {
     nodes: readonly string[],
     since: number | 'first' | null,
   ): Promise<number> {
-    const told = nodes.map((node) => this.waiting.get(node) ?? 0n);
-    for (const node of nodes) this.waiting.delete(node);
+    const reports = nodes.map((node) => this.waiting.take(node));
     const images = await asPurpose(this.parts.cluster.id, 'live', () =>
       Promise.all(nodes.map((node) => imageOf(client, node))),
     );
-    const changes = nodes.flatMap((node, index) => {
+    if (this.isOver) return 0;
+    // A hidden one is there, and not for us to read.
+    const read = nodes.flatMap((node, index) => {
       const after = images[index]!;
-      // It is there, and not for us to read.
-      if (after === 'hidden') return [];
-      const before = this.known.get(node);
-      const deletedBy = told[index]!;
-      const sinceMs = since === 'first' ? null : since;
-      const full = fromChroot(this.parts.cluster, node);
-      return changesBetween({ path: full, before, after, deletedBy, atMs: Date.now(), sinceMs });
+      const reported = reports[index]!();
+      if (after === 'hidden') this.unreadable.refused(node);
+      return after === 'hidden' ? [] : { node, after, reported };
     });
-    this.known.together(() =>
-      nodes.forEach((node, index) => {
-        const image = images[index]!;
-        if (image !== 'hidden') this.known.set(node, image);
-      }),
+    if (since === 'first') {
+      this.known.together(() => read.forEach(({ node, after }) => this.known.set(node, after)));
+      return 0;
+    }
+    const changes = read.flatMap(({ node, ...seen }) =>
+      this.changesOf({ path: this.full(node), before: this.known.get(node), ...seen, gapFromMs: since }),
     );
-    if (since === 'first' || this.isOver) return 0;
-    this.drafts.push(...(await Promise.all(changes.map((change) => this.dated(client, change)))));
+    const placed =
+      since === null ? await Promise.all(changes.map((one) => this.dated(client, one))) : changes;
+    this.drafts.push(...placed);
+    for (const { node, after } of read) this.known.stage(node, after);
     return changes.length;
+  }
+
+  private changesOf(seen: Omit<Look, 'readMs' | 'offsetMs'>): ChangeDraft[] {
+    const look = { ...seen, readMs: clock.now(), offsetMs: 0 };
+    const leaderMs = soleChangeTime(look);
+    const { reported } = look;
+    if (leaderMs !== null && reported !== null) {
+      const atMs = this.writer.clock.convert({ leaderMs, receivedMs: reported.lastMs, isLive: true });
+      if (!this.writer.clock.isLate) this.waiting.date(reported, atMs);
+    }
+    return changesBetween({ ...look, offsetMs: this.writer.clock.offsetMs });
   }
 
   /** Members before 3.9 do not tell the transaction of a deletion, but the parent's Stat does until its next child comes or goes. */
   private async dated(client: ZooKeeperClient, change: ChangeDraft): Promise<ChangeDraft> {
-    if (change.kind !== 'delete' || change.zxid !== 0n || change.sinceMs !== null) return change;
+    if (change.kind !== 'delete' || change.zxid !== 0n) return change;
     const { chroot } = this.parts.cluster;
     const parent = parentPath(change.path.slice(chroot.length) || '/');
     const stat = await client.exists(parent).catch(() => null);
@@ -254,6 +316,65 @@ export class WatchRecorder {
     if (round === this.round && this.waiting.size === 0 && this.reading === null) this.note(lastZxid);
   }
 
+  private get isIdle(): boolean {
+    return this.phase === 'level' && this.waiting.size === 0 && this.reading === null;
+  }
+
+  private complete(untilMs: number): void {
+    this.completeMs = Math.max(this.completeMs, untilMs);
+  }
+
+  /** Records all that happened until now, also the changes of ACLs of these znodes. False where that is not possible. */
+  async settle(checked: Checked): Promise<boolean> {
+    const { round } = this;
+    const isOn = (): boolean => this.phase === 'level' && round === this.round && !this.isOver;
+    const beganMs = clock.now();
+    try {
+      if (!isOn()) return false;
+      const reader = treeReader(this.parts.cluster, () => !isOn());
+      const batches = 'stats' in checked ? [checked.stats] : walkTree(reader, [checked.below], {});
+      for await (const nodes of batches) {
+        // These were read in another session. The events that they reflect come before this answer.
+        await this.session.use().sync('/');
+        if (!isOn()) return false;
+        for (const { path: node, stat } of nodes) if (stat !== null) this.check(node, stat);
+      }
+      if ('below' in checked) await this.session.use().sync('/');
+    } catch (error) {
+      if (isConnectionFault(error)) return false;
+      throw error;
+    }
+    // Not until nothing waits: under constant writes, something always does.
+    for (let left = Math.ceil(this.waiting.size / readTogether) + 1; left > 0 && isOn(); left -= 1) {
+      this.readSoon();
+      await this.reading;
+    }
+    if (!isOn()) return false;
+    this.complete(beganMs);
+    this.noteUnreadable();
+    await this.write();
+    return isOn();
+  }
+
+  /** Looks for what no watch reports. */
+  private check(node: string, stat: Stat): void {
+    if (!this.roots.some((root) => root === node || isBelow(node, root))) return;
+    this.unreadable.check(node, stat);
+    const known = stat.aversion === 0 ? null : this.known.get(node);
+    if (known !== null && known.stat.aversion !== stat.aversion) this.waiting.suspect(node);
+  }
+
+  private noteUnreadable(): void {
+    for (const parent of this.unreadable.parents)
+      this.writer.note({
+        kind: 'unreadable',
+        key: parent === everywhere ? parent : this.full(parent),
+        fromMs: null,
+        toMs: clock.now(),
+        detail: null,
+      });
+  }
+
   /** One at a time: the history is in the order of the changes. */
   private write(): Promise<void> {
     this.writing = this.writing.then(() => this.writeNow()).catch((error: unknown) => this.fail(error));
@@ -262,20 +383,28 @@ export class WatchRecorder {
 
   private async writeNow(): Promise<void> {
     await this.advance();
+    // A connection that is silent for a whole timeout is given up.
+    if (this.isIdle)
+      this.complete(Math.max(this.waiting.datedMs, clock.now() - this.parts.cluster.sessionTimeoutMs));
+    if (this.isOver || this.isFirstWalk || this.phase === 'connecting') return;
     const drafts = this.drafts.splice(0);
+    const commit = this.known.prepare();
+    const { completeMs } = this;
     const changes = drafts.length === 0 ? drafts : await signed(this.parts.cluster, drafts);
     if (this.isOver) return;
     for (const change of changes) {
       this.writer.add(change);
       this.note(change.zxid);
     }
-    if (this.phase === 'connecting' || this.newestZxid === 0n) return;
-    this.writer.flush(this.newestZxid);
-    this.known.position = this.newestZxid;
+    if (this.newestZxid === 0n) return;
+    this.writer.flush(this.newestZxid, completeMs);
+    commit(this.newestZxid);
     if (changes.length > 0) this.tell();
   }
 
   async end(): Promise<void> {
+    if (this.isIdle) this.complete(clock.now() - toleranceMs);
+    this.noteUnreadable();
     if (this.phase === 'level') await this.write();
     this.isOver = true;
     for (const timer of this.timers) clearInterval(timer);
@@ -298,6 +427,6 @@ async function imageOf(client: ZooKeeperClient, node: string): Promise<Image | n
 }
 
 function gapLine(sinceMs: number, before: null | undefined): ChangeDraft {
-  const facts = { path: '/', atMs: Date.now(), sinceMs, zxid: 0n, session: 0n };
+  const facts = { path: '/', atMs: clock.now(), sinceMs, zxid: 0n, session: 0n };
   return { kind: 'gap', ...facts, before, after: null };
 }

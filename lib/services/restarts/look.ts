@@ -1,5 +1,6 @@
 import 'server-only';
 import { memberName } from '@/lib/base/connection-string';
+import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { findMember } from '../clusters/find';
 import { confQuestion } from '../members/members-reading';
@@ -22,7 +23,7 @@ export async function lookAt(cluster: ClusterSettings): Promise<Look> {
   const readings = await clusterProber(cluster).refresh(freshMs);
   const { members, quorum, terms } = await overview(cluster, 0);
   const config = lastEnsembleConfig(cluster);
-  return { readings, members, quorum, config, newestTerm: terms[0] ?? null, now: Date.now() };
+  return { readings, members, quorum, config, newestTerm: terms[0] ?? null, now: clock.now() };
 }
 
 export async function settingsOf(

@@ -1,6 +1,8 @@
 import 'server-only';
+import { parseStored } from '@/lib/base/stored-json';
 import { journalDatabase } from '../store/journal-database';
 import type { Plan } from './plan';
+import { storedPlan } from './stored-plan';
 
 /** The last rolling restarts of each cluster. */
 
@@ -21,5 +23,5 @@ export function storedPlans(cluster: string): Plan[] {
   const rows = journalDatabase()
     .prepare('SELECT plan FROM restarts WHERE cluster = ? ORDER BY seq DESC')
     .all(cluster);
-  return (rows as { plan: string }[]).map(({ plan }) => JSON.parse(plan) as Plan);
+  return (rows as { plan: string }[]).map(({ plan }) => parseStored(storedPlan, plan, 'rolling restart'));
 }

@@ -153,6 +153,13 @@ const reasons = {
       '请修正其 zoo.cfg 并重启，或允许新配置后继续。',
     ),
   ],
+  uncompared: (member: string, count: number) => [
+    say(
+      `${member} counted digest mismatches while it loaded its data (${count}). The next transaction will show whether its data differs`,
+      `${member} 加载数据时记录了摘要不匹配（${count} 次）。下一个事务将表明其数据是否不同`,
+    ),
+    say('Continue the plan, and change any znode meanwhile.', '请继续该计划，并在此期间修改任意 znode。'),
+  ],
   data: (member: string) => [
     say(`${member} came back with other data than the leader has`, `${member} 恢复后的数据与 Leader 不同`),
     say(

@@ -56,8 +56,19 @@ export function wrongSettings(
   return changes.length === 0 ? null : reason('settings', member, changes.slice(0, changesShown).join(', '));
 }
 
-/** Under load the member's own digests show it. At rest, it has the leader's zxid and another number of znodes. */
-export function wrongData({ member }: OpenStep, before: Look, look: Look): Reason | null {
+/**
+ * A member compares its digest with the leader's at each transaction, and counts the mismatches. The count of its first reading proves
+ * nothing: followers of Apache 3.8.0 log some transactions twice, and count a mismatch for each copy when they load that log. Only a
+ * later transaction shows whether the data differs.
+ */
+export function whyUncompared({ member }: OpenStep, first: Reading, look: Look): Reason | null {
+  const { digestMismatches, zxid } = look.readings.get(member)!;
+  const hasApplied = zxid !== null && first.zxid !== null && zxid !== first.zxid;
+  return (digestMismatches ?? 0) === 0 || hasApplied ? null : reason('uncompared', member, digestMismatches!);
+}
+
+/** The member counts more digest mismatches than at its `first` reading. Or it has the leader's zxid and another number of znodes. */
+export function wrongData({ member }: OpenStep, first: Reading, before: Look, look: Look): Reason | null {
   const { digestMismatches, zxid, version } = look.readings.get(member)!;
   const differs = (one: Look): boolean => {
     const [own, leader] = [one.readings.get(member)!, leaderOf(one)];
@@ -65,5 +76,6 @@ export function wrongData({ member }: OpenStep, before: Look, look: Look): Reaso
       return false;
     return own.znodes !== null && leader.znodes !== null && own.znodes !== leader.znodes;
   };
-  return (digestMismatches ?? 0) > 0 || (differs(before) && differs(look)) ? reason('data', member) : null;
+  const isRising = (digestMismatches ?? 0) > (first.digestMismatches ?? Infinity);
+  return isRising || (differs(before) && differs(look)) ? reason('data', member) : null;
 }

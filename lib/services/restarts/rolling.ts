@@ -1,10 +1,11 @@
 import { restartRank, restartRole } from '../members/restart-advice';
+import type { Reading } from '../probes/reading';
 import { Bystanders } from './bystanders';
 import { nextStep, openStep, type OpenStep, type Plan, type Settings, type Step } from './plan';
 import { isNewProcess, markOf } from './process-mark';
 import { absence, type Look, serves, whyNotReady, whyNotWhole } from './readiness';
 import { reason, type Reason } from './reasons';
-import { latencyMs, whySlow, wrongData, wrongSettings, wrongVersion } from './return';
+import { latencyMs, whySlow, whyUncompared, wrongData, wrongSettings, wrongVersion } from './return';
 
 /**
  * Runs one plan until it is done or stops. Two rules hold: a member restarts only right after a look found the ensemble whole, and no
@@ -29,6 +30,8 @@ export interface RollingPorts {
   note(member: string): number;
   /** Never rejects. */
   restart(member: string): Promise<Ran>;
+  /** Causes a transaction that changes no znode. */
+  transact(): void;
   /** A step is done, or the plan stopped in it. */
   settle(step: OpenStep, stopped: Reason | null): void;
   /** Throws where the plan cannot be kept. */
@@ -63,6 +66,8 @@ export function putInOrder(steps: Step[], { members, config }: Look): void {
 
 export class RollingRestart {
   private before: Look;
+  /** The first reading of the restarted member since it serves. */
+  private returned: Reading | null = null;
 
   constructor(
     readonly plan: Plan,
@@ -190,10 +195,12 @@ export class RollingRestart {
     let ran = null as Ran | null;
     void command.then((result) => (ran = result));
     let since = this.last.now;
+    this.returned = null;
     for (let good = 0; good < goodLooks;) {
       const look = await this.look();
       const reading = look.readings.get(member)!;
       this.observe(step);
+      if (!serves(reading)) this.returned = null;
       if (ran !== null) step.output = ran.output;
       if (ran?.fault && ran.mayAct !== true) attempt.actsUntil = 0;
       stopFor(others.fault(look) ?? ran?.fault ?? null);
@@ -222,8 +229,15 @@ export class RollingRestart {
     const { before, last, plan } = this;
     const { member, attempt } = step;
     if (!attempt.isRestarted) return reason('notRestarted', member);
-    stopFor(wrongVersion(step, last.readings.get(member)!, plan.options) ?? wrongData(step, before, last));
-    const wait = whyNotWhole(last, before) ?? whySlow(step, before, last);
+    const reading = last.readings.get(member)!;
+    // A reading from another source than `mntr` has no count.
+    if ((this.returned?.digestMismatches ?? null) === null) {
+      this.returned = reading;
+      if ((reading.digestMismatches ?? 0) > 0) this.ports.transact();
+    }
+    const first = this.returned!;
+    stopFor(wrongVersion(step, reading, plan.options) ?? wrongData(step, first, before, last));
+    const wait = whyNotWhole(last, before) ?? whyUncompared(step, first, last) ?? whySlow(step, before, last);
     if (wait !== null || good > 0 || attempt.settings === null) return wait;
     const settings = await this.settings(member);
     if (settings === null && plan.options.newSettings) return null;

@@ -1,10 +1,12 @@
 import 'server-only';
 import { setTimeout as delay } from 'node:timers/promises';
+import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { currentActor } from '../access/actor';
 import { isStillValid } from '../access/still-valid';
+import { clusterSession } from '../clusters/sessions';
 import { journalFirst, journalSafely } from '../journal/journal';
 import { asPurpose } from '../meter/meter';
 import { lookAt, settingsOf, type Targets } from './look';
@@ -55,7 +57,7 @@ class ClusterRestarts {
 
   /** Also on a full disk. */
   stop(why: Reason): void {
-    journalSafely(() => this.rolling?.stop(why, Date.now()));
+    journalSafely(() => this.rolling?.stop(why, clock.now()));
   }
 
   /** The database may be closed already. The next start finds the plan as it was last kept. */
@@ -72,8 +74,9 @@ class ClusterRestarts {
       look: () => delay(lookEveryMs, cluster, { ref: false }).then(lookAt),
       settings: (member) => settingsOf(cluster, member),
       forbidden: () => (isStillValid(actor) ? null : reason('accountGone')),
-      note: (member) => journalFirst((store) => store.add({ ...entry, path: member, at: Date.now() })),
+      note: (member) => journalFirst((store) => store.add({ ...entry, path: member, at: clock.now() })),
       restart: (member) => restartMember(cluster, targets.get(member)!, plan.options.returnSeconds),
+      transact: () => void clusterSession(cluster).causeTransactions(),
       settle({ attempt }, stopped) {
         const outcome = attempt.isRestarted
           ? 'done'
@@ -92,7 +95,7 @@ class ClusterRestarts {
 function interrupt(plan: Plan): void {
   Object.assign(plan, {
     state: 'stopped',
-    endedAt: Date.now(),
+    endedAt: clock.now(),
     reason: reason('interrupted'),
   } satisfies Partial<Plan>);
 }

@@ -2,6 +2,7 @@ import 'server-only';
 import { randomUUID } from 'node:crypto';
 import type { PartFault } from '@/lib/api/common';
 import { isApiError } from '@/lib/api/errors';
+import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { askerKey } from '../access/asker';
@@ -11,7 +12,7 @@ import { clusterSession } from '../clusters/sessions';
 /** One piece of work on a cluster that a person started. Each kind adds what it finds and how that is shown. */
 export abstract class Run {
   readonly id = randomUUID();
-  readonly startedAt = Date.now();
+  readonly startedAt = clock.now();
   state: 'running' | 'done' | 'stopped' | 'failed' = 'running';
   error: PartFault | null = null;
   stopAsked = false;

@@ -2,14 +2,14 @@ import 'server-only';
 import { ApiError } from '@/lib/api/errors';
 import { searchNodesMax, searchResultsMax, type SearchResult, type SearchView } from '@/lib/api/searches';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { isMasked } from '../access/masks';
+import { ValueGate } from '../values/gate';
 import { seenRoots, type SeenRoots } from '../clusters/require-readable';
 import { walk } from '../clusters/walk';
-import { Turn } from '../meter/turn';
+import { parseEach } from '../parsers/parse';
 import { schemasByPath } from '../protobuf/schemas';
 import { Run } from '../running/run';
 import { Runner } from '../running/runner';
-import { matchOf, type Wanted } from './match';
+import { matchOf, type Wanted } from '@/lib/parsers/match';
 
 /** Searches below a znode, by name, path or value. */
 
@@ -29,20 +29,26 @@ class Search extends Run {
   }
 
   async search(wanted: Wanted, { roots, sight }: SeenRoots): Promise<void> {
-    const turn = new Turn();
-    const schemaAt = await schemasByPath(this.cluster);
+    const { set, messageAt } = await schemasByPath(this.cluster);
+    const shared = { wanted, set };
     await walk(this.cluster, roots, {
       sight,
-      isMasked: (at) => isMasked(this.cluster.id, at),
+      isMasked: new ValueGate(this.cluster).hides,
       nodesMax: searchNodesMax,
       wants: { data: wanted.places.includes('value') },
       cancelled: () => this.stopAsked || this.full,
       visit: async (nodes) => {
         this.read += nodes.length;
-        for (const { path, stat, readable, data } of nodes) {
-          if (!readable) this.unreadable += 1;
-          const match = await matchOf(wanted, path, data, schemaAt(path));
-          await turn.giveWay();
+        const parsed = parseEach(
+          'search',
+          shared,
+          nodes,
+          ({ path, data }) => data && { path, data, message: messageAt(path) },
+        );
+        for await (const [{ path, stat, readable }, outcome] of parsed) {
+          if (!readable || (outcome !== null && 'exceeded' in outcome)) this.unreadable += 1;
+          const match =
+            outcome !== null && 'value' in outcome ? outcome.value : await matchOf(wanted, path, null);
           if (match === null || this.full) continue;
           this.results.push({
             path,

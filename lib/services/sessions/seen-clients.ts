@@ -1,7 +1,7 @@
 import 'server-only';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { currentReach } from '../access/decide';
-import { belowChroot } from './chroot';
+import { belowChroot } from '../clusters/chroot';
 import { clusterSessions, type SessionReading } from './session-reading';
 import { clusterWatches, type WatchReading } from './watch-reading';
 

@@ -1,6 +1,7 @@
 import 'server-only';
 import type { ReadingSource } from '@/lib/api/reading';
 import { memberName, type Member } from '@/lib/base/connection-string';
+import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { type ConnectionFacts, connectionsFromJson, parseCons } from '@/lib/answers/connections';
 import { dumpFromJson, type DumpFacts, parseDump } from '@/lib/answers/dump';
@@ -55,7 +56,7 @@ async function readDump(
 }
 
 async function readSessions(cluster: ClusterSettings): Promise<SessionReading> {
-  const at = Date.now();
+  const at = clock.now();
   const [connections, { dump, sources }] = await Promise.all([
     Promise.all(cluster.members.map((member) => askMember(cluster, member, connectionsQuestion))),
     readDump(cluster),
@@ -85,7 +86,7 @@ export interface ConnectionReading {
 }
 
 async function readConnections(cluster: ClusterSettings): Promise<ConnectionReading> {
-  const at = Date.now();
+  const at = clock.now();
   const told = await Promise.all(
     cluster.members.map((member) => askMember(cluster, member, connectionsQuestion)),
   );

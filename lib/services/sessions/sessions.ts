@@ -9,13 +9,14 @@ import {
   type SomePaths,
 } from '@/lib/api/sessions';
 import { mayWarn } from '@/lib/base/readings';
+import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { hostOf } from '@/lib/answers/connections';
 import { isSilent, type SessionFacts } from '@/lib/answers/join';
 import { formatSessionId, parseSessionId } from '@/lib/protocol/session-id';
+import { belowChroot } from '../clusters/chroot';
 import { clusterSession } from '../clusters/sessions';
 import { isOwnSession } from '../store/own-sessions';
-import { belowChroot } from './chroot';
 import { seenSessions, seenWatches } from './seen-clients';
 import { clusterSessions, type SessionReading } from './session-reading';
 import type { WatchReading } from './watch-reading';
@@ -71,7 +72,7 @@ function answerOf(cluster: ClusterSettings, reading: SessionReading): SessionsRe
   const watches = seenWatches(cluster);
   const own = clusterSession(cluster).view().sessionId;
   const last = answers.get(reading);
-  const warns = mayWarn(reading.at, Date.now());
+  const warns = mayWarn(reading.at, clock.now());
   if (last?.watches === watches && last.own === own && last.warns === warns) return last.response;
   const shown = [...reading.sessions.values()].slice(0, sessionsShownMax);
   const response = {
@@ -96,7 +97,7 @@ export function lastSessions(cluster: ClusterSettings): SessionsResponse {
 }
 
 export async function readSessions(cluster: ClusterSettings): Promise<SessionsResponse> {
-  await clusterSessions(cluster).fresh(Date.now());
+  await clusterSessions(cluster).fresh(clock.now());
   return lastSessions(cluster);
 }
 
@@ -132,7 +133,7 @@ export function readSession(cluster: ClusterSettings, text: string): SessionResp
     session:
       reading === null || facts === undefined
         ? null
-        : rowOf(facts, reading, watches, isOwn, mayWarn(reading.at, Date.now())),
+        : rowOf(facts, reading, watches, isOwn, mayWarn(reading.at, clock.now())),
     ephemerals: reading?.ephemerals ? somePaths(cluster, reading.ephemerals.get(key) ?? []) : null,
     watches: watches === null ? null : somePaths(cluster, watches.bySession.get(key) ?? []),
     watchesAt: watches?.at ?? null,

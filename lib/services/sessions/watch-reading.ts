@@ -1,6 +1,7 @@
 import 'server-only';
 import type { ReadingSource } from '@/lib/api/reading';
 import type { WatchCounts } from '@/lib/api/watches';
+import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import {
   parseWchc,
@@ -59,7 +60,7 @@ function joined(answers: readonly WatchedPaths[]): Pick<WatchReading, 'byPath' |
 }
 
 async function readWatches(cluster: ClusterSettings): Promise<WatchReading> {
-  const at = Date.now();
+  const at = clock.now();
   const told = await Promise.all(
     cluster.members.map((member) => askMember(cluster, member, watchesQuestion)),
   );
@@ -68,7 +69,7 @@ async function readWatches(cluster: ClusterSettings): Promise<WatchReading> {
 }
 
 async function readCounts(cluster: ClusterSettings): Promise<WatchCounts> {
-  const at = Date.now();
+  const at = clock.now();
   const told = await Promise.all(cluster.members.map((member) => askMember(cluster, member, countQuestion)));
   const sum = (field: keyof WatchCount) =>
     told.reduce((total, { answer }) => total + (answer === null ? 0 : answer[field]), 0);

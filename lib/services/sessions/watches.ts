@@ -5,9 +5,10 @@ import {
   type WatchesReading,
   type WatchListResponse,
 } from '@/lib/api/watches';
+import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { formatSessionId } from '@/lib/protocol/session-id';
-import { belowChroot, fromChroot } from './chroot';
+import { belowChroot, fromChroot } from '../clusters/chroot';
 import { seenSessions, seenWatches } from './seen-clients';
 import { clusterWatchCounts, clusterWatches, type WatchReading } from './watch-reading';
 
@@ -61,13 +62,13 @@ function readingView(cluster: ClusterSettings, reading: WatchReading, filter: st
 
 /** The numbers, counted now or lately, and the last full reading. */
 export async function lastWatches(cluster: ClusterSettings, filter: string): Promise<WatchListResponse> {
-  const counts = await clusterWatchCounts(cluster).fresh(Date.now());
+  const counts = await clusterWatchCounts(cluster).fresh(clock.now());
   const reading = seenWatches(cluster);
   return { counts, reading: reading === null ? null : readingView(cluster, reading, filter) };
 }
 
 export async function readWatches(cluster: ClusterSettings, filter: string): Promise<WatchListResponse> {
-  await clusterWatches(cluster).fresh(Date.now());
+  await clusterWatches(cluster).fresh(clock.now());
   return lastWatches(cluster, filter);
 }
 

@@ -1,5 +1,7 @@
 import 'server-only';
-import type { SavedComparison, SavedRun } from '@/lib/api/saved-comparisons';
+import type { ReadSource } from '@/lib/access/viewer';
+import { savedComparison, savedRun, type SavedComparison, type SavedRun } from '@/lib/api/saved-comparisons';
+import { parseStored, parseStoredOrNull } from '@/lib/base/stored-json';
 import { journalDatabase } from './journal-database';
 
 /** Comparisons that were saved, and what came of each run. */
@@ -13,6 +15,7 @@ export interface StoredComparison {
 }
 
 const runsKept = 60;
+const storedSettings = savedComparison.loose();
 
 interface Row {
   readonly id: string;
@@ -35,7 +38,7 @@ export function savedComparisons(cluster: string): StoredComparison[] {
   return rows
     .map(({ id, settings, actor, changed }) => ({
       id,
-      settings: JSON.parse(settings) as SavedComparison,
+      settings: parseStored(storedSettings, settings, `comparison ${id}`),
       actor,
       changedAt: changed,
     }))
@@ -84,7 +87,7 @@ export function comparisonRuns(cluster: string, id: string): SavedRun[] {
   return rows.map(({ at, ended, counts, fault }) => ({
     at,
     endedAt: ended,
-    counts: counts === null ? null : (JSON.parse(counts) as SavedRun['counts']),
+    counts: parseStoredOrNull(savedRun.shape.counts, counts, `run of comparison ${id}`),
     fault,
   }));
 }
@@ -103,9 +106,15 @@ export function driftedSince(runs: readonly SavedRun[]): number | null {
   return since;
 }
 
+export const comparedSources = ({ left, right }: SavedComparison): ReadSource[] =>
+  [left, right].flatMap((side) =>
+    side.kind === 'upload' ? [] : [{ cluster: side.cluster, path: side.kind === 'tree' ? side.path : null }],
+  );
+
 /** What a scheduled comparison found last. */
 export interface DriftFact {
   readonly name: string;
+  readonly sources: readonly ReadSource[];
   readonly since: number;
   /** Znodes that differ; null where it failed. */
   readonly differences: number | null;
@@ -113,16 +122,18 @@ export interface DriftFact {
 }
 
 export function driftFacts(cluster: string): DriftFact[] {
-  return savedComparisons(cluster).flatMap(({ id, settings: { name, when } }): DriftFact[] => {
+  return savedComparisons(cluster).flatMap(({ id, settings }): DriftFact[] => {
+    const { name, when } = settings;
+    const sources = comparedSources(settings);
     const runs = when === null ? [] : comparisonRuns(cluster, id);
     const [last] = runs;
     if (last === undefined) return [];
     if (last.fault !== null) {
       const good = runs.findIndex(({ fault }) => fault === null);
       const first = runs.at(good < 0 ? -1 : good - 1) ?? last;
-      return [{ name, since: first.at, differences: null, fault: last.fault }];
+      return [{ name, sources, since: first.at, differences: null, fault: last.fault }];
     }
     const since = driftedSince(runs);
-    return since === null ? [] : [{ name, since, differences: differencesIn(last), fault: null }];
+    return since === null ? [] : [{ name, sources, since, differences: differencesIn(last), fault: null }];
   });
 }

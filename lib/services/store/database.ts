@@ -2,7 +2,8 @@ import 'server-only';
 import path from 'node:path';
 import { consoleHost, processSingleton } from '@/lib/config/host';
 import { openDatabase as openAny } from '@/lib/sqlite/open';
-import { ensemblesMigration, settleEnsembles } from './ensembles';
+import { settleEnsembles } from './ensembles';
+import { metricsMigrations } from './metrics-schema';
 import type { Db } from './db';
 
 /**
@@ -10,37 +11,6 @@ import type { Db } from './db';
  * samples is one small transaction, and a chart reads at most a few thousand rows.
  */
 
-/** Each entry brings the schema one version up; the version is SQLite's own `user_version`. Entries are only added. */
-export const metricsMigrations: readonly string[] = [
-  `CREATE TABLE samples (
-     cluster TEXT NOT NULL, member TEXT NOT NULL, at INTEGER NOT NULL, fields TEXT NOT NULL,
-     PRIMARY KEY (cluster, at, member)
-   ) WITHOUT ROWID;
-   CREATE TABLE minutes (
-     cluster TEXT NOT NULL, member TEXT NOT NULL, at INTEGER NOT NULL, fields TEXT NOT NULL,
-     PRIMARY KEY (cluster, at, member)
-   ) WITHOUT ROWID;
-   CREATE TABLE events (
-     cluster TEXT NOT NULL, at INTEGER NOT NULL, kind TEXT NOT NULL, member TEXT, before TEXT, after TEXT
-   );
-   CREATE INDEX eventsByTime ON events (cluster, at);`,
-  // Retention and rolling up go by time over all clusters; without these each would read the whole table.
-  `CREATE INDEX samplesByTime ON samples (at);
-   CREATE INDEX minutesByTime ON minutes (at);`,
-  `CREATE TABLE terms (
-     cluster TEXT NOT NULL, leader TEXT NOT NULL, epoch INTEGER, started INTEGER NOT NULL,
-     startedExact INTEGER NOT NULL, ended INTEGER, seen INTEGER NOT NULL, gap INTEGER, gapExact INTEGER NOT NULL,
-     PRIMARY KEY (cluster, started, leader)
-   ) WITHOUT ROWID;`,
-  ensemblesMigration,
-  // From when to when a cluster had which problem.
-  `CREATE TABLE problems (
-     cluster TEXT NOT NULL, began INTEGER NOT NULL, kind TEXT NOT NULL, member TEXT NOT NULL, seen INTEGER NOT NULL,
-     ended INTEGER, problem TEXT NOT NULL, PRIMARY KEY (cluster, began, kind, member)
-   ) WITHOUT ROWID;`,
-  // Why the leader before stopped leading.
-  'ALTER TABLE terms ADD COLUMN departure TEXT;',
-];
 const metricsTables = ['samples', 'minutes', 'events', 'terms', 'problems'];
 
 /** One of metrics, unless other migrations are given. */

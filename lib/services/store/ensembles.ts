@@ -1,18 +1,16 @@
 import 'server-only';
 import { memberName } from '@/lib/base/connection-string';
+import { parseStored } from '@/lib/base/stored-json';
 import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { Db } from './db';
+import { storedStrings } from './stored-values';
 
 /**
  * What the console keeps belongs to an ensemble, and rows name it by the id that its configuration gives it. Ids change their
  * meaning: `--connect` calls each cluster "main". So a database knows which members an id had. When an id comes to stand for
  * others, its rows are put aside under a key that no id can have, and come back when those members are configured again.
  */
-
-export const ensemblesMigration = `CREATE TABLE ensembles (
-   key TEXT PRIMARY KEY, members TEXT NOT NULL, chroot TEXT NOT NULL
- ) WITHOUT ROWID;`;
 
 export interface Ensemble {
   readonly key: string;
@@ -82,7 +80,11 @@ export function settleEnsembles(db: Db, tables: readonly string[]): void {
   const { settings, log } = consoleHost();
 
   const known = (db.prepare('SELECT * FROM ensembles').all() as Stored[]).map(
-    ({ key, members, chroot }): Ensemble => ({ key, members: JSON.parse(members) as string[], chroot }),
+    ({ key, members, chroot }): Ensemble => ({
+      key,
+      members: parseStored(storedStrings, members, 'list of members'),
+      chroot,
+    }),
   );
   const sorted = sortEnsembles(known, settings.clusters.map(ensembleOf));
   db.transaction(() => {

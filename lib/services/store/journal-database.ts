@@ -34,7 +34,7 @@ function open(): Opened {
       ...['backupSchedules', 'backupRuns', 'backupMarks', 'silences', 'alertsTold'],
       ...['protobufFiles', 'protobufPaths', 'notes'],
       ...['recorders', 'recorderFolders', 'ownSessions', 'untoldWrites', 'sessionClients'],
-      ...['comparisons', 'comparisonRuns', 'restarts', 'checks'],
+      ...['comparisons', 'comparisonRuns', 'restarts', 'checks', 'secretRoots'],
     ]);
   } catch (error) {
     log.error({ event: 'journalNotKept', file, err: error }, 'changes are journalled in memory only');

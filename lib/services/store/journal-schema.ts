@@ -1,4 +1,4 @@
-import { ensemblesMigration } from './ensembles';
+import { ensemblesMigration } from './ensembles-schema';
 
 /** The tables of the journal's database: changes, jobs with their plans, and by what a cluster is known. */
 
@@ -131,4 +131,17 @@ export const journalMigrations: readonly string[] = [
    CREATE TABLE checks (
      cluster TEXT NOT NULL, id TEXT NOT NULL, settings TEXT NOT NULL, PRIMARY KEY (cluster, id)
    ) WITHOUT ROWID;`,
+  // Where systems with credentials are or were.
+  `CREATE TABLE secretRoots (
+     cluster TEXT NOT NULL, system TEXT NOT NULL, path TEXT NOT NULL, PRIMARY KEY (cluster, system, path)
+   ) WITHOUT ROWID;`,
+  // In a table without rowids, SQLite reads a whole row to compare its key. One large value then slowed down every later plan.
+  `ALTER TABLE jobItems RENAME TO oldJobItems;
+   CREATE TABLE jobItems (
+     job TEXT NOT NULL, seq INTEGER NOT NULL, cluster TEXT NOT NULL, op TEXT NOT NULL, path TEXT NOT NULL,
+     args TEXT NOT NULL, data BLOB, state INTEGER NOT NULL, code TEXT, message TEXT, PRIMARY KEY (job, seq)
+   );
+   INSERT INTO jobItems SELECT * FROM oldJobItems;
+   DROP TABLE oldJobItems;
+   CREATE INDEX jobItemsByState ON jobItems (job, state, seq);`,
 ];

@@ -1,4 +1,5 @@
-import type { LeaderTerm } from '@/lib/api/overview';
+import { leaderDeparture, type LeaderTerm } from '@/lib/api/overview';
+import { parseStoredOrNull } from '@/lib/base/stored-json';
 import { consoleHost } from '@/lib/config/host';
 import type { Db } from './db';
 
@@ -87,7 +88,7 @@ function keptTerm({ leader, epoch, started, ended, seen, gap, departure, ...row 
     to: ended,
     withoutLeaderMs: gap,
     withoutExact: row.gapExact === 1,
-    departure: departure === null ? null : (JSON.parse(departure) as LeaderTerm['departure']),
+    departure: parseStoredOrNull(leaderDeparture, departure, 'leader term'),
   };
   return { term, seenAt: seen };
 }

@@ -1,6 +1,7 @@
 import 'server-only';
 import { ApiError } from '@/lib/api/errors';
 import type { Note, NoteInput } from '@/lib/api/timeline';
+import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { currentActor } from '../access/actor';
 import { journalDatabase } from '../store/journal-database';
@@ -21,18 +22,18 @@ const idOf = (text: string | undefined): number => (/^\d{1,15}$/.test(text ?? ''
 
 export function addNote(cluster: ClusterSettings, input: NoteInput): { note: Note } {
   const notes = store();
-  notes.purge(Date.now());
+  notes.purge(clock.now());
   if (notes.count(cluster.id) >= notesMax)
     throw new ApiError('TOO_MANY', `The cluster ${cluster.id} has ${notesMax} notes, which is the limit.`);
   return { note: notes.add(cluster.id, input, currentActor()) };
 }
 
 export function changeNote(cluster: ClusterSettings, id: string | undefined, input: NoteInput) {
-  return found(store().change(cluster.id, idOf(id), input, Date.now()), cluster);
+  return found(store().change(cluster.id, idOf(id), input, clock.now()), cluster);
 }
 
 export function removeNote(cluster: ClusterSettings, id: string | undefined) {
-  return found(store().mark(cluster.id, idOf(id), Date.now()), cluster);
+  return found(store().mark(cluster.id, idOf(id), clock.now()), cluster);
 }
 
 export function restoreNote(cluster: ClusterSettings, id: string | undefined) {

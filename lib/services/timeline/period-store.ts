@@ -1,5 +1,6 @@
 import { subjectOf } from '@/lib/api/problem-kinds';
-import type { Problem } from '@/lib/api/problems';
+import { problem as storedProblem } from '@/lib/api/problems';
+import { parseStored } from '@/lib/base/stored-json';
 
 import type { Period } from './periods';
 import type { Db } from '../store/db';
@@ -18,7 +19,7 @@ interface PeriodRow {
 
 const periodOf = ({ problem, ...row }: PeriodRow): Period => ({
   ...row,
-  problem: JSON.parse(problem) as Problem,
+  problem: parseStored(storedProblem, problem, 'problem'),
 });
 const columns = 'began, seen, ended, problem';
 

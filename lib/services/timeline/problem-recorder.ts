@@ -1,7 +1,9 @@
 import 'server-only';
+import { clock } from '@/lib/config/clock';
 import { consoleHost, processSingleton } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { problemsOf } from '../diagnosis/diagnosis';
+import { every, type Loop } from '../periodic/every';
 import { consoleDatabase } from '../store/database';
 import { PeriodStore } from './period-store';
 import { followPeriods, type Period } from './periods';
@@ -17,8 +19,7 @@ class ProblemRecorder {
   private readonly followed = new Map<string, readonly Period[]>();
   private readonly writtenAt = new Map<string, number>();
   private prunedAt = 0;
-  private lastFault = '';
-  private readonly timer: NodeJS.Timeout;
+  private readonly loop: Loop;
 
   constructor(
     private readonly clusters: readonly ClusterSettings[],
@@ -26,21 +27,14 @@ class ProblemRecorder {
   ) {
     // Many clusters are looked at less often, so that they cost no more.
     const wanted = Math.max(everyMs.least, clusters.length * everyMs.perCluster);
-    this.timer = setInterval(() => this.look(Date.now()), Math.min(everyMs.most, wanted)).unref();
+    this.loop = every('problemRecording', Math.min(everyMs.most, wanted), () => this.look(clock.now()));
   }
 
   private look(now: number): void {
-    try {
-      for (const cluster of this.clusters) this.follow(cluster, now);
-      if (now - this.prunedAt < pruneEveryMs) return;
-      this.prunedAt = now;
-      this.store.prune(now);
-    } catch (error) {
-      // A full disk fails every look.
-      if (String(error) !== this.lastFault)
-        consoleHost().log.error({ event: 'problemsNotKept', err: error }, 'problems could not be kept');
-      this.lastFault = String(error);
-    }
+    for (const cluster of this.clusters) this.follow(cluster, now);
+    if (now - this.prunedAt < pruneEveryMs) return;
+    this.prunedAt = now;
+    this.store.prune(now);
   }
 
   private follow(cluster: ClusterSettings, now: number): void {
@@ -58,7 +52,7 @@ class ProblemRecorder {
   }
 
   stop(): void {
-    clearInterval(this.timer);
+    this.loop.stop();
   }
 }
 

@@ -1,14 +1,18 @@
 import 'server-only';
 import type { z } from 'zod';
-import { everything, type Reach } from '@/lib/access/roles';
+import type { Reach } from '@/lib/access/roles';
+import { consoleViewer, type Viewer } from '@/lib/access/viewer';
 import type { ChangeRow } from '@/lib/api/changes';
 import { metricRanges } from '@/lib/api/metrics';
 import type { TimelineEntry, TimelineKind, timelineQuery, TimelineResponse } from '@/lib/api/timeline';
+import { parseStoredOrNull } from '@/lib/base/stored-json';
+import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { currentReach } from '../access/decide';
+import { currentViewer } from '../access/viewer';
 import { mayHave } from '../backups/may-have';
 import { problemWithin } from '../diagnosis/shown-problems';
 import { seenChange } from '../journal/seen-changes';
+import { copyFrom } from '../journal/stored-change';
 import { consoleDatabase } from '../store/database';
 import { EventStore } from '../store/events';
 import { journalDatabase } from '../store/journal-database';
@@ -18,6 +22,7 @@ import { PeriodStore } from './period-store';
 import { awayMaxMs } from './periods';
 import { electionsOf, spellsOf } from './spells';
 import type { Db } from '../store/db';
+import { storedStrings } from '../store/stored-values';
 
 /** All that happened to a cluster within a range, from what the console keeps. No member is asked. */
 
@@ -41,7 +46,7 @@ type StoredChange = Omit<ChangeRow, 'copy'> & { readonly copy: string | null };
 
 const changeOf = ({ copy, ...row }: StoredChange): ChangeRow => ({
   ...row,
-  copy: copy === null ? null : (JSON.parse(copy) as ChangeRow['copy']),
+  copy: copyFrom(copy),
 });
 
 /** Reads on until enough of them are seen, so that hidden ones neither fill the list nor count in what is cut. */
@@ -77,16 +82,16 @@ function failedBackupsIn(db: Db, cluster: string, { from, to }: Range, reach: Re
     paths: string | null;
   }[];
   return rows.flatMap(({ at, paths, ...run }): TimelineEntry[] =>
-    mayHave(reach, paths === null ? null : (JSON.parse(paths) as string[]))
+    mayHave(reach, parseStoredOrNull(storedStrings, paths, 'backup run'))
       ? [{ ...moment(at), kind: 'backup', ...run }]
       : [],
   );
 }
 
-function problemsIn(db: Db, cluster: string, range: Range, now: number, reach: Reach): TimelineEntry[] {
+function problemsIn(db: Db, cluster: string, range: Range, now: number, viewer: Viewer): TimelineEntry[] {
   const periods = new PeriodStore(db).list(cluster, { ...range, limit: perKindMax + 1 });
   return periods.flatMap(({ problem: found, began, seen, ended }): TimelineEntry[] => {
-    const problem = problemWithin(found, reach);
+    const problem = problemWithin(found, viewer);
     if (problem === null) return [];
     // Where the console was stopped, what lasted then has no end on record.
     const lasts = ended === null && now - seen <= awayMaxMs;
@@ -112,8 +117,9 @@ export function readTimeline(
   cluster: string,
   query: z.output<typeof timelineQuery>,
   now: number,
-  reach: Reach = everything,
+  viewer: Viewer = consoleViewer,
 ): TimelineResponse {
+  const { reach } = viewer;
   const to = query.to ?? now;
   const range = { from: to - metricRanges[query.range], to };
   const events = new EventStore(metrics).list(cluster, {
@@ -130,7 +136,7 @@ export function readTimeline(
   const entries: TimelineEntry[] = [
     ...electionsOf(new TermStore(metrics).list(cluster, termsMax).map(({ term }) => term)),
     ...spellsOf([...events].reverse()),
-    ...problemsIn(metrics, cluster, range, now, reach),
+    ...problemsIn(metrics, cluster, range, now, viewer),
     ...changesIn(journal, cluster, range, reach),
     ...failedBackupsIn(journal, cluster, range, reach),
     ...notes.map((note) => ({ ...moment(note.at), kind: 'note' as const, note })),
@@ -140,5 +146,5 @@ export function readTimeline(
 
 export function timeline(cluster: ClusterSettings, query: z.output<typeof timelineQuery>): TimelineResponse {
   const databases = { metrics: consoleDatabase(), journal: journalDatabase() };
-  return readTimeline(databases, cluster.id, query, Date.now(), currentReach(cluster.id));
+  return readTimeline(databases, cluster.id, query, clock.now(), currentViewer(cluster.id));
 }

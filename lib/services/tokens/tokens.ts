@@ -5,10 +5,11 @@ import type { TokenRecord } from '@/lib/accounts/tokens';
 import { ApiError } from '@/lib/api/errors';
 import type { NewTokenResponse, newTokenRequest, TokensResponse, TokenView } from '@/lib/api/tokens';
 import type { z } from 'zod';
+import { clock } from '@/lib/config/clock';
 import { accounts } from '../access/accounts';
 import { currentActor } from '../access/actor';
 import { currentReach } from '../access/decide';
-import { needsLogin, type Person } from '../access/person';
+import { needsLogin, subjectOf, type Person } from '../access/person';
 import { noteAct } from '../audit/note';
 import { knownClusters } from '../clusters/find';
 
@@ -99,16 +100,18 @@ function requireOwn(asked: z.output<typeof newTokenRequest>): Right[] | null {
 }
 
 export function makeToken(asked: z.output<typeof newTokenRequest>): NewTokenResponse {
-  const { claims, way } = requirePerson();
+  const person = requirePerson();
+  const { claims, way } = person;
   const can = requireOwn(asked);
   const { name, days, clusters, paths } = asked;
   const isLimited = can !== null || clusters !== null || paths !== null;
-  const ends = days === null ? null : Date.now() + days * dayMs;
+  const ends = days === null ? null : clock.now() + days * dayMs;
   const { tokens } = accounts();
   const text = tokens.add({
     name,
     owner: claims.user,
     way: way === 'token' ? null : way,
+    subject: subjectOf(person),
     groups: claims.groups,
     limits: isLimited ? { can: can ?? [...rights], clusters, paths } : null,
     ends,

@@ -2,6 +2,7 @@ import 'server-only';
 import type { ExportFormat } from '@/lib/api/transfer';
 import { packed } from '@/lib/backup/pack';
 import { backupText, kindFields, pathBelow } from '@/lib/backup/write';
+import { clock } from '@/lib/config/clock';
 import { aclView } from '@/lib/protocol/acl';
 import { nearest } from '@/lib/subtree/roots';
 import type { Walked } from '@/lib/subtree/walk';
@@ -52,7 +53,7 @@ async function exportLines(run: ExportRun, emit: Emit): Promise<void> {
     version: 1,
     cluster: run.cluster.id,
     root,
-    at: new Date().toISOString(),
+    at: new Date(clock.now()).toISOString(),
   };
   await emit(`${JSON.stringify(head)}\n`);
   let nodes = 0;

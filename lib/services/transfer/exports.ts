@@ -5,11 +5,12 @@ import type { ExportView } from '@/lib/api/transfer';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { nearest } from '@/lib/subtree/roots';
 import { walkTree, type Walked, type WalkWants } from '@/lib/subtree/walk';
-import { isLeftOut } from '../access/masks';
 import type { SeenRoots } from '../clusters/require-readable';
 import { treeReader } from '../clusters/walk';
 import { Run } from '../running/run';
 import { Runner } from '../running/runner';
+import { ValueGate } from '../values/gate';
+import { Revealed } from '../values/revealed';
 
 /**
  * Exports under way, and how the last ones ended. A browser shows no reason for a download that broke off, so the page that
@@ -64,18 +65,25 @@ export class ExportRun extends Run {
   /** The subtrees as they are read, without the members' own znodes. Throws once nobody wants them any more. */
   async *nodes(wants: Pick<WalkWants, 'acl' | 'data'>): AsyncGenerator<readonly Walked[]> {
     const isUnwanted = (): boolean => !this.isRunning || this.gone();
-    for await (const nodes of walkTree(treeReader(this.cluster, isUnwanted), this.roots, {
-      ...wants,
-      withoutSystem: true,
-      sight: this.seen.sight,
-      isMasked: (path) => isLeftOut(this.cluster.id, path),
-    })) {
-      if (isUnwanted()) throw new ApiError('BAD_REQUEST', (this.error ?? left).message);
-      for (const { readable, data } of nodes) {
-        this.told[readable ? 'nodes' : 'unread'] += 1;
-        this.told.bytes += data?.byteLength ?? 0;
+    const revealed = new Revealed();
+    // The tree of a system is of no use without its credentials.
+    const gate = new ValueGate(this.cluster, { reveals: 'systems', onRevealed: revealed.add });
+    try {
+      for await (const nodes of walkTree(treeReader(this.cluster, isUnwanted), this.roots, {
+        ...wants,
+        withoutSystem: true,
+        sight: this.seen.sight,
+        isMasked: gate.hides,
+      })) {
+        if (isUnwanted()) throw new ApiError('BAD_REQUEST', (this.error ?? left).message);
+        for (const { readable, data } of nodes) {
+          this.told[readable ? 'nodes' : 'unread'] += 1;
+          this.told.bytes += data?.byteLength ?? 0;
+        }
+        yield nodes;
       }
-      yield nodes;
+    } finally {
+      revealed.note();
     }
   }
 

@@ -2,13 +2,15 @@ import 'server-only';
 import { rmSync } from 'node:fs';
 import path from 'node:path';
 import Database from 'libsql';
-import type { AclEntry } from '@/lib/api/common';
+import { z } from 'zod';
+import { parseStoredOrNull } from '@/lib/base/stored-json';
 import { parentPath } from '@/lib/protocol/path';
 
 import { countWithin } from '../store/within-bytes';
 import { importFault, type ImportNode } from '@/lib/imports/imported';
 import { makePrivate } from './uploads';
 import type { Db } from '../store/db';
+import { storedAcl, storedNodeKind } from '../store/stored-values';
 
 /**
  * The znodes of a file that is imported, on disk while they are planned: parents first, siblings by name, and whether the file
@@ -31,6 +33,13 @@ const keyOf = (at: string): string => at.replaceAll('/', '\u0001');
 const pathOf = (key: string): string => key.replaceAll('\u0001', '/');
 /** Above the keys of all that is below a path. */
 const endOf = (at: string): string => `${keyOf(at)}\u0002`;
+
+const storedDetails = z.looseObject({
+  isNot: z.enum(['ephemeral', 'masked', 'damaged']).optional(),
+  kind: storedNodeKind.optional(),
+  cversion: z.number().optional(),
+  isFolder: z.literal(true).optional(),
+});
 
 interface Row {
   readonly key: string;
@@ -139,7 +148,7 @@ function nodeOf({ key, data, acl, more }: Row): ImportNode {
   return {
     path: pathOf(key),
     data: data === null ? null : Buffer.from(data),
-    acl: acl === null ? null : (JSON.parse(acl) as AclEntry[]),
-    ...(more === null ? {} : (JSON.parse(more) as object)),
+    acl: parseStoredOrNull(storedAcl, acl, 'ACL'),
+    ...parseStoredOrNull(storedDetails, more, 'znode'),
   };
 }

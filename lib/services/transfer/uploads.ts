@@ -1,20 +1,17 @@
 import 'server-only';
 import { randomUUID } from 'node:crypto';
-import { createReadStream, createWriteStream, mkdirSync, rmSync } from 'node:fs';
+import { createWriteStream, mkdirSync, rmSync } from 'node:fs';
 import { rm, statfs, truncate } from 'node:fs/promises';
 import path from 'node:path';
 import { Readable } from 'node:stream';
-import { buffer } from 'node:stream/consumers';
 import { pipeline } from 'node:stream/promises';
 import { ApiError, isApiError } from '@/lib/api/errors';
 import type { UploadView } from '@/lib/api/transfer';
-import { backupHeadOf } from '@/lib/backup/read';
-import { planHeadOf } from '@/lib/compare/plan-file';
 import { consoleHost, dropSingleton, processSingleton } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { askerKey } from '../access/asker';
-import { csvRootOf } from '@/lib/imports/formats/csv-columns';
-import { migratorRootOf } from '@/lib/imports/formats/nifi';
+import type { ImportFile } from '@/lib/imports/file-parts';
+import { parseOne, requireParsed, type Result } from '../parsers/parse';
 
 /**
  * Files on their way into an import, in `<data>/console/uploads`. They come in parts of any size, each written as it arrives, and
@@ -26,8 +23,6 @@ const keptMs = 3_600_000;
 const reservedBytes = 64 * 1_048_576;
 /** How much is written before free space is looked at again. */
 const lookedAfterBytes = 16 * 1_048_576;
-/** A backup's first line is shorter. */
-const headBytes = 65_536;
 
 /** Znodes may hold secrets. */
 export function makePrivate(folder: string): void {
@@ -156,14 +151,12 @@ async function write(upload: Upload, at: number, body: AsyncIterable<Uint8Array>
   }
   upload.bytes = at + out.bytesWritten;
   await truncate(file, upload.bytes);
-  if (at === 0) upload.root = await rootOf(file);
+  if (at === 0) upload.root = (await fileHead(file)).root;
 }
 
-/** Where the znodes of a file came from. */
-async function rootOf(file: string): Promise<string | null> {
-  const head = await buffer(createReadStream(file, { end: headBytes - 1 }));
-  const known = (await backupHeadOf([head])) ?? (await planHeadOf([head]));
-  return known?.root ?? csvRootOf(head) ?? migratorRootOf(head);
+/** Where the znodes of a file came from, and whether it is a plan. */
+export async function fileHead(file: ImportFile): Promise<Result<'fileHead'>> {
+  return requireParsed(await parseOne('fileHead', null, file), 'the first line of the file');
 }
 
 function viewOf(id: string, { bytes, root }: Upload): UploadView {

@@ -4,7 +4,13 @@ import { pathBelow } from '@/lib/backup/write';
 import { parseConnectionString } from '@/lib/base/connection-string';
 import { withoutPassword } from '@/lib/base/copied-connection';
 import { ZooKeeperClient } from '@/lib/client/client';
-import { differenceOf, isOfMoment, type Content, type ContentDifference } from '@/lib/compare/contents';
+import {
+  differenceOf,
+  isRuntimeState,
+  looksSequential,
+  type Content,
+  type ContentDifference,
+} from '@/lib/compare/contents';
 import { openFileSide, partsWithin } from '@/lib/compare/file-contents';
 import type { CompareRules } from '@/lib/compare/rules';
 import type { Versions } from '@/lib/compare/plan';
@@ -31,6 +37,8 @@ export interface ContentsOptions {
   /** The last transaction that counts in a data folder. */
   readonly upTo: bigint;
   readonly complain: (sentence: string) => void;
+  /** Hears of each znode of the right side, also of those that are not compared. */
+  readonly onRight?: (path: string) => void;
   /** Hears of each difference with both znodes, to plan what would end it. */
   readonly onDifference?: (
     difference: ContentDifference,
@@ -73,9 +81,9 @@ export function isPart(given: string): boolean {
   return place === null ? /^[^/]*:\d+\/./.test(given) : !place.isFolder || place.path !== '/';
 }
 
-function kindOf({ ephemeralOwner: owner }: NodeRecord, isFolder: boolean): Content['kind'] {
-  if (owner === null || owner === 0n) return isFolder ? 'persistent' : null;
-  return nodeKindOf(owner).kind;
+function kindOf({ ephemeralOwner: owner }: NodeRecord, isFolder: boolean): Pick<Content, 'kind' | 'ttlMs'> {
+  if (owner === null || owner === 0n) return { kind: isFolder ? 'persistent' : null };
+  return nodeKindOf(owner);
 }
 
 const below = (path: string, root: string): string | null =>
@@ -85,7 +93,7 @@ const contentOf = (record: NodeRecord, path: string, isFolder: boolean): Content
   path,
   data: record.data && Buffer.from(record.data),
   acl: record.acl,
-  kind: kindOf(record, isFolder),
+  ...kindOf(record, isFolder),
 });
 
 async function folderSide({ name: folder, path: root }: Place, options: ContentsOptions): Promise<Side> {
@@ -183,13 +191,20 @@ export async function compareContents(
     out.line(isJson ? JSON.stringify(difference) : lineOf(difference));
     onDifference?.(difference, left, right);
   };
-  const counted = (content: Content) => !rules.ignores(content.path) && (hasAll || !isOfMoment(content));
+  const sequential = new Set<string>();
+  const counted = (content: Content): boolean => {
+    if (rules.ignores(content.path) || (!hasAll && isRuntimeState(content))) return false;
+    if (hasAll || !looksSequential(content.path)) return true;
+    sequential.add(content.path);
+    return false;
+  };
   const sides: Side[] = [];
   try {
     for (const name of names) sides.push(await sideOf(name, options, (path) => void unread.add(path)));
     const left = new Map<string, SideContent>();
     for await (const content of sides[0]!.contents) if (counted(content)) left.set(content.path, content);
     for await (const content of sides[1]!.contents) {
+      options.onRight?.(content.path);
       if (!counted(content)) continue;
       const other = left.get(content.path);
       left.delete(content.path);
@@ -206,7 +221,12 @@ export async function compareContents(
     for (const side of sides) side.close();
   }
   for (const path of unread) complain(`${path} and what is below it could not be read on one side.`);
-  if (isJson) out.line(JSON.stringify({ end: true, ...counts, unread: unread.size }));
+  if (sequential.size > 0)
+    complain(
+      `Znodes with sequential names were not compared: ${sequential.size}. Add --all to include them.`,
+    );
+  if (isJson)
+    out.line(JSON.stringify({ end: true, ...counts, unread: unread.size, sequential: sequential.size }));
   else
     out.line(
       `only left ${counts.left}, only right ${counts.right}, different ${counts.different}, equal ${counts.equal}`,

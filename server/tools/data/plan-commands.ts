@@ -17,6 +17,7 @@ import type { CompareRules } from '@/lib/compare/rules';
 import { aclOf } from '@/lib/protocol/acl';
 import { openAcl } from '@/lib/protocol/data';
 import { isKeeperError } from '@/lib/protocol/errors';
+import { parentPath } from '@/lib/protocol/path';
 import { formatZxid } from '@/lib/protocol/zxid';
 import { StorageError } from '@/server/storage/errors';
 import { reachCluster, type ReachOptions } from './cluster-client';
@@ -31,6 +32,9 @@ const depthOf = ({ path }: PlannedLine): number => (path === '/' ? 0 : path.spli
 /** Collects the changes that a comparison finds. */
 export class ComparePlan {
   private readonly lines: PlannedLine[] = [];
+  private readonly notes: string[] = [];
+  /** How many each znode of the right side has. */
+  private readonly children = new Map<string, number>();
 
   constructor(
     private readonly file: string,
@@ -48,9 +52,39 @@ export class ComparePlan {
     if (this.isNewOnly && is !== 'left') return;
     const { versions } = right ?? {};
     const standing = right === null || versions === undefined ? null : { ...right, versions };
-    const { lines, stays } = broughtOver(left, standing, parts, this.rules);
-    if (stays !== null) this.complain(`${path} is not in the plan: ${reasons[stays]}.`);
+    const {
+      lines,
+      stays,
+      substitutions = [],
+      copiesIgnored,
+    } = broughtOver(left, standing, parts, this.rules);
+    if (stays !== null)
+      this.complain(
+        `${path} is ${lines.length === 0 ? 'not' : 'only partly'} in the plan: ${reasons[stays]}.`,
+      );
+    if (copiesIgnored === true)
+      this.complain(`${path} has no value yet, so it gets the ignored fields of the first side.`);
     this.lines.push(...lines);
+    const counts = new Map<string, number>();
+    for (const { from, to } of substitutions)
+      counts.set(`${from} -> ${to}`, (counts.get(`${from} -> ${to}`) ?? 0) + 1);
+    for (const [words, count] of counts)
+      this.notes.push(`${path}: ${counted(count, 'substitution')} ${words}`);
+  }
+
+  count(path: string): void {
+    if (path !== '/') this.children.set(parentPath(path), (this.children.get(parentPath(path)) ?? 0) + 1);
+  }
+
+  /** Children first. A child that was not compared stays, and so does everything above it. */
+  private possible(deletes: readonly PlannedLine[]): PlannedLine[] {
+    const { children } = this;
+    return deletes.filter(({ path }) => {
+      const isEmpty = (children.get(path) ?? 0) === 0;
+      if (isEmpty) children.set(parentPath(path), (children.get(parentPath(path)) ?? 0) - 1);
+      else this.complain(`${path} is not in the plan: it has children that stay.`);
+      return isEmpty;
+    });
   }
 
   write(out: LineOutput): void {
@@ -61,7 +95,7 @@ export class ComparePlan {
     const ordered = [
       ...of(['create']).sort((one, other) => depthOf(one) - depthOf(other)),
       ...of(['set', 'acl']),
-      ...of(['delete']).sort((one, other) => depthOf(other) - depthOf(one)),
+      ...this.possible(of(['delete']).sort((one, other) => depthOf(other) - depthOf(one))),
     ];
     const text = [
       planHeadLine({ cluster: '', root, at: new Date().toISOString() }),
@@ -69,6 +103,7 @@ export class ComparePlan {
       planEndLine,
     ];
     fs.writeFileSync(this.file, text.join(''), { mode: 0o600, flag: 'wx' });
+    for (const note of this.notes) out.line(note);
     out.line(`${this.file}: ${counted(ordered.length, 'change')} of ${root}`);
   }
 }
@@ -76,8 +111,10 @@ export class ComparePlan {
 const reasons = {
   unreadable: 'it could not be read',
   ephemeral: 'it belongs to a session',
-  differs: 'its kind cannot be changed',
-  onPurpose: 'places in its value differ on purpose, and cannot be kept in this format',
+  kind: 'its kind or TTL cannot be changed',
+  onPurpose: 'its ignored fields cannot be kept exactly',
+  unparsed: 'its value may have an ignored field, and cannot be parsed',
+  substitution: 'a substitution cannot be applied to its value exactly',
 } as const;
 
 export interface ApplyOptions extends ReachOptions {
@@ -90,9 +127,11 @@ async function apply(
   client: ZooKeeperClient,
   path: string,
   line: PlannedLine,
-  isDry: boolean,
+  /** In a dry run: how many children of each znode would be gone by now. */
+  dry: Map<string, number> | null,
 ): Promise<string | null> {
-  const { op, data = null, acl, version = 0, czxid, ttlMs, container } = line;
+  const isDry = dry !== null;
+  const { op, data = null, acl, version = 0, aversion, czxid, ttlMs, container } = line;
   const { value: now } = await client.exists(path);
   if (op === 'create') {
     if (now !== null) return 'it exists by now';
@@ -104,7 +143,11 @@ async function apply(
   }
   if (now === null) return 'it is gone';
   const standing = op === 'acl' ? now.aversion : now.version;
-  if (formatZxid(now.czxid) !== czxid || standing !== version) return 'somebody changed it since';
+  const hasOtherAcl = aversion !== undefined && aversion !== now.aversion;
+  if (formatZxid(now.czxid) !== czxid || standing !== version || hasOtherAcl)
+    return 'somebody changed it since';
+  if (op === 'delete' && now.numChildren > (dry?.get(path) ?? 0)) return 'it has children';
+  if (op === 'delete') dry?.set(parentPath(path), (dry.get(parentPath(path)) ?? 0) + 1);
   if (isDry) return null;
   if (op === 'set') await client.setData(path, data, version);
   else if (op === 'acl') await client.setACL(path, aclOf(acl ?? []), version);
@@ -119,8 +162,11 @@ export async function runApply(file: string, options: ApplyOptions, out: LineOut
   const isDry = options.dryRun === true;
   const head = await planHeadOf(fs.createReadStream(file, { end: 65_535 }));
   if (head === null) throw new StorageError(`${file} is no plan.`);
+  if (head.certainty !== undefined)
+    out.line(`The plan was made from an incomplete history (${head.certainty.reasons.join(', ')}).`);
   const root = options.to ?? head.root;
   const cluster = reachCluster(options, isDry);
+  const dry = isDry ? new Map<string, number>() : null;
   let [done, skipped] = [0, 0];
   try {
     // Read to its end first: half a plan is not run.
@@ -131,7 +177,7 @@ export async function runApply(file: string, options: ApplyOptions, out: LineOut
         const path = line.path === '/' ? root : `${root === '/' ? '' : root}${line.path}`;
         await cluster.pace.wait(2);
         const why = await cluster
-          .run((client) => apply(client, path, line, isDry))
+          .run((client) => apply(client, path, line, dry))
           .catch((error: unknown) => {
             if (isKeeperError(error)) return `the member answered ${error.code}`;
             throw error;

@@ -68,6 +68,11 @@ async function busyServer(s: Stage): Promise<void> {
   await s.call('b', 'exists', { path: '/w/none', watch: true });
   await s.call('b', 'getChildren', { path: '/w', watch: true });
   await s.call('a', 'exists', { path: '/w', watch: true });
+  // Apache counts a packet a moment after it has sent it.
+  await until('the server has counted its answers', async () => {
+    const counts = [...(await s.word('cons')).matchAll(/,sent=(\d+),sid=/g)];
+    return counts.reduce((sum, [, sent]) => sum + Number(sent), 0) >= s.framesReceived ? true : undefined;
+  });
 }
 
 /** Commands whose whole text is compared, on a server with two clients. */
@@ -136,9 +141,16 @@ async function countPackets(s: Stage): Promise<void> {
     return [Number(/Received: (\d+)/.exec(text)?.[1]), Number(/Sent: (\d+)/.exec(text)?.[1])];
   };
   const [received, sent] = await count();
+  let words = 0;
   const say = async (after: string): Promise<void> => {
-    const [receivedNow, sentNow] = await count();
-    s.say(`after ${after}: ${receivedNow - received} received, ${sentNow - sent} sent`);
+    // Each `srvr` adds one to both counts. Apache counts a packet a moment after it has sent it.
+    const line = await until('the server has counted its answers', async () => {
+      const [receivedNow, sentNow] = await count();
+      words += 1;
+      const [requests, answers] = [receivedNow - received - words, sentNow - sent - words];
+      return answers >= s.framesReceived ? `${requests} received, ${answers} sent` : undefined;
+    });
+    s.say(`after ${after}: ${line}`);
   };
   await say('a word');
   await s.open('a');

@@ -5,6 +5,7 @@ import { cluster, startServices, type ServicesHost } from '../../support/console
 import { MixedEnsemble } from '../../support/ensemble-members';
 import { linesOf, type Line } from '../../support/first-lines';
 import { HostClient, loop } from '../../support/host-client';
+import { installTestClock } from '../../support/test-clock.mjs';
 import { until } from '../../support/wait';
 
 /** Clients of other hosts cost the members much, or cannot keep their connection: the console names them, and what they read. */
@@ -19,6 +20,7 @@ const hosts = {
 let apache: MixedEnsemble;
 let own: MixedEnsemble;
 let host: ServicesHost;
+const clock = installTestClock();
 const loops: ReturnType<typeof loop>[] = [];
 
 /** Clients of other hosts do what they should not, all at the same time. */
@@ -63,6 +65,7 @@ const lineWith = (name: string, kind: Problem['kind'], text: string): Promise<Li
 
 const untilGone = (name: string, kind: Problem['kind']): Promise<true> =>
   until(`${name} has no line of ${kind}`, async () => {
+    await clock.advance(2_000);
     const lines = await linesOf(name);
     return lines.some(({ problem }) => problem.kind === kind) ? undefined : true;
   });

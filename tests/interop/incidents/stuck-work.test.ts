@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import * as lockList from '@/app/api/clusters/[cluster]/lock-list/route';
 import * as lockRoute from '@/app/api/clusters/[cluster]/locks/route';
 import type { LockListResponse, LocksResponse } from '@/lib/api/locks';
@@ -11,6 +11,7 @@ import { connectTo } from '../../support/connect';
 import { callRoute, cluster, startServices, type ServicesHost } from '../../support/console-host';
 import { MixedEnsemble } from '../../support/ensemble-members';
 import { linesOf, type Line } from '../../support/first-lines';
+import { installTestClock } from '../../support/test-clock.mjs';
 import { until } from '../../support/wait';
 
 /** All members work, and applications stand still: the first lines say what they wait for, and who must act. */
@@ -18,7 +19,7 @@ import { until } from '../../support/wait';
 let ensemble: MixedEnsemble;
 let host: ServicesHost;
 let clients: ZooKeeperClient[];
-let ahead = 0;
+const clock = installTestClock();
 
 beforeAll(async () => {
   ensemble = await MixedEnsemble.start({ kinds: ['apache', 'apache', 'apache'], isSteady: true });
@@ -27,29 +28,26 @@ beforeAll(async () => {
   clients = Array.from({ length: 6 }, (_, index) => connectTo(ports[index % 3]!));
 });
 afterAll(async () => {
-  vi.restoreAllMocks();
   for (const client of clients ?? []) client.close();
   await host?.stop();
   await ensemble?.stop();
 });
 
-/** The console's clock runs fast, so that what began just now lasts for minutes. */
-function hurry(): void {
-  ahead += 1_000;
-  vi.restoreAllMocks();
-  const clock = Date.now;
-  vi.spyOn(Date, 'now').mockImplementation(() => clock() + ahead);
-}
-
 const lineOf = async (kind: Problem['kind']): Promise<Line | undefined> =>
   (await linesOf('shop')).find(({ problem }) => problem.kind === kind);
 
+/** The console's clock runs fast meanwhile, so that what began just now lasts for minutes. */
 const untilTold = (kind: Problem['kind'], words: RegExp): Promise<Line> =>
-  until(`${kind} is told`, async () => {
-    hurry();
-    const line = await lineOf(kind);
-    return line !== undefined && words.test(line.english) ? line : undefined;
-  });
+  until(
+    `${kind} is told`,
+    async () => {
+      await clock.advance(2_000);
+      const line = await lineOf(kind);
+      return line !== undefined && words.test(line.english) ? line : undefined;
+    },
+    90_000,
+    100,
+  );
 
 const untilOver = (kind: Problem['kind']): Promise<true> =>
   until(`${kind} is over`, async () => ((await lineOf(kind)) === undefined ? true : undefined));

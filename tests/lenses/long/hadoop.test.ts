@@ -46,7 +46,7 @@ test('HDFS: a failover waits for fencing, and then the last controller is killed
   await stage.shows(root, [], { active: 'nn2 (localhost:8022)' });
   await second.kill();
   const { findings } = await stage.shows(root, ['prod has no active NameNode. The last one was nn2']);
-  const args = findings[0]!.command!.split(' ').slice(2);
+  const args = findings[0]!.command!.line.split(' ').slice(2);
   expect(await stage.run('-Dn=2', `${hdfs}.tools.DFSHAAdmin`, ...args)).toMatch(
     /localhost:8021 +Failed to connect/,
   );

@@ -46,7 +46,7 @@ test('the last broker in sync is killed, and the command of the finding elects a
   ];
   await second.kill();
   const weak = await stage.shows(root, [...behind, missing(2)], { controller: '1' });
-  expect(await run(stage, findingOf(weak, 'belowMinimum')!.command!)).toContain('Topic: orders');
+  expect(await run(stage, findingOf(weak, 'belowMinimum')!.command!.line)).toContain('Topic: orders');
 
   // Without a controller, the state still names the dead broker as leader.
   const offline = '1 partition has no leader: orders-0';
@@ -55,7 +55,7 @@ test('the last broker in sync is killed, and the command of the finding elects a
   await printed(await broker(stage, 2), 'Ready to serve as the new controller');
   const broken = await stage.shows(root, [offline, missing(1)], { controller: '2' });
   stage.record('broken');
-  await run(stage, findingOf(broken, 'offline')!.command!);
+  await run(stage, findingOf(broken, 'offline')!.command!.line);
   await stage.shows(root, [...behind, missing(1)]);
 
   await run(stage, 'kafka-topics.sh --bootstrap-server 127.0.0.2:9092 --delete --topic orders');

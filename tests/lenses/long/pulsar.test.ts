@@ -40,7 +40,7 @@ test('BookKeeper: a bookie is killed, and the command of a finding switches auto
   await second.kill();
   const lost = 'The bookie 127.0.0.1:3182 is not registered';
   const seen = await stage.shows('/ledgers', [lost, expect.stringMatching(/^Autorecovery is switched off/)]);
-  await shell(findingOf(seen, 'autorecovery')!.command!);
+  await shell(findingOf(seen, 'autorecovery')!.command!.line);
   await stage.shows('/ledgers', [lost, '1 ledger has too few copies, because of 127.0.0.1:3182']);
   stage.record('broken');
 });

@@ -54,7 +54,7 @@ test.each([false, true])(
     );
     if (!isPerReplica) stage.record('broken');
     // The command lets the replica lead. Solr still waits for leaderVoteWait before it elects.
-    const force = startChild('sh', ['-c', `exec ${findings[0]!.command}`], { env: { no_proxy: '*' } });
+    const force = startChild('sh', ['-c', `exec ${findings[0]!.command!.line}`], { env: { no_proxy: '*' } });
     if (isPerReplica) {
       expect(findings[0]!.next.en).toContain('Solr refuses this');
       await printed(force, 'The shard already has an active leader');

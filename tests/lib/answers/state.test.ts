@@ -79,6 +79,7 @@ describe('mntr and srvr', () => {
       outstanding: 0,
       zxid: '0x100000000',
       nodeCount: 5,
+      lastProposalBytes: -1,
     });
   });
 

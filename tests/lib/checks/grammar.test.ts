@@ -4,6 +4,7 @@ import { checkOf, faultsOf, formOf } from '@/components/checks/check-form';
 import { counterpart, parseAge, parseCount, parseJsonPath } from '@/lib/api/check-grammar';
 import { check } from '@/lib/api/checks';
 import { valueFault } from '@/lib/checks/value';
+import { parseConfigFile } from '@/lib/config/file';
 
 test.each([
   ['2', '2'],
@@ -46,6 +47,22 @@ test('the other place stands for the root, or takes the matched names', () => {
 
 test('JSON that is nested too deeply is no JSON', () => {
   expect(valueFault('/a', '['.repeat(500_000), { json: '$.a' })?.en).toBe('The value of /a is not JSON');
+});
+
+test.each([
+  ['1.10', '1.10', '1.1'],
+  ['1.1', '1.1', '1.10'],
+  ['0755', '0755', '755'],
+  ['{ is: 1e3 }', '1e3', '1000'],
+  ['{ isNot: 1.10 }', '1.1', '1.10'],
+  ['{ json: $.v, is: 2.0 }', '{"v":2.0}', '{"v":2}'],
+])('a configured check for %s passes on %s and fails on %s', (written, passing, failing) => {
+  const text = `clusters:\n- { id: a, connect: 'zk:2181', checks: [{ name: a, path: /a, expect: { value: ${written} } }] }`;
+  const expected = parseConfigFile('zoodeck.yaml', text).clusters![0]!.checks[0]!.expect.value!;
+  expect([passing, failing].map((value) => valueFault('/a', value, expected) === null)).toEqual([
+    true,
+    false,
+  ]);
 });
 
 test('a check that is opened and saved stays the same', () => {

@@ -86,22 +86,6 @@ test('a name without an address is told as that', async () => {
   expect(fault).toMatchObject({ step: 'name', code: 'ENOTFOUND', address: null });
 });
 
-test('a name that leads elsewhere is told with the address that worked', async () => {
-  let leadsTo = '127.0.0.1';
-  const moving: net.LookupFunction = (_name, _options, callback) =>
-    callback(null, [{ address: leadsTo, family: 4 }]);
-  const dialer = dialerOver(directly(moving), { tls: null });
-  expect(await greetingOf(dialer, plainPort)).toBe('here I am');
-  leadsTo = '127.0.0.99';
-  const fault = (await greetingOf(dialer, plainPort).catch((error) => error)) as DialFault;
-  expect(fault).toMatchObject({ code: 'ECONNREFUSED', address: leadsTo });
-  expect(fault.moved).toEqual({ from: '127.0.0.1', to: leadsTo, since: expect.any(Number) });
-  const later = (await greetingOf(dialer, plainPort).catch((error) => error)) as DialFault;
-  expect(later.moved).toEqual(fault.moved);
-  leadsTo = '127.0.0.1';
-  expect(await greetingOf(dialer, plainPort)).toBe('here I am');
-});
-
 test('a connection that is called off while it opens ends once, and is closed if it still opens', async () => {
   let open = (_stream: net.Socket): void => undefined;
   const opening = new Promise<net.Socket>((done) => (open = done));

@@ -1,8 +1,7 @@
-import { describe, expect, test } from 'vitest';
-import { broughtValue } from '@/lib/compare/bring';
-import { suggestedWords } from '@/lib/compare/suggest';
-import { differenceOf, isOfMoment, placesOfDifference, type Content } from '@/lib/compare/contents';
-import { compareRules, placeNames, placeText, RuleError } from '@/lib/compare/rules';
+import { expect, test } from 'vitest';
+import { differenceOf, isRuntimeState, looksSequential, type Content } from '@/lib/compare/contents';
+import { fieldDifferences } from '@/lib/compare/field-differences';
+import { compareRules, RuleError } from '@/lib/compare/rules';
 
 /** What two values say, and what differs on purpose. */
 
@@ -20,14 +19,13 @@ const isEqual = (left: string | null, right: string | null, rules = none) =>
 test.each([
   ['blanks and the order of keys', '{"a":1,"b":[1,2]}', '{\n  "b": [1, 2],\n  "a": 1\n}'],
   ['comments of YAML', 'a: 1 # one\nb: x\n', 'b: x\na: 1\n'],
-  ['JSON and YAML of the same', '{"a":{"b":true}}', 'a:\n  b: true\n'],
   ['the order of properties', '# old\na=1\nb = 2\n', 'b=2\na=1'],
   [
     'blanks, comments and attributes of XML',
     '<a y="2" x="1"><!-- old --><b>1</b>\n</a>',
-    '<a x="1" y=\'2\'><b> 1 </b></a>',
+    '<a x="1" y=\'2\'><b>1</b></a>',
   ],
-  ['no data and none', '', null],
+  ['quotes around a YAML word', 'a: x', 'a: "x"'],
 ])('%s do not count', (_, left, right) => expect(isEqual(left, right)).toBe(true));
 
 test.each([
@@ -39,6 +37,21 @@ test.each([
   ['a key that one side lacks', 'a=1', 'a=1\nb=2'],
   ['the order of XML elements of one name', '<a><b>1</b><b>2</b></a>', '<a><b>2</b><b>1</b></a>'],
   ['XML that is not closed', '<a><b></a>', '<a><b ></a>'],
+  ['JSON and YAML of the same', '{"a":{"b":true}}', 'a:\n  b: true\n'],
+  ['null data and empty data', '', null],
+  ['a trailing comma', '{"a":1}', '{"a":1,}'],
+  ['comments that make JSON invalid', '{"a":1}', '{"a":1} // one'],
+  ['a byte order mark', '{"a":1}', '\ufeff{"a":1}'],
+  ['the digits of a number', '{"a":1.10}', '{"a":1.1}'],
+  ['64-bit numbers in YAML', 'id: 9007199254740993', 'id: 9007199254740992'],
+  ['quotes around a word that YAML 1.1 converts', 'a: no', 'a: "no"'],
+  ['colors that YAML takes for comments', 'a: #fff', 'a: #000'],
+  ['duplicate keys', '{"a":1,"a":2}', '{"a":2}'],
+  ['backslashes that only Java drops', 'dir=C:\\data', 'dir=C:data'],
+  ['blanks in the text of an element', '<a><b>1</b></a>', '<a><b> 1</b></a>'],
+  ['the position of text among elements', '<p>a<b/>c</p>', '<p>ac<b/></p>'],
+  ['an ampersand that is not escaped', '<a>x&amp;y</a>', '<a>x&y</a>'],
+  ['processing instructions', '<?use a?><a/>', '<?use b?><a/>'],
 ])('%s count', (_, left, right) => expect(isEqual(left, right)).toBe(false));
 
 test('words that stand for each other, and places inside of values, differ on purpose', () => {
@@ -53,11 +66,10 @@ test('a pattern is literal, but for a name and for all below', () => {
     paths.map((path: string) => compareRules([pattern], []).ignores(path));
   expect(matches('/app/*/host', '/app/a/host', '/app/host', '/app/a/b/host')).toEqual([true, false, false]);
   expect(matches('/app/**', '/app', '/app/a/b', '/apple')).toEqual([true, true, false]);
-  expect(placeNames("$.a['x y'][0].b")).toEqual(['a', 'x y', '0', 'b']);
-  expect(placeText(['a', 'x.y', '0', 'b'])).toBe("$.a['x.y'][0].b");
   for (const wrong of ['app', '/a#b.c', '/a#$', '/a/x*', '/a//b', ''])
     expect(() => compareRules([wrong], [])).toThrow(RuleError);
   expect(() => compareRules([], ['dev-db'])).toThrow('dev-db must be LEFT=RIGHT');
+  expect(() => compareRules([], ['/db#$.pool=5=20'])).toThrow('must be FIELD: LEFT=RIGHT');
 });
 
 test('ACLs are compared in any order, and kinds where both sides know them', () => {
@@ -69,69 +81,57 @@ test('ACLs are compared in any order, and kinds where both sides know them', () 
     is: 'different',
     in: ['value', 'acl', 'kind'],
   });
-  expect(
-    ['/zookeeper/config', '/a/lock-0000000007', '/zookeepers'].map((path) =>
-      isOfMoment(content('', { path })),
-    ),
-  ).toEqual([true, true, false]);
+  const lasting = (ttlMs: number): Content => content('x', { kind: 'ttl', ttlMs });
+  expect(differenceOf(lasting(1_000), lasting(60_000), none)?.in).toEqual(['kind']);
+  expect(differenceOf(lasting(1_000), lasting(1_000), none)).toBe(null);
 });
 
-test('places where two values differ, and the words to treat as equal there', () => {
-  const left = content('{"db":{"url":"jdbc:dev-db:1","n":1},"list":[1,2]}');
-  const right = content('{"db":{"url":"jdbc:prod-db:1"},"list":[1,3]}');
-  expect(placesOfDifference(left, right, none)).toEqual([
-    { place: ['db', 'url'], left: 'jdbc:dev-db:1', right: 'jdbc:prod-db:1' },
-    { place: ['db', 'n'], left: '1', right: null },
-    { place: ['list', '1'], left: '2', right: '3' },
+test('sequence numbers look sequential, and account ids and timestamps do not', () => {
+  const sequential = ['/a/lock-0000000007', '/0000000007/below'];
+  const others = ['/482910375566/limit', '/t-1735689600', '/000000000007', '/0412345678'];
+  expect([...sequential, ...others].filter(looksSequential)).toEqual(sequential);
+  expect(['/zookeeper/config', '/zookeepers'].map((path) => isRuntimeState({ path, kind: null }))).toEqual([
+    true,
+    false,
   ]);
-  expect(suggestedWords('jdbc:dev-db:1', 'jdbc:prod-db:1')).toEqual(['dev-db', 'prod-db']);
-  expect(suggestedWords('same', 'same')).toBe(null);
 });
 
-test('words are replaced once, the longest first', () => {
-  const { substitute } = compareRules([], ['a=b', 'b=a', 'dev=x', 'dev-db=prod-db', '$1=$&']);
-  expect(substitute('a b dev dev-db $1')).toBe('b a x prod-db $&');
+const rowsOf = (left: string, right: string, rules = none) =>
+  fieldDifferences('/db', Buffer.from(left), Buffer.from(right), rules.forValue('/db'))!;
+
+test('a row has a rule for its field, and one for all values unless the word is common', () => {
+  expect(
+    rowsOf(
+      '{"db":{"url":"jdbc:dev-db:1","n":1},"list":[1,2]}',
+      '{"db":{"url":"jdbc:prod-db:1"},"list":[1,3]}',
+    ),
+  ).toMatchObject([
+    { place: '$.db.url', substitute: '/db#$.db.url: dev-db=prod-db', substituteAll: 'dev-db=prod-db' },
+    { place: '$.db.n', left: '1', right: null, ignore: '/db#$.db.n', substitute: null },
+    { place: '$.list[1]', left: '2', right: '3', substitute: '/db#$.list[1]: 2=3', substituteAll: null },
+  ]);
 });
 
-describe('a value that is brought over keeps what differs on purpose', () => {
-  const rules = compareRules(['#$.db.host', '#$.nodes[*].port'], ['dev=prod']);
-  const brought = (left: string, right: string | null): string | null | undefined =>
-    broughtValue(
-      '/a',
-      Buffer.from(left),
-      right === null ? null : Buffer.from(right),
-      rules,
-    )?.data?.toString();
+test.each([
+  ['{"a":1}', 'a: 1', '$', 'JSON', 'YAML'],
+  ['{"a":1}', '{"a":"1"}', '$.a', '1', '"1"'],
+  ['a: !X\n  b: 1', 'a: !Y\n  b: 1', '$.a', '!X {…}', '!Y {…}'],
+  ['<a><b/><c/></a>', '<a><c/><b/></a>', '$.a', '<b><c>', '<c><b>'],
+  ['a: 1\n---\na: 1', 'a: 1\n---\na: 2', '2$.a', '1', '2'],
+])('the row of %j and %j shows what differs', (one, other, place, left, right) =>
+  expect(rowsOf(one, other)).toMatchObject([{ place, left, right }]),
+);
 
-  test.each([
-    [
-      'JSON with 64-bit numbers',
-      '{"db": {"host": "dev1", "n": 9007199254740993}, "nodes": [{"port": 1, "id": 7}]}',
-      '{"db":{"host":9007199254740995,"n":1},"nodes":[{"port":2}]}',
-      '{"db": {"host": 9007199254740995, "n": 9007199254740993}, "nodes": [{"port": 2, "id": 7}]}',
-    ],
-    [
-      'YAML with comments',
-      'db: # new\n  host: dev1\n  n: 2\n',
-      'db:\n  host: h\n  n: 1\n',
-      'db: # new\n  host: h\n  n: 2\n',
-    ],
-    ['.properties', '# new\ndb.host=dev1\nn=2\n', 'n=1\ndb.host = h\n', '# new\ndb.host = h\nn=2\n'],
-    [
-      'a place that only the right side has',
-      '{"db":{"n":2}}',
-      '{"db":{"host":"h"}}',
-      '{"db":{"n":2,"host":"h"}}',
-    ],
-    ['plain text', 'dev and dev', 'x', 'prod and prod'],
-    ['a new znode', '{"db":{"host":"dev1"}}', null, '{"db":{"host":"prod1"}}'],
-  ])('%s', (_, left, right, result) => {
-    const said = brought(left, right) ?? '';
-    expect(said.replace(/\s/g, '')).toBe(result.replace(/\s/g, ''));
-  });
-
-  test('where it cannot, there is no value', () => {
-    expect(brought('<db><host>1</host><n>2</n></db>', '<db><host>2</host><n>1</n></db>')).toBe(undefined);
-    expect(brought('{"db":{"host":"1"}}', 'db.host=2')).toBe(undefined);
-  });
+test.each([
+  ['log=a\nlog.level=a', 'log=b\nlog.level=b'],
+  ['a: 1\n---\na: 1', 'a: 2\n---\na: 2'],
+  ['{"*":1,"a: b=c":1}', '{"*":2,"a: b=c":2}'],
+  ['x[0]=1\nx[1]=1', 'x[0]=2\nx[1]=2'],
+  ['<a x:y="1"><b>1</b><b>1</b></a>', '<a x:y="2"><b>2</b><b>2</b></a>'],
+])('the rules of a row of %j apply to that row alone', (left, right) => {
+  const rows = rowsOf(left, right);
+  expect(rows.length).toBeGreaterThan(1);
+  for (const row of rows)
+    for (const rules of [compareRules([row.ignore!], []), compareRules([], [row.substitute!])])
+      expect(rowsOf(left, right, rules)).toEqual(rows.filter((other) => other !== row));
 });

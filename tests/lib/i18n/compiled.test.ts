@@ -8,11 +8,7 @@ import { messagesFor } from '@/lib/i18n/messages';
 type Format = (...args: unknown[]) => unknown;
 
 describe.each([...locales])('compiled messages in %s', (locale) => {
-  const compiled = compiledMessagesFor(locale);
-
-  test('are plain data, as the way to the browser needs', () => {
-    expect(JSON.parse(JSON.stringify(compiled))).toStrictEqual(compiled);
-  });
+  const compiled = JSON.parse(compiledMessagesFor(locale));
 
   test('say what the sources say, also where they count', () => {
     const t = createTranslator({ locale, messages: messagesFor(locale) });

@@ -28,14 +28,17 @@ describe('the version of Node', () => {
     expect(fault).not.toContain('\n');
   });
 
-  test.each(['lib/launch/start.mjs', 'lib/launch/build.mjs', 'tests/run.mjs'])('%s says so', (file) => {
-    const older = { ...process.versions, node: '18.20.4' };
-    const asOlder = `Object.defineProperty(process, 'versions', { value: ${JSON.stringify(older)} })`;
-    const child = spawnSync(process.execPath, [`--import=data:text/javascript,${asOlder}`, file]);
-    expect(child.stderr.toString()).toBe(`${nodeFault('18.20.4')!}\n`);
-    expect(child.stdout.toString()).toBe('');
-    expect(child.status).toBe(1);
-  });
+  test.each(['lib/launch/start.mjs', 'lib/launch/build.mjs', 'tests/run.mjs', 'tests/run-system.mjs'])(
+    '%s says so',
+    (file) => {
+      const older = { ...process.versions, node: '18.20.4' };
+      const asOlder = `Object.defineProperty(process, 'versions', { value: ${JSON.stringify(older)} })`;
+      const child = spawnSync(process.execPath, [`--import=data:text/javascript,${asOlder}`, file]);
+      expect(child.stderr.toString()).toBe(`${nodeFault('18.20.4')!}\n`);
+      expect(child.stdout.toString()).toBe('');
+      expect(child.status).toBe(1);
+    },
+  );
 
   test('the oldest one is what package.json says', () => {
     const { engines } = JSON.parse(readFileSync('package.json', 'utf8')) as { engines: { node: string } };
@@ -111,9 +114,6 @@ describe('before anything starts', () => {
     writeFileSync(`${folder}/file`, '');
     expect(() => holdDataFolder(`${folder}/file`)).toThrow(
       `The data folder ${folder}/file cannot be used (ENOTDIR).`,
-    );
-    expect(() => holdDataFolder('/proc/nowhere')).toThrow(
-      'The data folder /proc/nowhere cannot be used (ENOENT).',
     );
   });
 

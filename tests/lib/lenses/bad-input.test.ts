@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { shell } from '@/lib/lenses/shell';
+import { shell } from '@/lib/lenses/command';
 import { below, factsOf, onlySeen, seenIn, sentences, TreeLook, type Tree } from '../../support/lens-tree';
 import { examples, exampleTree, type Example } from '../../support/lens-trees/examples';
 import { kafkaOf, topicOf } from '../../support/lens-trees/kafka';
@@ -102,7 +102,7 @@ test('a name from a value stays one word in a shell', async () => {
   const script = texts.map((text) => shell`printf '%s\\n' ${text}`).join('\n');
   expect(execFileSync('sh', ['-c', script], { encoding: 'utf8' })).toBe(`${texts.join('\n')}\n`);
   const topic = topicOf('a;b', { partitions: [[2]], states: { 0: { leader: -1, isr: [2] } } });
-  expect((await onlySeen(kafkaOf([1], [topic]))).findings[0]!.command).toContain("--topic 'a;b' ");
+  expect((await onlySeen(kafkaOf([1], [topic]))).findings[0]!.command?.line).toContain("--topic 'a;b' ");
 });
 
 describe('a list that is too long to read is not empty', () => {

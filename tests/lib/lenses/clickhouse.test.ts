@@ -27,10 +27,10 @@ test('says which replica is away, what it lacks and how to drop it', async () =>
   ]);
   expect(seen.findings[0]).toMatchObject({
     tone: 'warn',
-    command: `SYSTEM DROP REPLICA 'r2' FROM ZKPATH '${root}'`,
+    command: { line: `SYSTEM DROP REPLICA 'r2' FROM ZKPATH '${root}'` },
   });
   const warning = seen.warnings.find(({ at }) => at === `${root}/replicas/r2/**`);
-  expect(warning?.command).toBe(`SYSTEM DROP REPLICA 'r2' FROM ZKPATH '${root}'`);
+  expect(warning?.command?.line).toBe(`SYSTEM DROP REPLICA 'r2' FROM ZKPATH '${root}'`);
 });
 
 test('a table without any active replica is a danger', async () => {
@@ -85,7 +85,9 @@ test('a mutation that waits for more than ten minutes names its replicas', async
   ]);
   expect(seen.findings[0]).toMatchObject({
     since: minutesAgo(20),
-    command: "KILL MUTATION WHERE database = 'default' AND table = 'hits' AND mutation_id = '0000000002'",
+    command: {
+      line: "KILL MUTATION WHERE database = 'default' AND table = 'hits' AND mutation_id = '0000000002'",
+    },
   });
 });
 
@@ -98,7 +100,7 @@ test('a mutation of a copied tree began when its value says', async () => {
 
 test('finds lost replicas and what dropped tables left', async () => {
   const lost = await onlySeen(tableOf(root, [replicaOf(root, 'r1', { isLost: true })]));
-  expect(findingOf(lost, 'lost r1')?.command).toBe('SYSTEM RESTART REPLICA default.hits');
+  expect(findingOf(lost, 'lost r1')?.command?.line).toBe('SYSTEM RESTART REPLICA default.hits');
   const orphan = await onlySeen(tableOf(root, [], { [`${root}/blocks`]: { more: 90_000 } }));
   expect(sentences(orphan)).toEqual([
     `No replica uses ${root} any more, and at least 90,009 znodes are left there`,
@@ -172,5 +174,7 @@ test('names with quotes stay names in commands', async () => {
   const seen = await onlySeen(
     tableOf(root, [replicaOf(root, 'r1'), { [odd]: 'host: h\ndatabase: d\ntable: `t`\n' }]),
   );
-  expect(findingOf(seen, "away it's")?.command).toBe(`SYSTEM DROP REPLICA 'it\\'s' FROM ZKPATH '${root}'`);
+  expect(findingOf(seen, "away it's")?.command?.line).toBe(
+    `SYSTEM DROP REPLICA 'it\\'s' FROM ZKPATH '${root}'`,
+  );
 });

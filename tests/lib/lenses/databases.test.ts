@@ -56,7 +56,7 @@ describe('Patroni', () => {
     const { [`${root}/leader`]: _, ...tree } = cluster();
     const seen = await onlySeen(tree);
     expect(sentences(seen)).toEqual(['batman has no leader, so nobody can write to the database']);
-    expect(seen.findings[0]!.command).toBe('patronictl failover batman');
+    expect(seen.findings[0]!.command?.line).toBe('patronictl failover batman');
     expect(warningAt(seen, `${root}/initialize`)).toMatchObject({ tone: 'danger' });
     expect(warningAt(seen, `${root}/initialize`)?.text.en).toContain('creates a new, empty database');
   });
@@ -79,7 +79,7 @@ describe('Patroni', () => {
       'batman has no synchronous standby',
     ]);
     expect(findingOf(seen, 'pause')?.since).toBe(minutesAgo(90));
-    expect(findingOf(seen, 'timeline pg3')?.command).toBe('patronictl reinit batman pg3');
+    expect(findingOf(seen, 'timeline pg3')?.command?.line).toBe('patronictl reinit batman pg3');
   });
 
   test('all members away', async () => {
@@ -115,7 +115,7 @@ describe('Hadoop', () => {
     });
     expect(both.findings[0]).toMatchObject({
       since: minutesAgo(4),
-      command: 'hdfs haadmin -getServiceState nn1',
+      command: { line: 'hdfs haadmin -getServiceState nn1' },
     });
   });
 
@@ -180,7 +180,7 @@ describe('HBase', () => {
     expect(findingOf(seen, 'balancer')).toMatchObject({
       tone: 'warn',
       since: minutesAgo(300),
-      command: 'balance_switch true',
+      command: { line: 'balance_switch true' },
     });
   });
 
@@ -265,7 +265,7 @@ describe('Solr', () => {
       'The shard orders/shard1 has no leader: no replica that runs has the newest data',
       'The node s1:8983 is not live. It has 1 replica',
     ]);
-    expect(seen.findings[0]!.command).toBe(
+    expect(seen.findings[0]!.command?.line).toBe(
       "curl 'http://s2:8983/solr/admin/collections?action=FORCELEADER&collection=orders&shard=shard1'",
     );
   });

@@ -56,8 +56,9 @@ test('a dead broker: what is offline, under-replicated and missing', async () =>
   expect(seen.findings[0]).toMatchObject({
     tone: 'danger',
     since: minutesAgo(8),
-    command:
-      'kafka-leader-election.sh --bootstrap-server kafka1:9093 --election-type unclean --topic orders --partition 2',
+    command: {
+      line: 'kafka-leader-election.sh --bootstrap-server kafka1:9093 --election-type unclean --topic orders --partition 2',
+    },
   });
   expect(seen.findings[0]!.next.en).toContain('Start broker 3, which has the newest data.');
 });
@@ -117,7 +118,7 @@ test('says what the deletion of a broker or a topic does', async () => {
   const seen = await onlySeen(kafkaOf([1, 2, 3], [orders()]));
   const at = (path: string) => seen.warnings.find((warning) => hasPath(pathPattern(warning.at), path));
   expect(at('/brokers/ids/1')?.text.en).toContain('Broker 1 is running');
-  expect(at('/brokers/topics/orders')?.command).toBe(
+  expect(at('/brokers/topics/orders')?.command?.line).toBe(
     'kafka-topics.sh --bootstrap-server kafka1:9093 --delete --topic orders',
   );
   expect(at('/app')).toBeUndefined();

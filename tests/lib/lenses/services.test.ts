@@ -167,7 +167,7 @@ describe('Pulsar and BookKeeper', () => {
       '1 ledger has too few copies, because of bk2:3181',
     ]);
     expect(findingOf(seen, 'underReplicated')?.since).toBe(minutesAgo(12));
-    expect(findingOf(seen, 'autorecovery')?.command).toBe('bin/bookkeeper shell autorecovery -enable');
+    expect(findingOf(seen, 'autorecovery')?.command?.line).toBe('bin/bookkeeper shell autorecovery -enable');
   });
 
   test('Pulsar: brokers, and what each namespace stores', async () => {

@@ -251,6 +251,9 @@ describe('damage', () => {
       expect(zxids(folder)).toHaveLength(8_000);
       const reader = new HistoryReader(folder);
       expect(reader.get(first)).toBeNull();
+      expect([...reader.find({})].filter(({ isDamaged }) => isDamaged).map(({ from }) => from)).toEqual([
+        first,
+      ]);
       reader.close();
       const again = new HistoryWriter(folder, ample);
       expect(again.position).toBe(9_000n);

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { makePool } from '@/lib/services/protobuf/pool';
+import { makePool } from '@/lib/protobuf/pool';
 import { encodeText, joined } from '@/lib/values/bytes';
 import { ruleFor } from '@/lib/values/proto/rules';
 import { openSchemas, schemaOf } from '@/lib/values/proto/schemas';

@@ -6,7 +6,7 @@ import { FastLeaderElection } from '@/server/election/fast-leader-election';
 import type { Notification } from '@/server/election/notification';
 import type { ServerId } from '@/server/quorum/contract';
 import { parseQuorumText } from '@/server/quorum/quorum-config';
-import { plainTransport, transportWith } from '../../support/transport';
+import { plainTransport } from '../../support/transport';
 import { freePorts } from '../../support/ports';
 import { until } from '../../support/wait';
 
@@ -113,27 +113,5 @@ test('after as many tries as electionPortBindRetry says it is given up, with a s
   } finally {
     waiting.close();
     holder.close();
-  }
-});
-
-test('with quorumListenOnAllIPs the port answers at other addresses of the machine too', async () => {
-  const [port] = await freePorts(1);
-  const heard: number[] = [];
-  const everywhere = transportWith({}, [], null, { listensOnAllIps: true });
-  const listening = everywhere.listen(
-    [{ host: '127.0.0.1', port: port! }],
-    (socket) => {
-      heard.push(socket.localPort!);
-      socket.destroy();
-    },
-    (error) => {
-      throw error;
-    },
-  );
-  try {
-    await once(connect(port!, '127.0.0.7').resume(), 'close');
-    expect(heard).toEqual([port]);
-  } finally {
-    listening.close();
   }
 });

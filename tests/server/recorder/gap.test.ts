@@ -28,12 +28,14 @@ class Ensemble {
 
 class Stage {
   readonly doubts: string[] = [];
+  /** Transactions are one a ms. */
+  nowMs = startMs + 3;
   readonly database = newDatabase();
   readonly writer: HistoryWriter;
   readonly notes: Notes;
 
   constructor(readonly home: string) {
-    this.writer = new HistoryWriter(path.join(home, 'changes'), { days: 9, bytes: 1e9 });
+    this.writer = new HistoryWriter(path.join(home, 'changes'), { days: 9, bytes: 1e9 }, () => startMs);
     this.notes = new Notes({
       database: this.database,
       writer: this.writer,
@@ -43,6 +45,7 @@ class Stage {
         throw error;
       },
       warn: () => {},
+      nowMs: () => this.nowMs,
     });
   }
 
@@ -57,6 +60,7 @@ class Stage {
   /** As a learner does with a SNAP; `during` comes while the leader writes it. */
   async takeTree({ database, zxid }: Ensemble): Promise<void> {
     await this.notes.keepTree();
+    this.nowMs += 500;
     const sink = this.notes.beginRestore('leader');
     const cursor = database.beginSnapshot();
     for (const { aclId, acl } of cursor.acls) sink.acl(aclId, acl);

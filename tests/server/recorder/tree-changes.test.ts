@@ -9,7 +9,18 @@ import { imageAt } from '@/server/recorder/images';
 import { TreeChanges } from '@/server/recorder/tree-changes';
 import { TreeRestore } from '@/server/tree/tree-snapshot';
 import { Random } from '../../sim/random';
-import { create, endSession, multi, newDatabase, remove, set, told, txn, type TxnFacts } from './stage';
+import {
+  create,
+  endSession,
+  multi,
+  newDatabase,
+  remove,
+  set,
+  startMs,
+  told,
+  txn,
+  type TxnFacts,
+} from './stage';
 
 /** What a transaction does to each znode, told from the tree. */
 
@@ -19,7 +30,7 @@ class Stage {
   private zxid = 0n;
 
   apply(facts: TxnFacts): ChangeDraft[] {
-    return this.changes.apply(txn((this.zxid += 1n), facts));
+    return this.changes.apply(txn((this.zxid += 1n), facts), startMs);
   }
 }
 
@@ -137,14 +148,14 @@ test('replay on a fuzzy snapshot tells the same changes, and nothing false of wh
         const isThere = imageAt(stage.database.tree, path) !== null;
         const isCreate = one.type === ops.create.code || one.type === ops.multi.code;
         if (isThere === isCreate) continue;
-        const changes = probe.apply(txn(zxid, one));
+        const changes = probe.apply(txn(zxid, one), startMs);
         all.push({ zxid, facts: one, changes });
         if (all.length <= 15) early.apply(txn(zxid, one));
       }
       const again = new TreeChanges(fuzzy(early, stage.database, random));
       again.isFuzzy = true;
       for (const { zxid, facts: one, changes } of all.slice(15)) {
-        const found = again.apply(txn(zxid, one));
+        const found = again.apply(txn(zxid, one), startMs);
         expect(found.map(({ kind, path }) => `${kind} ${path}`)).toEqual(
           changes.map(({ kind, path }) => `${kind} ${path}`),
         );

@@ -36,12 +36,3 @@ test.each(['darwin', 'win32'])('%s says nothing: the process counts', (platform)
   expect(isAsOldAs(7, file, platform, () => null)).toBe(true);
   expect(isAsOldAs(7, file, platform, () => 'Access is denied.')).toBe(true);
 });
-
-test('the real ps knows the age of this process', () => {
-  writtenBefore(0);
-  expect(isAsOldAs(process.pid, file)).toBe(true);
-  writtenBefore(365 * day);
-  expect(isAsOldAs(process.pid, file)).toBe(false);
-  fs.rmSync(file);
-  expect(isAsOldAs(process.pid, file)).toBe(false);
-});

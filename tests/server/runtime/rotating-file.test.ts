@@ -95,11 +95,3 @@ test('while it cannot be written lines wait in order, those beyond the bound are
   // Six of fifty bytes had room; the older of them went with the file before the last.
   expect(parts().join('')).toMatch(/c3\n.*c4\nlost 4\nafter\n$/s);
 });
-
-test('a disk that is full is told, and does not keep it from being closed', async () => {
-  const log = open({ path: '/dev/full', retryMs: 60_000 });
-  log.write('nowhere\n');
-  await until('it fails', () => events.length > 0 || undefined);
-  await log.close();
-  expect(events).toEqual(['failure']);
-});

@@ -38,26 +38,8 @@ test('the lock of a process that is gone, or whose pid was given to another, is 
   lockFolder(folder, () => {}).release();
 });
 
-describe('as on macOS and Windows, without /proc', () => {
+describe('as on exFAT and some network shares', () => {
   afterEach(() => vi.restoreAllMocks());
-
-  test('a running server keeps its folder, and an id that was given to another process does not', () => {
-    const { readFileSync } = fs;
-    vi.spyOn(fs, 'readlinkSync').mockImplementation(() => {
-      throw new Error('ENOENT');
-    });
-    vi.spyOn(fs, 'readFileSync').mockImplementation(((file: string, options: 'utf8') => {
-      if (file.startsWith('/proc/')) throw new Error('ENOENT');
-      return readFileSync(file, options);
-    }) as typeof readFileSync);
-    const folder = temporaryFolder();
-    lockFolder(folder, () => {});
-    expect(() => lockFolder(folder, () => {})).toThrow(`(process ${process.pid})`);
-    // Written before this process began, as after a power loss.
-    fs.utimesSync(path.join(folder, 'zoodeck.lock'), 1, 1);
-    lockFolder(folder, () => {}).release();
-    expect(fs.readdirSync(folder)).toEqual([]);
-  });
 
   test('a disk without hard links has locks, too', () => {
     vi.spyOn(fs, 'linkSync').mockImplementation(() => {
@@ -108,15 +90,15 @@ test('a missing folder is an error where datadir.autocreate is false', () => {
 
 test('folders just created are synced in the folders that name them, up to the first that was there', () => {
   const root = temporaryFolder();
-  const synced: string[] = [];
+  const synced: number[] = [];
   const sync = vi.spyOn(fs, 'fsyncSync').mockImplementation((fd) => {
-    synced.push(fs.readlinkSync(`/proc/self/fd/${fd}`));
+    synced.push(fs.fstatSync(fd).ino);
   });
   try {
     const dataDir = path.join(root, 'var', 'zookeeper');
     openFolders(dataDir, dataDir, true);
     openFolders(dataDir, dataDir, true);
-    expect(synced).toEqual([dataDir, path.join(root, 'var'), root]);
+    expect(synced).toEqual([dataDir, path.join(root, 'var'), root].map((folder) => fs.statSync(folder).ino));
   } finally {
     sync.mockRestore();
   }

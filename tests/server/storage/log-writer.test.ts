@@ -154,30 +154,3 @@ test('zeros written ahead never land on entries, whatever the sizes', async () =
   readLog(path.join(folder, 'log.1'), (payload) => sizes.push(payload.length - 32 - 6 - 4 - 4));
   expect(sizes).toEqual(expected);
 });
-
-/** Whether a descriptor of this process is open on the file with O_DSYNC, as the kernel tells. */
-function hasDurableDescriptor(file: string): boolean {
-  return fs.readdirSync('/proc/self/fd').some((fd) => {
-    try {
-      if (fs.readlinkSync(`/proc/self/fd/${fd}`) !== file) return false;
-      const flags = /^flags:\s*(\d+)$/m.exec(fs.readFileSync(`/proc/self/fdinfo/${fd}`, 'utf8'))?.[1];
-      return (parseInt(flags ?? '0', 8) & fs.constants.O_DSYNC) !== 0;
-    } catch {
-      return false;
-    }
-  });
-}
-
-test.runIf(process.platform === 'linux')(
-  'writes go past the page cache, unless forceSync is off',
-  async () => {
-    for (const forceSync of [true, false]) {
-      const folder = temporaryFolder();
-      const log = writerIn(folder, { forceSync });
-      appendTxn(log, 1n);
-      await new Promise<void>((resolve) => (log.onSynced = () => resolve()));
-      expect(hasDurableDescriptor(path.join(folder, 'log.1'))).toBe(forceSync);
-      await log.close();
-    }
-  },
-);

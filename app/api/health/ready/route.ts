@@ -1,11 +1,12 @@
-import { healthResponse } from '@/lib/api/health';
-import { health } from '@/lib/services/console/health';
 import { rawRoute } from '@/lib/services/http';
+import { healthResponse } from '@/lib/api/health';
+import { clock } from '@/lib/config/clock';
+import { health } from '@/lib/services/console/health';
 
 export const dynamic = 'force-dynamic';
 
 /** Whether requests may be sent here: 200, or 503 with the same body. */
 export const GET = rawRoute('everybody', () => {
-  const body = healthResponse.parse(health(Date.now()));
+  const body = healthResponse.parse(health(clock.now()));
   return Response.json(body, { status: body.ready ? 200 : 503, headers: { 'cache-control': 'no-store' } });
 });

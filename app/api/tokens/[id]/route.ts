@@ -1,5 +1,5 @@
-import { tokensResponse } from '@/lib/api/tokens';
 import { route } from '@/lib/services/http';
+import { tokensResponse } from '@/lib/api/tokens';
 import { removeToken } from '@/lib/services/tokens/tokens';
 
 export const runtime = 'nodejs';

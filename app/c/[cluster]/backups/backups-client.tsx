@@ -3,9 +3,9 @@
 import dynamic from 'next/dynamic';
 import { useState } from 'react';
 import { BackupsPage } from '@/components/backups/backups-page';
-import type { RestoredFile } from '@/components/backups/restore-dialog';
 import { ValueChange } from '../value-change';
 import type { JobRequest } from '@/lib/api/jobs';
+import type { RestoredFile } from '@/lib/queries/backups';
 import { useCluster } from '@/lib/queries/clusters';
 import { dropUploadOf } from '@/lib/queries/uploads';
 
@@ -13,7 +13,7 @@ const JobDialog = dynamic(() => import('@/components/jobs/job-dialog').then((mod
   ssr: false,
 });
 const RestoreDialog = dynamic(
-  () => import('@/components/backups/restore-dialog').then((module) => module.RestoreDialog),
+  () => import('@/components/transfer/restore-dialog').then((module) => module.RestoreDialog),
   { ssr: false },
 );
 

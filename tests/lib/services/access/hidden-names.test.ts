@@ -1,207 +1,322 @@
+import { gzipSync } from 'node:zlib';
+import { zipSync } from 'fflate';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { exportFormats } from '@/lib/api/transfer';
 import type { ZooKeeperClient } from '@/lib/client/client';
+import { consoleHost, installHost } from '@/lib/config/host';
+import { aclView } from '@/lib/protocol/acl';
 import { openAcl } from '@/lib/protocol/data';
 import { formatSessionId } from '@/lib/protocol/session-id';
 import { formatZxid } from '@/lib/protocol/zxid';
+import { ownFolder } from '@/lib/services/backups/schedules';
+import { jobs } from '@/lib/services/jobs/registry';
 import { connectTo } from '../../../support/connect';
 import { cluster, startServices, type ServicesHost } from '../../../support/console-host';
 import { startInProcess, type InProcessServer } from '../../../support/in-process';
-import { asUser, loginWith } from '../../../support/people';
-import { askRoute, bodies, routes, type Route } from '../../../support/routes';
+import { asUser } from '../../../support/people';
+import { bodies, routes, type Route } from '../../../support/routes';
 import { removeDir, tempDir } from '../../../support/temp';
-import { until } from '../../../support/wait';
+import { answered, Caller, fullId, refusals } from './markers/caller';
+import { wordsIn } from './markers/decode';
+import * as scene from './markers/scene';
 
 /**
- * Ann may do everything below /app/orders. What she may not see has unique words in it: names, values, ACLs, clients, jobs, backups,
- * notes and settings. No answer of any route has one of them.
+ * Three users call every route, download and MCP tool, and each answer is searched for the markers of ./markers/scene.ts. Ann has a part of
+ * one cluster, Rita has all of it, and neither may reveal values. The operator may do everything.
  */
-const hidden = 'quincunx';
-const own = '/app/orders';
-const secret = `/app/${hidden}-payroll`;
-
-let dir: string;
-let server: InProcessServer;
-let host: ServicesHost;
-let client: ZooKeeperClient;
-/** Ids of what others did, which Ann might guess. */
-const known: Record<string, string[]> = {};
-/** What names others' znodes and clients without words. */
+const { markers, own, paths } = scene;
+const words: string[] = Object.values(markers);
+/** What names others' znodes and clients without a word. */
 const traces: string[] = [];
+const operator = new Caller(asUser('op', 'sre'), words);
+const [ann, rita] = [new Caller(asUser('ann'), words), new Caller(asUser('rita'), words)];
+const users = [ann, rita, operator];
 
-const ann = asUser('ann');
-const operator = { ...asUser(`${hidden}-operator`, 'sre'), 'x-zoodeck-reason': `${hidden}%20reason` };
-const find = (wanted: string): Route => routes.find(({ id }) => id === wanted)!;
+/** Routes that cannot succeed in this scene, and why. Their refusals are searched too. */
+const unreachable: Readonly<Record<string, readonly string[]>> = {
+  'They need the bundled ensemble, and work only on its own znodes': [
+    ...['GET', 'POST', 'PUT', 'DELETE'].map((method) => `${method} ./guide`),
+    ...['GET ./living', 'POST ./living', 'DELETE ./living', 'GET ./living/source'],
+  ],
+  'They need three members, and name only members': [
+    ...['POST ./reconfig', 'POST ./restarts', 'POST ./restarts/[id]/close'],
+    ...['GET', 'POST', 'DELETE'].map((method) => `${method} ./restarts/[id]`),
+  ],
+  'They read no znode': [
+    ...['POST login', 'GET login/oidc', 'GET login/oidc/back'],
+    ...['GET openapi.json', 'GET health/ready', 'POST zstd'],
+  ],
+};
 
-async function asOperator(id: string, body: unknown = null, more: { params?: object; query?: string } = {}) {
-  const params = { cluster: 'main', ...more.params };
-  const answer = await askRoute(find(id), { headers: operator, params, body, query: more.query ?? '' });
-  expect(answer.status, `${id}: ${answer.text.slice(0, 300)}`).toBe(200);
-  return answer.text.startsWith('{') ? JSON.parse(answer.text) : answer.text;
-}
-
-const base64 = (text: string): string => Buffer.from(text).toString('base64');
+const dirs: string[] = [];
+const servers: InProcessServer[] = [];
+const clients: ZooKeeperClient[] = [];
+let host: ServicesHost;
+let files: scene.BackupFile[];
+let tools: { name: string; inputSchema: { properties?: object } }[];
+const known: Record<string, string[]> = { notes: ['1'] };
 
 beforeAll(async () => {
-  dir = await tempDir('hidden-names');
-  server = await startInProcess(dir);
-  const roles = [
-    { name: 'orders', who: ['user:ann'], on: { clusters: ['main'], paths: [`${own}/**`] }, can: ['all'] },
-    { name: 'operators', who: ['group:sre'], can: ['all'] },
-  ];
-  host = startServices(
-    [cluster('main', [server.port]), cluster(`${hidden}-cluster`, [server.port])],
-    undefined,
-    loginWith(roles),
+  for (const name of ['markers', 'markers-other']) {
+    dirs.push(await tempDir(name));
+    servers.push(await startInProcess(dirs.at(-1)!, { forceSync: 'no' }));
+    clients.push(connectTo(servers.at(-1)!.port));
+  }
+  const clusters = ['main', scene.otherId].map((id, at) =>
+    cluster(id, [servers[at]!.port], { sessionTimeoutMs: 40_000 }),
   );
-  client = connectTo(server.port);
-  await client.create('/app', null, openAcl, 'persistent');
-  const acl = [...openAcl, { perms: 1, scheme: 'digest', id: `${hidden}-user:x` }];
-  await client.create(secret, Buffer.from(`${hidden}-value`), acl, 'persistent');
-  // Members count what is read by the names of top-level znodes.
-  await client.create(`/${hidden}-top`, null, openAcl, 'persistent');
-  await client.getData(`/${hidden}-top`);
-  const locks = `${secret}/locks`;
-  await client.create(locks, null, openAcl, 'persistent');
-  for (const name of ['lock-', 'lock-'])
-    await client.create(`${locks}/${name}`, Buffer.from(`${hidden}-holder`), openAcl, 'ephemeralSequential');
-  await client.getData(secret, true);
-
-  // Through the console, so that its history, jobs and settings have it too.
-  const create = (path: string, text: string) =>
-    asOperator('POST clusters/[cluster]/node', { path, data: base64(text), mode: 'persistent', acl: null });
-  await create(`${secret}/child`, `${hidden}-child`);
-  await create(`${secret}/gone`, `${hidden}-gone`);
-  await asOperator('PUT clusters/[cluster]/data', {
-    path: `${secret}/child`,
-    data: base64(`${hidden}-changed`),
-    version: 0,
-  });
-  const quota = { count: 5, bytes: null, countHard: null, bytesHard: null };
-  await asOperator('PUT clusters/[cluster]/quota', { path: secret, limits: quota, version: null });
-  const planned = await asOperator('POST clusters/[cluster]/jobs', {
-    kind: 'deleteTree',
-    paths: [`${secret}/gone`],
-  });
-  const job = { params: { id: planned.id } };
-  const ended = (state: string) =>
-    until(`the job is ${state}`, async () =>
-      (await asOperator('GET clusters/[cluster]/jobs/[id]', null, job)).state === state ? true : undefined,
-    );
-  await ended('planned');
-  await asOperator('POST clusters/[cluster]/jobs/[id]', { confirm: 'gone' }, job);
-  await ended('done');
-  await asOperator('POST clusters/[cluster]/notes', { at: Date.now(), text: `${hidden} note` });
-  const proto = `syntax = "proto3"; package ${hidden}; message Salary { string name = 1; }`;
-  await asOperator('POST clusters/[cluster]/protobuf', {
-    files: [{ name: `${hidden}.proto`, data: base64(proto) }],
-  });
-  await asOperator('PUT clusters/[cluster]/protobuf', { path: secret, message: `${hidden}.Salary` });
-  const { folders } = await asOperator('GET clusters/[cluster]/backups');
-  const schedule = {
-    name: `${hidden} nightly`,
-    paths: [secret],
-    when: 'daily at 02:30',
-    timeZone: 'UTC',
-    keep: 3,
-  };
-  await asOperator('POST clusters/[cluster]/backups', { ...schedule, folder: folders[0] });
-  const { schedules } = await until('there is a backup', async () => {
-    const found = await asOperator('GET clusters/[cluster]/backups');
-    return found.schedules[0].files.length > 0 ? found : undefined;
-  });
-  const search = await asOperator('POST clusters/[cluster]/searches', {
-    path: '/',
-    text: hidden,
-    places: ['name'],
-  });
-  const sizes = await asOperator('POST clusters/[cluster]/sizes', { path: '/' });
-  const exported = await asOperator('POST clusters/[cluster]/exports', { paths: [secret] });
-  const scan = await asOperator('POST clusters/[cluster]/lock-scans', { path: '/app' });
-  for (const read of ['sessions', 'watches', 'ensemble']) await asOperator(`POST clusters/[cluster]/${read}`);
-  const { changes } = await asOperator('GET clusters/[cluster]/changes');
-  known['jobs'] = [planned.id];
-  known['changes'] = changes.map(({ id }: { id: number }) => String(id));
-  known['backups'] = [schedules[0].id];
-  const file = { params: { id: schedules[0].id, name: schedules[0].files[0].name } };
-  const upload = await asOperator('POST clusters/[cluster]/backups/[id]/files/[name]', {}, file);
-  expect(upload.root).toBe(secret);
-  known['uploads'] = [upload.id];
-  known['searches'] = [search.id];
-  known['sizes'] = [sizes.id];
-  known['exports'] = [exported.id];
-  known['lock-scans'] = [scan.id];
-  known['notes'] = ['1'];
-  const session = formatSessionId(BigInt(`0x${client.getSessionId().toString('hex')}`));
-  known['sessions'] = [session];
-  const { stat } = (await client.getData(secret)).value;
-
-  traces.push(...[stat.czxid, stat.pzxid].map(formatZxid), session);
-  for (const path of [own, `${own}/cart`])
-    await askRoute(find('POST clusters/[cluster]/node'), {
-      headers: ann,
-      params: { cluster: 'main' },
-      body: { path, data: base64('visible'), mode: 'persistent', acl: null },
-    });
-});
+  host = startServices(clusters, undefined, scene.access);
+  installHost({ ...consoleHost(), settings: { ...consoleHost().settings, mcp: true } });
+  const [client, other] = clients as [ZooKeeperClient, ZooKeeperClient];
+  await scene.plantTrees(client, other);
+  files = await scene.useFeatures(operator, client);
+  const { stat } = (await client.getData(scene.payroll)).value;
+  traces.push(...[stat.czxid, stat.pzxid].map(formatZxid));
+  known['sessions'] = [formatSessionId(BigInt(`0x${client.getSessionId().toString('hex')}`))];
+  words.push(...traces);
+  for (const user of [operator, ann]) await scene.startOwnWork(user, files);
+  tools = (await operator.mcp('tools/list', {})).tools;
+}, 300_000);
 afterAll(async () => {
-  client?.close();
+  for (const client of clients) client.close();
   await host?.stop();
-  await server?.close();
-  await removeDir(dir);
+  for (const server of servers) await server.close();
+  for (const dir of dirs) await removeDir(dir);
 });
 
-/** Values are in base64, where the words look different. */
-function withDecoded(text: string): string {
-  const packed = text.match(/[A-Za-z0-9+/]{12,}={0,2}/g) ?? [];
-  return [text, ...packed.map((one) => Buffer.from(one, 'base64').toString('latin1'))]
-    .join('\n')
-    .toLowerCase();
+const places = ['/', '/app', own, `${own}/kafka`, ...Object.values(paths)];
+
+/** The user's own ids, and those of the operator, which they might guess. */
+async function paramsFor(
+  user: Caller,
+  { id: route }: Route,
+  only?: string,
+): Promise<Record<string, string>[]> {
+  const kind = /([a-z-]+)\/\[(id|stream)\]/.exec(route)?.[1];
+  if (kind === undefined) return [{}];
+  if (kind === 'backups') return files.map(({ id, name }) => ({ id, name }));
+  const changes =
+    kind === 'changes' ? (await operator.json('GET ./changes', null, {}, 'by=all&limit=200')).changes : [];
+  const ids = [
+    ...(user.ids[kind] ?? []),
+    ...(operator.ids[kind] ?? []),
+    ...(known[kind] ?? []),
+    ...changes.map(({ id }: { id: number }) => String(id)),
+  ];
+  return (only === undefined ? [...new Set([...ids, 'unknown'])] : [only]).flatMap((id) => {
+    const items = route.endsWith('[seq]') ? jobs().store.items.page(id, { limit: 200 }) : [{ seq: 0 }];
+    return items.map(({ seq }) => ({ id, seq: String(seq), stream: id }));
+  });
 }
 
-/** Each of the routes with the znodes and ids that somebody could name who has none of the words. */
-async function* answersFor(
-  headers: Readonly<Record<string, string>>,
-  asked: readonly Route[],
-): AsyncGenerator<[string, string]> {
-  for (const route of asked) {
-    const kind = /\[cluster\]\/([a-z-]+)\/\[/.exec(route.id)?.[1] ?? '';
-    for (const id of ['unknown', ...(known[kind] ?? [])])
-      for (const path of ['/', '/app', own]) {
-        const body = JSON.parse(
-          JSON.stringify(bodies[route.id] ?? null).replaceAll('"/a"', JSON.stringify(path)),
-        );
-        const isCommand = route.id.endsWith('[cluster]/commands');
-        const answer = await askRoute(route, {
-          headers,
-          params: { cluster: 'main', id, seq: '0', stream: 'unknown', name: 'unknown' },
-          query: `path=${encodeURIComponent(path)}&role=worker&name=x`,
-          body: isCommand ? { member: `127.0.0.1:${server.port}`, word: 'mntr' } : body,
-        });
-        // An answer may say what was asked for.
-        yield [`${route.id} ${path} ${id}`, answer.text.replaceAll(id, '')];
-      }
+/** The route's schema says which of these it takes. */
+function queriesFor({ id, handler }: Route, path: string): string[] {
+  const { shape = {} } = (handler.spec.query ?? {}) as { shape?: object };
+  const given = Object.entries({ path, role: 'worker', name: 'a.proto', by: 'all', below: '1', node: '/' });
+  const base = new URLSearchParams(given.filter(([name]) => name in shape)).toString();
+  if (id.endsWith('/export')) return exportFormats.map((format) => `${base}&format=${format}`);
+  const times = 'at' in shape && 'path' in shape ? [base, `${base}&at=${scene.times.before}`] : [base];
+  return 'reveal' in shape ? times.flatMap((query) => [query, `${query}&reveal=1`]) : times;
+}
+
+function bodyFor({ id, method }: Route, path: string, params: Record<string, string>): unknown {
+  if (id.endsWith('[cluster]/commands')) return { member: `127.0.0.1:${servers[0]!.port}`, word: 'mntr' };
+  if (id === fullId('PUT ./acl')) return { path, acl: aclView(openAcl), aversion: 0 };
+  if (id.includes('/uploads') && method !== 'GET' && method !== 'DELETE') return new Blob(['{}']);
+  if (method === 'PUT' && /backups|checks|saved-comparisons/.test(id)) {
+    const folder = id.includes('backups')
+      ? { folder: ownFolder(), paths: [files.find((file) => file.id === params['id'])!.root] }
+      : {};
+    const body = JSON.parse(JSON.stringify(bodies[id]).replaceAll('"/a"', JSON.stringify(path)));
+    return { ...body, ...folder, name: `changed ${params['id']}` };
+  }
+  return JSON.parse(JSON.stringify(bodies[id] ?? null).replaceAll('"/a"', JSON.stringify(path)));
+}
+
+async function callAll(some: readonly Route[], at: readonly string[], only?: string): Promise<void> {
+  for (const route of some) {
+    const takesPath =
+      queriesFor(route, '/')[0]!.includes('path=') || JSON.stringify(bodies[route.id] ?? '').includes('"/a"');
+    for (const user of users)
+      for (const params of await paramsFor(user, route, only))
+        for (const path of takesPath ? at : [own])
+          for (const query of queriesFor(route, path)) {
+            const body = bodyFor(route, path, params);
+            const headers = body instanceof Blob ? { 'content-type': 'application/octet-stream' } : undefined;
+            await user.ask(route.id, { params, query, body, headers }, `${route.id} ${query}`, params['id']);
+          }
   }
 }
 
-const reads = routes.filter(({ method }) => method === 'GET');
-const others = routes.filter(({ method }) => method !== 'GET');
-
-test('no answer has a word, a zxid or a session of what somebody may not see', async () => {
-  const found: string[] = [];
-  let seesOwn = 0;
-  for await (const [asked, text] of answersFor(ann, [...reads, ...others])) {
-    const told = withDecoded(text);
-    for (const word of [hidden, ...traces]) if (told.includes(word)) found.push(`${asked}: ${word}`);
-    if (told.includes('cart')) seesOwn += 1;
+async function callTools(user: Caller): Promise<void> {
+  for (const { name, inputSchema } of tools) {
+    const takes = inputSchema.properties ?? {};
+    for (const path of 'path' in takes ? places : [own]) {
+      const given = {
+        cluster: 'main',
+        path,
+        text: scene.valueStart,
+        otherPath: `${own}/cart`,
+        action: 'delete',
+        reason: 'test',
+      };
+      const input = Object.fromEntries(Object.entries(given).filter(([key]) => key in takes));
+      const result = await user.mcp('tools/call', { name, arguments: input }, `tool ${name} ${path}`);
+      if (result.isError !== true) answered.add(`tool ${name}`);
+    }
   }
-  expect(found).toEqual([]);
-  expect(seesOwn).toBeGreaterThan(5);
-  expect((await client.getData(secret)).value.data?.toString()).toBe(`${hidden}-value`);
+}
+
+function leaks(): string[] {
+  const { closedValue, closedDigest, outside } = markers;
+  const hidden = new Map([
+    [ann, words],
+    [rita, Object.values(markers).filter((word) => word !== outside)],
+    [operator, [closedValue, closedDigest]],
+  ]);
+  return [...hidden].flatMap(([user, own]) =>
+    own.flatMap((word) =>
+      [...(user.seen.get(word) ?? [])].map(
+        (label) => `${user.headers['x-forwarded-user']} gets ${word}: ${label}`,
+      ),
+    ),
+  );
+}
+
+const withMethod = (...methods: string[]): Route[] =>
+  routes.filter(({ method }) => methods.includes(method)).sort((one, other) => (one.id < other.id ? -1 : 1));
+
+test('no read, download or tool shows what a user may not see', async () => {
+  for (const read of ['sessions', 'watches', 'ensemble']) await operator.json(`POST ./${read}`);
+  const isExport = ({ id }: Route): boolean => id.endsWith('/export');
+  await callAll(withMethod('GET').filter(isExport), ['/', `${own}/kafka/config`]);
+  await callAll(
+    withMethod('GET').filter((route) => !isExport(route)),
+    places,
+  );
+  for (const user of users) await callTools(user);
+  expect(leaks()).toEqual([]);
+}, 300_000);
+
+test('an undo does not write a value that an ACL hid into a znode that is open now', async () => {
+  const path = paths.opened;
+  const [{ id }] = (await ann.json('GET ./changes', null, {}, `by=others&kinds=set&path=${path}`)).changes;
+  expect((await ann.ask('POST ./changes/[id]/undo', { params: { id } })).text).toContain('valueHidden');
+  for (const body of [
+    { kind: 'change', change: { op: 'undo', path, id } },
+    { kind: 'undoChanges', path, from: scene.times.before },
+  ])
+    expect(await ann.start('jobs', body)).toMatchObject({ left: [{ path, why: 'valueHidden' }] });
 });
 
-test('the same questions show the words to an operator, so they are where somebody could find them', async () => {
-  const telling = new Set<string>();
-  for await (const [asked, text] of answersFor(operator, reads))
-    if (withDecoded(text).includes(hidden)) telling.add(asked.split(' ')[1]!);
-  expect(telling.size, [...telling].sort().join()).toBeGreaterThan(20);
+/** What the console has stored for the plans. */
+let planned = '';
+
+test('no plan shows it, before or after it runs', async () => {
+  const ofJob = withMethod('GET').filter(({ id }) => id.includes('/jobs/'));
+  const plans = await scene.plansOf(ann, operator);
+  for (const [author, body] of plans) {
+    const { id, state } = await author.start('jobs', body);
+    expect(state, JSON.stringify(body)).toBe('planned');
+    for (const { data, args } of jobs().store.items.whole(id))
+      planned += `${data?.toString()} ${JSON.stringify(args)}`;
+    await callAll(ofJob, [own], id);
+  }
+  const change = { op: 'set', path: `${own}/live`, data: scene.base64(markers.masked), version: 0 };
+  const waiting = await operator.start('jobs', { kind: 'change', change });
+  expect(await operator.json('POST ./jobs/[id]', { without: 'ask' }, { id: waiting.id })).toMatchObject({
+    state: 'waiting',
+  });
+  await callAll(ofJob, [own], waiting.id);
+  await rita.json('POST ./jobs/[id]/approval', { decision: 'approve' }, { id: waiting.id });
+  expect(await rita.ended('jobs', waiting.id)).toMatchObject({ state: 'done' });
+  const { id } = await ann.start('jobs', { kind: 'undoChanges', path: own, from: scene.times.before });
+  await ann.json('POST ./jobs/[id]', { confirm: 'orders', allowLockout: true }, { id });
+  expect(await ann.ended('jobs', id)).toMatchObject({ state: 'done' });
+  await callAll(ofJob, [own], id);
+  await callAll(
+    withMethod('GET').filter((route) => /changes|node$/.test(route.id)),
+    places,
+  );
+  for (const user of users) user.ids['jobs'] = user.ids['jobs']?.slice(-2) ?? [];
+  expect(leaks()).toEqual([]);
+}, 300_000);
+
+test('the stream of live changes does not show it', async () => {
+  const request = new Request('http://127.0.0.1:3000/api', { headers: ann.headers });
+  const { handler } = routes.find(({ id }) => id === fullId('GET ./events'))!;
+  const response = await handler(request, { params: Promise.resolve({ cluster: 'main' }) });
+  const reader = response.body!.pipeThrough(new TextDecoderStream()).getReader();
+  let text = '';
+  const readUpTo = async (pattern: RegExp): Promise<string> => {
+    while (!pattern.test(text)) text += (await reader.read()).value!.toString();
+    return pattern.exec(text)![1]!;
+  };
+  const stream = await readUpTo(/"stream":"([^"]+)"/);
+  await ann.json(
+    'PUT ./events/[stream]',
+    { watches: ['/', own].map((path) => ({ path, mode: 'subtree' })) },
+    { stream },
+  );
+  await clients[0]!.setData(scene.payroll, Buffer.from(markers.outside), -1);
+  await clients[0]!.setData(paths.masked, Buffer.from(markers.masked), -1);
+  await clients[0]!.setData(`${own}/cart`, Buffer.from('last'), -1);
+  await readUpTo(/(orders\/cart)/);
+  await reader.cancel();
+  ann.search(Buffer.from(text), 'the stream');
+  expect(leaks()).toEqual([]);
+});
+
+test('the markers are where somebody could find them', () => {
+  const routesWith = (word: string) =>
+    new Set([...(operator.seen.get(word) ?? [])].map((label) => label.split(' ')[1])).size;
+  expect(routesWith(markers.outside)).toBeGreaterThan(25);
+  expect(routesWith(markers.otherCluster)).toBeGreaterThan(8);
+  for (const word of [markers.masked, markers.credential, markers.deletedCredential])
+    expect(routesWith(word), word).toBeGreaterThan(1);
+  expect(wordsIn(Buffer.from(planned), [markers.closedValue, markers.closedDigest])).toHaveLength(2);
+});
+
+test('no change shows it, nor does the history afterwards', async () => {
+  // The console keeps only the newest searches and comparisons.
+  const startAgain = async (): Promise<void> => {
+    await operator.start('searches', { path: '/zookeeper', text: 'cart', places: ['name'] });
+    await operator.start('comparisons', { left: scene.tree('/zookeeper'), right: scene.tree('/zookeeper') });
+  };
+  await startAgain();
+  await callAll(withMethod('PUT', 'PATCH'), [`${own}/cart`]);
+  await callAll(withMethod('POST'), [`${own}/cart`]);
+  for (const user of users) for (const id of user.ids['jobs'] ?? []) await user.ended('jobs', id);
+  await callAll(
+    withMethod('GET').filter(({ id }) => /changes$|audit|timeline/.test(id)),
+    ['/', own],
+  );
+  await startAgain();
+  await callAll(
+    withMethod('DELETE').sort((one, other) => other.id.length - one.id.length),
+    [`${own}/cart`],
+  );
+  expect(leaks()).toEqual([]);
+}, 300_000);
+
+test('every route and tool has succeeded, or is listed with the reason why it cannot', () => {
+  const all = [...routes.map(({ id }) => id), ...tools.map(({ name }) => `tool ${name}`)];
+  const missing = all.filter((id) => !answered.has(id));
+  const listed = Object.values(unreachable).flat().map(fullId);
+  expect(missing.filter((id) => !listed.includes(id)).map((id) => `${id}: ${refusals.get(id)}`)).toEqual([]);
+  expect(listed.filter((id) => !all.includes(id))).toEqual([]);
+});
+
+test('a marker is found in each encoding, also in one within another', () => {
+  const value = Buffer.from(`{"a":"${markers.masked}"}`);
+  const encodings: ((bytes: Buffer) => Buffer)[] = [
+    (bytes) => bytes,
+    (bytes) => Buffer.from(`"${bytes.toString('base64')}"`),
+    (bytes) => Buffer.from(`0x${bytes.toString('hex')}`),
+    (bytes) => gzipSync(bytes),
+    (bytes) => Buffer.from(zipSync({ file: bytes })),
+  ];
+  for (const outer of encodings)
+    for (const inner of encodings)
+      expect(wordsIn(outer(inner(value)), Object.values(markers))).toEqual([markers.masked]);
 });

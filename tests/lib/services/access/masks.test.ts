@@ -123,6 +123,33 @@ test('a copy would show a masked value elsewhere, so it needs the right to revea
   expect(shown.body.after).toMatchObject({ data: null, dataOmitted: 'masked' });
 });
 
+test.each([false, true])(
+  'an import (overwrite: %s) does not confirm a guess of a masked value',
+  async (overwrite) => {
+    const plan = async (who: string, guess: string) => {
+      const file = base64(JSON.stringify({ db: guess }));
+      const body = {
+        kind: 'import',
+        path: '/app/secrets',
+        file,
+        name: 'guess.json',
+        overwrite,
+        prune: false,
+      };
+      const begun = await callRoute(jobs.POST, 'POST', 'a', { body, headers: as(who) });
+      const params = { id: begun.body.id as string };
+      return until('the plan is made', async () => {
+        const { state, items, unchanged, left } = (
+          await callRoute(job.GET, 'GET', 'a', { params, headers: as(who) })
+        ).body;
+        return state === 'planning' ? undefined : { state, items, unchanged, left };
+      });
+    };
+    expect(await plan('bob', `second ${mark}`)).toMatchObject({ state: 'planned', items: 0, unchanged: 1 });
+    expect(await plan('ann', `second ${mark}`)).toEqual(await plan('ann', `SECOND ${mark}`));
+  },
+);
+
 test('revealing needs its right, and the audit notes who did it', async () => {
   const reveal = (who: string) =>
     callRoute(node.GET, 'GET', 'a', { query: { path: secret, reveal: 1 }, headers: as(who) });

@@ -282,7 +282,8 @@ test('undoing needs the right for what it does', async () => {
   expect((await ask('ann', undo.POST, 'POST', { params: { id: String((await newest()).id) } })).status).toBe(
     409,
   );
-  expect((await ask('boss', undo.POST, 'POST', { params })).status).toBe(200);
+  const ofAcl = { id: String((await newest()).id) };
+  expect((await ask('boss', undo.POST, 'POST', { params: ofAcl })).status).toBe(200);
 });
 
 test('who may delete deletes subtrees too', async () => {

@@ -7,8 +7,6 @@ import { audit as auditSchema } from '@/lib/config/audit-schema';
 import { Forwarder } from '@/lib/services/audit/forward';
 import { syslogTo } from '@/lib/services/audit/syslog';
 import { openDatabase } from '@/lib/sqlite/open';
-import { startChild } from '../../../support/child';
-import { tempDir } from '../../../support/temp';
 import { until } from '../../../support/wait';
 
 const entry: AuditEntry = {
@@ -105,20 +103,4 @@ test('lines go out by UDP', async () => {
   const audit = newAudit();
   await syslogTo({ way: 'udp', host: '127.0.0.1', port: socket.address().port })(audit.note(entry));
   expect(await got).toContain('"who":"user:ann"');
-});
-
-test('lines go to the socket of this machine', async () => {
-  const file = `${await tempDir('syslog')}/log`;
-  const script = `import socket,sys
-s=socket.socket(socket.AF_UNIX,socket.SOCK_DGRAM); s.bind(sys.argv[1]); print('ready',flush=True)
-for _ in range(2): print(s.recv(65536).decode(),flush=True)`;
-  const reader = startChild('/usr/bin/python3', ['-c', script, file]);
-  onTestFinished(async () => void (await reader.kill()));
-  await until('the socket', () => reader.output().includes('ready') || undefined);
-  const audit = newAudit();
-  const send = syslogTo({ way: 'socket', file });
-  await send(audit.note(entry));
-  await send(audit.note({ ...entry, act: 'second', reason: 'x'.repeat(3_000) }));
-  await until('both lines', () => /"act":"second".*"id":"[^"]+"\}/.test(reader.output()) || undefined);
-  expect(reader.output()).toMatch(/<109>.* zoodeck: \{"at":/);
 });

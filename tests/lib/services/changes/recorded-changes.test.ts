@@ -91,12 +91,19 @@ test('a change of the console that was found behind a gap is in the list once', 
   expect(await list({ path: '/behind', kinds: 'create' })).toMatchObject([{ name: 'op', recorded: null }]);
 });
 
-test('a gap is in each list that names nobody, and nothing before it is known', async () => {
+test('a gap is in each list that it may concern, and nothing before it is known', async () => {
   const gap = { kind: 'gap', at: times.level, recorded: { since: times.gap } };
   expect((await list({ path: '/guarded', below: 1 })).at(-1)).toMatchObject(gap);
   expect((await list({ path: '/guarded', below: 1, kinds: 'delete' })).map(({ path }) => path)).toEqual([
     '/guarded/db',
   ]);
+  const query = { by: 'all', kinds: 'delete' };
+  expect((await callRoute(changes.GET, 'GET', 'main', { query, headers })).body.certainty).toEqual({
+    level: 'approximate',
+    reasons: ['gap'],
+  });
+  const ahead = { path: '/busy', at: now + 3_600_000 };
+  expect((await callRoute(node.GET, 'GET', 'main', { query: ahead, headers })).status).toBe(410);
   for (const at of [times.began + 1, times.gap + 1]) {
     const { status, body } = await callRoute(node.GET, 'GET', 'main', {
       query: { path: '/busy', at },
@@ -105,7 +112,7 @@ test('a gap is in each list that names nobody, and nothing before it is known', 
     expect([status, body.error.code, body.error.details.oldest]).toEqual([
       410,
       'MOMENT_UNKNOWN',
-      times.level,
+      times.level + 1,
     ]);
   }
 });

@@ -1,10 +1,11 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import * as itemRoute from '@/app/api/clusters/[cluster]/jobs/[id]/items/[seq]/route';
 import * as planRoute from '@/app/api/clusters/[cluster]/jobs/[id]/plan/route';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { openAcl } from '@/lib/protocol/data';
 import { compare, linesOf, listed, tree, withRules } from '../../../support/comparisons';
 import { connectTo } from '../../../support/connect';
-import { cluster, startServices, type ServicesHost } from '../../../support/console-host';
+import { callRoute, cluster, startServices, type ServicesHost } from '../../../support/console-host';
 import { plan, run, upload } from '../../../support/import-jobs';
 import { startInProcess, type InProcessServer } from '../../../support/in-process';
 import { removeDir, tempDir } from '../../../support/temp';
@@ -44,9 +45,9 @@ test('single lines bring what they need, and a value keeps what differs on purpo
       '/l/new/x': '',
       '/l/new/x/y': 'y',
     },
-    ...{ '/l/other': 'o', '/l/xml': '<a><host>1</host><n>1</n></a>' },
+    ...{ '/l/other': 'o', '/l/xml': '<a><n>1</n></a>' },
     ...{ '/r': '', '/r/db': '{"host":"db7","pool":7}', '/r/old': '', '/r/old/below': '', '/r/stays': '' },
-    '/r/xml': '<a><host>2</host><n>2</n></a>',
+    '/r/xml': '<a><n>2</n><host>2</host></a>',
   });
   const found = await compare({
     ...{ left: tree('a', '/l'), right: tree('a', '/r') },
@@ -74,6 +75,41 @@ test('single lines bring what they need, and a value keeps what differs on purpo
     ...{ ignore: ['#$.host', '#$.a.host', '/stays'], substitute: ['dev-db=prod-db'] },
   });
   expect(linesOf(await listed(after))).toEqual(['left /other', 'different /xml: value']);
+});
+
+test('a rule for a field changes that field, and the plan shows each substitution', async () => {
+  const other = '{"attempts":5,"version":"2.5.1","host":"dev-db"}';
+  await make({ '/f': '', '/f/db': '{"pool":5,"n":5}', '/f/new': other, '/f/empty': '' });
+  await make({ '/g': '', '/g/db': '{"pool":20,"n":1}', '/g/null': '' });
+  for (const path of ['/f/null', '/g/empty']) await client.create(path, null, openAcl, 'persistent');
+  const request = {
+    ...{ left: tree('a', '/f'), right: tree('a', '/g') },
+    ...{ ignore: ['#$.host'], substitute: ['/db#$.pool: 5=20', 'dev-db=prod-db'] },
+  };
+  const found = await compare(request);
+  const planned = await plan(
+    { kind: 'bringOver', path: '/g', comparison: found.id, lists: ['left', 'different'], paths: [] },
+    'a',
+  );
+  expect(planned).toMatchObject({
+    ops: { create: 1, set: 3 },
+    substitutions: {
+      count: 2,
+      znodes: 2,
+      listed: [
+        { path: '/g/new', count: 1 },
+        { path: '/g/db', count: 1 },
+      ],
+    },
+    ignoredCopied: { count: 1, listed: ['/g/new'] },
+  });
+  const { body } = await callRoute(itemRoute.GET, 'GET', 'a', { params: { id: planned.id, seq: '1' } });
+  expect(body.substitutions).toEqual([{ at: 8, from: '5', to: '20' }]);
+  expect((await run(planned, 'g')).state).toBe('done');
+  expect(await Promise.all(['db', 'new', 'empty', 'null'].map((name) => textAt(`/g/${name}`)))).toEqual([
+    ...['{"pool":20,"n":5}', other.replace('dev', 'prod'), '', undefined],
+  ]);
+  expect(await listed(await compare(request))).toEqual([]);
 });
 
 test('a saved plan runs later, without what somebody changed meanwhile', async () => {
@@ -107,7 +143,7 @@ test('a saved plan runs later, without what somebody changed meanwhile', async (
     '{"op":"create","path":"/new","text":"1","acl"}',
     '{"op":"set","path":"/a","text":"1","version":0,"czxid"}',
     '{"op":"set","path":"/b","text":"1","version":0,"czxid"}',
-    '{"op":"delete","path":"/gone","version":0,"czxid"}',
+    '{"op":"delete","path":"/gone","version":0,"aversion":0,"czxid"}',
     '{"end":true}',
     '',
   ]);

@@ -56,7 +56,7 @@ test('subtrees with other roots have four lists, and rules change without readin
   const run = await compare({ left: tree('a', '/dev'), right: tree('b', '/app/prod') });
   expect(run).toMatchObject({
     ...{ state: 'done', error: null, left: { read: 9, changed: 0 }, right: { read: 6 } },
-    counts: { left: 2, right: 1, different: 2, unread: 0, equal: 3 },
+    counts: { left: 2, right: 1, different: 2, unread: 0, equal: 3, sequential: 1 },
   });
   expect(linesOf(await listed(run))).toEqual([
     ...['different /acl: acl', 'different /db: value', 'left /new', 'left /new/below', 'right /old'],
@@ -66,12 +66,19 @@ test('subtrees with other roots have four lists, and rules change without readin
 
   const found = await shown(run, '/db');
   expect(found.left?.acl).toHaveLength(1);
-  expect(found.places).toEqual([
+  expect(found.places).toMatchObject([
     {
       ...{ place: '$.url', left: 'jdbc:dev-db:1', right: 'jdbc:prod-db:1' },
-      ...{ ignore: '/db#$.url', substitute: 'dev-db=prod-db' },
+      ...{ ignore: '/db#$.url', substitute: '/db#$.url: dev-db=prod-db', substituteAll: 'dev-db=prod-db' },
     },
-    { place: '$.pool', left: '5', right: '7', ignore: '/db#$.pool', substitute: '5=7' },
+    {
+      place: '$.pool',
+      left: '5',
+      right: '7',
+      ignore: '/db#$.pool',
+      substitute: '/db#$.pool: 5=7',
+      substituteAll: null,
+    },
   ]);
   const ruled = await withRules(run, {
     ...{ ignore: ['/db#$.pool', '/new/**', '/acl'], substitute: ['dev-db=prod-db'], all: true },

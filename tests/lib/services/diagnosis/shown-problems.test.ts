@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { pathPattern } from '@/lib/access/path-pattern';
 import { grantedRights, type Right } from '@/lib/access/rights';
-import { everything, reachOf } from '@/lib/access/roles';
+import { nothing, reachOf, type Reach } from '@/lib/access/roles';
+import { consoleViewer, type Viewer } from '@/lib/access/viewer';
 import { problemKindNames } from '@/lib/api/problem-kinds';
 import type { Problem } from '@/lib/api/problems';
 import { sentenceOf } from '@/lib/services/alerts/sentences';
@@ -12,8 +13,13 @@ const reach = (can: Right[], paths: string[] | null) =>
   reachOf([
     { name: '', who: [], clusters: null, paths: paths && paths.map(pathPattern), can: grantedRights(can) },
   ]);
-const ann = reach(['read', 'clients'], ['/orders/**']);
-const ron = reach(['read'], null);
+const ofMain = (own: Reach): Viewer => ({
+  reach: own,
+  reachAt: (id) => (id === 'main' ? own : nothing),
+  readsAll: false,
+});
+const ann = ofMain(reach(['read', 'clients'], ['/orders/**']));
+const ron = ofMain(reach(['read'], null));
 
 /** Words of all sentences: those that others' znodes and clients are in, and those of members. */
 const wordsFor = (path: string): Record<string, string> => ({
@@ -27,6 +33,7 @@ const at = (kind: Problem['kind'], path: string): Problem => ({
   kind,
   ...{ tone: 'warn', member: null, since: 0, value: 7, against: 9, isCertain: true },
   words: wordsFor(path),
+  sources: [{ cluster: 'main', path }],
   origin: {
     place: { path, count: 1, watches: null },
     client: { address: 'secret:1', session: null, count: 1, isCertain: true },
@@ -42,7 +49,23 @@ test.each(problemKindNames)('%s names no hidden znode and no hidden client', (ki
   const read = problemWithin(at(kind, '/payroll/x'), ron);
   if (read !== null) expect(sentenceOf(read)).not.toContain('secret');
   const whole = at(kind, '/payroll');
-  expect(problemWithin(whole, everything)).toBe(whole);
+  expect(problemWithin(whole, consoleViewer)).toBe(whole);
+});
+
+test.each(['check', 'drift', 'notCompared'] as const)(
+  '%s is hidden with any of its sources, and if they are unknown',
+  (kind) => {
+    const admin = ofMain(reach(['read', 'clients'], null));
+    const { sources: _, ...old } = at(kind, '/orders/x');
+    for (const problem of [old, { ...old, sources: [{ cluster: 'other', path: '/' }] }]) {
+      expect(problemWithin(problem, admin)).toBeNull();
+      expect(problemWithin(problem, consoleViewer)).toBe(problem);
+    }
+  },
+);
+
+test('a finding of a system needs all below its root', () => {
+  expect(problemWithin(at('kafka', '/orders'), ofMain(reach(['read'], ['/orders'])))).toBeNull();
 });
 
 test('how many other locks there are is only told to who sees them all', () => {

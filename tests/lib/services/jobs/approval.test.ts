@@ -5,9 +5,11 @@ import * as approval from '@/app/api/clusters/[cluster]/jobs/[id]/approval/route
 import * as job from '@/app/api/clusters/[cluster]/jobs/[id]/route';
 import * as jobs from '@/app/api/clusters/[cluster]/jobs/route';
 import * as node from '@/app/api/clusters/[cluster]/node/route';
+import type { AuditFilter } from '@/lib/accounts/audit';
 import type { JobRequest, JobView } from '@/lib/api/jobs';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { openAcl } from '@/lib/protocol/data';
+import { accounts } from '@/lib/services/access/accounts';
 import { alertedOf } from '@/lib/services/alerts/conditions';
 import { startApprovalAlerts } from '@/lib/services/jobs/approval-alerts';
 import { connectTo } from '../../../support/connect';
@@ -17,7 +19,7 @@ import { removeDir, tempDir } from '../../../support/temp';
 import { until } from '../../../support/wait';
 import { asUser as as, rulesWith } from '../../../support/people';
 
-// Ann and Bob may do everything, but changes below /live need a second person. Eve may change znodes too, and approve nothing.
+// Ann and Bob may do everything, but changes below /live need a second person. Eve may change znodes too, and approve nothing. Rita only reads.
 let dir: string;
 let server: InProcessServer;
 let host: ServicesHost;
@@ -31,6 +33,8 @@ beforeAll(async () => {
     [
       { name: 'team', who: ['user:ann', 'user:bob'], can: ['all'] },
       { name: 'editors', who: ['user:eve'], can: ['edit', 'jobs'] },
+      { name: 'readers', who: ['user:rita'], can: ['read'] },
+      { name: 'spelled', who: ['user:ANN'], can: ['all'] },
     ],
     { approval: [{ paths: ['/live/**'] }] },
   );
@@ -68,6 +72,10 @@ const run = (who: string, id: string, body: object, reason = 'because') =>
   });
 const decide = (who: string, id: string, decision: 'approve' | 'refuse', note = '') =>
   callRoute(approval.POST, 'POST', 'a', { params: { id }, body: { decision, note }, headers: as(who) });
+const auditOf = (filter: AuditFilter) =>
+  accounts()
+    .audit.between(0, 1e9, filter)
+    .map(({ act, who, reason }) => [act, who, reason]);
 const setTo = async (text: string): Promise<JobRequest> => ({
   kind: 'change',
   change: { op: 'set', path: '/live', data: base64(text), version: await version() },
@@ -119,6 +127,18 @@ test('a plan waits, is alerted, and runs once somebody else approves it', async 
     approval: { decided: { name: 'bob', how: 'approved' } },
   });
   expect(await value()).toBe('new');
+  expect(auditOf({ result: 'done', who: 'user:bob' })).toEqual([['approve', 'user:bob', 'looks right']]);
+  expect(auditOf({ result: 'done', who: 'user:ann' })).toEqual([
+    ['requestApproval', 'user:ann', 'ticket 7'],
+    ['change', 'user:ann', 'ticket 7 · approved by bob · looks right'],
+  ]);
+});
+
+test('a refusal is in the audit log under the name of the person who refused', async () => {
+  const plan = await planned('ann', await setTo('unwanted'));
+  await run('ann', plan.id, { without: 'ask' });
+  await decide('bob', plan.id, 'refuse', 'not today');
+  expect(auditOf({ act: 'reject' })).toEqual([['reject', 'user:bob', 'not today']]);
 });
 
 test('two approvals at the same time run a plan once', async () => {
@@ -164,6 +184,26 @@ test('an emergency needs a reason, runs at once and alerts the others', async ()
     'danger',
     expect.stringContaining('eve changed without approval, as an emergency: set /live.'),
   ]);
+});
+
+test('nobody approves their own plan, after a colleague forwarded it or under another spelling', async () => {
+  const plan = await planned('ann', await setTo('forwarded'));
+  expect((await run('eve', plan.id, { without: 'ask' })).body.state).toBe('waiting');
+  for (const who of ['ann', 'ANN']) expect((await decide(who, plan.id, 'approve')).status).toBe(403);
+  expect((await decide('bob', plan.id, 'refuse')).body).toEqual(
+    expect.not.objectContaining({ author: expect.anything() }),
+  );
+  expect(await value()).not.toBe('forwarded');
+});
+
+test('a reader can neither forward nor withdraw a colleague’s plan', async () => {
+  const plan = await planned('ann', await setTo('withdrawn'));
+  const withdraw = (who: string) =>
+    callRoute(job.DELETE, 'DELETE', 'a', { params: { id: plan.id }, headers: as(who) });
+  expect((await run('rita', plan.id, { without: 'ask' })).status).toBe(403);
+  await run('ann', plan.id, { without: 'ask' });
+  expect((await withdraw('rita')).status).toBe(403);
+  expect((await withdraw('ann')).body.state).toBe('cancelled');
 });
 
 test('a znode with the parents that it lacks, and an ACL, are planned too', async () => {

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { keptAclEntries } from '@/lib/api/changes';
+import { aclView } from '@/lib/protocol/acl';
 import { openAcl, permissions, type Acl } from '@/lib/protocol/data';
 import { callRoute, cluster } from '../../../support/console-host';
 import { exported, plan, run } from '../../../support/import-jobs';
@@ -59,13 +60,17 @@ test('a deletion names them before and after, and undo restores the others', asy
 });
 
 test('undo of a job that created such a znode names it too', async () => {
-  await make('/made');
-  await make('/made/a');
-  const from = { cluster: 'c', paths: ['/made'] };
-  const copied = await run(await plan({ kind: 'copyTree', from, to: '/copy' }));
-  await scene.client.setACL('/copy/a', withoutRead, -1);
-  const restore = await plan({ kind: 'restore', job: copied.id });
-  expect(restore).toMatchObject({ items: 2, lost: [{ path: '/copy/a', why: 'unreadable' }] });
+  const change = { op: 'create' as const, path: '/made', data: null, acl: aclView(withoutRead) };
+  const made = await run(await plan({ kind: 'change', change }));
+  const restore = await plan({ kind: 'restore', job: made.id });
+  expect(restore).toMatchObject({ items: 1, lost: [{ path: '/made', why: 'unreadable' }] });
+});
+
+test('a deletion stops at a znode whose ACL was changed after the plan was made', async () => {
+  await make('/late');
+  const planned = await plan({ kind: 'deleteTree', paths: ['/late'] });
+  await scene.client.setACL('/late', withoutRead, -1);
+  expect(await run(planned, 'late')).toMatchObject({ done: 0, faults: [{ path: '/late', code: 'CHANGED' }] });
 });
 
 test('a znode that stays is not named, and neither is what is above it', async () => {

@@ -74,7 +74,11 @@ test('what an ACL refuses is told, by the ACL that the plan itself restores wher
   const done = await copied('kept');
   await scene.client.setACL('/kept-copy', only(ALL & ~DELETE), -1);
   const planned = await back(done);
-  expect(planned).toMatchObject({ items: 4, left: [], refusedCount: 3 });
+  expect(planned).toMatchObject({
+    items: 3,
+    left: [{ path: '/kept-copy', why: 'changed' }],
+    refusedCount: 3,
+  });
   expect([...planned.refused].sort()).toEqual(['/kept-copy/a', '/kept-copy/b', '/kept-copy/c']);
 
   const gone = await deleted('/lost', ['a']);

@@ -2,12 +2,16 @@ import { createServer, type AddressInfo } from 'node:net';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { GET as start } from '@/app/api/login/oidc/route';
 import { GET as back } from '@/app/api/login/oidc/back/route';
+import { newTokenRequest } from '@/lib/api/tokens';
 import type { OidcLogin } from '@/lib/config/access-settings';
 import { dropSingleton } from '@/lib/config/host';
 import { Secret } from '@/lib/config/secret';
+import { asActor, nobody } from '@/lib/services/access/actor';
 import { cookieOf, loginCookie, personOf } from '@/lib/services/access/identify';
+import { isSamePerson } from '@/lib/services/access/second-person';
 import { faultOf } from '@/lib/services/login/faults';
 import { logoutAddress } from '@/lib/services/login/logout-address';
+import { makeToken } from '@/lib/services/tokens/tokens';
 import { cluster, startServices, type ServicesHost } from '../../../support/console-host';
 import { ConsoleVisitor } from '../../../support/console-visitor';
 import {
@@ -35,6 +39,7 @@ const people = {
   },
   bob: { preferred_username: 'bob', groups: many },
   eve: { email: 'eve@example.org', email_verified: false, groups: ['sre'] },
+  cognito: { email: 'cognito@example.org', email_verified: 'false', groups: ['sre'] },
   entra: {
     preferred_username: 'max',
     _claim_names: { groups: 'src1' },
@@ -154,6 +159,22 @@ describe('with a provider', () => {
     expect(whoIs(other)).toMatchObject({ user: 'max', groups: [], facts: { groupsFrom: 'link' } });
   });
 
+  test('one subject is one person under any name, and so is that person’s token', async () => {
+    const loggedIn = async (browser: ConsoleVisitor, account: string) => {
+      await logIn(browser, account);
+      return personOf(browser.request(publicUrl))!;
+    };
+    const [ann, bob] = [await loggedIn(consoleWith(provider), 'ann'), await loggedIn(visitor(), 'bob')];
+    await stopHost();
+    const renamed = await loggedIn(consoleWith(provider, { userClaim: 'role' }), 'ann');
+    const { text } = asActor({ ...nobody, person: renamed }, () =>
+      makeToken(newTokenRequest.parse({ name: 'own' })),
+    );
+    const token = personOf(new Request(publicUrl, { headers: { authorization: `Bearer ${text}` } }))!;
+    expect([renamed, token].map(({ claims }) => claims.user)).toEqual(['admin', 'admin']);
+    expect([renamed, token, bob].map((other) => isSamePerson(ann, other))).toEqual([true, true, false]);
+  });
+
   test('two tabs log in at once', async () => {
     const browser = consoleWith(provider);
     const first = await browser.go(`${publicUrl}/api/login/oidc?next=/first`);
@@ -241,6 +262,7 @@ describe('with a provider', () => {
     await stopHost();
     const other = consoleWith(provider, { userClaim: 'email' });
     expect(faultAt(await logIn(other, 'eve'))).toContain('has not verified your e-mail address');
+    expect(faultAt(await logIn(visitor(), 'cognito'))).toContain('has not verified your e-mail address');
   });
 
   test('what the provider refuses is told in its words', async () => {

@@ -1,5 +1,5 @@
 import { mkdir } from 'node:fs/promises';
-import { afterEach, describe, expect, test, vi } from 'vitest';
+import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { metricRanges, metricsResponse, pointsMax } from '@/lib/api/metrics';
 import { installHost } from '@/lib/config/host';
 import { openAccess } from '@/lib/config/resolve-access';
@@ -14,7 +14,6 @@ import { nothingMeasured, type Reading } from '@/lib/services/probes/reading';
 import { consoleDatabase, openDatabase } from '@/lib/services/store/database';
 import { EventStore, eventsKeptMs } from '@/lib/services/store/events';
 import { removeDir, tempDir } from '../../../support/temp';
-import { until } from '../../../support/wait';
 
 const start = Date.UTC(2026, 10, 22, 12, 0, 0);
 const member = 'zk1:2181';
@@ -309,6 +308,8 @@ function reading(part: Partial<Reading>): Reading {
 
 describe('sampling', () => {
   test('rows stand at even moments, and a member that is down leaves none', async () => {
+    vi.useFakeTimers();
+    onTestFinished(() => void vi.useRealTimers());
     const db = openDatabase(':memory:');
     const store = new SampleStore(db);
     let up = true;
@@ -318,22 +319,18 @@ describe('sampling', () => {
       probe: () => Promise.resolve(reading({ up, znodes: 5 })),
       onEvents: () => undefined,
     });
-    const sampler = new Sampler(
-      100,
-      [{ id: 'main', prober, trailOf: () => [] }],
-      store,
-      [new EventStore(db)],
-      (error) => {
-        throw error;
-      },
-    );
+    const sampler = new Sampler(100, [{ id: 'main', prober, trailOf: () => [] }], store, [
+      new EventStore(db),
+    ]);
     const rows = () => store.samples('main', 0, Date.now());
     sampler.start();
-    await until('three rows', () => (rows().length >= 3 ? true : undefined));
+    await vi.advanceTimersByTimeAsync(350);
+    expect(rows().length).toBeGreaterThanOrEqual(3);
     up = false;
-    await until('it is seen down', () => (prober.list()[0]?.reading?.up === false ? true : undefined));
+    await vi.advanceTimersByTimeAsync(100);
+    expect(prober.list()[0]?.reading?.up).toBe(false);
     const before = rows();
-    await new Promise((resolve) => setTimeout(resolve, 350));
+    await vi.advanceTimersByTimeAsync(350);
     expect(rows()).toEqual(before);
     expect(before.slice(1).every(({ at }) => at % 100 === 0)).toBe(true);
     sampler.stop();

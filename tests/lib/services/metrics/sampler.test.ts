@@ -20,9 +20,7 @@ test('clusters are read in turns within each interval', async () => {
   });
   const db = openDatabase(':memory:');
   const store = new SampleStore(db);
-  const sampler = new Sampler(1_000, clusters, store, [], (error) => {
-    throw error;
-  });
+  const sampler = new Sampler(1_000, clusters, store, []);
   sampler.start();
   await vi.advanceTimersByTimeAsync(2_900);
   sampler.stop();

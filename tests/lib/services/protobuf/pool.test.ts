@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { faultText } from '@/lib/services/protobuf/fault';
-import { makePool } from '@/lib/services/protobuf/pool';
-import type { ProtoFile } from '@/lib/services/protobuf/read-file';
+import { faultText } from '@/lib/protobuf/fault';
+import { makePool } from '@/lib/protobuf/pool';
+import type { ProtoFile } from '@/lib/protobuf/read-file';
 import { openSchemas, schemaOf } from '@/lib/values/proto/schemas';
 import { aloneSet, moneyProto, orderBytes, ordersProto, textFile, wholeSet } from '../../../support/protobuf';
 

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { afterEach, expect, test } from 'vitest';
 import { DELETE, GET, POST, PUT } from '@/app/api/clusters/[cluster]/protobuf/route';
 import { protobufAt, schemasByPath } from '@/lib/services/protobuf/schemas';
-import { matchOf } from '@/lib/services/search/match';
+import { parseOne, requireParsed } from '@/lib/services/parsers/parse';
 import { toBase64 } from '@/lib/values/bytes';
 import { callRoute, cluster, startServices, type ServicesHost } from '../../../support/console-host';
 import { moneyProto, orderBytes, ordersProto, shopFiles } from '../../../support/protobuf';
@@ -30,9 +30,16 @@ test('files and paths of the page work for everyone, on a read-only cluster too,
   await callRoute(PUT, 'PUT', 'shop', { body: { path: '/shop/orders', message: 'shop.v1.Order' } });
   expect(await protobufAt(shop, '/shop')).toBeNull();
   expect(await protobufAt(shop, '/shop/orders/17')).toMatchObject({ message: 'shop.v1.Order', fault: null });
-  const schema = (await schemasByPath(shop))('/shop/orders/17');
+  const { set, messageAt } = await schemasByPath(shop);
   const wanted = { text: 'state_paid', places: ['value'] as const, matchCase: false };
-  const match = await matchOf(wanted, '/shop/orders/17', orderBytes, schema);
+  const match = requireParsed(
+    await parseOne(
+      'search',
+      { wanted, set },
+      { path: '/shop/orders/17', data: orderBytes, message: messageAt('/shop/orders/17') },
+    ),
+    'it',
+  );
   expect(match?.excerpt).toContain('"state": "STATE_PAID"');
 
   await callRoute(DELETE, 'DELETE', 'shop', { query: { name: 'money.proto' } });

@@ -60,7 +60,6 @@ test.each<[Partial<Reading>, string]>([
   [{ version: '3.6.3' }, 'b came back with version 3.6.3 instead of 3.8.0'],
   [{ role: 'standalone' }, 'b came back as a standalone server'],
   [{ znodes: 5 }, 'b came back with other data'],
-  [{ digestMismatches: 1 }, 'b came back with other data'],
   [{ zxid: '0x100000001' }, 'b is not back after 120 s. b is behind'],
   [{ latencyAvg: 900 }, 'b is not back after 120 s. Requests take 900 ms'],
 ])('a member that returns with %o stops the plan', async (reports, text) => {
@@ -163,4 +162,47 @@ test('whatever fails, no command runs while a member is down or within a minute 
     }),
     { seed: 7, numRuns: 150 },
   );
+});
+
+test('digest mismatches stop the plan exactly if the data differs, however many were counted while loading', async () => {
+  const world = fc.record({
+    loaded: fc.nat(2_000),
+    differs: fc.boolean(),
+    isBusy: fc.boolean(),
+    seconds: fc.constantFrom(0.2, 5),
+  });
+  await fc.assert(
+    fc.asyncProperty(world, async ({ loaded, differs, isBusy, seconds }) => {
+      sim = new Simulated();
+      let count: number | null = null;
+      const report = () => (sim.members['b']!.reports = { digestMismatches: count ?? 0 });
+      sim.transact = () => {
+        sim.zxid += 1n;
+        if (count !== null && differs) count += 1;
+        report();
+      };
+      if (isBusy) sim.eachSecond = sim.transact;
+      atB(async () => {
+        sim.kill('b', seconds);
+        count = loaded + (differs ? 1 : 0);
+        report();
+      });
+      report();
+      const plan = await sim.run();
+      expect([plan.state, plan.reason?.cause]).toEqual(differs ? ['stopped', 'data'] : ['done', undefined]);
+    }),
+    { numRuns: 30 },
+  );
+});
+
+test('mismatches that no transaction explains stop the plan as uncertain', async () => {
+  sim.transact = () => {};
+  atB(async () => {
+    sim.kill('b', 5);
+    sim.members['b']!.reports = { digestMismatches: 3 };
+  });
+  expect(await why()).toContain(
+    'b is not back after 120 s. b counted digest mismatches while it loaded its data (3)',
+  );
+  expect(sim.order).toBe('ob');
 });

@@ -24,6 +24,8 @@ export class Simulated {
   );
   /** Each command, with who was down then. */
   readonly commands: { member: string; at: number; down: string[] }[] = [];
+  zxid = 0x100000009n;
+  transact = (): void => void (this.zxid += 2n);
   eachSecond = (): void => {};
   command = async (member: string): Promise<Partial<Ran> | void> => this.kill(member, 5);
   rolling!: RollingRestart;
@@ -83,7 +85,12 @@ export class Simulated {
         elections: joins,
         quorumSize: 3,
       };
-      const data = { version: '3.8.0', zxid: '0x100000009', znodes: 50, syncedFollowers: voters.length - 1 };
+      const data = {
+        version: '3.8.0',
+        zxid: `0x${this.zxid.toString(16)}`,
+        znodes: 50,
+        syncedFollowers: voters.length - 1,
+      };
       const up: Partial<Reading> =
         this.leader === null
           ? { up: true, role: 'looking' }
@@ -125,6 +132,7 @@ export class Simulated {
       settings: async (member) => ({ ...this.members[member]!.settings }),
       forbidden: () => null,
       note: () => 1,
+      transact: () => this.transact(),
       settle: () => {},
       save: () => (this.saved = JSON.parse(JSON.stringify(plan))),
       restart: async (member) => {

@@ -4,7 +4,7 @@ import * as node from '@/app/api/clusters/[cluster]/node/route';
 import * as one from '@/app/api/clusters/[cluster]/searches/[id]/route';
 import * as searches from '@/app/api/clusters/[cluster]/searches/route';
 import type { SearchView } from '@/lib/api/searches';
-import { matchOf } from '@/lib/services/search/match';
+import { matchOf } from '@/lib/parsers/match';
 import { callRoute, cluster } from '../../../support/console-host';
 import { serviceScene } from '../../../support/service-scene';
 import { until } from '../../../support/wait';

@@ -3,19 +3,36 @@ import { changesQuery } from '@/lib/api/changes';
 import { JournalStore } from '@/lib/services/journal/journal-store';
 import { JobStore } from '@/lib/services/jobs/job-store';
 import { SampleStore } from '@/lib/services/metrics/sample-store';
-import { metricsMigrations, openDatabase } from '@/lib/services/store/database';
+import { openDatabase } from '@/lib/services/store/database';
 import { removeDir, tempDir } from '../../../support/temp';
 import { journalMigrations } from '@/lib/services/store/journal-schema';
+import { metricsMigrations } from '@/lib/services/store/metrics-schema';
 import { readTimeline } from '@/lib/services/timeline/timeline';
 
 /** Databases of the first release, with its rows as it wrote them. */
 const firstJournal = 3;
+const firstFacts = {
+  ...{ roots: 1, read: 1, ops: { create: 0, set: 0, acl: 0, delete: 1 }, unchanged: 0, bytes: 1 },
+  ...{
+    ephemeralCount: 0,
+    ephemerals: [],
+    leftCount: 0,
+    left: [],
+    refusedCount: 0,
+    refused: [],
+    lockout: [],
+    sample: [],
+  },
+};
 
 test('a journal of the first release opens whole: its changes, jobs and what was seen of clusters', async () => {
   const folder = await tempDir('migrations');
   const file = `${folder}/changes.db`;
   const old = openDatabase(file, journalMigrations.slice(0, firstJournal));
-  const before = JSON.stringify({ data: 'eA==', dataOmitted: null, acl: [], czxid: '0x5', version: 2 });
+  const before = JSON.stringify({
+    ...{ data: 'eA==', dataOmitted: null, dataLength: 1, dataHash: null, acl: [], aclHash: null },
+    ...{ version: 2, aversion: 0, czxid: '0x5', mzxid: '0x6', ephemeralOwner: '0x0' },
+  });
   const change = old.prepare(
     `INSERT INTO changes (cluster, at, path, kind, head, outcome, job, before, bytes) VALUES ('main', 1, ?, ?, ?, 'done', ?, ?, 400)`,
   );
@@ -23,7 +40,7 @@ test('a journal of the first release opens whole: its changes, jobs and what was
   change.run('/tree', 'deleteTree', 1, 'j', null);
   change.run('/tree/a', 'delete', 0, 'j', before);
   old.exec(
-    `INSERT INTO jobs VALUES ('j', 'main', 'deleteTree', '/tree', 'done', 1, '{}', NULL, 2, NULL);
+    `INSERT INTO jobs VALUES ('j', 'main', 'deleteTree', '/tree', 'done', 1, '${JSON.stringify(firstFacts)}', NULL, 2, NULL);
      INSERT INTO jobItems VALUES ('j', 0, 'main', 'delete', '/tree/a', '{}', NULL, 1, NULL, NULL);
      INSERT INTO lineages VALUES ('main', '0x7', NULL, NULL, NULL);`,
   );
@@ -39,11 +56,29 @@ test('a journal of the first release opens whole: its changes, jobs and what was
   expect(store.get('main', 1)?.before).toMatchObject({ data: 'eA==', version: 2 });
   expect(store.jobItems('j', 99, 9).map(({ row }) => row.path)).toEqual(['/tree/a']);
   const jobs = new JobStore(db);
-  expect(jobs.get('j')).toMatchObject({ state: 'done' });
+  expect(jobs.get('j')).toMatchObject({
+    state: 'done',
+    facts: { copy: null, quotas: [], undo: { kept: 'all' } },
+  });
   expect(jobs.counts('j')).toMatchObject({ items: 1, done: 1, faults: 0 });
   expect(db.prepare('SELECT newest FROM lineages').get()).toMatchObject({ newest: '0x7' });
   db.close();
   await removeDir(folder);
+});
+
+test('stored facts keep their meaning and their unknown fields, and damage is named', () => {
+  const db = openDatabase(':memory:', journalMigrations);
+  const insert = db.prepare(
+    `INSERT INTO jobs (id, cluster, kind, path, state, at, facts) VALUES (?, 'main', 'deleteTree', '/a', 'done', 1, ?)`,
+  );
+  insert.run('large', JSON.stringify({ ...firstFacts, undo: { bytes: 9, isTooLarge: true }, later: 1 }));
+  insert.run('wrong', JSON.stringify({ ...firstFacts, ops: null }));
+  insert.run('cut', '{"roots":');
+  const jobs = new JobStore(db);
+  expect(jobs.get('large')!.facts).toMatchObject({ undo: { kept: 'versions' }, later: 1 });
+  expect(() => jobs.get('wrong')).toThrow('The stored job wrong cannot be read: ops: ');
+  expect(() => jobs.get('cut')).toThrow('The stored job cut cannot be read: it is not valid JSON.');
+  db.close();
 });
 
 test('alerts that were told before targets were kept apart have their cluster in a column', () => {

@@ -1,6 +1,6 @@
+import { clusterGet } from '@/lib/services/http';
 import { changesQuery, changesResponse } from '@/lib/api/changes';
 import { listAllChanges } from '@/lib/services/changes/all-changes';
-import { clusterGet } from '@/lib/services/http';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';

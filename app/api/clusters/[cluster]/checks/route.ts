@@ -1,6 +1,6 @@
+import { clusterGet, clusterRoute } from '@/lib/services/http';
 import { check, checksResponse, checkView } from '@/lib/api/checks';
 import { listChecks, placeOf, saveCheck } from '@/lib/services/checks/checks';
-import { clusterGet, clusterRoute } from '@/lib/services/http';
 import { languageOf } from '@/lib/services/lenses/language';
 
 export const dynamic = 'force-dynamic';

@@ -1,10 +1,9 @@
+import { parsed, rawClusterRoute } from '@/lib/services/http';
 import { backupExtension } from '@/lib/backup/format';
 import { exportQuery } from '@/lib/api/transfer';
-import { ApiError } from '@/lib/api/errors';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { stillAsks } from '@/lib/services/access/asker';
 import { downloadOf } from '@/lib/services/download';
-import { rawClusterRoute } from '@/lib/services/http';
 import { concernsPaths } from '@/lib/services/audit/asked';
 import { asPurpose } from '@/lib/services/meter/meter';
 import { writeExport } from '@/lib/services/transfer/export';
@@ -40,15 +39,11 @@ const needs = {
 export const GET = rawClusterRoute(needs, async (cluster, request) => {
   const { searchParams } = new URL(request.url);
   const asked = { ...Object.fromEntries(searchParams), path: searchParams.getAll('path') };
-  const query = exportQuery.safeParse(asked);
-  if (!query.success) {
-    throw new ApiError('BAD_REQUEST', `The query is not valid: ${query.error.issues[0]?.message ?? ''}.`);
-  }
-  const { format, id } = query.data;
+  const { format, id, path } = parsed(exportQuery, asked, 'query');
   const run =
-    id !== undefined && query.data.path.length === 0
+    id !== undefined && path.length === 0
       ? await announced(cluster, id)
-      : exportFor(cluster, await seenRoots(cluster, topmost(query.data.path)), id);
+      : exportFor(cluster, await seenRoots(cluster, topmost(path)), id);
   const { roots } = run;
   concernsPaths(roots);
   const name =

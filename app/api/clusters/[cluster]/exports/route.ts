@@ -1,6 +1,6 @@
+import { clusterRoute } from '@/lib/services/http';
 import { exportRequest, exportView } from '@/lib/api/transfer';
 import { seenRoots } from '@/lib/services/clusters/require-readable';
-import { clusterRoute } from '@/lib/services/http';
 import { announceExport } from '@/lib/services/transfer/exports';
 import { topmost } from '@/lib/subtree/roots';
 

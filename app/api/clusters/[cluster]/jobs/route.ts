@@ -1,5 +1,5 @@
-import { jobRequest, jobsResponse, jobView } from '@/lib/api/jobs';
 import { clusterGet, clusterRoute } from '@/lib/services/http';
+import { jobRequest, jobsResponse, jobView } from '@/lib/api/jobs';
 import { planJob } from '@/lib/services/jobs/jobs';
 import { listJobs } from '@/lib/services/jobs/read-jobs';
 

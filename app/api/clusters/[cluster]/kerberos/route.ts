@@ -1,5 +1,5 @@
-import { kerberosResponse } from '@/lib/api/kerberos';
 import { clusterRoute } from '@/lib/services/http';
+import { kerberosResponse } from '@/lib/api/kerberos';
 import { kerberosTest } from '@/lib/services/members/kerberos';
 
 export const dynamic = 'force-dynamic';

@@ -1,5 +1,5 @@
-import { lensesResponse } from '@/lib/api/lenses';
 import { clusterGet } from '@/lib/services/http';
+import { lensesResponse } from '@/lib/api/lenses';
 import { languageOf } from '@/lib/services/lenses/language';
 import { listLenses } from '@/lib/services/lenses/views';
 

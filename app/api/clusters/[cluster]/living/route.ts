@@ -1,6 +1,6 @@
+import { clusterGet, clusterRoute } from '@/lib/services/http';
 import { livingResponse } from '@/lib/api/living';
 import { sampleResponse } from '@/lib/api/znodes';
-import { clusterGet, clusterRoute } from '@/lib/services/http';
 import { livingStatus, removeLiving, startLiving } from '@/lib/services/living/living';
 
 export const runtime = 'nodejs';

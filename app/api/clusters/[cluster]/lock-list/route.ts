@@ -1,5 +1,5 @@
-import { lockListResponse } from '@/lib/api/locks';
 import { clusterGet } from '@/lib/services/http';
+import { lockListResponse } from '@/lib/api/locks';
 import { listLocks } from '@/lib/services/locks/lock-list';
 
 export const dynamic = 'force-dynamic';

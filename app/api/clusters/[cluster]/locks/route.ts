@@ -1,6 +1,6 @@
+import { clusterGet } from '@/lib/services/http';
 import { locksQuery, locksResponse } from '@/lib/api/locks';
 import { readLocks } from '@/lib/services/locks/locks';
-import { clusterGet } from '@/lib/services/http';
 
 export const dynamic = 'force-dynamic';
 

@@ -1,5 +1,5 @@
-import { metricsQuery, metricsResponse } from '@/lib/api/metrics';
 import { clusterGet } from '@/lib/services/http';
+import { metricsQuery, metricsResponse } from '@/lib/api/metrics';
 import { metrics } from '@/lib/services/metrics/metrics';
 
 export const dynamic = 'force-dynamic';

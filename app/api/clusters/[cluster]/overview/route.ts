@@ -1,5 +1,5 @@
-import { overviewResponse } from '@/lib/api/overview';
 import { clusterGet } from '@/lib/services/http';
+import { overviewResponse } from '@/lib/api/overview';
 import { seenOverview } from '@/lib/services/overview/seen-overview';
 
 export const dynamic = 'force-dynamic';

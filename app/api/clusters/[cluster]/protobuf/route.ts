@@ -1,6 +1,6 @@
+import { clusterGet, clusterRoute } from '@/lib/services/http';
 import { addProtobufFiles, protobufResponse, removeProtobufFile, setProtobufPath } from '@/lib/api/protobuf';
 import { currentActor } from '@/lib/services/access/actor';
-import { clusterGet, clusterRoute } from '@/lib/services/http';
 import { addFiles, protobufOf, removeFile, setPath } from '@/lib/services/protobuf/schemas';
 
 export const runtime = 'nodejs';

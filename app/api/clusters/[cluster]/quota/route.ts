@@ -1,5 +1,5 @@
-import { quotaQuery, quotaResponse, setQuotaRequest, setQuotaResponse } from '@/lib/api/quotas';
 import { clusterGet, clusterRoute } from '@/lib/services/http';
+import { quotaQuery, quotaResponse, setQuotaRequest, setQuotaResponse } from '@/lib/api/quotas';
 import { readQuota, writeQuota } from '@/lib/services/quota/quota';
 
 export const runtime = 'nodejs';

@@ -1,5 +1,5 @@
-import { readersQuery, type ReadersQuery, readersResponse } from '@/lib/api/readers';
 import { clusterGet, clusterRoute } from '@/lib/services/http';
+import { readersQuery, type ReadersQuery, readersResponse } from '@/lib/api/readers';
 import { readersOf, readReaders } from '@/lib/services/recorder/readers';
 
 export const dynamic = 'force-dynamic';

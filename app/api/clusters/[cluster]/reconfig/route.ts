@@ -1,5 +1,5 @@
-import { reconfigDone, reconfigRequest, reconfigResponse } from '@/lib/api/reconfig';
 import { clusterGet, clusterRoute } from '@/lib/services/http';
+import { reconfigDone, reconfigRequest, reconfigResponse } from '@/lib/api/reconfig';
 import { readReconfig, writeReconfig } from '@/lib/services/members/reconfig';
 
 export const runtime = 'nodejs';

@@ -1,5 +1,5 @@
-import { recorderRequest, recorderView } from '@/lib/api/recorder';
 import { clusterGet, clusterRoute } from '@/lib/services/http';
+import { recorderRequest, recorderView } from '@/lib/api/recorder';
 import { seenRecorder, setRecorder } from '@/lib/services/recorder/recorder';
 
 export const runtime = 'nodejs';

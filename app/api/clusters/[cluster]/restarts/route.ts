@@ -1,5 +1,5 @@
-import { restartOptions, restartsResponse, restartStarted } from '@/lib/api/restarts';
 import { clusterGet, clusterRoute } from '@/lib/services/http';
+import { restartOptions, restartsResponse, restartStarted } from '@/lib/api/restarts';
 import { languageOf } from '@/lib/services/lenses/language';
 import { startRestart } from '@/lib/services/restarts/restarts';
 import { clusterRestarts } from '@/lib/services/restarts/runs';

@@ -1,5 +1,5 @@
-import { searchRequest, searchView } from '@/lib/api/searches';
 import { clusterRoute } from '@/lib/services/http';
+import { searchRequest, searchView } from '@/lib/api/searches';
 import { startSearch } from '@/lib/services/search/searches';
 
 export const runtime = 'nodejs';

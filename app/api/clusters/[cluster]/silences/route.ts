@@ -1,6 +1,6 @@
+import { clusterRoute } from '@/lib/services/http';
 import { silence, silencesResponse } from '@/lib/api/problems';
 import { silence as silenceProblem } from '@/lib/services/alerts/alerts';
-import { clusterRoute } from '@/lib/services/http';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';
@@ -9,6 +9,6 @@ export const dynamic = 'force-dynamic';
 export const POST = clusterRoute(
   { right: 'members', where: 'everywhere', act: 'arrange', body: silence, reply: silencesResponse },
   (cluster, { body }) => ({
-    silences: silenceProblem(cluster.id, body),
+    silences: silenceProblem(cluster, body),
   }),
 );

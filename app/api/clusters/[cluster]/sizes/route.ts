@@ -1,5 +1,5 @@
-import { sizesRequest, sizesView } from '@/lib/api/sizes';
 import { clusterRoute } from '@/lib/services/http';
+import { sizesRequest, sizesView } from '@/lib/api/sizes';
 import { startMeasure } from '@/lib/services/jobs/subtree-sizes';
 
 export const runtime = 'nodejs';

@@ -1,7 +1,7 @@
+import { clusterRoute } from '@/lib/services/http';
 import { statsRequest, statsResponse } from '@/lib/api/znodes';
 import { readStats } from '@/lib/services/browse/stats';
 import { statsAt } from '@/lib/services/changes/past';
-import { clusterRoute } from '@/lib/services/http';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';

@@ -1,5 +1,5 @@
-import { timelineQuery, timelineResponse } from '@/lib/api/timeline';
 import { clusterGet } from '@/lib/services/http';
+import { timelineQuery, timelineResponse } from '@/lib/api/timeline';
 import { timeline } from '@/lib/services/timeline/timeline';
 
 export const runtime = 'nodejs';

@@ -1,5 +1,6 @@
+import { clusterRoute } from '@/lib/services/http';
+import { requireBytes } from '@/lib/services/request-body';
 import { uploadView } from '@/lib/api/transfer';
-import { clusterRoute, requireBytes } from '@/lib/services/http';
 import { writePart } from '@/lib/services/transfer/uploads';
 
 export const runtime = 'nodejs';

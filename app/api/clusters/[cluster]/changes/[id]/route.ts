@@ -1,6 +1,6 @@
+import { clusterGet } from '@/lib/services/http';
 import { changeResponse } from '@/lib/api/changes';
 import { readChange } from '@/lib/services/changes/undo';
-import { clusterGet } from '@/lib/services/http';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';

@@ -1,6 +1,6 @@
+import { clusterRoute } from '@/lib/services/http';
 import { check, checkView } from '@/lib/api/checks';
 import { placeOf, removeCheck, saveCheck } from '@/lib/services/checks/checks';
-import { clusterRoute } from '@/lib/services/http';
 import { languageOf } from '@/lib/services/lenses/language';
 
 export const dynamic = 'force-dynamic';

@@ -1,6 +1,6 @@
+import { clusterGet, clusterRoute } from '@/lib/services/http';
 import { comparisonRules, comparisonView } from '@/lib/api/comparisons';
 import { changeRules, readComparison, stopComparison } from '@/lib/services/compare/comparisons';
-import { clusterGet, clusterRoute } from '@/lib/services/http';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';

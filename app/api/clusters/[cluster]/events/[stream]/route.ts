@@ -1,5 +1,5 @@
-import { watchesRequest, watchesResponse } from '@/lib/api/live';
 import { clusterRoute } from '@/lib/services/http';
+import { watchesRequest, watchesResponse } from '@/lib/api/live';
 import { liveHub } from '@/lib/services/live/feeds';
 
 export const runtime = 'nodejs';

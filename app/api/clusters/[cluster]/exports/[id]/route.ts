@@ -1,5 +1,5 @@
-import { exportView } from '@/lib/api/transfer';
 import { clusterGet, clusterRoute } from '@/lib/services/http';
+import { exportView } from '@/lib/api/transfer';
 import { findExport } from '@/lib/services/transfer/exports';
 
 export const runtime = 'nodejs';

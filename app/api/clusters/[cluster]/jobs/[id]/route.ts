@@ -1,5 +1,5 @@
-import { jobRunRequest, jobView } from '@/lib/api/jobs';
 import { clusterGet, clusterRoute } from '@/lib/services/http';
+import { jobRunRequest, jobView } from '@/lib/api/jobs';
 import { runJob, stopJob } from '@/lib/services/jobs/jobs';
 import { readJob } from '@/lib/services/jobs/read-jobs';
 

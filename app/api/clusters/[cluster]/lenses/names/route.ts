@@ -1,5 +1,5 @@
-import { lensNames } from '@/lib/api/lenses';
 import { clusterGet } from '@/lib/services/http';
+import { lensNames } from '@/lib/api/lenses';
 import { lensNamesOf } from '@/lib/services/lenses/views';
 
 export const dynamic = 'force-dynamic';

@@ -1,5 +1,5 @@
-import { lensQuery, lensReport } from '@/lib/api/lenses';
 import { clusterGet } from '@/lib/services/http';
+import { lensQuery, lensReport } from '@/lib/api/lenses';
 import { languageOf } from '@/lib/services/lenses/language';
 import { lensReportOf } from '@/lib/services/lenses/views';
 

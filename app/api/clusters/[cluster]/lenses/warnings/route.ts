@@ -1,5 +1,5 @@
-import { lensWarnings, lensWarningsQuery } from '@/lib/api/lenses';
 import { clusterGet } from '@/lib/services/http';
+import { lensWarnings, lensWarningsQuery } from '@/lib/api/lenses';
 import { languageOf } from '@/lib/services/lenses/language';
 import { lensWarningsOf } from '@/lib/services/lenses/views';
 

@@ -1,6 +1,6 @@
+import { clusterGet } from '@/lib/services/http';
 import { livingSourceQuery, livingSourceResponse } from '@/lib/api/living';
 import { requireBundled } from '@/lib/services/access/bundled';
-import { clusterGet } from '@/lib/services/http';
 import { livingSource } from '@/lib/services/living/source';
 
 export const runtime = 'nodejs';

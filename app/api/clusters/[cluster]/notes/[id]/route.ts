@@ -1,5 +1,5 @@
-import { noteInput, noteReply } from '@/lib/api/timeline';
 import { clusterRoute } from '@/lib/services/http';
+import { noteInput, noteReply } from '@/lib/api/timeline';
 import { changeNote, removeNote, restoreNote } from '@/lib/services/timeline/notes';
 
 export const runtime = 'nodejs';

@@ -1,5 +1,5 @@
-import { ownEphemerals } from '@/lib/api/commands';
 import { clusterGet } from '@/lib/services/http';
+import { ownEphemerals } from '@/lib/api/commands';
 import { readOwnEphemerals } from '@/lib/services/commands/own-session';
 
 export const dynamic = 'force-dynamic';

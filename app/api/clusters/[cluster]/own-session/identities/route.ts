@@ -1,5 +1,5 @@
-import { ownIdentities } from '@/lib/api/commands';
 import { clusterGet } from '@/lib/services/http';
+import { ownIdentities } from '@/lib/api/commands';
 import { readOwnIdentities } from '@/lib/services/commands/own-session';
 
 export const dynamic = 'force-dynamic';

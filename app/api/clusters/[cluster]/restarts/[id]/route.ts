@@ -1,5 +1,5 @@
-import { restartOptions, restartView } from '@/lib/api/restarts';
 import { clusterGet, clusterRoute } from '@/lib/services/http';
+import { restartOptions, restartView } from '@/lib/api/restarts';
 import { languageOf } from '@/lib/services/lenses/language';
 import { continueRestart, findRestart, stopRestart } from '@/lib/services/restarts/restarts';
 import { viewOfRestart } from '@/lib/services/restarts/views';

@@ -1,5 +1,5 @@
-import { restartPreview } from '@/lib/api/restarts';
 import { clusterGet } from '@/lib/services/http';
+import { restartPreview } from '@/lib/api/restarts';
 import { languageOf } from '@/lib/services/lenses/language';
 import { previewRestart } from '@/lib/services/restarts/restarts';
 

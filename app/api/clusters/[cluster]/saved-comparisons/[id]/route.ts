@@ -1,8 +1,8 @@
+import { clusterRoute } from '@/lib/services/http';
 import { z } from 'zod';
 import { savedComparison, savedResponse } from '@/lib/api/saved-comparisons';
 import { removeSaved, save } from '@/lib/services/compare/saved';
 import { runSaved, savedNow, savedOf } from '@/lib/services/compare/saved-runs';
-import { clusterRoute } from '@/lib/services/http';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';

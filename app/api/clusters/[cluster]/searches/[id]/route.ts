@@ -1,5 +1,5 @@
-import { searchView } from '@/lib/api/searches';
 import { clusterGet, clusterRoute } from '@/lib/services/http';
+import { searchView } from '@/lib/api/searches';
 import { readSearch, stopSearch } from '@/lib/services/search/searches';
 
 export const runtime = 'nodejs';

@@ -1,5 +1,5 @@
-import { sizesView } from '@/lib/api/sizes';
 import { clusterGet, clusterRoute } from '@/lib/services/http';
+import { sizesView } from '@/lib/api/sizes';
 import { readMeasure, stopMeasure } from '@/lib/services/jobs/subtree-sizes';
 
 export const runtime = 'nodejs';

@@ -1,5 +1,6 @@
+import { clusterGet, clusterRoute } from '@/lib/services/http';
+import { requireBytes } from '@/lib/services/request-body';
 import { uploadQuery, uploadView } from '@/lib/api/transfer';
-import { clusterGet, clusterRoute, requireBytes } from '@/lib/services/http';
 import { dropUpload, readUpload, writePart } from '@/lib/services/transfer/uploads';
 
 export const runtime = 'nodejs';

@@ -1,5 +1,5 @@
-import { approvalRequest, jobView } from '@/lib/api/jobs';
 import { clusterRoute } from '@/lib/services/http';
+import { approvalRequest, jobView } from '@/lib/api/jobs';
 import { decideJob } from '@/lib/services/jobs/jobs';
 
 export const runtime = 'nodejs';

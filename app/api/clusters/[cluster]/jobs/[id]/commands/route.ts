@@ -1,5 +1,5 @@
-import { commandList } from '@/lib/api/commands';
 import { clusterGet } from '@/lib/services/http';
+import { commandList } from '@/lib/api/commands';
 import { readPlanCommands } from '@/lib/services/jobs/plan-commands';
 
 export const dynamic = 'force-dynamic';

@@ -1,5 +1,5 @@
-import { jobEffects } from '@/lib/api/jobs';
 import { clusterRoute } from '@/lib/services/http';
+import { jobEffects } from '@/lib/api/jobs';
 import { readEffects } from '@/lib/services/jobs/effects';
 
 export const runtime = 'nodejs';

@@ -1,5 +1,5 @@
-import { jobItemsQuery, jobItemsResponse } from '@/lib/api/jobs';
 import { clusterGet } from '@/lib/services/http';
+import { jobItemsQuery, jobItemsResponse } from '@/lib/api/jobs';
 import { listItems } from '@/lib/services/jobs/read-jobs';
 
 export const runtime = 'nodejs';

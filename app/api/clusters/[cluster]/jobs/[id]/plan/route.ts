@@ -1,5 +1,6 @@
-import { downloadOf } from '@/lib/services/download';
 import { rawClusterRoute } from '@/lib/services/http';
+import { downloadQuery } from '@/lib/api/download';
+import { downloadOf, isDownloadCheck } from '@/lib/services/download';
 import { planText } from '@/lib/services/jobs/plan-file';
 
 export const runtime = 'nodejs';
@@ -7,9 +8,10 @@ export const dynamic = 'force-dynamic';
 
 /** A plan that has not run, as a file that can be imported. */
 export const GET = rawClusterRoute(
-  { right: 'read', where: 'somewhere' },
-  (cluster, _request, { id = '' }) => {
-    const text = planText(cluster, id);
+  { right: 'read', where: 'somewhere', query: downloadQuery },
+  async (cluster, request, { id = '' }) => {
+    const text = await planText(cluster, id);
+    if (isDownloadCheck(request)) return new Response(null, { status: 204 });
     return downloadOf(
       async (emit) => {
         for (const line of text) await emit(line);

@@ -1,6 +1,6 @@
+import { rawClusterRoute } from '@/lib/services/http';
 import { csvLine, csvMark } from '@/lib/base/csv';
 import { downloadOf } from '@/lib/services/download';
-import { rawClusterRoute } from '@/lib/services/http';
 import { reportOf } from '@/lib/services/jobs/read-jobs';
 
 export const runtime = 'nodejs';

@@ -1,5 +1,5 @@
-import { restartView } from '@/lib/api/restarts';
 import { clusterRoute } from '@/lib/services/http';
+import { restartView } from '@/lib/api/restarts';
 import { languageOf } from '@/lib/services/lenses/language';
 import { closeRestart } from '@/lib/services/restarts/restarts';
 import { viewOfRestart } from '@/lib/services/restarts/views';

@@ -1,5 +1,5 @@
-import { jobItemResponse } from '@/lib/api/jobs';
 import { clusterGet } from '@/lib/services/http';
+import { jobItemResponse } from '@/lib/api/jobs';
 import { readItem } from '@/lib/services/jobs/item-detail';
 
 export const runtime = 'nodejs';

@@ -1,0 +1,22 @@
+'use client';
+
+import { useTranslations } from 'use-intl';
+import { CertaintyNote } from '@/components/ui/certainty-note';
+import { AbsoluteTime } from '@/components/ui/values';
+import type { NodeResponse } from '@/lib/api/znodes';
+
+/** Why a znode at a moment may have been different. Somebody who looks for the last good value must not copy a later one. */
+export function PastNote({ node }: { readonly node: NodeResponse }) {
+  const t = useTranslations('recorder.certainty');
+  const { certainty, stat, provenance } = node;
+  const isLater = certainty?.reasons.includes('thinned') === true && stat.mtime > provenance.at;
+  return (
+    <CertaintyNote certainty={certainty} className="border-b border-line">
+      {isLater && (
+        <p className="font-medium text-ink">
+          {t.rich('later', { time: () => <AbsoluteTime at={stat.mtime} /> })}
+        </p>
+      )}
+    </CertaintyNote>
+  );
+}

@@ -1,0 +1,99 @@
+'use client';
+
+import { useEffect, useRef, useState, type FormEvent } from 'react';
+import { useTranslations } from 'use-intl';
+import { Button } from '@/components/ui/button';
+import { Dialog } from '@/components/ui/dialog';
+import { ErrorNote } from '@/components/ui/states';
+import { Switch } from '@/components/ui/switch';
+import type { JobRequest } from '@/lib/api/jobs';
+import { pathFault } from '@/lib/protocol/path';
+import { useBackupUpload, type RestoredFile } from '@/lib/queries/backups';
+import { PathFields, type RestorePaths } from './path-fields';
+import { subtreeInBackup } from './restore-paths';
+
+export interface RestoreDialogProps {
+  readonly cluster: string;
+  readonly file: RestoredFile;
+  readonly onClose: () => void;
+  readonly onPlan: (request: JobRequest) => void;
+}
+
+/** Where a backup goes, and what happens to what is there. Nothing is changed before its plan was seen. */
+export function RestoreDialog({ cluster, file, onClose, onPlan }: RestoreDialogProps) {
+  const t = useTranslations('backups.restore');
+  const transfer = useTranslations('transfer');
+  const common = useTranslations('common');
+  const { mutate, data, error, take } = useBackupUpload(cluster);
+  const { schedule, name } = file;
+  const asked = useRef(false);
+  const read = () => mutate({ id: schedule, file: name });
+  useEffect(() => {
+    if (asked.current) return;
+    asked.current = true;
+    mutate({ id: schedule, file: name });
+  }, [mutate, schedule, name]);
+  const [typed, setTyped] = useState<RestorePaths | null>(null);
+  const [overwrite, setOverwrite] = useState(true);
+  const [prune, setPrune] = useState(false);
+  const root = data?.root ?? '/';
+  const paths = typed ?? { from: root, to: root };
+  const subtree = subtreeInBackup(root, paths.from);
+  const wrong = subtree === null || pathFault(paths.to) !== null;
+  const submit = (event: FormEvent): void => {
+    event.preventDefault();
+    if (data === undefined || wrong) return;
+    take();
+    onPlan({
+      kind: 'import',
+      path: paths.to,
+      subtree,
+      upload: data.id,
+      name,
+      overwrite,
+      prune,
+      keepTop: false,
+    });
+  };
+  return (
+    <Dialog
+      open
+      onOpenChange={(open) => !open && onClose()}
+      title={t('title')}
+      description={<span className="font-mono text-xs break-all">{name}</span>}
+      footer={
+        <>
+          <Button onClick={onClose}>{common('cancel')}</Button>
+          <Button
+            type="submit"
+            form="restore-backup"
+            tone="primary"
+            busy={data === undefined && error === null}
+            disabled={data === undefined || wrong}
+          >
+            {transfer('plan')}
+          </Button>
+        </>
+      }
+    >
+      <form id="restore-backup" onSubmit={submit} className="flex flex-col gap-4">
+        {error !== null && <ErrorNote error={error} onRetry={read} />}
+        <PathFields
+          root={root}
+          paths={paths}
+          toHelp={t('toHelp')}
+          disabled={data === undefined}
+          onChange={setTyped}
+        />
+        <div className="flex flex-col">
+          <Switch checked={overwrite} onChange={setOverwrite}>
+            {transfer('overwrite')}
+          </Switch>
+          <Switch checked={prune} onChange={setPrune}>
+            {transfer('prune')}
+          </Switch>
+        </div>
+      </form>
+    </Dialog>
+  );
+}

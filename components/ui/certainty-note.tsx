@@ -1,0 +1,49 @@
+'use client';
+
+import { TriangleAlert } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useTranslations } from 'use-intl';
+import type { Certainty } from '@/lib/api/certainty';
+import { cx } from './cx';
+
+export interface CertaintyProps {
+  readonly certainty: Certainty | undefined;
+  readonly className?: string;
+}
+
+/** Why an answer about the past may be wrong or incomplete. Nothing for an exact one. */
+export function CertaintyNote({
+  certainty,
+  className,
+  children,
+}: CertaintyProps & { readonly children?: ReactNode }) {
+  const t = useTranslations('recorder.certainty');
+  if (certainty === undefined || certainty.level === 'exact') return null;
+  const [first, ...more] = certainty.reasons.map((reason) => t(`reasons.${reason}`));
+  return (
+    <div role="note" className={cx('flex items-start gap-2 bg-warn-soft px-3 py-2 text-sm', className)}>
+      <TriangleAlert aria-hidden size={14} className="mt-0.5 shrink-0 text-warn-text" />
+      <div className="min-w-0 text-ink-2">
+        <p>
+          <strong className="font-medium text-warn-text">{t(certainty.level)}</strong> {first}
+        </p>
+        {more.map((sentence) => (
+          <p key={sentence}>{sentence}</p>
+        ))}
+        {children}
+      </div>
+    </div>
+  );
+}
+
+/** The same as an icon, for a row. */
+export function CertaintyMark({ certainty, className }: CertaintyProps) {
+  const t = useTranslations('recorder.certainty');
+  if (certainty === undefined || certainty.level === 'exact') return null;
+  const label = [t(certainty.level), ...certainty.reasons.map((reason) => t(`reasons.${reason}`))].join(' ');
+  return (
+    <span role="img" aria-label={label} title={label} className={cx('shrink-0 text-warn-text', className)}>
+      <TriangleAlert aria-hidden size={12} />
+    </span>
+  );
+}

@@ -1,0 +1,76 @@
+/** The tree that every format is read into: what a value means, and where each part is in its text. Pure. */
+
+export type Span = readonly [start: number, end: number];
+
+export interface Field {
+  /** A key, a list index, or an XML name such as `host`, `@id` or `#text`. */
+  readonly name: string;
+  /** Unique among its siblings. */
+  readonly id: string;
+  /** The order of children counts in a list, and in an element except for its attributes. */
+  readonly kind: 'scalar' | 'map' | 'list' | 'element';
+  /** Equal only if all parsers read the same, so `1.10`, `1.1` and `"1.1"` have three meanings. A collection has its YAML tag here. */
+  readonly meaning: string;
+  /** A scalar without quotes and escapes. */
+  readonly text: string;
+  readonly children: readonly Field[];
+  /** The text of the field with its key. Null if the text is elsewhere, as below a YAML alias. */
+  readonly entry: Span | null;
+  /** The text of the value alone. */
+  readonly value: Span | null;
+  /** The text between two children. Without it, children cannot be added. */
+  readonly separator?: string;
+  /** The index of an XML element among its siblings of the same name. */
+  readonly position?: number;
+  /** A YAML anchor or alias: other fields have the same text. */
+  readonly isShared?: boolean;
+  /** A YAML merge key, whose children count as children of its parent. */
+  readonly isMerge?: boolean;
+}
+
+/** What a format's reader returns. Only YAML can have several documents. */
+export interface Documents {
+  /** Values of different dialects are never equal, because a program may read only one of them. */
+  readonly dialect: string;
+  readonly documents: readonly Field[];
+}
+
+/** Parsers disagree about the text, so it is compared byte by byte. */
+export class AmbiguousText extends Error {
+  override readonly name = 'AmbiguousText';
+}
+
+export const noChildren: readonly Field[] = [];
+
+export const lineEndOf = (text: string): string => /\r\n|\n|\r/.exec(text)?.[0] ?? '\n';
+
+/** The blanks before an offset; null if its line has other text before it. */
+export function indentAt(text: string, offset: number): string | null {
+  let start = offset;
+  while (text[start - 1] === ' ' || text[start - 1] === '\t') start -= 1;
+  return start === 0 || /[\r\n]/.test(text[start - 1]!) ? text.slice(start, offset) : null;
+}
+
+/** Some parsers take the first of two equal keys, some the last, and some fail. */
+export function withUniqueNames(children: readonly Field[]): readonly Field[] {
+  if (new Set(children.map(({ name }) => name)).size < children.length) throw new AmbiguousText();
+  return children;
+}
+
+export type Skipped = Pick<ReadonlySet<Field>, 'has'>;
+const nothing: Skipped = new Set();
+
+export const isAttribute = ({ id }: Field): boolean => id.startsWith('@');
+
+/** A text that is equal for fields with the same meaning. */
+export function canonical(field: Field, skipped: Skipped = nothing): string {
+  const { kind, meaning, children } = field;
+  if (kind === 'scalar') return `${meaning.length}:${meaning}`;
+  const [unordered, ordered]: [string[], string[]] = [[], []];
+  for (const child of children) {
+    if (skipped.has(child)) continue;
+    const isUnordered = kind === 'map' || (kind === 'element' && isAttribute(child));
+    (isUnordered ? unordered : ordered).push(`${child.id.length}:${child.id}${canonical(child, skipped)}`);
+  }
+  return `${kind}${meaning.length}:${meaning}(${unordered.sort().join('')}${ordered.join('')})`;
+}

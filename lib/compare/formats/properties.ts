@@ -1,0 +1,45 @@
+import { isContinued, propertyLines } from '@/lib/base/properties';
+import { lineEndOf, noChildren, withUniqueNames, type Documents, type Field } from '../field';
+
+/** Java's .properties, with `=` after each key. Java reads any text as properties, so other separators prove nothing. Pure. */
+
+const assignment = /^([ \t\f]*)(?:[\p{L}\p{N}_.\-[\]/@$*%]|\\.)+[ \t\f]*=[ \t\f]*/u;
+
+/** Null unless each line is a comment, an assignment or its continuation. */
+export function readProperties(source: string): Documents | null {
+  const lines = [...source.matchAll(/([^\r\n]*)(?:\r\n|\n|\r|$)/g)];
+  const first = lines.find(([, line]) => !/^\s*([#!]|$)/.test(line!));
+  if (first === undefined || !assignment.test(first[1]!)) return null;
+  const children: Field[] = [];
+  for (const { key, value: text, line } of propertyLines(source)) {
+    const head = lines[line - 1]!;
+    const found = assignment.exec(head[1]!);
+    if (found === null) return null;
+    let last = line - 1;
+    while (isContinued(lines[last]![1]!) && last + 1 < lines.length) last += 1;
+    const [start, end] = [head.index + found[0].length, lines[last]!.index + lines[last]![1]!.length];
+    children.push({
+      name: key,
+      id: key,
+      kind: 'scalar',
+      // Escapes count as they are written: only Java reads `C:\dir` as `C:dir`.
+      meaning: source.slice(start, end).replace(/\\(?:\r\n|\n|\r)[ \t\f]*/g, ''),
+      text,
+      children: noChildren,
+      entry: [head.index + found[1]!.length, end],
+      value: [start, end],
+    });
+  }
+  const document: Field = {
+    name: '0',
+    id: '0',
+    kind: 'map',
+    meaning: '',
+    text: '',
+    children: withUniqueNames(children),
+    entry: null,
+    value: null,
+    separator: lineEndOf(source),
+  };
+  return { dialect: '.properties', documents: [document] };
+}

@@ -1,0 +1,25 @@
+/** The bytes of a value as text. Pure. */
+
+/** Null if the bytes are not UTF-8. */
+export function textOf(data: Uint8Array): string | null {
+  try {
+    return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(data);
+  } catch {
+    return null;
+  }
+}
+
+export interface ValueText {
+  /** The byte order mark, or nothing. It counts as a difference, because many parsers fail on it. */
+  readonly mark: string;
+  readonly text: string;
+}
+
+/** Null for null data and for binary data, in which a replacement would break lengths and checksums. */
+export function valueText(data: Uint8Array | null): ValueText | null {
+  const whole = data === null ? null : textOf(data);
+  // eslint-disable-next-line no-control-regex -- text does not have these characters
+  if (whole === null || /[\0-\x08\x0e-\x1a\x1c-\x1f]/.test(whole)) return null;
+  const mark = whole.startsWith('\ufeff') ? '\ufeff' : '';
+  return { mark, text: whole.slice(mark.length) };
+}

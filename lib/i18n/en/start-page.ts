@@ -1,0 +1,17 @@
+/** The page that the launcher serves during a build (lib/launch/start-page.ts). */
+export const startPage = {
+  title: 'Zoodeck is starting',
+  intro:
+    'The console is built at the first start and after each update. That usually takes less than a minute. This page then opens it.',
+  steps: {
+    build: 'Build the console',
+    members: 'Start the bundled ZooKeeper',
+    console: 'Open the console',
+  },
+  states: { done: 'Done', running: 'In progress', waiting: 'Waiting' },
+  elapsed: 'Elapsed time',
+  failedTitle: 'Zoodeck could not start',
+  failed: 'The terminal shows the reason. Fix it and run npm start again; this page then continues.',
+  stoppedTitle: 'Zoodeck is not running',
+  stopped: 'The start was interrupted. Run npm start again; this page then continues.',
+} as const;

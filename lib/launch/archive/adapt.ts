@@ -1,0 +1,84 @@
+import { closeSync, openSync, readFileSync, readSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import Database from 'libsql';
+import { accountMigrations } from '@/lib/accounts/database';
+import { escapeProperty } from '@/lib/base/properties';
+import { segmentMigrations } from '@/lib/recorder/segment';
+import { journalMigrations } from '@/lib/services/store/journal-schema';
+import { metricsMigrations } from '@/lib/services/store/metrics-schema';
+import { sqlText } from '@/lib/sqlite/text';
+import { StartFault } from '../fault';
+import type { Manifest } from './format';
+
+/** Checks that this release can use the unpacked data, and adapts it to the folder that it goes to. */
+
+const journalName = 'console/changes.db';
+const userVersionAt = 60;
+const schemas: readonly (readonly [name: RegExp, migrations: readonly string[]])[] = [
+  [/^console\/changes\.db$/, journalMigrations],
+  [/^console\/metrics\.db$/, metricsMigrations],
+  [/^console\/access\.db$/, accountMigrations],
+  [/^console\/recorder\/.*\/changes-\d+\.db$/, segmentMigrations],
+];
+
+export function adaptData(staging: string, manifest: Manifest, dataDir: string): void {
+  for (const { name } of manifest.files) {
+    const file = path.join(staging, name);
+    if (/^[^/]+\/zoo\.cfg$/.test(name)) movePaths(file, manifest.dataDir, dataDir);
+    const known = schemas.find(([pattern]) => pattern.test(name))?.[1].length;
+    if (known === undefined) continue;
+    requireKnownSchema(file, name, known);
+    if (name === journalName) moveSchedules(file, manifest.dataDir, dataDir);
+  }
+}
+
+/** Reads SQLite's header itself. A prepared statement would keep the file open after `close`, and Windows cannot rename an open file. */
+function requireKnownSchema(file: string, name: string, known: number): void {
+  const header = Buffer.alloc(userVersionAt + 4);
+  const fd = openSync(file, 'r');
+  try {
+    readSync(fd, header);
+  } finally {
+    closeSync(fd);
+  }
+  if (!header.toString('latin1').startsWith('SQLite format 3'))
+    throw new StartFault(`${name} in the archive is not a SQLite database.`);
+  const version = header.readUInt32BE(userVersionAt);
+  if (version <= known) return;
+  throw new StartFault(
+    `A newer Zoodeck wrote the archive: ${name} has schema version ${version}, and this Zoodeck reads up to ${known}. ` +
+      'Upgrade Zoodeck first.',
+  );
+}
+
+/** Schedules name their folder by its absolute path. The archive may come from a system with the other separator. */
+function moveSchedules(file: string, from: string, to: string): void {
+  const before = [path.posix, path.win32].map((system) => sqlText(system.join(from, 'backups')));
+  const db = new Database(file);
+  try {
+    db.exec(
+      `UPDATE backupSchedules SET settings = json_set(settings, '$.folder', ${sqlText(path.join(to, 'backups'))})
+       WHERE json_extract(settings, '$.folder') IN (${before.join()})`,
+    );
+  } catch (cause) {
+    const { message } = cause as Error;
+    // The first release had no schedules.
+    if (!message.includes('no such table'))
+      throw new StartFault(`${journalName} in the archive cannot be used: ${message}.`, { cause });
+  } finally {
+    db.close();
+  }
+}
+
+/** After a reconfiguration, a start no longer rewrites zoo.cfg. The member would then run on the original folder. */
+function movePaths(config: string, from: string, to: string): void {
+  const lines = readFileSync(config, 'utf8').split('\n');
+  const old = escapeProperty(from);
+  const moved = lines.map((line) => {
+    const [, key = '', value = ''] = /^([^=]*=\s*)(.*)$/s.exec(line) ?? [];
+    const rest = value.slice(old.length);
+    const isOwnPath = value.startsWith(old) && /^[\\/]+(server|zk\d+)\b/.test(rest);
+    return isOwnPath ? `${key}${escapeProperty(to)}${rest}` : line;
+  });
+  writeFileSync(config, moved.join('\n'));
+}

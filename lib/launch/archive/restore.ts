@@ -1,0 +1,140 @@
+import {
+  createWriteStream,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  renameSync,
+  rmdirSync,
+  rmSync,
+  statfsSync,
+  writeFileSync,
+} from 'node:fs';
+import path from 'node:path';
+import { pipeline } from 'node:stream/promises';
+import { syncFileNow, syncFolderNow } from '@/server/runtime/durable-file';
+import { holdDataFolder, restoreMarkOf } from '../data-folder';
+import { StartFault } from '../fault';
+import { adaptData } from './adapt';
+import { filesAt, namesIn } from './capture';
+import { isLockFile, isOwnFolder, isServerFolder } from './format';
+import type { Archive } from './read';
+
+/**
+ * `zoodeck restore`. It unpacks and checks everything beside the present data, and then only renames. The data folder itself stays, because
+ * it may be a mount point, and so does `console`, which has the lock. Nothing is deleted: present data moves to a folder of its own.
+ */
+
+export interface RestoreOptions {
+  readonly dataDir: string;
+  /** Replaces present data. */
+  readonly force: boolean;
+  readonly signal?: AbortSignal;
+}
+
+const stagingName = '.restoring';
+
+/** Returns the folder with the data that was replaced, or null if there was none. */
+export async function restoreArchive(archive: Archive, options: RestoreOptions): Promise<string | null> {
+  const { dataDir, force, signal } = options;
+  const consoleDir = path.join(dataDir, 'console');
+  const created = [consoleDir, dataDir].filter((folder) => !existsSync(folder));
+  const release = holdDataFolder(dataDir);
+  const staging = path.join(dataDir, stagingName);
+  let isRestored = false;
+  try {
+    const hasServers = archive.manifest.files.some(({ name }) => isServerFolder(name.split('/')[0]!));
+    const present = partsOf(dataDir).filter((name) => hasServers || !isServerFolder(name));
+    const [used] = present.filter((name) => filesAt(dataDir, name).length > 0);
+    if (used !== undefined && !force)
+      throw new StartFault(
+        `The data folder ${dataDir} already has data (${used}). Choose an empty folder with --data, ` +
+          'or add --force, which moves the present data to a folder beside the restored data.',
+      );
+    rmSync(staging, { recursive: true, force: true });
+    await unpack(archive, dataDir, staging, signal);
+    adaptData(staging, archive.manifest, dataDir);
+    syncAll(staging, archive);
+    const kept = swap(dataDir, staging, present);
+    isRestored = true;
+    return kept;
+  } finally {
+    rmSync(staging, { recursive: true, force: true });
+    release();
+    if (!isRestored) removeCreated(dataDir, created);
+  }
+}
+
+/** The entries that are renamed as a whole. */
+function partsOf(root: string): string[] {
+  const inConsole = namesIn(path.join(root, 'console')).map((name) => `console/${name}`);
+  const others = namesIn(root).filter((name) => isOwnFolder(name) && name !== 'console');
+  return [...inConsole.filter((name) => !isLockFile(name)), ...others];
+}
+
+async function unpack(
+  archive: Archive,
+  dataDir: string,
+  staging: string,
+  signal?: AbortSignal,
+): Promise<void> {
+  const { files } = archive.manifest;
+  const needed = files.reduce((sum, { bytes }) => sum + bytes, 0);
+  const { bavail, bsize } = statfsSync(dataDir);
+  if (needed > bavail * bsize)
+    throw new StartFault(`The archive needs ${needed} bytes in ${dataDir}, and ${bavail * bsize} are free.`);
+  for (const file of files) {
+    const target = path.join(staging, file.name);
+    mkdirSync(path.dirname(target), { recursive: true, mode: 0o700 });
+    await pipeline(archive.read(file), createWriteStream(target, { flags: 'wx', mode: 0o600 }), { signal });
+  }
+}
+
+function syncAll(staging: string, { manifest }: Archive): void {
+  const folders = new Set<string>();
+  for (const { name } of manifest.files) {
+    syncFileNow(path.join(staging, name));
+    for (let above = path.dirname(name); above !== '.'; above = path.dirname(above)) folders.add(above);
+  }
+  for (const folder of folders) syncFolderNow(path.join(staging, folder));
+}
+
+/** A failed rename undoes the earlier ones. After a crash, the mark keeps a console from starting on mixed data. */
+function swap(dataDir: string, staging: string, present: readonly string[]): string | null {
+  const time = new Date().toISOString().slice(0, 19).replaceAll(':', '');
+  const kept = present.length === 0 ? null : mkdtempSync(path.join(dataDir, `before-restore-${time}Z-`));
+  const movesOf = (names: readonly string[], from: string, to: string) =>
+    names.map((name) => ({ from: path.join(from, name), to: path.join(to, name) }));
+  const moves = [
+    ...(kept === null ? [] : movesOf(present, dataDir, kept)),
+    ...movesOf(partsOf(staging), staging, dataDir),
+  ];
+  if (kept !== null) mkdirSync(path.join(kept, 'console'));
+  const mark = restoreMarkOf(dataDir);
+  const wasInterrupted = existsSync(mark);
+  writeFileSync(mark, '');
+  syncFolderNow(dataDir);
+  const done: typeof moves = [];
+  try {
+    for (const move of moves) {
+      renameSync(move.from, move.to);
+      done.push(move);
+    }
+  } catch (error) {
+    for (const { from, to } of done.reverse()) renameSync(to, from);
+    if (!wasInterrupted) rmSync(mark);
+    if (kept !== null) for (const folder of [path.join(kept, 'console'), kept]) rmdirSync(folder);
+    throw error;
+  }
+  for (const folder of new Set(moves.map(({ to }) => path.dirname(to)))) syncFolderNow(folder);
+  rmSync(mark);
+  syncFolderNow(dataDir);
+  return kept;
+}
+
+/** Removes the folders that taking the lock created. */
+function removeCreated(dataDir: string, created: readonly string[]): void {
+  if (created.length === 0) return;
+  for (const name of namesIn(path.join(dataDir, 'console')))
+    if (isLockFile(`console/${name}`)) rmSync(path.join(dataDir, 'console', name));
+  for (const folder of created) if (namesIn(folder).length === 0) rmdirSync(folder);
+}

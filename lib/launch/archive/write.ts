@@ -1,0 +1,164 @@
+import { createHash } from 'node:crypto';
+import { createWriteStream, existsSync, mkdtempSync, realpathSync, rmSync, statSync } from 'node:fs';
+import { open } from 'node:fs/promises';
+import path from 'node:path';
+import { PassThrough, Readable } from 'node:stream';
+import { finished, pipeline } from 'node:stream/promises';
+import { ZipFile } from 'yazl';
+import { moveFileNow, syncFileNow, syncFolderNow } from '@/server/runtime/durable-file';
+import { StartFault } from '../fault';
+import { captureData, filesAt, namesIn } from './capture';
+import {
+  archiveFormat,
+  archiveVersion,
+  isOwnFolder,
+  isSafeName,
+  manifestName,
+  type ArchivedFile,
+  type Manifest,
+} from './format';
+import { Archive } from './read';
+
+/** `zoodeck backup`. The file gets its name only after it is on disk and was read back. */
+
+export interface BackupOptions {
+  readonly dataDir: string;
+  readonly file: string;
+  /** Replaces an existing file. */
+  readonly force: boolean;
+  readonly signal?: AbortSignal;
+}
+
+export interface WrittenArchive {
+  readonly manifest: Manifest;
+  /** Entries of the data folder that the archive does not have. */
+  readonly leftOut: readonly string[];
+}
+
+const privateMode = 0o600;
+
+export async function writeArchive(options: BackupOptions): Promise<WrittenArchive> {
+  const { dataDir, file, signal } = options;
+  checkPlaces(options);
+  // Only its owner can enter it. It is beside the file, because the system's temporary folder may be small.
+  const staging = mkdtempSync(`${file}.tmp-`);
+  try {
+    const at = new Date().toISOString();
+    const folders = captureData(dataDir, staging);
+    const unfinished = path.join(staging, 'archive.zip');
+    const writer = new ArchiveWriter(unfinished, signal);
+    const manifest = await writer.write({ at, dataDir }, async () => {
+      for (const name of folders.flatMap((folder) => filesAt(staging, folder)))
+        await writer.add(staging, name);
+      await addStoredBackups(writer, dataDir);
+    });
+    syncFileNow(unfinished);
+    await verify(unfinished, signal);
+    moveFileNow(unfinished, file);
+    syncFolderNow(path.dirname(file));
+    const known = [...folders, 'backups'].map((name) => path.join(dataDir, name));
+    const leftOut = namesIn(dataDir).filter(
+      (name) => ![...known, file, staging].includes(path.join(dataDir, name)),
+    );
+    return { manifest, leftOut };
+  } finally {
+    rmSync(staging, { recursive: true, force: true });
+  }
+}
+
+function checkPlaces({ dataDir, file, force }: BackupOptions): void {
+  if (filesAt(dataDir, 'console').length === 0)
+    throw new StartFault(`${dataDir} has no data of a console. Name the data folder with --data.`);
+  const folder = path.dirname(file);
+  if (!existsSync(folder)) throw new StartFault(`The folder ${folder} does not exist.`);
+  const [top = ''] = path.relative(realpathSync(dataDir), realpathSync(folder)).split(path.sep);
+  if (isOwnFolder(top))
+    throw new StartFault(`${file} is inside the data that it would hold. Choose a file outside ${dataDir}.`);
+  const found = statSync(file, { throwIfNoEntry: false });
+  if (found === undefined) return;
+  if (!found.isFile()) throw new StartFault(`${file} is not a regular file. Name the archive to write.`);
+  if (!force)
+    throw new StartFault(`${file} already exists. Choose another name, or replace it with --force.`);
+}
+
+/** A schedule deletes an old file after it wrote a new one. So a file that is gone means that there is another one to add. */
+async function addStoredBackups(writer: ArchiveWriter, dataDir: string): Promise<void> {
+  const seen = new Set<string>();
+  for (let isComplete = false; !isComplete;) {
+    isComplete = true;
+    for (const name of filesAt(dataDir, 'backups').filter((one) => !seen.has(one))) {
+      seen.add(name);
+      if (!(await writer.add(dataDir, name))) isComplete = false;
+    }
+  }
+}
+
+async function verify(file: string, signal: AbortSignal | undefined): Promise<void> {
+  const archive = await Archive.open(file);
+  try {
+    for (const one of archive.manifest.files)
+      await finished(Readable.from(archive.read(one), { signal }).resume());
+  } finally {
+    archive.close();
+  }
+}
+
+class ArchiveWriter {
+  private readonly zip = new ZipFile();
+  private readonly files: ArchivedFile[] = [];
+  /** Stops the reading of a file when the archive cannot be written. */
+  private readonly stop = new AbortController();
+
+  constructor(
+    private readonly file: string,
+    private readonly signal: AbortSignal | undefined,
+  ) {}
+
+  /** Writes the files that `fill` adds, and then the manifest. */
+  async write(source: Pick<Manifest, 'at' | 'dataDir'>, fill: () => Promise<void>): Promise<Manifest> {
+    const { zip, files, stop, signal } = this;
+    const manifest: Manifest = { format: archiveFormat, version: archiveVersion, ...source, files };
+    const output = createWriteStream(this.file, { flags: 'wx', mode: privateMode });
+    const fail = (error: unknown): void => {
+      stop.abort(error);
+      output.destroy();
+    };
+    zip.on('error', fail);
+    const filled = fill().then(() => {
+      zip.addBuffer(Buffer.from(JSON.stringify(manifest, null, 2)), manifestName, {
+        mode: 0o100000 | privateMode,
+      });
+      zip.end();
+    });
+    await Promise.all([filled.catch(fail), pipeline(zip.outputStream, output, { signal }).catch(fail)]);
+    stop.signal.throwIfAborted();
+    return manifest;
+  }
+
+  /** Returns false if the file no longer exists. */
+  async add(root: string, name: string): Promise<boolean> {
+    if (!isSafeName(name))
+      throw new StartFault(
+        `An archive cannot hold the name ${JSON.stringify(name)}. Rename or move that file.`,
+      );
+    const source = await open(path.join(root, name)).catch((error: NodeJS.ErrnoException) => {
+      if (error.code === 'ENOENT') return null;
+      throw error;
+    });
+    if (source === null) return false;
+    const hash = createHash('sha256');
+    let bytes = 0;
+    async function* counted(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
+      for await (const chunk of chunks) {
+        hash.update(chunk);
+        bytes += chunk.length;
+        yield chunk;
+      }
+    }
+    const entry = new PassThrough();
+    this.zip.addReadStream(entry, name, { mode: 0o100000 | privateMode, compress: !name.endsWith('.gz') });
+    await pipeline(source.createReadStream(), counted, entry, { signal: this.stop.signal });
+    this.files.push({ name, bytes, sha256: hash.digest('hex') });
+    return true;
+  }
+}

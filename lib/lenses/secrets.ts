@@ -1,0 +1,37 @@
+import { hasPath, pathPattern } from '@/lib/access/path-pattern';
+import { joinPath, nodeName } from '@/lib/protocol/path';
+import { lenses } from './all';
+import type { Root } from './find-roots';
+
+/** Decides by a path alone whether its value could be a credential of a system. Pure. */
+
+const places = lenses.flatMap((lens) =>
+  (lens.secrets?.places ?? []).map((place) => ({ lens, pattern: pathPattern(`/${place}`) })),
+);
+
+/** The value is a credential if a system is, or was, at one of these roots. Most paths have none. */
+export function possibleRoots(path: string): Root[] {
+  const roots: Root[] = [];
+  for (const { lens, pattern } of places) {
+    if (lens.secrets?.name?.test(nodeName(path)) === false) continue;
+    const start = `/${pattern.names[0] ?? ''}`;
+    for (let at = path.indexOf(start); at >= 0; at = path.indexOf(start, at + 1))
+      if (hasPath(pattern, path.slice(at))) roots.push({ lens, path: path.slice(0, at) || '/' });
+  }
+  return roots;
+}
+
+const signs = new Set(lenses.flatMap(({ secrets }) => secrets?.signs ?? []));
+
+/** Whether `isSystemAt` may ask for this znode. */
+export const isSign = (path: string): boolean => signs.has(nodeName(path));
+
+export async function isSystemAt(
+  { lens, path }: Root,
+  exists: (path: string) => Promise<boolean> | boolean,
+): Promise<boolean> {
+  const names = lens.secrets?.signs ?? [];
+  const found = await Promise.all(names.map(async (name) => exists(joinPath(path, name))));
+  const present = names.filter((_, index) => found[index]);
+  return lens.rootAt(path, present) === path;
+}

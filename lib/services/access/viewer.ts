@@ -1,0 +1,16 @@
+import 'server-only';
+import type { Viewer } from '@/lib/access/viewer';
+import { consoleHost } from '@/lib/config/host';
+import { currentActor } from './actor';
+import { currentReach } from './decide';
+
+/** The caller, as they look at this cluster. */
+export function currentViewer(cluster: string): Viewer {
+  const actor = currentActor();
+  const reachAt = (id: string) => currentReach(id, actor);
+  return {
+    reach: reachAt(cluster),
+    reachAt,
+    readsAll: consoleHost().settings.clusters.every(({ id }) => reachAt(id).hasAll('read')),
+  };
+}

@@ -1,0 +1,33 @@
+import { ensemblesMigration } from './ensembles-schema';
+
+/** Each entry brings the schema one version up; the version is SQLite's own `user_version`. Entries are only added. */
+export const metricsMigrations: readonly string[] = [
+  `CREATE TABLE samples (
+     cluster TEXT NOT NULL, member TEXT NOT NULL, at INTEGER NOT NULL, fields TEXT NOT NULL,
+     PRIMARY KEY (cluster, at, member)
+   ) WITHOUT ROWID;
+   CREATE TABLE minutes (
+     cluster TEXT NOT NULL, member TEXT NOT NULL, at INTEGER NOT NULL, fields TEXT NOT NULL,
+     PRIMARY KEY (cluster, at, member)
+   ) WITHOUT ROWID;
+   CREATE TABLE events (
+     cluster TEXT NOT NULL, at INTEGER NOT NULL, kind TEXT NOT NULL, member TEXT, before TEXT, after TEXT
+   );
+   CREATE INDEX eventsByTime ON events (cluster, at);`,
+  // Retention and rolling up go by time over all clusters; without these each would read the whole table.
+  `CREATE INDEX samplesByTime ON samples (at);
+   CREATE INDEX minutesByTime ON minutes (at);`,
+  `CREATE TABLE terms (
+     cluster TEXT NOT NULL, leader TEXT NOT NULL, epoch INTEGER, started INTEGER NOT NULL,
+     startedExact INTEGER NOT NULL, ended INTEGER, seen INTEGER NOT NULL, gap INTEGER, gapExact INTEGER NOT NULL,
+     PRIMARY KEY (cluster, started, leader)
+   ) WITHOUT ROWID;`,
+  ensemblesMigration,
+  // From when to when a cluster had which problem.
+  `CREATE TABLE problems (
+     cluster TEXT NOT NULL, began INTEGER NOT NULL, kind TEXT NOT NULL, member TEXT NOT NULL, seen INTEGER NOT NULL,
+     ended INTEGER, problem TEXT NOT NULL, PRIMARY KEY (cluster, began, kind, member)
+   ) WITHOUT ROWID;`,
+  // Why the leader before stopped leading.
+  'ALTER TABLE terms ADD COLUMN departure TEXT;',
+];

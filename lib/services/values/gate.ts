@@ -1,0 +1,121 @@
+import 'server-only';
+import { hasZnode, type Reach } from '@/lib/access/roles';
+import type { NodeImage } from '@/lib/api/changes';
+import { isConnectionFault } from '@/lib/client/faults';
+import { consoleHost } from '@/lib/config/host';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { permissions } from '@/lib/protocol/data';
+import { shownImage, type KnownAcl } from './hidden-images';
+import { mayDo, type Identity } from '../acls/lockout';
+import { noteAct } from '../audit/note';
+import { clusterSession } from '../clusters/sessions';
+import { knownIdentities, laterAcls } from './recorded-acls';
+import { currentReach } from '../access/decide';
+import { isKnownSecret, SystemSecrets, type HasZnode } from './system-secrets';
+
+/**
+ * Every value of a znode passes this gate before it leaves the console. The gate applies roles, masks and ACLs. Members apply ACLs to
+ * what the console reads from them, so the gate does that only for what a recorder has. tests/rules/values.test.ts lists the code that
+ * reads values without it.
+ */
+
+export interface GateOptions {
+  /** The caller's, if it is left out. */
+  readonly reach?: Reach;
+  /** The masked values that a caller with the permission `reveal` gets: all, or only the credentials of systems. */
+  readonly reveals?: 'all' | 'systems' | undefined;
+  /** Called for each masked value that the caller gets. */
+  readonly onRevealed?: ((cluster: string, path: string) => void) | undefined;
+  /** Where values come from a file or a plan, which may have a system that the cluster lacks. */
+  readonly sourceHas?: HasZnode;
+}
+
+export interface ImageOrigin {
+  /** It comes from a recorder, which sees what ACLs hide. */
+  readonly isRecorded: boolean;
+  /** Other ACLs that must allow it too. The default is the last one that the recorder has. */
+  readonly acls?: readonly KnownAcl[];
+}
+
+/** By `masked` in the configuration. Lenses read the credentials of their systems, and not these. */
+export const isMaskedByUser = (cluster: string, path: string): boolean =>
+  consoleHost().settings.access.masked.some((place) => hasZnode(place, cluster, path));
+
+/** For code that cannot wait. Call `ValueGate.recognise` for the path first. */
+export const isKnownMasked = (cluster: ClusterSettings, path: string): boolean =>
+  isMaskedByUser(cluster.id, path) || isKnownSecret(cluster, path);
+
+/** For one request or walk. */
+export class ValueGate {
+  private readonly reach: Reach;
+  private readonly secrets: SystemSecrets;
+  private identities: Promise<Identity[]> | undefined;
+
+  constructor(
+    private readonly cluster: ClusterSettings,
+    private readonly options: GateOptions = {},
+  ) {
+    this.reach = options.reach ?? currentReach(cluster.id);
+    this.secrets = new SystemSecrets(cluster, options.sourceHas);
+  }
+
+  /** Why the caller does not get the value; null if they do. */
+  async refusal(path: string): Promise<'noAuth' | 'masked' | null> {
+    if (!this.reach.at('read', path)) return 'noAuth';
+    const reveals = this.reach.at('reveal', path) ? this.options.reveals : undefined;
+    const { onRevealed } = this.options;
+    if (reveals === 'all' && onRevealed === undefined) return null;
+    const isByUser = isMaskedByUser(this.cluster.id, path);
+    if (!isByUser && !(await this.mayBeSecret(path))) return null;
+    if (reveals === undefined || (isByUser && reveals !== 'all')) return 'masked';
+    onRevealed?.(this.cluster.id, path);
+    return null;
+  }
+
+  readonly hides = async (path: string): Promise<boolean> => (await this.refusal(path)) !== null;
+
+  /** A hidden value loses its hash too, because a short one could be guessed by that. */
+  async image(path: string, whole: NodeImage | null, origin: ImageOrigin): Promise<NodeImage | null> {
+    if (whole === null) return null;
+    const image = origin.isRecorded ? await this.withinAcls(path, whole, origin) : whole;
+    if (image.dataLength === 0 || image.dataOmitted === 'noAuth') return image;
+    const dataOmitted = await this.refusal(path);
+    return dataOmitted === null ? image : { ...image, data: null, dataHash: null, dataOmitted };
+  }
+
+  /** Whether an undo would write a recorded value that its ACL hid into a znode that the console may read. */
+  async wouldDisclose(path: string, recordedAcl: KnownAcl): Promise<boolean> {
+    const who = await this.who();
+    const reads = (acl: KnownAcl): boolean => acl !== null && mayDo(acl, permissions.READ, who);
+    return !reads(recordedAcl) && (await laterAcls(this.cluster, path)).every(reads);
+  }
+
+  /** Writes to the audit log if the value is shown only because the caller asked to reveal it. */
+  async noteRevealed(path: string): Promise<void> {
+    const { id } = this.cluster;
+    if (this.options.reveals !== 'all') return;
+    if (isMaskedByUser(id, path) || (await this.mayBeSecret(path)))
+      noteAct({ act: 'reveal', cluster: id, paths: [path] });
+  }
+
+  /** Afterwards `isKnownMasked` is right for this path. */
+  async recognise(path: string): Promise<void> {
+    await this.secrets.has(path);
+  }
+
+  private async withinAcls(path: string, image: NodeImage, { acls }: ImageOrigin): Promise<NodeImage> {
+    return shownImage(image, await this.who(), acls ?? (await laterAcls(this.cluster, path)));
+  }
+
+  private who(): Promise<Identity[]> {
+    return (this.identities ??= knownIdentities(this.cluster, clusterSession(this.cluster).use()));
+  }
+
+  /** A possible credential stays hidden while the cluster does not answer. */
+  private mayBeSecret(path: string): Promise<boolean> {
+    return this.secrets.has(path).catch((error: unknown) => {
+      if (isConnectionFault(error)) return true;
+      throw error;
+    });
+  }
+}

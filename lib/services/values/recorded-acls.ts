@@ -1,0 +1,41 @@
+import 'server-only';
+import type { ZooKeeperClient } from '@/lib/client/client';
+import { isConnectionFault } from '@/lib/client/faults';
+import type { ClusterSettings } from '@/lib/config/settings';
+import type { KnownAcl } from './hidden-images';
+import { ownIdentities, toldIdentities } from '../acls/identities';
+import type { Identity } from '../acls/lockout';
+import { Turn } from '../meter/turn';
+import { clusterHistory } from '../journal/recorded-history';
+import { fromChroot } from '../clusters/chroot';
+
+/**
+ * The ACL that a recorded znode has now, or had last: whoever closed it closed its older values too. Empty where nothing is recorded of it.
+ */
+export async function laterAcls(cluster: ClusterSettings, path: string): Promise<readonly KnownAcl[]> {
+  const turn = new Turn();
+  for (const some of clusterHistory(cluster).find({ path: fromChroot(cluster, path) })) {
+    await turn.giveWay();
+    // Watches record some znodes only by their deletion.
+    const last = some.find(({ before, after }) => before !== null || after !== null);
+    if (last === undefined) continue;
+    const { before, after } = last.images();
+    const image = after ?? before;
+    return image ? [image.acl] : [];
+  }
+  return [];
+}
+
+/** Who the console is to members. While they cannot be reached, what it knows by itself. */
+export async function knownIdentities(
+  cluster: ClusterSettings,
+  client: ZooKeeperClient,
+): Promise<Identity[]> {
+  const own = ownIdentities(cluster, client);
+  if (client.status.state !== 'connected') return own;
+  const told = await toldIdentities(client).catch((error: unknown) => {
+    if (isConnectionFault(error)) return [];
+    throw error;
+  });
+  return [...own, ...told];
+}

@@ -1,0 +1,51 @@
+import { statSync } from 'node:fs';
+import Database from 'libsql';
+import type { Db } from './open';
+
+/**
+ * The write-ahead log of a database that several processes write. In SQLite before 3.51.3, a commit during another connection's checkpoint
+ * can corrupt the database (sqlite.org/wal.html, "The WAL-Reset Bug"). So no connection checkpoints by itself, and `limit` holds the write
+ * lock while it does. The checkpoint of the last connection that closes is safe, because it locks the whole file.
+ */
+
+/** Where SQLite would checkpoint by itself. */
+export const walBytesMax = 4 * 2 ** 20;
+
+export function disableAutoCheckpoints(db: Db): void {
+  db.exec(`PRAGMA wal_autocheckpoint = 0; PRAGMA journal_size_limit = ${walBytesMax}`);
+}
+
+export class SharedWal {
+  private readonly lock: Db;
+  private checkpointedBytes = 0;
+
+  constructor(
+    private readonly db: Db,
+    private readonly file: string,
+  ) {
+    this.lock = new Database(file, { timeout: 0 });
+  }
+
+  /** Call it between transactions. It does nothing while the log is small or another process writes. */
+  limit(): void {
+    const bytes = statSync(`${this.file}-wal`, { throwIfNoEntry: false })?.size ?? 0;
+    if (bytes <= walBytesMax) this.checkpointedBytes = 0;
+    if (bytes <= walBytesMax || bytes === this.checkpointedBytes) return;
+    try {
+      this.lock.exec('BEGIN IMMEDIATE');
+    } catch (error) {
+      if (String((error as NodeJS.ErrnoException).code).startsWith('SQLITE_BUSY')) return;
+      throw error;
+    }
+    try {
+      this.checkpointedBytes = bytes;
+      this.db.exec('PRAGMA wal_checkpoint(PASSIVE)');
+    } finally {
+      this.lock.exec('ROLLBACK');
+    }
+  }
+
+  close(): void {
+    this.lock.close();
+  }
+}

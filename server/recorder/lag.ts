@@ -1,0 +1,122 @@
+import { Fifo } from '@/lib/base/fifo';
+import { zxidEpoch } from '@/lib/protocol/zxid';
+
+/**
+ * How far one connection is behind the leader, by the recorder's own monotonic clock. Apache's leader queues for a learner without a bound,
+ * so the recorder must leave a link that is slower than the writes. Pure.
+ *
+ * The leader answers a probe through the same queue as transactions, so the age of the oldest unanswered probe is the length of that queue
+ * in time. During a sync it answers none. Then the queue is estimated from what the console reads from the members.
+ */
+
+/** With more, the recorder is not up to date. */
+export const currentMs = 3_000;
+/** With the usual `tickTime` and `syncLimit`, a leader queues as long for a follower that hangs. */
+const lagMsMax = 10_000;
+/**
+ * Only time in which bytes arrive counts against the link, and of each silence this much. A longer one is a stall of the recorder or of the
+ * leader, after which a fast link catches up at once.
+ */
+const silenceCountsMs = 2_000;
+
+/** A sync at this speed is not slowed by the link. */
+const fastBytesPerMs = 10_000;
+/** A slower sync ends when the leader has queued this much behind it. */
+const backlogBytesMax = 32 << 20;
+/** What a queued packet takes on the leader's heap besides its transaction. */
+const packetBytes = 200;
+/** Of a transaction, where the leader does not report it. */
+const assumedBytes = 4_096;
+/** The limit for a slow sync while no member reports its zxid. */
+const unobservedMsMax = 120_000;
+
+export interface Writes {
+  readonly zxid: bigint;
+  /** The size of the leader's last proposal. */
+  readonly proposalBytes: number | null;
+}
+
+export class Lag {
+  /** Time in which the link was delivering. */
+  private busyMs = 0;
+  private heardMs: number;
+  private answeredMs: number;
+  private isHeardSinceProbe = true;
+  private readonly probes = new Fifo<{ readonly sentMs: number; readonly busyMs: number }>();
+  private isSyncing = true;
+  private receivedBytes = 0;
+  private backlog: { zxid: bigint; bytes: number; busyMs: number } | null = null;
+
+  constructor(private readonly connectedMs: number) {
+    this.heardMs = this.answeredMs = connectedMs;
+  }
+
+  /** Bytes that the sync took. */
+  get syncBytes(): number {
+    return this.receivedBytes;
+  }
+
+  heard(bytes: number, nowMs: number): void {
+    this.busyMs += Math.min(nowMs - this.heardMs, silenceCountsMs);
+    this.heardMs = nowMs;
+    this.isHeardSinceProbe = true;
+    if (this.isSyncing) this.receivedBytes += bytes;
+  }
+
+  /** The ensemble's progress while the sync lasts. */
+  observe({ zxid, proposalBytes }: Writes): void {
+    const backlog = (this.backlog ??= { zxid, bytes: 0, busyMs: 0 });
+    const difference = zxidEpoch(zxid) === zxidEpoch(backlog.zxid) ? zxid - backlog.zxid : 0n;
+    // Within one epoch, it has at most 32 bits.
+    const count = Number(difference);
+    if (count < 0) return;
+    backlog.bytes += count * ((proposalBytes ?? assumedBytes) + packetBytes);
+    backlog.zxid = zxid;
+    backlog.busyMs = this.busyMs;
+  }
+
+  synced(): void {
+    this.isSyncing = false;
+  }
+
+  /** Whether to send a probe now. A silent leader gets only one, because each keeps it from dropping the connection. */
+  takeProbe(nowMs: number): boolean {
+    if (this.isSyncing || !this.isHeardSinceProbe) return false;
+    this.isHeardSinceProbe = false;
+    this.probes.push({ sentMs: nowMs, busyMs: this.busyMs });
+    return true;
+  }
+
+  /** The leader answers in order. */
+  answered(): void {
+    this.answeredMs = this.probes.shift()?.sentMs ?? this.answeredMs;
+  }
+
+  /** All that the leader had committed this long ago has arrived. */
+  unconfirmedMs(nowMs: number): number {
+    return nowMs - this.answeredMs;
+  }
+
+  behindMs(nowMs: number): number {
+    return nowMs - (this.isSyncing ? this.connectedMs : (this.probes.at(0)?.sentMs ?? nowMs));
+  }
+
+  /** Why the recorder must leave; null while it may stay. */
+  get excess(): string | null {
+    if (this.isSyncing) return this.syncExcess();
+    const lagMs = this.busyMs - (this.probes.at(0)?.busyMs ?? this.busyMs);
+    if (lagMs <= lagMsMax) return null;
+    return `the recorder was more than ${lagMsMax / 1000} s behind the leader`;
+  }
+
+  private syncExcess(): string | null {
+    const { busyMs, receivedBytes, backlog } = this;
+    if (busyMs <= lagMsMax + receivedBytes / fastBytesPerMs) return null;
+    const isUnobserved = busyMs - (backlog?.busyMs ?? 0) > unobservedMsMax;
+    if (!isUnobserved && (backlog?.bytes ?? 0) <= backlogBytesMax) return null;
+    const sync = `the sync took ${Math.round(busyMs / 1000)} s at ${Math.round(receivedBytes / busyMs)} kB/s`;
+    return isUnobserved
+      ? `${sync}, and no member reported how much the leader queued meanwhile`
+      : `${sync}, and the leader queued more than ${backlogBytesMax >> 20} MiB of writes meanwhile`;
+  }
+}

@@ -1,0 +1,32 @@
+import { ops } from '@/lib/protocol/ops';
+import { formatSessionId } from '@/lib/protocol/session-id';
+import type { Period } from '@/lib/recorder/periods';
+import type { Txn } from '@/server/tree/txn';
+
+/** Notes when sessions that change something begin and end. A history has all changes of a session only if it covers that time. */
+export class SessionLives {
+  private readonly began = new Map<bigint, number>();
+  private readonly writers = new Set<bigint>();
+
+  constructor(private readonly note: (period: Period) => void) {}
+
+  add({ type, clientId: id }: Txn, atMs: number, hasChanges: boolean): void {
+    if (type === ops.createSession.code) return void this.began.set(id, atMs);
+    const isEnd = type === ops.closeSession.code;
+    const isKnown = this.writers.has(id);
+    if (isEnd ? isKnown || hasChanges : hasChanges && !isKnown) {
+      const times = { fromMs: this.began.get(id) ?? null, toMs: isEnd ? atMs : null };
+      this.note({ kind: 'session', key: formatSessionId(id), ...times, detail: null });
+      this.writers.add(id);
+    }
+    if (!isEnd) return;
+    this.began.delete(id);
+    this.writers.delete(id);
+  }
+
+  /** Transactions were missed, and with them perhaps the ends of these sessions. */
+  forget(): void {
+    this.began.clear();
+    this.writers.clear();
+  }
+}

@@ -1,0 +1,148 @@
+import { createServer, type Server } from 'node:net';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { ldap as ldapSchema } from '@/lib/config/access-schema';
+import type { LdapLogin } from '@/lib/config/access-settings';
+import { Secret } from '@/lib/config/secret';
+import { knownByLdap } from '@/lib/services/login/ldap';
+import { cluster, startServices, type ServicesHost } from '../support/console-host';
+import { ldapAdmin, ldapBase, startLdapServer, type LdapServer } from '../support/ldap-server';
+import { freePort } from '../support/ports';
+import { caPem, otherCaPem } from '../support/tls-certificates';
+
+const person = (uid: string | string[], password: string, cn = 'x') => ({
+  objectClass: 'inetOrgPerson',
+  uid,
+  cn,
+  sn: cn,
+  userPassword: password,
+});
+const group = (...members: string[]) => ({
+  objectClass: 'groupOfNames',
+  member: members.map((member) => `${member},${ldapBase}`),
+});
+
+let server: LdapServer;
+let closed: LdapServer;
+let host: ServicesHost;
+/** Where the referral leads: nobody may connect. */
+let elsewhere: Server;
+let strays = 0;
+
+beforeAll(async () => {
+  host = startServices([cluster('a', [1])]);
+  elsewhere = createServer((socket) => {
+    strays += 1;
+    socket.destroy();
+  });
+  const port = await freePort();
+  await new Promise<void>((resolve) => elsewhere.listen(port, '127.0.0.1', resolve));
+  const entries = {
+    'ou=people': { objectClass: 'organizationalUnit' },
+    'ou=groups': { objectClass: 'organizationalUnit' },
+    'uid=ann,ou=people': person('ann', 'pass-of-ann'),
+    'uid=zoë (ops)\\, inc,ou=people': person('zoë (ops), inc', 'pass*)('),
+    'cn=first,ou=people': person('twin', 'pass-of-twin', 'first'),
+    'cn=second,ou=people': person('twin', 'pass-of-twin', 'second'),
+    'cn=nameless,ou=people': { objectClass: 'person', cn: 'nameless', sn: 'nameless', userPassword: 'pass' },
+    'cn=sre,ou=groups': group('uid=ann,ou=people'),
+    'cn=on\\2Dcall \\C3\\A9quipe\\, west,ou=groups': group(
+      'uid=ann,ou=people',
+      'uid=zoë (ops)\\, inc,ou=people',
+    ),
+    'cn=unix,ou=groups': { objectClass: 'posixGroup', gidNumber: '1', memberUid: 'ann' },
+    'ou=other': {
+      objectClass: ['referral', 'extensibleObject'],
+      ref: `ldap://127.0.0.1:${port}/ou=other,${ldapBase}`,
+    },
+  };
+  [server, closed] = await Promise.all([
+    startLdapServer({ entries }),
+    startLdapServer({ entries: {}, answersAll: false }),
+  ]);
+});
+afterAll(() => Promise.all([server?.stop(), closed?.stop(), host?.stop(), elsewhere?.close()]));
+
+const searcher = { dn: ldapAdmin.dn, password: new Secret(ldapAdmin.password) };
+function login(changes: Partial<LdapLogin> = {}): LdapLogin {
+  const { base, userFilter, groupFilter, startTls } = ldapSchema.parse({ url: server.url, base: ldapBase });
+  return { url: server.url, base, userFilter, groupFilter, startTls, bind: searcher, ca: null, ...changes };
+}
+const ways = [
+  ['a searcher', searcher],
+  ['the person’s own rights', null],
+] as const;
+
+test('the name is the entry’s, and an entry without one cannot log in', async () => {
+  const byPrefix = await knownByLdap(login({ userFilter: '(uid={user}*)' }), 'AN', 'pass-of-ann');
+  expect(byPrefix?.name).toBe('ann');
+  await expect(knownByLdap(login({ userFilter: '(sn={user}*)' }), 'nameless', 'pass')).rejects.toMatchObject({
+    cause: { message: expect.stringContaining('has no name that the console may read') },
+  });
+});
+
+test.each(ways)('groups come from memberOf and the filter, by %s', async (_name, bind) => {
+  const known = await knownByLdap(login({ bind }), ' ANN ', 'pass-of-ann');
+  expect(known).toMatchObject({ name: 'ann', way: 'ldap', facts: { dn: `uid=ann,ou=people,${ldapBase}` } });
+  expect(known!.groups.filter((name) => !name.includes('=')).sort()).toEqual([
+    'on-call équipe, west',
+    'sre',
+    'unix',
+  ]);
+  expect(known!.groups).toContain(`cn=sre,ou=groups,${ldapBase}`);
+  expect(strays).toBe(0);
+});
+
+test.each([
+  ['a wrong password', 'ann', 'pass-of-zoe'],
+  ['no password', 'ann', ''],
+  ['an unknown name', 'nobody', 'pass-of-ann'],
+  ['a pattern', '*', 'pass-of-ann'],
+  ['a name that goes on with a filter', 'ann)(uid=*', 'pass-of-ann'],
+  ['a name of two entries', 'twin', 'pass-of-twin'],
+  ['an empty name', ' ', 'pass-of-ann'],
+])('%s is refused', async (_name, name, password) => {
+  for (const [, bind] of ways) expect(await knownByLdap(login({ bind }), name, password)).toBeNull();
+});
+
+test('names and passwords may have any character', async () => {
+  const known = await knownByLdap(login(), 'zoë (ops), inc', 'pass*)(');
+  expect(known).toMatchObject({ name: 'zoë (ops), inc' });
+  expect(known!.groups).toContain('on-call équipe, west');
+});
+
+test.each([
+  ['ldaps', () => ({ url: server.tlsUrl })],
+  ['StartTLS', () => ({ startTls: true })],
+])('%s trusts the authority of the configuration, and no other', async (_name, changes) => {
+  const known = await knownByLdap(login({ ...changes(), ca: caPem }), 'ann', 'pass-of-ann');
+  expect(known).toMatchObject({ name: 'ann' });
+  for (const ca of [otherCaPem, null])
+    await expect(knownByLdap(login({ ...changes(), ca }), 'ann', 'pass-of-ann')).rejects.toMatchObject({
+      code: 'LOGIN_UNAVAILABLE',
+    });
+});
+
+test('what is wrong with the configuration is no wrong password', async () => {
+  const wrong: Partial<LdapLogin>[] = [
+    { bind: { dn: ldapAdmin.dn, password: new Secret('wrong') } },
+    { base: 'dc=example,dc=com' },
+    { userFilter: '(uid={user}' },
+    { url: closed.url, bind: null },
+    { url: `ldap://127.0.0.1:${await freePort()}` },
+  ];
+  for (const changes of wrong)
+    await expect(
+      knownByLdap(login(changes), 'ann', 'pass-of-ann'),
+      JSON.stringify(changes),
+    ).rejects.toMatchObject({
+      code: 'LOGIN_UNAVAILABLE',
+    });
+});
+
+test('a server that never answers is given up', async () => {
+  const silent = createServer();
+  const port = await freePort();
+  await new Promise<void>((resolve) => silent.listen(port, '127.0.0.1', resolve));
+  await expect(knownByLdap(login({ url: `ldap://127.0.0.1:${port}` }), 'ann', 'x')).rejects.toThrow('LDAP');
+  silent.close();
+});

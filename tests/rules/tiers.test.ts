@@ -1,0 +1,41 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { testFiles } from '../runner/files.mjs';
+import { needs, needsOf } from '../runner/needs.mjs';
+import { projectFiles } from '../support/project-files.mjs';
+
+const files = await testFiles();
+const inTier = (tier: string) => files.filter((one) => one.tier === tier).map(({ file }) => file);
+
+test('every test file is in exactly one project, and so in exactly one tier', () => {
+  const onDisk = projectFiles().filter((file) => /\.(test|spec)\.[cm]?[jt]sx?$/.test(file));
+  expect(onDisk.length).toBeGreaterThan(500);
+  expect(files.map(({ file }) => file).sort()).toEqual(onDisk);
+});
+
+test('no file of `npm test` needs another program, root or ../shared', () => {
+  // Unit tests name Apache's server as a product too, so this is stricter than the pattern of that need.
+  const outside =
+    /start(Member|Ensemble)\([^)]*'apache|memberKinds|apache\w*Command|['`]\/proc\/self|\/dev\/full/;
+  const wrong = inTier('fast')
+    .filter((file) => file !== 'tests/rules/tiers.test.ts')
+    .flatMap((file) => [
+      ...needsOf(file).flatMap(({ name, sign }) =>
+        sign === undefined || name === 'Apache ZooKeeper' ? [] : `${file}: ${name}`,
+      ),
+      ...(outside.exec(readFileSync(file, 'utf8')) ?? []).slice(0, 1).map((found) => `${file}: ${found}`),
+    ]);
+  expect(wrong).toEqual([]);
+});
+
+test('each need is one of some system test', () => {
+  const used = new Set(inTier('system').flatMap((file) => needsOf(file)));
+  expect(needs.filter((need) => !used.has(need)).map(({ name }) => name)).toEqual([]);
+});
+
+test('a file has the needs of the test modules that it imports, and no others', () => {
+  const namesOf = (file: string) => needsOf(`tests/${file}.test.ts`).map(({ name }) => name);
+  expect(namesOf('e2e/tree')).toEqual(['ps and nc', 'Apache ZooKeeper', 'Chromium']);
+  expect(namesOf('interop/ldap')).toEqual(['ps and nc', 'an LDAP server']);
+  expect(namesOf('interop/read-only')).toContain('newer releases');
+});

@@ -1,0 +1,6 @@
+export interface Need {
+  readonly name: string;
+  readonly sign?: RegExp;
+}
+export const needs: readonly Need[];
+export function needsOf(file: string): Need[];

@@ -1,0 +1,25 @@
+import { expect, test } from 'vitest';
+import { zxidNone } from '@/lib/protocol/zxid';
+import { ReplacedTree } from '@/server/recorder/replaced-tree';
+
+const lastLogged = 0x200000009n;
+
+test.each([
+  { leader: 'has the same', asked: lastLogged, mayWait: true, kept: lastLogged, waits: false },
+  { leader: 'is late', asked: 0x200000004n, mayWait: true, kept: lastLogged, waits: true },
+  { leader: 'stays behind', asked: 0x200000004n, mayWait: false, kept: zxidNone, waits: false },
+  { leader: 'is in an earlier epoch', asked: 0x100000004n, mayWait: true, kept: zxidNone, waits: false },
+])('a leader that $leader asks to truncate', async ({ asked, mayWait, kept, waits }) => {
+  let hasLeft = false;
+  const [notes, history] = [{ hasTree: true }, { lastLogged, uncommitted: [] }];
+  const tree = new ReplacedTree(
+    null as never,
+    notes as never,
+    history as never,
+    (event) => event(),
+    expect.unreachable as never,
+    () => (hasLeft = mayWait),
+  );
+  expect(await new Promise((done) => tree.truncate(asked, true, done))).toBe(kept);
+  expect(hasLeft).toBe(waits);
+});

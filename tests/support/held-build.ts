@@ -1,0 +1,40 @@
+import path from 'node:path';
+import { onTestFinished } from 'vitest';
+import { startChild, type Child } from './child';
+import { root } from './member';
+import { freePorts } from './ports';
+import { removeDir, tempDir } from './temp';
+import { until } from './wait';
+
+/** A first start with one bundled server, whose build ends when the test says so. It is stopped with the test. */
+export interface HeldBuild {
+  readonly url: string;
+  readonly port: number;
+  readonly child: Child;
+  endBuild(): void;
+}
+
+export async function startHeldBuild(env: Record<string, string> = {}, port?: number): Promise<HeldBuild> {
+  const data = await tempDir('held');
+  const [freePort, serverPort] = (await freePorts(2)) as [number, number];
+  port ??= freePort;
+  const args = ['--single', '--port', String(port), '--server-port', String(serverPort), '--data', data];
+  const child = startChild(
+    process.execPath,
+    [path.join(root, 'tests/support/held-build-main.mjs'), ...args],
+    {
+      cwd: root,
+      env: { NODE_ENV: undefined, VITEST: undefined, NODE_OPTIONS: undefined, ...env },
+    },
+  );
+  onTestFinished(async () => {
+    await child.stop(20_000);
+    await removeDir(data);
+  });
+  await until(
+    'the build begins',
+    () => !child.running() || child.output().includes('The build is held.') || undefined,
+  );
+  if (!child.running()) throw new Error(child.output());
+  return { url: `http://127.0.0.1:${port}`, port, child, endBuild: () => process.kill(child.pid, 'SIGUSR2') };
+}

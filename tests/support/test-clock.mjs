@@ -1,0 +1,55 @@
+// A clock for the console's services (lib/config/clock.ts) that tests can advance. It also runs on by itself, because the
+// services talk to real members meanwhile. Plain JavaScript, so that a console's process can load it (test-clock-server.mjs).
+
+const key = Symbol.for('zoodeck.clock');
+
+class TestClock {
+  #aheadMs = 0;
+  #timers = new Set();
+  #running = new Set();
+
+  now() {
+    return Date.now() + this.#aheadMs;
+  }
+
+  after(delayMs, run) {
+    const timer = { due: this.now() + delayMs, run, handle: undefined };
+    this.#timers.add(timer);
+    this.#arm(timer);
+    return () => this.#cancel(timer);
+  }
+
+  /** Jumps from one timer to the next, and waits for the work of each before it goes on. */
+  async advance(ms) {
+    const end = this.now() + ms;
+    for (;;) {
+      await Promise.all(this.#running);
+      const [next] = [...this.#timers].filter(({ due }) => due <= end).sort((a, b) => a.due - b.due);
+      this.#aheadMs += Math.max(0, (next?.due ?? end) - this.now());
+      if (next === undefined) break;
+      this.#fire(next);
+    }
+    for (const timer of this.#timers) this.#arm(timer);
+  }
+
+  #arm(timer) {
+    clearTimeout(timer.handle);
+    timer.handle = setTimeout(() => this.#fire(timer), Math.max(0, timer.due - this.now())).unref();
+  }
+
+  #cancel(timer) {
+    clearTimeout(timer.handle);
+    this.#timers.delete(timer);
+  }
+
+  #fire(timer) {
+    this.#cancel(timer);
+    const work = Promise.resolve(timer.run()).finally(() => this.#running.delete(work));
+    this.#running.add(work);
+  }
+}
+
+/** From now on the services of this process use a new test clock. */
+export function installTestClock() {
+  return (globalThis[key] = new TestClock());
+}

@@ -1,0 +1,112 @@
+// Which test files belong to which vitest project, and which projects to which tier (docs/testing.md).
+import { availableParallelism } from 'node:os';
+
+/** Files whose `apache` is the newest release; elsewhere it is Debian's. */
+const newest = [
+  ...['conformance/conformance', 'clients', 'console-probes', 'differences', 'ensemble-mixed', 'zk-cli'],
+  ...['folder-sizes', 'kazoo', 'metrics', 'migration', 'read-only', 'shared-locks', 'zk-data-logs'],
+].map((name) => `tests/interop/${name}.test.ts`);
+
+/** Tests of code that keeps something in its process, such as a host, a journal or sessions. Each file gets its own process. */
+const apart = ['tests/{faults,fuzz}/**/*.test.ts', 'tests/lib/{services,client,recipes}/**/*.test.{ts,tsx}'];
+
+const makesNetworks = 'tests/e2e/outages.test.ts';
+const comparesLatencies = 'tests/e2e/incidents.test.ts';
+const hasDeadlines = 'tests/field/console-backend.test.ts';
+const installedInBrowser = 'tests/install/installed.test.ts';
+const moreSeeds = 'tests/sim/more-seeds.test.ts';
+
+/** A limit only ends a test that hangs. Beside the others, a system test can take several times as long as alone. */
+const hangMs = 480_000;
+
+/** @type {import('./tiers.d.mts').Project[]} */
+export const projects = [
+  {
+    name: 'unit',
+    step: 'node',
+    include: ['tests/{rules,server,components,lib}/**/*.test.{ts,tsx}'],
+    exclude: apart,
+    timeoutMs: 90_000,
+    // Loading the modules again for each file would take longer than its tests.
+    isolate: false,
+  },
+  { name: 'unit-apart', step: 'node', include: apart, timeoutMs: 90_000 },
+  {
+    name: 'sim',
+    step: 'node',
+    include: ['tests/sim/**/*.test.ts'],
+    exclude: [moreSeeds],
+    timeoutMs: 900_000,
+  },
+  { name: 'api', step: 'node', include: ['tests/api/**/*.test.ts'], timeoutMs: 120_000 },
+
+  { name: 'sim-more', step: 'servers', include: [moreSeeds], timeoutMs: 900_000 },
+  { name: 'process', step: 'servers', include: ['tests/process/**/*.test.ts'], timeoutMs: hangMs },
+  {
+    name: 'interop',
+    step: 'servers',
+    include: ['tests/interop/**/*.test.ts'],
+    exclude: newest,
+    timeoutMs: hangMs,
+  },
+  {
+    name: 'interop-newest',
+    step: 'servers',
+    include: newest,
+    timeoutMs: hangMs,
+    env: { APACHE_RELEASE: process.env.APACHE_RELEASE ?? 'apache 3.9' },
+  },
+  {
+    name: 'install',
+    step: 'servers',
+    include: ['tests/install/**/*.test.ts'],
+    exclude: [installedInBrowser],
+    timeoutMs: hangMs,
+  },
+  { name: 'lenses', step: 'servers', include: ['tests/lenses/*.test.ts'], timeoutMs: hangMs },
+  {
+    name: 'e2e',
+    step: 'browser',
+    include: ['tests/e2e/**/*.test.ts', installedInBrowser],
+    exclude: [makesNetworks, comparesLatencies],
+    timeoutMs: hangMs,
+    // The files of a worker share Playwright, one Chromium and the tests' support.
+    isolate: false,
+  },
+  { name: 'e2e-outages', step: 'outages', include: [makesNetworks], timeoutMs: hangMs },
+  { name: 'e2e-alone', step: 'alone', include: [comparesLatencies], timeoutMs: hangMs },
+  {
+    name: 'field',
+    step: 'field',
+    include: ['tests/field/**/*.test.ts'],
+    exclude: [hasDeadlines],
+    timeoutMs: hangMs,
+  },
+  { name: 'field-heavy', step: 'heavy', include: [hasDeadlines], timeoutMs: hangMs },
+
+  { name: 'lenses-long', step: 'lenses', include: ['tests/lenses/long/*.test.ts'], timeoutMs: 400_000 },
+];
+
+const cores = availableParallelism();
+
+/**
+ * A step is one vitest process, whose projects share its workers. One file more than there are cores runs at once, because many tests
+ * spend half of their time waiting for elections and session timeouts. More would only slow each down, until deadlines of the product pass.
+ *
+ * @type {Record<string, import('./tiers.d.mts').Step>}
+ */
+export const steps = {
+  node: { tier: 'fast', workers: Math.min(cores + 2, 8) },
+  servers: { tier: 'system', workers: Math.min(cores + 1, 10) },
+  // `field` runs beside it.
+  browser: { tier: 'system', workers: Math.min(cores, 6) },
+  // Chromium aborts its requests when the networks of its machine change, and this file changes them.
+  outages: { tier: 'system', workers: 1, hasOwnNetwork: true },
+  // Programs from the field listen on ports of their own choice.
+  field: { tier: 'system', workers: 1, hasOwnNetwork: true },
+  // These programs move hundreds of megabytes within deadlines of their own, so they need a processor to themselves.
+  heavy: { tier: 'system', workers: 1, hasOwnNetwork: true },
+  // The console blames a member only if it answers several times slower than the others. On an overloaded machine all are slow.
+  alone: { tier: 'system', workers: 1 },
+  lenses: { tier: 'long', workers: 1 },
+};
