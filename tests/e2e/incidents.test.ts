@@ -109,7 +109,8 @@ test('a watch storm, leaked sessions and a growing queue are named with their pl
       .last();
     const growth = problems.filter({ hasText: 'Znodes grew from 12 to' });
     await growth.getByText(/new znodes are below \/queue\. .* writes there\./).waitFor({ timeout: 60_000 });
-    await writer.click();
+    // The console may need all four of its searches to prove who writes.
+    await writer.click({ timeout: 150_000 });
     await page
       .getByRole('region', { name: `Session ${formatSessionId(setter.status.sessionId!)}` })
       .waitFor();

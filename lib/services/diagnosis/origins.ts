@@ -6,6 +6,9 @@ import type { Problem, ProblemOrigin } from '@/lib/api/problems';
 const againMs = 600_000;
 /** One that doubled has most of its cause after the last look. */
 const doubledMs = 30_000;
+/** A writer is proven by catching it right after a write, which can miss. The search is then repeated. */
+const retryMs = 20_000;
+const attemptsMax = 4;
 /** A problem that was absent for longer is another one when it comes back. */
 const absentMs = 60_000;
 
@@ -13,8 +16,16 @@ interface Known {
   origin: ProblemOrigin | null;
   /** Of the problem when members were asked. */
   readonly value: number;
+  /** Searches in a row that have not proven the writer. */
+  readonly attempts: number;
   askedAt: number;
   seenAt: number;
+}
+
+/** Only watch storms are retried without a suspect: a subtree or a queue may have stopped growing. */
+function isWriterUnproven({ kind }: Problem, origin: ProblemOrigin | null): boolean {
+  if (origin === null) return false;
+  return origin.client === null ? kind === 'watchStorm' : !origin.client.isCertain;
 }
 
 /** All members tell of the same watch storm. */
@@ -41,7 +52,13 @@ export class Origins {
       const key = keyOf(problem);
       const known = this.known.get(key);
       const waitMs = problem.value >= 2 * (known?.value ?? Infinity) ? doubledMs : againMs;
-      if (known === undefined || now - known.askedAt > waitMs) this.ask(key, problem, now);
+      if (known === undefined || now - known.askedAt > waitMs) this.ask(key, problem, now, 1);
+      else if (
+        now - known.askedAt > retryMs &&
+        known.attempts < attemptsMax &&
+        isWriterUnproven(problem, known.origin)
+      )
+        this.ask(key, problem, now, known.attempts + 1);
       const origin = this.known.get(key)?.origin ?? null;
       return origin === null ? problem : { ...problem, origin };
     });
@@ -57,17 +74,20 @@ export class Origins {
     });
   }
 
-  private ask(key: string, problem: Problem, now: number): void {
+  private ask(key: string, problem: Problem, now: number, attempts: number): void {
     const ask = this.isAsking ? null : this.askerOf(problem);
     if (ask === null) return;
     this.isAsking = true;
     const { value } = problem;
-    const known = { origin: this.known.get(key)?.origin ?? null, value, askedAt: now, seenAt: now };
+    const origin = this.known.get(key)?.origin ?? null;
+    const known: Known = { origin, value, attempts, askedAt: now, seenAt: now };
     this.known.set(key, known);
     ask()
       .then(
-        (origin) => {
-          known.origin = origin.place === null && origin.client === null ? null : origin;
+        (found) => {
+          const isEmpty = found.place === null && found.client === null;
+          // A retry that finds nothing keeps the previous result.
+          if (!isEmpty || attempts === 1) known.origin = isEmpty ? null : found;
         },
         (error: unknown) => this.onFault(problem, error),
       )

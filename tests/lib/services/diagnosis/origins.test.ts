@@ -220,3 +220,25 @@ test('members are asked once for a problem that lasts, and never for two at a ti
   origins.explain([storm], 700_001);
   expect(asked).toHaveLength(3);
 });
+
+const guess: ProblemOrigin = { ...origin, client: { ...origin.client!, isCertain: false } };
+const noWriter: ProblemOrigin = { ...origin, client: null };
+
+test.each([
+  ['stops at the proof', storm, [guess, noWriter, origin], 3, origin],
+  ['gives up after four searches', storm, [guess], 4, guess],
+  ['keeps its result if a retry finds nothing', storm, [guess, { place: null, client: null }], 4, guess],
+  ['leaves a subtree alone that no longer grows', { ...storm, kind: 'moreZnodes' }, [noWriter], 1, noWriter],
+] as const)('the search for an unproven writer %s', async (_, problem, answers, searches, shown) => {
+  let count = 0;
+  const origins = new Origins(
+    () => async () => answers[Math.min(count++, answers.length - 1)]!,
+    () => undefined,
+  );
+  for (let at = 0; at < 500_000; at += 5_000) {
+    origins.explain([problem], at);
+    await new Promise((resolve) => setImmediate(resolve));
+  }
+  expect(count).toBe(searches);
+  expect(origins.recall([problem])[0]!.origin).toEqual(shown);
+});
