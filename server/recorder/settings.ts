@@ -1,9 +1,9 @@
+import type { Member } from '@/lib/base/connection-string';
 import type { KerberosLogin } from '@/lib/kerberos/login';
 import type { ServiceNaming } from '@/lib/kerberos/service-names';
 import type { Acl } from '@/lib/protocol/data';
 import type { PauseCause } from '@/lib/recorder/budget';
 import type { HistoryBounds } from '@/lib/recorder/writer';
-import type { HostPort } from '@/server/quorum/contract';
 
 /** What the console says to a recorder's process, and hears from it. Zxids are hex text. */
 
@@ -54,7 +54,7 @@ export interface RecorderTicket {
 export type ToRecorder =
   | { readonly type: 'start'; readonly settings: RecorderSettings }
   /** Where the leader that serves now takes learners in; empty while none is known. */
-  | { readonly type: 'follow'; readonly leader: readonly HostPort[] }
+  | { readonly type: 'follow'; readonly leader: readonly Member[] }
   | WritesMessage
   | WatchMessage;
 

@@ -6,13 +6,18 @@ import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { statView } from '../clusters/views';
 import { clusterSession } from '../clusters/sessions';
+import { readingListeners } from '../probes/reading-listeners';
 import { LiveHub } from './hub';
 
 /** One hub a cluster, and what the rest of the console tells it. */
 
 export const liveHub = perCluster(
   'live',
-  (cluster: ClusterSettings) => new LiveHub(clusterSession(cluster)),
+  (cluster: ClusterSettings) => {
+    const hub = new LiveHub(clusterSession(cluster));
+    readingListeners(cluster.id).add((at) => hub.publishOverview(at));
+    return hub;
+  },
   (hub) => hub.stop(),
 );
 
@@ -29,11 +34,6 @@ export function publishAclChange(cluster: ClusterSettings, path: string, stat: S
     folded: 0,
     own: true,
   });
-}
-
-/** The members were probed again: overview screens refetch. */
-export function publishOverview(clusterId: string, at: number): void {
-  liveHub.made(clusterId)?.publishOverview(at);
 }
 
 /** What this console costs a cluster now: its sessions and watches there, and the browsers they serve. */

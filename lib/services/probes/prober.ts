@@ -9,7 +9,6 @@ import { noteMemberVersion } from '../clusters/member-versions';
 import { clusterSession, type ClusterSession } from '../clusters/sessions';
 import { withLateness } from '../meter/lateness';
 import { asPurpose, meter } from '../meter/meter';
-import { publishOverview } from '../live/feeds';
 import { every, type Loop } from '../periodic/every';
 import { consoleDatabase } from '../store/database';
 import { EventStore } from '../store/events';
@@ -19,6 +18,7 @@ import { LastMinute } from './last-minute';
 import { advance, firstRow, type MemberRow } from './member-row';
 import { probeMember, type ProbeTarget } from './probe-member';
 import type { Reading } from './reading';
+import { readingListeners } from './reading-listeners';
 import { adminTarget } from './admin-server';
 
 /**
@@ -234,7 +234,7 @@ function makeProber(settings: ClusterSettings): Prober {
       noteMemberVersion(settings.id, member, reading.version);
       history.add(member, reading);
     },
-    onRead: (at) => publishOverview(settings.id, at),
+    onRead: (at) => readingListeners(settings.id).forEach((listener) => listener(at)),
   });
   noteSession(session, prober);
   return prober;
