@@ -36,13 +36,10 @@ const browserFolders = [
   'components',
   'lib/api',
   'lib/base',
-  'lib/answers',
-  'lib/locks',
-  'lib/values',
+  'lib/data/values',
   'lib/i18n',
   'lib/protocol',
   'lib/queries',
-  'lib/terms',
 ];
 const impureGlobals = [
   ...nodeGlobals.filter((name) => name !== 'Buffer' && name !== 'URL'),
@@ -85,7 +82,7 @@ export default defineConfig(
     rules: { 'no-restricted-syntax': ['error', spreadLiterals] },
   },
   {
-    files: ['{lib/services,lib/accounts,lib/recorder,lib/sqlite,server/recorder}/**/*.ts'],
+    files: ['{lib/services,lib/access/accounts,lib/data/history,lib/store/sqlite,server/recorder}/**/*.ts'],
     rules: { 'no-restricted-syntax': ['error', spreadLiterals, uncheckedJson] },
   },
   {

@@ -6,7 +6,7 @@ const isDevelopment = process.env.ZOODECK_DEV_BASE_PATH !== undefined;
 
 /** @type {import('next').NextConfig} */
 const config = {
-  // Collects what serving takes of node_modules: the npm package holds that (lib/package/console.mjs).
+  // Collects what serving takes of node_modules: the npm package holds that (lib/launch/package/console.mjs).
   output: 'standalone',
   basePath,
   env: { ZOODECK_BUILT_BASE_PATH: basePath },

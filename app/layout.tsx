@@ -5,7 +5,7 @@ import type { ReactNode } from 'react';
 import { Providers } from '@/components/layout/providers';
 import { WordsHost } from '@/components/terms/words-host';
 import { pagePaths } from '@/lib/queries/paths';
-import { pageVisitor } from '@/lib/services/login/page-visitor';
+import { pageVisitor } from '@/lib/services/entry/login/page-visitor';
 import { compiledMessagesFor } from '@/lib/i18n/compiled';
 import { localeCookie, pickLocale, pickTheme, pickZone, themeCookie, zoneCookie } from '@/lib/i18n/locale';
 

@@ -4,8 +4,8 @@ import { redirect } from 'next/navigation';
 import { LoginPage } from '@/components/account/login-page';
 import { HomeBar } from '@/components/layout/home-bar';
 import { ownPath } from '@/lib/base/own-path';
-import { faultOf } from '@/lib/services/login/faults';
-import { pageVisitor } from '@/lib/services/login/page-visitor';
+import { faultOf } from '@/lib/services/entry/login/faults';
+import { pageVisitor } from '@/lib/services/entry/login/page-visitor';
 import { pageTitle } from '../c/page-title';
 
 export function generateMetadata(): Promise<Metadata> {

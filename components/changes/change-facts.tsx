@@ -9,7 +9,7 @@ import type { ValueChangeProps } from '@/components/ui/value-change';
 import { AbsoluteTime, CopyButton, CopyId, RelativeTime, Unknown } from '@/components/ui/values';
 import type { ChangeResponse, ChangeRow, NodeImage } from '@/lib/api/changes';
 import { pagePaths } from '@/lib/queries/paths';
-import { fromBase64 } from '@/lib/values/bytes';
+import { fromBase64 } from '@/lib/data/values/bytes';
 import { Outcome } from './change-table';
 import { ImagePair } from './image-pair';
 

@@ -14,7 +14,7 @@ import type { ComparedSide, ComparisonView, PlaceRow } from '@/lib/api/compariso
 import { formatBytes } from '@/lib/base/format';
 import { useDifference } from '@/lib/queries/comparisons';
 import { pagePaths } from '@/lib/queries/paths';
-import { fromBase64 } from '@/lib/values/bytes';
+import { fromBase64 } from '@/lib/data/values/bytes';
 
 export interface NewRule {
   readonly ignore?: string;

@@ -11,7 +11,7 @@ import type { ValueChangeProps } from '@/components/ui/value-change';
 import type { NodeImage } from '@/lib/api/changes';
 import type { JobItemResponse } from '@/lib/api/jobs';
 import { useJobItem } from '@/lib/queries/jobs';
-import { fromBase64 } from '@/lib/values/bytes';
+import { fromBase64 } from '@/lib/data/values/bytes';
 import { Substitutions } from './substitutions';
 
 export interface ItemChangeProps {

@@ -10,7 +10,7 @@ import { Term } from '@/components/terms/term';
 import { Table, type Column } from '@/components/ui/table';
 import { Unknown } from '@/components/ui/values';
 import type { DriftRow, MembersView } from '@/lib/api/members';
-import { termOfSetting } from '@/lib/terms/terms';
+import { termOfSetting } from '@/lib/i18n/terms/terms';
 import type { useMembersAddress } from './use-members-address';
 
 /** Settings, version and process of all members side by side; what must be equal and is not stands out. */

@@ -8,9 +8,9 @@ import { CopyButton } from '@/components/ui/values';
 import type { JobView } from '@/lib/api/jobs';
 import type { terminal } from '@/lib/i18n/en/terminal';
 import { CommandError } from '@/lib/shell/words';
-import type { Note, Output } from '@/lib/terminal/context';
-import { usages } from '@/lib/terminal/help';
-import type { Entry } from '@/lib/terminal/terminal';
+import type { Note, Output } from './commands/context';
+import { usages } from './commands/help';
+import type { Entry } from './commands/terminal';
 
 export type JobBrief = ComponentType<{ readonly view: JobView }>;
 

@@ -8,7 +8,7 @@ import { Textarea } from '@/components/ui/input';
 import { Panel } from '@/components/ui/panel';
 import type { ClusterView } from '@/lib/api/clusters';
 import { visibleName } from '@/lib/base/visible-name';
-import type { Entry } from '@/lib/terminal/terminal';
+import type { Entry } from './commands/terminal';
 import { EntryView, NoteText, type JobBrief } from './entry-view';
 import { useLine } from './use-line';
 import { useTerminal } from './use-terminal';

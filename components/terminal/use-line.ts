@@ -3,8 +3,8 @@
 import { useRef, useState, type KeyboardEvent } from 'react';
 import { flushSync } from 'react-dom';
 import type { ClusterView } from '@/lib/api/clusters';
-import { complete } from '@/lib/terminal/complete';
-import type { Terminal, TerminalState } from '@/lib/terminal/terminal';
+import { complete } from './commands/complete';
+import type { Terminal, TerminalState } from './commands/terminal';
 
 type Key = KeyboardEvent<HTMLTextAreaElement>;
 

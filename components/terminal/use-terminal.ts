@@ -9,9 +9,9 @@ import { useInvalidateTree } from '@/lib/queries/jobs';
 import { useLive } from '@/lib/queries/live';
 import type { LiveClient } from '@/lib/queries/live-client';
 import { apiPaths } from '@/lib/queries/paths';
-import type { Send } from '@/lib/terminal/context';
-import { parseHistory, storedHistory } from '@/lib/terminal/history';
-import { Terminal, type TerminalState } from '@/lib/terminal/terminal';
+import type { Send } from './commands/context';
+import { parseHistory, storedHistory } from './commands/history';
+import { Terminal, type TerminalState } from './commands/terminal';
 
 const histories = browserStore('terminal', parseHistory);
 

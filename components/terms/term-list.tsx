@@ -6,9 +6,9 @@ import { Button } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
 import { SearchInput } from '@/components/ui/input';
 import { EmptyState } from '@/components/ui/states';
-import { findTerms, type TermGroup } from '@/lib/terms/explain';
-import type { TermId } from '@/lib/terms/terms';
-import type { Texts } from '@/lib/terms/text';
+import { findTerms, type TermGroup } from '@/lib/i18n/terms/explain';
+import type { TermId } from '@/lib/i18n/terms/terms';
+import type { Texts } from '@/lib/i18n/terms/text';
 
 export interface TermListProps {
   readonly texts: Texts;

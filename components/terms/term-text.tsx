@@ -2,9 +2,9 @@
 
 import type { ReactNode } from 'react';
 import { cx } from '@/components/ui/cx';
-import { piecesOf, type Explanation, type TermGroup } from '@/lib/terms/explain';
-import type { TermId } from '@/lib/terms/terms';
-import type { Texts } from '@/lib/terms/text';
+import { piecesOf, type Explanation, type TermGroup } from '@/lib/i18n/terms/explain';
+import type { TermId } from '@/lib/i18n/terms/terms';
+import type { Texts } from '@/lib/i18n/terms/text';
 
 export interface TermTextProps {
   readonly texts: Texts;

@@ -6,8 +6,8 @@ import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
 import { onDemand, useOnDemand } from '@/components/ui/on-demand';
 import { Tooltip } from '@/components/ui/tooltip';
-import { sentenceOf } from '@/lib/terms/sentence';
-import type { TermId } from '@/lib/terms/terms';
+import { sentenceOf } from '@/lib/i18n/terms/sentence';
+import type { TermId } from '@/lib/i18n/terms/terms';
 import { useTexts } from './texts';
 
 const dialogs = onDemand(() => import('./terms-dialog'));

@@ -3,12 +3,12 @@
 import { useLocale } from 'use-intl';
 import { onDemand, useOnDemand, type OnDemand } from '@/components/ui/on-demand';
 import type { Locale } from '@/lib/i18n/locale';
-import type { Texts } from '@/lib/terms/text';
+import type { Texts } from '@/lib/i18n/terms/text';
 
 /** The explanations in one language come when the first of them is wanted; no page loads them before. */
 const sources: Readonly<Record<Locale, OnDemand<{ readonly texts: Texts }>>> = {
-  en: onDemand(() => import('@/lib/terms/en')),
-  'zh-CN': onDemand(() => import('@/lib/terms/zh-CN')),
+  en: onDemand(() => import('@/lib/i18n/terms/en')),
+  'zh-CN': onDemand(() => import('@/lib/i18n/terms/zh-CN')),
 };
 
 /** Null until they are there; `wanted` asks for them. */

@@ -10,7 +10,7 @@ import { watchesPerStreamMax } from './limits';
  * whole list, replacing the last). One watch stands upstream per path and mode however many streams ask for it. Events
  * carry ids; a stream reopened with Last-Event-ID (header, or `lastEventId` in the query) gets what it missed, or a
  * `dropped` event saying that some could not be kept. Pages send a cookie, `zoodeck_browser`, by which the console knows
- * how many streams a browser has open (lib/services/live/held-streams.ts).
+ * how many streams a browser has open (lib/services/tree/live/held-streams.ts).
  *
  * SSE event names: hello, session, watches, znode, dropped, overview. Each `data` is one JSON object, below. `watches`
  * has the shape of PUT's answer and comes when what stands upstream changed by itself: the cluster was away and is back,

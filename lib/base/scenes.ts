@@ -1,6 +1,6 @@
 /**
  * The guided scenes as data: what the person sees, in which order, and where. What they do to the ensemble is in
- * `lib/services/guide`, their words in `lib/i18n/<language>/guide.ts`.
+ * `lib/services/entry/guide`, their words in `lib/i18n/<language>/guide.ts`.
  */
 
 export interface Scene {

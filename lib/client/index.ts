@@ -4,8 +4,8 @@ export { type ConnectionString, parseConnectionString } from '@/lib/base/connect
 export { type Acl, openAcl, permissions, type Stat } from '@/lib/protocol/data';
 export { type ErrorName, isKeeperError, KeeperError } from '@/lib/protocol/errors';
 export type { MultiOp, MultiResult } from '@/lib/protocol/multi';
-export type { KerberosLogin } from '@/lib/kerberos/login';
-export { defaultNaming, type ServiceNaming } from '@/lib/kerberos/service-names';
+export type { KerberosLogin } from '@/lib/sasl/kerberos/login';
+export { defaultNaming, type ServiceNaming } from '@/lib/sasl/kerberos/service-names';
 export { KerberosClient } from '@/lib/sasl/kerberos-client';
 export { ZooKeeperClient } from './client';
 export {

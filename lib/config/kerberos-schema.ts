@@ -1,10 +1,10 @@
 import { homedir } from 'node:os';
 import { z } from 'zod';
-import { KerberosError } from '@/lib/kerberos/fault';
-import { keytabSecret, type KerberosLogin } from '@/lib/kerberos/login';
-import { formatPrincipal } from '@/lib/kerberos/principal';
-import type { ServiceNaming } from '@/lib/kerberos/service-names';
-import { defaultCache, loadKrb5Conf, loadTicketCache } from '@/lib/kerberos/sources';
+import { KerberosError } from '@/lib/sasl/kerberos/fault';
+import { keytabSecret, type KerberosLogin } from '@/lib/sasl/kerberos/login';
+import { formatPrincipal } from '@/lib/sasl/kerberos/principal';
+import type { ServiceNaming } from '@/lib/sasl/kerberos/service-names';
+import { defaultCache, loadKrb5Conf, loadTicketCache } from '@/lib/sasl/kerberos/sources';
 import { JaasSyntaxError, parseJaas } from '@/lib/sasl/jaas-file';
 import { isKerberosModule, JaasValueError, kerberosLoginOf, optionsOf } from '@/lib/sasl/jaas-modules';
 import { filePath } from './fields';

@@ -22,8 +22,8 @@ export const launcherUrl = pathToFileURL(path.join(dist, 'launch', 'main.js')).h
 const bundles = {
   'launch/main': 'lib/launch/main.ts',
   'launch/follow-parent': 'lib/launch/follow-parent.ts',
-  'living/main': 'lib/living/main.ts',
-  'parsers/main': 'lib/parsers/main.ts',
+  'living/main': 'lib/launch/sample/main.ts',
+  'parsers/main': 'lib/data/parser-process/main.ts',
   'recipes/examples': 'lib/recipes/examples/main.ts',
   'recorder/main': 'server/recorder/main.ts',
   'server/main': 'server/main.ts',
@@ -55,13 +55,13 @@ const bundling = {
 };
 const bundleSources = ['lib', 'server', 'package.json', 'package-lock.json', 'tsconfig.json'];
 /** What only starts the console, or packs it, is no part of it. */
-const consoleFolders = readdirSync(path.join(root, 'lib')).filter((name) => !/^(launch|package)$/.test(name));
+const consoleFolders = readdirSync(path.join(root, 'lib')).filter((name) => name !== 'launch');
 export const consoleSources = [
   'app',
   'components',
   ...consoleFolders.map((name) => `lib/${name}`),
   'lib/launch/built-base-path.mjs',
-  'server/runtime/text-file.ts',
+  'lib/launch/sample/messages.ts',
   'public',
   'instrumentation.ts',
   'instrumentation-client.ts',

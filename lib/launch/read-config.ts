@@ -2,7 +2,7 @@ import path from 'node:path';
 import { ConfigError } from '@/lib/config/faults';
 import { parseConfigFile } from '@/lib/config/file';
 import { resolveConfig, type CommandLine, type ConfigInputs, type Resolved } from '@/lib/config/resolve';
-import { readTextFile } from '@/server/runtime/text-file';
+import { readTextFile } from '@/lib/store/files/text-file';
 import { StartFault } from './fault';
 import type { StartOptions } from './options';
 

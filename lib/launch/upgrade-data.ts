@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { cp, mkdir, readdir, rename, rm } from 'node:fs/promises';
 import path from 'node:path';
 import type { BundledMember } from '@/lib/config/bundled';
-import { syncFileNow, syncFolderNow } from '@/server/runtime/durable-file';
+import { syncFileNow, syncFolderNow } from '@/lib/store/files/durable-file';
 import { singleFolder } from './bundled-server';
 import { StartFault } from './fault';
 

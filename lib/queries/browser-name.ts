@@ -4,7 +4,7 @@ const cookie = 'zoodeck_browser';
 
 /**
  * Gives all tabs of this browser one name until it is closed. By it the console knows how many connections they keep open
- * (`lib/services/live/held-streams.ts`).
+ * (`lib/services/tree/live/held-streams.ts`).
  */
 export function nameBrowser(): void {
   if (new RegExp(`(?:^|; )${cookie}=`).test(document.cookie)) return;

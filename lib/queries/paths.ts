@@ -37,7 +37,7 @@ const page = (cluster: string, name: string) => `/c/${encode(cluster)}/${name}`;
 
 export const pagePaths = {
   home: () => '/',
-  /** `next` is where to go on; `fault` an id of lib/services/login/faults.ts. */
+  /** `next` is where to go on; `fault` an id of lib/services/entry/login/faults.ts. */
   logIn: (next?: string, fault?: string) => withQuery('/login', { next, fault }),
   /** Does not log in again. */
   loggedOut: () => '/logged-out',

@@ -1,7 +1,7 @@
 import type { ProtobufHint, ProtobufResponse } from '@/lib/api/protobuf';
 import type { ZstdResponse } from '@/lib/api/values';
-import { fromBase64, toBase64 } from '@/lib/values/bytes';
-import type { Schema } from '@/lib/values/reading';
+import { fromBase64, toBase64 } from '@/lib/data/values/bytes';
+import type { Schema } from '@/lib/data/values/reading';
 import { request } from './fetcher';
 import { apiPaths } from './paths';
 
@@ -32,7 +32,7 @@ export async function schemaFor(cluster: string, hint: ProtobufHint): Promise<Sc
 
 async function loadSchemas(cluster: string) {
   const [{ openSchemas, schemaOf }, { set }] = await Promise.all([
-    import('@/lib/values/proto/schemas'),
+    import('@/lib/data/values/proto/schemas'),
     request<ProtobufResponse>(apiPaths.of(cluster, 'protobuf')),
   ]);
   const registry = openSchemas(fromBase64(set));

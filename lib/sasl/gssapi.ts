@@ -1,9 +1,9 @@
-import type { Accepted, Acceptor } from '@/lib/kerberos/acceptor';
-import { KerberosError, shown } from '@/lib/kerberos/fault';
-import { GssError, type GssContext } from '@/lib/kerberos/gss';
-import { Initiator } from '@/lib/kerberos/initiator';
-import { formatPrincipal, type Principal } from '@/lib/kerberos/principal';
-import type { Credential } from '@/lib/kerberos/ticket-cache';
+import type { Accepted, Acceptor } from './kerberos/acceptor';
+import { KerberosError, shown } from './kerberos/fault';
+import { GssError, type GssContext } from './kerberos/gss';
+import { Initiator } from './kerberos/initiator';
+import { formatPrincipal, type Principal } from './kerberos/principal';
+import type { Credential } from './kerberos/ticket-cache';
 
 /**
  * SASL GSSAPI (RFC 4752) as Java's providers speak it with ZooKeeper: tokens until both sides know each other, then an offer of

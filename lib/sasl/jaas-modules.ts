@@ -1,5 +1,5 @@
 import { isPlaceholder } from '@/lib/base/placeholder';
-import type { KerberosLogin } from '@/lib/kerberos/login';
+import type { KerberosLogin } from './kerberos/login';
 import type { JaasModule } from './jaas-file';
 import { expandProperties, PropertyNotSet } from './property-expander';
 

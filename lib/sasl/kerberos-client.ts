@@ -1,7 +1,7 @@
-import { KerberosError } from '@/lib/kerberos/fault';
-import { Tickets, type KerberosLogin } from '@/lib/kerberos/login';
-import { formatPrincipal } from '@/lib/kerberos/principal';
-import { namesOfHost, serviceNames, type HostNames, type ServiceNaming } from '@/lib/kerberos/service-names';
+import { KerberosError } from './kerberos/fault';
+import { Tickets, type KerberosLogin } from './kerberos/login';
+import { formatPrincipal } from './kerberos/principal';
+import { namesOfHost, serviceNames, type HostNames, type ServiceNaming } from './kerberos/service-names';
 import { GssapiClient } from './gssapi';
 
 /** Logs in to members by Kerberos, with tickets that are kept for the next connection. */

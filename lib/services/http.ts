@@ -12,15 +12,21 @@ import { lengthsFirst } from '@/lib/api/lengths-first';
 import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { Right } from '@/lib/access/rights';
-import { actorOf, asActor, strangerOf, type Actor } from './access/actor';
-import { type Act, currentReach, requireAllowed, requireRight, type Where } from './access/decide';
-import { needsLogin } from './access/person';
-import { type Asked, asAsked, currentAsked, newAsked, pathsIn } from './audit/asked';
-import { noteDownload, noteEnd, noteRefusal } from './audit/requests';
-import { findCluster } from './clusters/find';
-import { asPurpose, purposeOf } from './meter/meter';
-import { clusterChanged } from './probes/changed';
-import { readBody, releaseBody } from './request-body';
+import { actorOf, asActor, strangerOf, type Actor } from '@/lib/services/core/access/actor';
+import {
+  type Act,
+  currentReach,
+  requireAllowed,
+  requireRight,
+  type Where,
+} from '@/lib/services/core/access/decide';
+import { needsLogin } from '@/lib/services/core/access/person';
+import { type Asked, asAsked, currentAsked, newAsked, pathsIn } from '@/lib/services/core/audit/asked';
+import { noteDownload, noteEnd, noteRefusal } from '@/lib/services/core/audit/requests';
+import { findCluster } from '@/lib/services/core/clusters/find';
+import { asPurpose, purposeOf } from '@/lib/services/core/meter/meter';
+import { clusterChanged } from '@/lib/services/core/probes/changed';
+import { readBody, releaseBody } from '@/lib/services/core/http/request-body';
 
 /**
  * The one wrapper of every JSON route: what comes in and what goes out passes a schema, requests are refused from

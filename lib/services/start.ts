@@ -1,18 +1,18 @@
 import 'server-only';
-import { startAlerts } from './alerts/alerts';
-import { startForwarding } from './audit/forward';
-import { backupScheduler } from './backups/scheduler';
-import { startChecks } from './checks/rounds';
-import { startSavedComparisons } from './compare/saved-runs';
-import { startApprovalAlerts } from './jobs/approval-alerts';
-import { startLenses } from './lenses/rounds';
-import { settleWithSessions } from './journal/left-open';
-import { startGivingBack } from './living/borrowed-value';
-import { startSampler } from './metrics/sampler';
-import { startRecorders } from './recorder/recorder';
-import { startLearningLimits } from './probes/member-limits';
-import { startKeepingProblems } from './timeline/problem-recorder';
-import { uploads } from './transfer/uploads';
+import { startAlerts } from '@/lib/services/health/alerts/alerts';
+import { startForwarding } from '@/lib/services/core/audit/forward';
+import { backupScheduler } from '@/lib/services/bulk/backups/scheduler';
+import { startChecks } from '@/lib/services/health/checks/rounds';
+import { startSavedComparisons } from '@/lib/services/bulk/compare/saved-runs';
+import { startApprovalAlerts } from '@/lib/services/health/alerts/approval-alerts';
+import { startLenses } from '@/lib/services/health/lenses/rounds';
+import { settleWithSessions } from '@/lib/services/core/journal/left-open';
+import { startGivingBack } from '@/lib/services/entry/sample/borrowed-value';
+import { startSampler } from '@/lib/services/ensemble/metrics/sampler';
+import { startRecorders } from '@/lib/services/history/recorder/recorder';
+import { startLearningLimits } from '@/lib/services/core/probes/member-limits';
+import { startKeepingProblems } from '@/lib/services/health/timeline/problem-recorder';
+import { uploads } from '@/lib/services/bulk/transfer/uploads';
 
 /**
  * All that the console does whether or not anybody looks. The process calls this once, when it begins to listen (instrumentation.ts). A new

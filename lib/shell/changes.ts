@@ -5,7 +5,7 @@ import type { QuotaLimits } from '@/lib/api/quotas';
 import type { ReconfigRequest } from '@/lib/api/reconfig';
 import type { CreateNodeRequest } from '@/lib/api/znodes';
 import { parseLimits } from '@/lib/protocol/quota';
-import { decodeText, fromBase64 } from '@/lib/values/bytes';
+import { decodeText, fromBase64 } from '@/lib/data/values/bytes';
 import { wordsOf, type Words } from './lines';
 
 /** A change as commands of zkCli, or why no command would do exactly the same. */

@@ -1,5 +1,5 @@
 import { isPlaceholder } from '@/lib/base/placeholder';
-import { NameRuleError, parseNameRules, type NameRule } from '@/lib/kerberos/auth-to-local';
+import { NameRuleError, parseNameRules, type NameRule } from '@/lib/sasl/kerberos/auth-to-local';
 import type { LoginConfig } from './ensemble-config';
 import type { Faults } from './faults';
 import { readersOf, type Read } from './readers';

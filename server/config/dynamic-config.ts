@@ -3,9 +3,9 @@ import path from 'node:path';
 import { escapeProperty, parseProperties } from '@/lib/base/properties';
 import type { QuorumConfig, QuorumServer, ServerId } from '@/server/quorum/contract';
 import { isQuorumKey } from '@/server/quorum/quorum-config';
-import { replaceFile } from '@/server/runtime/durable-file';
+import { replaceFile } from '@/lib/store/files/durable-file';
 import { withDataFolders } from './data-folder';
-import { readTextFile } from '@/server/runtime/text-file';
+import { readTextFile } from '@/lib/store/files/text-file';
 
 /**
  * What a reconfig leaves on disk (Apache's QuorumPeerConfig.writeDynamicConfig and editStaticConfig): the members in

@@ -7,7 +7,7 @@ import type { EnsembleDraft } from './ensemble-keys';
 import type { Faults } from './faults';
 import { PropertiesError, propertyPairs, repeatedKeys } from '@/lib/base/properties';
 import { makeQuorumTls, makeSasl, type SecurityDraft } from './security-keys';
-import { readTextFile } from '@/server/runtime/text-file';
+import { readTextFile } from '@/lib/store/files/text-file';
 import { int31 } from './readers';
 import type { TlsDraft } from './tls-keys';
 

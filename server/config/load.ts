@@ -2,7 +2,7 @@ import { ConfigError } from './faults';
 import { flagsIn, monitoringWarnings, propertiesOf } from './jvm-flags';
 import { parseConfig, type ConfigSource, type ParsedConfig } from './parse';
 import { PropertiesError, propertyPairs, repeatedKeys } from '@/lib/base/properties';
-import { readTextFile } from '@/server/runtime/text-file';
+import { readTextFile } from '@/lib/store/files/text-file';
 
 /**
  * The configuration of a server process, from its arguments and environment as Apache's scripts pass them on:

@@ -1,4 +1,4 @@
-import { readTextFile } from '@/server/runtime/text-file';
+import { readTextFile } from '@/lib/store/files/text-file';
 
 /** The password that a file holds: all of it but the end of its last line, with which editors close a file. */
 export const readPassword = (file: string): string => readTextFile(file).replace(/\r?\n$/, '');

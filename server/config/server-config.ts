@@ -1,4 +1,4 @@
-import type { NameRule } from '@/lib/kerberos/auth-to-local';
+import type { NameRule } from '@/lib/sasl/kerberos/auth-to-local';
 import type { AdminServerConfig, EnsembleConfig, HttpPort, LoginConfig, TlsConfig } from './ensemble-config';
 
 export type { AdminServerConfig, EnsembleConfig } from './ensemble-config';

@@ -1,5 +1,5 @@
-import type { ChangeDraft, Image } from '@/lib/recorder/changes';
-import type { HistoryWriter } from '@/lib/recorder/writer';
+import type { ChangeDraft, Image } from '@/lib/data/history/changes';
+import type { HistoryWriter } from '@/lib/data/history/writer';
 import type { Database } from '@/server/processors/database';
 import { SnapshotDamage } from '@/server/storage/snapshot-reader';
 import type { OldTree } from './old-tree';

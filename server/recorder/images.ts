@@ -1,4 +1,4 @@
-import type { Image } from '@/lib/recorder/changes';
+import type { Image } from '@/lib/data/history/changes';
 import type { DataTree } from '@/server/tree/data-tree';
 import { column, noSlot } from '@/server/tree/node-store';
 

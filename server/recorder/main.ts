@@ -5,7 +5,12 @@ import { Database } from '@/server/processors/database';
 import { SessionTracker } from '@/server/session/session-tracker';
 import { imageAt } from './images';
 import { openStorage, Recorder } from './recorder';
-import type { FromRecorder, RecorderSettings, ToRecorder, WatchMessage } from './settings';
+import type {
+  FromRecorder,
+  RecorderSettings,
+  ToRecorder,
+  WatchMessage,
+} from '@/lib/data/history/recorder-messages';
 import { TellingWriter, ToldChanges } from './told-changes';
 import { tickMs } from './usual-settings';
 

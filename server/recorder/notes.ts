@@ -1,9 +1,9 @@
 import { Fifo } from '@/lib/base/fifo';
 import { ops } from '@/lib/protocol/ops';
 import { formatZxid } from '@/lib/protocol/zxid';
-import type { ChangeDraft } from '@/lib/recorder/changes';
-import { toleranceMs } from '@/lib/recorder/leader-clock';
-import type { HistoryWriter } from '@/lib/recorder/writer';
+import type { ChangeDraft } from '@/lib/data/history/changes';
+import { toleranceMs } from '@/lib/data/history/leader-clock';
+import type { HistoryWriter } from '@/lib/data/history/writer';
 import type { Database } from '@/server/processors/database';
 import { readTxn, type Txn } from '@/server/tree/txn';
 import { Gap } from './gap';

@@ -1,8 +1,8 @@
 import path from 'node:path';
 import { formatZxid, zxidNone } from '@/lib/protocol/zxid';
-import type { Budget } from '@/lib/recorder/budget';
-import { openBudget } from '@/lib/recorder/budget-file';
-import type { HistoryWriter } from '@/lib/recorder/writer';
+import type { Budget } from '@/lib/data/history/budget';
+import { openBudget } from '@/lib/data/history/budget-file';
+import type { HistoryWriter } from '@/lib/data/history/writer';
 import { KerberosClient } from '@/lib/sasl/kerberos-client';
 import { PeerStorage } from '@/server/peer/peer-storage';
 import { SocketNetwork } from '@/server/peer/socket-network';
@@ -18,7 +18,12 @@ import { Notes } from './notes';
 import { OldTree } from './old-tree';
 import { relayed } from './relayed';
 import { ReplacedTree } from './replaced-tree';
-import type { RecorderPhase, RecorderSettings, RecorderStatus, WritesMessage } from './settings';
+import type {
+  RecorderPhase,
+  RecorderSettings,
+  RecorderStatus,
+  WritesMessage,
+} from '@/lib/data/history/recorder-messages';
 import { storageSettings, tickMs, tlsSettings, zabSettings } from './usual-settings';
 
 /**

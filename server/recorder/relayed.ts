@@ -1,7 +1,7 @@
 import net from 'node:net';
 import type { OpenSocket } from '@/server/transport/socket-transport';
 
-/** Connects through the console's tunnel (`lib/services/recorder/relay.ts`). A leader never speaks first, so the answer comes alone. */
+/** Connects through the console's tunnel (`lib/services/history/recorder/relay.ts`). A leader never speaks first, so the answer comes alone. */
 export const relayed =
   (relay: string): OpenSocket =>
   ({ host, port }, opened) => {

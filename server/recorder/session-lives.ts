@@ -1,6 +1,6 @@
 import { ops } from '@/lib/protocol/ops';
 import { formatSessionId } from '@/lib/protocol/session-id';
-import type { Period } from '@/lib/recorder/periods';
+import type { Period } from '@/lib/data/history/periods';
 import type { Txn } from '@/server/tree/txn';
 
 /** Notes when sessions that change something begin and end. A history has all changes of a session only if it covers that time. */

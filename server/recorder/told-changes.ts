@@ -1,9 +1,9 @@
 import { JuteWriter } from '@/lib/jute/writer';
 import { stat as statRecord, type Stat } from '@/lib/protocol/data';
 import { formatZxid } from '@/lib/protocol/zxid';
-import type { ChangeDraft, Image } from '@/lib/recorder/changes';
-import { type HistoryBounds, HistoryWriter } from '@/lib/recorder/writer';
-import type { FromRecorder, ToldChange, WatchMessage } from './settings';
+import type { ChangeDraft, Image } from '@/lib/data/history/changes';
+import { type HistoryBounds, HistoryWriter } from '@/lib/data/history/writer';
+import type { FromRecorder, ToldChange, WatchMessage } from '@/lib/data/history/recorder-messages';
 
 /**
  * Tells the console at once what happens to the znodes that somebody looks at, with the Stat that each change left. So the console needs no

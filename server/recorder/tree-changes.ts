@@ -1,4 +1,4 @@
-import type { ChangeDraft, Image } from '@/lib/recorder/changes';
+import type { ChangeDraft, Image } from '@/lib/data/history/changes';
 import { ops } from '@/lib/protocol/ops';
 import type { Database } from '@/server/processors/database';
 import { touchedBy, type Touch } from '@/server/tree/touched';

@@ -2,7 +2,7 @@ import { setImmediate as turn } from 'node:timers/promises';
 import { highHalf, lowHalf } from '@/lib/base/ints';
 import type { JuteReader } from '@/lib/jute/reader';
 import { openAcl, type Acl } from '@/lib/protocol/data';
-import type { ChangeDraft, Image } from '@/lib/recorder/changes';
+import type { ChangeDraft, Image } from '@/lib/data/history/changes';
 import type { Database } from '@/server/processors/database';
 import type { SnapshotSink } from '@/server/storage/contract';
 import { closedAcl, openAclId } from '@/server/tree/acl-cache';

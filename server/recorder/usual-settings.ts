@@ -1,7 +1,7 @@
 import type { QuorumTlsConfig, StoreConfig } from '@/server/config/ensemble-config';
 import type { StorageSettings } from '@/server/storage/storage';
 import type { ZabSettings } from '@/server/zab/options';
-import type { RecorderTls } from './settings';
+import type { RecorderTls } from '@/lib/data/history/recorder-messages';
 
 /** What nobody needs to choose. */
 

@@ -1,5 +1,11 @@
 import fs from 'node:fs';
-import { moveFile, moveFileNow, syncFileNow, syncFolder, syncFolderNow } from '@/server/runtime/durable-file';
+import {
+  moveFile,
+  moveFileNow,
+  syncFileNow,
+  syncFolder,
+  syncFolderNow,
+} from '@/lib/store/files/durable-file';
 
 /**
  * The port through which logs, snapshots, epochs and recovery reach files and time. `tests/sim` puts a simulated file system

@@ -1,6 +1,6 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import { syncFolderNow } from '@/server/runtime/durable-file';
+import { syncFolderNow } from '@/lib/store/files/durable-file';
 import { systemDisk, withFile, type Disk } from './disk';
 import { diskError, StorageError } from './errors';
 

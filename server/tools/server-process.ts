@@ -5,7 +5,7 @@ import { readPassword } from '@/server/config/password-file';
 import type { StoreConfig } from '@/server/config/ensemble-config';
 import { parseProperties } from '@/lib/base/properties';
 import { isAsOldAs } from '@/server/runtime/process-age';
-import { readTextFile } from '@/server/runtime/text-file';
+import { readTextFile } from '@/lib/store/files/text-file';
 import type { HostPort } from '@/server/quorum/contract';
 import { parseServer } from '@/server/quorum/server-line';
 

@@ -1,4 +1,4 @@
-import { identityOf, type NameRule } from '@/lib/kerberos/auth-to-local';
+import { identityOf, type NameRule } from '@/lib/sasl/kerberos/auth-to-local';
 import { clientService, DigestServer } from '@/lib/sasl/digest-md5';
 import type { LoginConfig } from '@/server/config/ensemble-config';
 import { CredentialsError } from './credentials-error';

@@ -1,10 +1,10 @@
 import { fileURLToPath } from 'node:url';
-import type { KerberosLogin } from '@/lib/kerberos/login';
+import type { KerberosLogin } from '@/lib/sasl/kerberos/login';
 import type { Login } from '@/lib/sasl/digest-md5';
 import { JaasSyntaxError, parseJaas, type JaasModule } from '@/lib/sasl/jaas-file';
 import { isKerberosModule, JaasValueError, kerberosLoginOf, optionsOf } from '@/lib/sasl/jaas-modules';
 import type { LoginConfig } from '@/server/config/ensemble-config';
-import { readTextFile } from '@/server/runtime/text-file';
+import { readTextFile } from '@/lib/store/files/text-file';
 import { CredentialsError } from './credentials-error';
 
 /**

@@ -1,8 +1,8 @@
-import { Acceptor } from '@/lib/kerberos/acceptor';
-import { KerberosError } from '@/lib/kerberos/fault';
-import type { Krb5Config } from '@/lib/kerberos/krb5-conf';
-import { keytabSecret, type KerberosLogin } from '@/lib/kerberos/login';
-import { loadKrb5Conf, WatchedKeytab } from '@/lib/kerberos/sources';
+import { Acceptor } from '@/lib/sasl/kerberos/acceptor';
+import { KerberosError } from '@/lib/sasl/kerberos/fault';
+import type { Krb5Config } from '@/lib/sasl/kerberos/krb5-conf';
+import { keytabSecret, type KerberosLogin } from '@/lib/sasl/kerberos/login';
+import { loadKrb5Conf, WatchedKeytab } from '@/lib/sasl/kerberos/sources';
 import { GssapiServer } from '@/lib/sasl/gssapi';
 import { CredentialsError } from './credentials-error';
 

@@ -1,8 +1,8 @@
 import type { Socket } from 'node:net';
 import { assert } from '@/lib/base/assert';
-import { KerberosError } from '@/lib/kerberos/fault';
-import { formatPrincipal } from '@/lib/kerberos/principal';
-import { defaultNaming, namesOfHost } from '@/lib/kerberos/service-names';
+import { KerberosError } from '@/lib/sasl/kerberos/fault';
+import { formatPrincipal } from '@/lib/sasl/kerberos/principal';
+import { defaultNaming, namesOfHost } from '@/lib/sasl/kerberos/service-names';
 import { DigestClient, DigestServer, quorumService, type Login } from '@/lib/sasl/digest-md5';
 import type { GssapiClient } from '@/lib/sasl/gssapi';
 import { KerberosClient } from '@/lib/sasl/kerberos-client';

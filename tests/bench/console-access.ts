@@ -3,7 +3,7 @@ import * as nodeRoute from '@/app/api/clusters/[cluster]/node/route';
 import type { AccessSettings } from '@/lib/config/access-settings';
 import { consoleHost } from '@/lib/config/host';
 import { openAccess } from '@/lib/config/resolve-access';
-import { accounts } from '@/lib/services/access/accounts';
+import { accounts } from '@/lib/services/core/access/accounts';
 import type { RouteHandler } from '@/lib/services/http';
 import { cluster, startServices } from '../support/console-host';
 import { startMember } from '../support/member';

@@ -23,7 +23,7 @@ const settleMs = 60_000;
 const measuredMs = 120_000;
 const overAskingMax = 5;
 
-const answers = new URL('../lib/answers/apache-3.8.0/', import.meta.url);
+const answers = new URL('../lib/services/core/command-output/apache-3.8.0/', import.meta.url);
 const recorded = (name: string) => readFileSync(new URL(`${name}.txt`, answers));
 const texts = new Map([
   ['mntr', recorded('follower-mntr')],

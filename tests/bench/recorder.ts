@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { openAcl } from '@/lib/protocol/data';
-import type { ChangeDraft, Image } from '@/lib/recorder/changes';
-import { HistoryReader } from '@/lib/recorder/reader';
-import { HistoryWriter } from '@/lib/recorder/writer';
+import type { ChangeDraft, Image } from '@/lib/data/history/changes';
+import { HistoryReader } from '@/lib/data/history/reader';
+import { HistoryWriter } from '@/lib/data/history/writer';
 import type { MixedEnsemble } from '../support/ensemble-members';
 import { fourLetter } from '../support/four-letter';
 import { startMember, type MemberKind } from '../support/member';

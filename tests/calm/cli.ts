@@ -3,7 +3,7 @@ import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { Command, InvalidArgumentError } from 'commander';
 import type { OverviewResponse } from '@/lib/api/overview';
-import { sentenceOf } from '@/lib/services/alerts/sentences';
+import { sentenceOf } from '@/lib/services/health/alerts/sentences';
 import { startConsole, type RunningConsole } from '../support/console';
 import { MixedEnsemble } from '../support/ensemble-members';
 import { memberKinds, type MemberKind } from '../support/member';

@@ -2,7 +2,7 @@ import { gzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { afterFailure, savedAfterAll } from '@/components/node/save/use-save';
-import { encodeText, sameBytes } from '@/lib/values/bytes';
+import { encodeText, sameBytes } from '@/lib/data/values/bytes';
 import {
   fixedBy,
   inShape,

@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import { readingText } from '@/components/node/value/reading-text';
 import { foldsOf } from '@/components/node/value/reader/folds';
 import { piecesOf } from '@/components/node/value/reader/marks';
-import { layOutJson } from '@/lib/values/layout';
-import { meaningsIn } from '@/lib/values/meanings';
+import { layOutJson } from '@/lib/data/values/layout';
+import { meaningsIn } from '@/lib/data/values/meanings';
 
 test('JSON of one line gets a line for each part, and keeps every digit', () => {
   const text =

@@ -13,7 +13,7 @@ import {
   parseHex,
   sameBytes,
   toBase64,
-} from '@/lib/values/bytes';
+} from '@/lib/data/values/bytes';
 import { checkText, formatText } from '@/components/node/value/format-text';
 import { lineEndings, lineSeparatorOf } from '@/components/node/value/line-separator';
 import { openValue, shapeOf } from '@/components/node/value/open-value';

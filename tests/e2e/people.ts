@@ -1,6 +1,6 @@
 import type { Browser, BrowserContextOptions } from 'playwright-core';
-import { openAccounts } from '@/lib/accounts/database';
-import { Users } from '@/lib/accounts/users';
+import { openAccounts } from '@/lib/access/accounts/database';
+import { Users } from '@/lib/access/accounts/users';
 import { openPage, type WatchedPage } from '../support/browser';
 import { startConsole, type ConsoleOptions, type RunningConsole } from '../support/console';
 

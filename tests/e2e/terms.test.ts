@@ -1,8 +1,8 @@
 import type { Browser, Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { sentenceOf } from '@/lib/terms/sentence';
-import { texts as en } from '@/lib/terms/en';
-import { texts as zhCN } from '@/lib/terms/zh-CN';
+import { sentenceOf } from '@/lib/i18n/terms/sentence';
+import { texts as en } from '@/lib/i18n/terms/en';
+import { texts as zhCN } from '@/lib/i18n/terms/zh-CN';
 import { closePages, openPage, sharedBrowser } from '../support/browser';
 import { startConsole, type RunningConsole } from '../support/console';
 import { axeFaults } from './axe';

@@ -16,8 +16,8 @@ import * as stats from '@/app/api/clusters/[cluster]/stats/route';
 import * as watches from '@/app/api/clusters/[cluster]/watches/route';
 import type { WatchEvent } from '@/lib/client/session-client';
 import type { RouteHandler } from '@/lib/services/http';
-import { clusterSession } from '@/lib/services/clusters/sessions';
-import { UpstreamWatches } from '@/lib/services/live/upstream-watches';
+import { clusterSession } from '@/lib/services/core/clusters/sessions';
+import { UpstreamWatches } from '@/lib/services/tree/live/upstream-watches';
 import {
   type CallOptions,
   callRoute,

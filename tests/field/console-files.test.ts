@@ -3,7 +3,7 @@ import path from 'node:path';
 import { expect, test } from 'vitest';
 import { openAcl, type Acl } from '@/lib/protocol/data';
 import * as data from '@/app/api/clusters/[cluster]/data/route';
-import { startLearningLimits } from '@/lib/services/probes/member-limits';
+import { startLearningLimits } from '@/lib/services/core/probes/member-limits';
 import { runToEnd } from '../support/child';
 import { connectTo } from '../support/connect';
 import { callRoute, cluster } from '../support/console-host';

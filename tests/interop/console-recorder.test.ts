@@ -4,7 +4,7 @@ import * as recorder from '@/app/api/clusters/[cluster]/recorder/route';
 import type { RecorderView } from '@/lib/api/recorder';
 import { openAcl } from '@/lib/protocol/data';
 import { formatSessionId } from '@/lib/protocol/session-id';
-import { clientOf } from '@/lib/services/recorder/session-clients';
+import { clientOf } from '@/lib/services/history/recorder/session-clients';
 import { callRoute } from '../support/console-host';
 import { Browser } from '../support/live-browser';
 import { memberKinds } from '../support/member';

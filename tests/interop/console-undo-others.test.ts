@@ -11,7 +11,7 @@ import type { JobView } from '@/lib/api/jobs';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { openAcl } from '@/lib/protocol/data';
 import { formatSessionId } from '@/lib/protocol/session-id';
-import { digestId } from '@/lib/services/acls/digest';
+import { digestId } from '@/lib/services/core/acls/digest';
 import { callRoute } from '../support/console-host';
 import { memberKinds } from '../support/member';
 import { recordedConsole, type RecordedConsole } from '../support/recorded-console';

@@ -2,7 +2,7 @@ import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { openAcl } from '@/lib/protocol/data';
-import { defaultNaming } from '@/lib/kerberos/service-names';
+import { defaultNaming } from '@/lib/sasl/kerberos/service-names';
 import { krb5Section } from '../support/jaas-krb5';
 import { startKdc, type Kdc } from '../support/kdc';
 import { TestRecorder } from '../support/recorder';

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { ldap as ldapSchema } from '@/lib/config/access-schema';
 import type { LdapLogin } from '@/lib/config/access-settings';
 import { Secret } from '@/lib/config/secret';
-import { knownByLdap } from '@/lib/services/login/ldap';
+import { knownByLdap } from '@/lib/services/entry/login/ldap';
 import { cluster, startServices, type ServicesHost } from '../support/console-host';
 import { ldapAdmin, ldapBase, startLdapServer, type LdapServer } from '../support/ldap-server';
 import { freePort } from '../support/ports';

@@ -2,7 +2,7 @@ import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { openAcl } from '@/lib/protocol/data';
-import type { RecorderLogin, RecorderTls } from '@/server/recorder/settings';
+import type { RecorderLogin, RecorderTls } from '@/lib/data/history/recorder-messages';
 import { jaasText } from '../support/jaas';
 import { memberKinds } from '../support/member';
 import * as certificates from '../support/quorum-certificates';

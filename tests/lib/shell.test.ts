@@ -6,8 +6,8 @@ import { aclCommands, commandValueBytesMax, setCommands } from '@/lib/shell/chan
 import { readCommand } from '@/lib/shell/grammar';
 import { netcatLine, terminalLines, wordsOf } from '@/lib/shell/lines';
 import { CommandError, splitLines, splitWords } from '@/lib/shell/words';
-import { usages } from '@/lib/terminal/help';
-import { parseHistory, storedHistory } from '@/lib/terminal/history';
+import { usages } from '@/components/terminal/commands/help';
+import { parseHistory, storedHistory } from '@/components/terminal/commands/history';
 import { runToEnd } from '../support/child';
 
 const awkward = fc.string({ unit: fc.constantFrom(...'\'"\\ \n-a$`;*~中') });

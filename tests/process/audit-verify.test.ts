@@ -1,8 +1,8 @@
 import { spawnSync } from 'node:child_process';
 import path from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { Audit } from '@/lib/accounts/audit';
-import { openAccounts } from '@/lib/accounts/database';
+import { Audit } from '@/lib/access/accounts/audit';
+import { openAccounts } from '@/lib/access/accounts/database';
 import { root } from '../support/member';
 import { removeDir, tempDir } from '../support/temp';
 

@@ -35,6 +35,13 @@ test('no file imports against the direction of its folder', () => {
   expect(wrong).toEqual([]);
 });
 
+test('lib never imports the server', () => {
+  const wrong = sources()
+    .filter((file) => file.startsWith('lib/'))
+    .filter((file) => importsOf(file).some((name) => resolve(file, name)?.startsWith('server/')));
+  expect(wrong).toEqual([]);
+});
+
 test('the server knows nothing of React, Next or the console', () => {
   const wrong = sources()
     .filter((file) => file.startsWith('server/'))

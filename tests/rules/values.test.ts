@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { sources } from '../support/sources';
 
-// A file of the console that reads values of znodes passes them through lib/services/values/gate.ts, or is listed here with the reason
-// why none leaves. tests/lib/services/access/hidden-names.test.ts checks the answers themselves.
+// A file of the console that reads values of znodes passes them through lib/services/core/redaction/gate.ts, or is listed here with the reason
+// why none leaves. tests/lib/services/core/access/hidden-names.test.ts checks the answers themselves.
 const reads = new RegExp(
   [
     /\.getData\(|\breadParts\(|\bpreviewItem\(|\bdata: true\b/, // From members
@@ -17,42 +17,46 @@ const passesGate = /\b(ValueGate|JobGate|isMaskedByUser|requireRevealed)\b/;
 
 const withoutGate: Readonly<Record<string, readonly string[]>> = {
   'They write znodes, and store what was there in the journal': [
-    'edit/acl',
-    'edit/create-parents',
-    'edit/delete-node',
-    'jobs/apply',
-    'jobs/job-run',
-    'journal/image',
-    'journal/journal-store',
-    'journal/look',
-    'recorder/watch-recorder',
+    'tree/edit/acl',
+    'tree/edit/create-parents',
+    'tree/edit/delete-node',
+    'bulk/jobs/apply',
+    'bulk/jobs/job-run',
+    'core/journal/image',
+    'core/journal/journal-store',
+    'core/journal/look',
+    'history/recorder/watch-recorder',
   ],
   'They make plans, whose items leave through JobGate': [
-    'jobs/plan-change',
-    'jobs/plan-restore',
-    'jobs/requests',
-    'jobs/restore-forecast',
+    'bulk/jobs/plan-change',
+    'bulk/jobs/plan-restore',
+    'bulk/jobs/requests',
+    'bulk/jobs/restore-forecast',
   ],
   'They use no value of what they read': [
-    'acls/planned-acls',
-    'changes/own-rows',
-    'jobs/jobs',
-    'values/recorded-acls',
+    'core/acls/planned-acls',
+    'history/changes/own-rows',
+    'bulk/jobs/jobs',
+    'core/redaction/recorded-acls',
   ],
-  'They read the limits of quotas': ['diagnosis/quota-uses', 'jobs/quota-forecast', 'quota/quota'],
+  'They read the limits of quotas': [
+    'health/diagnosis/quota-uses',
+    'bulk/jobs/quota-forecast',
+    'tree/quota/quota',
+  ],
   'They read the znodes of the sample and the guide': [
-    'edit/sample',
-    'guide/living-scripts',
-    'guide/znode-scripts',
-    'living/borrowed-value',
+    'tree/edit/sample',
+    'entry/guide/living-scripts',
+    'entry/guide/znode-scripts',
+    'entry/sample/borrowed-value',
   ],
   'They get their values from code that uses the gate': [
-    'jobs/plan-commands',
-    'transfer/export',
-    'transfer/export-csv',
-    'transfer/export-files',
+    'bulk/jobs/plan-commands',
+    'bulk/transfer/export',
+    'bulk/transfer/export-csv',
+    'bulk/transfer/export-files',
   ],
-  'Its callers use the gate': ['recorder/recorded-rows'],
+  'Its callers use the gate': ['history/recorder/recorded-rows'],
 };
 
 const files = sources(/^(app|lib\/services)\/.*\.tsx?$/).map(({ file, text }) => ({
@@ -67,5 +71,5 @@ test('code that reads values uses the gate, or is listed with its reason', () =>
 
 test('only the gate applies ACLs to recorded values, and decides what is a credential', () => {
   const found = files.filter(({ text }) => /\b(shownImage|SystemSecrets|isKnownSecret)\b/.test(text));
-  expect(found.map(({ name }) => name).filter((name) => !name.startsWith('values/'))).toEqual([]);
+  expect(found.map(({ name }) => name).filter((name) => !name.startsWith('core/redaction/'))).toEqual([]);
 });

@@ -1,7 +1,7 @@
-import type { Facts } from '@/lib/services/diagnosis/facts';
-import { advance, firstRow, type MemberRow } from '@/lib/services/probes/member-row';
-import type { MemberTrail } from '@/lib/services/probes/not-serving';
-import { quorumView } from '@/lib/services/probes/quorum';
+import type { Facts } from '@/lib/services/health/diagnosis/facts';
+import { advance, firstRow, type MemberRow } from '@/lib/services/core/probes/member-row';
+import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
+import { quorumView } from '@/lib/services/core/probes/quorum';
 
 /** What a diagnosis is made of: rows and quorum follow from the readings, as in the console. */
 

@@ -2,7 +2,7 @@ import * as overview from '@/app/api/clusters/[cluster]/overview/route';
 import type { OverviewResponse } from '@/lib/api/overview';
 import type { Problem } from '@/lib/api/problems';
 import { problems as chinese } from '@/lib/i18n/zh-CN/problems';
-import { nextStepOf, sentenceOf } from '@/lib/services/alerts/sentences';
+import { nextStepOf, sentenceOf } from '@/lib/services/health/alerts/sentences';
 import { callRoute } from './console-host';
 import { until } from './wait';
 

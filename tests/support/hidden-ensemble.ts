@@ -1,6 +1,6 @@
 import { type Dialer, dialerOver } from '@/lib/client/dialer';
-import { askWord } from '@/lib/services/four-letter/ask';
-import { Tunnels } from '@/lib/tunnel/tunnels';
+import { askWord } from '@/lib/services/core/four-letter/ask';
+import { Tunnels } from '@/lib/connect/tunnel/tunnels';
 import { type EnsembleOptions, MixedEnsemble } from './ensemble-members';
 import type { HiddenNetwork } from './hidden-network';
 

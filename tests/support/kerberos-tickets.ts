@@ -1,9 +1,9 @@
-import { application, field, flags, integer, octets, sequence, text, time } from '@/lib/kerberos/der';
-import { randomKey, seal, type Key } from '@/lib/kerberos/encryption';
-import type { KeytabEntry } from '@/lib/kerberos/keytab';
-import { sealedRecord } from '@/lib/kerberos/messages';
-import { parsePrincipal, type Principal } from '@/lib/kerberos/principal';
-import type { Credential } from '@/lib/kerberos/ticket-cache';
+import { application, field, flags, integer, octets, sequence, text, time } from '@/lib/sasl/kerberos/der';
+import { randomKey, seal, type Key } from '@/lib/sasl/kerberos/encryption';
+import type { KeytabEntry } from '@/lib/sasl/kerberos/keytab';
+import { sealedRecord } from '@/lib/sasl/kerberos/messages';
+import { parsePrincipal, type Principal } from '@/lib/sasl/kerberos/principal';
+import type { Credential } from '@/lib/sasl/kerberos/ticket-cache';
 
 /** Tickets as a KDC makes them, for tests of who takes them. */
 

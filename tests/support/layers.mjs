@@ -2,10 +2,10 @@
 import { readFileSync } from 'node:fs';
 
 /**
- * Folder -> the folders it may import besides itself; the longest match rules. `order` lists the folders within it from the
- * lowest up: each may import those of the lines before its own.
+ * Maps a folder to the other folders that it may import. The longest matching key applies. `order` lists the folder's groups from
+ * the lowest up: each may import the groups before it.
  *
- * @type {Record<string, string[] | { may: string[], order: string[][] }>}
+ * @type {Record<string, string[] | { may: string[], order: string[] }>}
  */
 export const layers = JSON.parse(readFileSync(new URL('../rules/layers.json', import.meta.url), 'utf8'));
 
@@ -18,34 +18,33 @@ export function layerOf(file) {
   return matches.sort((a, b) => b.length - a.length)[0] ?? null;
 }
 
-/** The folder a file belongs to: its rule's own, with `components/*` and ordered folders resolved to the part. */
+/** The folder that counts as a unit for import cycles, such as `components/tree` or `lib/services/bulk/jobs`. */
 export function homeOf(file) {
   const key = layerOf(file);
   if (key === null) return null;
-  if (key.endsWith('/*')) return file.split('/').slice(0, 2).join('/');
-  return Array.isArray(layers[key]) ? key : partOf(file, key);
+  if (key.endsWith('/*')) return leadingPart(file, 2);
+  return Array.isArray(layers[key]) ? key : leadingPart(file, 4);
 }
 
-/** `lib/services/jobs` for all in that folder, `lib/services/http` for the file of that name. */
-function partOf(file, key) {
-  const [name = ''] = file.slice(key.length + 1).split('/');
-  return `${key}/${name.replace(/\.tsx?$/, '')}`;
+function leadingPart(file, depth) {
+  const names = file.split('/').filter(Boolean).slice(0, depth);
+  return names.join('/').replace(/\.tsx?$/, '');
 }
 
-function isWithin(target, folder) {
-  return target === folder || target.startsWith(`${folder}/`);
+/** A permitted folder does not include its subfolders with rules of their own: `lib/access` runs in browsers, its `accounts` do not. */
+function covers(folder, target) {
+  if (target !== folder && !target.startsWith(`${folder}/`)) return false;
+  const own = layerOf(`${target}/`) ?? '';
+  return !folder.includes('/') || !own.startsWith(`${folder}/`);
 }
 
 /** Whether `file` may import `target` (both relative to the root). */
 export function mayImport(file, target) {
   const key = layerOf(file);
-  if (key === null) return true;
-  const home = homeOf(file);
-  if (isWithin(target, home)) return true;
+  if (key === null || `${target}/`.startsWith(`${homeOf(file)}/`)) return true;
   const rule = layers[key];
-  if (Array.isArray(rule)) return rule.some((folder) => isWithin(target, folder));
-  if (!isWithin(target, key)) return rule.may.some((folder) => isWithin(target, folder));
-  const lineOf = (part) => rule.order.findIndex((line) => line.some((name) => `${key}/${name}` === part));
-  const [own, other] = [lineOf(home), lineOf(partOf(target, key))];
-  return other >= 0 && other < own;
+  if (Array.isArray(rule)) return rule.some((folder) => covers(folder, target));
+  if (!covers(key, target)) return rule.may.some((folder) => covers(folder, target));
+  const rank = (name) => rule.order.findIndex((group) => `${key}/${group}` === leadingPart(name, 3));
+  return rank(target) >= 0 && rank(target) <= rank(file);
 }

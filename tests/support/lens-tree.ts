@@ -6,7 +6,7 @@ import { Moments } from '@/lib/lenses/moments';
 import { readReport } from '@/lib/lenses/read-report';
 import type { Stat } from '@/lib/protocol/data';
 import { joinPath, nodeName, parentPath, pathFault } from '@/lib/protocol/path';
-import { readValue } from '@/lib/values/read';
+import { readValue } from '@/lib/data/values/read';
 
 /** A tree in memory that lenses read as they read a cluster, and that counts what they ask. */
 

@@ -1,7 +1,7 @@
 import path from 'node:path';
-import { SampleStore } from '@/lib/services/metrics/sample-store';
-import { openDatabase } from '@/lib/services/store/database';
-import type { Sample } from '@/lib/services/metrics/fields';
+import { SampleStore } from '@/lib/services/ensemble/metrics/sample-store';
+import { openDatabase } from '@/lib/services/core/databases/database';
+import type { Sample } from '@/lib/services/ensemble/metrics/fields';
 import type { RunningConsole } from './console';
 
 /** Gives a console samples of an hour ago, as if it had watched the cluster then. It restarts, and reads them at once. */

@@ -1,5 +1,5 @@
 import { gunzipSync } from 'node:zlib';
-import type { ProtoFile } from '@/lib/protobuf/read-file';
+import type { ProtoFile } from '@/lib/data/protobuf/read-file';
 
 /** Files as people have them, and a value that the C++ and Go libraries write the same way. */
 

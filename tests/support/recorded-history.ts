@@ -1,8 +1,8 @@
 import path from 'node:path';
 import { openAcl, type Acl, type Stat } from '@/lib/protocol/data';
-import type { ChangeDraft, Image } from '@/lib/recorder/changes';
-import { HistoryWriter } from '@/lib/recorder/writer';
-import { recorderFolder } from '@/lib/services/journal/recorded-history';
+import type { ChangeDraft, Image } from '@/lib/data/history/changes';
+import { HistoryWriter } from '@/lib/data/history/writer';
+import { recorderFolder } from '@/lib/services/core/journal/recorded-history';
 import { cluster } from './console-host';
 
 /** A history as a recorder writes it, for a cluster that has none: it reaches further than anything the cluster will do. */

@@ -1,7 +1,7 @@
 import { fork, type ChildProcess } from 'node:child_process';
 import path from 'node:path';
-import type { FromRecorder, RecorderStatus, ToRecorder } from '@/server/recorder/settings';
-import { HistoryReader, type HistoryQuery, type ReadChange } from '@/lib/recorder/reader';
+import type { FromRecorder, RecorderStatus, ToRecorder } from '@/lib/data/history/recorder-messages';
+import { HistoryReader, type HistoryQuery, type ReadChange } from '@/lib/data/history/reader';
 import type { EnsembleMember } from './ensemble-members';
 import { root } from './member';
 import { until } from './wait';

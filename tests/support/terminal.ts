@@ -1,8 +1,8 @@
 import { isApiError } from '@/lib/api/errors';
 import { errorOf } from '@/lib/queries/fetcher';
 import { LiveClient, type LiveTransport } from '@/lib/queries/live-client';
-import type { Output, Send } from '@/lib/terminal/context';
-import { Terminal } from '@/lib/terminal/terminal';
+import type { Output, Send } from '@/components/terminal/commands/context';
+import { Terminal } from '@/components/terminal/commands/terminal';
 import { askRoute, routes } from './routes';
 
 /** The terminal on the routes of this process. It has no event stream: the browser's tests have watches. */

@@ -1,6 +1,6 @@
 import { route } from '@/lib/services/http';
 import { accessQuery, accessResponse } from '@/lib/api/access';
-import { explainAccess } from '@/lib/services/login/explain';
+import { explainAccess } from '@/lib/services/entry/login/explain';
 
 export const dynamic = 'force-dynamic';
 

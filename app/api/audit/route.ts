@@ -1,9 +1,9 @@
 import { parsed, rawRoute } from '@/lib/services/http';
 import { auditQuery, type AuditLineView, type AuditPage } from '@/lib/api/audit';
 import { csvMark } from '@/lib/base/csv';
-import { csvHead, csvOf, jsonLine, viewOf } from '@/lib/services/audit/line-text';
-import { auditLines, auditSight } from '@/lib/services/audit/read';
-import { downloadOf } from '@/lib/services/download';
+import { csvHead, csvOf, jsonLine, viewOf } from '@/lib/services/core/audit/line-text';
+import { auditLines, auditSight } from '@/lib/services/core/audit/read';
+import { downloadOf } from '@/lib/services/core/http/download';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';

@@ -1,6 +1,6 @@
 import { route } from '@/lib/services/http';
 import { clustersResponse } from '@/lib/api/clusters';
-import { listClusters } from '@/lib/services/overview/clusters';
+import { listClusters } from '@/lib/services/health/overview/clusters';
 
 export const dynamic = 'force-dynamic';
 

@@ -1,7 +1,7 @@
 import { route } from '@/lib/services/http';
 import { consoleResponse } from '@/lib/api/console';
-import { knownClusters } from '@/lib/services/clusters/find';
-import { consoleReport } from '@/lib/services/console/report';
+import { knownClusters } from '@/lib/services/core/clusters/find';
+import { consoleReport } from '@/lib/services/health/self-monitoring/report';
 
 export const dynamic = 'force-dynamic';
 

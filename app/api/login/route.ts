@@ -1,8 +1,8 @@
 import { route } from '@/lib/services/http';
 import { loginRequest, meResponse } from '@/lib/api/login';
 import { ApiError } from '@/lib/api/errors';
-import { loginByPassword } from '@/lib/services/login/by-password';
-import { meOf, visitorOf } from '@/lib/services/login/me';
+import { loginByPassword } from '@/lib/services/entry/login/by-password';
+import { meOf, visitorOf } from '@/lib/services/entry/login/me';
 
 export const dynamic = 'force-dynamic';
 

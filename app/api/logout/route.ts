@@ -1,7 +1,7 @@
 import { route } from '@/lib/services/http';
 import { logoutResponse } from '@/lib/api/login';
-import { needsLogin } from '@/lib/services/access/person';
-import { endLogin } from '@/lib/services/login/end';
+import { needsLogin } from '@/lib/services/core/access/person';
+import { endLogin } from '@/lib/services/entry/login/end';
 
 export const dynamic = 'force-dynamic';
 

@@ -1,7 +1,7 @@
 import { parsed, rawRoute } from '@/lib/services/http';
-import { readBody } from '@/lib/services/request-body';
+import { readBody } from '@/lib/services/core/http/request-body';
 import { mcpMessage } from '@/lib/api/assistants';
-import { answerAssistant } from '@/lib/services/assistants/server';
+import { answerAssistant } from '@/lib/services/entry/assistants/server';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';

@@ -1,7 +1,7 @@
 import { route } from '@/lib/services/http';
 import { meResponse } from '@/lib/api/login';
-import { currentActor } from '@/lib/services/access/actor';
-import { meOf } from '@/lib/services/login/me';
+import { currentActor } from '@/lib/services/core/access/actor';
+import { meOf } from '@/lib/services/entry/login/me';
 
 export const dynamic = 'force-dynamic';
 

@@ -1,14 +1,14 @@
 import { rawRoute } from '@/lib/services/http';
 import { ApiError } from '@/lib/api/errors';
-import { currentReach } from '@/lib/services/access/decide';
-import { needsLogin } from '@/lib/services/access/person';
-import { currentViewer } from '@/lib/services/access/viewer';
-import { conditionsOf } from '@/lib/services/alerts/conditions';
-import { backupFigures } from '@/lib/services/backups/views';
-import { knownClusters } from '@/lib/services/clusters/find';
-import { meter } from '@/lib/services/meter/meter';
-import { prometheusText } from '@/lib/services/console/prometheus';
-import { consoleReport } from '@/lib/services/console/report';
+import { currentReach } from '@/lib/services/core/access/decide';
+import { needsLogin } from '@/lib/services/core/access/person';
+import { currentViewer } from '@/lib/services/core/access/viewer';
+import { conditionsOf } from '@/lib/services/health/alerts/conditions';
+import { backupFigures } from '@/lib/services/bulk/backups/views';
+import { knownClusters } from '@/lib/services/core/clusters/find';
+import { meter } from '@/lib/services/core/meter/meter';
+import { prometheusText } from '@/lib/services/health/self-monitoring/prometheus';
+import { consoleReport } from '@/lib/services/health/self-monitoring/report';
 
 export const dynamic = 'force-dynamic';
 

@@ -1,10 +1,10 @@
 import { route, type RouteHandler } from '@/lib/services/http';
 import { z } from 'zod';
 import { consoleHost } from '@/lib/config/host';
-import { Turn } from '@/lib/services/meter/turn';
-import { needsLogin } from '@/lib/services/access/person';
-import { knownClusters } from '@/lib/services/clusters/find';
-import { openApiOf, type DescribedRoute } from '@/lib/services/description/document';
+import { Turn } from '@/lib/services/core/meter/turn';
+import { needsLogin } from '@/lib/services/core/access/person';
+import { knownClusters } from '@/lib/services/core/clusters/find';
+import { openApiOf, type DescribedRoute } from '@/lib/services/entry/openapi/document';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';

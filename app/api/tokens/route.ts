@@ -1,6 +1,6 @@
 import { route } from '@/lib/services/http';
 import { newTokenRequest, newTokenResponse, tokensResponse } from '@/lib/api/tokens';
-import { makeToken, tokensOf } from '@/lib/services/tokens/tokens';
+import { makeToken, tokensOf } from '@/lib/services/entry/tokens/tokens';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';

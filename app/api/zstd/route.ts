@@ -1,8 +1,8 @@
 import { route } from '@/lib/services/http';
 import { ApiError } from '@/lib/api/errors';
 import { zstdRequest, zstdResponse } from '@/lib/api/values';
-import { unpackedBytesMax } from '@/lib/values/reading';
-import { parseOne, requireParsed } from '@/lib/services/parsers/parse';
+import { unpackedBytesMax } from '@/lib/data/values/reading';
+import { parseOne, requireParsed } from '@/lib/services/core/parser-pool/parse';
 
 export const dynamic = 'force-dynamic';
 

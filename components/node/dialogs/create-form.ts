@@ -1,7 +1,7 @@
 import { presets, type PresetName } from '@/lib/api/acl-rules';
 import type { CreateMode, CreateNodeRequest } from '@/lib/api/znodes';
 import { joinPath, pathFault } from '@/lib/protocol/path';
-import { encodeText, noBytes, parseBase64, parseHex, toBase64, type Parsed } from '@/lib/values/bytes';
+import { encodeText, noBytes, parseBase64, parseHex, toBase64, type Parsed } from '@/lib/data/values/bytes';
 import { ttlMsMax } from '@/lib/api/limits';
 
 /** The create form as data: what is wrong with it, what it would send, and the name it would give. */

@@ -5,7 +5,7 @@ import { useTranslations } from 'use-intl';
 import { useDisplay } from '@/components/ui/display';
 import { formatBytes, formatNumber } from '@/lib/base/format';
 import { LazyDiffView } from '../value/lazy-editors';
-import { differingSpan, hexText, noBytes, sameBytes } from '@/lib/values/bytes';
+import { differingSpan, hexText, noBytes, sameBytes } from '@/lib/data/values/bytes';
 import { openValue, type HowToOpen, type OpenValue, type Shape } from '../value/open-value';
 
 const guessed: HowToOpen = {};

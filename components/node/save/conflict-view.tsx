@@ -5,7 +5,7 @@ import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { Tooltip } from '@/components/ui/tooltip';
 import type { ConflictDetails } from '@/lib/api/znodes';
-import { fromBase64, hexText, noBytes } from '@/lib/values/bytes';
+import { fromBase64, hexText, noBytes } from '@/lib/data/values/bytes';
 import type { Draft } from '../value/draft';
 import { LazyCompareEditor } from '../value/lazy-editors';
 import { openValue, type Shape } from '../value/open-value';

@@ -10,7 +10,7 @@ import { ReasonField, reasonMissing } from '@/components/ui/reason-field';
 import { ErrorNote } from '@/components/ui/states';
 import type { ClusterView } from '@/lib/api/clusters';
 import { isApiError } from '@/lib/api/errors';
-import { fromBase64 } from '@/lib/values/bytes';
+import { fromBase64 } from '@/lib/data/values/bytes';
 import { SameCommand } from '@/components/ui/same-command';
 import { setCommands } from '@/lib/shell/changes';
 import type { Draft } from '../value/draft';

@@ -8,7 +8,7 @@ import type { ClusterView } from '@/lib/api/clusters';
 import { lostCheck } from '@/lib/api/lost-check';
 import type { NodeResponse } from '@/lib/api/znodes';
 import { useCreateNode } from '@/lib/queries/znodes';
-import { toBase64 } from '@/lib/values/bytes';
+import { toBase64 } from '@/lib/data/values/bytes';
 import type { Draft } from '../value/draft';
 import type { ValueDraft } from '../value/use-value-draft';
 import { useSave } from './use-save';

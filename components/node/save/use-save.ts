@@ -6,7 +6,7 @@ import { lostCheck } from '@/lib/api/lost-check';
 import type { ConflictDetails, NodeResponse, SetDataResponse } from '@/lib/api/znodes';
 import { useReasonRequired } from '@/lib/queries/clusters';
 import { useSetData } from '@/lib/queries/znodes';
-import { toBase64 } from '@/lib/values/bytes';
+import { toBase64 } from '@/lib/data/values/bytes';
 import { isDraftFault, storedOf, type Draft } from '../value/draft';
 
 export type SaveStep =

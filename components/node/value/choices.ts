@@ -1,6 +1,6 @@
 import { useCallback, useSyncExternalStore } from 'react';
 import { browserStore } from '@/lib/queries/browser-store';
-import type { Form } from '@/lib/values/reading';
+import type { Form } from '@/lib/data/values/reading';
 import type { Shape } from './open-value';
 
 /** How a person wants to see the value at a path, kept in this browser until it is chosen otherwise. */

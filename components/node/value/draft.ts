@@ -6,7 +6,7 @@ import {
   parseBase64,
   parseHex,
   sameBytes,
-} from '@/lib/values/bytes';
+} from '@/lib/data/values/bytes';
 import { shapeOf, type OpenValue, type Shape } from './open-value';
 
 /**

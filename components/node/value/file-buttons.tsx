@@ -10,7 +10,7 @@ import { Menu, MenuItem } from '@/components/ui/menu';
 import { useToast } from '@/components/ui/toast';
 import { valueBytesMax } from '@/lib/api/limits';
 import { nodeName } from '@/lib/protocol/path';
-import { noBytes } from '@/lib/values/bytes';
+import { noBytes } from '@/lib/data/values/bytes';
 import type { Draft } from './draft';
 
 export interface FileButtonsProps {

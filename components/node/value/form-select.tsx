@@ -4,7 +4,7 @@ import dynamic from 'next/dynamic';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Select } from '@/components/ui/select';
-import { encodings, type Form } from '@/lib/values/reading';
+import { encodings, type Form } from '@/lib/data/values/reading';
 import type { Draft } from './draft';
 
 const ProtobufDialog = dynamic(() => import('./protobuf/protobuf-dialog'), { ssr: false });

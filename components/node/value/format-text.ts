@@ -1,4 +1,4 @@
-import { layOutJson } from '@/lib/values/layout';
+import { layOutJson } from '@/lib/data/values/layout';
 import { isJson, type Shape } from './open-value';
 
 /**

@@ -1,6 +1,6 @@
-import { encoderOf, faultOf, formsOf, readValue, textAs, type ReadOptions } from '@/lib/values/read';
-import type { Packing, Form } from '@/lib/values/reading';
-import { packerOf } from '@/lib/values/unpack';
+import { encoderOf, faultOf, formsOf, readValue, textAs, type ReadOptions } from '@/lib/data/values/read';
+import type { Packing, Form } from '@/lib/data/values/reading';
+import { packerOf } from '@/lib/data/values/unpack';
 
 /** A value in the form that people read. */
 export interface OpenReading {

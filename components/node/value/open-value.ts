@@ -1,8 +1,8 @@
 import { isReadable } from '@/lib/base/readable';
 import type { ProtobufHint } from '@/lib/api/protobuf';
 import { schemaFor, unpackOnServer } from '@/lib/queries/values';
-import { decodeText, encodeText } from '@/lib/values/bytes';
-import type { Form } from '@/lib/values/reading';
+import { decodeText, encodeText } from '@/lib/data/values/bytes';
+import type { Form } from '@/lib/data/values/reading';
 import type { OpenReading } from './open-reading';
 import { looksLikeProperties } from './properties';
 

@@ -1,4 +1,4 @@
-import { layOutJson, layOutXml, showEscaped, type XmlPart } from '@/lib/values/layout';
+import { layOutJson, layOutXml, showEscaped, type XmlPart } from '@/lib/data/values/layout';
 import { isJson, type Shape } from './open-value';
 import { xmlTags } from './reader/tokens';
 

@@ -3,8 +3,8 @@
 import { useCallback, useEffect, useMemo, useState } from 'react';
 import type { StatView } from '@/lib/api/common';
 import type { NodeResponse } from '@/lib/api/znodes';
-import { fromBase64 } from '@/lib/values/bytes';
-import type { Form } from '@/lib/values/reading';
+import { fromBase64 } from '@/lib/data/values/bytes';
+import type { Form } from '@/lib/data/values/reading';
 import { useChoice, type Choice } from './choices';
 import { inShape, isDirty, newDraft, storedOf, isDraftFault, withBytes, type Draft } from './draft';
 import { openValue, type HowToOpen, type Shape } from './open-value';

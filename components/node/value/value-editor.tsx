@@ -5,7 +5,7 @@ import { useTranslations } from 'use-intl';
 import { useDisplay } from '@/components/ui/display';
 import { formatBytes } from '@/lib/base/format';
 import { useToast } from '@/components/ui/toast';
-import { unpackedBytesMax, type Packing } from '@/lib/values/reading';
+import { unpackedBytesMax, type Packing } from '@/lib/data/values/reading';
 import { fixedBy, innerOf, type Draft } from './draft';
 import { formatText } from './format-text';
 import { LazyHexValue, codeEditor } from './lazy-editors';

@@ -1,6 +1,6 @@
 /**
  * The guide's words. They are no part of a page: the browser loads them with the guide. `{ms}` is a duration, the other
- * names in braces are facts of the scene (lib/services/guide/scripts.ts).
+ * names in braces are facts of the scene (lib/services/entry/guide/scripts.ts).
  */
 export const guide = {
   title: 'ZooKeeper at work',

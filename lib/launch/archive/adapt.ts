@@ -1,12 +1,12 @@
 import { closeSync, openSync, readFileSync, readSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import Database from 'libsql';
-import { accountMigrations } from '@/lib/accounts/database';
+import { accountMigrations } from '@/lib/access/accounts/database';
 import { escapeProperty } from '@/lib/base/properties';
-import { segmentMigrations } from '@/lib/recorder/segment';
-import { journalMigrations } from '@/lib/services/store/journal-schema';
-import { metricsMigrations } from '@/lib/services/store/metrics-schema';
-import { sqlText } from '@/lib/sqlite/text';
+import { segmentMigrations } from '@/lib/data/history/segment';
+import { journalMigrations } from '@/lib/store/schemas/journal-schema';
+import { metricsMigrations } from '@/lib/store/schemas/metrics-schema';
+import { sqlText } from '@/lib/store/sqlite/text';
 import { StartFault } from '../fault';
 import type { Manifest } from './format';
 

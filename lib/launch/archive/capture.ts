@@ -2,7 +2,7 @@ import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync,
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import Database from 'libsql';
-import { sqlText } from '@/lib/sqlite/text';
+import { sqlText } from '@/lib/store/sqlite/text';
 import { StartFault } from '../fault';
 import { copyLog } from './copy-log';
 import { isLockFile, isServerFolder } from './format';

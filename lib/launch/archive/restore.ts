@@ -11,7 +11,7 @@ import {
 } from 'node:fs';
 import path from 'node:path';
 import { pipeline } from 'node:stream/promises';
-import { syncFileNow, syncFolderNow } from '@/server/runtime/durable-file';
+import { syncFileNow, syncFolderNow } from '@/lib/store/files/durable-file';
 import { holdDataFolder, restoreMarkOf } from '../data-folder';
 import { StartFault } from '../fault';
 import { adaptData } from './adapt';

@@ -5,7 +5,7 @@ import path from 'node:path';
 import { PassThrough, Readable } from 'node:stream';
 import { finished, pipeline } from 'node:stream/promises';
 import { ZipFile } from 'yazl';
-import { moveFileNow, syncFileNow, syncFolderNow } from '@/server/runtime/durable-file';
+import { moveFileNow, syncFileNow, syncFolderNow } from '@/lib/store/files/durable-file';
 import { StartFault } from '../fault';
 import { captureData, filesAt, namesIn } from './capture';
 import {

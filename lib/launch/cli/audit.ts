@@ -1,6 +1,6 @@
 import { Command } from 'commander';
-import { Audit } from '@/lib/accounts/audit';
-import { openAccounts } from '@/lib/accounts/database';
+import { Audit } from '@/lib/access/accounts/audit';
+import { openAccounts } from '@/lib/access/accounts/database';
 import { collect, command, configured, print, say, type Place } from './accounts';
 
 interface Options {

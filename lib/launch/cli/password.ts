@@ -1,7 +1,7 @@
 import { createInterface } from 'node:readline/promises';
 import { Writable } from 'node:stream';
 import { text } from 'node:stream/consumers';
-import { passwordLengthMax, passwordLengthMin } from '@/lib/accounts/hashes';
+import { passwordLengthMax, passwordLengthMin } from '@/lib/access/accounts/hashes';
 import { StartFault } from '../fault';
 import { say } from './accounts';
 

@@ -2,7 +2,7 @@ import { Command } from 'commander';
 import { pathPattern, patternFault } from '@/lib/access/path-pattern';
 import { grantedRights, rights, type Granted, type Right } from '@/lib/access/rights';
 import { isAmong, namesFor } from '@/lib/access/roles';
-import type { TokenLimits } from '@/lib/accounts/tokens';
+import type { TokenLimits } from '@/lib/access/accounts/tokens';
 import { StartFault } from '../fault';
 import {
   checkedName,

@@ -1,12 +1,12 @@
 import type { ConnectionTls } from '@/lib/client/tls';
-import type { ServiceNaming } from '@/lib/kerberos/service-names';
+import type { ServiceNaming } from '@/lib/sasl/kerberos/service-names';
 import type { Login } from '@/lib/sasl/digest-md5';
 import { KerberosClient } from '@/lib/sasl/kerberos-client';
 import { PropertiesError, propertyPairs } from '@/lib/base/properties';
 import type { StoreConfig } from '@/server/config/ensemble-config';
 import { flagsIn, propertiesOf } from '@/server/config/jvm-flags';
 import { readPassword } from '@/server/config/password-file';
-import { readTextFile } from '@/server/runtime/text-file';
+import { readTextFile } from '@/lib/store/files/text-file';
 import { loginOf } from '@/server/transport/jaas';
 import { keyOptions, trusted } from '@/server/transport/tls-stores';
 import { CommandError } from '@/lib/shell/words';

@@ -1,5 +1,5 @@
 import { type Command, InvalidArgumentError } from 'commander';
-import { BackupError } from '@/lib/backup/error';
+import { BackupError } from '@/lib/data/backup/error';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { StorageError } from '@/server/storage/errors';
 import { failureText } from '@/lib/shell/text';

@@ -1,9 +1,9 @@
 import { formatConnectionString, parseConnectionString } from '@/lib/base/connection-string';
 import { withoutPassword } from '@/lib/base/copied-connection';
 import { ZooKeeperClient } from '@/lib/client/client';
-import { untilAnswered } from '@/lib/subtree/again';
-import { Pacer } from '@/lib/subtree/pace';
-import { readTextFile } from '@/server/runtime/text-file';
+import { untilAnswered } from '@/lib/data/subtree/again';
+import { Pacer } from '@/lib/data/subtree/pace';
+import { readTextFile } from '@/lib/store/files/text-file';
 import { StorageError } from '@/server/storage/errors';
 import { clientSasl, clientTls } from '../cli/client-tls';
 

@@ -1,6 +1,6 @@
 import fs from 'node:fs';
-import { BackupError } from '@/lib/backup/error';
-import { pathBelow } from '@/lib/backup/write';
+import { BackupError } from '@/lib/data/backup/error';
+import { pathBelow } from '@/lib/data/backup/write';
 import { parseConnectionString } from '@/lib/base/connection-string';
 import { withoutPassword } from '@/lib/base/copied-connection';
 import { ZooKeeperClient } from '@/lib/client/client';
@@ -10,13 +10,13 @@ import {
   looksSequential,
   type Content,
   type ContentDifference,
-} from '@/lib/compare/contents';
-import { openFileSide, partsWithin } from '@/lib/compare/file-contents';
-import type { CompareRules } from '@/lib/compare/rules';
-import type { Versions } from '@/lib/compare/plan';
+} from '@/lib/data/compare/contents';
+import { openFileSide, partsWithin } from '@/lib/data/compare/file-contents';
+import type { CompareRules } from '@/lib/data/compare/rules';
+import type { Versions } from '@/lib/data/compare/plan';
 import { nodeKindOf } from '@/lib/protocol/owners';
 import { formatZxid } from '@/lib/protocol/zxid';
-import { isBelow } from '@/lib/subtree/roots';
+import { isBelow } from '@/lib/data/subtree/roots';
 import { StorageError } from '@/server/storage/errors';
 import type { NodeRecord } from './compare';
 import type { Credential } from './cluster-client';

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { StorageError } from '@/server/storage/errors';
 import { listLogs, listSnapshots, type Folders, type SnapshotFile } from '@/server/storage/files';
 import { findDataFolder } from '@/server/config/data-folder';
-import { readTextFile } from '@/server/runtime/text-file';
+import { readTextFile } from '@/lib/store/files/text-file';
 
 /** From what the operator names to the folders and files meant. */
 

@@ -1,9 +1,9 @@
 import fs from 'node:fs';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { parseConnectionString } from '@/lib/base/connection-string';
-import { BackupError } from '@/lib/backup/error';
-import type { ContentDifference } from '@/lib/compare/contents';
-import { broughtOver } from '@/lib/compare/plan';
+import { BackupError } from '@/lib/data/backup/error';
+import type { ContentDifference } from '@/lib/data/compare/contents';
+import { broughtOver } from '@/lib/data/compare/plan';
 import {
   planEndLine,
   planHeadLine,
@@ -12,8 +12,8 @@ import {
   planLines,
   plannedOf,
   type PlannedLine,
-} from '@/lib/compare/plan-file';
-import type { CompareRules } from '@/lib/compare/rules';
+} from '@/lib/data/compare/plan-file';
+import type { CompareRules } from '@/lib/data/compare/rules';
 import { aclOf } from '@/lib/protocol/acl';
 import { openAcl } from '@/lib/protocol/data';
 import { isKeeperError } from '@/lib/protocol/errors';

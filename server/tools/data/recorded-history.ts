@@ -1,5 +1,5 @@
-import type { Image } from '@/lib/recorder/changes';
-import { HistoryReader } from '@/lib/recorder/reader';
+import type { Image } from '@/lib/data/history/changes';
+import { HistoryReader } from '@/lib/data/history/reader';
 import { jsonOf, lineOf, type HistoryOptions } from './history-print';
 import type { LineOutput } from './output';
 import type { Content } from './znode-history';

@@ -1,12 +1,12 @@
 import { createReadStream } from 'node:fs';
-import { BackupError } from '@/lib/backup/error';
-import type { BackupHead, BackupNode } from '@/lib/backup/format';
-import { openBackup } from '@/lib/backup/read';
+import { BackupError } from '@/lib/data/backup/error';
+import type { BackupHead, BackupNode } from '@/lib/data/backup/format';
+import { openBackup } from '@/lib/data/backup/read';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { openAcl } from '@/lib/protocol/data';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { parentPath, pathFault } from '@/lib/protocol/path';
-import { ReadWindow } from '@/lib/subtree/read-window';
+import { ReadWindow } from '@/lib/data/subtree/read-window';
 import { StorageError } from '@/server/storage/errors';
 import { failureText } from '@/lib/shell/text';
 import { reachCluster, type ReachedCluster, type ReachOptions } from './cluster-client';

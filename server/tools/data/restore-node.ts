@@ -1,4 +1,4 @@
-import type { BackupNode } from '@/lib/backup/format';
+import type { BackupNode } from '@/lib/data/backup/format';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { aclOf, aclView, hiddenDigest } from '@/lib/protocol/acl';
 import { openAcl, type Acl, type Stat } from '@/lib/protocol/data';

@@ -1,5 +1,5 @@
-import { BackupError } from '@/lib/backup/error';
-import type { BackupNode } from '@/lib/backup/format';
+import { BackupError } from '@/lib/data/backup/error';
+import type { BackupNode } from '@/lib/data/backup/format';
 import { hiddenDigest } from '@/lib/protocol/acl';
 import { isSystem, parentPath, pathFault } from '@/lib/protocol/path';
 

@@ -1,6 +1,6 @@
 import type { Acl } from '@/lib/protocol/data';
 import { ops } from '@/lib/protocol/ops';
-import { isBelow } from '@/lib/subtree/roots';
+import { isBelow } from '@/lib/data/subtree/roots';
 import type { Database } from '@/server/processors/database';
 import { touchedBy, type Touch } from '@/server/tree/touched';
 import type { Txn } from '@/server/tree/txn';

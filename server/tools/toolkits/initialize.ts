@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
 import { parseProperties } from '@/lib/base/properties';
-import { readTextFile } from '@/server/runtime/text-file';
+import { readTextFile } from '@/lib/store/files/text-file';
 import { lockFolder } from '@/server/storage/lock';
 import { exitDone, exitFailed, type Toolkit } from './toolkit';
 

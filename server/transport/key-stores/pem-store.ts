@@ -1,5 +1,5 @@
 import { createPrivateKey } from 'node:crypto';
-import { decodeText } from '@/server/runtime/text-file';
+import { decodeText } from '@/lib/store/files/text-file';
 import type { StoreContents } from './contents';
 
 /** Blocks of PEM text, with whatever editors and other tools leave around them. */

@@ -1,4 +1,4 @@
-import { exampleOf, type JsonSchema } from '@/lib/services/description/example';
+import { exampleOf, type JsonSchema } from '@/lib/services/entry/openapi/example';
 import type { Random } from '../../sim/random';
 
 /** Makes an input that fits a JSON schema, and then replaces one of its parts by something huge, deep, wide or of another type. */

@@ -2,7 +2,7 @@ import dns from 'node:dns';
 import type { LookupFunction } from 'node:net';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { openAcl } from '@/lib/protocol/data';
-import { clusterSession } from '@/lib/services/clusters/sessions';
+import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { cluster, startServices, type ServicesHost } from '../../support/console-host';
 import { MixedEnsemble } from '../../support/ensemble-members';
 import { linesOf, untilFirst } from '../../support/first-lines';

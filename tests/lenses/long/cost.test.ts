@@ -1,6 +1,6 @@
 import { setTimeout } from 'node:timers/promises';
 import { expect, onTestFinished, test } from 'vitest';
-import { clusterLenses } from '@/lib/services/lenses/rounds';
+import { clusterLenses } from '@/lib/services/health/lenses/rounds';
 import { connectTo } from '../../support/connect';
 import { cluster, startServices } from '../../support/console-host';
 import { below } from '../../support/lens-tree';

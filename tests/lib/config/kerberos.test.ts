@@ -2,7 +2,7 @@ import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { kerberosEntry, kerberosSettingsOf } from '@/lib/config/kerberos-schema';
-import { keytabBytes } from '@/lib/kerberos/keytab';
+import { keytabBytes } from '@/lib/sasl/kerberos/keytab';
 import { readFileSync } from 'node:fs';
 import { entryOf } from '../../support/kerberos-tickets';
 import { removeDir, tempDir } from '../../support/temp';

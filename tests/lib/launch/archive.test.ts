@@ -9,7 +9,7 @@ import { Archive } from '@/lib/launch/archive/read';
 import { restoreArchive } from '@/lib/launch/archive/restore';
 import { writeArchive } from '@/lib/launch/archive/write';
 import { refuseInterruptedRestore, restoreMarkOf } from '@/lib/launch/data-folder';
-import { openDatabase } from '@/lib/sqlite/open';
+import { openDatabase } from '@/lib/store/sqlite/open';
 import { removeDir, tempDir } from '../../support/temp';
 
 let home: string;

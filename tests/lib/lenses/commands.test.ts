@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { systemProblems } from '@/lib/services/diagnosis/systems';
+import { systemProblems } from '@/lib/services/health/diagnosis/systems';
 import { seenIn } from '../../support/lens-tree';
 import { examples, exampleTree } from '../../support/lens-trees/examples';
 

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
 import { createFlags } from '@/lib/protocol/proto';
-import { sampleNodes } from '@/lib/services/edit/sample-tree';
+import { sampleNodes } from '@/lib/services/tree/edit/sample-tree';
 import {
   factsOf,
   findingOf,

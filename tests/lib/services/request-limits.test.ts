@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { ApiError } from '@/lib/api/errors';
 import { JsonSize } from '@/lib/api/json-size';
 import { parsed, route } from '@/lib/services/http';
-import { readBody } from '@/lib/services/request-body';
+import { readBody } from '@/lib/services/core/http/request-body';
 import { callRoute, cluster, startServices } from '../../support/console-host';
 
 const read = (body: string): Promise<unknown> =>

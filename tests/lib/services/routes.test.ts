@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { requestBytesMax } from '@/lib/services/request-body';
+import { requestBytesMax } from '@/lib/services/core/http/request-body';
 import { cluster, startServices, type ServicesHost } from '../../support/console-host';
 import { api, bodies, routeFiles, routes } from '../../support/routes';
 

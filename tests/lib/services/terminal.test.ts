@@ -6,7 +6,7 @@ import { openAcl } from '@/lib/protocol/data';
 import { undoCommands } from '@/lib/shell/changes';
 import { terminalLines } from '@/lib/shell/lines';
 import { splitWords } from '@/lib/shell/words';
-import { complete } from '@/lib/terminal/complete';
+import { complete } from '@/components/terminal/commands/complete';
 import { runCommand } from '@/server/tools/cli/commands';
 import { cluster } from '../../support/console-host';
 import { createChildren } from '../../support/other-client';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { parseJsonExactly } from '@/lib/services/probes/json';
+import { parseJsonExactly } from '@/lib/services/core/probes/json';
 import { JavaDouble, JsonList, JsonObject, jsonText, type Json } from '@/server/admin/json';
 
 const written = (value: Json): string => [...jsonText(value)].join('');

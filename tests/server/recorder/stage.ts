@@ -1,7 +1,7 @@
 import { JuteWriter } from '@/lib/jute/writer';
 import { openAcl, type Acl } from '@/lib/protocol/data';
 import { ops, type WriteCode } from '@/lib/protocol/ops';
-import type { ChangeDraft } from '@/lib/recorder/changes';
+import type { ChangeDraft } from '@/lib/data/history/changes';
 import { Database } from '@/server/processors/database';
 import { SessionTracker } from '@/server/session/session-tracker';
 import { Txn, writeTxn } from '@/server/tree/txn';

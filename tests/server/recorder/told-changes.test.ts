@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { openAcl } from '@/lib/protocol/data';
-import type { ChangeDraft, Image } from '@/lib/recorder/changes';
-import type { FromRecorder } from '@/server/recorder/settings';
+import type { ChangeDraft, Image } from '@/lib/data/history/changes';
+import type { FromRecorder } from '@/lib/data/history/recorder-messages';
 import { packStat, ToldChanges } from '@/server/recorder/told-changes';
 import { until } from '../../support/wait';
 

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { ops } from '@/lib/protocol/ops';
 import { JuteReader } from '@/lib/jute/reader';
 import { JuteWriter } from '@/lib/jute/writer';
-import type { ChangeDraft } from '@/lib/recorder/changes';
+import type { ChangeDraft } from '@/lib/data/history/changes';
 import type { Database } from '@/server/processors/database';
 import { imageAt } from '@/server/recorder/images';
 import { TreeChanges } from '@/server/recorder/tree-changes';

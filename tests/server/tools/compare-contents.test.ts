@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { ZooKeeperClient } from '@/lib/client/client';
-import { compareRules } from '@/lib/compare/rules';
+import { compareRules } from '@/lib/data/compare/rules';
 import { openAcl } from '@/lib/protocol/data';
 import { runBackup } from '@/server/tools/data/backup-cluster';
 import { compareContents, isPart } from '@/server/tools/data/compare-contents';

@@ -1,8 +1,8 @@
 import { execFileSync } from 'node:child_process';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { HistoryWriter } from '@/lib/recorder/writer';
-import { draft, withTempDir } from '../../lib/recorder/drafts';
+import { HistoryWriter } from '@/lib/data/history/writer';
+import { draft, withTempDir } from '../../lib/data/history/drafts';
 import { root } from '../../support/member';
 
 test('zkData tells the history of a recorder’s folder as that of transaction logs', () =>

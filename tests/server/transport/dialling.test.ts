@@ -1,6 +1,6 @@
 import net from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
-import { defaultNaming } from '@/lib/kerberos/service-names';
+import { defaultNaming } from '@/lib/sasl/kerberos/service-names';
 import { KerberosClient } from '@/lib/sasl/kerberos-client';
 import { SocketNetwork } from '@/server/peer/socket-network';
 import type { Address } from '@/server/transport/transport';

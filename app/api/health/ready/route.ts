@@ -1,7 +1,7 @@
 import { rawRoute } from '@/lib/services/http';
 import { healthResponse } from '@/lib/api/health';
 import { clock } from '@/lib/config/clock';
-import { health } from '@/lib/services/console/health';
+import { health } from '@/lib/services/health/self-monitoring/health';
 
 export const dynamic = 'force-dynamic';
 

@@ -1,5 +1,5 @@
 import { visitRoute } from '@/lib/services/http';
-import { startOidc } from '@/lib/services/login/oidc';
+import { startOidc } from '@/lib/services/entry/login/oidc';
 
 export const dynamic = 'force-dynamic';
 

@@ -1,6 +1,6 @@
 import { route } from '@/lib/services/http';
 import { tokensResponse } from '@/lib/api/tokens';
-import { removeToken } from '@/lib/services/tokens/tokens';
+import { removeToken } from '@/lib/services/entry/tokens/tokens';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';

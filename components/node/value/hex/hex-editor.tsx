@@ -16,7 +16,7 @@ import {
 import { useTranslations } from 'use-intl';
 import { shortcutOf } from '@/components/ui/shortcuts';
 import { useToast } from '@/components/ui/toast';
-import { encodeText, hexText, parseHex } from '@/lib/values/bytes';
+import { encodeText, hexText, parseHex } from '@/lib/data/values/bytes';
 import { orTooMany, stepFor, type HexStep } from './hex-keys';
 import {
   bytesPerRow,

@@ -4,7 +4,7 @@ import { useMemo } from 'react';
 import { useTranslations } from 'use-intl';
 import { useDisplay } from '@/components/ui/display';
 import { formatBytes } from '@/lib/base/format';
-import { hexText, noBytes, parseHex } from '@/lib/values/bytes';
+import { hexText, noBytes, parseHex } from '@/lib/data/values/bytes';
 import HexEditor, { type HexEditorProps } from './hex-editor';
 import { hexBytesMax } from './hex-model';
 

@@ -1,7 +1,7 @@
 'use client';
 
 import { useState } from 'react';
-import { sameBytes } from '@/lib/values/bytes';
+import { sameBytes } from '@/lib/data/values/bytes';
 import { hexState, type HexState } from './hex-model';
 
 /** The editor's state over the draft's bytes: other bytes from outside begin it anew, where the cursor was. */

@@ -11,7 +11,7 @@ import { protoFileBytesMax } from '@/lib/api/limits';
 import type { ProtobufFile } from '@/lib/api/protobuf';
 import { formatBytes } from '@/lib/base/format';
 import type { useChangeProtobuf } from '@/lib/queries/protobuf';
-import { toBase64 } from '@/lib/values/bytes';
+import { toBase64 } from '@/lib/data/values/bytes';
 
 export interface MessageFilesProps {
   readonly files: readonly ProtobufFile[];

@@ -11,9 +11,9 @@ import { ErrorNote } from '@/components/ui/states';
 import { useToast } from '@/components/ui/toast';
 import type { ProtobufResponse } from '@/lib/api/protobuf';
 import { useChangeProtobuf, useProtobuf } from '@/lib/queries/protobuf';
-import { fromBase64 } from '@/lib/values/bytes';
-import { ruleFor } from '@/lib/values/proto/rules';
-import { openSchemas, schemaOf } from '@/lib/values/proto/schemas';
+import { fromBase64 } from '@/lib/data/values/bytes';
+import { ruleFor } from '@/lib/data/values/proto/rules';
+import { openSchemas, schemaOf } from '@/lib/data/values/proto/schemas';
 import { MessageFiles } from './message-files';
 
 export interface ProtobufDialogProps {

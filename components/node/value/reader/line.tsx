@@ -7,7 +7,7 @@ import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
 import { formatAbsolute, formatBytes, formatRelative } from '@/lib/base/format';
 import { useNow } from '@/components/ui/now';
-import type { Meaning } from '@/lib/values/meanings';
+import type { Meaning } from '@/lib/data/values/meanings';
 import { piecesOf, type Piece } from './marks';
 import { tokenColors, type Run } from './tokens';
 

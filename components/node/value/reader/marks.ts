@@ -1,4 +1,4 @@
-import { meaningsIn, type Meaning } from '@/lib/values/meanings';
+import { meaningsIn, type Meaning } from '@/lib/data/values/meanings';
 import type { Run } from './tokens';
 
 /** What a line shows besides its text: blanks that nobody would see, and words that have a meaning. */

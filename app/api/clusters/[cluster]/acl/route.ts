@@ -1,6 +1,6 @@
 import { clusterRoute } from '@/lib/services/http';
 import { setAclRequest, setAclResponse } from '@/lib/api/znodes';
-import { writeAcl } from '@/lib/services/edit/acl';
+import { writeAcl } from '@/lib/services/tree/edit/acl';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';

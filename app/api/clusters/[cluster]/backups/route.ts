@@ -1,7 +1,7 @@
 import { clusterGet, clusterRoute } from '@/lib/services/http';
 import { backupSettings, backupsResponse } from '@/lib/api/backups';
-import { addSchedule } from '@/lib/services/backups/schedules';
-import { backupsOf } from '@/lib/services/backups/views';
+import { addSchedule } from '@/lib/services/bulk/backups/schedules';
+import { backupsOf } from '@/lib/services/bulk/backups/views';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';

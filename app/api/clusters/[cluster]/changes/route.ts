@@ -1,6 +1,6 @@
 import { clusterGet } from '@/lib/services/http';
 import { changesQuery, changesResponse } from '@/lib/api/changes';
-import { listAllChanges } from '@/lib/services/changes/all-changes';
+import { listAllChanges } from '@/lib/services/history/changes/all-changes';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';

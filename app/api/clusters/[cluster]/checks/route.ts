@@ -1,7 +1,7 @@
 import { clusterGet, clusterRoute } from '@/lib/services/http';
 import { check, checksResponse, checkView } from '@/lib/api/checks';
-import { listChecks, placeOf, saveCheck } from '@/lib/services/checks/checks';
-import { languageOf } from '@/lib/services/lenses/language';
+import { listChecks, placeOf, saveCheck } from '@/lib/services/health/checks/checks';
+import { languageOf } from '@/lib/services/health/lenses/language';
 
 export const dynamic = 'force-dynamic';
 

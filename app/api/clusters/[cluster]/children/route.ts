@@ -1,7 +1,7 @@
 import { clusterGet } from '@/lib/services/http';
 import { childrenQuery, childrenResponse } from '@/lib/api/znodes';
-import { readChildren } from '@/lib/services/browse/children';
-import { childrenAt } from '@/lib/services/changes/past';
+import { readChildren } from '@/lib/services/tree/browse/children';
+import { childrenAt } from '@/lib/services/history/changes/past';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';

@@ -1,7 +1,7 @@
 import { clusterRoute } from '@/lib/services/http';
 import { commandRequest, commandResponse } from '@/lib/api/commands';
 import { costOf } from '@/lib/api/words';
-import { runCommand } from '@/lib/services/commands/run-command';
+import { runCommand } from '@/lib/services/ensemble/commands/run-command';
 
 export const dynamic = 'force-dynamic';
 

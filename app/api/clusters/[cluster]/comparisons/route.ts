@@ -1,6 +1,6 @@
 import { clusterRoute } from '@/lib/services/http';
 import { comparisonRequest, comparisonView } from '@/lib/api/comparisons';
-import { startComparison } from '@/lib/services/compare/comparisons';
+import { startComparison } from '@/lib/services/bulk/compare/comparisons';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';

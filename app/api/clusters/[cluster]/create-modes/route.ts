@@ -1,6 +1,6 @@
 import { clusterGet } from '@/lib/services/http';
 import { createModesQuery, createModesResponse } from '@/lib/api/znodes';
-import { readCreateModes } from '@/lib/services/edit/create-modes';
+import { readCreateModes } from '@/lib/services/tree/edit/create-modes';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';

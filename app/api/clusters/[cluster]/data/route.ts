@@ -1,6 +1,6 @@
 import { clusterRoute } from '@/lib/services/http';
 import { setDataRequest, setDataResponse } from '@/lib/api/znodes';
-import { writeData } from '@/lib/services/edit/data';
+import { writeData } from '@/lib/services/tree/edit/data';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';

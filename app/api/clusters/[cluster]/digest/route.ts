@@ -1,6 +1,6 @@
 import { clusterRoute } from '@/lib/services/http';
 import { digestRequest, digestResponse } from '@/lib/api/znodes';
-import { digestId } from '@/lib/services/acls/digest';
+import { digestId } from '@/lib/services/core/acls/digest';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';

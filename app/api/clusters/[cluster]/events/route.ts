@@ -1,5 +1,5 @@
 import { rawClusterRoute } from '@/lib/services/http';
-import { eventStream } from '@/lib/services/live/sse';
+import { eventStream } from '@/lib/services/tree/live/sse';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';

@@ -1,15 +1,15 @@
 import { parsed, rawClusterRoute } from '@/lib/services/http';
-import { backupExtension } from '@/lib/backup/format';
+import { backupExtension } from '@/lib/data/backup/format';
 import { exportQuery } from '@/lib/api/transfer';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { stillAsks } from '@/lib/services/access/asker';
-import { downloadOf } from '@/lib/services/download';
-import { concernsPaths } from '@/lib/services/audit/asked';
-import { asPurpose } from '@/lib/services/meter/meter';
-import { writeExport } from '@/lib/services/transfer/export';
-import { exportFor, findExport, type ExportRun } from '@/lib/services/transfer/exports';
-import { seenRoots } from '@/lib/services/clusters/require-readable';
-import { nearest, topmost } from '@/lib/subtree/roots';
+import { stillAsks } from '@/lib/services/core/access/asker';
+import { downloadOf } from '@/lib/services/core/http/download';
+import { concernsPaths } from '@/lib/services/core/audit/asked';
+import { asPurpose } from '@/lib/services/core/meter/meter';
+import { writeExport } from '@/lib/services/bulk/transfer/export';
+import { exportFor, findExport, type ExportRun } from '@/lib/services/bulk/transfer/exports';
+import { seenRoots } from '@/lib/services/core/clusters/require-readable';
+import { nearest, topmost } from '@/lib/data/subtree/roots';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';

@@ -1,8 +1,8 @@
 import { clusterRoute } from '@/lib/services/http';
 import { exportRequest, exportView } from '@/lib/api/transfer';
-import { seenRoots } from '@/lib/services/clusters/require-readable';
-import { announceExport } from '@/lib/services/transfer/exports';
-import { topmost } from '@/lib/subtree/roots';
+import { seenRoots } from '@/lib/services/core/clusters/require-readable';
+import { announceExport } from '@/lib/services/bulk/transfer/exports';
+import { topmost } from '@/lib/data/subtree/roots';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';

@@ -1,6 +1,6 @@
 import { clusterGet, clusterRoute } from '@/lib/services/http';
 import { guideResponse, playRequest } from '@/lib/api/guide';
-import { cueScene, endScene, guide, play } from '@/lib/services/guide/guide';
+import { cueScene, endScene, guide, play } from '@/lib/services/entry/guide/guide';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';

@@ -1,7 +1,7 @@
 import { clusterGet, clusterRoute } from '@/lib/services/http';
 import { jobRequest, jobsResponse, jobView } from '@/lib/api/jobs';
-import { planJob } from '@/lib/services/jobs/jobs';
-import { listJobs } from '@/lib/services/jobs/read-jobs';
+import { planJob } from '@/lib/services/bulk/jobs/jobs';
+import { listJobs } from '@/lib/services/bulk/jobs/read-jobs';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';

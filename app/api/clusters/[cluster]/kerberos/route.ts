@@ -1,6 +1,6 @@
 import { clusterRoute } from '@/lib/services/http';
 import { kerberosResponse } from '@/lib/api/kerberos';
-import { kerberosTest } from '@/lib/services/members/kerberos';
+import { kerberosTest } from '@/lib/services/ensemble/members/kerberos';
 
 export const dynamic = 'force-dynamic';
 

@@ -1,7 +1,7 @@
 import { clusterGet } from '@/lib/services/http';
 import { lensesResponse } from '@/lib/api/lenses';
-import { languageOf } from '@/lib/services/lenses/language';
-import { listLenses } from '@/lib/services/lenses/views';
+import { languageOf } from '@/lib/services/health/lenses/language';
+import { listLenses } from '@/lib/services/health/lenses/views';
 
 export const dynamic = 'force-dynamic';
 

@@ -1,7 +1,7 @@
 import { clusterGet, clusterRoute } from '@/lib/services/http';
 import { livingResponse } from '@/lib/api/living';
 import { sampleResponse } from '@/lib/api/znodes';
-import { livingStatus, removeLiving, startLiving } from '@/lib/services/living/living';
+import { livingStatus, removeLiving, startLiving } from '@/lib/services/entry/sample/living';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';

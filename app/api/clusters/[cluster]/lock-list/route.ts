@@ -1,6 +1,6 @@
 import { clusterGet } from '@/lib/services/http';
 import { lockListResponse } from '@/lib/api/locks';
-import { listLocks } from '@/lib/services/locks/lock-list';
+import { listLocks } from '@/lib/services/ensemble/locks/lock-list';
 
 export const dynamic = 'force-dynamic';
 

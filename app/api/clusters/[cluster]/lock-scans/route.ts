@@ -1,6 +1,6 @@
 import { clusterRoute } from '@/lib/services/http';
 import { scanRequest, scanView } from '@/lib/api/locks';
-import { startLockScan } from '@/lib/services/locks/lock-scans';
+import { startLockScan } from '@/lib/services/ensemble/locks/lock-scans';
 
 export const dynamic = 'force-dynamic';
 

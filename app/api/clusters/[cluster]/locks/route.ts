@@ -1,6 +1,6 @@
 import { clusterGet } from '@/lib/services/http';
 import { locksQuery, locksResponse } from '@/lib/api/locks';
-import { readLocks } from '@/lib/services/locks/locks';
+import { readLocks } from '@/lib/services/ensemble/locks/locks';
 
 export const dynamic = 'force-dynamic';
 

@@ -1,6 +1,6 @@
 import { clusterGet } from '@/lib/services/http';
 import { metricsQuery, metricsResponse } from '@/lib/api/metrics';
-import { metrics } from '@/lib/services/metrics/metrics';
+import { metrics } from '@/lib/services/ensemble/metrics/metrics';
 
 export const dynamic = 'force-dynamic';
 

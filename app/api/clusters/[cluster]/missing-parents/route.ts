@@ -1,6 +1,6 @@
 import { clusterGet } from '@/lib/services/http';
 import { missingParentsQuery, missingParentsResponse } from '@/lib/api/znodes';
-import { readMissingParents } from '@/lib/services/edit/create-parents';
+import { readMissingParents } from '@/lib/services/tree/edit/create-parents';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';

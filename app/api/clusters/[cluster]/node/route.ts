@@ -1,8 +1,8 @@
 import { clusterGet, clusterRoute } from '@/lib/services/http';
 import { createNodeRequest, createNodeResponse, nodeOrWay, nodeQuery } from '@/lib/api/znodes';
-import { readNode } from '@/lib/services/browse/node';
-import { createNode } from '@/lib/services/edit/create';
-import { nodeAt } from '@/lib/services/changes/past';
+import { readNode } from '@/lib/services/tree/browse/node';
+import { createNode } from '@/lib/services/tree/edit/create';
+import { nodeAt } from '@/lib/services/history/changes/past';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';

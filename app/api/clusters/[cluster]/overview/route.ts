@@ -1,6 +1,6 @@
 import { clusterGet } from '@/lib/services/http';
 import { overviewResponse } from '@/lib/api/overview';
-import { seenOverview } from '@/lib/services/overview/seen-overview';
+import { seenOverview } from '@/lib/services/health/overview/seen-overview';
 
 export const dynamic = 'force-dynamic';
 

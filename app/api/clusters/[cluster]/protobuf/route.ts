@@ -1,7 +1,7 @@
 import { clusterGet, clusterRoute } from '@/lib/services/http';
 import { addProtobufFiles, protobufResponse, removeProtobufFile, setProtobufPath } from '@/lib/api/protobuf';
-import { currentActor } from '@/lib/services/access/actor';
-import { addFiles, protobufOf, removeFile, setPath } from '@/lib/services/protobuf/schemas';
+import { currentActor } from '@/lib/services/core/access/actor';
+import { addFiles, protobufOf, removeFile, setPath } from '@/lib/services/tree/protobuf/schemas';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';

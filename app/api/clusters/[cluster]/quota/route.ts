@@ -1,6 +1,6 @@
 import { clusterGet, clusterRoute } from '@/lib/services/http';
 import { quotaQuery, quotaResponse, setQuotaRequest, setQuotaResponse } from '@/lib/api/quotas';
-import { readQuota, writeQuota } from '@/lib/services/quota/quota';
+import { readQuota, writeQuota } from '@/lib/services/tree/quota/quota';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';

@@ -1,6 +1,6 @@
 import { clusterGet, clusterRoute } from '@/lib/services/http';
 import { readersQuery, type ReadersQuery, readersResponse } from '@/lib/api/readers';
-import { readersOf, readReaders } from '@/lib/services/recorder/readers';
+import { readersOf, readReaders } from '@/lib/services/history/recorder/readers';
 
 export const dynamic = 'force-dynamic';
 

@@ -1,6 +1,6 @@
 import { clusterGet, clusterRoute } from '@/lib/services/http';
 import { reconfigDone, reconfigRequest, reconfigResponse } from '@/lib/api/reconfig';
-import { readReconfig, writeReconfig } from '@/lib/services/members/reconfig';
+import { readReconfig, writeReconfig } from '@/lib/services/ensemble/members/reconfig';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';

@@ -1,6 +1,6 @@
 import { clusterGet, clusterRoute } from '@/lib/services/http';
 import { recorderRequest, recorderView } from '@/lib/api/recorder';
-import { seenRecorder, setRecorder } from '@/lib/services/recorder/recorder';
+import { seenRecorder, setRecorder } from '@/lib/services/history/recorder/recorder';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';

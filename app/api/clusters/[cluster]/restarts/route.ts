@@ -1,9 +1,9 @@
 import { clusterGet, clusterRoute } from '@/lib/services/http';
 import { restartOptions, restartsResponse, restartStarted } from '@/lib/api/restarts';
-import { languageOf } from '@/lib/services/lenses/language';
-import { startRestart } from '@/lib/services/restarts/restarts';
-import { clusterRestarts } from '@/lib/services/restarts/runs';
-import { viewOfRestart } from '@/lib/services/restarts/views';
+import { languageOf } from '@/lib/services/health/lenses/language';
+import { startRestart } from '@/lib/services/ensemble/restarts/restarts';
+import { clusterRestarts } from '@/lib/services/ensemble/restarts/runs';
+import { viewOfRestart } from '@/lib/services/ensemble/restarts/views';
 
 export const dynamic = 'force-dynamic';
 

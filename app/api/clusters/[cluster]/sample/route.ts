@@ -1,6 +1,6 @@
 import { clusterRoute } from '@/lib/services/http';
 import { sampleResponse } from '@/lib/api/znodes';
-import { loadSample, removeSample } from '@/lib/services/edit/sample';
+import { loadSample, removeSample } from '@/lib/services/tree/edit/sample';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';

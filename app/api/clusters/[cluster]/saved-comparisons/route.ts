@@ -1,7 +1,7 @@
 import { clusterGet, clusterRoute } from '@/lib/services/http';
 import { savedComparison, savedResponse } from '@/lib/api/saved-comparisons';
-import { save } from '@/lib/services/compare/saved';
-import { savedNow, savedOf } from '@/lib/services/compare/saved-runs';
+import { save } from '@/lib/services/bulk/compare/saved';
+import { savedNow, savedOf } from '@/lib/services/bulk/compare/saved-runs';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';

@@ -1,6 +1,6 @@
 import { clusterRoute } from '@/lib/services/http';
 import { searchRequest, searchView } from '@/lib/api/searches';
-import { startSearch } from '@/lib/services/search/searches';
+import { startSearch } from '@/lib/services/tree/search/searches';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';

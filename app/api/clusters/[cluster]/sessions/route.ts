@@ -1,6 +1,6 @@
 import { clusterGet, clusterRoute } from '@/lib/services/http';
 import { sessionsResponse } from '@/lib/api/sessions';
-import { lastSessions, readSessions } from '@/lib/services/sessions/sessions';
+import { lastSessions, readSessions } from '@/lib/services/ensemble/sessions/sessions';
 
 export const dynamic = 'force-dynamic';
 

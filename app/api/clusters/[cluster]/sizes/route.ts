@@ -1,6 +1,6 @@
 import { clusterRoute } from '@/lib/services/http';
 import { sizesRequest, sizesView } from '@/lib/api/sizes';
-import { startMeasure } from '@/lib/services/jobs/subtree-sizes';
+import { startMeasure } from '@/lib/services/bulk/jobs/subtree-sizes';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';

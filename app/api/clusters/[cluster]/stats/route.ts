@@ -1,7 +1,7 @@
 import { clusterRoute } from '@/lib/services/http';
 import { statsRequest, statsResponse } from '@/lib/api/znodes';
-import { readStats } from '@/lib/services/browse/stats';
-import { statsAt } from '@/lib/services/changes/past';
+import { readStats } from '@/lib/services/tree/browse/stats';
+import { statsAt } from '@/lib/services/history/changes/past';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';

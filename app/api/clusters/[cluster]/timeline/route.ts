@@ -1,6 +1,6 @@
 import { clusterGet } from '@/lib/services/http';
 import { timelineQuery, timelineResponse } from '@/lib/api/timeline';
-import { timeline } from '@/lib/services/timeline/timeline';
+import { timeline } from '@/lib/services/health/timeline/timeline';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';

@@ -1,7 +1,7 @@
 import { clusterRoute } from '@/lib/services/http';
-import { requireBytes } from '@/lib/services/request-body';
+import { requireBytes } from '@/lib/services/core/http/request-body';
 import { uploadView } from '@/lib/api/transfer';
-import { writePart } from '@/lib/services/transfer/uploads';
+import { writePart } from '@/lib/services/bulk/transfer/uploads';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';

@@ -1,6 +1,6 @@
 import { clusterGet } from '@/lib/services/http';
 import { watchersQuery, watchersResponse } from '@/lib/api/watches';
-import { watchersOf } from '@/lib/services/sessions/watches';
+import { watchersOf } from '@/lib/services/ensemble/sessions/watches';
 
 export const dynamic = 'force-dynamic';
 

@@ -1,6 +1,6 @@
 import { clusterGet, clusterRoute } from '@/lib/services/http';
 import { watchesQuery, watchListResponse } from '@/lib/api/watches';
-import { lastWatches, readWatches } from '@/lib/services/sessions/watches';
+import { lastWatches, readWatches } from '@/lib/services/ensemble/sessions/watches';
 
 export const dynamic = 'force-dynamic';
 

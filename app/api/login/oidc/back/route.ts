@@ -1,5 +1,5 @@
 import { visitRoute } from '@/lib/services/http';
-import { backFromOidc } from '@/lib/services/login/oidc';
+import { backFromOidc } from '@/lib/services/entry/login/oidc';
 
 export const dynamic = 'force-dynamic';
 

@@ -1,9 +1,9 @@
 import { clusterRoute } from '@/lib/services/http';
 import { z } from 'zod';
 import { backupSettings, backupsResponse } from '@/lib/api/backups';
-import { backupScheduler } from '@/lib/services/backups/scheduler';
-import { changeSchedule, findSchedule, removeSchedule } from '@/lib/services/backups/schedules';
-import { backupsOf } from '@/lib/services/backups/views';
+import { backupScheduler } from '@/lib/services/bulk/backups/scheduler';
+import { changeSchedule, findSchedule, removeSchedule } from '@/lib/services/bulk/backups/schedules';
+import { backupsOf } from '@/lib/services/bulk/backups/views';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';

@@ -1,6 +1,6 @@
 import { clusterGet } from '@/lib/services/http';
 import { changeResponse } from '@/lib/api/changes';
-import { readChange } from '@/lib/services/changes/undo';
+import { readChange } from '@/lib/services/history/changes/undo';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';

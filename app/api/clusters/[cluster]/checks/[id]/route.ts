@@ -1,7 +1,7 @@
 import { clusterRoute } from '@/lib/services/http';
 import { check, checkView } from '@/lib/api/checks';
-import { placeOf, removeCheck, saveCheck } from '@/lib/services/checks/checks';
-import { languageOf } from '@/lib/services/lenses/language';
+import { placeOf, removeCheck, saveCheck } from '@/lib/services/health/checks/checks';
+import { languageOf } from '@/lib/services/health/lenses/language';
 
 export const dynamic = 'force-dynamic';
 

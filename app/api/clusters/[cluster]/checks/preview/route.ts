@@ -1,7 +1,7 @@
 import { clusterRoute } from '@/lib/services/http';
 import { check, checkResult } from '@/lib/api/checks';
-import { placeOf, previewCheck } from '@/lib/services/checks/checks';
-import { languageOf } from '@/lib/services/lenses/language';
+import { placeOf, previewCheck } from '@/lib/services/health/checks/checks';
+import { languageOf } from '@/lib/services/health/lenses/language';
 
 export const dynamic = 'force-dynamic';
 

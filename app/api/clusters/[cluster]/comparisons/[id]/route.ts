@@ -1,6 +1,6 @@
 import { clusterGet, clusterRoute } from '@/lib/services/http';
 import { comparisonRules, comparisonView } from '@/lib/api/comparisons';
-import { changeRules, readComparison, stopComparison } from '@/lib/services/compare/comparisons';
+import { changeRules, readComparison, stopComparison } from '@/lib/services/bulk/compare/comparisons';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';

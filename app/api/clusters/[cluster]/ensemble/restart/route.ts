@@ -1,6 +1,6 @@
 import { clusterGet } from '@/lib/services/http';
 import { restartQuery, restartResponse } from '@/lib/api/members';
-import { restartOrder } from '@/lib/services/members/members';
+import { restartOrder } from '@/lib/services/ensemble/members/members';
 
 export const dynamic = 'force-dynamic';
 

@@ -1,6 +1,6 @@
 import { clusterRoute } from '@/lib/services/http';
 import { watchesRequest, watchesResponse } from '@/lib/api/live';
-import { liveHub } from '@/lib/services/live/feeds';
+import { liveHub } from '@/lib/services/tree/live/feeds';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';

@@ -1,6 +1,6 @@
 import { clusterGet, clusterRoute } from '@/lib/services/http';
 import { exportView } from '@/lib/api/transfer';
-import { findExport } from '@/lib/services/transfer/exports';
+import { findExport } from '@/lib/services/bulk/transfer/exports';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';

@@ -1,7 +1,7 @@
 import { clusterGet, clusterRoute } from '@/lib/services/http';
 import { jobRunRequest, jobView } from '@/lib/api/jobs';
-import { runJob, stopJob } from '@/lib/services/jobs/jobs';
-import { readJob } from '@/lib/services/jobs/read-jobs';
+import { runJob, stopJob } from '@/lib/services/bulk/jobs/jobs';
+import { readJob } from '@/lib/services/bulk/jobs/read-jobs';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';

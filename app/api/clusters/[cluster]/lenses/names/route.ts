@@ -1,6 +1,6 @@
 import { clusterGet } from '@/lib/services/http';
 import { lensNames } from '@/lib/api/lenses';
-import { lensNamesOf } from '@/lib/services/lenses/views';
+import { lensNamesOf } from '@/lib/services/health/lenses/views';
 
 export const dynamic = 'force-dynamic';
 

@@ -1,7 +1,7 @@
 import { clusterGet } from '@/lib/services/http';
 import { lensQuery, lensReport } from '@/lib/api/lenses';
-import { languageOf } from '@/lib/services/lenses/language';
-import { lensReportOf } from '@/lib/services/lenses/views';
+import { languageOf } from '@/lib/services/health/lenses/language';
+import { lensReportOf } from '@/lib/services/health/lenses/views';
 
 export const dynamic = 'force-dynamic';
 

@@ -1,7 +1,7 @@
 import { clusterGet } from '@/lib/services/http';
 import { livingSourceQuery, livingSourceResponse } from '@/lib/api/living';
-import { requireBundled } from '@/lib/services/access/bundled';
-import { livingSource } from '@/lib/services/living/source';
+import { requireBundled } from '@/lib/services/core/access/bundled';
+import { livingSource } from '@/lib/services/entry/sample/source';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';

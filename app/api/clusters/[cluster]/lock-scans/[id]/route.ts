@@ -1,6 +1,6 @@
 import { clusterGet, clusterRoute } from '@/lib/services/http';
 import { scanView } from '@/lib/api/locks';
-import { cancelLockScan, readLockScan } from '@/lib/services/locks/lock-scans';
+import { cancelLockScan, readLockScan } from '@/lib/services/ensemble/locks/lock-scans';
 
 export const dynamic = 'force-dynamic';
 

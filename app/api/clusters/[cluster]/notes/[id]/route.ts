@@ -1,6 +1,6 @@
 import { clusterRoute } from '@/lib/services/http';
 import { noteInput, noteReply } from '@/lib/api/timeline';
-import { changeNote, removeNote, restoreNote } from '@/lib/services/timeline/notes';
+import { changeNote, removeNote, restoreNote } from '@/lib/services/health/timeline/notes';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';

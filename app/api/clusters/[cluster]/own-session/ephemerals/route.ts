@@ -1,6 +1,6 @@
 import { clusterGet } from '@/lib/services/http';
 import { ownEphemerals } from '@/lib/api/commands';
-import { readOwnEphemerals } from '@/lib/services/commands/own-session';
+import { readOwnEphemerals } from '@/lib/services/ensemble/commands/own-session';
 
 export const dynamic = 'force-dynamic';
 

@@ -1,6 +1,6 @@
 import { clusterGet } from '@/lib/services/http';
 import { ownIdentities } from '@/lib/api/commands';
-import { readOwnIdentities } from '@/lib/services/commands/own-session';
+import { readOwnIdentities } from '@/lib/services/ensemble/commands/own-session';
 
 export const dynamic = 'force-dynamic';
 

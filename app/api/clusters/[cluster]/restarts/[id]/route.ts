@@ -1,8 +1,8 @@
 import { clusterGet, clusterRoute } from '@/lib/services/http';
 import { restartOptions, restartView } from '@/lib/api/restarts';
-import { languageOf } from '@/lib/services/lenses/language';
-import { continueRestart, findRestart, stopRestart } from '@/lib/services/restarts/restarts';
-import { viewOfRestart } from '@/lib/services/restarts/views';
+import { languageOf } from '@/lib/services/health/lenses/language';
+import { continueRestart, findRestart, stopRestart } from '@/lib/services/ensemble/restarts/restarts';
+import { viewOfRestart } from '@/lib/services/ensemble/restarts/views';
 
 export const dynamic = 'force-dynamic';
 

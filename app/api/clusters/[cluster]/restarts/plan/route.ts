@@ -1,7 +1,7 @@
 import { clusterGet } from '@/lib/services/http';
 import { restartPreview } from '@/lib/api/restarts';
-import { languageOf } from '@/lib/services/lenses/language';
-import { previewRestart } from '@/lib/services/restarts/restarts';
+import { languageOf } from '@/lib/services/health/lenses/language';
+import { previewRestart } from '@/lib/services/ensemble/restarts/restarts';
 
 export const dynamic = 'force-dynamic';
 

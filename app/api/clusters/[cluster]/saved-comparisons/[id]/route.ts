@@ -1,8 +1,8 @@
 import { clusterRoute } from '@/lib/services/http';
 import { z } from 'zod';
 import { savedComparison, savedResponse } from '@/lib/api/saved-comparisons';
-import { removeSaved, save } from '@/lib/services/compare/saved';
-import { runSaved, savedNow, savedOf } from '@/lib/services/compare/saved-runs';
+import { removeSaved, save } from '@/lib/services/bulk/compare/saved';
+import { runSaved, savedNow, savedOf } from '@/lib/services/bulk/compare/saved-runs';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';

@@ -1,6 +1,6 @@
 import { clusterGet, clusterRoute } from '@/lib/services/http';
 import { searchView } from '@/lib/api/searches';
-import { readSearch, stopSearch } from '@/lib/services/search/searches';
+import { readSearch, stopSearch } from '@/lib/services/tree/search/searches';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';

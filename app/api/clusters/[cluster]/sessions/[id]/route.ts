@@ -1,6 +1,6 @@
 import { clusterGet } from '@/lib/services/http';
 import { sessionResponse } from '@/lib/api/sessions';
-import { readSession } from '@/lib/services/sessions/sessions';
+import { readSession } from '@/lib/services/ensemble/sessions/sessions';
 
 export const dynamic = 'force-dynamic';
 

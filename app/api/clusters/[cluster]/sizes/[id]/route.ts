@@ -1,6 +1,6 @@
 import { clusterGet, clusterRoute } from '@/lib/services/http';
 import { sizesView } from '@/lib/api/sizes';
-import { readMeasure, stopMeasure } from '@/lib/services/jobs/subtree-sizes';
+import { readMeasure, stopMeasure } from '@/lib/services/bulk/jobs/subtree-sizes';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';

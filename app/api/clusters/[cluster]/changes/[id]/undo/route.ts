@@ -1,6 +1,6 @@
 import { clusterRoute } from '@/lib/services/http';
 import { undoResponse } from '@/lib/api/changes';
-import { undoChange } from '@/lib/services/changes/undo';
+import { undoChange } from '@/lib/services/history/changes/undo';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';

@@ -1,6 +1,6 @@
 import { clusterGet } from '@/lib/services/http';
 import { differenceQuery, differenceResponse } from '@/lib/api/comparisons';
-import { readDifference } from '@/lib/services/compare/difference';
+import { readDifference } from '@/lib/services/bulk/compare/difference';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';

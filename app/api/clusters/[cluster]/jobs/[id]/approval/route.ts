@@ -1,6 +1,6 @@
 import { clusterRoute } from '@/lib/services/http';
 import { approvalRequest, jobView } from '@/lib/api/jobs';
-import { decideJob } from '@/lib/services/jobs/jobs';
+import { decideJob } from '@/lib/services/bulk/jobs/jobs';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';

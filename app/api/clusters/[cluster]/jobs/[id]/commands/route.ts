@@ -1,6 +1,6 @@
 import { clusterGet } from '@/lib/services/http';
 import { commandList } from '@/lib/api/commands';
-import { readPlanCommands } from '@/lib/services/jobs/plan-commands';
+import { readPlanCommands } from '@/lib/services/bulk/jobs/plan-commands';
 
 export const dynamic = 'force-dynamic';
 

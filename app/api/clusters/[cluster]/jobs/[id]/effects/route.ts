@@ -1,6 +1,6 @@
 import { clusterRoute } from '@/lib/services/http';
 import { jobEffects } from '@/lib/api/jobs';
-import { readEffects } from '@/lib/services/jobs/effects';
+import { readEffects } from '@/lib/services/bulk/jobs/effects';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';

@@ -1,6 +1,6 @@
 import { clusterGet } from '@/lib/services/http';
 import { jobItemsQuery, jobItemsResponse } from '@/lib/api/jobs';
-import { listItems } from '@/lib/services/jobs/read-jobs';
+import { listItems } from '@/lib/services/bulk/jobs/read-jobs';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';

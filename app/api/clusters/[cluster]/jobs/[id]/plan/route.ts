@@ -1,7 +1,7 @@
 import { rawClusterRoute } from '@/lib/services/http';
 import { downloadQuery } from '@/lib/api/download';
-import { downloadOf, isDownloadCheck } from '@/lib/services/download';
-import { planText } from '@/lib/services/jobs/plan-file';
+import { downloadOf, isDownloadCheck } from '@/lib/services/core/http/download';
+import { planText } from '@/lib/services/bulk/jobs/plan-file';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';

@@ -1,7 +1,7 @@
 import { rawClusterRoute } from '@/lib/services/http';
 import { csvLine, csvMark } from '@/lib/base/csv';
-import { downloadOf } from '@/lib/services/download';
-import { reportOf } from '@/lib/services/jobs/read-jobs';
+import { downloadOf } from '@/lib/services/core/http/download';
+import { reportOf } from '@/lib/services/bulk/jobs/read-jobs';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';

@@ -1,8 +1,8 @@
 import { clusterRoute } from '@/lib/services/http';
 import { restartView } from '@/lib/api/restarts';
-import { languageOf } from '@/lib/services/lenses/language';
-import { closeRestart } from '@/lib/services/restarts/restarts';
-import { viewOfRestart } from '@/lib/services/restarts/views';
+import { languageOf } from '@/lib/services/health/lenses/language';
+import { closeRestart } from '@/lib/services/ensemble/restarts/restarts';
+import { viewOfRestart } from '@/lib/services/ensemble/restarts/views';
 
 export const dynamic = 'force-dynamic';
 

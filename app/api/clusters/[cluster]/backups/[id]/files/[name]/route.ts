@@ -3,11 +3,11 @@ import { z } from 'zod';
 import { backupsResponse } from '@/lib/api/backups';
 import { downloadQuery } from '@/lib/api/download';
 import { uploadView } from '@/lib/api/transfer';
-import { allowedFile, downloadFile, openFile, removeFile } from '@/lib/services/backups/files';
-import { findSchedule } from '@/lib/services/backups/schedules';
-import { backupsOf } from '@/lib/services/backups/views';
-import { isDownloadCheck } from '@/lib/services/download';
-import { writePart } from '@/lib/services/transfer/uploads';
+import { allowedFile, downloadFile, openFile, removeFile } from '@/lib/services/bulk/backups/files';
+import { findSchedule } from '@/lib/services/bulk/backups/schedules';
+import { backupsOf } from '@/lib/services/bulk/backups/views';
+import { isDownloadCheck } from '@/lib/services/core/http/download';
+import { writePart } from '@/lib/services/bulk/transfer/uploads';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';

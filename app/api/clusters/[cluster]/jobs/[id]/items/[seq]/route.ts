@@ -1,6 +1,6 @@
 import { clusterGet } from '@/lib/services/http';
 import { jobItemResponse } from '@/lib/api/jobs';
-import { readItem } from '@/lib/services/jobs/item-detail';
+import { readItem } from '@/lib/services/bulk/jobs/item-detail';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';

@@ -1,0 +1,141 @@
+import type { OwnEphemerals, OwnIdentities } from '@/lib/api/commands';
+import type { SearchView } from '@/lib/api/searches';
+import type { SizesView } from '@/lib/api/sizes';
+import type { ChildrenResponse, NodeResponse, WayResponse } from '@/lib/api/znodes';
+import { aclOf } from '@/lib/protocol/acl';
+import { joinPath } from '@/lib/protocol/path';
+import { pagePaths } from '@/lib/queries/paths';
+import { pathOf, watchKindOf, watchModeOf } from '@/lib/shell/operands';
+import { aclText } from '@/lib/shell/text';
+import type { Arguments } from '@/lib/shell/words';
+import { decodeText, fromBase64 } from '@/lib/data/values/bytes';
+import { follow, Refusal, type Context, type Run } from './context';
+import {
+  between,
+  keeperFailure,
+  linkTo,
+  namesShownMax,
+  printLong,
+  printStat,
+  requireNoFault,
+} from './output';
+
+/** The commands that read and watch znodes. */
+
+export async function nodeAt({ send }: Context, path: string, sync = 0): Promise<NodeResponse> {
+  const node = await send<NodeResponse | WayResponse>('node', { query: { path, sync } });
+  if ('isWay' in node) throw new Refusal({ note: 'onlyBelow' });
+  return node;
+}
+
+/** Sets the watch before the read, so that no change falls between them. */
+async function watched<Read>(
+  { watches, signal }: Context,
+  given: Arguments,
+  kind: 'data' | 'children',
+  read: () => Promise<Read>,
+): Promise<Read> {
+  if (!given.flags.has('w') && given.operands.length < 2) return read();
+  const end = await watches.add(pathOf(given), kind, signal);
+  return read().catch((error: unknown) => {
+    end();
+    throw error;
+  });
+}
+
+/** A search that every path matches: it keeps the cluster's pace, and ends when it has found enough. */
+async function listBelow(context: Context, path: string): Promise<void> {
+  const { cluster, send, print } = context;
+  const body = { path, text: '/', places: ['path'] };
+  const { results, full, unreadable, error } = await follow(
+    context,
+    'searches',
+    await send<SearchView>('searches', { method: 'POST', body }),
+  );
+  requireNoFault(error);
+  const paths = results.map((found) => found.path).sort();
+  print({
+    text: between(
+      paths.map((one) => linkTo(cluster.id, one)),
+      '\n',
+    ),
+  });
+  if (full) print({ note: 'first', values: { shown: paths.length }, href: pagePaths.tree(cluster.id, path) });
+  if (unreadable > 0) print({ note: 'unreadable', values: { count: unreadable } });
+}
+
+const ls: Run = async (context, given) => {
+  const { cluster, send, print } = context;
+  const path = pathOf(given);
+  if (given.flags.has('R') && given.flags.has('w'))
+    throw new Refusal({ note: 'together', values: { options: '-R -w' } });
+  if (given.flags.has('R')) return listBelow(context, path);
+  const { names, total, stat } = await watched(context, given, 'children', () =>
+    send<ChildrenResponse>('children', { query: { path, limit: namesShownMax } }),
+  );
+  const links = names.map((name) => linkTo(cluster.id, joinPath(path, name), name));
+  print({ text: ['[', ...between(links, ', '), ']'] });
+  if (total > names.length)
+    print({ note: 'some', values: { shown: names.length, total }, href: pagePaths.tree(cluster.id, path) });
+  if (given.flags.has('s') && stat !== null) printStat(context, stat);
+};
+
+const get: Run = async (context, given) => {
+  const path = pathOf(given);
+  const { data, dataOmitted, stat } = await watched(context, given, 'data', () => nodeAt(context, path));
+  if (dataOmitted === 'noAuth') throw keeperFailure('NOAUTH', path);
+  const href = pagePaths.tree(context.cluster.id, path);
+  const text = data === null ? 'null' : decodeText(fromBase64(data));
+  if (dataOmitted === null && text !== null) printLong(context, text, href);
+  else context.print({ note: dataOmitted ?? 'binary', values: { bytes: stat.dataLength }, href });
+  if (given.flags.has('s')) printStat(context, stat);
+};
+
+export const reads = {
+  ls,
+  get,
+  async stat(context, given) {
+    const path = pathOf(given);
+    // As in zkCli, this watch also waits for a znode that is missing.
+    if (given.flags.has('w') || given.operands.length > 1)
+      await context.watches.add(path, 'data', context.signal);
+    printStat(context, (await nodeAt(context, path)).stat);
+  },
+  async getAcl(context, given) {
+    const { path, acl, stat } = await nodeAt(context, pathOf(given));
+    if (acl === null) throw keeperFailure('NOAUTH', path);
+    context.print({ text: [aclText(aclOf(acl))] });
+    if (given.flags.has('s')) printStat(context, stat);
+  },
+  async sync(context, given) {
+    await nodeAt(context, pathOf(given), 1);
+    context.print({ text: ['Sync is OK'] });
+  },
+  async getAllChildrenNumber(context, given) {
+    const { path } = await nodeAt(context, pathOf(given));
+    const begun = await context.send<SizesView>('sizes', { method: 'POST', body: { path } });
+    const { total, unreadable, error } = await follow(context, 'sizes', begun);
+    requireNoFault(error);
+    context.print({ text: [String(Math.max(0, total.znodes - 1))] });
+    if (unreadable > 0) context.print({ note: 'unreadable', values: { count: unreadable } });
+  },
+  async getEphemerals({ cluster, send, print }, given) {
+    const prefix = given.operands.length === 0 ? '/' : pathOf(given);
+    const { paths } = await send<OwnEphemerals>('own-session/ephemerals');
+    const links = paths.filter((path) => path.startsWith(prefix)).map((path) => linkTo(cluster.id, path));
+    print({ text: ['[', ...between(links, ', '), ']'] });
+  },
+  async whoami({ send, print }) {
+    const { identities } = await send<OwnIdentities>('own-session/identities');
+    print({ text: ['Auth scheme: User', ...identities.map(({ scheme, id }) => `\n${scheme}: ${id}`)] });
+  },
+  async addWatch({ watches, signal, print }, given) {
+    await watches.add(pathOf(given), watchModeOf(given), signal);
+    print({ note: 'watching' });
+  },
+  async removewatches({ watches, print }, given) {
+    const path = pathOf(given);
+    if (!watches.remove(path, watchKindOf(given))) throw keeperFailure('NOWATCHER', path);
+    print({ note: 'unwatched' });
+  },
+} satisfies Record<string, Run>;

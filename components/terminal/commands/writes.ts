@@ -1,0 +1,103 @@
+import type { StatView } from '@/lib/api/common';
+import { isApiError } from '@/lib/api/errors';
+import type { PlannedChange } from '@/lib/api/jobs';
+import type { LensWarnings } from '@/lib/api/lenses';
+import type { CreateNodeResponse } from '@/lib/api/znodes';
+import { aclView } from '@/lib/protocol/acl';
+import { pagePaths } from '@/lib/queries/paths';
+import { creationOf, pathOf, versionOf } from '@/lib/shell/operands';
+import { parseAcl } from '@/lib/shell/text';
+import type { Arguments } from '@/lib/shell/words';
+import { encodeText, toBase64 } from '@/lib/data/values/bytes';
+import { confirm, consent, runPlan } from './consent';
+import { Refusal, type Context, type Run } from './context';
+import { keeperFailure, linkTo, printStat } from './output';
+import { nodeAt } from './reads';
+
+/** The commands that change znodes. */
+
+type Saved = { readonly path: string; readonly stat: StatView };
+
+export function printChanged({ cluster, print }: Context, path?: string): void {
+  print({ note: 'changed', href: pagePaths.changes(cluster.id, path) });
+}
+
+function printSaved(context: Context, given: Arguments, { path, stat }: Saved): void {
+  if (given.flags.has('s')) printStat(context, stat);
+  printChanged(context, path);
+}
+
+/** A change that needs a second person becomes a plan. */
+async function orPlanned(
+  context: Context,
+  change: PlannedChange | null,
+  write: () => Promise<void>,
+): Promise<void> {
+  try {
+    await write();
+  } catch (error) {
+    if (change === null || !isApiError(error, 'APPROVAL_REQUIRED')) throw error;
+    await runPlan(context, { kind: 'change', change });
+  }
+}
+
+const create: Run = async (context, given) => {
+  const { path, mode, ttlMs, ...typed } = creationOf(given);
+  const data = typed.data === null ? null : toBase64(encodeText(typed.data));
+  const acl = typed.acl && aclView(typed.acl);
+  const reason = await consent(context);
+  await orPlanned(context, mode === 'persistent' ? { op: 'create', path, data, acl } : null, async () => {
+    const body = { path, data, acl, mode, ttlMs };
+    const made = await context.send<CreateNodeResponse>('node', { method: 'POST', body, reason });
+    context.print({ text: ['Created ', linkTo(context.cluster.id, made.path)] });
+    if (mode.startsWith('ephemeral')) context.print({ note: 'ephemeral' });
+  });
+};
+
+const set: Run = async (context, given) => {
+  const [path, wanted] = [pathOf(given), versionOf(given, 2)];
+  const version = wanted === -1 ? (await nodeAt(context, path)).stat.version : wanted;
+  const body = { path, data: toBase64(encodeText(given.operands[1]!)), version };
+  const { warnings } = await context.send<LensWarnings>('lenses/warnings', { query: { path } });
+  for (const { name, text } of warnings) context.print({ text: [`${name}: ${text}`] });
+  const reason = await consent(context, warnings.length > 0);
+  await orPlanned(context, { op: 'set', ...body }, async () =>
+    printSaved(context, given, await context.send<Saved>('data', { method: 'PUT', body, reason })),
+  );
+};
+
+const setAcl: Run = async (context, given) => {
+  const [path, acl] = [pathOf(given), aclView(parseAcl(given.operands[1]!))];
+  if (given.flags.has('R')) {
+    if (given.version !== -1) throw new Refusal({ note: 'together', values: { options: '-R -v' } });
+    return runPlan(context, { kind: 'aclTree', paths: [path], acl });
+  }
+  const aversion = given.version === -1 ? (await nodeAt(context, path)).stat.aversion : given.version;
+  const reason = await consent(context);
+  const save = (allowLockout: boolean) =>
+    context.send<Saved>('acl', { method: 'PUT', body: { path, acl, aversion, allowLockout }, reason });
+  await orPlanned(context, { op: 'acl', path, acl, aversion }, async () => {
+    const saved = await save(false).catch(async (error: unknown) => {
+      if (!isApiError(error, 'LOCKOUT')) throw error;
+      await confirm(context, 'askLockout');
+      return save(true);
+    });
+    printSaved(context, given, saved);
+  });
+};
+
+const remove: Run = async (context, given) => {
+  const [path, version] = [pathOf(given), versionOf(given, 1)];
+  const requireAsTyped = async (planned: number): Promise<void> => {
+    const { stat } = await nodeAt(context, path);
+    if (version !== -1 && stat.version !== version) throw keeperFailure('BADVERSION', path);
+    if (stat.numChildren > 0 || planned > 1) throw keeperFailure('NOTEMPTY', path);
+  };
+  await requireAsTyped(0);
+  // The plan takes whatever is there when it is made, which may be more or newer.
+  await runPlan(context, { kind: 'deleteTree', paths: [path] }, ({ read }) => requireAsTyped(read));
+};
+
+const deleteall: Run = (context, given) => runPlan(context, { kind: 'deleteTree', paths: [pathOf(given)] });
+
+export const writes = { create, set, setAcl, delete: remove, deleteall };

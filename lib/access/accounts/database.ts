@@ -1,0 +1,48 @@
+import { closeSync, mkdirSync, openSync } from 'node:fs';
+import path from 'node:path';
+import { openDatabase, type Db } from '@/lib/store/sqlite/open';
+import { disableAutoCheckpoints } from '@/lib/store/sqlite/shared-wal';
+
+/**
+ * `<data>/console/access.db`: who may log in, who is logged in, tokens, and what people did. The console and the command line have it
+ * open at the same time. Of passwords, session ids and tokens it has hashes alone.
+ */
+export const accountMigrations: readonly string[] = [
+  `CREATE TABLE users (
+     name TEXT PRIMARY KEY, password TEXT NOT NULL, groups TEXT NOT NULL, added INTEGER NOT NULL
+   ) WITHOUT ROWID;
+   CREATE TABLE logins (
+     hash TEXT PRIMARY KEY, name TEXT NOT NULL, groups TEXT NOT NULL, way TEXT NOT NULL, facts TEXT NOT NULL,
+     began INTEGER NOT NULL, seen INTEGER NOT NULL, ended INTEGER, address TEXT, idToken BLOB
+   ) WITHOUT ROWID;
+   CREATE INDEX loginsByName ON logins (name);
+   CREATE TABLE tokens (
+     hash TEXT PRIMARY KEY, name TEXT NOT NULL, owner TEXT, way TEXT, groups TEXT NOT NULL, limits TEXT,
+     made INTEGER NOT NULL, ends INTEGER, used INTEGER, usedFrom TEXT
+   ) WITHOUT ROWID;
+   CREATE UNIQUE INDEX tokensByOwner ON tokens (coalesce(owner, ''), name);
+   CREATE TABLE audit (
+     seq INTEGER PRIMARY KEY AUTOINCREMENT, at INTEGER NOT NULL, who TEXT, origin TEXT, act TEXT NOT NULL,
+     cluster TEXT, path TEXT, reason TEXT, result TEXT NOT NULL, details TEXT, hash TEXT NOT NULL
+   );
+   CREATE TABLE auditDropped (seq INTEGER NOT NULL, hash TEXT NOT NULL);
+   INSERT INTO auditDropped VALUES (0, '');
+   CREATE TABLE auditSent (target TEXT PRIMARY KEY, seq INTEGER NOT NULL) WITHOUT ROWID;
+   CREATE TRIGGER auditKept BEFORE UPDATE ON audit BEGIN SELECT RAISE(ABORT, 'The audit is only added to.'); END;
+   CREATE TRIGGER auditCut BEFORE DELETE ON audit WHEN OLD.seq > (SELECT seq FROM auditDropped)
+     BEGIN SELECT RAISE(ABORT, 'The audit is only added to.'); END;
+   CREATE INDEX auditByTime ON audit (at);`,
+  'ALTER TABLE tokens ADD COLUMN subject TEXT',
+];
+
+export const accountsFile = (dataDir: string): string => path.join(dataDir, 'console', 'access.db');
+
+export function openAccounts(dataDir: string): Db {
+  const file = accountsFile(dataDir);
+  mkdirSync(path.dirname(file), { recursive: true });
+  // SQLite gives the files beside it the same mode.
+  closeSync(openSync(file, 'a', 0o600));
+  const db = openDatabase(file, accountMigrations);
+  disableAutoCheckpoints(db);
+  return db;
+}

@@ -1,0 +1,190 @@
+import { memberName, type Member } from '@/lib/base/connection-string';
+import { ZooKeeperClient } from '@/lib/client/client';
+import type { Dialling } from '@/lib/client/ways';
+import { typeName } from '@/lib/sasl/kerberos/encryption';
+import { KerberosError, shownSpan, shownTime } from '@/lib/sasl/kerberos/fault';
+import { describeKeys, newestKeys, principalsOf } from '@/lib/sasl/kerberos/keytab';
+import { keytabSecret, type KerberosLogin, type Tickets } from '@/lib/sasl/kerberos/login';
+import { readTicket } from '@/lib/sasl/kerberos/messages';
+import { formatPrincipal, type Principal } from '@/lib/sasl/kerberos/principal';
+import { namesOfHost, serviceNames, type ServiceNaming } from '@/lib/sasl/kerberos/service-names';
+import { defaultCache, loadKeytab, loadTicketCache } from '@/lib/sasl/kerberos/sources';
+import { KerberosClient } from '@/lib/sasl/kerberos-client';
+
+/**
+ * Walks the way of a login by Kerberos step by step and says where it stops: krb5.conf, the key, the KDC and its clock, and for each
+ * member its names, the ticket for it, and who the client is there.
+ */
+
+export interface CheckStep {
+  readonly kind: 'settings' | 'key' | 'kdc' | 'names' | 'ticket' | 'login';
+  /** `host:port`; null for a step that is the same for all members. */
+  readonly member: string | null;
+  readonly isPassed: boolean;
+  /** What was found, or why the way ends here, with what was asked and what is there. */
+  readonly text: string;
+}
+
+export interface CheckOptions extends Dialling {
+  readonly login: KerberosLogin;
+  readonly naming: ServiceNaming;
+  readonly members: readonly Member[];
+  /** Called as each request to a member is made. */
+  readonly onRequest?: () => void;
+}
+
+const loginWithinMs = 10_000;
+
+type Finding = string | { readonly fault: string };
+
+/** Each step as it is done. After one that failed, those that need it are left out. */
+export async function* checkKerberos(options: CheckOptions): AsyncGenerator<CheckStep> {
+  const { login, naming, members } = options;
+  const client = new KerberosClient(login, naming);
+  const { tickets } = client;
+  try {
+    const common: readonly [CheckStep['kind'], () => Finding | Promise<Finding>][] = [
+      ['settings', () => settingsText(tickets)],
+      ['key', () => keyText(tickets)],
+      ['kdc', () => kdcText(tickets)],
+    ];
+    for (const [kind, look] of common) {
+      const step = await stepOf(kind, null, look);
+      yield step;
+      if (!step.isPassed) return;
+    }
+    for (const member of members) yield* checkMember(client, member, options);
+  } finally {
+    client.close();
+  }
+}
+
+async function stepOf(
+  kind: CheckStep['kind'],
+  member: string | null,
+  look: () => Finding | Promise<Finding>,
+): Promise<CheckStep> {
+  try {
+    const found = await look();
+    return typeof found === 'string'
+      ? { kind, member, isPassed: true, text: found }
+      : { kind, member, isPassed: false, text: found.fault };
+  } catch (error) {
+    if (!(error instanceof KerberosError)) throw error;
+    return { kind, member, isPassed: false, text: error.message };
+  }
+}
+
+function settingsText(tickets: Tickets): Finding {
+  const { files, defaultRealm, kdcs, looksUpKdcs, types } = tickets.config();
+  const known = [...kdcs].map(
+    ([realm, addresses]) => `${realm}: ${addresses.map(memberName).join(', ') || 'no KDC'}`,
+  );
+  const dns = looksUpKdcs ? '; others are looked up in DNS' : '';
+  if (types.length === 0)
+    return { fault: `${files[0]} permits no encryption type of AES, and others are not served` };
+  return `${files.join(', ')}: default realm ${defaultRealm ?? 'none'}; KDCs of ${known.join('; ') || 'no realm'}${dns}`;
+}
+
+function keyText(tickets: Tickets): Finding {
+  const { secret, principal: named } = tickets.login;
+  if (secret.kind === 'cache') {
+    const path = secret.path ?? defaultCache();
+    const { principal, credentials } = loadTicketCache(path);
+    const end = Math.max(...credentials.map(({ endTime }) => endTime));
+    return `${path} has ${credentials.length} tickets of ${formatPrincipal(principal)}, the last until ${shownTime(end)}`;
+  }
+  const { principal } = keytabSecret(secret.path, named, tickets.config().defaultRealm);
+  const entries = loadKeytab(secret.path);
+  const others = principalsOf(entries).filter((name) => name !== formatPrincipal(principal));
+  const beside = others.length === 0 ? '' : `; also keys of ${others.join(', ')}`;
+  return `${secret.path} has the key of ${formatPrincipal(principal)} in ${describeKeys(newestKeys(entries, principal))}${beside}`;
+}
+
+async function kdcText(tickets: Tickets): Promise<Finding> {
+  const { client, endTime, key } = await tickets.granting();
+  const { answeredBy, clockAhead } = tickets;
+  const from = answeredBy === null ? 'The ticket cache' : answeredBy;
+  const clock =
+    clockAhead === null
+      ? ''
+      : `; its clock is ${Math.abs(clockAhead) < 2 ? 'the same' : `${shownSpan(clockAhead)} ${clockAhead > 0 ? 'ahead' : 'behind'}`}`;
+  return `${from} gave ${formatPrincipal(client)} a ticket until ${shownTime(endTime)} (${typeName(key.type)})${clock}`;
+}
+
+async function* checkMember(
+  client: KerberosClient,
+  member: Member,
+  options: CheckOptions,
+): AsyncGenerator<CheckStep> {
+  const name = memberName(member);
+  const { tickets, naming } = client;
+  let services: readonly Principal[] = [];
+  const looks: readonly [CheckStep['kind'], () => Promise<Finding>][] = [
+    [
+      'names',
+      async () => {
+        const names = await namesOfHost(member.host);
+        const { client: own } = await tickets.granting();
+        services = serviceNames(naming, names, tickets.config(), own.realm);
+        if (names.address === null) return { fault: `${member.host} has no address` };
+        const back = names.reverse === null ? 'no name' : names.reverse;
+        const asked = services.map(formatPrincipal).join(', then ');
+        return `${member.host} has the address ${names.address}, whose reverse lookup gives ${back}; asked for: ${asked}`;
+      },
+    ],
+    [
+      'ticket',
+      async () => {
+        const { credential } = await client.begin(member.host);
+        const { keyVersion, type } = readTicket(credential.ticket).sealed;
+        const version = keyVersion === null ? '' : `version ${keyVersion}, `;
+        return `The KDC gave a ticket for ${formatPrincipal(credential.service)}, made with its key in ${version}${typeName(type)}`;
+      },
+    ],
+    ['login', () => loginText(client, member, options)],
+  ];
+  for (const [kind, look] of looks) {
+    const step = await stepOf(kind, name, look);
+    yield step;
+    if (!step.isPassed) return;
+  }
+}
+
+/** Opens a session at this member alone, and asks who it is there. */
+async function loginText(
+  sasl: KerberosClient,
+  member: Member,
+  { tls, dial, dialer, onRequest = () => undefined }: CheckOptions,
+): Promise<Finding> {
+  const session = new ZooKeeperClient({
+    connection: { members: [member], chroot: '' },
+    sessionTimeoutMs: loginWithinMs,
+    connectTimeoutMs: loginWithinMs,
+    requestTimeoutMs: loginWithinMs,
+    readOnly: true,
+    sasl,
+    onRequest,
+    ...(dialer === undefined ? { ...(dial && { dial }), tls: tls ?? null } : { dialer }),
+  });
+  const refused = new Promise<Finding>((resolve) => {
+    session.onStatus(({ fault }) => {
+      if (fault !== null) resolve({ fault });
+    });
+  });
+  const known = async (): Promise<Finding> => {
+    const { value } = await session.whoAmI();
+    const ids = value.filter(({ scheme }) => scheme !== 'ip').map(({ scheme, id }) => `${scheme}:${id}`);
+    if (ids.length === 0) return { fault: 'the member took the ticket and gave no identity' };
+    return `The member knows this client as ${ids.join(', ')}; use that in ACLs`;
+  };
+  session.connect();
+  try {
+    return await Promise.race([
+      refused,
+      known().catch((error: Error): Finding => ({ fault: error.message })),
+    ]);
+  } finally {
+    void session.close();
+  }
+}

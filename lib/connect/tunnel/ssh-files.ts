@@ -1,0 +1,54 @@
+import { existsSync, readdirSync } from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { readTextFile } from '@/lib/store/files/text-file';
+import { fitsWildcard } from './wildcard';
+
+/** Reads the files of OpenSSH's client. */
+
+const includeDepthMax = 16;
+
+export const withHome = (file: string): string => file.replace(/^~(?=$|[/\\])/, () => os.homedir());
+
+/** Returns null where the file does not exist. */
+export function readIfThere(file: string): string | null {
+  try {
+    return readTextFile(file).replace(/\r\n?/g, '\n');
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException;
+    if (code === 'ENOENT' || code === 'ENOTDIR') return null;
+    throw new Error(`${file} cannot be read: ${code}`, { cause: error });
+  }
+}
+
+function filesLike(pattern: string): string[] {
+  const [folder, name] = [path.dirname(pattern), path.basename(pattern)];
+  if (!existsSync(folder)) return [];
+  return readdirSync(folder, { withFileTypes: true })
+    .filter((entry) => !entry.isDirectory() && fitsWildcard(name, entry.name))
+    .map((entry) => `${folder}${path.sep}${entry.name}`)
+    .sort();
+}
+
+/**
+ * The lines of a configuration, with the included files in their places. `applies` says whether a `Host` or `Match` line concerns the
+ * host: files that other sections include are left out.
+ */
+export function configLines(file: string, applies: (section: string) => boolean, depth = 0): string[] {
+  if (depth > includeDepthMax)
+    throw new Error(`${file} is included more than ${includeDepthMax} levels deep`);
+  let section = 'Host *';
+  return (readIfThere(file) ?? '').split('\n').flatMap((raw) => {
+    const line = raw.trim();
+    if (/^(host|match)[\s=]/i.test(line)) section = line;
+    // The parser would run nslookup for this, and block the console meanwhile.
+    if (/^canonicalizehostname\b/i.test(line)) return [];
+    const [, names] = /^include[\s=]+(.*)/i.exec(line) ?? [];
+    if (names === undefined) return [line];
+    if (!applies(section)) return [];
+    return [...names.matchAll(/"([^"]*)"|(\S+)/g)]
+      .map(([, quoted, bare]) => withHome(quoted ?? bare ?? ''))
+      .flatMap((name) => filesLike(path.isAbsolute(name) ? name : withHome(`~/.ssh/${name}`)))
+      .flatMap((included) => [...configLines(included, applies, depth + 1), section]);
+  });
+}

@@ -1,0 +1,29 @@
+import { hiddenDigest } from '@/lib/protocol/acl';
+import { topmost } from '@/lib/data/subtree/roots';
+import { walkTree, type TreeReader, type Walked } from '@/lib/data/subtree/walk';
+import { BackupError } from './error';
+
+/** Znodes whose ACL has digests that members hide from the credentials: they cannot be brought back as they were. */
+export interface MaskedCount {
+  masked: number;
+}
+
+/**
+ * All that a backup of these subtrees holds, without the members' own znodes below them. Throws at the end where a root is not
+ * there: an empty backup would look like a good one.
+ */
+export async function* backedUp(
+  reader: TreeReader,
+  paths: readonly string[],
+  told: MaskedCount,
+): AsyncGenerator<readonly Walked[]> {
+  const roots = topmost(paths);
+  const missing = new Set(roots);
+  for await (const nodes of walkTree(reader, roots, { acl: true, data: true, withoutSystem: true })) {
+    if (missing.size > 0) for (const { path } of nodes) missing.delete(path);
+    for (const { acl } of nodes) if (acl !== null && hiddenDigest(acl) !== null) told.masked += 1;
+    yield nodes;
+  }
+  const [first] = missing;
+  if (first !== undefined) throw new BackupError(`there is no znode ${first}`);
+}

@@ -1,0 +1,81 @@
+import { createHash } from 'node:crypto';
+import { aclView } from '@/lib/protocol/acl';
+import { nodeKindOf } from '@/lib/protocol/owners';
+import type { Walked } from '@/lib/data/subtree/walk';
+import { backupVersion, type BackupNode } from './format';
+
+/** Text is handed on in parts of about this length: a batch of large values would be held several times over. */
+const partChars = 262_144;
+
+/** What is told of a backup while it is written. */
+export interface BackupTold {
+  nodes: number;
+  unread: number;
+  /** Bytes of values. */
+  bytes: number;
+}
+
+export interface BackupSource {
+  readonly cluster: string;
+  /** The nearest znode above all roots. */
+  readonly root: string;
+  readonly nodes: AsyncIterable<readonly Walked[]>;
+  /** The sentence for a failure on the way, which then ends the file; without it the failure is thrown. */
+  readonly whyCut?: (error: unknown) => string;
+}
+
+/** A path below the root; `` for the root itself. */
+export function pathBelow(path: string, root: string): string {
+  return root === '/' ? (path === '/' ? '' : path) : path.slice(root.length);
+}
+
+/** What a znode is, where it is no plain persistent one. */
+export function kindFields(stat: Walked['stat']): Pick<BackupNode, 'ephemeral' | 'container' | 'ttlMs'> {
+  const kind = nodeKindOf(stat?.ephemeralOwner ?? 0n);
+  if (kind.kind === 'ttl') return { ttlMs: kind.ttlMs };
+  return kind.kind === 'persistent' ? {} : { [kind.kind]: true };
+}
+
+function nodeOf({ path, stat, data, acl }: Walked, root: string): BackupNode {
+  return {
+    path: pathBelow(path, root),
+    data: data === null ? null : data.toString('base64'),
+    acl: acl === null || acl.length === 0 ? null : aclView(acl),
+    ...kindFields(stat),
+    ...(stat !== null && { version: stat.version, cversion: stat.cversion, mtime: Number(stat.mtime) }),
+  };
+}
+
+/** The text of a backup, still to be packed, as fast as it is taken; `told` grows meanwhile. */
+export async function* backupText(source: BackupSource, told: BackupTold): AsyncGenerator<string> {
+  const { cluster, root } = source;
+  const hash = createHash('sha256');
+  const line = (record: object): string => {
+    const text = `${JSON.stringify(record)}\n`;
+    hash.update(text);
+    return text;
+  };
+  yield line({ format: 'zoodeck', version: backupVersion, cluster, root, at: new Date().toISOString() });
+  const counts = () => ({ nodes: told.nodes, unread: told.unread });
+  try {
+    for await (const nodes of source.nodes) {
+      for (const { readable, data } of nodes) {
+        told[readable ? 'nodes' : 'unread'] += 1;
+        told.bytes += data?.byteLength ?? 0;
+      }
+      let part = '';
+      for (const node of nodes) {
+        part += line(node.readable ? nodeOf(node, root) : { path: pathBelow(node.path, root), unread: true });
+        if (part.length < partChars) continue;
+        yield part;
+        part = '';
+      }
+      if (part !== '') yield part;
+    }
+  } catch (error) {
+    if (source.whyCut === undefined) throw error;
+    yield `${JSON.stringify({ end: false, ...counts(), why: source.whyCut(error) })}\n`;
+    return;
+  }
+  yield `${JSON.stringify({ end: true, ...counts(), sha256: hash.digest('hex') })}\n`;
+}

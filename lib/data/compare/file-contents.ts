@@ -1,0 +1,129 @@
+import { createReadStream } from 'node:fs';
+import { BackupError } from '@/lib/data/backup/error';
+import type { BackupNode } from '@/lib/data/backup/format';
+import { isBackup, openBackup } from '@/lib/data/backup/read';
+import { isApiError } from '@/lib/api/errors';
+import { wholeOf } from '@/lib/data/imports/file-parts';
+import { storeAsItIs, type ImportNode, type ParsedImport } from '@/lib/data/imports/imported';
+import { parseImport } from '@/lib/data/imports/parse';
+import { aclOf } from '@/lib/protocol/acl';
+import { parentPath } from '@/lib/protocol/path';
+import { isBelow } from '@/lib/data/subtree/roots';
+import type { Content, ContentKind } from './contents';
+
+/** The znodes of a backup, or of a file that another program wrote, as one side of a comparison. Throws a BackupError where it has none. */
+
+export interface FilePart {
+  readonly contents: readonly Content[];
+  /** What the file could not read, with all below. */
+  readonly unread: readonly string[];
+}
+
+export interface FileSide {
+  /** Where the znodes came from; null where the file does not say it. */
+  readonly root: string | null;
+  /** Files of most programs have none. */
+  readonly hasAcls: boolean;
+  readonly parts: AsyncIterable<FilePart> | Iterable<FilePart>;
+}
+
+const headBytes = 65_536;
+const together = 500;
+
+function kindOfBackup({ ephemeral, container, ttlMs }: BackupNode): Pick<Content, 'kind' | 'ttlMs'> {
+  if (ephemeral === true) return { kind: 'ephemeral' };
+  if (container === true) return { kind: 'container' };
+  // Members report containers and TTL znodes as plain ones, so that a backup does not know them either.
+  return ttlMs === undefined ? { kind: null } : { kind: 'ttl', ttlMs };
+}
+
+async function* partsOfBackup(file: string): AsyncGenerator<FilePart> {
+  const { batches } = await openBackup(createReadStream(file));
+  for await (const { nodes, unread } of batches)
+    yield {
+      // The znode that was saved has no name there.
+      contents: nodes.map(({ node }) => ({
+        path: node.path || '/',
+        data: node.data === null ? null : Buffer.from(node.data, 'base64'),
+        acl: node.acl && aclOf(node.acl),
+        ...kindOfBackup(node),
+      })),
+      unread: unread.map((path) => path || '/'),
+    };
+}
+
+function contentOf({ path, data, acl, kind, isNot, isFolder }: ImportNode): Content {
+  const known: ContentKind | null = isNot === 'ephemeral' ? 'ephemeral' : (kind?.kind ?? null);
+  return {
+    path: path || '/',
+    data,
+    acl: acl && aclOf(acl),
+    kind: known,
+    ...(kind?.kind === 'ttl' && { ttlMs: kind.ttlMs }),
+    ...((isNot === 'masked' || isNot === 'damaged') && { isUnknown: true as const }),
+    ...(isFolder === true && { isImplied: true as const }),
+  };
+}
+
+/** With the parents that the file does not name. */
+function* partsOf({ nodes, unread }: ParsedImport): Generator<FilePart> {
+  const known = new Set(nodes.map(({ path }) => path || '/'));
+  const implied = new Set<string>(known.has('/') ? [] : ['/']);
+  for (const path of known)
+    for (let at = path; at !== '/' && !known.has((at = parentPath(at))) && !implied.has(at);) implied.add(at);
+  const above = [...implied].map((path): Content => ({
+    path,
+    data: null,
+    acl: null,
+    kind: null,
+    isImplied: true,
+  }));
+  for (let at = 0; at < above.length; at += together)
+    yield { contents: above.slice(at, at + together), unread: [] };
+  yield { contents: [], unread: (unread ?? ['/']).map((path) => path || '/') };
+  for (let at = 0; at < nodes.length; at += together)
+    yield { contents: nodes.slice(at, at + together).map(contentOf), unread: [] };
+}
+
+async function parsed(file: string, name: string): Promise<ParsedImport> {
+  try {
+    return await parseImport(await wholeOf(file), { name });
+  } catch (error) {
+    if (!isApiError(error)) throw error;
+    const { reason, line } = error.details;
+    const words = typeof reason === 'string' ? reason.replace(`. ${storeAsItIs}`, '') : error.message;
+    throw new BackupError(words, typeof line === 'number' ? line : undefined);
+  }
+}
+
+/** `name` tells formats apart by its end, such as `.properties`. */
+export async function openFileSide(file: string, name = file): Promise<FileSide> {
+  if (await isBackup(createReadStream(file, { end: headBytes - 1 }))) {
+    const { head, batches } = await openBackup(createReadStream(file));
+    await batches[Symbol.asyncIterator]().return?.();
+    return { root: head.root, hasAcls: true, parts: partsOfBackup(file) };
+  }
+  const found = await parsed(file, name);
+  return { root: null, hasAcls: found.nodes.some(({ acl }) => acl !== null), parts: partsOf(found) };
+}
+
+/** A path below a root of the file; null for one outside. */
+export function pathWithin(path: string, root: string): string | null {
+  if (root === '/') return path;
+  if (path === root) return '/';
+  return isBelow(path, root) ? path.slice(root.length) : null;
+}
+
+/** Only what is at and below a path of the file. */
+export async function* partsWithin(parts: FileSide['parts'], root: string): AsyncGenerator<FilePart> {
+  for await (const { contents, unread } of parts)
+    yield {
+      contents: contents.flatMap((one) => {
+        const path = pathWithin(one.path, root);
+        return path === null ? [] : [{ ...one, path }];
+      }),
+      unread: unread.flatMap(
+        (path) => pathWithin(path, root) ?? (pathWithin(root, path) === null ? [] : '/'),
+      ),
+    };
+}

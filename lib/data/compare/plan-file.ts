@@ -1,0 +1,141 @@
+import { z } from 'zod';
+import { certainty } from '@/lib/api/certainty';
+import { aclEntry, base64, hexId, znodePath, type AclEntry } from '@/lib/api/common';
+import { BackupError } from '@/lib/data/backup/error';
+import { requireLinePath } from '@/lib/data/backup/line-path';
+import { linesOf, type Chunks } from '@/lib/data/backup/text-lines';
+import { textOf } from './value-text';
+
+/**
+ * A plan of changes as a file: JSON lines, to be reviewed and run later. docs/compare.md describes them.
+ *
+ *   {"format":"zoodeck-plan","version":1,"cluster":"prod","root":"/app","at":"2026-01-31T12:00:00.000Z"}
+ *   {"op":"create","path":"/db/host","text":"db1","acl":[…]}                     parents first
+ *   {"op":"set","path":"/db","text":"x=1","version":3,"czxid":"0x1c"}            `data` is base64 where it is no plain text
+ *   {"op":"acl","path":"/db","acl":[…],"version":0,"czxid":"0x1c"}
+ *   {"op":"delete","path":"/old","version":0,"aversion":0,"czxid":"0x1d"}        children first
+ *   {"end":true}
+ *
+ * Paths are below the root. A line that somebody removes is not done.
+ */
+
+const planHead = z.object({
+  format: z.literal('zoodeck-plan'),
+  version: z.literal(1),
+  cluster: z.string().default(''),
+  root: znodePath,
+  at: z.string().default(''),
+  /** Of a plan that was made from a history that may lack something. */
+  certainty: certainty.optional(),
+});
+export type PlanHead = z.infer<typeof planHead>;
+
+const value = { text: z.string().optional(), data: base64.nullable().optional() };
+const seen = { version: z.int(), czxid: hexId };
+const acl = z.array(aclEntry).min(1);
+const planLine = z.discriminatedUnion('op', [
+  z.strictObject({
+    op: z.literal('create'),
+    path: z.string(),
+    acl,
+    ...value,
+    ttlMs: z.int().positive().optional(),
+    container: z.literal(true).optional(),
+  }),
+  z.strictObject({ op: z.literal('set'), path: z.string(), ...value, ...seen }),
+  z.strictObject({ op: z.literal('acl'), path: z.string(), acl, ...seen }),
+  z.strictObject({ op: z.literal('delete'), path: z.string(), ...seen, aversion: z.int().optional() }),
+]);
+export type PlanLine = z.infer<typeof planLine>;
+const planEnd = z.strictObject({ end: z.literal(true) });
+
+export const planHeadLine = (head: Omit<PlanHead, 'format' | 'version'>): string =>
+  `${JSON.stringify({ format: 'zoodeck-plan', version: 1, ...head })}\n`;
+export const planEndLine = `${JSON.stringify({ end: true })}\n`;
+
+/** Words that people can review, where the bytes are such. */
+function valueFields(data: Buffer | null): Pick<PlanLine & { op: 'set' }, 'text' | 'data'> {
+  const text = data === null ? null : textOf(data);
+  // eslint-disable-next-line no-control-regex -- these say nothing to people
+  if (data === null || text === null || /[\0-\x08\x0e-\x1f\x7f]/.test(text))
+    return { data: data && data.toString('base64') };
+  return { text };
+}
+
+export interface PlannedLine {
+  readonly op: PlanLine['op'];
+  /** Below the root of the plan. */
+  readonly path: string;
+  readonly data?: Buffer | null;
+  readonly acl?: readonly AclEntry[];
+  readonly version?: number;
+  /** Of a delete. Plans of earlier releases lack it. */
+  readonly aversion?: number;
+  readonly czxid?: string;
+  readonly ttlMs?: number;
+  readonly container?: true;
+}
+
+export function planLineText({ op, path, data, ...more }: PlannedLine): string {
+  const said = op === 'create' || op === 'set' ? valueFields(data ?? null) : {};
+  return `${JSON.stringify({ op, path, ...said, ...more })}\n`;
+}
+
+/** With its value as bytes. */
+export function plannedOf(line: PlanLine): PlannedLine {
+  if (line.op === 'acl' || line.op === 'delete') return line;
+  const { text, data = null, ...more } = line;
+  return {
+    ...more,
+    data: text === undefined ? (data === null ? null : Buffer.from(data, 'base64')) : Buffer.from(text),
+  };
+}
+
+function parsedLine<Line>(schema: z.ZodType<Line>, text: string, line: number): Line {
+  let json: unknown;
+  try {
+    json = JSON.parse(text);
+  } catch {
+    throw new BackupError('it is no JSON object', line);
+  }
+  const result = schema.safeParse(json);
+  if (result.success) return result.data;
+  const [issue] = result.error.issues;
+  throw new BackupError(`${issue?.path.join('.') || 'it'} is not as in a plan: ${issue?.message}`, line);
+}
+
+/** The first line of a plan; null for any other file. */
+export async function planHeadOf(file: Chunks): Promise<PlanHead | null> {
+  try {
+    for await (const lines of linesOf(file)) {
+      const first = lines.find((line) => line.trim() !== '');
+      if (first !== undefined) return planHead.safeParse(JSON.parse(first)).data ?? null;
+    }
+  } catch {
+    // It is something else.
+  }
+  return null;
+}
+
+/** The lines of a plan in their order. Throws a BackupError where one is wrong, or the end is missing. */
+export async function* planLines(file: Chunks): AsyncGenerator<readonly PlanLine[]> {
+  let line = 0;
+  let hasHead = false;
+  let hasEnded = false;
+  for await (const some of linesOf(file)) {
+    const found: PlanLine[] = [];
+    for (const text of some) {
+      line += 1;
+      if (text.trim() === '') continue;
+      if (hasEnded) throw new BackupError('something follows its end', line);
+      if (!hasHead) hasHead = parsedLine(planHead, text, line).version === 1;
+      else {
+        const one = parsedLine(z.union([planEnd, planLine]), text, line);
+        if ('end' in one) hasEnded = true;
+        else found.push({ ...one, path: requireLinePath(one.path, line) });
+      }
+    }
+    yield found;
+  }
+  if (!hasEnded) throw new BackupError('its end is missing: it was cut off');
+}

@@ -1,0 +1,82 @@
+import type { Db } from '@/lib/store/sqlite/open';
+import { filterOf, mayHave } from './filter';
+
+/**
+ * Packed blocks that follow each other are a chapter. Each place belongs to one of the chapter's parts, which has a filter of its own: whether
+ * a place may be in any of the blocks costs one short read, where the blocks' own filters would be read one by one.
+ */
+
+export const chaptersTable = `CREATE TABLE chapters (
+  part INTEGER NOT NULL, first INTEGER NOT NULL, last INTEGER NOT NULL, places BLOB NOT NULL, PRIMARY KEY (part, first)
+) WITHOUT ROWID;`;
+
+const blocksOfChapter = 64;
+const parts = 64;
+/** Whoever asks for more places at once reads the blocks' own filters. */
+const askedMax = 16;
+
+const partOf = (place: number): number => place % parts;
+
+/** Puts blocks together as they are written, oldest first. */
+export class ChapterWriter {
+  private blocks = 0;
+  private first = 0;
+  private places: number[][] = [];
+
+  constructor(private readonly db: Db) {}
+
+  /** The next block does not follow those before. */
+  startAnew(): void {
+    this.blocks = 0;
+  }
+
+  add(first: number, last: number, places: readonly number[]): void {
+    if (this.blocks === 0) {
+      this.first = first;
+      this.places = Array.from({ length: parts }, () => []);
+    }
+    for (const place of places) this.places[partOf(place)]!.push(place);
+    this.blocks += 1;
+    if (this.blocks < blocksOfChapter) return;
+    this.blocks = 0;
+    const insert = this.db.prepare('INSERT INTO chapters VALUES (?, ?, ?, ?)');
+    for (const [part, some] of this.places.entries()) insert.run(part, this.first, last, filterOf(some));
+  }
+}
+
+interface ChapterRow {
+  readonly first: number;
+  readonly last: number;
+  readonly places: ArrayBuffer;
+}
+
+/** Ids from `from` on, and below `to`. */
+export interface Span {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** Where changes below `before` may be that have a place of each list, the newest first: all but the chapters that have none. */
+export function spansToRead(db: Db, places: readonly (readonly number[])[], before: number): Span[] {
+  const asked = places.filter((some) => some.length <= askedMax);
+  const rows = db.prepare('SELECT first, last, places FROM chapters WHERE part = ? AND first < ?');
+  const passed = new Map<number, number>();
+  for (const some of asked) {
+    const possible = new Set<number>();
+    const known = new Map<number, number>();
+    for (const place of some)
+      for (const row of rows.all(partOf(place), before) as ChapterRow[]) {
+        known.set(row.first, row.last);
+        if (mayHave(Buffer.from(row.places), place)) possible.add(row.first);
+      }
+    for (const [first, last] of known) if (!possible.has(first)) passed.set(first, last);
+  }
+  const spans: Span[] = [];
+  let to = before;
+  for (const [first, last] of [...passed].sort((one, other) => other[0] - one[0])) {
+    if (last + 1 < to) spans.push({ from: last + 1, to });
+    to = first;
+  }
+  spans.push({ from: 0, to });
+  return spans;
+}

@@ -1,0 +1,250 @@
+import { renameSync, statSync } from 'node:fs';
+import { openDatabase, type Db } from '@/lib/store/sqlite/open';
+import { BlockDamage, readBody, readHead, writeBlock, type BlockBody } from './block';
+import { chaptersTable, ChapterWriter, spansToRead, type Span } from './chapters';
+import { recordedKinds, type KeptDraft, type RecordedKind, type StoredChange } from './changes';
+import { filterOf, mayHave } from './filter';
+import { periodsTable, readPeriods, writePeriods, type Period, type PeriodKind } from './periods';
+import { placesOf } from './places';
+import { removeSegment, unfinishedName } from './segments';
+
+/**
+ * One file of the history: blocks of changes, and which places each has. A new file begins after a day or when one is large, and old ones are
+ * deleted whole. Recent blocks are `open`: small, without places, and soon written again together.
+ */
+
+export const segmentMigrations: readonly string[] = [
+  `CREATE TABLE blocks (
+     first INTEGER PRIMARY KEY, last INTEGER NOT NULL, fromMs INTEGER NOT NULL, toMs INTEGER NOT NULL,
+     count INTEGER NOT NULL, kinds INTEGER NOT NULL, open INTEGER NOT NULL, places BLOB NOT NULL, head BLOB NOT NULL,
+     body BLOB NOT NULL
+   );
+   CREATE TABLE state (name TEXT PRIMARY KEY, value TEXT NOT NULL) WITHOUT ROWID;`,
+  chaptersTable,
+  periodsTable,
+];
+
+export const kindsMask = (kinds: readonly RecordedKind[]): number =>
+  kinds.reduce((mask, kind) => mask | (1 << recordedKinds.indexOf(kind)), 0);
+
+/** Which blocks may have what is asked for. */
+export interface BlockQuery {
+  /** Only changes with lower ids. */
+  readonly before: number;
+  readonly fromMs: number;
+  /** Before this moment. */
+  readonly untilMs: number;
+  /** A bit for each kind. */
+  readonly kinds: number;
+  /** At least one place of each list. */
+  readonly places: readonly (readonly number[])[];
+  /** Of changes that have these places; others are left out. */
+  readonly isWanted: (path: string) => boolean;
+}
+
+export interface FoundInBlock {
+  /** The block has no lower ids, and all higher ones were read. */
+  readonly from: number;
+  /** Oldest first. */
+  readonly changes: readonly StoredChange[];
+  /** The block may have what was asked for, and cannot be read. */
+  readonly isDamaged: boolean;
+}
+
+export interface WholeBlock {
+  /** Oldest first. */
+  readonly changes: StoredChange[];
+  readonly body: BlockBody;
+}
+
+interface PlacesRow {
+  readonly first: number;
+  readonly open: number;
+  readonly places: ArrayBuffer;
+}
+
+interface HeadRow {
+  readonly open: number;
+  readonly head: Buffer;
+}
+
+/** Blocks whose places are read together. */
+const lookedAtTogether = 200;
+const nothing = Buffer.alloc(0);
+
+/** Null where the block is damaged: the others can still be read. */
+function ifWhole<Result>(read: () => Result): Result | null {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof BlockDamage) return null;
+    throw error;
+  }
+}
+
+export class Segment {
+  private readonly db: Db;
+  private readonly chapters: ChapterWriter;
+  private isClosed = false;
+
+  constructor(readonly file: string) {
+    this.db = openDatabase(file, segmentMigrations);
+    this.chapters = new ChapterWriter(this.db);
+  }
+
+  /** A new file that has this from its first moment on, whatever ends the process. */
+  static create(file: string, state: ReadonlyMap<string, string>, periods: readonly Period[] = []): Segment {
+    const unfinished = unfinishedName(file);
+    removeSegment(unfinished);
+    const made = new Segment(':memory:');
+    state.forEach((value, name) => made.setState(name, value));
+    made.addPeriods(periods);
+    made.db.exec(`VACUUM INTO '${unfinished.replaceAll("'", "''")}'`);
+    made.close();
+    renameSync(unfinished, file);
+    return new Segment(file);
+  }
+
+  // --- writing ----------------------------------------------------------------------------------------------------
+
+  /** All or nothing. */
+  together(work: () => void): void {
+    this.db.transaction(work)();
+  }
+
+  add(changes: readonly KeptDraft[], isOpen: boolean): void {
+    const { head, body } = writeBlock(changes, !isOpen);
+    const first = changes[0]!.id;
+    const times = changes.map(({ atMs }) => atMs);
+    const kinds = kindsMask([...new Set(changes.map(({ kind }) => kind))]);
+    const places = isOpen ? [] : placesOf(changes);
+    if (!isOpen) this.chapters.add(first, changes.at(-1)!.id, places);
+    this.db
+      .prepare('INSERT INTO blocks VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)')
+      .run(
+        ...[first, changes.at(-1)!.id, times.reduce((a, b) => Math.min(a, b))],
+        ...[times.reduce((a, b) => Math.max(a, b)), changes.length, kinds, isOpen ? 1 : 0],
+        ...[isOpen ? nothing : filterOf(places), head, body],
+      );
+  }
+
+  dropOpen(): void {
+    this.db.prepare('DELETE FROM blocks WHERE open = 1').run();
+  }
+
+  /** Later changes are as if they had never been written. No block may have earlier ones too. */
+  dropAfter(id: number): void {
+    this.db.prepare('DELETE FROM blocks WHERE first > ?').run(id);
+    this.db.prepare('DELETE FROM chapters WHERE last > ?').run(id);
+    this.chapters.startAnew();
+  }
+
+  /** Firsts of the blocks that are to be written again. */
+  openBlocks(): number[] {
+    const rows = this.db.prepare('SELECT first FROM blocks WHERE open = 1 ORDER BY first').all();
+    return (rows as { first: number }[]).map(({ first }) => first);
+  }
+
+  setState(name: string, value: string): void {
+    this.db.prepare('INSERT OR REPLACE INTO state VALUES (?, ?)').run(name, value);
+  }
+
+  addPeriods(periods: readonly Period[]): void {
+    writePeriods(this.db, periods);
+  }
+
+  dropState(name: string): void {
+    this.db.prepare('DELETE FROM state WHERE name = ?').run(name);
+  }
+
+  // --- reading ----------------------------------------------------------------------------------------------------
+
+  state(name: string): string | null {
+    const row = this.db.prepare('SELECT value FROM state WHERE name = ?').get(name) as
+      { value: string } | undefined;
+    return row?.value ?? null;
+  }
+
+  periods(kind: PeriodKind, key?: string): Period[] {
+    return readPeriods(this.db, kind, key);
+  }
+
+  /** Ids and times of the oldest and the newest change; null without any. */
+  span(): { first: number; last: number; fromMs: number; toMs: number; count: number } | null {
+    const row = this.db
+      .prepare(
+        `SELECT min(first) AS first, max(last) AS last, min(fromMs) AS fromMs, max(toMs) AS toMs,
+           coalesce(sum(count), 0) AS count FROM blocks`,
+      )
+      .get() as { first: number; last: number; fromMs: number; toMs: number; count: number };
+    return row.count === 0 ? null : row;
+  }
+
+  /** Block by block, the newest first; the changes in each are oldest first. */
+  *find(query: BlockQuery): Generator<FoundInBlock> {
+    for (const span of spansToRead(this.db, query.places, query.before)) {
+      if (this.isClosed) return;
+      yield* this.findWithin(span, query);
+    }
+  }
+
+  private *findWithin({ from, to }: Span, query: BlockQuery): Generator<FoundInBlock> {
+    const { fromMs, untilMs, kinds, places, isWanted } = query;
+    const rows = this.db.prepare(
+      `SELECT first, open, places FROM blocks WHERE first < ? AND first >= ? AND toMs >= ? AND fromMs < ? AND (kinds & ?) <> 0
+         ORDER BY first DESC LIMIT ${lookedAtTogether}`,
+    );
+    const head = this.db.prepare('SELECT open, head FROM blocks WHERE first = ?');
+    const fits = (row: PlacesRow): boolean => {
+      const filter = Buffer.from(row.places);
+      return row.open === 1 || places.every((some) => some.some((place) => mayHave(filter, place)));
+    };
+    // Blocks may be written again, as fewer and longer ones, while the reader does something else.
+    for (let below = to; !this.isClosed;) {
+      const some = rows.all(below, from, fromMs, untilMs, kinds) as PlacesRow[];
+      let isAsListed = true;
+      for (const one of some) {
+        if (this.isClosed) return;
+        const row = fits(one) ? (head.get(one.first) as HeadRow | undefined) : null;
+        isAsListed = row !== undefined;
+        if (row === undefined) break;
+        const unread = below;
+        below = one.first;
+        if (row === null) continue;
+        const read = ifWhole(() => readHead(row.head, row.open === 0, isWanted));
+        const changes = (read ?? []).filter(({ id }) => id < unread);
+        yield { from: one.first, changes, isDamaged: read === null };
+      }
+      if (isAsListed && some.length < lookedAtTogether) return;
+    }
+  }
+
+  /** The block that has this change; null where it is gone or damaged. */
+  blockWith(id: number): WholeBlock | null {
+    const row = this.db
+      .prepare('SELECT open, head, body FROM blocks WHERE first <= ? AND last >= ? LIMIT 1')
+      .get(id, id) as (HeadRow & { body: Buffer }) | undefined;
+    if (row === undefined) return null;
+    const packed = row.open === 0;
+    return ifWhole(() => ({ changes: readHead(row.head, packed), body: readBody(row.body, packed) }));
+  }
+
+  /** On the disk, with what SQLite has not moved into the file yet. */
+  get bytes(): number {
+    return [this.file, `${this.file}-wal`].reduce(
+      (sum, file) => sum + (statSync(file, { throwIfNoEntry: false })?.size ?? 0),
+      0,
+    );
+  }
+
+  /** Nothing more is written: what SQLite keeps beside the file goes into it. */
+  finish(): void {
+    this.db.prepare('PRAGMA wal_checkpoint(TRUNCATE)').all();
+    this.close();
+  }
+
+  close(): void {
+    this.isClosed = true;
+    this.db.close();
+  }
+}

@@ -1,0 +1,52 @@
+import { gunzipSync } from 'node:zlib';
+import { encodingOf, isGzip } from '@/lib/data/backup/text-lines';
+import { guessEncoding, isChineseInDisguise } from '@/lib/data/values/encodings';
+import { requireNoOther } from './formats/other-files';
+import { unknownFormat } from './formats/unknown';
+import { importFault } from './imported';
+import { windowsText } from './windows-text';
+
+/** The text of a file as people save it: packed or not, UTF-8 or UTF-16, with or without a byte order mark, any line ends. */
+
+const unpackedBytesMax = 64 * 1_048_576;
+
+function unpacked(file: Uint8Array): Uint8Array {
+  if (!isGzip(file)) return file;
+  try {
+    return gunzipSync(file, { maxOutputLength: unpackedBytesMax });
+  } catch (error) {
+    const tooLarge = (error as NodeJS.ErrnoException).code === 'ERR_BUFFER_TOO_LARGE';
+    throw importFault(
+      tooLarge ? `unpacked it has more than ${unpackedBytesMax} bytes` : 'its gzip is damaged',
+    );
+  }
+}
+
+/** Java's encoding of .properties. Null where the bytes look like a text in another one, as Chinese in GBK does. */
+function latinText(bytes: Uint8Array): string | null {
+  const text = Buffer.from(bytes).toString('latin1');
+  return guessEncoding(bytes) === 'windows-1252' && !/[\u0080-\u009f]/.test(text) ? text : null;
+}
+
+/** In an encoding of Windows or macOS, where the file may have one. */
+function otherText(bytes: Uint8Array, name: string): string {
+  if (bytes.includes(0)) throw unknownFormat('it is no text');
+  const latin = /\.properties(\.gz)?$/i.test(name) ? latinText(bytes) : null;
+  if (latin !== null) return latin;
+  if (/\.(csv|tsv|txt)(\.gz)?$/i.test(name)) return windowsText(bytes);
+  throw importFault('it is neither UTF-8 nor UTF-16; save it as UTF-8');
+}
+
+export function textOf(file: Uint8Array, name = ''): string {
+  const bytes = unpacked(file);
+  requireNoOther(bytes);
+  try {
+    const text = new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes);
+    if (!isChineseInDisguise(text)) return text;
+  } catch {
+    // Not UTF-8.
+  }
+  return otherText(bytes, name);
+}
+
+export const linesOf = (text: string): string[] => text.split(/\r\n|\r|\n/);

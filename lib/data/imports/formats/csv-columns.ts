@@ -1,0 +1,142 @@
+import { CsvQuoteError, csvRecords } from '@/lib/base/csv';
+import { encodingOf } from '@/lib/data/backup/text-lines';
+
+/**
+ * The columns of a table of paths and values. Titles and empty rows may come before their names. A table of two columns needs no names
+ * where each row begins with a path.
+ */
+
+/** Rows in which the names of the columns are looked for. */
+const headRowsMax = 10;
+const headCharsMax = 8_192;
+export const separatorNames: Readonly<Record<string, string>> = {
+  ',': 'a comma',
+  ';': 'a semicolon',
+  '\t': 'a tab',
+  '|': 'a bar',
+};
+const separators = Object.keys(separatorNames);
+/** In English and as people title them in German, French, Spanish and Chinese. */
+const pathNames = 'path,znode,node,znode path,full path,pfad,chemin,ruta,路径,節點,节点,路徑,节点路径'.split(
+  ',',
+);
+const keyNames =
+  'key,name,property,setting,parameter,schlüssel,eigenschaft,einstellung,clé,propriété,paramètre,clave,键,鍵,键名,参数,配置项'.split(
+    ',',
+  );
+const valueNames = 'value,data,content,wert,valeur,valor,值,节点值,数据,内容'.split(',');
+
+export interface Columns {
+  readonly path: number;
+  readonly value: number;
+  /** The last part of the path once more, as some programs write it; -1 where there is none. */
+  readonly name: number;
+  readonly bytes: number;
+  readonly note: number;
+  /** How many there are. */
+  readonly width: number;
+  /** Where the paths begin; null for a table that does not say it. */
+  readonly root: string | null;
+  /** Whether this console wrote it, in any version. */
+  readonly isOwn: boolean;
+  /** Whether a blank follows each separator, as some people write it. */
+  readonly isSpaced: boolean;
+  /** Whether the paths are keys, which need no slash. */
+  readonly hasKeys: boolean;
+}
+
+/** Those of a table that names none. */
+export const unnamedColumns: Columns = {
+  path: 0,
+  value: 1,
+  name: -1,
+  bytes: -1,
+  note: -1,
+  width: 2,
+  root: null,
+  isOwn: false,
+  isSpaced: false,
+  hasKeys: false,
+};
+
+export function columnsOf(cells: readonly string[]): Columns | null {
+  const names = cells.map((cell) => cell.trim().toLowerCase());
+  const find = (wanted: readonly string[]) =>
+    wanted.map((name) => names.indexOf(name)).find((at) => at >= 0) ?? -1;
+  const [named, key, value] = [find(pathNames), find(keyNames), find(valueNames)];
+  const path = named < 0 ? key : named;
+  if (path < 0 || value < 0) return null;
+  const root = cells.map((cell) => /^\s*root (\/.*)$/is.exec(cell)?.[1]).find((text) => text !== undefined);
+  return {
+    path,
+    value,
+    name: named < 0 ? -1 : key,
+    bytes: find(['bytes']),
+    note: find(['note']),
+    width: cells.length,
+    root: root ?? null,
+    hasKeys: named < 0,
+    isSpaced: cells.slice(1).every((cell) => /^ ./.test(cell)),
+    isOwn: ['bytes', 'version', 'modified'].every((name) => names.includes(name)),
+  };
+}
+
+/** A program that took the whole row for one cell put it in quotes. */
+export function unwrapped(cells: readonly string[], separator: string): readonly string[] {
+  const [only = ''] = cells;
+  if (cells.length !== 1 || !only.includes(separator)) return cells;
+  const [inner, ...more] = csvRecords(only, separator);
+  return inner === undefined || more.length > 0 ? cells : inner.cells;
+}
+
+/** `sep=;` at the start, which Excel reads and writes. */
+export const isSeparatorLine = (cells: readonly string[]): boolean => /^sep=.?$/i.test(cells[0] ?? '');
+
+/** The first rows as far as they can be read: a title may have a quote that nobody closed. */
+function headOf(text: string, separator: string): (readonly string[])[] {
+  const rows: (readonly string[])[] = [];
+  const isCut = text.length > headCharsMax;
+  try {
+    for (const { cells } of csvRecords(text.slice(0, headCharsMax), separator)) {
+      if (isSeparatorLine(cells)) continue;
+      rows.push(unwrapped(cells, separator));
+      if (rows.length > headRowsMax) return rows.slice(0, headRowsMax);
+    }
+  } catch (error) {
+    if (!(error instanceof CsvQuoteError)) throw error;
+  }
+  return isCut && rows.length > 1 ? rows.slice(0, -1) : rows;
+}
+
+/** A path that is no line of zkui or YAML. */
+const plainPath = /^\/(?!.*(=|:\s|:$))/;
+
+/** By which separators each row is a path and a value, although no row names the columns. */
+export function unnamedSeparators(text: string): string[] {
+  return separators.filter((separator) => {
+    const rows = headOf(text, separator).filter((cells) => cells.some((cell) => cell.trim() !== ''));
+    return rows.length > 0 && rows.every((cells) => cells.length === 2 && plainPath.test(cells[0]!));
+  });
+}
+
+/** What a text in UTF-8 begins with after a program read it in an older encoding and saved it so. */
+export const doubleMark = /^("?)\u00ef\u00bb\u00bf/;
+
+export function isNamed(text: string, separator: string): boolean {
+  return headOf(text, separator).some((cells) => cells.length > 1 && columnsOf(cells) !== null);
+}
+
+/** Null where the text is no table. */
+export function separatorOf(whole: string): string | null {
+  const text = whole.replace(doubleMark, '$1');
+  return separators.find((separator) => isNamed(text, separator)) ?? unnamedSeparators(text)[0] ?? null;
+}
+
+/** The znode that an export as CSV was made of, from the beginning of the file; null for other files. */
+export function csvRootOf(head: Uint8Array): string | null {
+  const text = new TextDecoder(encodingOf(head)).decode(head);
+  const separator = separatorOf(text);
+  if (separator === null) return null;
+  const columns = headOf(text, separator).map(columnsOf);
+  return columns.find((found) => found !== null)?.root ?? null;
+}

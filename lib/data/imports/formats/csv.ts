@@ -1,0 +1,170 @@
+import { CsvQuoteError, csvRecords } from '@/lib/base/csv';
+import { isTtlMs } from '@/lib/protocol/owners';
+import { nodeName } from '@/lib/protocol/path';
+import { Turn } from '@/lib/data/subtree/turn';
+import { CellError, valueOf } from '../csv-values';
+import { checkCount, checkedPath, importFault, type ImportNode, type ParsedImport } from '../imported';
+import {
+  columnsOf,
+  doubleMark,
+  isNamed,
+  isSeparatorLine,
+  separatorNames,
+  unnamedColumns,
+  unnamedSeparators,
+  unwrapped,
+  type Columns,
+} from './csv-columns';
+
+/**
+ * A table of paths and values: this console's CSV (`export-csv.ts`), also after a spreadsheet saved it again, and what people
+ * write themselves. The separator is a comma, a semicolon, a tab or a bar.
+ */
+
+/** What the note says of a znode that is not plainly persistent. */
+function moreOf(note: string): Partial<ImportNode> | null {
+  if (/^ephemeral\b/.test(note)) return { isNot: 'ephemeral' };
+  if (/^container\b/.test(note)) return { kind: { kind: 'container' } };
+  const ttlMs = /^ttl (\d+)/.exec(note)?.[1];
+  return ttlMs !== undefined && isTtlMs(BigInt(ttlMs))
+    ? { kind: { kind: 'ttl', ttlMs: Number(ttlMs) } }
+    : null;
+}
+
+class Table {
+  /** The parts of each value, by their number. */
+  private readonly parts = new Map<string, Map<number, Buffer | null>>();
+  private readonly more = new Map<string, Partial<ImportNode>>();
+  private readonly unread: string[] = [];
+  private hasEnd = false;
+
+  constructor(
+    private readonly columns: Columns,
+    private readonly separator: string,
+  ) {}
+
+  add(row: readonly string[], line: number): void {
+    const { columns } = this;
+    const cells = unwrapped(row, this.separator);
+    const cell = (at: number): string =>
+      columns.isSpaced ? (cells[at] ?? '').replace(/^ /, '') : (cells[at] ?? '');
+    const note = cell(columns.note).trim().toLowerCase();
+    if (note === 'end') this.hasEnd = true;
+    // A remark, or nothing.
+    if (cell(columns.path).trim() === '' && cell(columns.value).trim() === '') return;
+    this.checkWidth(cells, line);
+    const path = this.pathOf(cell(columns.path), line);
+    const name = cell(columns.name).trim();
+    if (name !== '' && path !== '' && name !== nodeName(path))
+      throw importFault(`the path ${path} does not end with the name ${name}; write the whole path`, line);
+    if (note === 'unread') {
+      this.unread.push(path);
+      return;
+    }
+    const part = Number(/\bpart (\d+)$/.exec(note)?.[1] ?? 0);
+    const more = moreOf(note);
+    if (more !== null) this.more.set(path, more);
+    const parts = this.parts.get(path) ?? new Map<number, Buffer | null>();
+    if (parts.has(part)) throw importFault(`${path || columns.root} is there twice`, line);
+    parts.set(part, this.valueOf(cell(columns.value), cell(columns.bytes).trim(), line));
+    this.parts.set(path, parts);
+    checkCount(this.parts.size);
+  }
+
+  /** A separator or a line end within a value parts it where it has no quotes. */
+  private checkWidth(cells: readonly string[], line: number): void {
+    const { width, value } = this.columns;
+    const more = cells.slice(width);
+    const shown = separatorNames[this.separator];
+    if (more.some((cell) => cell.trim() !== '') || (more.length > 0 && value < width - 1))
+      throw importFault(
+        `the row has ${cells.length} cells, and the table has ${width} columns; put a value with ${shown} in quotes`,
+        line,
+      );
+    if (cells.length === 1 && width > 1)
+      throw importFault(
+        `the row has one cell; put a value of several lines in quotes, and end a row without a value with ${shown}`,
+        line,
+      );
+  }
+
+  private pathOf(cell: string, line: number): string {
+    const { root } = this.columns;
+    if (cell === '') throw importFault('a value has no path', line);
+    const path = cell.startsWith('/') || !this.columns.hasKeys ? cell : `/${cell}`;
+    if (path === '/') return '';
+    if (root === null || root === '/') return checkedPath(path, line);
+    // People and programs change titles.
+    const top = [root, root.trimEnd()].find((one) =>
+      `${path}/`.toLowerCase().startsWith(`${one}/`.toLowerCase()),
+    );
+    if (top === undefined) throw importFault(`${path.slice(0, 200)} is not below ${root}`, line);
+    return checkedPath(path.slice(top.length), line);
+  }
+
+  private valueOf(cell: string, told: string, line: number): Buffer | null {
+    const bytes = told !== '' && Number.isSafeInteger(Number(told)) ? Number(told) : null;
+    if (cell === '' && told === '' && this.columns.bytes >= 0 && this.columns.note >= 0) return null;
+    try {
+      return valueOf(cell, bytes);
+    } catch (error) {
+      if (error instanceof CellError) throw importFault(error.message, line);
+      throw error;
+    }
+  }
+
+  parsed(): ParsedImport {
+    const nodes: ImportNode[] = [];
+    for (const [path, parts] of this.parts) {
+      const numbers = [...parts.keys()].sort((left, right) => left - right);
+      const first = numbers[0] === 0 ? 0 : 1;
+      const missing = numbers.findIndex((number, index) => number !== index + first);
+      if (missing >= 0) throw importFault(`part ${missing + first} of the value of ${path} is missing`);
+      const values = numbers.map((number) => parts.get(number)!);
+      const data =
+        values.length === 1 ? values[0]! : Buffer.concat(values.map((value) => value ?? Buffer.of()));
+      nodes.push({ path, data, acl: null, ...this.more.get(path) });
+    }
+    if (nodes.length === 0 && this.unread.length === 0) throw importFault('it has no rows with a path');
+    // An export without its end, or of a version that named nothing, may lack what is there.
+    const isWhole = !this.columns.isOwn || this.hasEnd;
+    return { format: 'csv', nodes, deletes: [], unread: isWhole ? this.unread : null };
+  }
+}
+
+/** Of a table whose first row has a value already. */
+function requireOneReading(text: string): void {
+  const all = unnamedSeparators(text);
+  if (all.length > 1)
+    throw importFault(
+      `its cells may end at ${all.map((one) => separatorNames[one]).join(' or ')}; name the columns in the first row`,
+      1,
+    );
+}
+
+export async function parseCsv(text: string, separator: string): Promise<ParsedImport> {
+  if (doubleMark.test(text))
+    throw importFault(
+      'a program read UTF-8 as another encoding and saved it so; open the original as UTF-8',
+      1,
+    );
+  const turn = new Turn();
+  const isUnnamed = !isNamed(text, separator);
+  if (isUnnamed) requireOneReading(text);
+  let table = isUnnamed ? new Table(unnamedColumns, separator) : null;
+  try {
+    for (const { cells, line } of csvRecords(text.replace(/^\ufeff/, ''), separator)) {
+      await turn.giveWay();
+      if (isSeparatorLine(cells)) continue;
+      if (table !== null) table.add(cells, line);
+      else {
+        const columns = columnsOf(unwrapped(cells, separator));
+        if (columns !== null) table = new Table(columns, separator);
+      }
+    }
+  } catch (error) {
+    throw error instanceof CsvQuoteError ? importFault(error.message, error.line) : error;
+  }
+  if (table === null) throw importFault('it has no columns path and value');
+  return table.parsed();
+}

@@ -1,0 +1,92 @@
+import { Turn } from '@/lib/data/subtree/turn';
+import { linesOf } from '../decode';
+import { importFault, type ParsedImport } from '../imported';
+import { SettingNodes } from './setting-nodes';
+
+/**
+ * Variables as Docker Compose and shells read them from a `.env` file: quotes are no part of a value, and may hold several lines.
+ * A reference such as `${HOST}` stays, since the values of this machine say nothing about another. Docker Compose also reads
+ * `NAME: value`, and systemd takes lines that begin with `;` for comments.
+ */
+
+const assignment = /^\s*(?:export\s+)?([\w.-]+)\s*[=:]/;
+const nameAlone = /^\s*(?:export\s+)?([\w.-]+)\s*$/;
+/** A shell reads two variables, other programs one. */
+const severalExported = /^\s*export\s+\w+=[^\s"'#]*\s+\w+=/;
+const escapes: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t' };
+
+/** In double quotes a backslash protects `"`, `\`, `$` and a backtick. Before other characters it stays. */
+function unescape(text: string): string {
+  return text.replace(/\\([nrt"\\$`])/g, (_all, letter: string) => escapes[letter] ?? letter);
+}
+
+/** Where the quote that opens at `start` closes; -1 where it does not. */
+function closingOf(text: string, start: number): number {
+  const quote = text.charAt(start);
+  for (let at = start + 1; at < text.length; at += 1) {
+    if (text.charAt(at) === quote) return at;
+    if (quote === '"' && text.charAt(at) === '\\') at += 1;
+  }
+  return -1;
+}
+
+function quotedValue(text: string, start: number, line: number): { value: string; end: number } {
+  const closing = closingOf(text, start);
+  if (closing < 0) throw importFault('a quote is not closed', line);
+  const value = text.slice(start + 1, closing);
+  const end = endOfLine(text, closing);
+  if (!/^\s*(#|$)/.test(text.slice(closing + 1, end)))
+    throw importFault('something follows the closing quote', line + value.split('\n').length - 1);
+  return { value: text.charAt(start) === '"' ? unescape(value) : value, end };
+}
+
+/** `said` begins right behind the separator: a comment needs a blank before it, so `#ff0000` is a value. */
+function plainValue(said: string, line: number): string {
+  const value = said.replace(/\s#.*$/, '').trim();
+  if (!value.endsWith('\\')) return value;
+  throw importFault('a backslash ends it; put a value of several lines in quotes', line);
+}
+
+function keyOf(said: string, line: number): { key: string; from: number } {
+  const [start, key] = assignment.exec(said) ?? [];
+  if (severalExported.test(said))
+    throw importFault('it sets several variables; give each its own line', line);
+  if (start !== undefined && key !== undefined) return { key, from: start.length };
+  const name = nameAlone.exec(said)?.[1];
+  throw importFault(
+    name === undefined
+      ? 'it is not of the form NAME=value'
+      : `${name.slice(0, 200)} has no value; write ${name.slice(0, 200)}= for an empty one`,
+    line,
+  );
+}
+
+function endOfLine(text: string, at: number): number {
+  const end = text.indexOf('\n', at);
+  return end < 0 ? text.length : end;
+}
+
+export async function parseEnv(source: string): Promise<ParsedImport> {
+  const text = linesOf(source).join('\n');
+  const nodes = new SettingNodes();
+  const turn = new Turn();
+  let line = 1;
+  for (let at = 0; at < text.length;) {
+    await turn.giveWay();
+    let end = endOfLine(text, at);
+    const said = text.slice(at, end);
+    if (!/^\s*([#;]|$)/.test(said)) {
+      const { key, from } = keyOf(said, line);
+      const rest = said.slice(from);
+      const quote = at + from + rest.search(/\S|$/);
+      const quoted = /^\s*["']/.test(rest) ? quotedValue(text, quote, line) : null;
+      nodes.add(`/${key}`, { key, value: quoted?.value ?? plainValue(rest, line), line });
+      end = quoted?.end ?? end;
+    }
+    line += text.slice(at, end).split('\n').length;
+    at = end + 1;
+  }
+  const all = nodes.all();
+  if (all.length === 0) throw importFault('it has no settings');
+  return { format: 'env', nodes: all, deletes: [], unread: [] };
+}

@@ -1,0 +1,58 @@
+import { createScanner } from 'jsonc-parser';
+import { jobNodesMax } from '@/lib/api/jobs';
+import { Turn } from '@/lib/data/subtree/turn';
+import { importFault } from '../imported';
+import { requireNewKey, type Entry, type Tree } from './tree';
+
+/** Reads valid JSON once more, since `JSON.parse` makes 1.1 of 1.10 and keeps one of two equal keys. */
+
+/** A znode in a list takes three: the entry, its path and its value. */
+const partsMax = 4 * jobNodesMax;
+/** Tokens read between two looks at whether somebody waits. */
+const tokensAtOnce = 1_000;
+
+interface Open {
+  readonly line: number;
+  /** Of a list. */
+  readonly items: Tree[] | null;
+  readonly entries: Map<string, Entry>;
+  /** The key whose value comes next. */
+  key: { readonly text: string; readonly line: number } | null;
+}
+
+export async function jsonTree(text: string): Promise<Tree> {
+  const scanner = createScanner(text, true);
+  const turn = new Turn();
+  const open: Open[] = [];
+  let root: Tree | null = null;
+  let parts = 0;
+  const add = (tree: Tree): void => {
+    const into = open.at(-1);
+    parts += 1;
+    if (parts > partsMax) throw importFault(`it has more than ${partsMax} values`);
+    if (into === undefined) root = tree;
+    else if (into.items !== null) into.items.push(tree);
+    else if (into.key !== null) {
+      requireNewKey(into.entries, into.key.text, into.key.line);
+      into.entries.set(into.key.text, { value: tree, line: into.key.line });
+      into.key = null;
+    }
+  };
+  scanner.scan();
+  for (let tokens = 1; scanner.getTokenLength() > 0; tokens += 1) {
+    if (tokens % tokensAtOnce === 0) await turn.giveWay();
+    const line = scanner.getTokenStartLine() + 1;
+    const value = scanner.getTokenValue();
+    const first = text.charAt(scanner.getTokenOffset());
+    const into = open.at(-1);
+    if (first === '{' || first === '[')
+      open.push({ line, items: first === '[' ? [] : null, entries: new Map(), key: null });
+    else if (first === '}' || first === ']') {
+      const { items, entries, line: start } = open.pop()!;
+      add(items === null ? { kind: 'branch', entries, line: start } : { kind: 'list', items, line: start });
+    } else if (first === '"' && into?.items === null && into.key === null) into.key = { text: value, line };
+    else if (first !== ',' && first !== ':') add({ kind: 'leaf', value: first === 'n' ? null : value, line });
+    scanner.scan();
+  }
+  return root!;
+}

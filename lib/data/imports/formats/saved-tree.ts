@@ -1,0 +1,71 @@
+import { z } from 'zod';
+import type { AclEntry } from '@/lib/api/common';
+import type { ApiError } from '@/lib/api/errors';
+import { aclView } from '@/lib/protocol/acl';
+import { nodeKindOf } from '@/lib/protocol/owners';
+import { Turn } from '@/lib/data/subtree/turn';
+import { checkCount, checkedPath, importFault, type ImportNode, type ParsedImport } from '../imported';
+
+/** What programs that back up znodes have in common: absolute paths, ACLs with numbers, and ZooKeeper's own znodes too. */
+
+const id = z.object({ scheme: z.string(), id: z.string() });
+const perms = z.int().min(0).max(31);
+/** zoocreeper writes the first form; zk_shell and NiFi write the second, which is Java's. */
+export const savedAcl = z.array(
+  z.union([
+    id.extend({ perms }),
+    z.object({ perms, id }).transform((entry) => ({ perms: entry.perms, ...entry.id })),
+  ]),
+);
+/** As text: a session's id has more digits than a number keeps. */
+export const savedOwner = z.string().regex(/^-?\d{1,20}$/);
+
+/** Where an entry is not as its program writes it. */
+export function entryFault(entry: string, program: string, { issues }: z.ZodError): ApiError {
+  const field = issues[0]?.path.join('.') ?? '';
+  return importFault(
+    `${field === '' ? '' : `${field} of `}${entry.slice(0, 200)} is not as ${program} writes it`,
+  );
+}
+
+interface SavedNode {
+  readonly path: string;
+  readonly data: Buffer | null;
+  readonly acl: readonly AclEntry[];
+  /** The owner field of its Stat, where the program writes it. */
+  readonly owner?: string;
+}
+
+/** An ACL without entries lets nobody in, and members refuse it: programs write it where they know none. */
+export const knownAcl = (acl: readonly AclEntry[]): readonly AclEntry[] | null =>
+  acl.length === 0 ? null : acl;
+
+export const aclEntries = (acl: z.output<typeof savedAcl>): AclEntry[] => aclView(acl);
+
+function kindOf(owner: string): Partial<ImportNode> {
+  const kind = nodeKindOf(BigInt(owner));
+  if (kind.kind === 'ephemeral') return { isNot: 'ephemeral' };
+  return kind.kind === 'persistent' ? {} : { kind };
+}
+
+export class SavedTree {
+  private readonly nodes: ImportNode[] = [];
+  private readonly left: { path: string; why: 'system' }[] = [];
+  private readonly turn = new Turn();
+
+  async add({ path, data, acl, owner = '0' }: SavedNode): Promise<void> {
+    await this.turn.giveWay();
+    if (path === '/zookeeper' || path.startsWith('/zookeeper/')) {
+      this.left.push({ path, why: 'system' });
+      return;
+    }
+    const place = path === '/' ? '' : checkedPath(path);
+    this.nodes.push({ path: place, data, acl: knownAcl(acl), ...kindOf(owner) });
+    checkCount(this.nodes.length);
+  }
+
+  parsed(format: ParsedImport['format']): ParsedImport {
+    if (this.nodes.length === 0) throw importFault('it has no znodes');
+    return { format, nodes: this.nodes, deletes: [], unread: [], left: this.left };
+  }
+}

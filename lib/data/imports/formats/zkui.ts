@@ -1,0 +1,54 @@
+import { joinPath, parentPath } from '@/lib/protocol/path';
+import { Turn } from '@/lib/data/subtree/turn';
+import { linesOf } from '../decode';
+import { checkCount, checkedPath, importFault, type ImportNode, type ParsedImport } from '../imported';
+
+/**
+ * zkui's lines, `path=name=value` or `-path` to delete, where `\n` stands for a line end. They are applied in their order: what is
+ * set after a deletion stays.
+ */
+
+/** What zkui writes in place of values that its user may not see. */
+const mask = 'SOPA/PIPA BLACKLISTED VALUE';
+
+/** zkui writes every value as text. What is none loses its bytes, and has this character in their place. */
+const lost = '\ufffd';
+
+function faultOf(value: string): Pick<ImportNode, 'isNot'> {
+  if (value.trim() === mask) return { isNot: 'masked' };
+  return value.includes(lost) ? { isNot: 'damaged' } : {};
+}
+
+/** Whether the znode, or one above it, was deleted after that line. */
+function isDeletedAfter(path: string, line: number, deletes: ReadonlyMap<string, number>): boolean {
+  for (let at = path; at !== '/'; at = parentPath(at)) if ((deletes.get(at) ?? 0) > line) return true;
+  return false;
+}
+
+export async function parseZkui(text: string): Promise<ParsedImport> {
+  const nodes = new Map<string, { readonly node: ImportNode; readonly line: number }>();
+  /** The last line that deletes each. */
+  const deletes = new Map<string, number>();
+  const turn = new Turn();
+  for (const [index, line] of linesOf(text).entries()) {
+    await turn.giveWay();
+    const at = index + 1;
+    const start = line.trimStart();
+    if (start === '' || start.startsWith('#')) continue;
+    if (start.startsWith('-')) {
+      deletes.set(checkedPath(start.slice(1).trimEnd(), at), at);
+      continue;
+    }
+    const [parent, name, ...rest] = start.split('=');
+    if (parent === undefined || name === undefined || rest.length === 0 || !parent.startsWith('/')) {
+      throw importFault('a line of zkui must read /path=name=value, or -/path to delete a znode', at);
+    }
+    const path = checkedPath(joinPath(parent, name), at);
+    const value = rest.join('=');
+    const data = Buffer.from(value.replaceAll('\\n', '\n'));
+    nodes.set(path, { node: { path, data, acl: null, ...faultOf(value) }, line: at });
+    checkCount(nodes.size);
+  }
+  const left = [...nodes.values()].filter(({ node, line }) => !isDeletedAfter(node.path, line, deletes));
+  return { format: 'zkui', nodes: left.map(({ node }) => node), deletes: [...deletes.keys()], unread: [] };
+}

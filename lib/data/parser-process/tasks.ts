@@ -1,0 +1,141 @@
+import type { ExpectedValue } from '@/lib/api/checks';
+import type { ComparisonRules } from '@/lib/api/comparisons';
+import type { broughtOver } from '@/lib/data/compare/plan';
+import { compareRules } from '@/lib/data/compare/rules';
+import type { ImportFile } from '@/lib/data/imports/file-parts';
+import type { ParseOptions } from '@/lib/data/imports/parse';
+import type { ProtoFile } from '@/lib/data/protobuf/read-file';
+import type { Schema } from '@/lib/data/values/reading';
+import type { Wanted } from './match';
+
+/**
+ * Everything that the console parses of values and files. A task takes what many inputs share, and returns the function for one input.
+ * Modules load when a task first needs them, so that a process starts quickly.
+ */
+
+interface ValuePair {
+  readonly path: string;
+  readonly left: Buffer | null;
+  readonly right: Buffer | null;
+}
+
+interface StoredValue {
+  readonly path: string;
+  readonly data: Uint8Array;
+  /** The protobuf message that the value has according to its path. */
+  readonly message: string | null;
+}
+
+type Sync = Parameters<typeof broughtOver>;
+
+/** `set` has the protobuf descriptors of a cluster. */
+async function schemasIn(set: Uint8Array | null): Promise<(message: string | null) => Schema | null> {
+  if (set === null) return () => null;
+  const { openSchemas, schemaOf } = await import('@/lib/data/values/proto/schemas');
+  const registry = openSchemas(set);
+  return (message) => (message === null ? null : schemaOf(registry, message));
+}
+
+export const tasks = {
+  async isSameValue({ ignore, substitute }: ComparisonRules) {
+    const { isSameValue } = await import('@/lib/data/compare/contents');
+    const rules = compareRules(ignore, substitute);
+    return ({ path, left, right }: ValuePair) => isSameValue(left, right, rules.forValue(path));
+  },
+
+  async fieldDifferences({ ignore, substitute }: ComparisonRules) {
+    const { fieldDifferences } = await import('@/lib/data/compare/field-differences');
+    const rules = compareRules(ignore, substitute);
+    return ({ path, left, right }: ValuePair) => fieldDifferences(path, left, right, rules.forValue(path));
+  },
+
+  async sync({ ignore, substitute }: ComparisonRules) {
+    const { broughtOver } = await import('@/lib/data/compare/plan');
+    const rules = compareRules(ignore, substitute);
+    return (input: { left: Sync[0]; right: Sync[1]; parts: Sync[2] }) =>
+      broughtOver(input.left, input.right, input.parts, rules);
+  },
+
+  async decode(set: Uint8Array | null) {
+    const { readValue } = await import('@/lib/data/values/read');
+    const schemaOf = await schemasIn(set);
+    return async ({ data, message, ...options }: StoredValue & { readonly bytesMax?: number }) => {
+      const { text, form, layers } = await readValue(data, { ...options, schema: schemaOf(message) });
+      return { text, form, packings: layers.map(({ packing }) => packing) };
+    };
+  },
+
+  async search({ wanted, set }: { readonly wanted: Wanted; readonly set: Uint8Array | null }) {
+    const { matchOf } = await import('./match');
+    const schemaOf = await schemasIn(set);
+    return ({ path, data, message }: StoredValue) => matchOf(wanted, path, data, schemaOf(message));
+  },
+
+  async checkValue(_: null) {
+    const { valueFault } = await import('@/lib/data/checks/value');
+    return ({ path, text, expected }: { path: string; text: string; expected: ExpectedValue }) =>
+      valueFault(path, text, expected);
+  },
+
+  /** Returns base64, or null if the bytes are not Zstandard or unpack to too much. */
+  async unpackZstd(_: null) {
+    const { unpackZstd } = await import('@/lib/data/values/zstd');
+    const { unpackedBytesMax } = await import('@/lib/data/values/reading');
+    return (data: Uint8Array) =>
+      unpackZstd(data, unpackedBytesMax).then(
+        (content) => Buffer.from(content).toString('base64'),
+        () => null,
+      );
+  },
+
+  async protobufPool(_: null) {
+    const { makePool } = await import('@/lib/data/protobuf/pool');
+    const { openSchemas } = await import('@/lib/data/values/proto/schemas');
+    return (files: readonly ProtoFile[]) => {
+      const pool = makePool(files);
+      const types = [...openSchemas(pool.set)].filter(({ kind }) => kind === 'message');
+      return { ...pool, defined: types.map(({ typeName }) => typeName) };
+    };
+  },
+
+  async protobufPart(set: Uint8Array) {
+    const { descriptorsOf } = await import('@/lib/data/protobuf/part');
+    return (messages: readonly string[]) => descriptorsOf(set, new Set(messages));
+  },
+
+  /** What the first bytes of a file say: where its znodes came from, and whether it is a plan. */
+  async fileHead(_: null) {
+    const { backupHeadOf } = await import('@/lib/data/backup/read');
+    const { planHeadOf } = await import('@/lib/data/compare/plan-file');
+    const { csvRootOf } = await import('@/lib/data/imports/formats/csv-columns');
+    const { migratorRootOf } = await import('@/lib/data/imports/formats/nifi');
+    const { headOf } = await import('@/lib/data/imports/file-parts');
+    return async (file: ImportFile) => {
+      const head = await headOf(file);
+      const plan = await planHeadOf([head]);
+      const known = plan ?? (await backupHeadOf([head]));
+      return { plan, root: known?.root ?? csvRootOf(head) ?? migratorRootOf(head) };
+    };
+  },
+};
+
+/** Files are read part by part, so that the console's memory does not grow with them. */
+export const streams = {
+  async *importParts({ file, options }: { readonly file: ImportFile; readonly options: ParseOptions }) {
+    const { importParts } = await import('@/lib/data/imports/file-parts');
+    yield* importParts(file, options);
+  },
+
+  async *comparedParts({ file, name, path }: Readonly<Record<'file' | 'name' | 'path', string>>) {
+    const { openFileSide, partsWithin } = await import('@/lib/data/compare/file-contents');
+    const { parts, ...head } = await openFileSide(file, name);
+    yield { head, contents: [], unread: [] };
+    for await (const part of partsWithin(parts, path)) yield { head, ...part };
+  },
+
+  async *planLines(file: ImportFile) {
+    const { plannedOf, planLines } = await import('@/lib/data/compare/plan-file');
+    const { chunksOf } = await import('@/lib/data/imports/file-parts');
+    for await (const lines of planLines(chunksOf(file))) yield lines.map(plannedOf);
+  },
+};

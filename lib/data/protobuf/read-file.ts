@@ -1,0 +1,117 @@
+import { fromBinary, type DescMessage } from '@bufbuild/protobuf';
+import {
+  FileDescriptorSetSchema,
+  type DescriptorProto,
+  type FileDescriptorProto,
+} from '@bufbuild/protobuf/wkt';
+import { encodingOf } from '@/lib/data/backup/text-lines';
+import { isReadable } from '@/lib/base/readable';
+import { ByteReader } from '@/lib/data/values/byte-reader';
+import { heldOf } from '@/lib/data/values/proto/wire';
+import { parseSource, type Found, type Source } from './source';
+
+/** What a file is that a user added: the text of a `.proto` file, or a set of them as compilers write it. */
+
+/** One `.proto` file, from its text or from a set. */
+export interface Unit {
+  readonly name: string;
+  /** The file that a user added. */
+  readonly from: string;
+  readonly source: Source | null;
+  readonly proto: FileDescriptorProto | null;
+  readonly types: ReadonlyMap<string, boolean>;
+}
+
+export interface ProtoFile {
+  readonly name: string;
+  readonly bytes: Uint8Array;
+}
+
+/** Null where it is no text. Comments may be in any encoding, and do not matter. */
+function textOf({ name, bytes }: ProtoFile): string | null {
+  const isSource = /\.proto$/i.test(name);
+  try {
+    const text = new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes);
+    return isSource || isReadable(text) ? text.replace(/^\uFEFF/, '').replace(/\r\n?/g, '\n') : null;
+  } catch {
+    return isSource ? new TextDecoder('latin1').decode(bytes).replace(/\r\n?/g, '\n') : null;
+  }
+}
+
+/** The `.proto` files that a file brings; throws where it has none. */
+export function readFile(file: ProtoFile): Unit[] {
+  const { name, bytes } = file;
+  const text = textOf(file);
+  if (text !== null) {
+    const source = parseSource(text);
+    const scope = source.package === '' ? '' : `.${source.package}`;
+    const unit = { name, from: name, source, proto: null, types: new Map(typesOf(source.types, scope)) };
+    if (unit.types.size === 0) throw new Error('it defines no message');
+    return [unit];
+  }
+  try {
+    requireModest(new ByteReader(bytes), FileDescriptorSetSchema);
+    const { file } = fromBinary(FileDescriptorSetSchema, bytes);
+    if (file.length > 0 && file.every((proto) => proto.name !== '')) {
+      return file.map((proto) => unitOf(stripped(proto), name));
+    }
+  } catch {
+    // Said below: other bytes fail in any way.
+  }
+  throw new Error(
+    'it is neither a .proto text nor a descriptor set that protoc writes with --descriptor_set_out',
+  );
+}
+
+/** Comments, services and options of other tools say nothing about values, and are most of a large set. */
+function stripped(proto: FileDescriptorProto): FileDescriptorProto {
+  const extension = proto.extension.filter(
+    ({ extendee }) => !/^\.google\.protobuf\.\w+Options$/.test(extendee),
+  );
+  return changed(proto, { service: [], extension, sourceCodeInfo: undefined });
+}
+
+/** A copy that keeps the prototype, which has the values of fields that are not set. */
+export function changed(
+  proto: FileDescriptorProto,
+  changes: Partial<FileDescriptorProto>,
+): FileDescriptorProto {
+  const copy = Object.create(Object.getPrototypeOf(proto) as object) as FileDescriptorProto;
+  return Object.assign(copy, proto, changes);
+}
+
+export function unitOf(proto: FileDescriptorProto, from: string): Unit {
+  const scope = proto.package === '' ? '' : `.${proto.package}`;
+  const types = new Map<string, boolean>(proto.enumType.map(({ name }) => [`${scope}.${name}`, true]));
+  const add = (message: DescriptorProto, parent: string): void => {
+    const name = `${parent}.${message.name}`;
+    types.set(name, false);
+    for (const one of message.enumType) types.set(`${name}.${one.name}`, true);
+    for (const one of message.nestedType) add(one, name);
+  };
+  for (const message of proto.messageType) add(message, scope);
+  return { name: proto.name, from, source: null, proto, types };
+}
+
+function* typesOf(types: Readonly<Record<string, Found>>, scope: string): Generator<[string, boolean]> {
+  for (const [name, type] of Object.entries(types)) {
+    if (type.values !== undefined) yield [`${scope}.${name}`, true];
+    if (type.fields === undefined) continue;
+    yield [`${scope}.${name}`, false];
+    yield* typesOf(type.nested ?? {}, `${scope}.${name}`);
+  }
+}
+
+/** The library makes an object of each message, also of a million empty ones. Throws before that. */
+function requireModest(reader: ByteReader, message: DescMessage, budget = { messages: 150_000 }): void {
+  while (reader.left > 0) {
+    const tag = reader.count();
+    const held = heldOf(reader, tag % 8);
+    const field = message.fields.find(({ number }) => number === Math.floor(tag / 8));
+    if (field?.message === undefined || typeof held === 'bigint') continue;
+    budget.messages -= 1;
+    if (budget.messages < 0) throw new Error('too many messages');
+    // Comments are read as bytes are, and there are many.
+    if (field.name !== 'source_code_info') requireModest(new ByteReader(held), field.message, budget);
+  }
+}

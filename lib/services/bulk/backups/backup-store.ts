@@ -1,0 +1,138 @@
+import 'server-only';
+import { randomBytes } from 'node:crypto';
+import { z } from 'zod';
+import type { BackupSettings } from '@/lib/api/backups';
+import { parseStored, parseStoredOrNull } from '@/lib/base/stored-json';
+
+import type { History, NotedRun } from './due';
+import type { Db } from '@/lib/services/core/databases/db';
+import { storedStrings } from '@/lib/services/core/databases/stored-values';
+
+/** Schedules that were made on the page, and what came of each backup, of those in the configuration file too. */
+
+/** Runs kept of a schedule: more than the files that it can keep. */
+const runsKept = 1_500;
+
+export interface StoredSchedule {
+  readonly settings: BackupSettings;
+  readonly changedAt: number;
+}
+
+const storedSettings = z.looseObject({
+  name: z.string(),
+  paths: storedStrings,
+  when: z.string(),
+  timeZone: z.string(),
+  folder: z.string(),
+  keep: z.int(),
+});
+
+interface FileContent {
+  /** How many znodes. */
+  readonly nodes: number;
+  readonly paths: readonly string[] | null;
+}
+
+interface RunRow {
+  readonly at: number;
+  readonly ended: number;
+  readonly file: string | null;
+  readonly nodes: number;
+  readonly unread: number;
+  readonly bytes: number;
+  readonly fault: string | null;
+  readonly paths: string | null;
+}
+
+const pathsOf = (text: string | null): readonly string[] | null =>
+  parseStoredOrNull(storedStrings, text, 'backup run');
+const runOf = ({ ended, paths, ...run }: RunRow): NotedRun => ({
+  ...run,
+  endedAt: ended,
+  paths: pathsOf(paths),
+});
+
+export class BackupStore {
+  constructor(private readonly db: Db) {}
+
+  schedules(cluster: string): StoredSchedule[] {
+    const rows = this.db
+      .prepare('SELECT settings, changed FROM backupSchedules WHERE cluster = ? ORDER BY name')
+      .all(cluster) as { settings: string; changed: number }[];
+    return rows.map(({ settings, changed }) => ({
+      settings: parseStored(storedSettings, settings, 'backup schedule'),
+      changedAt: changed,
+    }));
+  }
+
+  put(cluster: string, settings: BackupSettings, now: number): void {
+    this.db
+      .prepare(
+        'INSERT OR REPLACE INTO backupSchedules (cluster, name, settings, changed) VALUES (?, ?, ?, ?)',
+      )
+      .run(cluster, settings.name, JSON.stringify(settings), now);
+  }
+
+  remove(cluster: string, name: string): void {
+    this.db.prepare('DELETE FROM backupSchedules WHERE cluster = ? AND name = ?').run(cluster, name);
+  }
+
+  addRun(cluster: string, name: string, run: NotedRun): void {
+    const { at, endedAt, file, nodes, unread, bytes, fault, paths } = run;
+    this.db
+      .prepare(
+        `INSERT INTO backupRuns (cluster, name, at, ended, file, nodes, unread, bytes, fault, paths)
+         VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`,
+      )
+      .run(cluster, name, at, endedAt, file, nodes, unread, bytes, fault, paths && JSON.stringify(paths));
+    this.db
+      .prepare(
+        `DELETE FROM backupRuns WHERE cluster = ? AND name = ? AND id <= (
+           SELECT id FROM backupRuns WHERE cluster = ? AND name = ? ORDER BY id DESC LIMIT 1 OFFSET ?)`,
+      )
+      .run(cluster, name, cluster, name, runsKept);
+  }
+
+  history(cluster: string, name: string): History {
+    const newest = (which: string): RunRow | undefined =>
+      this.db
+        .prepare(
+          `SELECT at, ended, file, nodes, unread, bytes, fault, paths FROM backupRuns WHERE cluster = ? AND name = ? ${which} ORDER BY id DESC LIMIT 1`,
+        )
+        .get(cluster, name) as RunRow | undefined;
+    const [last, good] = [newest(''), newest('AND fault IS NULL')];
+    const { failures } = this.db
+      .prepare(
+        `SELECT count(*) AS failures FROM backupRuns WHERE cluster = ? AND name = ? AND id > coalesce(
+           (SELECT max(id) FROM backupRuns WHERE cluster = ? AND name = ? AND fault IS NULL), 0)`,
+      )
+      .get(cluster, name, cluster, name) as { failures: number };
+    return {
+      last: last === undefined ? null : runOf(last),
+      lastGood: good === undefined ? null : runOf(good),
+      failures,
+    };
+  }
+
+  /** What each file has, by its name. */
+  contents(cluster: string, name: string): ReadonlyMap<string, FileContent> {
+    const rows = this.db
+      .prepare(
+        'SELECT file, nodes, paths FROM backupRuns WHERE cluster = ? AND name = ? AND file IS NOT NULL',
+      )
+      .all(cluster, name) as { file: string; nodes: number; paths: string | null }[];
+    return new Map(rows.map(({ file, nodes, paths }) => [file, { nodes, paths: pathsOf(paths) }]));
+  }
+
+  /** By what the schedule of this name knows its files, and when it was first seen; kept when the schedule is removed. */
+  markOf(cluster: string, name: string, now: number): { readonly mark: string; readonly since: number } {
+    const find = this.db.prepare('SELECT mark, since FROM backupMarks WHERE cluster = ? AND name = ?');
+    const found = find.get(cluster, name) as { mark: string; since: number } | undefined;
+    if (found !== undefined) return found;
+    const made = { mark: randomBytes(4).toString('hex'), since: now };
+    this.db
+      .prepare('INSERT INTO backupMarks (cluster, name, mark, since) VALUES (?, ?, ?, ?)')
+      .run(cluster, name, made.mark, made.since);
+    return made;
+  }
+}

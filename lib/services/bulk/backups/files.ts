@@ -1,0 +1,152 @@
+import 'server-only';
+import { createReadStream } from 'node:fs';
+import { unlink } from 'node:fs/promises';
+import path from 'node:path';
+import { ApiError } from '@/lib/api/errors';
+import { BackupError } from '@/lib/data/backup/error';
+import { folderFault, listBackups, type StoredBackup } from '@/lib/data/backup/folder';
+import { backupHeadOf } from '@/lib/data/backup/read';
+import { clock } from '@/lib/config/clock';
+import { processSingleton } from '@/lib/config/host';
+import { currentReach } from '@/lib/services/core/access/decide';
+import { concernsPaths } from '@/lib/services/core/audit/asked';
+import { mayHave } from './may-have';
+import { backupStore, type Schedule } from './schedules';
+import { requireRevealed } from './secrets';
+
+/** The files of schedules. A network disk may hang, so nobody waits for it longer than a few seconds. */
+
+export interface FolderReading {
+  /** Newest first; null where they could not be read. */
+  readonly files: readonly StoredBackup[] | null;
+  readonly fault: string | null;
+  /** When the folder was first found like this; 0 where it has no fault. */
+  readonly faultSince: number;
+}
+
+const headBytes = 65_536;
+const waitMs = 3_000;
+const unread: FolderReading = { files: null, fault: null, faultSince: 0 };
+
+const readings = () => processSingleton('backupFolders', () => new Map<string, FolderReading>());
+const underWay = () => processSingleton('backupFoldersRead', () => new Map<string, Promise<Found>>());
+
+/** What was last seen, without reading anything. */
+export const lastReading = ({ id }: Schedule): FolderReading => readings().get(id) ?? unread;
+
+type Found = Pick<FolderReading, 'files' | 'fault'>;
+
+function keep(schedule: Schedule, { files, fault }: Found): FolderReading {
+  const { faultSince } = lastReading(schedule);
+  const read = { files, fault, faultSince: fault === null ? 0 : faultSince || clock.now() };
+  readings().set(schedule.id, read);
+  return read;
+}
+
+function begin(schedule: Schedule): Promise<Found> {
+  const { id, settings } = schedule;
+  const reading = listBackups(settings.folder, id)
+    .then(
+      (files): Found => ({ files, fault: null }),
+      (error: unknown): Found => ({ files: null, fault: faultText(error) }),
+    )
+    .then((found) => {
+      underWay().delete(id);
+      return keep(schedule, found);
+    });
+  underWay().set(id, reading);
+  return reading;
+}
+
+function faultText(error: unknown): string {
+  const text = (error as Error).message;
+  return error instanceof BackupError ? `${text[0]!.toUpperCase()}${text.slice(1)}.` : text;
+}
+
+export async function readFolder(schedule: Schedule): Promise<FolderReading> {
+  const { folder } = schedule.settings;
+  let timer: NodeJS.Timeout | undefined;
+  const late = new Promise<Found>((resolve) => {
+    const fault = `The folder ${folder} did not answer within ${waitMs / 1_000} s.`;
+    timer = setTimeout(() => resolve({ files: null, fault }), waitMs);
+  });
+  const found = await Promise.race([underWay().get(schedule.id) ?? begin(schedule), late]);
+  clearTimeout(timer);
+  return keep(schedule, found);
+}
+
+/**
+ * The files that whoever asks may have. A schedule may have had other paths before, or have the name of one that was removed: then
+ * it has the older one's files too.
+ */
+export function ownFiles({ cluster, settings }: Schedule, files: readonly StoredBackup[]): StoredBackup[] {
+  const reach = currentReach(cluster.id);
+  const contents = backupStore().contents(cluster.id, settings.name);
+  return files.filter(({ name }) => mayHave(reach, contents.get(name)?.paths ?? null));
+}
+
+/** One of the schedule's own files; no other can be named. */
+export async function findFile(
+  schedule: Schedule,
+  name: string,
+): Promise<StoredBackup & { readonly path: string }> {
+  const { files, fault } = await readFolder(schedule);
+  const found = ownFiles(schedule, files ?? []).find((file) => file.name === name);
+  if (found !== undefined) return { ...found, path: path.join(schedule.settings.folder, found.name) };
+  throw new ApiError(
+    'UNKNOWN_BACKUP',
+    fault ?? `${schedule.settings.folder} has no backup of this name any more.`,
+    {
+      name: name.slice(0, 300),
+    },
+  );
+}
+
+/** The file, if the caller may take all of its values. */
+export async function allowedFile(schedule: Schedule, name: string) {
+  const { cluster, settings } = schedule;
+  const file = await findFile(schedule, name);
+  // The schedule may have had other paths when the file was made.
+  const known = backupStore().contents(cluster.id, settings.name).get(name)?.paths;
+  const paths = known ?? [
+    (await backupHeadOf(createReadStream(file.path, { end: headBytes - 1 })))?.root ?? '/',
+  ];
+  await requireRevealed(cluster, file.path, paths);
+  concernsPaths(paths);
+  return file;
+}
+
+export async function openFile(schedule: Schedule, name: string) {
+  const file = await allowedFile(schedule, name);
+  return { file, stream: createReadStream(file.path) };
+}
+
+export async function downloadFile(schedule: Schedule, name: string): Promise<Response> {
+  const { file, stream } = await openFile(schedule, name);
+  const chunks = stream.iterator({ destroyOnReturn: true });
+  const body = new ReadableStream<Uint8Array>({
+    async pull(controller) {
+      const { done, value } = (await chunks.next()) as IteratorResult<Uint8Array>;
+      if (done === true) controller.close();
+      else controller.enqueue(value);
+    },
+    cancel: () => void stream.destroy(),
+  });
+  return new Response(body, {
+    headers: {
+      'content-type': 'application/gzip',
+      'content-length': String(file.bytes),
+      'content-disposition': `attachment; filename="${file.name}"`,
+      'cache-control': 'no-store',
+    },
+  });
+}
+
+export async function removeFile(schedule: Schedule, name: string): Promise<void> {
+  const file = await findFile(schedule, name);
+  try {
+    await unlink(file.path);
+  } catch (error) {
+    throw new ApiError('NOT_KEPT', faultText(folderFault(error, schedule.settings.folder)), { name });
+  }
+}

@@ -1,0 +1,120 @@
+import 'server-only';
+import { mkdir, unlink } from 'node:fs/promises';
+import path from 'node:path';
+import { isApiError } from '@/lib/api/errors';
+import { BackupError } from '@/lib/data/backup/error';
+import { listBackups, surplusOf, type StoredBackup } from '@/lib/data/backup/folder';
+import { lackingIn, makeBackup, type MadeBackup, type ToldOfSubtrees } from '@/lib/data/backup/make';
+import { backedUp } from '@/lib/data/backup/subtrees';
+import { clock } from '@/lib/config/clock';
+import { consoleHost } from '@/lib/config/host';
+import { nearest } from '@/lib/data/subtree/roots';
+import { asApiError } from '@/lib/services/core/clusters/failures';
+import { lineageOf } from '@/lib/services/core/clusters/lineage';
+import { clusterSession } from '@/lib/services/core/clusters/sessions';
+import { treeReader } from '@/lib/services/core/clusters/walk';
+import { asPurpose } from '@/lib/services/core/meter/meter';
+import type { NotedRun } from './due';
+import { ownFolder, type Schedule } from './schedules';
+
+/** Makes one backup of a schedule, then drops those that are more than it keeps. */
+
+export interface BackupWork {
+  /** Grows while the backup is made. */
+  readonly told: ToldOfSubtrees;
+  readonly cancelled: () => boolean;
+}
+
+/** Before this, the files are of the cluster that was at the address earlier. */
+export const otherBefore = (cluster: string): number => lineageOf(cluster).setBack?.at ?? 0;
+
+export async function runBackup(schedule: Schedule, work: BackupWork): Promise<NotedRun> {
+  const at = clock.now();
+  const { told } = work;
+  const { paths } = schedule.settings;
+  try {
+    const made = await asPurpose(schedule.cluster.id, 'job', () => make(schedule, work));
+    await dropSurplus(schedule);
+    return {
+      at,
+      endedAt: clock.now(),
+      file: made.name,
+      nodes: made.nodes,
+      unread: lackingIn(told),
+      bytes: made.bytes,
+      fault: null,
+      paths,
+    };
+  } catch (error) {
+    const fault = faultText(schedule, error);
+    return {
+      at,
+      endedAt: clock.now(),
+      file: null,
+      nodes: told.nodes,
+      unread: lackingIn(told),
+      bytes: 0,
+      fault,
+      paths,
+    };
+  }
+}
+
+async function make({ id, cluster, settings }: Schedule, work: BackupWork): Promise<MadeBackup> {
+  const { folder, paths } = settings;
+  // A configured folder that is missing is a disk that is not mounted.
+  if (folder === ownFolder()) await mkdir(folder, { recursive: true });
+  const reader = treeReader(cluster, work.cancelled);
+  const lineage = lineageOf(cluster.id);
+  const release = clusterSession(cluster).hold();
+  const nodes = async function* () {
+    // Once a session is open, the cluster is known to be the same as before, or another one.
+    await reader.run((client) => client.exists('/'));
+    await lineage.isOtherSince(0);
+    const at = clock.now();
+    for await (const some of backedUp(reader, paths, work.told)) {
+      if (work.cancelled()) throw new BackupError('the console stopped');
+      yield some;
+    }
+    // Half of one cluster and half of another is a backup of neither.
+    if (await lineage.isOtherSince(at))
+      throw new BackupError('another cluster, or older data, was found at the address while it was read');
+  };
+  try {
+    const source = { cluster: cluster.id, root: nearest(paths), nodes: nodes() };
+    return await makeBackup(folder, { cluster: cluster.id, paths, mark: id }, source, work.told);
+  } finally {
+    release();
+  }
+}
+
+/** Files from before the cluster was replaced may be all that is left of it. */
+async function dropSurplus({ id, cluster, settings }: Schedule): Promise<void> {
+  const { folder, keep } = settings;
+  const drop = async ({ name }: StoredBackup): Promise<void> => {
+    await unlink(path.join(folder, name));
+    consoleHost().log.info(
+      { event: 'backupDropped', cluster: cluster.id, file: name },
+      'an old backup was dropped',
+    );
+  };
+  try {
+    const own = await listBackups(folder, id);
+    for (const file of surplusOf(
+      own.filter(({ at }) => at >= otherBefore(cluster.id)),
+      keep,
+    ))
+      await drop(file);
+  } catch (error) {
+    const fields = { event: 'backupsNotDropped', cluster: cluster.id, folder, err: error };
+    consoleHost().log.warn(fields, 'old backups could not be dropped');
+  }
+}
+
+function faultText({ cluster, settings }: Schedule, error: unknown): string {
+  if (error instanceof BackupError) return `${error.message[0]!.toUpperCase()}${error.message.slice(1)}.`;
+  const known = asApiError(error, clusterSession(cluster), settings.paths[0] ?? '/');
+  if (isApiError(known)) return known.message;
+  consoleHost().log.error({ event: 'backupFailed', cluster: cluster.id, err: error }, 'a backup failed');
+  return 'The console failed at this; its log says why.';
+}

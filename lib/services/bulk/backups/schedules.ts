@@ -1,0 +1,126 @@
+import 'server-only';
+import path from 'node:path';
+import type { BackupSettings } from '@/lib/api/backups';
+import { ApiError } from '@/lib/api/errors';
+import { backupTimesText, parseBackupTimes } from '@/lib/base/backup-times';
+import { BackupCalendar } from '@/lib/config/backup-calendar';
+import { clock } from '@/lib/config/clock';
+import { consoleHost, processSingleton } from '@/lib/config/host';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { pathFault } from '@/lib/protocol/path';
+import { currentReach, requireRight } from '@/lib/services/core/access/decide';
+import { journalDatabase } from '@/lib/services/core/databases/journal-database';
+import { BackupStore } from './backup-store';
+import { mayHave } from './may-have';
+
+/** The schedules of a cluster: those of the configuration file first, then those that were made on the page. */
+
+export interface Schedule {
+  /** Its mark in the names of files. */
+  readonly id: string;
+  readonly cluster: ClusterSettings;
+  readonly origin: 'file' | 'page';
+  readonly settings: BackupSettings;
+  readonly calendar: BackupCalendar;
+  /** When it was last changed, or first seen. */
+  readonly changedAt: number;
+  /** Since when its settings are as they are, for all that is known: the file may have changed before the console started. */
+  readonly correctedAt: number;
+}
+
+const schedulesMax = 50;
+const startedAt = (): number => processSingleton('backupSettingsRead', () => clock.now());
+
+export const backupStore = (): BackupStore => new BackupStore(journalDatabase());
+
+export function schedulesOf(cluster: ClusterSettings): Schedule[] {
+  const store = backupStore();
+  const make = (origin: Schedule['origin'], settings: BackupSettings, changedAt?: number): Schedule[] => {
+    const calendar = BackupCalendar.of(settings.when, settings.timeZone);
+    // It was one when it was set up; a runtime may forget a time zone.
+    if (typeof calendar === 'string') return [];
+    const { mark, since } = store.markOf(cluster.id, settings.name, clock.now());
+    const changed = changedAt ?? since;
+    const correctedAt = origin === 'file' ? startedAt() : changed;
+    return [{ id: mark, cluster, origin, settings, calendar, changedAt: changed, correctedAt }];
+  };
+  const named = new Set(cluster.backups.map(({ name }) => name));
+  return [
+    ...cluster.backups.flatMap((settings) => make('file', settings)),
+    ...store
+      .schedules(cluster.id)
+      .filter(({ settings }) => !named.has(settings.name))
+      .flatMap(({ settings, changedAt }) => make('page', settings, changedAt)),
+  ];
+}
+
+/** The schedules that whoever asks may use. */
+export const ownSchedules = (cluster: ClusterSettings): Schedule[] =>
+  schedulesOf(cluster).filter(({ settings }) => mayHave(currentReach(cluster.id), settings.paths));
+
+export function findSchedule(cluster: ClusterSettings, id: string): Schedule {
+  const schedule = ownSchedules(cluster).find((one) => one.id === id);
+  if (schedule === undefined) throw new ApiError('UNKNOWN_BACKUP', 'This schedule no longer exists.', { id });
+  return schedule;
+}
+
+/** The folder of the console's own, which it makes where it is missing. */
+export const ownFolder = (): string => path.join(consoleHost().settings.dataDir, 'backups');
+
+/** Who opens the page may not write anywhere on the console's machine: to these folders alone. */
+export function allowedFolders(): string[] {
+  return [...new Set([ownFolder(), ...consoleHost().settings.backupFolders])];
+}
+
+function checked(cluster: ClusterSettings, settings: BackupSettings): BackupSettings {
+  requireRight(cluster, 'backups', { below: settings.paths });
+  const refuse = (message: string): never => {
+    throw new ApiError('BAD_REQUEST', message);
+  };
+  for (const one of settings.paths) {
+    const fault = pathFault(one);
+    if (fault !== null) refuse(`${one.slice(0, 200)} cannot be backed up: ${fault}.`);
+  }
+  const calendar = BackupCalendar.of(settings.when, settings.timeZone);
+  if (typeof calendar === 'string') refuse(`The time is not valid: ${calendar}.`);
+  if (!allowedFolders().includes(settings.folder))
+    refuse(
+      `Backups may not be written to ${settings.folder}. Add it to backupFolders in the console's configuration, or choose ` +
+        `one of ${allowedFolders().join(', ')}.`,
+    );
+  const times = parseBackupTimes(settings.when);
+  return { ...settings, when: typeof times === 'string' ? settings.when : backupTimesText(times) };
+}
+
+/** One of this name must not be there yet. */
+export function addSchedule(cluster: ClusterSettings, settings: BackupSettings): void {
+  const all = schedulesOf(cluster);
+  if (all.some((one) => one.settings.name === settings.name))
+    throw new ApiError(
+      'BAD_REQUEST',
+      `There is already a schedule "${settings.name}"; give this one another name.`,
+    );
+  if (all.length >= schedulesMax)
+    throw new ApiError('TOO_MANY', `A cluster has at most ${schedulesMax} schedules; remove one first.`);
+  backupStore().put(cluster.id, checked(cluster, settings), clock.now());
+}
+
+function onPage(cluster: ClusterSettings, id: string): Schedule {
+  const schedule = findSchedule(cluster, id);
+  if (schedule.origin === 'page') return schedule;
+  throw new ApiError(
+    'BAD_REQUEST',
+    `The schedule "${schedule.settings.name}" is set in the console's configuration file; change it there.`,
+  );
+}
+
+/** Its files know it by its name, which therefore stays. */
+export function changeSchedule(cluster: ClusterSettings, id: string, settings: BackupSettings): void {
+  const { name } = onPage(cluster, id).settings;
+  backupStore().put(cluster.id, checked(cluster, { ...settings, name }), clock.now());
+}
+
+/** The files stay, and belong to the next schedule of this name. */
+export function removeSchedule(cluster: ClusterSettings, id: string): void {
+  backupStore().remove(cluster.id, onPage(cluster, id).settings.name);
+}

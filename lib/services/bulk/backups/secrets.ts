@@ -1,0 +1,63 @@
+import 'server-only';
+import { createReadStream } from 'node:fs';
+import { touchesSubtree } from '@/lib/access/roles';
+import { BackupError } from '@/lib/data/backup/error';
+import { openBackup } from '@/lib/data/backup/read';
+import { consoleHost } from '@/lib/config/host';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { isSign, possibleRoots } from '@/lib/lenses/secrets';
+import { currentReach, requireRight } from '@/lib/services/core/access/decide';
+import { ValueGate } from '@/lib/services/core/redaction/gate';
+import { Turn } from '@/lib/services/core/meter/turn';
+
+/** A backup has the real values. The file itself decides what is masked in it, because the cluster may have changed since. */
+
+async function* znodesIn(file: string): AsyncGenerator<{ path: string; hasValue: boolean }[]> {
+  const { head, batches } = await openBackup(createReadStream(file));
+  const turn = new Turn();
+  for await (const { nodes } of batches) {
+    await turn.giveWay();
+    yield nodes.map(({ node }) => ({
+      path: `${head.root === '/' ? '' : head.root}${node.path}` || '/',
+      hasValue: (node.data ?? '') !== '',
+    }));
+  }
+}
+
+async function signsIn(file: string): Promise<ReadonlySet<string>> {
+  const signs = new Set<string>();
+  for await (const some of znodesIn(file)) for (const { path } of some) if (isSign(path)) signs.add(path);
+  return signs;
+}
+
+export function backupGate(cluster: ClusterSettings, file: string, reveals?: 'all'): ValueGate {
+  let signs: Promise<ReadonlySet<string>> | undefined;
+  return new ValueGate(cluster, {
+    reveals,
+    sourceHas: async (path) => (await (signs ??= signsIn(file))).has(path),
+  });
+}
+
+/** The caller takes the whole file, so they need `reveal` for each masked value in it. `paths` are its subtrees. */
+export async function requireRevealed(
+  cluster: ClusterSettings,
+  file: string,
+  paths: readonly string[],
+): Promise<void> {
+  const reach = currentReach(cluster.id);
+  if (paths.every((path) => reach.below('reveal', path))) return;
+  const { masked } = consoleHost().settings.access;
+  const below = paths.filter((path) => masked.some((place) => touchesSubtree(place, cluster.id, path)));
+  requireRight(cluster, 'reveal', { below });
+  const gate = backupGate(cluster, file, 'all');
+  try {
+    for await (const some of znodesIn(file))
+      for (const { path, hasValue } of some)
+        if (hasValue && possibleRoots(path).length > 0 && (await gate.hides(path)))
+          requireRight(cluster, 'reveal', { at: [path] });
+  } catch (error) {
+    if (!(error instanceof BackupError)) throw error;
+    // The rest of a damaged file may have anything.
+    requireRight(cluster, 'reveal', { below: paths });
+  }
+}

@@ -1,0 +1,102 @@
+import 'server-only';
+import type { BackupProblem, BackupSchedule, BackupsResponse } from '@/lib/api/backups';
+import { ownTimeZone } from '@/lib/config/backup-calendar';
+import { clock } from '@/lib/config/clock';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { nearest } from '@/lib/data/subtree/roots';
+import { currentReach } from '@/lib/services/core/access/decide';
+import { dueAt, problemOf, type History } from './due';
+import { lastReading, ownFiles, readFolder, type FolderReading } from './files';
+import { mayHave } from './may-have';
+import { otherBefore } from './run';
+import { backupScheduler } from './scheduler';
+import { allowedFolders, backupStore, ownSchedules, schedulesOf, type Schedule } from './schedules';
+
+/** What browsers, the overview and Prometheus are told of schedules. */
+
+function problemView(
+  schedule: Schedule,
+  history: History,
+  { files, fault, faultSince }: FolderReading,
+): BackupProblem | null {
+  const { id, cluster, settings, calendar, changedAt } = schedule;
+  const scheduler = backupScheduler();
+  const problem = problemOf(calendar, history, {
+    now: clock.now(),
+    changedAt,
+    files,
+    folderFault: fault === null ? null : { message: fault, since: faultSince },
+    awakeSince: scheduler.runningOf(schedule)?.at ?? scheduler.startedAt,
+  });
+  if (problem === null) return null;
+  // What failed may have been a backup of other subtrees.
+  const isOwn = history.last === null || mayHave(currentReach(cluster.id), history.last.paths);
+  return { schedule: id, name: settings.name, ...problem, message: isOwn ? problem.message : null };
+}
+
+async function viewOf(schedule: Schedule): Promise<BackupSchedule> {
+  const { id, cluster, origin, settings, calendar, changedAt, correctedAt } = schedule;
+  const folder = await readFolder(schedule);
+  const scheduler = backupScheduler();
+  const history = scheduler.historyOf(schedule);
+  const running = scheduler.runningOf(schedule);
+  const contents = backupStore().contents(cluster.id, settings.name);
+  const before = otherBefore(cluster.id);
+  return {
+    ...settings,
+    paths: [...settings.paths],
+    id,
+    origin,
+    running: running && { at: running.at, nodes: running.told.nodes },
+    asked: scheduler.isAsked(schedule),
+    last:
+      history.last !== null && mayHave(currentReach(cluster.id), history.last.paths) ? history.last : null,
+    nextAt: dueAt(calendar, history, changedAt, correctedAt),
+    problem: problemView(schedule, history, folder),
+    files: ownFiles(schedule, folder.files ?? []).map((file) => ({
+      ...file,
+      root: nearest(contents.get(file.name)?.paths ?? settings.paths),
+      nodes: contents.get(file.name)?.nodes ?? null,
+      before: file.at < before,
+    })),
+    // Before the first backup there is no folder yet to miss.
+    folderFault: history.last === null ? null : folder.fault,
+  };
+}
+
+export async function backupsOf(cluster: ClusterSettings): Promise<BackupsResponse> {
+  const schedules = await Promise.all(ownSchedules(cluster).map(viewOf));
+  return { schedules, folders: allowedFolders(), timeZone: ownTimeZone() };
+}
+
+/** From what is known by now: nothing is waited for. */
+export function backupProblems(cluster: ClusterSettings): BackupProblem[] {
+  return ownSchedules(cluster).flatMap(
+    (schedule) => problemView(schedule, backupScheduler().historyOf(schedule), lastReading(schedule)) ?? [],
+  );
+}
+
+export interface BackupFigures {
+  readonly cluster: string;
+  readonly schedule: string;
+  readonly hasProblem: boolean;
+  /** Of the last good backup; null where there is none. */
+  readonly lastGoodAt: number | null;
+  readonly bytes: number | null;
+  readonly nodes: number | null;
+}
+
+/** Of all schedules: only who may read the whole cluster is told figures. */
+export function backupFigures(cluster: ClusterSettings): BackupFigures[] {
+  return schedulesOf(cluster).map((schedule) => {
+    const history = backupScheduler().historyOf(schedule);
+    return {
+      cluster: cluster.id,
+      schedule: schedule.settings.name,
+      hasProblem: problemView(schedule, history, lastReading(schedule)) !== null,
+      lastGoodAt: history.lastGood?.at ?? null,
+      bytes: history.lastGood?.bytes ?? null,
+      nodes: history.lastGood?.nodes ?? null,
+    };
+  });
+}

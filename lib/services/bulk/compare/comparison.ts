@@ -1,0 +1,133 @@
+import 'server-only';
+import type { ComparisonCounts, ComparisonRules, ComparisonView } from '@/lib/api/comparisons';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { clusterSession } from '@/lib/services/core/clusters/sessions';
+import { Run } from '@/lib/services/core/running/run';
+import { diskFull, isDiskFull } from '../transfer/uploads';
+import { judge } from './judge';
+import type { Pairs, SideName } from './pairs';
+import { areMoments, Reading, type Side } from './side';
+
+/** One comparison: reads both sides to disk, then compares them, and again whenever its rules change. */
+export class Comparison extends Run {
+  protected readonly failed = { event: 'comparisonFailed', message: 'a comparison failed' };
+  private rules: ComparisonRules;
+  private counts: ComparisonCounts | null = null;
+  private isRead = false;
+  private readonly sides: Readonly<Record<SideName, Side>>;
+
+  constructor(
+    cluster: ClusterSettings,
+    left: Side,
+    right: Side,
+    rules: ComparisonRules,
+    readonly pairs: Pairs,
+  ) {
+    super(cluster, '/');
+    this.sides = { left, right };
+    this.rules = rules;
+  }
+
+  get view(): ComparisonView {
+    const { id, cluster, startedAt, state, isRead, sides, rules, counts, error } = this;
+    return {
+      id,
+      cluster: cluster.id,
+      startedAt,
+      state,
+      rules,
+      counts,
+      error,
+      isComparing: isRead && state === 'running',
+      left: { ...sides.left.state },
+      right: { ...sides.right.state },
+    };
+  }
+
+  side(name: SideName): Side {
+    return this.sides[name];
+  }
+
+  /** The lists are there. */
+  get isReady(): boolean {
+    return this.counts !== null;
+  }
+
+  /** Both sides were read, so that rules can change. */
+  get wasRead(): boolean {
+    return this.isRead;
+  }
+
+  async compare(): Promise<void> {
+    const { left, right } = this.sides;
+    const others = [left.cluster, right.cluster].filter((one) => one !== null && one !== this.cluster);
+    const releases = others.map((one) => clusterSession(one!).hold());
+    try {
+      if (areMoments(left.state.side, right.state.side)) await this.readMoments();
+      else await Promise.all([this.read('left'), this.read('right')]);
+      this.isRead = true;
+      await this.judge();
+    } catch (error) {
+      throw isDiskFull(error) ? diskFull(error) : error;
+    } finally {
+      for (const release of releases) release();
+      if (this.isRead) this.pairs.rest();
+    }
+  }
+
+  private into(name: SideName): Reading {
+    return new Reading(this.pairs, name, this.sides[name].state, () => this.stopAsked);
+  }
+
+  private async readMoments(): Promise<void> {
+    const { left, right } = this.sides;
+    await left.readWith!(right, this.into('left'), this.into('right'));
+  }
+
+  private async read(name: SideName): Promise<void> {
+    try {
+      await this.sides[name].read(this.into(name));
+    } catch (error) {
+      // The first failure counts, and the other side is read for nothing.
+      this.failureOf(error);
+      this.stopAsked = true;
+      throw error;
+    }
+  }
+
+  /** Compares anew what was read. */
+  async judgeBy(rules: ComparisonRules): Promise<void> {
+    this.rules = rules;
+    this.pairs.wake();
+    try {
+      await this.judge();
+    } finally {
+      this.pairs.rest();
+    }
+  }
+
+  /** Rules that change meanwhile take effect once both sides are read, or at once. */
+  change(rules: ComparisonRules): void {
+    this.rules = rules;
+    this.counts = null;
+  }
+
+  private async judge(): Promise<void> {
+    const { left, right } = this.sides;
+    for (let used: ComparisonRules | null = null; used !== this.rules && !this.stopAsked;) {
+      const own: ComparisonRules = this.rules;
+      used = own;
+      this.counts = null;
+      const counts = await judge(this.pairs, {
+        rules: own,
+        cancelled: () => this.stopAsked || this.rules !== own,
+        sees: { left: left.sees, right: right.sees },
+      });
+      if (this.rules === own && !this.stopAsked) this.counts = counts;
+    }
+  }
+
+  override dropped(): void {
+    this.pairs.close();
+  }
+}

@@ -1,0 +1,123 @@
+import 'server-only';
+import { randomUUID } from 'node:crypto';
+import { rmSync } from 'node:fs';
+import path from 'node:path';
+import type {
+  ComparisonRequest,
+  ComparisonRules,
+  ComparisonView,
+  DifferencesQuery,
+  DifferencesResponse,
+} from '@/lib/api/comparisons';
+import { ApiError } from '@/lib/api/errors';
+import { compareRules, RuleError } from '@/lib/data/compare/rules';
+import { consoleHost, processSingleton } from '@/lib/config/host';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { knownClusters } from '@/lib/services/core/clusters/find';
+import { Runner } from '@/lib/services/core/running/runner';
+import { Comparison } from './comparison';
+import { Pairs } from './pairs';
+import { openSide } from './sides';
+
+/** Comparisons that people started. What they read is on disk until nobody has looked at it for an hour. */
+
+/** On all clusters together. */
+const runningMax = 3;
+const keptMax = 8;
+const keptMs = 3_600_000;
+
+const comparisons = new Runner<Comparison>(
+  'comparisons',
+  keptMax,
+  'This comparison is not kept any more; compare again.',
+);
+
+/** In it is nothing that a later console needs. */
+export function comparisonFolder(): string {
+  return processSingleton('comparisonFolder', () => {
+    const folder = path.join(consoleHost().settings.dataDir, 'console', 'comparisons');
+    rmSync(folder, { recursive: true, force: true });
+    return folder;
+  });
+}
+
+export const newPairs = (): Pairs => new Pairs(path.join(comparisonFolder(), `${randomUUID()}.db`));
+
+const timers = () => processSingleton('comparisonTimers', () => new Map<string, NodeJS.Timeout>());
+
+function used(run: Comparison): Comparison {
+  clearTimeout(timers().get(run.id));
+  const timer = setTimeout(() => {
+    timers().delete(run.id);
+    if (run.isRunning) used(run);
+    else comparisons.drop(run.id);
+  }, keptMs).unref();
+  timers().set(run.id, timer);
+  return run;
+}
+
+export function checkRules({ ignore, substitute }: ComparisonRules): void {
+  try {
+    compareRules(ignore, substitute);
+  } catch (error) {
+    if (error instanceof RuleError) throw new ApiError('BAD_REQUEST', error.message);
+    throw error;
+  }
+}
+
+export async function startComparison(
+  cluster: ClusterSettings,
+  { left, right, ...rules }: ComparisonRequest,
+): Promise<ComparisonView> {
+  checkRules(rules);
+  if (comparisons.running().length >= runningMax)
+    throw new ApiError('TOO_MANY', `${runningMax} comparisons are running; wait for one, or stop it.`);
+  const [one, other] = [await openSide(cluster, left), await openSide(cluster, right)];
+  const run = new Comparison(cluster, one, other, rules, newPairs());
+  return used(comparisons.start(run, () => run.compare())).view;
+}
+
+const find = (cluster: ClusterSettings, id: string): Comparison => used(comparisons.find(cluster, id));
+
+export const readComparison = (cluster: ClusterSettings, id: string): ComparisonView =>
+  find(cluster, id).view;
+
+export const stopComparison = (cluster: ClusterSettings, id: string): ComparisonView => {
+  const run = find(cluster, id);
+  if (run.isRunning) run.stop();
+  return run.view;
+};
+
+export function changeRules(cluster: ClusterSettings, id: string, rules: ComparisonRules): ComparisonView {
+  checkRules(rules);
+  const run = find(cluster, id);
+  if (run.isRunning) run.change(rules);
+  else if (run.wasRead) {
+    run.stopAsked = false;
+    run.follow(() => run.judgeBy(rules)).catch(() => undefined);
+  } else throw new ApiError('BAD_REQUEST', 'This comparison did not read both sides; compare again.');
+  return run.view;
+}
+
+/** One whose lists are there. */
+export function readyComparison(cluster: ClusterSettings, id: string): Comparison {
+  const run = find(cluster, id);
+  if (run.isReady) return run;
+  throw new ApiError('BAD_REQUEST', 'The comparison has no result yet.');
+}
+
+/** The same by its id alone: it may have been started in another cluster than the one that a plan changes. */
+export function comparisonAnywhere(id: string): Comparison {
+  const cluster = knownClusters().find((one) => comparisons.known(one, id) !== undefined);
+  if (cluster !== undefined) return readyComparison(cluster, id);
+  throw new ApiError('UNKNOWN_JOB', 'This comparison is not kept any more; compare again.', { id });
+}
+
+export function listDifferences(
+  cluster: ClusterSettings,
+  id: string,
+  query: DifferencesQuery,
+): DifferencesResponse {
+  const rows = readyComparison(cluster, id).pairs.found({ ...query, limit: query.limit + 1 });
+  return { differences: rows.slice(0, query.limit), more: rows.length > query.limit };
+}

@@ -1,0 +1,145 @@
+import 'server-only';
+import type { SavedResponse, SavedRun } from '@/lib/api/saved-comparisons';
+import { clock } from '@/lib/config/clock';
+import { consoleHost, dropSingleton, processSingleton } from '@/lib/config/host';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { asActor } from '@/lib/services/core/access/actor';
+import { isStillValid } from '@/lib/services/core/access/still-valid';
+import { every } from '@/lib/services/core/periodic/every';
+import {
+  addRun,
+  savedComparisons,
+  type StoredComparison,
+} from '@/lib/services/core/databases/comparison-store';
+import { Comparison } from './comparison';
+import { comparisonFolder, newPairs } from './comparisons';
+import { actorOf, dueAt, findSaved, listSaved } from './saved';
+import { openSide } from './sides';
+
+/** Runs saved comparisons when they are due or asked for, one at a time. */
+
+const lookEveryMs = 15_000;
+
+interface Waiting {
+  readonly cluster: ClusterSettings;
+  readonly saved: StoredComparison;
+}
+
+async function runOf({ cluster, saved }: Waiting, cancelled: () => boolean): Promise<SavedRun> {
+  const at = clock.now();
+  const { left, right, ignore, substitute, all } = saved.settings;
+  const actor = actorOf(saved);
+  try {
+    if (!isStillValid(actor))
+      throw new Error(`The account of ${actor.name ?? 'who saved this'} was removed, or has ended.`);
+    const run = await asActor(actor, async () => {
+      const [one, other] = [await openSide(cluster, left), await openSide(cluster, right)];
+      const comparison = new Comparison(cluster, one, other, { ignore, substitute, all }, newPairs());
+      const timer = setInterval(() => cancelled() && comparison.stop(), 500).unref();
+      await comparison
+        .follow(() => comparison.compare())
+        .finally(() => {
+          clearInterval(timer);
+          comparison.dropped();
+        });
+      return comparison.view;
+    });
+    return { at, endedAt: clock.now(), counts: run.counts, fault: run.error?.message ?? null };
+  } catch (error) {
+    return { at, endedAt: clock.now(), counts: null, fault: (error as Error).message };
+  }
+}
+
+class SavedRuns {
+  private readonly asked = new Map<string, Waiting>();
+  private current: string | null = null;
+  private isStopped = false;
+  private readonly loop = every('savedComparisons', lookEveryMs, () => this.look());
+
+  get running(): ReadonlySet<string> {
+    return new Set([...this.asked.keys(), ...(this.current === null ? [] : [this.current])]);
+  }
+
+  ask(waiting: Waiting): void {
+    if (this.current !== waiting.saved.id) this.asked.set(waiting.saved.id, waiting);
+    this.look();
+  }
+
+  private next(): Waiting | undefined {
+    const [asked] = this.asked.values();
+    if (asked !== undefined) return asked;
+    for (const cluster of consoleHost().settings.clusters)
+      for (const saved of savedComparisons(cluster.id))
+        if ((dueAt(cluster.id, saved) ?? Infinity) <= clock.now()) return { cluster, saved };
+    return undefined;
+  }
+
+  look(): void {
+    if (this.isStopped || this.current !== null) return;
+    try {
+      const next = this.next();
+      if (next !== undefined) void this.run(next);
+    } catch (error) {
+      consoleHost().log.error(
+        { event: 'comparisonsNotRead', err: error },
+        'saved comparisons could not be read',
+      );
+    }
+  }
+
+  private async run(waiting: Waiting): Promise<void> {
+    const { cluster, saved } = waiting;
+    this.current = saved.id;
+    this.asked.delete(saved.id);
+    const run = await runOf(waiting, () => this.isStopped);
+    this.current = null;
+    if (this.isStopped) return;
+    try {
+      // It may have been removed or changed meanwhile.
+      const now = savedComparisons(cluster.id).find(({ id }) => id === saved.id);
+      if (now?.changedAt === saved.changedAt) addRun(cluster.id, saved.id, run);
+    } catch (error) {
+      consoleHost().log.error(
+        { event: 'comparisonNotNoted', err: error },
+        'what a comparison found was not kept',
+      );
+      return;
+    }
+    this.look();
+  }
+
+  stop(): void {
+    this.isStopped = true;
+    this.loop.stop();
+  }
+}
+
+const runs = () =>
+  processSingleton('savedComparisons', () => {
+    const own = new SavedRuns();
+    consoleHost().onStop.push(() => {
+      dropSingleton('savedComparisons');
+      own.stop();
+    });
+    return own;
+  });
+
+export function startSavedComparisons(): void {
+  // Nothing stays of what an earlier console read.
+  comparisonFolder();
+  runs().look();
+}
+
+export const savedOf = (cluster: ClusterSettings): SavedResponse => listSaved(cluster, runs().running);
+
+/** Compares now, whatever its time. */
+export function runSaved(cluster: ClusterSettings, id: string): SavedResponse {
+  runs().ask({ cluster, saved: findSaved(cluster, id) });
+  return savedOf(cluster);
+}
+
+/** After one was saved or changed: it may be due. */
+export function savedNow(cluster: ClusterSettings): SavedResponse {
+  runs().look();
+  return savedOf(cluster);
+}

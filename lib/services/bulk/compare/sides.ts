@@ -1,0 +1,106 @@
+import 'server-only';
+import type { ComparedSide } from '@/lib/api/comparisons';
+import { ApiError } from '@/lib/api/errors';
+import { BackupError } from '@/lib/data/backup/error';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { requireRight } from '@/lib/services/core/access/decide';
+import type { ValueGate } from '@/lib/services/core/redaction/gate';
+import { findFile, ownFiles, readFolder } from '../backups/files';
+import { findSchedule } from '../backups/schedules';
+import { backupGate } from '../backups/secrets';
+import { findCluster } from '@/lib/services/core/clusters/find';
+import { requirePath } from '@/lib/services/core/clusters/views';
+import { Turn } from '@/lib/services/core/meter/turn';
+import { parseFile } from '@/lib/services/core/parser-pool/parse';
+import { uploadedFile } from '../transfer/uploads';
+import { newState, placeBelow, type Reading, type Side, type SideState } from './side';
+import { openTree } from './tree-side';
+
+/** What a side may be: a subtree, a backup, or a file that was uploaded. */
+
+/** Both are files; `gate` is null for an upload, whose values the caller already has. */
+async function readFileSide(
+  { file, name, path }: { readonly file: string; readonly name: string; readonly path: string },
+  state: SideState,
+  into: Reading,
+  gate: ValueGate | null,
+): Promise<void> {
+  const turn = new Turn();
+  try {
+    for await (const { head, contents, unread } of parseFile('comparedParts', { file, name, path })) {
+      state.hasAcls = head.hasAcls;
+      state.file = { name, root: head.root };
+      const top = placeBelow(head.root ?? '/', path);
+      await turn.giveWay();
+      if (into.cancelled()) return;
+      const shown = [];
+      for (const one of contents) {
+        const isHidden = gate !== null && (await gate.hides(placeBelow(top, one.path)));
+        shown.push(isHidden ? { ...one, data: null, isUnknown: true as const } : one);
+      }
+      into.add(shown);
+      into.add(
+        unread.map((at) => ({
+          path: at,
+          data: null,
+          acl: null,
+          kind: null,
+          isUnknown: true as const,
+          isClosed: true,
+        })),
+      );
+    }
+  } catch (error) {
+    if (!(error instanceof BackupError)) throw error;
+    const where = error.line === undefined ? 'cannot be compared' : `has an error in line ${error.line}`;
+    throw new ApiError('BAD_REQUEST', `${name} ${where}: ${error.message}.`);
+  }
+  if (state.read === 0 && !into.cancelled())
+    throw new ApiError('NO_NODE', `${name} has no znode ${path}.`, { path });
+}
+
+async function openBackup({
+  cluster: id,
+  schedule: scheduleId,
+  file,
+  path,
+  ...side
+}: ComparedSide & { kind: 'backup' }): Promise<Side> {
+  const cluster = findCluster(id);
+  requireRight(cluster, 'backups', 'somewhere');
+  requirePath(path);
+  const schedule = findSchedule(cluster, scheduleId);
+  const newest = ownFiles(schedule, (await readFolder(schedule)).files ?? [])[0];
+  if (file === undefined && newest === undefined)
+    throw new ApiError('UNKNOWN_BACKUP', `The schedule "${schedule.settings.name}" has no backup yet.`);
+  const found = await findFile(schedule, file ?? newest!.name);
+  const state = newState({ ...side, cluster: id, schedule: scheduleId, file, path });
+  state.file = { name: found.name, root: null };
+  const gate = backupGate(cluster, found.path);
+  return {
+    state,
+    cluster: null,
+    sees: () => true,
+    read: (into) => readFileSide({ file: found.path, name: found.name, path }, state, into, gate),
+  };
+}
+
+function openUpload(cluster: ClusterSettings, side: ComparedSide & { kind: 'upload' }): Side {
+  const { upload, name = 'The file', path } = side;
+  requirePath(path);
+  const file = uploadedFile(cluster, upload);
+  const state = newState(side);
+  state.file = { name, root: null };
+  return {
+    state,
+    cluster: null,
+    sees: () => true,
+    read: (into) => readFileSide({ file, name, path }, state, into, null),
+  };
+}
+
+/** `cluster` is the one in which the comparison is asked for, and which has its uploads. */
+export async function openSide(cluster: ClusterSettings, side: ComparedSide): Promise<Side> {
+  if (side.kind === 'tree') return openTree(side);
+  return side.kind === 'backup' ? openBackup(side) : openUpload(cluster, side);
+}

@@ -1,0 +1,150 @@
+import 'server-only';
+import { certaintyOf, type Doubt } from '@/lib/api/certainty';
+import { comparedNodesMax } from '@/lib/api/comparisons';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { aclOf } from '@/lib/protocol/acl';
+import { nodeKindOf } from '@/lib/protocol/owners';
+import { formatZxid } from '@/lib/protocol/zxid';
+import type { Image } from '@/lib/data/history/changes';
+import { belowChroot, fromChroot } from '@/lib/services/core/clusters/chroot';
+import { clusterHistory } from '@/lib/services/core/journal/recorded-history';
+import { ValueGate } from '@/lib/services/core/redaction/gate';
+import type { KnownAcl } from '@/lib/services/core/redaction/hidden-images';
+import { isValueKnown, Rewind, type Trail } from '@/lib/services/history/changes/rewind';
+import { clusterSession } from '@/lib/services/core/clusters/sessions';
+import { imageOf } from '@/lib/services/core/journal/image';
+import { Turn } from '@/lib/services/core/meter/turn';
+import { Coverage } from '@/lib/services/history/recorder/coverage';
+import { requireLevel, requireMoment } from '@/lib/services/history/recorder/reach';
+import type { SideNode } from './pairs';
+import { placeBelow, placeWithin, tooLarge, type Reading, type SideState } from './side';
+
+/** A side as it was at a moment: what was read of it now, with each znode that changed since put back as the history has it. */
+
+export interface PastSide {
+  readonly into: Reading;
+  readonly state: SideState;
+  /** Null for the side as it is now. */
+  readonly at: number | null;
+}
+
+export interface PastTree {
+  readonly cluster: ClusterSettings;
+  readonly path: string;
+  readonly sees: (path: string) => boolean;
+  /** A transaction before the tree was read. */
+  readonly settledZxid: bigint;
+}
+
+const unknownNode = (path: string): SideNode => ({
+  path,
+  data: null,
+  acl: null,
+  kind: null,
+  isUnknown: true,
+  isUncertain: true,
+});
+
+/** Makes of the znodes that are there now what is known of them at a moment without any change: nothing, where nobody recorded. */
+export function recordedOnly({ cluster, path }: PastTree, at: number | null) {
+  const coverage = Coverage.of(clusterHistory(cluster));
+  const covered = (place: string) => coverage.of(fromChroot(cluster, placeBelow(path, place)), at);
+  const isAll = covered('/') === 'all';
+  return (nodes: readonly SideNode[]): readonly SideNode[] =>
+    isAll ? nodes : nodes.map((node) => (covered(node.path) === 'all' ? node : unknownNode(node.path)));
+}
+
+/** As a member would show it to the console. `later` is the ACL that the znode got last: who closed it closed its older values too. */
+async function nodeOf(
+  { cluster }: PastTree,
+  { path, place, later }: { readonly path: string; readonly place: string; readonly later: KnownAcl },
+  image: Image,
+  gate: ValueGate,
+): Promise<SideNode> {
+  const client = clusterSession(cluster).use();
+  const shown = await gate.image(path, imageOf(image), { isRecorded: true, acls: [later] });
+  const { stat } = image;
+  const isHidden = shown === null || shown.dataOmitted !== null || (await gate.hides(path));
+  return {
+    path: place,
+    data: isHidden ? null : image.data,
+    acl: shown === null || shown.acl === null ? null : aclOf(shown.acl),
+    kind: stat.ephemeralOwner === 0n ? null : nodeKindOf(stat.ephemeralOwner).kind,
+    ...(isHidden && { isUnknown: true as const }),
+    ...(client.isSystem(path) && { isSystem: true }),
+    stamp: { czxid: formatZxid(stat.czxid), version: stat.version, aversion: stat.aversion },
+  };
+}
+
+/** The znode before a trail of changes, or after it. */
+async function nodeBy(tree: PastTree, path: string, trail: Trail, end: 'before' | 'after', gate: ValueGate) {
+  const history = clusterHistory(tree.cluster);
+  const place = placeWithin(tree.path, path);
+  const last = history.get(trail.newest)?.images();
+  const image = end === 'after' ? last?.after : history.get(trail.oldest)?.images().before;
+  if (!image) return image === null ? null : unknownNode(place);
+  return nodeOf(tree, { path, place, later: (last?.after ?? last?.before)?.acl ?? null }, image, gate);
+}
+
+async function rewound(tree: PastTree, sides: readonly PastSide[], coverage: Coverage) {
+  const { cluster, path, sees, settledZxid } = tree;
+  const rewinds = sides.map(({ at }) =>
+    at === null ? null : new Rewind({ coverage, fromMs: at, settledZxid }),
+  );
+  const past = rewinds.filter((one) => one !== null);
+  const fromMs = Math.min(...past.map(({ readsFromMs }) => readsFromMs));
+  const { into } = sides[0]!;
+  const turn = new Turn();
+  for (const some of clusterHistory(cluster).find({
+    path: fromChroot(cluster, path),
+    scope: 'below',
+    fromMs,
+  })) {
+    await turn.giveWay();
+    if (into.cancelled()) break;
+    const seen = some.filter((change) => sees(belowChroot(cluster, change.path) ?? '/'));
+    for (const rewind of past) {
+      rewind.isDamaged ||= some.isDamaged;
+      for (const change of seen) rewind.takeAway(change);
+      if (rewind.size > 2 * comparedNodesMax) throw tooLarge(into.name, `${comparedNodesMax} znodes`);
+    }
+  }
+  return rewinds;
+}
+
+/**
+ * With two sides, no value of either was read: values are equal unless the znode changed. A side on which it did not change gets what the
+ * other side's changes left.
+ */
+export async function takeBack(tree: PastTree, sides: readonly PastSide[]): Promise<void> {
+  const { cluster, path: root } = tree;
+  const since = Math.min(...sides.map(({ at }) => at ?? Infinity));
+  await requireLevel(cluster, since, { below: root });
+  const coverage = Coverage.of(clusterHistory(cluster));
+  const rewinds = await rewound(tree, sides, coverage);
+  for (const { at } of sides) if (at !== null) await requireMoment(cluster, at);
+  const gate = new ValueGate(cluster);
+  const changed = new Set(rewinds.flatMap((rewind) => [...(rewind?.paths() ?? [])]));
+  const turn = new Turn();
+  for (const [index, { into, state, at }] of sides.entries()) {
+    const doubts = new Set<Doubt>(rewinds[index]?.isDamaged === true ? ['damaged'] : []);
+    if (coverage.of(fromChroot(cluster, root), at) !== 'all') doubts.add('notWatched');
+    if (at !== null && coverage.lacksUnreadable(fromChroot(cluster, root), 'below', at))
+      doubts.add('unreadable');
+    for (const full of changed) {
+      await turn.giveWay();
+      if (into.cancelled()) return;
+      const path = belowChroot(cluster, full)!;
+      const place = placeWithin(root, path);
+      const past = rewinds[index]?.at(full);
+      const other = rewinds[1 - index]?.at(full);
+      for (const reason of past?.reasons ?? []) doubts.add(reason);
+      if (past?.level === 'unknown' || (past !== undefined && !isValueKnown(past)))
+        into.replace(place, unknownNode(place));
+      else if (past?.state) into.replace(place, await nodeBy(tree, path, past.state, 'before', gate));
+      else if (other?.level !== 'unknown' && other?.state)
+        into.replace(place, await nodeBy(tree, path, other.state, 'after', gate));
+    }
+    if (at !== null) state.certainty = certaintyOf(doubts);
+  }
+}

@@ -1,0 +1,113 @@
+import 'server-only';
+import { ApiError } from '@/lib/api/errors';
+import type { ApprovalRequest, ApprovalView, JobRunRequest, JobView } from '@/lib/api/jobs';
+import { clock } from '@/lib/config/clock';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { currentActor, type Actor } from '@/lib/services/core/access/actor';
+import { concernsPaths } from '@/lib/services/core/audit/asked';
+import { noteAct } from '@/lib/services/core/audit/note';
+import type { JobRecord } from './job-store';
+import { findJob, jobs, mayDecide, viewOf } from './registry';
+
+/**
+ * Plans that a second person approves. Nothing changes a plan once it is made, and each znode is looked at again when it runs: so it runs
+ * as it was seen, or not at all.
+ */
+
+const waitingMax = 200;
+
+const approvalOf = (job: JobRecord): ApprovalView | null => job.facts.approval;
+
+export function isApproved(job: JobRecord): boolean {
+  const how = approvalOf(job)?.decided?.how;
+  return !job.facts.needsApproval || how === 'approved' || how === 'emergency';
+}
+
+function said(actor: Actor, note: string | null) {
+  return { name: actor.name, at: clock.now(), note: note === '' ? null : note };
+}
+
+const withApproval = (job: JobRecord, approval: ApprovalView): JobRecord => ({
+  ...job,
+  facts: { ...job.facts, approval },
+});
+
+/** The request and the decision each have an entry in the audit log, under the name of the person who made it. */
+export function noteApproval(act: 'requestApproval' | 'approve' | 'reject', job: JobRecord): void {
+  const { asked, decided } = approvalOf(job)!;
+  const { items } = jobs().store.counts(job.id);
+  const details = { job: job.id, items, ...(decided !== null && { requester: asked.name }) };
+  const actor = { ...currentActor(), reason: (decided ?? asked).note };
+  noteAct({ act, cluster: job.cluster, paths: [job.path], details }, actor);
+}
+
+/** Leaves a plan to a second person. */
+function ask(job: JobRecord, actor: Actor): JobRecord {
+  const { store } = jobs();
+  if (store.underWay(job.cluster).waiting >= waitingMax) {
+    throw new ApiError('TOO_MANY', `${waitingMax} plans wait for approval already.`, { limit: waitingMax });
+  }
+  const asked = withApproval(
+    { ...job, facts: { ...job.facts, author: job.actor ?? actor }, actor, state: 'waiting' },
+    {
+      asked: said(actor, actor.reason),
+      decided: null,
+    },
+  );
+  store.put(asked);
+  noteApproval('requestApproval', asked);
+  return asked;
+}
+
+/** What becomes of a plan that somebody wants to run without approval: it waits (`held`), or runs as an emergency. */
+export function settleWish(
+  job: JobRecord,
+  run: JobRunRequest,
+  actor: Actor,
+): { readonly held: JobRecord } | { readonly job: JobRecord; readonly actor: Actor } {
+  if (isApproved(job)) return { job, actor };
+  if (run.without === 'ask') return { held: ask(job, actor) };
+  if (run.without !== 'emergency') {
+    throw new ApiError(
+      'APPROVAL_REQUIRED',
+      'A second person must approve this plan. Ask for approval, or run it as an emergency.',
+      { job: job.id },
+    );
+  }
+  if (actor.reason === null)
+    throw new ApiError('REASON_REQUIRED', 'An emergency needs a reason; the others are alerted with it.');
+  const approval = {
+    asked: said(actor, actor.reason),
+    decided: { ...said(actor, actor.reason), how: 'emergency' as const },
+  };
+  return { job: withApproval(job, approval), actor: { ...actor, reason: `Emergency: ${actor.reason}` } };
+}
+
+/** The plan as it was decided on, and with whose rights it runs: of the one who asked. */
+export function decide(
+  cluster: ClusterSettings,
+  id: string,
+  { decision, note = '' }: ApprovalRequest,
+): { readonly job: JobRecord; readonly actor: Actor } | JobView {
+  const job = findJob(cluster, id);
+  concernsPaths([job.path]);
+  const approval = approvalOf(job);
+  if (job.state !== 'waiting' || approval === null || job.actor === null) return viewOf(job);
+  const actor = currentActor();
+  if (!mayDecide(job)) {
+    const message =
+      'Only somebody who neither made this plan nor asked for approval, and who may approve there, can decide on it.';
+    throw new ApiError('FORBIDDEN', message, { right: 'approve', cluster: cluster.id });
+  }
+  const how = decision === 'approve' ? ('approved' as const) : ('refused' as const);
+  const decided = withApproval(job, { ...approval, decided: { ...said(actor, note.trim()), how } });
+  if (how === 'refused') {
+    const refused: JobRecord = { ...decided, state: 'refused' };
+    jobs().store.put(refused);
+    noteApproval('reject', refused);
+    return viewOf(refused);
+  }
+  const words = [job.actor.reason, `approved by ${actor.name ?? actor.address ?? '?'}`, note.trim()];
+  const reason = words.filter((word) => word !== null && word !== '').join(' · ');
+  return { job: { ...decided, state: 'planned' }, actor: { ...job.actor, reason } };
+}

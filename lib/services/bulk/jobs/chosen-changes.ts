@@ -1,0 +1,119 @@
+import 'server-only';
+import { ApiError } from '@/lib/api/errors';
+import type { JobRequest } from '@/lib/api/jobs';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { parseZxid } from '@/lib/protocol/zxid';
+import { matches, type HistoryQuery, type ReadChange } from '@/lib/data/history/reader';
+import { completenessOf } from '@/lib/services/history/changes/completeness';
+import { Rewind } from '@/lib/services/history/changes/rewind';
+import { clusterSession } from '@/lib/services/core/clusters/sessions';
+import { clusterHistory } from '@/lib/services/core/journal/recorded-history';
+import { Turn } from '@/lib/services/core/meter/turn';
+import { Coverage } from '@/lib/services/history/recorder/coverage';
+import { becomesLevel, requireLevel, requireMoment } from '@/lib/services/history/recorder/reach';
+import { historyQuery } from '@/lib/services/history/recorder/recorded-rows';
+import { idAfter } from '@/lib/services/history/recorder/transactions';
+import type { PlanBuilder } from './plan';
+
+/** Finds the recorded changes that an undo means, and notes in the plan why the history may lack some of them. */
+
+export type UndoRequest = JobRequest & { readonly kind: 'undoChanges' };
+
+/** Znodes of one plan: about 300 bytes each are held while it is made. */
+const undoneMax = 300_000;
+
+/** Whether it is all that happened since a moment, by any client. */
+export const isWholeMoment = ({ from, to, session, client, zxid, kinds }: UndoRequest): boolean =>
+  from !== undefined && [to, session, client, zxid, kinds].every((one) => one === undefined);
+
+function chosenBy({ zxid, session, client, kinds }: UndoRequest) {
+  if (zxid !== undefined) return { chosenBy: 'transaction' } as const;
+  if (session !== undefined || client !== undefined) return { chosenBy: 'session' } as const;
+  return kinds === undefined ? {} : ({ chosenBy: 'kind' } as const);
+}
+
+/** Newest first, until the plan is cancelled or the changes are older than a transaction. */
+async function* changesOf(
+  cluster: ClusterSettings,
+  query: HistoryQuery,
+  {
+    zxid,
+    rewind,
+    plan,
+  }: { readonly zxid: bigint | null; readonly rewind: Rewind; readonly plan: PlanBuilder },
+): AsyncGenerator<ReadChange[]> {
+  const turn = new Turn();
+  for (const some of clusterHistory(cluster).find(query)) {
+    await turn.giveWay();
+    if (plan.cancelled()) return;
+    rewind.isDamaged ||= some.isDamaged;
+    yield some.filter(({ kind }) => kind !== 'gap');
+    const isOlder = (change: ReadChange): boolean => change.sinceMs === null && change.zxid < zxid!;
+    if (zxid !== null && some.some(isOlder)) return;
+  }
+}
+
+async function noteDoubts(
+  cluster: ClusterSettings,
+  request: UndoRequest,
+  query: HistoryQuery,
+  plan: PlanBuilder,
+) {
+  await clusterSession(cluster).use().sync('/');
+  const checked = { below: request.path };
+  if (isWholeMoment(request)) await requireLevel(cluster, request.from!, checked);
+  else if (request.zxid === undefined && !(await becomesLevel(cluster, checked))) plan.doubt(['behind']);
+  if (request.client !== undefined) plan.doubt(['addresses']);
+  if (request.zxid !== undefined) return plan.doubt([]);
+  const { doubts, areGapsSummed } = await completenessOf(cluster, query);
+  // Where the first two matter, the znode has the doubt.
+  const harmless = ['thinned', request.to === undefined && 'clocks', areGapsSummed && 'gap'];
+  plan.doubt([...doubts].filter((doubt) => !harmless.includes(doubt)));
+}
+
+export async function chosenChanges(
+  cluster: ClusterSettings,
+  request: UndoRequest,
+  plan: PlanBuilder,
+): Promise<Rewind> {
+  const query = historyQuery(cluster, { ...request, below: true });
+  await noteDoubts(cluster, request, query, plan);
+  const history = clusterHistory(cluster);
+  const coverage = Coverage.of(history);
+  const settledZxid = history.position ?? 0n;
+  const rewind = new Rewind({ coverage, fromMs: request.from ?? null, settledZxid, ...chosenBy(request) });
+  const zxid = request.zxid === undefined ? null : (parseZxid(request.zxid) ?? 0n);
+  const before = zxid === null ? {} : { before: idAfter(history, zxid) };
+  const parts = { zxid, rewind, plan };
+  let firstDeleteMs = Infinity;
+  for await (const some of changesOf(cluster, { ...query, ...before, fromMs: rewind.readsFromMs }, parts)) {
+    for (const change of some) {
+      if (zxid !== null && change.zxid !== zxid) continue;
+      // Other parts of the transaction may be there without its zxid.
+      if (zxid !== null && coverage.isWatchedAt(change.atMs)) plan.doubt(['watch']);
+      else if (zxid !== null && change.sinceMs !== null) plan.doubt(['gap']);
+      if (change.after === null) firstDeleteMs = Math.min(firstDeleteMs, change.atMs);
+      plan.facts.read += 1;
+      rewind.takeAway(change);
+    }
+    if (rewind.size > undoneMax)
+      throw new ApiError(
+        'TOO_MANY',
+        `These changes are of more than ${undoneMax} znodes; choose a path further down, or a shorter time.`,
+      );
+  }
+  if (isWholeMoment(request)) await requireMoment(cluster, request.from!);
+  else if (firstDeleteMs < Infinity) {
+    const deletes = {
+      path: query.path!,
+      scope: 'below',
+      kinds: ['delete', 'sessionEnd'],
+      fromMs: firstDeleteMs,
+    } as const;
+    for await (const some of changesOf(cluster, deletes, parts))
+      for (const change of some)
+        if (!matches(query, change) || (zxid !== null && change.zxid !== zxid)) rewind.deletedByOther(change);
+  }
+  if (rewind.isDamaged) plan.doubt(['damaged']);
+  return rewind;
+}

@@ -1,0 +1,68 @@
+import 'server-only';
+import { jobListedMax, type JobEffects } from '@/lib/api/jobs';
+import type { ReadingSource } from '@/lib/api/reading';
+import { clock } from '@/lib/config/clock';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { requireRight } from '@/lib/services/core/access/decide';
+import { fromChroot } from '@/lib/services/core/clusters/chroot';
+import { findCluster } from '@/lib/services/core/clusters/find';
+import { Turn } from '@/lib/services/core/meter/turn';
+import { clusterSessions } from '@/lib/services/ensemble/sessions/session-reading';
+import { clusterWatches } from '@/lib/services/ensemble/sessions/watch-reading';
+import { plannedOf } from './read-jobs';
+import { findJob } from './registry';
+import { touchedBy } from './touched';
+
+/**
+ * Whom a plan reaches besides the tree: sessions whose watches it would fire, and the clients whose ephemerals it deletes.
+ * Read from the members only when somebody asks, by the same shared readings as the pages of sessions and watches.
+ */
+
+export async function readEffects(cluster: ClusterSettings, id: string): Promise<JobEffects> {
+  for (const { cluster: of, paths, isSource } of touchedBy(findJob(cluster, id)))
+    if (isSource !== true) requireRight(findCluster(of), 'clients', { below: paths });
+  const { clusters, changed, ephemerals } = plannedOf(cluster, id);
+  const now = clock.now();
+  const sources: ReadingSource[] = [];
+  const watched: { path: string; watchers: number }[] = [];
+  const watchers = new Set<bigint>();
+  const clients = new Map<string, { address: string | null; member: string | null }>();
+  const watchersOf = new Map<string, (path: string) => readonly bigint[] | undefined>();
+  for (const of of clusters) {
+    const about = findCluster(of);
+    const [watches, sessions] = await Promise.all([
+      clusterWatches(about).fresh(now),
+      clusterSessions(about).fresh(now),
+    ]);
+    sources.push(...watches.sources, ...sessions.sources);
+    watchersOf.set(of, (path) => watches.byPath.get(fromChroot(about, path)));
+    for (const { owner } of ephemerals) {
+      const facts = sessions.sessions.get(BigInt(owner));
+      if (facts === undefined) continue;
+      clients.set(owner, { address: facts.connection?.address ?? null, member: facts.member });
+    }
+  }
+  // Changes of an ACL fire nothing. Only watches of data are told by members, not those of lists of children.
+  const turn = new Turn();
+  for (const { cluster: of, path } of changed) {
+    await turn.giveWay();
+    const ids = watchersOf.get(of)?.(path);
+    if (ids === undefined) continue;
+    watched.push({ path, watchers: ids.length });
+    for (const one of ids) watchers.add(one);
+  }
+  const owners = [...new Set(ephemerals.map(({ owner }) => owner))];
+  return {
+    at: now,
+    sources,
+    watches: watched.reduce((sum, one) => sum + one.watchers, 0),
+    watchedPaths: watched.length,
+    sessions: watchers.size,
+    paths: watched.sort((left, right) => right.watchers - left.watchers).slice(0, jobListedMax),
+    owners: owners.map((owner) => ({
+      id: owner,
+      ephemerals: ephemerals.filter((one) => one.owner === owner).length,
+      ...(clients.get(owner) ?? { address: null, member: null }),
+    })),
+  };
+}

@@ -1,0 +1,58 @@
+import 'server-only';
+import { ApiError } from '@/lib/api/errors';
+import type { NodeImage } from '@/lib/api/changes';
+import type { JobItemResponse } from '@/lib/api/jobs';
+import { valueBytesEager } from '@/lib/api/znodes';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { guarded } from '@/lib/services/core/clusters/failures';
+import { findCluster } from '@/lib/services/core/clusters/find';
+import { clusterSession } from '@/lib/services/core/clusters/sessions';
+import { readParts } from '@/lib/services/core/journal/image';
+import { journal } from '@/lib/services/core/journal/journal';
+import { previewItem } from './apply';
+import type { JobItem } from './job-items';
+import { JobGate } from './job-gate';
+import { findJob, jobs } from './registry';
+
+/** One item of a job with the znode before and after it: as it would be done now, or as the history kept it. */
+export async function readItem(cluster: ClusterSettings, id: string, seq: number): Promise<JobItemResponse> {
+  const job = findJob(cluster, id);
+  const { items } = jobs().store;
+  const gate = new JobGate(job);
+  const item = Number.isSafeInteger(seq) ? items.get(job.id, seq) : null;
+  const [row] = items.page(job.id, { after: seq - 1, limit: 1 });
+  if (item === null || row === undefined)
+    throw new ApiError('UNKNOWN_JOB', `The job has no item ${seq}.`, { id, seq });
+  if (row.state !== 'pending') {
+    const kept = journal().ofItem(job.id, item);
+    const isKnown = kept !== null && (kept.before !== null || kept.after !== null);
+    const [before, after] = await shown(gate, item, kept?.before ?? null, kept?.after ?? null);
+    return { item: row, isKnown, before, after, fault: null, ...substitutionsIn(after, item) };
+  }
+  const session = clusterSession(findCluster(item.cluster));
+  const preview = await guarded(session, item.path, () =>
+    previewItem(session.use(), item, (source) =>
+      readParts(clusterSession(findCluster(source.cluster)).use(), source.path),
+    ),
+  );
+  const [before, after] = await shown(gate, item, preview.before, preview.after);
+  return { item: row, isKnown: true, before, after, fault: preview.fault, ...substitutionsIn(after, item) };
+}
+
+/** They quote the value, so they are hidden with it. */
+function substitutionsIn(after: NodeImage | null, { args }: JobItem): Pick<JobItemResponse, 'substitutions'> {
+  const isShown = after !== null && after.data !== null;
+  return isShown && args.substitutions !== undefined ? { substitutions: [...args.substitutions] } : {};
+}
+
+type Images = [NodeImage | null, NodeImage | null];
+
+async function shown(gate: JobGate, item: JobItem, ...[before, after]: Images): Promise<Images> {
+  return [small(await gate.image(item, before, 'before')), small(await gate.image(item, after, 'after'))];
+}
+
+/** Without a value that is too large to be compared on the page. */
+function small(image: NodeImage | null): NodeImage | null {
+  if (image === null || image.data === null || image.dataLength <= valueBytesEager) return image;
+  return { ...image, data: null, dataOmitted: 'tooLarge' };
+}

@@ -1,0 +1,146 @@
+import 'server-only';
+import { keptJobBytesMax, type NodeImage } from '@/lib/api/changes';
+import type { JobView } from '@/lib/api/jobs';
+import { clock } from '@/lib/config/clock';
+import { aclOf } from '@/lib/protocol/acl';
+import { journal, journalFirst, journalSafely } from '@/lib/services/core/journal/journal';
+import { intendedOf } from '@/lib/services/core/journal/image';
+import { marksOf, outcomeOf, type Outcome, type SentChange } from '@/lib/services/core/journal/outcome-of';
+import type { JournalStore, NewChange, Settled } from '@/lib/services/core/journal/journal-store';
+import type { Applied, Sending } from './apply';
+import type { JobItem } from './job-items';
+import type { JobRecord } from './job-store';
+
+/**
+ * The journal's entries of one job's znodes. Each is opened with the znode as it stands before a chunk is sent, and
+ * settled by its answer; where the answer was lost, or the console was, the next look at the znode settles it, so that
+ * what was there before is kept whatever happened in between.
+ */
+
+type Place = Pick<JobItem, 'cluster' | 'op' | 'path'>;
+
+const keyOf = ({ cluster, op, path }: Place) => `${cluster}\n${op}\n${path}`;
+
+type Kept = JobView['undo']['kept'];
+
+const withoutValue = (image: NodeImage | null): NodeImage | null =>
+  image === null || image.data === null ? image : { ...image, data: null, dataOmitted: 'tooLarge' };
+
+/** An entry with what recognises the znode as it was. */
+interface Open {
+  readonly id: number;
+  readonly before: SentChange['before'];
+}
+
+const outcomes = { notApplied: 'failed', unclear: 'unknown' } as const;
+
+function lostOutcome({ item, before: now }: Applied, { before }: Open): Outcome {
+  const { op, path, args, data } = item;
+  // The value of a copy is read when its turn comes.
+  if (now === null || (args.source !== undefined && op !== 'delete'))
+    return { found: 'unclear', why: 'hidden', node: null };
+  const intended = intendedOf(data ?? null, args.acl === undefined ? null : aclOf(args.acl));
+  return outcomeOf({ kind: op, path, before, intended }, { nodes: [{ path, image: now }], births: null });
+}
+
+export class JobJournal {
+  /** Entries of unknown outcome, by the item they are about. */
+  private readonly open = new Map<string, Open>();
+  /** Items whose entry the last `begin` opened. */
+  private sent = new Set<string>();
+
+  get keepsImages(): boolean {
+    return this.kept === 'all' || this.kept === 'versions';
+  }
+
+  /** Makes room for what the job is about to change. */
+  async reserve(): Promise<void> {
+    const { id, facts } = this.job;
+    const { bytes } = facts.undo;
+    // Plans of earlier versions count values that are not kept.
+    if (bytes <= keptJobBytesMax) await journal().reserve(id, bytes);
+  }
+
+  private readonly kept: Kept;
+
+  constructor(private readonly job: JobRecord) {
+    this.kept = job.facts.undo.kept;
+    const held = journalSafely((journal) => journal.openItems(job.id)) ?? [];
+    for (const { id, cluster, kind, path, before } of held)
+      this.open.set(keyOf({ cluster, op: kind as JobItem['op'], path }), { id, before });
+  }
+
+  /** What still has to be sent was not done by an earlier attempt, whose entries this one's replace. */
+  begin(sending: readonly Sending[]): void {
+    if (this.kept === 'nothing') return;
+    const keys = sending.map(({ item }) => keyOf(item));
+    const stale = keys.map((key) => this.open.get(key)?.id).filter((id) => id !== undefined);
+    for (const key of keys) this.open.delete(key);
+    this.sent = new Set(keys);
+    const entries = sending.map(({ item, before }) => this.entryOf(item, { before }));
+    const ids = journalFirst((journal) => {
+      journal.drop(stale);
+      return journal.addAll(entries);
+    });
+    ids.forEach((id, index) => this.open.set(keys[index]!, { id, before: marksOf(sending[index]!.before) }));
+  }
+
+  settle(results: readonly Applied[]): void {
+    if (this.kept === 'nothing') return;
+    const settled: Settled[] = [];
+    const dropped: number[] = [];
+    const added: NewChange[] = [];
+    for (const result of results) {
+      const key = keyOf(result.item);
+      const open = this.open.get(key);
+      this.open.delete(key);
+      if (open !== undefined && result.how === 'gone') dropped.push(open.id);
+      else if (open !== undefined)
+        settled.push({ id: open.id, ...this.settlementOf(result, this.sent.has(key) ? null : open) });
+      else if (result.fault !== null || result.how === 'sent')
+        added.push(this.entryOf(result.item, { ...result, ...this.settlementOf(result, null) }));
+    }
+    this.sent.clear();
+    journalSafely((journal: JournalStore) => {
+      journal.settleAll(settled);
+      journal.drop(dropped);
+      journal.addAll(added);
+    });
+  }
+
+  /** `lost`: the entry of an attempt whose answer was lost. What the item met on looking again is no answer to that. */
+  private settlementOf(result: Applied, lost: Open | null): Omit<Settled, 'id'> {
+    const { item, fault, after, place } = result;
+    if (fault === null) return { outcome: 'done', after: this.imageOf(after), sent: place };
+    const { code, message } = fault;
+    const now = lost === null ? null : lostOutcome(result, lost);
+    if (now === null) return { outcome: 'failed', code, message };
+    if (now.found !== 'applied') return { outcome: outcomes[now.found], code, message };
+    return { outcome: 'done', after: item.op === 'delete' ? null : this.imageOf(now.node?.image ?? null) };
+  }
+
+  private imageOf(image: NodeImage | null): NodeImage | null {
+    if (!this.keepsImages) return null;
+    return this.kept === 'all' ? image : withoutValue(image);
+  }
+
+  private entryOf(
+    item: JobItem,
+    more: Pick<NewChange, 'before'> & Partial<Pick<NewChange, 'after' | 'outcome' | 'code' | 'message'>>,
+  ): NewChange {
+    const { before, after = null, outcome, code, message } = more;
+    return {
+      cluster: item.cluster,
+      at: clock.now(),
+      path: item.path,
+      kind: item.op,
+      job: this.job.id,
+      actor: this.job.actor ?? { address: null, name: null, reason: null },
+      before: this.imageOf(before),
+      after: this.imageOf(after),
+      outcome,
+      code,
+      message,
+    };
+  }
+}

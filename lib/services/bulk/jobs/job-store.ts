@@ -1,0 +1,181 @@
+import 'server-only';
+import type { JobKind, JobState, JobView } from '@/lib/api/jobs';
+import { parseStored, parseStoredOrNull } from '@/lib/base/stored-json';
+import { clock } from '@/lib/config/clock';
+import type { Actor } from '@/lib/services/core/access/actor';
+import { storedActor } from '@/lib/services/core/access/stored-actor';
+
+import { JobItems } from './job-items';
+import type { Db } from '@/lib/services/core/databases/db';
+import { storedError, storedFacts } from './stored-job';
+
+/**
+ * Jobs with their plans, in the journal's database: one that the console's end interrupted is there to be run on. An
+ * item holds what identifies the znode it is about, so that one changed since the plan is recognised in its turn.
+ */
+
+/** Jobs kept that ran, over all clusters, and plans that did not; their items go with them. */
+const jobsKeptMax = 30;
+const plansKeptMax = 30;
+/** Looked through for what alerts tell. */
+const approvalsMax = 100;
+const underWay: readonly JobState[] = ['planning', 'running', 'interrupted', 'waiting'];
+/** Items kept of jobs that ended, over all clusters; those of the newest are, however many. */
+const itemsKeptMax = 3_000_000;
+
+/** Subtrees of one cluster that a job is about. */
+export interface Touched {
+  readonly cluster: string;
+  readonly paths: readonly string[];
+  /** A copy is made of them, and nothing changes there. */
+  readonly isSource?: boolean;
+}
+
+/** What the plan says, besides its items. */
+export type JobFacts = Omit<
+  JobView,
+  | 'id'
+  | 'cluster'
+  | 'kind'
+  | 'path'
+  | 'state'
+  | 'plannedAt'
+  | 'by'
+  | 'resumable'
+  | 'items'
+  | 'leastSeconds'
+  | 'done'
+  | 'faultCount'
+  | 'faults'
+  | 'error'
+  | 'mayDecide'
+> & {
+  /** What it touches, by which it is decided who sees it. Kept only where people log in. */
+  readonly touched?: readonly Touched[];
+  /** Who made a plan that waits for approval or has it. Somebody else may have asked for that. */
+  readonly author?: Actor;
+};
+
+export interface JobRecord {
+  readonly id: string;
+  readonly cluster: string;
+  readonly kind: JobKind;
+  readonly path: string;
+  readonly state: JobState;
+  readonly at: number;
+  readonly facts: JobFacts;
+  readonly actor: Actor | null;
+  /** The journal's entry of the whole job. */
+  readonly head: number | null;
+  readonly error: JobView['error'];
+}
+
+interface StoredJob {
+  readonly id: string;
+  readonly cluster: string;
+  readonly kind: JobKind;
+  readonly path: string;
+  readonly state: JobState;
+  readonly at: number;
+  readonly facts: string;
+  readonly actor: string | null;
+  readonly head: number | null;
+  readonly error: string | null;
+}
+
+const jobColumns = 'id, cluster, kind, path, state, at, facts, actor, head, error';
+
+interface Counts {
+  readonly items: number;
+  readonly done: number;
+  readonly faults: number;
+}
+
+export class JobStore {
+  readonly items: JobItems;
+
+  constructor(private readonly db: Db) {
+    this.items = new JobItems(db);
+    // What ran when the console ended did not end itself; what was being planned is lost.
+    db.exec(`UPDATE jobs SET state = 'interrupted' WHERE state = 'running';
+             DELETE FROM jobs WHERE state = 'planning';`);
+    void this.items.sweep();
+  }
+
+  put(job: JobRecord): void {
+    const text = (value: unknown) => (value === null ? null : JSON.stringify(value));
+    const columns = ['cluster', 'kind', 'path', 'state', 'at', 'facts', 'actor', 'head', 'error', 'ended'];
+    this.db
+      .prepare(
+        `INSERT INTO jobs (id, ${columns.join(', ')}) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+         ON CONFLICT (id) DO UPDATE SET ${columns.map((name) => `${name} = excluded.${name}`).join(', ')}`,
+      )
+      .run(
+        ...[job.id, job.cluster, job.kind, job.path, job.state, job.at, JSON.stringify(job.facts)],
+        ...[text(job.actor), job.head, text(job.error), underWay.includes(job.state) ? null : clock.now()],
+      );
+    this.prune();
+  }
+
+  get(id: string): JobRecord | null {
+    const row = this.db.prepare(`SELECT ${jobColumns} FROM jobs WHERE id = ?`).get(id) as
+      StoredJob | undefined;
+    return row === undefined ? null : jobOf(row);
+  }
+
+  /** Newest first, without those that were given up before they ran. */
+  list(cluster: string, limit: number): JobRecord[] {
+    const rows = this.db
+      .prepare(
+        `SELECT ${jobColumns} FROM jobs WHERE cluster = ? AND (state <> 'cancelled' OR head IS NOT NULL)
+         ORDER BY at DESC LIMIT ?`,
+      )
+      .all(cluster, limit) as StoredJob[];
+    return rows.map(jobOf);
+  }
+
+  /** Those that a second person was asked about, newest first. */
+  withApproval(cluster: string): JobRecord[] {
+    return this.list(cluster, approvalsMax).filter(({ facts }) => facts.approval !== null);
+  }
+
+  underWay(cluster: string): { running: number; interrupted: number; waiting: number } {
+    return this.db
+      .prepare(
+        `SELECT coalesce(sum(state = 'running'), 0) AS running, coalesce(sum(state = 'interrupted'), 0) AS interrupted,
+           coalesce(sum(state = 'waiting'), 0) AS waiting
+         FROM jobs WHERE cluster = ?`,
+      )
+      .get(cluster) as { running: number; interrupted: number; waiting: number };
+  }
+
+  /** Kept with the job: its items may be millions, and lists are asked for again and again. */
+  counts(job: string): Counts {
+    const row = this.db.prepare('SELECT items, done, faults FROM jobs WHERE id = ?').get(job);
+    return (row as Counts | undefined) ?? { items: 0, done: 0, faults: 0 };
+  }
+
+  private prune(): void {
+    const names = underWay.map((state) => `'${state}'`).join(', ');
+    const drop = (which: string, keptMax: number): string =>
+      `DELETE FROM jobs WHERE ${which} AND state NOT IN (${names}) AND id NOT IN (SELECT id FROM jobs
+         WHERE ${which} AND state NOT IN (${names}) ORDER BY coalesce(ended, at) DESC, at DESC LIMIT ${keptMax});`;
+    this.db.exec(
+      `${drop('head IS NOT NULL', jobsKeptMax)} ${drop('head IS NULL', plansKeptMax)}
+       DELETE FROM jobs WHERE id IN (SELECT id FROM (
+         SELECT id, items, sum(items) OVER (ORDER BY coalesce(ended, at) DESC, at DESC, id) AS total FROM jobs
+         WHERE state NOT IN (${names})) WHERE total > ${itemsKeptMax} AND total > items);`,
+    );
+    void this.items.sweep();
+  }
+}
+
+function jobOf({ facts, actor, error, ...row }: StoredJob): JobRecord {
+  const subject = `job ${row.id}`;
+  return {
+    ...row,
+    facts: parseStored(storedFacts, facts, subject),
+    actor: parseStoredOrNull(storedActor, actor, subject),
+    error: parseStoredOrNull(storedError, error, subject),
+  };
+}

@@ -1,0 +1,285 @@
+import 'server-only';
+import { randomUUID } from 'node:crypto';
+import { ApiError, isApiError } from '@/lib/api/errors';
+import type { ApprovalRequest, JobRequest, JobRunRequest, JobView } from '@/lib/api/jobs';
+import { clock } from '@/lib/config/clock';
+import { consoleHost } from '@/lib/config/host';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { nodeName } from '@/lib/protocol/path';
+import { asActor, currentActor, type Actor } from '@/lib/services/core/access/actor';
+import { currentAsked, type Asked } from '@/lib/services/core/audit/asked';
+import { journalFirst, journalSafely } from '@/lib/services/core/journal/journal';
+import { asApiError } from '@/lib/services/core/clusters/failures';
+import { findCluster } from '@/lib/services/core/clusters/find';
+import { lineageOf } from '@/lib/services/core/clusters/lineage';
+import { clusterSession } from '@/lib/services/core/clusters/sessions';
+import { asTold, type ToldWrite } from '@/lib/services/core/clusters/told-writes';
+import { requireAllowed } from '@/lib/services/core/access/decide';
+import { needsLogin } from '@/lib/services/core/access/person';
+import { needsSecond } from '@/lib/services/core/access/second-person';
+import { clusterChanged } from '@/lib/services/core/probes/changed';
+import { decide, noteApproval, settleWish } from './approval';
+import { JobRun } from './job-run';
+import type { JobRecord, JobStore } from './job-store';
+import { PlanBuilder } from './plan';
+import { readJob } from './read-jobs';
+import { findJob, isOwnJob, isResumable, jobs, planning, unkept, viewOf, type Busy } from './registry';
+import { checkRequest, copyOf, planOf, requireUndo, rootsOf } from './requests';
+import { requireItems, requireJobs, requireRequest } from './touched';
+import { nearest } from '@/lib/data/subtree/roots';
+
+/** Jobs of many changes: planned in the background, run, stopped, run on after an interruption. */
+
+/** Jobs planned or run at the same time, over all clusters. */
+const busyMax = 4;
+
+function requireRoom(): void {
+  if (jobs().busy.size < busyMax) return;
+  throw new ApiError(
+    'TOO_MANY',
+    `${busyMax} jobs are planned or run at the moment; wait for one, or stop it.`,
+  );
+}
+
+function hold(id: string): Busy {
+  requireRoom();
+  const own: Busy = { stopAsked: false };
+  jobs().busy.set(id, own);
+  return own;
+}
+
+/** Begins to read what would be done; changes nothing. */
+export async function planJob(
+  cluster: ClusterSettings,
+  request: JobRequest,
+  proposal?: JobView['proposal'],
+): Promise<JobView> {
+  const touched = request.kind === 'restore' ? requireUndo(request.job) : requireRequest(cluster, request);
+  await checkRequest(cluster, request);
+  const { store, busy } = jobs();
+  const actor = currentActor();
+  const id = randomUUID();
+  const own = hold(id);
+  const roots = rootsOf(request);
+  const plan = new PlanBuilder(
+    {
+      add(items) {
+        requireItems(items, actor, request.kind);
+        store.items.add(id, items);
+      },
+      remove: (seqs) => store.items.remove(id, seqs),
+    },
+    () => own.stopAsked,
+    needsSecond,
+  );
+  plan.facts.roots = roots.length;
+  plan.facts.copy = copyOf(request);
+  if (proposal !== undefined) plan.facts.proposal = proposal;
+  if (needsLogin()) plan.facts.touched = touched;
+  const job: JobRecord = {
+    id,
+    cluster: cluster.id,
+    kind: request.kind,
+    path: nearest(roots),
+    state: 'planning',
+    at: clock.now(),
+    facts: { ...plan.facts },
+    actor,
+    head: null,
+    error: null,
+  };
+  store.put(job);
+  // The facts are shown as they grow.
+  planning().set(id, plan);
+  void planOf(cluster, request, plan)
+    .then(async () => {
+      plan.flush();
+      plan.facts.quotas = await plan.quotas.excesses(plan.cancelled);
+      keep(store, { ...job, facts: plan.facts, state: own.stopAsked ? 'cancelled' : 'planned' });
+    })
+    .catch((error: unknown) =>
+      keep(store, { ...job, facts: plan.facts, state: 'failed', error: told(cluster, job, error) }),
+    )
+    .finally(() => {
+      planning().delete(id);
+      busy.delete(id);
+    });
+  return viewOf(job);
+}
+
+function told(cluster: ClusterSettings, job: JobRecord, error: unknown): NonNullable<JobView['error']> {
+  const known = asApiError(error, clusterSession(cluster), job.path);
+  if (isApiError(known)) {
+    const { code, message, details } = known;
+    return { code, message, ...(details['storable'] === true && { storable: true }) };
+  }
+  consoleHost().log.error(
+    { event: 'jobFailed', cluster: cluster.id, job: job.id, err: error },
+    'a job failed',
+  );
+  return { code: 'INTERNAL', message: 'The console failed at this; its log says why.' };
+}
+
+/** A job that ends while the console does finds its database closed; it is then found interrupted, or planned anew. */
+function keep(store: JobStore, job: JobRecord): void {
+  try {
+    store.put(job);
+  } catch (error) {
+    unkept().set(job.id, job);
+    consoleHost().log.error({ event: 'jobNotKept', job: job.id, err: error }, 'how a job ended was not kept');
+  }
+}
+
+function requireConfirmed(job: JobRecord, run: JobRunRequest): void {
+  if (job.facts.ops.delete > 0 && job.kind !== 'restore') {
+    const wanted = job.facts.roots === 1 ? nodeName(job.path) || '/' : String(job.facts.roots);
+    if (run.confirm !== wanted) {
+      throw new ApiError('BAD_REQUEST', `This deletes znodes; confirm must be ${JSON.stringify(wanted)}.`);
+    }
+  }
+  if (job.facts.lockout.length > 0 && run.allowLockout !== true) {
+    const lost = job.facts.lockout;
+    throw new ApiError(
+      'LOCKOUT',
+      `With this ACL the console itself would have no ${lost.join(' and no ')} there.`,
+      {
+        path: job.path,
+        missing: lost,
+      },
+    );
+  }
+}
+
+/** A plan is not about the cluster that stands at the same address since. */
+async function requireSameClusters(job: JobRecord): Promise<void> {
+  if (job.state !== 'planned' && job.state !== 'waiting' && !isResumable(job)) return;
+  for (const touched of jobs().store.items.clustersOf(job.id))
+    await lineageOf(touched).requireSameSince(job.at, 'The plan');
+}
+
+/** Running, forwarding or stopping somebody else's plan needs the rights that the plan itself needs. */
+function requireControl(job: JobRecord): void {
+  Object.assign(currentAsked(), { act: 'jobs', paths: [job.path] } satisfies Partial<Asked>);
+  requireJobs(job);
+  if (job.kind !== 'change' || !needsLogin() || isOwnJob(job)) return;
+  const items = [...jobs().store.items.whole(job.id)];
+  const unknown = { cluster: job.cluster, op: 'set', path: job.path, args: {} } as const;
+  requireItems(items.length > 0 ? items : [unknown], currentActor(), job.kind);
+}
+
+/** Runs a planned job, or one that was interrupted or stopped on; asked again while it runs, only tells how it stands. */
+export async function runJob(cluster: ClusterSettings, id: string, run: JobRunRequest): Promise<JobView> {
+  await requireSameClusters(findJob(cluster, id));
+  const job = findJob(cluster, id);
+  if (!(job.state === 'planned' || isResumable(job)) || jobs().busy.has(id)) return viewOf(job);
+  const actor = currentActor();
+  requireControl(job);
+  requireChanges(job, actor);
+  requireConfirmed(job, run);
+  const wish = settleWish(job, run, actor);
+  return 'held' in wish ? viewOf(wish.held) : begin(cluster, wish.job, wish.actor);
+}
+
+/** A second person decides on a plan that waits. Approved, it runs with the rights of the one who asked. */
+export async function decideJob(
+  cluster: ClusterSettings,
+  id: string,
+  request: ApprovalRequest,
+): Promise<JobView> {
+  if (request.decision === 'approve') await requireSameClusters(findJob(cluster, id));
+  // From here on nothing waits: of two people who approve at once, the second finds the job running.
+  const decided = decide(cluster, id, request);
+  if (!('job' in decided)) return decided;
+  const { job, actor } = decided;
+  requireChanges(job, actor);
+  requireRoom();
+  noteApproval('approve', job);
+  return begin(cluster, job, actor);
+}
+
+/** Each cluster that the plan touches must take changes from whoever runs it. */
+function requireChanges({ id }: JobRecord, actor: Actor): void {
+  for (const touched of jobs().store.items.clustersOf(id))
+    requireAllowed(findCluster(touched), 'change', actor);
+}
+
+function begin(cluster: ClusterSettings, job: JobRecord, actor: Actor): JobView {
+  const { id } = job;
+  const { store } = jobs();
+  const clusters = store.items.clustersOf(id).map(findCluster);
+  const own = hold(id);
+  // After an approval, the request is the approver's and the work is the requester's.
+  const head = job.head ?? asActor(actor, () => openHead(job, actor));
+  const running: JobRecord = { ...job, state: 'running', actor, head, error: null };
+  store.put(running);
+  unkept().delete(id);
+  void asActor(actor, () => work(cluster, running, clusters, own));
+  return viewOf(running);
+}
+
+function openHead(job: JobRecord, actor: Actor): number {
+  const { items } = jobs().store.counts(job.id);
+  const entry = {
+    cluster: job.cluster,
+    at: clock.now(),
+    path: job.path,
+    kind: job.kind,
+    actor,
+    job: job.id,
+    items,
+    copy: job.facts.copy,
+  };
+  return journalFirst((journal) => journal.add({ ...entry, isJobHead: true, before: null, after: null }));
+}
+
+async function work(
+  cluster: ClusterSettings,
+  job: JobRecord,
+  clusters: readonly ClusterSettings[],
+  own: Busy,
+): Promise<void> {
+  const { store, busy } = jobs();
+  const releases = clusters.map((touched) => clusterSession(touched).hold());
+  const sent: ToldWrite = { session: null, zxid: null };
+  let ended: JobRecord;
+  try {
+    const run = new JobRun({ job, store, clusterOf: findCluster, cancelled: () => own.stopAsked });
+    ended = { ...job, state: await asTold(sent, () => run.run()) };
+  } catch (error) {
+    ended = { ...job, state: own.stopAsked ? 'cancelled' : 'interrupted', error: told(cluster, job, error) };
+  }
+  try {
+    keep(store, ended);
+    settleHead(store, ended, sent);
+  } catch (error) {
+    consoleHost().log.error({ event: 'jobNotKept', job: job.id, err: error }, 'how a job ended was not kept');
+  } finally {
+    busy.delete(job.id);
+    for (const release of releases) release();
+    for (const touched of clusters) clusterChanged(touched);
+  }
+}
+
+/** Tells the journal how the job as a whole ended. */
+function settleHead(store: JobStore, { id, head, state }: JobRecord, sent?: ToldWrite): void {
+  if (head === null) return;
+  const { items, done } = store.counts(id);
+  const message = state === 'done' ? null : `${done} of ${items} znodes; ${state}.`;
+  const outcome = state === 'done' ? 'done' : 'failed';
+  journalSafely((journal) => journal.settle(head, { outcome, message, items: done, sent }));
+}
+
+/** Stops after the chunk under way, or gives up what was interrupted; what is done stays done. */
+export function stopJob(cluster: ClusterSettings, id: string): JobView {
+  const job = findJob(cluster, id);
+  requireControl(job);
+  const { store, busy } = jobs();
+  const own = busy.get(id);
+  if (own !== undefined) own.stopAsked = true;
+  else if (job.state === 'planned' || job.state === 'interrupted' || job.state === 'waiting') {
+    const given: JobRecord = { ...job, state: 'cancelled' };
+    store.put(given);
+    settleHead(store, given);
+  }
+  return readJob(cluster, id);
+}

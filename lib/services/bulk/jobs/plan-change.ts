@@ -1,0 +1,95 @@
+import 'server-only';
+import { ApiError } from '@/lib/api/errors';
+import type { PlannedChange } from '@/lib/api/jobs';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { aclOf, aclView } from '@/lib/protocol/acl';
+import { openAcl, type Stat } from '@/lib/protocol/data';
+import { KeeperError } from '@/lib/protocol/errors';
+import { isEphemeral } from '@/lib/protocol/owners';
+import { identitiesOf } from '@/lib/services/core/acls/identities';
+import { lostUnder } from '@/lib/services/core/acls/lockout';
+import { doubtsOfChange, wouldDisclose } from '@/lib/services/history/changes/undo';
+import { lineageOf } from '@/lib/services/core/clusters/lineage';
+import { clusterSession } from '@/lib/services/core/clusters/sessions';
+import { shownStat } from '@/lib/services/core/clusters/shown-stat';
+import { readMissingParents } from '@/lib/services/tree/edit/create-parents';
+import { journal } from '@/lib/services/core/journal/journal';
+import { clusterHistory } from '@/lib/services/core/journal/recorded-history';
+import { seenChange } from '@/lib/services/core/journal/seen-changes';
+import { keptOf } from '@/lib/services/history/recorder/recorded-rows';
+import { zxidsOf, type PlanBuilder } from './plan';
+import { addInverse, inverseOf, targetOf } from './plan-restore';
+
+/** One change of one znode as a plan: a second person looks at it before it is made. */
+
+async function standing(cluster: ClusterSettings, path: string): Promise<Stat> {
+  const stat = await shownStat(clusterSession(cluster).use(), path);
+  if (stat === null) throw new KeeperError('NONODE', { path });
+  // Not even the Stat may be read, so nothing tells whether this is the znode that the person saw.
+  if (stat === 'hidden') throw new KeeperError('NOAUTH', { path });
+  return stat;
+}
+
+async function planCreate(
+  cluster: ClusterSettings,
+  { path, data, acl }: PlannedChange & { op: 'create' },
+  plan: PlanBuilder,
+): Promise<void> {
+  await plan.quotas.know(cluster);
+  const given = acl ?? aclView(openAcl);
+  const { missing } = await readMissingParents(cluster, path);
+  for (const parent of missing)
+    plan.add({ cluster: cluster.id, op: 'create', path: parent, args: { acl: given } });
+  const bytes = data === null ? null : Buffer.from(data, 'base64');
+  const item = { cluster: cluster.id, op: 'create', path, args: { acl: given }, data: bytes } as const;
+  plan.add(item, bytes?.byteLength ?? 0);
+}
+
+/** What undoes a change of the history, whether the console or a recorder keeps it. */
+async function planUndo(
+  cluster: ClusterSettings,
+  { path, id }: PlannedChange & { op: 'undo' },
+  plan: PlanBuilder,
+): Promise<void> {
+  const recorded = clusterHistory(cluster).get(id);
+  const change = journal().get(cluster.id, id) ?? (recorded && keptOf(cluster, recorded));
+  if (change === null || change.row.path !== path || seenChange(cluster.id, change.row) === null)
+    throw new ApiError('UNKNOWN_CHANGE', `There is no change ${id} of ${path}.`);
+  lineageOf(cluster.id).requireSame(change.row.at, 'The change');
+  plan.doubt(doubtsOfChange(cluster, change));
+  const { before } = change;
+  if (isEphemeral(BigInt(before?.ephemeralOwner ?? '0x0'))) return plan.leave(path, 'ephemeral');
+  const item = inverseOf(change);
+  if (item === null) return plan.leave(path, 'notKept');
+  if (await wouldDisclose(cluster, change)) return plan.leave(path, 'valueHidden');
+  const recordedAcl = recorded !== null && item.op === 'set' ? before?.acl : null;
+  const args = { ...item.args, isRecorded: recorded !== null, ...(recordedAcl && { recordedAcl }) };
+  await addInverse([{ ...item, args }], await targetOf(cluster, plan), plan);
+}
+
+export async function planChange(
+  cluster: ClusterSettings,
+  change: PlannedChange,
+  plan: PlanBuilder,
+): Promise<void> {
+  plan.facts.read = 1;
+  if (change.op === 'create') return planCreate(cluster, change, plan);
+  if (change.op === 'undo') return planUndo(cluster, change, plan);
+  const { path } = change;
+  const stat = await standing(cluster, path);
+  const { czxid } = zxidsOf(stat);
+  const seen = change.op === 'set' ? change.version : change.aversion;
+  const now = change.op === 'set' ? stat.version : stat.aversion;
+  if (seen !== now) throw new KeeperError('BADVERSION', { path });
+  if (change.op === 'acl') {
+    const identities = await identitiesOf(cluster, clusterSession(cluster).use());
+    plan.facts.lockout = lostUnder(aclOf(change.acl), identities);
+    plan.add({ cluster: cluster.id, op: 'acl', path, args: { version: seen, acl: change.acl, czxid } });
+    return;
+  }
+  const data = change.data === null ? null : Buffer.from(change.data, 'base64');
+  plan.facts.bytes = data?.byteLength ?? 0;
+  await plan.quotas.know(cluster);
+  const item = { cluster: cluster.id, op: 'set', path, args: { version: seen, czxid }, data } as const;
+  plan.add(item, plan.facts.bytes - stat.dataLength);
+}

@@ -1,0 +1,61 @@
+import 'server-only';
+import type { CommandList } from '@/lib/api/commands';
+import { planCommandsMax } from '@/lib/api/limits';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { hiddenDigest } from '@/lib/protocol/acl';
+import {
+  aclCommands,
+  aclTreeCommands,
+  bytesOf,
+  createCommands,
+  deleteCommands,
+  joinedLists,
+  listOf,
+  setCommands,
+  without,
+} from '@/lib/shell/changes';
+import { pacesOf } from '@/lib/services/core/clusters/paces';
+import { readItem } from './item-detail';
+import type { JobItem } from './job-items';
+import { findJob, jobs } from './registry';
+
+/** A plan as commands of zkCli. Values come from the view of each item, so what it hides stays hidden. */
+
+async function commandsOf(cluster: ClusterSettings, job: string, item: JobItem): Promise<CommandList> {
+  const { op, path, args } = item;
+  if (item.cluster !== cluster.id) return without('twoClusters');
+  if (op === 'delete') return deleteCommands(path, args.version);
+  await pacesOf(cluster).reads.wait(1);
+  const { after } = await readItem(cluster, job, item.seq);
+  if (after === null) return without('outdated');
+  const { data, dataOmitted, acl } = after;
+  if (op !== 'acl' && dataOmitted !== null)
+    return without(dataOmitted === 'tooLarge' ? 'tooLarge' : 'hidden');
+  if (op === 'set') return setCommands(path, bytesOf(data), args.version);
+  if (acl === null || hiddenDigest(acl) !== null) return without('hidden');
+  if (op === 'acl') return aclCommands(path, acl, args.version);
+  const { kind } = args;
+  if (kind?.kind === 'ttl')
+    return createCommands({ path, data, acl, mode: 'persistentWithTtl', ttlMs: kind.ttlMs });
+  return createCommands({ path, data, acl, mode: kind?.kind ?? 'persistent' });
+}
+
+export async function readPlanCommands(cluster: ClusterSettings, id: string): Promise<CommandList> {
+  const { kind, path, facts, state } = findJob(cluster, id);
+  if (state !== 'planned' && state !== 'waiting') return without('outdated');
+  const { store } = jobs();
+  const { items } = store.counts(id);
+  if (facts.roots === 1 && facts.leftCount === 0 && items > 1) {
+    if (kind === 'deleteTree') return listOf(['deleteall', path]);
+    const [first] = store.items.whole(id);
+    if (kind === 'aclTree' && first?.args.acl !== undefined) return aclTreeCommands(path, first.args.acl);
+  }
+  if (items > planCommandsMax) return without('tooMany');
+  const lists: CommandList[] = [];
+  for (const item of store.items.whole(id)) {
+    const list = await commandsOf(cluster, id, item);
+    if (list.why !== null) return list;
+    lists.push(list);
+  }
+  return joinedLists(lists);
+}

@@ -1,0 +1,113 @@
+import 'server-only';
+import { ApiError } from '@/lib/api/errors';
+import { BackupError } from '@/lib/data/backup/error';
+import { planEndLine, planHeadLine, planLineText } from '@/lib/data/compare/plan-file';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { importFault } from '@/lib/data/imports/imported';
+import { requireRight } from '@/lib/services/core/access/decide';
+import { concernsPaths } from '@/lib/services/core/audit/asked';
+import { placeWithin } from '../compare/side';
+import { findCluster } from '@/lib/services/core/clusters/find';
+import { requirePath } from '@/lib/services/core/clusters/views';
+import { Turn } from '@/lib/services/core/meter/turn';
+import type { ImportFile } from '../transfer/stage';
+import { Revealed } from '@/lib/services/core/redaction/revealed';
+import { JobGate } from './job-gate';
+import type { JobItem, NewItem } from './job-items';
+import type { JobRecord } from './job-store';
+import { itemOf } from './plan-bring-over';
+import { parseFile } from '@/lib/services/core/parser-pool/parse';
+import { fileHead } from '../transfer/uploads';
+import type { PlanBuilder } from './plan';
+import { addInverse, targetOf } from './plan-restore';
+import { findJob, jobs } from './registry';
+
+/** Plans as files: saved before they run, reviewed, and planned again from there. */
+
+const pageItems = 500;
+
+export const isPlanFile = async (file: ImportFile): Promise<boolean> => (await fileHead(file)).plan !== null;
+
+/** What the file names is planned over the versions that it names, and the rest is left out with its reason. */
+export async function planSaved(
+  cluster: ClusterSettings,
+  { file, path }: { readonly file: ImportFile; readonly path: string },
+  plan: PlanBuilder,
+): Promise<void> {
+  const certainty = (await fileHead(file)).plan?.certainty;
+  if (certainty !== undefined) plan.doubt(certainty.reasons);
+  const target = await targetOf(cluster, plan);
+  let items: NewItem[] = [];
+  const flush = async (): Promise<void> => {
+    plan.facts.read += items.length;
+    await addInverse(items, target, plan);
+    items = [];
+  };
+  try {
+    for await (const lines of parseFile('planLines', file))
+      for (const line of lines) {
+        const item = itemOf(cluster, path, line);
+        requirePath(item.path);
+        items.push(item);
+        if (items.length >= pageItems) await flush();
+        if (plan.cancelled()) return;
+      }
+    await flush();
+  } catch (error) {
+    throw error instanceof BackupError ? importFault(error.message, error.line) : error;
+  }
+}
+
+function lineOf({ op, path, args, data }: JobItem, root: string): string {
+  const { acl, version, aversion, czxid, kind } = args;
+  return planLineText({
+    op,
+    path: placeWithin(root, path),
+    ...(data !== undefined && { data }),
+    ...(acl !== undefined && { acl }),
+    ...(version !== undefined && { version }),
+    ...(aversion !== undefined && { aversion }),
+    ...(czxid !== undefined && { czxid }),
+    ...(kind?.kind === 'ttl' && { ttlMs: kind.ttlMs }),
+    ...(kind?.kind === 'container' && { container: true as const }),
+  });
+}
+
+/** A file without some of its values would do something else than the plan, so it is all or nothing. */
+async function requireShownItems(job: JobRecord, revealed: Revealed): Promise<void> {
+  const gate = new JobGate(job, { reveals: 'all', onRevealed: revealed.add });
+  const turn = new Turn();
+  for (const item of jobs().store.items.whole(job.id)) {
+    await turn.giveWay();
+    const { path } = item;
+    const refusal = await gate.refusal(item);
+    if (refusal === null) continue;
+    if (refusal === 'masked') requireRight(findCluster(item.cluster), 'reveal', { at: [path] });
+    throw new ApiError(
+      'NO_AUTH',
+      `The plan cannot be saved, because the ACL of ${path} hides its value or its digests from the console. You can still run the plan.`,
+      { path },
+    );
+  }
+}
+
+/** The text of a plan that has not run. */
+export async function planText(cluster: ClusterSettings, id: string): Promise<Iterable<string>> {
+  const job = findJob(cluster, id);
+  if (job.state !== 'planned' && job.state !== 'waiting')
+    throw new ApiError('BAD_REQUEST', 'Only a plan that has not run can be saved.');
+  if (job.kind === 'copyTree' || job.kind === 'moveTree')
+    throw new ApiError('BAD_REQUEST', 'A copy reads its values when it runs, so its plan cannot be saved.');
+  concernsPaths([job.path]);
+  const revealed = new Revealed();
+  await requireShownItems(job, revealed);
+  function* text(): Generator<string> {
+    revealed.note();
+    const { certainty } = job.facts;
+    const head = { cluster: cluster.id, root: job.path, at: new Date(job.at).toISOString() };
+    yield planHeadLine(certainty?.level === 'approximate' ? { ...head, certainty } : head);
+    for (const item of jobs().store.items.whole(job.id)) yield lineOf(item, job.path);
+    yield planEndLine;
+  }
+  return text();
+}

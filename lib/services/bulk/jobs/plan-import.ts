@@ -1,0 +1,187 @@
+import 'server-only';
+import type { AclEntry } from '@/lib/api/common';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { aclOf, aclView } from '@/lib/protocol/acl';
+import { openAcl } from '@/lib/protocol/data';
+import { isEphemeral } from '@/lib/protocol/owners';
+import { formatZxid } from '@/lib/protocol/zxid';
+import { isBelow } from '@/lib/data/subtree/roots';
+import { ReadWindow } from '@/lib/data/subtree/read-window';
+import { PlannedAcls } from '@/lib/services/core/acls/planned-acls';
+import { pacesOf } from '@/lib/services/core/clusters/paces';
+import { clusterSession } from '@/lib/services/core/clusters/sessions';
+import { persistently } from '@/lib/services/core/clusters/walk';
+import { aclHash, readParts, type ImageParts } from '@/lib/services/core/journal/image';
+import { Turn } from '@/lib/services/core/meter/turn';
+import type { ImportNode } from '@/lib/data/imports/imported';
+import { withStaged, type ImportFile, type StagedImport } from '../transfer/stage';
+import { ValueGate } from '@/lib/services/core/redaction/gate';
+import { ImportAncestors, placeOf, type Ancestor, type Wanted } from './import-ancestors';
+import { pruneTrees } from './import-deletes';
+import { aclLoss, valueLoss } from './losses';
+import { NewKinds } from './new-kinds';
+import type { PlanBuilder } from './plan';
+
+/** What an import would do: new, changed, unchanged, and (where asked) deleted, by what stands there now. */
+
+export interface ImportPlan {
+  readonly path: string;
+  readonly file: ImportFile;
+  readonly subtree?: string | undefined;
+  readonly overwrite: boolean;
+  readonly prune: boolean;
+  readonly name?: string | undefined;
+  readonly keepTop: boolean;
+  readonly asItIs?: boolean | undefined;
+}
+
+const openEntries: readonly AclEntry[] = aclView(openAcl);
+
+export async function planImport(
+  cluster: ClusterSettings,
+  options: ImportPlan,
+  plan: PlanBuilder,
+): Promise<void> {
+  const work = async (staged: StagedImport): Promise<void> => {
+    const { staging, left, deletes, lacksAcls } = staged;
+    const { path } = options;
+    for (const one of left) plan.leave(placeOf(path, one.path), one.why);
+    for (const one of staging.unread()) plan.leave(placeOf(path, one), 'unread');
+    plan.facts.lacksAcls = lacksAcls;
+    plan.facts.expected = staging.count;
+    const acls = await PlannedAcls.of(cluster, plan.cancelled);
+    await new ImportComparison(cluster, options, acls, plan).add(staging.pages());
+    const roots = deletes.map((one) => placeOf(path, one));
+    // Of a file that was not read to its end nobody knows what it lacks.
+    if (plan.cancelled()) return;
+    const pruned = { cluster, target: path, staging };
+    if (roots.length > 0) await pruneTrees({ ...pruned, roots, isAsked: true }, acls, plan);
+    if (options.prune) await pruneTrees({ ...pruned, roots: [path], isAsked: false }, acls, plan);
+  };
+  await withStaged(options.file, options, work, plan.cancelled);
+}
+
+class ImportComparison {
+  private readonly above: ImportAncestors;
+  private readonly kinds: NewKinds;
+  private readonly gate: ValueGate;
+  private readonly window = new ReadWindow();
+
+  constructor(
+    private readonly cluster: ClusterSettings,
+    private readonly options: ImportPlan,
+    private readonly acls: PlannedAcls,
+    private readonly plan: PlanBuilder,
+  ) {
+    this.above = new ImportAncestors(options.path, (path) => plan.counter(path));
+    this.kinds = new NewKinds(cluster, plan);
+    this.gate = new ValueGate(cluster, { reveals: 'all' });
+  }
+
+  async add(pages: Iterable<readonly ImportNode[]>): Promise<void> {
+    const { plan, above } = this;
+    const turn = new Turn();
+    for (const page of pages) {
+      if (plan.cancelled()) return;
+      const wanted = page.filter((node) => !this.isSystem(node)).flatMap((node) => above.withImplied(node));
+      const found = await this.read(wanted);
+      for (const node of wanted) {
+        await turn.giveWay();
+        const parent = above.enter(node.path);
+        const now = found.get(node.path) ?? null;
+        const isThere = await this.compare(node, now, parent);
+        above.push(node, {
+          canHold: isThere,
+          isNew: now === null,
+          acl: now === null ? aclOf(node.acl ?? openEntries) : now.acl,
+        });
+      }
+      plan.facts.read += page.length;
+    }
+    above.end();
+  }
+
+  /** ZooKeeper's own znodes stay as they are. A key of the same name further down is one like any other. */
+  private isSystem(node: ImportNode): boolean {
+    const path = placeOf(this.options.path, node.path);
+    const isSystem = clusterSession(this.cluster).use().isSystem(path);
+    if (isSystem) this.plan.leave(path, 'system');
+    return isSystem;
+  }
+
+  /** What stands at the paths. Below a znode that is not there nothing is, and nothing is asked. */
+  private async read(wanted: readonly Wanted[]): Promise<ReadonlyMap<string, ImageParts | null>> {
+    const { cluster, plan, window } = this;
+    const missing = this.above.missing;
+    const asked = wanted.filter(({ path }) => missing === null || !isBelow(path, missing));
+    if (asked.length === 0) return new Map();
+    await pacesOf(cluster).reads.wait(asked.length * 2);
+    const found = await persistently(cluster, plan.cancelled, (client) =>
+      window.map(asked, async ({ path }) => [path, await readParts(client, path)] as const),
+    );
+    return new Map(found);
+  }
+
+  /** Whether the znode will be there to hold others. */
+  private async compare(node: Wanted, now: ImageParts | null, parent: Ancestor | null): Promise<boolean> {
+    const { plan } = this;
+    const { path } = node;
+    if (node.isNot !== undefined) plan.leave(path, node.isNot);
+    else if (now === null) return this.create(node, parent);
+    else if (now.stat !== null && isEphemeral(now.stat.ephemeralOwner)) {
+      // It is its session's to write.
+      if (!node.implied) plan.leave(path, 'ephemeral');
+      return false;
+    } else if (!node.implied) await this.change(node, now);
+    return now !== null;
+  }
+
+  private async create(node: Wanted, parent: Ancestor | null): Promise<boolean> {
+    const { cluster, acls, plan } = this;
+    const { path, data } = node;
+    if (parent !== null && !parent.canHold) {
+      plan.leave(path, 'noParent');
+      return false;
+    }
+    const isAllowed = parent === null ? await acls.allow(path, 'CREATE') : acls.gives(parent.acl, 'CREATE');
+    if (!isAllowed) plan.refuse(path);
+    const kind = node.kind === undefined ? {} : await this.kinds.argsOf(node.kind);
+    const args = { acl: node.acl ?? openEntries, ...kind };
+    const bytes = data?.byteLength ?? 0;
+    const planned = plan.addFound({ cluster: cluster.id, op: 'create', path, args, data }, bytes);
+    if (planned === null) return false;
+    plan.facts.bytes += bytes;
+    return true;
+  }
+
+  private async change({ path, data, acl }: Wanted, now: ImageParts): Promise<void> {
+    const { plan } = this;
+    const cluster = this.cluster.id;
+    if (now.stat === null || now.data === 'noAuth') return plan.leave(path, 'unreadable');
+    // To call a masked value unchanged would confirm a guess.
+    const isHidden = now.stat.dataLength > 0 && (await this.gate.refusal(path)) === 'masked';
+    const same =
+      !isHidden && (now.data === null || data === null ? now.data === data : data.equals(now.data));
+    const sameAcl = acl === null || (now.acl !== null && aclHash(aclView(now.acl)) === aclHash(acl));
+    if (same && sameAcl) {
+      plan.facts.unchanged += 1;
+      return;
+    }
+    if (!this.options.overwrite) return plan.leave(path, isHidden ? 'notCompared' : 'differs');
+    const czxid = formatZxid(now.stat.czxid);
+    if (!same) {
+      const args = { version: now.stat.version, czxid };
+      const bytes = data?.byteLength ?? 0;
+      plan.addFound({ cluster, op: 'set', path, args, data }, bytes - now.stat.dataLength);
+      const loss = valueLoss(now.stat.dataLength);
+      if (loss !== null) plan.lose(path, loss);
+      plan.facts.bytes += bytes;
+    }
+    if (!sameAcl && acl !== null) {
+      const args = { version: now.stat.aversion, czxid, acl };
+      plan.addFound({ cluster, op: 'acl', path, args });
+      const loss = aclLoss(now.acl);
+      if (loss !== null) plan.lose(path, loss);
+    }
+  }
+}

@@ -1,0 +1,127 @@
+import 'server-only';
+import type { NodeImage } from '@/lib/api/changes';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { isEphemeral, nodeKindOf } from '@/lib/protocol/owners';
+import { journal } from '@/lib/services/core/journal/journal';
+import { findCluster } from '@/lib/services/core/clusters/find';
+import { lineageOf } from '@/lib/services/core/clusters/lineage';
+import { Turn } from '@/lib/services/core/meter/turn';
+import type { KeptChange } from '@/lib/services/core/journal/journal-store';
+import type { ItemArgs, NewItem } from './job-items';
+import { NewKinds } from './new-kinds';
+import type { PlanBuilder } from './plan';
+import { RestoreForecast } from './restore-forecast';
+
+/**
+ * The plan that undoes a job: its changes in reverse, each over the very version it left. What cannot be undone now is left
+ * out, with the reason.
+ */
+
+const pageRows = 500;
+
+/** A version alone does not tell a znode from one that was deleted and created anew. */
+const sameNode = ({ czxid }: NodeImage) => (czxid === null ? {} : { czxid });
+
+/** What a znode was, as a create takes it. */
+function kindOf({ ephemeralOwner }: NodeImage): Pick<ItemArgs, 'kind'> {
+  const kind = nodeKindOf(BigInt(ephemeralOwner ?? '0x0'));
+  return kind.kind === 'persistent' ? {} : { kind };
+}
+
+/** Null where what was there before is not kept, or cannot be made by the console. */
+export function inverseOf({ cluster, row, before, after }: KeptChange): NewItem | null {
+  const { path } = row;
+  const value = before?.data ?? null;
+  const data = value === null ? null : Buffer.from(value, 'base64');
+  const isKept = before !== null && before.dataOmitted === null;
+  const acl = before?.acl ?? null;
+  switch (row.kind) {
+    case 'delete':
+      if (!isKept || acl === null) return null;
+      return { cluster, op: 'create', path, args: { acl, ...kindOf(before) }, data };
+    case 'create':
+      if (after === null || after.version === null || after.czxid === null) return null;
+      return {
+        cluster,
+        op: 'delete',
+        path,
+        args: { version: after.version, aversion: after.aversion ?? 0, czxid: after.czxid },
+      };
+    case 'set':
+      if (!isKept || after === null || after.version === null) return null;
+      return { cluster, op: 'set', path, args: { version: after.version, ...sameNode(after) }, data };
+    case 'acl':
+      if (acl === null || after === null || after.aversion === null) return null;
+      return { cluster, op: 'acl', path, args: { version: after.aversion, acl, ...sameNode(after) } };
+    default:
+      return null;
+  }
+}
+
+export async function planRestore(job: string, plan: PlanBuilder): Promise<void> {
+  const targets = new Map<string, Target>();
+  const targetFor = async (id: string): Promise<Target> => {
+    const target = targets.get(id) ?? (await targetOf(findCluster(id), plan));
+    targets.set(id, target);
+    return target;
+  };
+  const turn = new Turn();
+  for (let before = Number.MAX_SAFE_INTEGER; ;) {
+    await turn.giveWay();
+    const changes = journal().jobItems(job, before, pageRows);
+    const items = changes.map((change) => itemOf(change, plan)).filter((item) => item !== null);
+    // A move's changes are of two clusters, one after the other.
+    while (items.length > 0) {
+      const { cluster } = items[0]!;
+      const end = items.findIndex((item) => item.cluster !== cluster);
+      await addInverse(items.splice(0, end < 0 ? items.length : end), await targetFor(cluster), plan);
+    }
+    const last = changes.at(-1);
+    if (last === undefined || plan.cancelled()) return;
+    before = last.row.id;
+  }
+}
+
+/** What takes one change back; null, and told in the plan, where nothing can. */
+function itemOf(change: KeptChange, plan: PlanBuilder): NewItem | null {
+  const { row, before } = change;
+  plan.facts.read += 1;
+  if (row.outcome === 'failed') return null;
+  const isOfSession = row.kind === 'delete' && isEphemeral(BigInt(before?.ephemeralOwner ?? '0x0'));
+  if (!isOfSession) lineageOf(change.cluster).requireSame(row.at, 'The job');
+  const item = isOfSession ? null : inverseOf(change);
+  if (item === null) plan.leave(row.path, isOfSession ? 'ephemeral' : 'notKept');
+  return item;
+}
+
+interface Target {
+  readonly forecast: RestoreForecast;
+  readonly kinds: NewKinds;
+}
+
+export async function targetOf(cluster: ClusterSettings, plan: PlanBuilder): Promise<Target> {
+  await plan.quotas.know(cluster);
+  const forecast = await RestoreForecast.of(cluster, plan.cancelled);
+  return { forecast, kinds: new NewKinds(cluster, plan) };
+}
+
+/** Plans what takes changes back, in the order in which it is to be done. */
+export async function addInverse(
+  items: readonly NewItem[],
+  { forecast, kinds }: Target,
+  plan: PlanBuilder,
+): Promise<void> {
+  for (const [index, { outlook, held, loss }] of (await forecast.forecast(items)).entries()) {
+    const item = items[index]!;
+    if (outlook === 'stands') plan.facts.unchanged += 1;
+    else if (outlook === 'go' || outlook === 'refused') {
+      if (outlook === 'refused') plan.refuse(item.path);
+      if (loss !== null) plan.lose(item.path, loss);
+      const bytes = item.data?.byteLength ?? 0;
+      plan.facts.bytes += bytes;
+      const { kind, ...args } = item.args;
+      const made = kind === undefined ? {} : await kinds.argsOf(kind);
+      plan.add({ ...item, args: { ...args, ...made } }, bytes - held);
+    } else plan.leave(item.path, outlook);
+  }
+}

@@ -1,0 +1,152 @@
+import 'server-only';
+import type { AclEntry } from '@/lib/api/common';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { aclOf, aclView, hiddenDigest } from '@/lib/protocol/acl';
+import type { Acl } from '@/lib/protocol/data';
+import { isEphemeral, nodeKindOf } from '@/lib/protocol/owners';
+import type { Place, Walked } from '@/lib/data/subtree/walk';
+import { identitiesOf } from '@/lib/services/core/acls/identities';
+import { lostUnder, mayUnder } from '@/lib/services/core/acls/lockout';
+import { ValueGate } from '@/lib/services/core/redaction/gate';
+import { PlannedAcls } from '@/lib/services/core/acls/planned-acls';
+import { clusterSession } from '@/lib/services/core/clusters/sessions';
+import { walk } from '@/lib/services/core/clusters/walk';
+import { aclHash } from '@/lib/services/core/journal/image';
+import { aclLoss } from './losses';
+import { NewKinds } from './new-kinds';
+import { zxidsOf, type PlanBuilder } from './plan';
+import { TreeDeletes } from './tree-deletes';
+
+/** Plans for what is done with subtrees: delete, ACL, copy, move. Each znode is planned as it is found, and none is held. */
+
+export async function planDelete(
+  cluster: ClusterSettings,
+  roots: readonly string[],
+  plan: PlanBuilder,
+): Promise<void> {
+  const deletes = new TreeDeletes(cluster, await PlannedAcls.of(cluster, plan.cancelled), plan);
+  await walk(cluster, roots, {
+    wants: { acl: true },
+    cancelled: plan.cancelled,
+    async visit(nodes) {
+      for (const node of nodes) {
+        const { path, stat, readable } = node;
+        plan.facts.read += 1;
+        // What is below it cannot be found, so that it cannot go.
+        if (stat === null || !readable) {
+          plan.leave(path, 'unreadable');
+          deletes.keep(node.place);
+          continue;
+        }
+        plan.facts.bytes += stat.dataLength;
+        if (isEphemeral(stat.ephemeralOwner)) plan.ephemeral(path, stat.ephemeralOwner);
+        await deletes.add(node);
+      }
+    },
+  });
+}
+
+export async function planAcl(
+  cluster: ClusterSettings,
+  roots: readonly string[],
+  acl: readonly AclEntry[],
+  plan: PlanBuilder,
+): Promise<void> {
+  const client = clusterSession(cluster).use();
+  const identities = await identitiesOf(cluster, client);
+  const wanted = aclHash(acl);
+  plan.facts.lockout = lostUnder(aclOf(acl), identities);
+  await walk(cluster, roots, {
+    wants: { acl: true },
+    cancelled: plan.cancelled,
+    skip(path) {
+      const isSystem = client.isSystem(path);
+      if (isSystem) plan.leave(path, 'system');
+      return isSystem;
+    },
+    visit(nodes) {
+      for (const { path, stat, acl: now } of nodes) {
+        plan.facts.read += 1;
+        if (stat === null || now === null) plan.leave(path, 'unreadable');
+        else if (aclHash(aclView(now)) === wanted) plan.facts.unchanged += 1;
+        else {
+          if (!mayUnder(now, 'ADMIN', identities)) plan.refuse(path);
+          const args = { version: stat.aversion, acl, ...zxidsOf(stat) };
+          plan.add({ cluster: cluster.id, op: 'acl', path, args });
+          const loss = aclLoss(now);
+          if (loss !== null) plan.lose(path, loss);
+        }
+      }
+    },
+  });
+}
+
+/** One subtree, and where its root will stand. */
+export interface Copied {
+  readonly from: string;
+  readonly to: string;
+}
+
+export interface CopyPlan {
+  readonly source: ClusterSettings;
+  readonly target: ClusterSettings;
+  /** None within another. */
+  readonly copies: readonly Copied[];
+  readonly move: boolean;
+}
+
+/** A znode that is copied: where to, and the ACL that it takes along. */
+interface Copy {
+  readonly path: string;
+  readonly acl: readonly Acl[];
+}
+
+export async function planCopy({ source, target, copies, move }: CopyPlan, plan: PlanBuilder): Promise<void> {
+  const roots = new Map(copies.map(({ from, to }) => [from, to]));
+  await plan.quotas.know(target);
+  const acls = await PlannedAcls.of(target, plan.cancelled);
+  const sourceAcls = await PlannedAcls.of(source, plan.cancelled);
+  const kinds = new NewKinds(target, plan);
+  const deletes = move ? new TreeDeletes(source, sourceAcls, plan) : null;
+  const gate = new ValueGate(source);
+  const copied = new WeakMap<Place, Copy>();
+
+  /** Null, and told in the plan, where a znode is left out. */
+  const copyOf = async ({ path, place, stat, readable, acl }: Walked): Promise<Copy | null> => {
+    const above = place.above === null ? null : (copied.get(place.above) ?? null);
+    if (stat === null || acl === null || !readable) plan.leave(path, 'unreadable');
+    else if (isEphemeral(stat.ephemeralOwner)) plan.ephemeral(path, stat.ephemeralOwner);
+    else if (place.above !== null && above === null) plan.leave(path, 'noParent');
+    else if (hiddenDigest(acl) !== null) plan.leave(path, 'aclHidden');
+    else if (!(await sourceAcls.mayRead(path, acl))) plan.leave(path, 'unreadable');
+    else {
+      const at = above === null ? roots.get(path)! : above.path + path.slice(path.lastIndexOf('/'));
+      const isAllowed = above === null ? await acls.allow(at, 'CREATE') : acls.gives(above.acl, 'CREATE');
+      if (!isAllowed) plan.refuse(at);
+      await gate.recognise(path);
+      plan.facts.bytes += stat.dataLength;
+      const args = {
+        acl: aclView(acl),
+        source: { cluster: source.id, path, ...zxidsOf(stat) },
+        ...(await kinds.argsOf(nodeKindOf(stat.ephemeralOwner))),
+      };
+      plan.addFound({ cluster: target.id, op: 'create', path: at, args }, stat.dataLength);
+      return { path: at, acl };
+    }
+    return null;
+  };
+
+  await walk(source, [...roots.keys()], {
+    wants: { acl: true },
+    cancelled: plan.cancelled,
+    async visit(nodes) {
+      for (const node of nodes) {
+        plan.facts.read += 1;
+        const copy = await copyOf(node);
+        if (copy !== null) copied.set(node.place, copy);
+        if (copy === null) deletes?.keep(node.place);
+        else await deletes?.add(node);
+      }
+    },
+  });
+}

@@ -1,0 +1,172 @@
+import 'server-only';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { aclOf, aclView } from '@/lib/protocol/acl';
+import { nodeKindOf } from '@/lib/protocol/owners';
+import { isSystem, parentPath } from '@/lib/protocol/path';
+import { formatZxid } from '@/lib/protocol/zxid';
+import type { Image } from '@/lib/data/history/changes';
+import { isValueKnown, type Marks, type Rewind, type Trail } from '@/lib/services/history/changes/rewind';
+import { belowChroot } from '@/lib/services/core/clusters/chroot';
+import { clusterHistory } from '@/lib/services/core/journal/recorded-history';
+import { Turn } from '@/lib/services/core/meter/turn';
+import { busyPaths } from '@/lib/services/history/recorder/busy-paths';
+import { ValueGate } from '@/lib/services/core/redaction/gate';
+import { chosenChanges, type UndoRequest } from './chosen-changes';
+import type { NewItem } from './job-items';
+import type { PlanBuilder } from './plan';
+import { addInverse, targetOf } from './plan-restore';
+
+/**
+ * The plan that takes recorded changes back: each znode becomes what it was before the first of them. What somebody else changed in between or
+ * since is left out, and named. Values are read when their turn comes, so that a plan holds few of them at a time.
+ */
+
+interface Step {
+  /** The cluster's own. */
+  readonly path: string;
+  readonly net: Trail;
+  /** Nobody knows whether its ACL was changed before or after the moment. */
+  readonly keepsAcl: boolean;
+}
+
+interface Steps {
+  readonly deletes: Step[];
+  readonly creates: Step[];
+  readonly writes: Step[];
+}
+
+/** What is to be done about each znode, and in which order; what cannot be done is named in the plan. */
+function stepsOf(cluster: ClusterSettings, rewind: Rewind, plan: PlanBuilder): Steps {
+  const steps: Steps = { deletes: [], creates: [], writes: [] };
+  for (const full of rewind.paths()) {
+    const path = belowChroot(cluster, full);
+    const past = rewind.at(full);
+    const net = past.level === 'unknown' ? null : past.state;
+    // Outside, or made and gone again.
+    if (path === null || (past.level === 'exact' && net?.before === null && net.after === null)) continue;
+    plan.doubt(past.reasons);
+    if (isSystem(path)) plan.leave(path, 'system');
+    else if (net?.before?.isEphemeral === true || net?.after?.isEphemeral === true)
+      plan.leave(path, 'ephemeral');
+    else if (net === null || !isValueKnown(past)) plan.leave(path, 'uncertain');
+    else if (net.isOvertaken) plan.leave(path, 'changed');
+    else {
+      const { before, after } = net;
+      const keepsAcl = past.level !== 'exact' && before?.czxid === after?.czxid;
+      if (net.isCut) plan.leave(path, 'between');
+      else if (keepsAcl) plan.leave(path, 'aclUncertain');
+      const list = before === null ? steps.deletes : after === null ? steps.creates : steps.writes;
+      list.push({ path, net, keepsAcl });
+    }
+  }
+  const depth = ({ path }: Step): number => path.split('/').length;
+  steps.deletes.sort((one, other) => depth(other) - depth(one));
+  // A znode was deleted after its children, and values that were written together are read together.
+  steps.creates.sort((one, other) => other.net.newest - one.net.newest);
+  if (!areParentsFirst(steps.creates)) steps.creates.sort((one, other) => depth(one) - depth(other));
+  steps.writes.sort((one, other) => other.net.oldest - one.net.oldest);
+  return steps;
+}
+
+function areParentsFirst(creates: readonly Step[]): boolean {
+  const left = new Set(creates.map(({ path }) => path));
+  return creates.every(({ path }) => {
+    left.delete(path);
+    return !left.has(parentPath(path));
+  });
+}
+
+const isEqual = (one: Buffer | null, other: Buffer | null): boolean =>
+  one === null || other === null ? one === other : one.equals(other);
+
+/** Of a znode that is there and stays. */
+function writesOf(
+  base: Pick<NewItem, 'cluster' | 'path'>,
+  left: Marks,
+  before: Image,
+  after: Image,
+  keepsAcl: boolean,
+): NewItem[] {
+  const czxid = formatZxid(left.czxid);
+  const acl = aclView(before.acl);
+  const hasAcl = keepsAcl || JSON.stringify(acl) === JSON.stringify(aclView(after.acl));
+  return [
+    ...(isEqual(before.data, after.data)
+      ? []
+      : [
+          {
+            ...base,
+            op: 'set' as const,
+            args: { version: left.version, czxid, isRecorded: true, recordedAcl: acl },
+            data: before.data,
+          },
+        ]),
+    ...(hasAcl ? [] : [{ ...base, op: 'acl' as const, args: { version: left.aversion, acl, czxid } }]),
+  ];
+}
+
+/** Null where the history has lost it meanwhile. */
+function itemsOf(cluster: ClusterSettings, { path, net, keepsAcl }: Step): NewItem[] | null {
+  const base = { cluster: cluster.id, path };
+  const { before, after } = net;
+  if (before === null && after !== null)
+    return [
+      {
+        ...base,
+        op: 'delete',
+        args: { version: after.version, aversion: after.aversion, czxid: formatZxid(after.czxid) },
+      },
+    ];
+  const was = clusterHistory(cluster).get(net.oldest)?.images().before;
+  if (!was) return null;
+  if (after === null) {
+    const kind = nodeKindOf(was.stat.ephemeralOwner);
+    const args = { acl: aclView(was.acl), ...(kind.kind !== 'persistent' && { kind }), isRecorded: true };
+    return [{ ...base, op: 'create', args, data: was.data }];
+  }
+  const is = clusterHistory(cluster).get(net.newest)?.images().after;
+  return is ? writesOf(base, after, was, is, keepsAcl) : null;
+}
+
+/** Planned together. */
+const pageItems = 500;
+const pageBytes = 8 * 1_048_576;
+
+export async function planUndoChanges(
+  cluster: ClusterSettings,
+  request: UndoRequest,
+  plan: PlanBuilder,
+): Promise<void> {
+  const rewind = await chosenChanges(cluster, request, plan);
+  const busy = await busyPaths(cluster, request.path, 'below');
+  const target = await targetOf(cluster, plan);
+  const { deletes, creates, writes } = stepsOf(cluster, rewind, plan);
+  const turn = new Turn();
+  const gate = new ValueGate(cluster);
+  let page: NewItem[] = [];
+  let bytes = 0;
+  const add = async (): Promise<void> => {
+    await addInverse(page, target, plan);
+    page = [];
+    bytes = 0;
+  };
+  for (const step of [...deletes, ...creates, ...writes]) {
+    await turn.giveWay();
+    if (plan.cancelled()) return;
+    const items = itemsOf(cluster, step);
+    if (items === null) plan.leave(step.path, 'notKept');
+    else if (items.length === 0) plan.facts.unchanged += 1;
+    else if (busy.has(step.path)) plan.busy(step.path);
+    for (const item of items ?? []) {
+      const { recordedAcl } = item.args;
+      if (recordedAcl && item.data?.length && (await gate.wouldDisclose(item.path, aclOf(recordedAcl)))) {
+        plan.leave(item.path, 'valueHidden');
+        continue;
+      }
+      page.push(item);
+      bytes += item.data?.byteLength ?? 0;
+    }
+    if (page.length >= pageItems || bytes >= pageBytes) await add();
+  }
+  await add();
+}

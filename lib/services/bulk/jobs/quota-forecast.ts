@@ -1,0 +1,133 @@
+import 'server-only';
+import type { JobView } from '@/lib/api/jobs';
+import { isKeeperError } from '@/lib/protocol/errors';
+import { parentPath } from '@/lib/protocol/path';
+import { limitsPath, parseLimits, statsPath, type Limits } from '@/lib/protocol/quota';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { findCluster } from '@/lib/services/core/clusters/find';
+import { lineInForce } from '@/lib/services/ensemble/members/line-in-force';
+import { quotasBelow } from '@/lib/services/tree/quota/tree';
+import { pacesOf } from '@/lib/services/core/clusters/paces';
+import type { NewItem } from './job-items';
+import { persistently } from '@/lib/services/core/clusters/walk';
+
+/**
+ * Hard limits of quotas that a plan would go over, told before it runs: what is used now, and by how much the plan adds to
+ * it at its highest, since a move creates before it deletes. Members look at the nearest quota above a znode alone.
+ */
+
+type QuotaExcess = JobView['quotas'][number];
+type Excess = Omit<QuotaExcess, 'enforced'>;
+
+/** What items add up to, and the most that this ever is. */
+interface Sum {
+  now: number;
+  peak: number;
+}
+
+interface Sums {
+  readonly count: Sum;
+  readonly bytes: Sum;
+}
+
+const nothing = (): Sums => ({ count: { now: 0, peak: 0 }, bytes: { now: 0, peak: 0 } });
+
+function grow(sum: Sum, by: number): void {
+  sum.now += by;
+  sum.peak = Math.max(sum.peak, sum.now);
+}
+
+const growths = { create: 1, set: 0, acl: 0, delete: -1 } as const;
+
+export class QuotaForecast {
+  /** By cluster and quota: what each stage of the plan adds, in the order in which they are run. */
+  private readonly clusters = new Map<string, Map<string, Map<number, Sums>>>();
+
+  /** Reads where the quotas of a cluster are; items that come earlier are not counted. */
+  async know(cluster: ClusterSettings): Promise<void> {
+    // Quotas stand where a connection to a chroot does not reach.
+    if (cluster.chroot !== '' || this.clusters.has(cluster.id)) return;
+    const quotas = await quotasBelow(cluster, '/', Infinity);
+    this.clusters.set(cluster.id, new Map(quotas.map((path) => [path, new Map()])));
+  }
+
+  grow({ cluster, op, path }: NewItem, bytes: number, stage: number): void {
+    const quotas = this.clusters.get(cluster);
+    // A cluster where a plan only deletes is not known: its usage never grows.
+    if (quotas === undefined || quotas.size === 0 || op === 'acl') return;
+    let at = path;
+    while (at !== '/' && !quotas.has(at)) at = parentPath(at);
+    const stages = quotas.get(at);
+    if (stages === undefined) return;
+    const sums = stages.get(stage) ?? nothing();
+    stages.set(stage, sums);
+    grow(sums.count, growths[op]);
+    grow(sums.bytes, bytes);
+  }
+
+  /** Quotas that the plan goes over. */
+  async excesses(cancelled: () => boolean): Promise<QuotaExcess[]> {
+    const told: QuotaExcess[] = [];
+    for (const [id, quotas] of this.clusters) {
+      const found: Excess[] = [];
+      for (const [path, stages] of quotas) {
+        if (cancelled()) return [];
+        const peak = peakOf(stages);
+        if (peak.count > 0 || peak.bytes > 0)
+          found.push(...(await excessesOf(findCluster(id), path, peak, cancelled)));
+      }
+      if (found.length === 0) continue;
+      const enforced = await lineInForce(findCluster(id), 'enforceQuota');
+      if (enforced !== 'off') told.push(...found.map((excess) => ({ ...excess, enforced })));
+    }
+    return told;
+  }
+}
+
+interface Peak {
+  readonly count: number;
+  readonly bytes: number;
+}
+
+/** The most that one stage after the other ever adds. */
+function peakOf(stages: ReadonlyMap<number, Sums>): Peak {
+  const total = nothing();
+  for (const [, sums] of [...stages].sort(([left], [right]) => left - right)) {
+    for (const what of ['count', 'bytes'] as const) {
+      const { now, peak } = total[what];
+      total[what].peak = Math.max(peak, now + sums[what].peak);
+      total[what].now = now + sums[what].now;
+    }
+  }
+  return { count: total.count.peak, bytes: total.bytes.peak };
+}
+
+async function excessesOf(
+  cluster: ClusterSettings,
+  path: string,
+  peak: Peak,
+  cancelled: () => boolean,
+): Promise<Excess[]> {
+  await pacesOf(cluster).reads.wait(2);
+  const [hard, used] = await persistently(cluster, cancelled, (client) => {
+    const limitsAt = async (at: string): Promise<Limits | null> => {
+      try {
+        return parseLimits((await client.getData(at)).value.data?.toString('utf8') ?? '');
+      } catch (error) {
+        // Gone since, or closed to the console: of such a one nothing is known.
+        if (isKeeperError(error)) return null;
+        throw error;
+      }
+    };
+    return Promise.all([limitsAt(limitsPath(path)), limitsAt(statsPath(path))]);
+  });
+  return hard === null || used === null ? [] : excessOf(path, peak, hard, used);
+}
+
+function excessOf(path: string, peak: Peak, limits: Limits, usage: Limits): Excess[] {
+  const hard = { count: limits.countHard, bytes: limits.bytesHard };
+  return (['count', 'bytes'] as const).flatMap((what) => {
+    const [limit, used, added] = [hard[what], Math.max(usage[what], 0), peak[what]];
+    return limit >= 0 && added > 0 && used + added > limit ? [{ path, what, used, added, limit }] : [];
+  });
+}

@@ -1,0 +1,100 @@
+import 'server-only';
+import { ApiError } from '@/lib/api/errors';
+import { jobListedMax, type JobView } from '@/lib/api/jobs';
+import { consoleHost, dropSingleton, processSingleton } from '@/lib/config/host';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { currentActor, nobody } from '@/lib/services/core/access/actor';
+import { currentReach } from '@/lib/services/core/access/decide';
+import { isSamePerson } from '@/lib/services/core/access/second-person';
+import { writesPerSecond } from '@/lib/services/core/clusters/paces';
+import { journalDatabase } from '@/lib/services/core/databases/journal-database';
+import { deleteCost } from './job-run';
+import { JobStore, type JobRecord } from './job-store';
+import { hasRightFor, seesJob } from './touched';
+import type { PlanBuilder } from './plan';
+
+/** The jobs of this process: those that are kept, and those that are planned or run. */
+
+export interface Busy {
+  stopAsked: boolean;
+}
+
+interface Jobs {
+  readonly store: JobStore;
+  readonly busy: Map<string, Busy>;
+}
+
+export function jobs(): Jobs {
+  return processSingleton('jobs', () => {
+    const busy = new Map<string, Busy>();
+    // A run that ends in the middle of a chunk is found interrupted; between two it is better off.
+    consoleHost().onStop.push(() => {
+      dropSingleton('jobs');
+      for (const one of busy.values()) one.stopAsked = true;
+    });
+    return { store: new JobStore(journalDatabase()), busy };
+  });
+}
+
+/** Plans that are being made; their facts are shown as they grow. */
+export const planning = () => processSingleton('planning', () => new Map<string, PlanBuilder>());
+
+/** How jobs ended that could not be written (a full disk), until they run on or the console ends. */
+export const unkept = () => processSingleton('unkeptJobs', () => new Map<string, JobRecord>());
+
+/** One that was stopped while it was planned has half a plan only; one that ran was looked at and agreed to. */
+export function isResumable(job: JobRecord): boolean {
+  return job.state === 'interrupted' || (job.state === 'cancelled' && job.head !== null);
+}
+
+/** Deletes come last. */
+function leastSecondsOf(left: number, deletes: number): number {
+  return Math.ceil((left - Math.min(left, deletes) * (1 - deleteCost)) / writesPerSecond);
+}
+
+export function viewOf(job: JobRecord): JobView {
+  const { store } = jobs();
+  const { items, done, faults } = store.counts(job.id);
+  const { author: _, ...facts } = planning().get(job.id)?.facts ?? job.facts;
+  const reach = currentReach(job.cluster);
+  return {
+    ...facts,
+    // One above a subtree counts znodes of others too.
+    quotas: facts.quotas.filter(({ path }) => reach.below('read', path)),
+    id: job.id,
+    cluster: job.cluster,
+    kind: job.kind,
+    path: job.path,
+    state: job.state,
+    plannedAt: job.at,
+    error: job.error,
+    items,
+    done,
+    faultCount: faults,
+    leastSeconds: leastSecondsOf(items - done - faults, facts.ops.delete),
+    by: job.actor ?? nobody,
+    mayDecide: job.state === 'waiting' && mayDecide(job),
+    resumable: isResumable(job) && done + faults < items,
+    sample: store.items.sample(job.id, jobListedMax),
+    faults: store.items.faults(job.id, jobListedMax),
+  };
+}
+
+/** Whether the person who asks now made the plan, or asked for its approval. */
+export function isOwnJob({ actor, facts }: JobRecord): boolean {
+  return [actor, facts.author ?? actor].some((one) =>
+    isSamePerson(currentActor().person, one?.person ?? null),
+  );
+}
+
+export function mayDecide(job: JobRecord): boolean {
+  return hasRightFor(job, 'approve') && !isOwnJob(job);
+}
+
+export function findJob(cluster: ClusterSettings, id: string): JobRecord {
+  const job = unkept().get(id) ?? jobs().store.get(id);
+  if (job === null || job.cluster !== cluster.id || !seesJob(job)) {
+    throw new ApiError('UNKNOWN_JOB', 'This job is not known any more; plan it again.', { id });
+  }
+  return job;
+}

@@ -1,0 +1,249 @@
+import 'server-only';
+import { ApiError } from '@/lib/api/errors';
+import type { JobKind, JobRequest } from '@/lib/api/jobs';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { KeeperError } from '@/lib/protocol/errors';
+import { joinPath, nodeName, parentPath } from '@/lib/protocol/path';
+import { requirePath } from '@/lib/services/core/clusters/views';
+import { journal } from '@/lib/services/core/journal/journal';
+import { guarded } from '@/lib/services/core/clusters/failures';
+import { findCluster } from '@/lib/services/core/clusters/find';
+import { lineageOf } from '@/lib/services/core/clusters/lineage';
+import { clusterSession } from '@/lib/services/core/clusters/sessions';
+import { shownStat } from '@/lib/services/core/clusters/shown-stat';
+import { requireAllowed } from '@/lib/services/core/access/decide';
+import type { JobFacts, Touched } from './job-store';
+import { type PlanBuilder } from './plan';
+import { withStaged, type ImportFile } from '../transfer/stage';
+import { uploadedFile } from '../transfer/uploads';
+import { countOf } from '@/lib/services/tree/edit/count';
+import { isWholeMoment } from './chosen-changes';
+import { planBringOver, requireTarget } from './plan-bring-over';
+import { planChange } from './plan-change';
+import { isPlanFile, planSaved } from './plan-file';
+import { planImport } from './plan-import';
+import { planRestore } from './plan-restore';
+import { planUndoChanges } from './plan-undo-changes';
+import { requireHistory } from '@/lib/services/history/recorder/history';
+import { requirePast } from '@/lib/services/history/recorder/reach';
+import { jobs } from './registry';
+import { requireJobs, seesJob, touchedBy } from './touched';
+import { planAcl, planCopy, planDelete, type Copied } from './plan-trees';
+import { isBelow, nearest, topmost } from '@/lib/data/subtree/roots';
+
+/** What a job may be asked for: refused at once where it cannot be, then planned. */
+
+export function rootsOf(request: JobRequest): string[] {
+  switch (request.kind) {
+    case 'deleteTree':
+    case 'aclTree':
+      return topmost(request.paths);
+    case 'copyTree':
+      return copiesOf(request).map(({ to }) => to);
+    case 'moveTree':
+      return topmost(request.from.paths);
+    case 'restore':
+      return [restored(request.job).path];
+    case 'import':
+    case 'undoChanges':
+    case 'bringOver':
+      return [request.path];
+    case 'change':
+      return [request.change.path];
+  }
+}
+
+/** From where to where a copy or a move goes. */
+export function copyOf(request: JobRequest): JobFacts['copy'] {
+  if (request.kind !== 'copyTree' && request.kind !== 'moveTree') return null;
+  const { from, to, into } = request;
+  return { from: { cluster: from.cluster, path: nearest(topmost(from.paths)) }, to, into };
+}
+
+type CopyRequest = JobRequest & { kind: 'copyTree' | 'moveTree' };
+
+/** Each subtree that is copied, and where its root will stand. */
+function copiesOf({ from, to, into }: CopyRequest): Copied[] {
+  return topmost(from.paths).map((path) => ({ from: path, to: into ? joinPath(to, nodeName(path)) : to }));
+}
+
+const unknownJob = (job: string) => new ApiError('UNKNOWN_CHANGE', 'The journal has no such job.', { job });
+
+function restored(job: string) {
+  const head = journal().head(job);
+  if (head === null) throw unknownJob(job);
+  if ((head.row.items ?? 0) > 0 && journal().jobItems(job, Number.MAX_SAFE_INTEGER, 1).length === 0)
+    throw new ApiError(
+      'CANNOT_UNDO',
+      'What this job changed is no longer kept: later jobs needed the room.',
+      {
+        job,
+      },
+    );
+  return { path: head.row.path, cluster: head.cluster, at: head.row.at };
+}
+
+/** What a job touched that is to be undone. One that somebody does not see is as unknown as one that never was. */
+export function requireUndo(id: string): Touched[] {
+  const head = journal().head(id);
+  const kept = jobs().store.get(id);
+  const kind = head?.row.kind as JobKind;
+  const facts = { copy: head?.row.copy ?? null };
+  const job = kept ?? (head && { cluster: head.cluster, path: head.row.path, kind, facts });
+  if (job === null || !seesJob(job)) throw unknownJob(id);
+  requireJobs(job, 'jobs');
+  return touchedBy(job).filter(({ isSource }) => isSource !== true);
+}
+
+function isSystem(cluster: ClusterSettings, path: string): boolean {
+  return clusterSession(cluster).use().isSystem(path);
+}
+
+function requireNotSystem(cluster: ClusterSettings, path: string): void {
+  if (path !== '/' && !isSystem(cluster, path)) return;
+  throw new ApiError('BAD_PATH', `ZooKeeper does not allow deleting or replacing ${path}.`, { path });
+}
+
+async function requireThere(cluster: ClusterSettings, path: string): Promise<void> {
+  const session = clusterSession(cluster);
+  await guarded(session, path, async () => {
+    if ((await shownStat(session.use(), path)) === null) throw new KeeperError('NONODE', { path });
+  });
+}
+
+async function requireFree(cluster: ClusterSettings, path: string): Promise<void> {
+  const session = clusterSession(cluster);
+  await guarded(session, path, async () => {
+    if ((await shownStat(session.use(), path)) !== null) throw new KeeperError('NODEEXISTS', { path });
+  });
+}
+
+function fileOf(cluster: ClusterSettings, { file, upload }: JobRequest & { kind: 'import' }): ImportFile {
+  if ((file === undefined) === (upload === undefined))
+    throw new ApiError('BAD_REQUEST', 'An import takes either a file or the id of an upload.');
+  return upload === undefined ? Buffer.from(file ?? '', 'base64') : uploadedFile(cluster, upload);
+}
+
+async function checkSubtree(file: ImportFile, subtree = '/'): Promise<void> {
+  requirePath(subtree);
+  if (subtree !== '/' && (await isPlanFile(file)))
+    throw new ApiError(
+      'BAD_REQUEST',
+      'A plan file runs as a whole. Omit subtree, or remove lines from the file.',
+    );
+}
+
+export async function checkRequest(cluster: ClusterSettings, request: JobRequest): Promise<void> {
+  switch (request.kind) {
+    case 'deleteTree':
+    case 'aclTree': {
+      const roots = topmost(request.paths);
+      roots.forEach(requirePath);
+      if (request.kind === 'deleteTree' || roots.some((path) => isSystem(cluster, path)))
+        for (const path of roots) requireNotSystem(cluster, path);
+      return requireThere(cluster, roots[0] as string);
+    }
+    case 'change': {
+      requirePath(request.change.path);
+      if (request.change.op === 'create') return requireFree(cluster, request.change.path);
+      if (request.change.op === 'undo') return;
+      return requireThere(cluster, request.change.path);
+    }
+    case 'undoChanges':
+      requirePath(request.path);
+      requireHistory(cluster);
+      return isWholeMoment(request) ? requirePast(cluster, request.path, request.from!) : undefined;
+    case 'bringOver':
+      requireTarget(cluster, request);
+      return requireThere(cluster, request.path);
+    case 'copyTree':
+    case 'moveTree':
+      return checkCopy(cluster, request);
+    case 'import': {
+      requirePath(request.path);
+      if (isSystem(cluster, request.path)) requireNotSystem(cluster, request.path);
+      const file = fileOf(cluster, request);
+      await checkSubtree(file, request.subtree);
+      // One that was uploaded may be long: its faults end the plan.
+      if (typeof file !== 'string' && !(await isPlanFile(file)))
+        await withStaged(file, request, async () => undefined);
+      return requireThere(cluster, parentPath(request.path));
+    }
+    case 'restore': {
+      const job = restored(request.job);
+      if (job.cluster !== cluster.id) {
+        throw new ApiError('UNKNOWN_CHANGE', `The journal has no such job of ${cluster.id}.`);
+      }
+      await requireThere(cluster, '/');
+      await lineageOf(cluster.id).requireSameSince(job.at, 'The job');
+    }
+  }
+}
+
+async function checkCopy(cluster: ClusterSettings, request: CopyRequest): Promise<void> {
+  const { from, to, kind, into } = request;
+  const source = findCluster(from.cluster);
+  from.paths.forEach(requirePath);
+  requirePath(to);
+  for (const path of from.paths) requireNotSystem(source, path);
+  const copies = copiesOf(request);
+  if (!into && copies.length > 1) {
+    throw new ApiError(
+      'BAD_REQUEST',
+      `${copies.length} znodes cannot all go to ${to}; they may go below it.`,
+    );
+  }
+  const names = new Set<string>();
+  for (const copy of copies) {
+    requireNotSystem(cluster, copy.to);
+    if (names.has(copy.to)) throw new ApiError('BAD_REQUEST', `Two of them would become ${copy.to}.`);
+    names.add(copy.to);
+    if (source.id === cluster.id && (copy.to === copy.from || isBelow(copy.to, copy.from))) {
+      throw new ApiError(
+        'BAD_REQUEST',
+        `${copy.to} is ${copy.from} itself or below it, so it cannot go there.`,
+      );
+    }
+  }
+  if (kind === 'moveTree') requireAllowed(source, 'prepare');
+  await requireThere(source, copies[0]!.from);
+  await requireThere(cluster, parentPath(copies[0]!.to));
+  for (const copy of copies) await requireFree(cluster, copy.to);
+}
+
+export async function planOf(
+  cluster: ClusterSettings,
+  request: JobRequest,
+  plan: PlanBuilder,
+): Promise<void> {
+  switch (request.kind) {
+    case 'deleteTree':
+    case 'aclTree': {
+      const roots = rootsOf(request);
+      plan.facts.expected = await countOf(cluster, roots);
+      if (request.kind === 'deleteTree') return planDelete(cluster, roots, plan);
+      return planAcl(cluster, roots, request.acl, plan);
+    }
+    case 'copyTree':
+    case 'moveTree': {
+      const source = findCluster(request.from.cluster);
+      plan.facts.expected = await countOf(source, topmost(request.from.paths));
+      const copies = copiesOf(request);
+      return planCopy({ source, target: cluster, copies, move: request.kind === 'moveTree' }, plan);
+    }
+    case 'restore':
+      return planRestore(request.job, plan);
+    case 'undoChanges':
+      return planUndoChanges(cluster, request, plan);
+    case 'bringOver':
+      return planBringOver(cluster, request, plan);
+    case 'change':
+      return planChange(cluster, request.change, plan);
+    case 'import': {
+      const file = fileOf(cluster, request);
+      if (await isPlanFile(file)) return planSaved(cluster, { file, path: request.path }, plan);
+      await plan.quotas.know(cluster);
+      return planImport(cluster, { ...request, file }, plan);
+    }
+  }
+}

@@ -1,0 +1,56 @@
+import { z } from 'zod';
+import { jobView } from '@/lib/api/jobs';
+import { storedActor } from '@/lib/services/core/access/stored-actor';
+import { storedAcl, storedNodeKind, storedStrings } from '@/lib/services/core/databases/stored-values';
+
+/** The JSON columns of jobs and their items. A new field of `jobView` needs a default there, because stored jobs lack it. */
+
+const undo = jobView.shape.undo.unwrap();
+
+export const storedFacts = jobView
+  .omit({
+    id: true,
+    cluster: true,
+    kind: true,
+    path: true,
+    state: true,
+    plannedAt: true,
+    by: true,
+    resumable: true,
+    items: true,
+    leastSeconds: true,
+    done: true,
+    faultCount: true,
+    faults: true,
+    error: true,
+    mayDecide: true,
+  })
+  .extend({
+    // Before `kept` existed, a job that was too large kept all but its values.
+    undo: undo
+      .extend({ kept: undo.shape.kept.unwrap().optional() })
+      .transform(({ kept, ...rest }) => ({ ...rest, kept: kept ?? (rest.isTooLarge ? 'versions' : 'all') }))
+      .prefault({ bytes: 0, isTooLarge: false }),
+    touched: z
+      .array(z.looseObject({ cluster: z.string(), paths: storedStrings, isSource: z.boolean().optional() }))
+      .optional(),
+    author: storedActor.optional(),
+  })
+  .loose();
+
+export const storedError = jobView.shape.error;
+
+export const storedItemArgs = z.looseObject({
+  version: z.int().optional(),
+  aversion: z.int().optional(),
+  czxid: z.string().optional(),
+  mzxid: z.string().optional(),
+  acl: storedAcl.optional(),
+  reads: z.number().optional(),
+  kind: storedNodeKind.optional(),
+  isRecorded: z.boolean().optional(),
+  recordedAcl: storedAcl.optional(),
+  source: z
+    .looseObject({ cluster: z.string(), path: z.string(), czxid: z.string(), mzxid: z.string() })
+    .optional(),
+});

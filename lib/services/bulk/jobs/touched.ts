@@ -1,0 +1,168 @@
+import 'server-only';
+import type { Right } from '@/lib/access/rights';
+import type { Reach } from '@/lib/access/roles';
+import { ApiError } from '@/lib/api/errors';
+import type { JobKind, JobOp, JobRequest } from '@/lib/api/jobs';
+import { consoleHost } from '@/lib/config/host';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { joinPath, nodeName } from '@/lib/protocol/path';
+import { topmost } from '@/lib/data/subtree/roots';
+import type { Actor } from '@/lib/services/core/access/actor';
+import { currentReach, requireRight } from '@/lib/services/core/access/decide';
+import { needsLogin } from '@/lib/services/core/access/person';
+import { isStillValid } from '@/lib/services/core/access/still-valid';
+import { isKnownMasked } from '@/lib/services/core/redaction/gate';
+import { findCluster } from '@/lib/services/core/clusters/find';
+import type { JobItem } from './job-items';
+import type { JobRecord, Touched } from './job-store';
+
+/** Which subtrees a job touches, and the rights that it needs there: to be asked for, to be seen, and for each znode as it runs. */
+
+type Needed = Touched & { readonly rights: readonly Right[] };
+type Planned = Exclude<JobRequest, { kind: 'restore' }>;
+
+const rightFor: Readonly<Record<JobOp, Right>> = {
+  create: 'edit',
+  set: 'edit',
+  acl: 'acl',
+  delete: 'delete',
+};
+
+/** One change of one znode is a job only so that it can wait for approval. It needs no more than if it were made at once. */
+const isSingle = (kind: JobKind): boolean => kind === 'change';
+
+/** What a kind of job needs wherever it changes something. Who may delete, or set ACLs, may do so with subtrees too. */
+const rightOfKind = (kind: JobKind): Right =>
+  kind === 'deleteTree' ? 'delete' : kind === 'aclTree' ? 'acl' : 'jobs';
+
+const copied = (paths: readonly string[], to: string, into: boolean): string[] =>
+  topmost(paths).map((path) => (into ? joinPath(to, nodeName(path)) : to));
+
+/** What a client did tells where it was at work. */
+const clientsRight = ({ session, client }: Planned & { kind: 'undoChanges' }): readonly Right[] =>
+  session === undefined && client === undefined ? [] : ['clients'];
+
+/** What is in a file is only known later: see `requireItems`. */
+function neededBy({ id }: ClusterSettings, request: Planned): Needed[] {
+  switch (request.kind) {
+    case 'deleteTree':
+      return [{ cluster: id, paths: topmost(request.paths), rights: ['delete'] }];
+    case 'aclTree':
+      return [{ cluster: id, paths: topmost(request.paths), rights: ['acl'] }];
+    case 'copyTree':
+    case 'moveTree': {
+      const { from, to, into, kind } = request;
+      const source = { cluster: from.cluster, paths: topmost(from.paths) };
+      return [
+        kind === 'copyTree'
+          ? { ...source, isSource: true, rights: ['read'] }
+          : { ...source, rights: ['jobs', 'delete'] },
+        { cluster: id, paths: copied(from.paths, to, into), rights: ['jobs', 'edit'] },
+      ];
+    }
+    case 'import':
+      return [
+        {
+          cluster: id,
+          paths: [request.path],
+          rights: request.prune ? ['jobs', 'edit', 'delete'] : ['jobs', 'edit'],
+        },
+      ];
+    case 'undoChanges':
+      return [{ cluster: id, paths: [request.path], rights: ['jobs', ...clientsRight(request)] }];
+    case 'bringOver':
+      return [{ cluster: id, paths: [request.path], rights: ['jobs'] }];
+    case 'change': {
+      const { op, path } = request.change;
+      // What undoes a change is known with its plan.
+      return [{ cluster: id, paths: [path], rights: [op === 'undo' ? 'read' : rightFor[op]] }];
+    }
+  }
+}
+
+/** Refuses a job before anything is read for it. Returns what it touches. */
+export function requireRequest(cluster: ClusterSettings, request: Planned): Touched[] {
+  const needed = neededBy(cluster, request);
+  for (const { cluster: id, paths, rights } of needed)
+    for (const right of rights)
+      requireRight(findCluster(id), right, isSingle(request.kind) ? { at: paths } : { below: paths });
+  return needed.map(({ rights: _, ...touched }) => touched);
+}
+
+type Job = Pick<JobRecord, 'cluster' | 'path' | 'kind'> & {
+  readonly facts: Pick<JobRecord['facts'], 'copy' | 'touched'>;
+};
+
+/** Of a job that was planned while nobody had to log in, the nearest znode above all that it touches. */
+export function touchedBy({ cluster, path, kind, facts }: Job): readonly Touched[] {
+  const { touched, copy } = facts;
+  if (touched !== undefined) return touched;
+  if (copy === null) return [{ cluster, paths: [path] }];
+  const { from, to } = copy;
+  return [
+    { cluster, paths: [to] },
+    { cluster: from.cluster, paths: [from.path], isSource: kind === 'copyTree' },
+  ];
+}
+
+/** Whether somebody has a right for all that the job touches. */
+export const hasRightFor = (job: Job, right: Right): boolean =>
+  touchedBy(job).every(({ cluster, paths }) => {
+    const reach = currentReach(cluster);
+    const has = isSingle(job.kind) ? reach.at : reach.below;
+    return reach.hasAll(right) || paths.every((path) => has(right, path));
+  });
+
+/** Whether whoever asks may read all that the job touches. For others there is no such job. */
+export const seesJob = (job: Job): boolean => !needsLogin() || hasRightFor(job, 'read');
+
+/** Refuses to run, stop or undo a job to somebody who has no right to it where it changes something. */
+export function requireJobs(job: Job, right = rightOfKind(job.kind)): void {
+  if (!needsLogin() || isSingle(job.kind)) return;
+  for (const { cluster, paths, isSource } of touchedBy(job))
+    if (isSource !== true) requireRight(findCluster(cluster), right, { below: paths });
+}
+
+function isMasked(id: string, path: string): boolean {
+  const cluster = consoleHost().settings.clusters.find((one) => one.id === id);
+  return cluster !== undefined && isKnownMasked(cluster, path);
+}
+
+/** Refuses what is done with single znodes: when it is planned, and again when its turn comes. */
+export function requireItems(
+  items: readonly Pick<JobItem, 'cluster' | 'op' | 'path' | 'args'>[],
+  actor: Actor | null,
+  kind: JobKind,
+): void {
+  if (!needsLogin()) return;
+  if (actor !== null && !isStillValid(actor))
+    throw new ApiError(
+      'FORBIDDEN',
+      `The account of ${actor.name ?? 'who started this'} was removed, or has ended.`,
+    );
+  const known = new Map<string, Reach>();
+  const reachAt = (cluster: string): Reach => {
+    const reach = known.get(cluster) ?? currentReach(cluster, actor ?? stranger);
+    known.set(cluster, reach);
+    return reach;
+  };
+  const requireAt = (cluster: string, right: Right, path: string): void => {
+    if (reachAt(cluster).at(right, path)) return;
+    const message = `No role of yours has the right "${right}" for ${path}.`;
+    throw new ApiError('FORBIDDEN', message, { right, cluster });
+  };
+  for (const { cluster, op, path, args } of items) {
+    if (!isSingle(kind)) requireAt(cluster, rightOfKind(kind), path);
+    requireAt(cluster, rightFor[op], path);
+    const { source } = args;
+    if (source === undefined) continue;
+    requireAt(source.cluster, 'read', source.path);
+    if (!isMasked(source.cluster, source.path)) continue;
+    // The copy must not show a value that the original hides.
+    if (!isMasked(cluster, path) || reachAt(cluster).at('reveal', path))
+      requireAt(source.cluster, 'reveal', source.path);
+  }
+}
+
+/** Nobody's rights. */
+const stranger: Actor = { address: null, name: null, reason: null, person: null };

@@ -1,0 +1,66 @@
+import 'server-only';
+import type { ClusterSettings } from '@/lib/config/settings';
+import type { LostWhy } from '@/lib/api/jobs';
+import type { Acl, Stat } from '@/lib/protocol/data';
+import { isEphemeral } from '@/lib/protocol/owners';
+import type { Place, Walked } from '@/lib/data/subtree/walk';
+import type { PlannedAcls } from '@/lib/services/core/acls/planned-acls';
+import { aclLoss, valueLoss } from './losses';
+import { zxidsOf, type Planned, type PlanBuilder } from './plan';
+
+/**
+ * Deletes as a walk finds them, parents first. What turns out to stay keeps all above it: their deletes are taken out again. What
+ * is known of a znode hangs on its place in the walk, and goes with it.
+ */
+
+interface Found {
+  readonly acl: readonly Acl[] | null;
+  /** Null once it stays. */
+  planned: Planned | null;
+  /** Whether undo cannot restore it. */
+  readonly isLost: boolean;
+}
+
+export class TreeDeletes {
+  private readonly found = new WeakMap<Place, Found>();
+
+  constructor(
+    private readonly cluster: ClusterSettings,
+    private readonly acls: PlannedAcls,
+    private readonly plan: PlanBuilder,
+  ) {}
+
+  /** Plans to delete a znode, whose ACL was asked for. */
+  async add({ path, place, stat, acl }: Walked): Promise<void> {
+    const { cluster, acls, plan } = this;
+    if (stat === null) return this.keep(place);
+    const above = place.above === null ? undefined : this.found.get(place.above);
+    const isAllowed =
+      above === undefined ? await acls.allow(path, 'DELETE') : acls.gives(above.acl, 'DELETE');
+    if (!isAllowed) plan.refuse(path);
+    const args = { version: stat.version, aversion: stat.aversion, ...zxidsOf(stat) };
+    const planned = plan.addFound({ cluster: cluster.id, op: 'delete', path, args }, -stat.dataLength);
+    // The session of an ephemeral creates it again, and nobody else can.
+    const loss = isEphemeral(stat.ephemeralOwner) ? null : await this.lossOf(path, stat, acl);
+    if (loss !== null) plan.lose(path, loss);
+    this.found.set(place, { acl, planned, isLost: loss !== null });
+  }
+
+  private async lossOf(path: string, stat: Stat, acl: Walked['acl']): Promise<LostWhy | null> {
+    const loss = aclLoss(acl) ?? valueLoss(stat.dataLength);
+    return loss === null && !(await this.acls.mayRead(path, acl)) ? 'unreadable' : loss;
+  }
+
+  /** Leaves a znode where it is, and so all above it. The plan names those that it would have deleted. */
+  keep(place: Place): void {
+    for (let at = place.above; at !== null; at = at.above) {
+      const found = this.found.get(at);
+      // Above one that stays, all stay already.
+      if (found?.planned === null) return;
+      if (found === undefined) continue;
+      this.plan.leaveOut(found.planned, found.isLost);
+      this.plan.leave(at.path, 'aboveStaying');
+      found.planned = null;
+    }
+  }
+}

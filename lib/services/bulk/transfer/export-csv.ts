@@ -1,0 +1,49 @@
+import 'server-only';
+import { csvLine, csvMark } from '@/lib/base/csv';
+import { nodeKindOf } from '@/lib/protocol/owners';
+import { nearest } from '@/lib/data/subtree/roots';
+import type { Walked } from '@/lib/data/subtree/walk';
+import { cellsOf } from '@/lib/data/imports/csv-values';
+import type { ExportRun } from './exports';
+
+/**
+ * Subtrees as a table for spreadsheets, which `formats/csv.ts` reads back. The column `note` says `part 1`, `part 2`, … where a value
+ * takes several rows, `ephemeral`, `container` or `ttl 5000` where a znode is not plainly persistent, `unread` where it could not be
+ * read, and `end` in the last row. The last column's title names the
+ * znode that was exported.
+ */
+const columns = ['path', 'value', 'bytes', 'version', 'modified', 'note'];
+
+export const csvHead = (root: string): string => csvMark + csvLine([...columns, `root ${root}`]);
+export const csvEnd = csvLine(['', '', '', '', '', 'end', '']);
+
+type Row = Pick<Walked, 'path' | 'stat' | 'data' | 'readable'>;
+
+function kindNote(stat: Row['stat']): string {
+  const kind = nodeKindOf(stat?.ephemeralOwner ?? 0n);
+  if (kind.kind === 'persistent') return '';
+  return kind.kind === 'ttl' ? `ttl ${kind.ttlMs}` : kind.kind;
+}
+
+/** The rows of one znode. */
+export function csvRows({ path, stat, data, readable }: Row): string {
+  if (!readable) return csvLine([path, '', '', '', '', 'unread', '']);
+  const cells = cellsOf(data);
+  const facts = stat === null ? ['', ''] : [stat.version, new Date(Number(stat.mtime)).toISOString()];
+  return cells
+    .map(({ value, bytes }, index) => {
+      const notes = [kindNote(stat), cells.length === 1 ? '' : `part ${index + 1}`];
+      const note = notes.filter((one) => one !== '').join(', ');
+      return csvLine([path, value, bytes ?? '', ...facts, note, '']);
+    })
+    .join('');
+}
+
+/** Emits the file in parts, as fast as it is taken. */
+export async function exportCsv(run: ExportRun, emit: (text: string) => Promise<void>): Promise<void> {
+  await emit(csvHead(nearest(run.roots)));
+  for await (const found of run.nodes({ data: true })) {
+    if (found.length > 0) await emit(found.map(csvRows).join(''));
+  }
+  await emit(csvEnd);
+}

@@ -1,0 +1,89 @@
+import 'server-only';
+import type { ExportFormat } from '@/lib/api/transfer';
+import { packed } from '@/lib/data/backup/pack';
+import { backupText, kindFields, pathBelow } from '@/lib/data/backup/write';
+import { clock } from '@/lib/config/clock';
+import { aclView } from '@/lib/protocol/acl';
+import { nearest } from '@/lib/data/subtree/roots';
+import type { Walked } from '@/lib/data/subtree/walk';
+import { dataView } from '@/lib/services/core/clusters/views';
+import { exportCsv } from './export-csv';
+import { exportFiles } from './export-files';
+import type { ExportRun } from './exports';
+
+/** Subtrees as a file, in parts, as fast as it is taken. */
+
+export type Emit = (part: string | Uint8Array) => Promise<void>;
+
+/** A backup that could not be finished says why in its last line; the failure is thrown after it. */
+async function exportBackup(run: ExportRun, emit: Emit): Promise<void> {
+  const cut: unknown[] = [];
+  const source = {
+    cluster: run.cluster.id,
+    root: nearest(run.roots),
+    nodes: run.nodes({ acl: true, data: true }),
+    whyCut(error: unknown) {
+      cut.push(error);
+      return run.failureOf(error).message;
+    },
+  };
+  const told = { nodes: 0, unread: 0, bytes: 0 };
+  for await (const part of packed(backupText(source, told))) await emit(part);
+  if (cut.length > 0) throw cut[0];
+}
+
+/** An import that deletes what the file does not have needs to know what it could not have. */
+const unreadableNamedMax = 1_000;
+
+function jsonLine({ path, stat, data, acl }: Walked, root: string): string {
+  const node = {
+    path: pathBelow(path, root),
+    data: dataView(data),
+    acl: acl === null || acl.length === 0 ? null : aclView(acl),
+    ...kindFields(stat),
+  };
+  return `${JSON.stringify(node)}\n`;
+}
+
+/** Version 1 of the backup's format, for programs that read it: plain JSON lines. */
+async function exportLines(run: ExportRun, emit: Emit): Promise<void> {
+  const root = nearest(run.roots);
+  const head = {
+    format: 'zoodeck',
+    version: 1,
+    cluster: run.cluster.id,
+    root,
+    at: new Date(clock.now()).toISOString(),
+  };
+  await emit(`${JSON.stringify(head)}\n`);
+  let nodes = 0;
+  let unreadable = 0;
+  const unreadablePaths: string[] = [];
+  for await (const found of run.nodes({ acl: true, data: true })) {
+    const readable = found.filter((node) => node.readable);
+    const hidden = found.filter((node) => !node.readable);
+    nodes += readable.length;
+    unreadable += hidden.length;
+    if (unreadable <= unreadableNamedMax)
+      unreadablePaths.push(...hidden.map(({ path }) => pathBelow(path, root)));
+    if (readable.length > 0) await emit(readable.map((node) => jsonLine(node, root)).join(''));
+  }
+  const named = unreadable > unreadableNamedMax ? {} : { unreadablePaths };
+  await emit(`${JSON.stringify({ end: true, nodes, unreadable, ...named })}\n`);
+}
+
+const writers: Record<ExportFormat, (run: ExportRun, emit: Emit) => Promise<void>> = {
+  backup: exportBackup,
+  jsonl: exportLines,
+  csv: exportCsv,
+  zip: exportFiles,
+};
+
+export function writeExport(
+  run: ExportRun,
+  format: ExportFormat,
+  emit: Emit,
+  gone: () => boolean,
+): Promise<void> {
+  return run.write(gone, () => writers[format](run, emit));
+}

@@ -1,0 +1,109 @@
+import 'server-only';
+import type { PartFault } from '@/lib/api/common';
+import { ApiError } from '@/lib/api/errors';
+import type { ExportView } from '@/lib/api/transfer';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { nearest } from '@/lib/data/subtree/roots';
+import { walkTree, type Walked, type WalkWants } from '@/lib/data/subtree/walk';
+import type { SeenRoots } from '@/lib/services/core/clusters/require-readable';
+import { treeReader } from '@/lib/services/core/clusters/walk';
+import { Run } from '@/lib/services/core/running/run';
+import { Runner } from '@/lib/services/core/running/runner';
+import { ValueGate } from '@/lib/services/core/redaction/gate';
+import { Revealed } from '@/lib/services/core/redaction/revealed';
+
+/**
+ * Exports under way, and how the last ones ended. A browser shows no reason for a download that broke off, so the page that
+ * began it asks here.
+ */
+
+const stopped: PartFault = { code: 'STOPPED', message: 'It was stopped in the console.' };
+const left: PartFault = { code: 'LEFT', message: 'The browser ended the download.' };
+
+export class ExportRun extends Run {
+  protected readonly failed = { event: 'exportFailed', message: 'an export failed' };
+  /** Until then it waits for its file to be fetched. */
+  private isFetched = false;
+  private told = { nodes: 0, unread: 0, bytes: 0 };
+  private gone = (): boolean => false;
+
+  constructor(
+    cluster: ClusterSettings,
+    readonly seen: SeenRoots,
+  ) {
+    super(cluster, nearest(seen.roots));
+  }
+
+  get roots(): readonly string[] {
+    return this.seen.roots;
+  }
+
+  get view(): ExportView {
+    const { id, path, startedAt: at, told, error } = this;
+    const state = this.state === 'running' && !this.isFetched ? 'waiting' : this.state;
+    return { id, path, at, state, ...told, error };
+  }
+
+  override get isRunning(): boolean {
+    return this.isFetched && this.state === 'running';
+  }
+
+  /** Shown at once, though the file ends between two batches. */
+  override stop(): void {
+    if (this.state === 'running') this.end('stopped', stopped);
+  }
+
+  /** Follows the writing of the file. A browser may fetch it again, unless it was stopped in the console. */
+  async write(gone: () => boolean, work: () => Promise<void>): Promise<void> {
+    if (this.error === stopped) throw new ApiError('BAD_REQUEST', stopped.message);
+    this.isFetched = true;
+    this.gone = gone;
+    this.told = { nodes: 0, unread: 0, bytes: 0 };
+    await this.follow(work);
+  }
+
+  /** The subtrees as they are read, without the members' own znodes. Throws once nobody wants them any more. */
+  async *nodes(wants: Pick<WalkWants, 'acl' | 'data'>): AsyncGenerator<readonly Walked[]> {
+    const isUnwanted = (): boolean => !this.isRunning || this.gone();
+    const revealed = new Revealed();
+    // The tree of a system is of no use without its credentials.
+    const gate = new ValueGate(this.cluster, { reveals: 'systems', onRevealed: revealed.add });
+    try {
+      for await (const nodes of walkTree(treeReader(this.cluster, isUnwanted), this.roots, {
+        ...wants,
+        withoutSystem: true,
+        sight: this.seen.sight,
+        isMasked: gate.hides,
+      })) {
+        if (isUnwanted()) throw new ApiError('BAD_REQUEST', (this.error ?? left).message);
+        for (const { readable, data } of nodes) {
+          this.told[readable ? 'nodes' : 'unread'] += 1;
+          this.told.bytes += data?.byteLength ?? 0;
+        }
+        yield nodes;
+      }
+    } finally {
+      revealed.note();
+    }
+  }
+
+  override failureOf(error: unknown): PartFault {
+    return this.error === null && this.gone() ? this.end('stopped', left) : super.failureOf(error);
+  }
+}
+
+const runs = new Runner<ExportRun>('exports', 200, 'This export is not known any more.');
+
+/** One that waits for its file to be fetched. */
+export function announceExport(cluster: ClusterSettings, seen: SeenRoots): ExportRun {
+  return runs.keep(new ExportRun(cluster, seen));
+}
+
+export const findExport = (cluster: ClusterSettings, id: string): ExportRun => runs.find(cluster, id);
+
+/** The one that was announced for this file, or a new one: a browser may fetch an address long after. */
+export function exportFor(cluster: ClusterSettings, seen: SeenRoots, id: string | undefined): ExportRun {
+  const announced = id === undefined ? undefined : runs.known(cluster, id);
+  const isSame = announced?.roots.join('\n') === seen.roots.join('\n');
+  return announced !== undefined && isSame ? announced : announceExport(cluster, seen);
+}

@@ -1,0 +1,154 @@
+import 'server-only';
+import { rmSync } from 'node:fs';
+import path from 'node:path';
+import Database from 'libsql';
+import { z } from 'zod';
+import { parseStoredOrNull } from '@/lib/base/stored-json';
+import { parentPath } from '@/lib/protocol/path';
+
+import { countWithin } from '@/lib/services/core/databases/within-bytes';
+import { importFault, type ImportNode } from '@/lib/data/imports/imported';
+import { makePrivate } from './uploads';
+import type { Db } from '@/lib/services/core/databases/db';
+import { storedAcl, storedNodeKind } from '@/lib/services/core/databases/stored-values';
+
+/**
+ * The znodes of a file that is imported, on disk while they are planned: parents first, siblings by name, and whether the file
+ * has a path. Any number of them takes the same memory.
+ */
+
+/** Znodes read at a time, and the bytes of their values, though one always comes. */
+const pageNodes = 64;
+const pageBytes = 16 * 1_048_576;
+const pathsPage = 1_000;
+
+/** A file that is never read again after a crash needs no care. */
+const pragmas = `PRAGMA journal_mode = OFF; PRAGMA synchronous = OFF; PRAGMA locking_mode = EXCLUSIVE;
+  PRAGMA cache_size = -32000; PRAGMA temp_store = FILE;`;
+const schema = `CREATE TABLE nodes (key TEXT PRIMARY KEY, line INTEGER, data BLOB, acl TEXT, more TEXT);
+  CREATE TABLE unread (key TEXT PRIMARY KEY) WITHOUT ROWID;`;
+
+/** By these a path comes right before all that is below it: no name has a character as low. */
+const keyOf = (at: string): string => at.replaceAll('/', '\u0001');
+const pathOf = (key: string): string => key.replaceAll('\u0001', '/');
+/** Above the keys of all that is below a path. */
+const endOf = (at: string): string => `${keyOf(at)}\u0002`;
+
+const storedDetails = z.looseObject({
+  isNot: z.enum(['ephemeral', 'masked', 'damaged']).optional(),
+  kind: storedNodeKind.optional(),
+  cversion: z.number().optional(),
+  isFolder: z.literal(true).optional(),
+});
+
+interface Row {
+  readonly key: string;
+  readonly data: Buffer | null;
+  readonly acl: string | null;
+  readonly more: string | null;
+}
+
+interface SizedRow {
+  readonly key: string;
+  readonly bytes: number | null;
+}
+
+export interface FoundNode {
+  readonly node: ImportNode;
+  readonly line?: number;
+}
+
+export class Staging {
+  private readonly db: Db;
+  private readonly insert;
+  private readonly holds;
+  private readonly names;
+  private hasUnread = false;
+  count = 0;
+  /** False where the file does not name all that it could not read. */
+  isUnreadKnown = true;
+
+  constructor(private readonly file: string) {
+    makePrivate(path.dirname(file));
+    this.db = new Database(file);
+    this.db.exec(`${pragmas} ${schema} BEGIN`);
+    this.insert = this.db.prepare('INSERT INTO nodes (key, line, data, acl, more) VALUES (?, ?, ?, ?, ?)');
+    this.holds = this.db.prepare('SELECT 1 FROM nodes WHERE key >= ? AND key < ? LIMIT 1');
+    this.names = this.db.prepare('SELECT 1 FROM unread WHERE key = ?');
+  }
+
+  add(nodes: readonly FoundNode[]): void {
+    for (const { node, line = null } of nodes) {
+      const { path: at, data, acl, ...more } = node;
+      const rest = Object.keys(more).length === 0 ? null : JSON.stringify(more);
+      try {
+        this.insert.run(keyOf(at), line, data, acl === null ? null : JSON.stringify(acl), rest);
+      } catch (error) {
+        if (String((error as { code?: unknown }).code).startsWith('SQLITE_CONSTRAINT'))
+          throw importFault(`${JSON.stringify(at.slice(0, 200))} is there twice`, line ?? undefined);
+        throw error;
+      }
+      this.count += 1;
+    }
+  }
+
+  addUnread(paths: readonly string[]): void {
+    const insert = this.db.prepare('INSERT OR IGNORE INTO unread (key) VALUES (?)');
+    for (const at of paths) insert.run(keyOf(at));
+    this.hasUnread ||= paths.length > 0;
+  }
+
+  /** Whether the file has a znode, or one below it. */
+  has(at: string): boolean {
+    return this.holds.get(keyOf(at), endOf(at)) !== undefined;
+  }
+
+  /** Whether the export could not read a znode, or one above it. */
+  isUnread(at: string): boolean {
+    if (!this.hasUnread) return false;
+    for (let above = at; above !== '/' && above !== ''; above = parentPath(above))
+      if (this.isNamedUnread(above)) return true;
+    return this.isNamedUnread('');
+  }
+
+  isNamedUnread(at: string): boolean {
+    return this.names.get(keyOf(at)) !== undefined;
+  }
+
+  *unread(): Generator<string> {
+    const some = this.db.prepare(`SELECT key FROM unread WHERE key > ? ORDER BY key LIMIT ${pathsPage}`);
+    if (this.isNamedUnread('')) yield '';
+    for (let after = ''; ;) {
+      const rows = some.all(after) as { key: string }[];
+      for (const { key } of rows) yield pathOf(key);
+      if (rows.length < pathsPage) return;
+      after = rows.at(-1)!.key;
+    }
+  }
+
+  *pages(): Generator<readonly ImportNode[]> {
+    const from = 'FROM nodes WHERE key >= ? ORDER BY key LIMIT';
+    const sizes = this.db.prepare(`SELECT key, length(data) AS bytes ${from} ${pageNodes + 1}`);
+    const values = this.db.prepare(`SELECT key, data, acl, more ${from} ?`);
+    for (let first: string | undefined = ''; first !== undefined;) {
+      const sized = sizes.all(first) as SizedRow[];
+      const count = Math.min(pageNodes, countWithin(sized, pageBytes));
+      if (count > 0) yield (values.all(first, count) as Row[]).map(nodeOf);
+      first = sized[count]?.key;
+    }
+  }
+
+  close(): void {
+    this.db.close();
+    rmSync(this.file, { force: true });
+  }
+}
+
+function nodeOf({ key, data, acl, more }: Row): ImportNode {
+  return {
+    path: pathOf(key),
+    data: data === null ? null : Buffer.from(data),
+    acl: parseStoredOrNull(storedAcl, acl, 'ACL'),
+    ...parseStoredOrNull(storedDetails, more, 'znode'),
+  };
+}

@@ -1,0 +1,198 @@
+import 'server-only';
+import { randomUUID } from 'node:crypto';
+import { createWriteStream, mkdirSync, rmSync } from 'node:fs';
+import { rm, statfs, truncate } from 'node:fs/promises';
+import path from 'node:path';
+import { Readable } from 'node:stream';
+import { pipeline } from 'node:stream/promises';
+import { ApiError, isApiError } from '@/lib/api/errors';
+import type { UploadView } from '@/lib/api/transfer';
+import { consoleHost, dropSingleton, processSingleton } from '@/lib/config/host';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { askerKey } from '@/lib/services/core/access/asker';
+import type { ImportFile } from '@/lib/data/imports/file-parts';
+import { parseOne, requireParsed, type Result } from '@/lib/services/core/parser-pool/parse';
+
+/**
+ * Files on their way into an import, in `<data>/console/uploads`. They come in parts of any size, each written as it arrives, and
+ * go when they are no longer wanted, an hour after they were last used, and when the console starts.
+ */
+
+const keptMs = 3_600_000;
+/** Left free for the console's databases: it changes nothing that its history cannot keep. */
+const reservedBytes = 64 * 1_048_576;
+/** How much is written before free space is looked at again. */
+const lookedAfterBytes = 16 * 1_048_576;
+
+/** Znodes may hold secrets. */
+export function makePrivate(folder: string): void {
+  mkdirSync(folder, { recursive: true, mode: 0o700 });
+}
+
+interface Upload {
+  readonly cluster: string;
+  /** Nobody else may use it or learn of it. */
+  readonly owner: string;
+  readonly file: string;
+  bytes: number;
+  root: string | null;
+  /** The part under way: one that is sent again may come before the first was given up. */
+  writing: Promise<unknown>;
+  timer: NodeJS.Timeout;
+}
+
+class Uploads {
+  private readonly all = new Map<string, Upload>();
+
+  constructor(readonly folder: string) {
+    rmSync(folder, { recursive: true, force: true });
+  }
+
+  add(cluster: string): string {
+    makePrivate(this.folder);
+    const id = randomUUID();
+    const file = path.join(this.folder, id);
+    const timer = this.timerOf(id);
+    const owner = askerKey();
+    this.all.set(id, { cluster, owner, file, bytes: 0, root: null, writing: Promise.resolve(), timer });
+    return id;
+  }
+
+  /** Found is used: it is kept for another hour. */
+  find({ id: cluster }: ClusterSettings, id: string): Upload {
+    const upload = this.all.get(id);
+    if (upload?.cluster !== cluster || upload.owner !== askerKey()) {
+      throw new ApiError('UNKNOWN_UPLOAD', 'The uploaded file is no longer kept; choose it again.', { id });
+    }
+    clearTimeout(upload.timer);
+    upload.timer = this.timerOf(id);
+    return upload;
+  }
+
+  async drop(id: string): Promise<void> {
+    const upload = this.all.get(id);
+    if (upload === undefined) return;
+    clearTimeout(upload.timer);
+    this.all.delete(id);
+    await rm(upload.file, { force: true });
+    // A part that was about to be written may have made the file again.
+    void upload.writing.then(() => rm(upload.file, { force: true })).catch(() => undefined);
+  }
+
+  clear(): void {
+    for (const { timer } of this.all.values()) clearTimeout(timer);
+    this.all.clear();
+    rmSync(this.folder, { recursive: true, force: true });
+  }
+
+  private timerOf(id: string): NodeJS.Timeout {
+    return setTimeout(() => void this.drop(id).catch(() => undefined), keptMs).unref();
+  }
+}
+
+/** Also where the console starts, so that nothing stays of what an earlier one left. */
+export function uploads(): Uploads {
+  return processSingleton('uploads', () => {
+    const { settings, onStop } = consoleHost();
+    const own = new Uploads(path.join(settings.dataDir, 'console', 'uploads'));
+    onStop.push(() => {
+      dropSingleton('uploads');
+      own.clear();
+    });
+    return own;
+  });
+}
+
+export function diskFull(cause?: unknown): ApiError {
+  const { dataDir } = consoleHost().settings;
+  return new ApiError('DISK_FULL', `There is no space left for the file in ${dataDir}.`, {}, { cause });
+}
+
+/** Whether a failure means that the disk, or the share of it that the console may have, is full. */
+export function isDiskFull(error: unknown): boolean {
+  const { code } = (error ?? {}) as { code?: unknown };
+  return code === 'ENOSPC' || code === 'EDQUOT' || code === 'SQLITE_FULL';
+}
+
+async function* whileThereIsSpace(body: AsyncIterable<Uint8Array>, folder: string) {
+  let unseen = lookedAfterBytes;
+  for await (const part of body) {
+    unseen += part.byteLength;
+    if (unseen >= lookedAfterBytes) {
+      const { bavail, bsize } = await statfs(folder);
+      if (bavail * bsize < reservedBytes + part.byteLength) throw diskFull();
+      unseen = 0;
+    }
+    yield part;
+  }
+}
+
+async function write(upload: Upload, at: number, body: AsyncIterable<Uint8Array>): Promise<void> {
+  const { file } = upload;
+  if (at > upload.bytes) {
+    throw new ApiError('BAD_REQUEST', `The part begins at ${at}, and the file has ${upload.bytes} bytes.`);
+  }
+  // What follows is written anew. Where that fails, the next part must not begin behind it.
+  upload.bytes = at;
+  const out = createWriteStream(file, at === 0 ? { flags: 'w' } : { flags: 'r+', start: at });
+  try {
+    await pipeline(Readable.from(whileThereIsSpace(body, path.dirname(file))), out);
+  } catch (error) {
+    if (isApiError(error)) throw error;
+    if (isDiskFull(error)) throw diskFull(error);
+    const isOurs = typeof (error as NodeJS.ErrnoException).syscall === 'string';
+    if (isOurs) throw error;
+    throw new ApiError(
+      'BAD_REQUEST',
+      'The file did not arrive to its end; send the part again.',
+      {},
+      { cause: error },
+    );
+  }
+  upload.bytes = at + out.bytesWritten;
+  await truncate(file, upload.bytes);
+  if (at === 0) upload.root = (await fileHead(file)).root;
+}
+
+/** Where the znodes of a file came from, and whether it is a plan. */
+export async function fileHead(file: ImportFile): Promise<Result<'fileHead'>> {
+  return requireParsed(await parseOne('fileHead', null, file), 'the first line of the file');
+}
+
+function viewOf(id: string, { bytes, root }: Upload): UploadView {
+  return { id, bytes, root };
+}
+
+/** Writes a part of a file from the byte `at` on; the first of a new file where there is no id. */
+export async function writePart(
+  cluster: ClusterSettings,
+  body: AsyncIterable<Uint8Array>,
+  { id: known, at = 0 }: { readonly id?: string; readonly at?: number } = {},
+): Promise<UploadView> {
+  const all = uploads();
+  const id = known ?? all.add(cluster.id);
+  const upload = all.find(cluster, id);
+  const written = upload.writing.then(() => write(upload, at, body));
+  upload.writing = written.catch(() => undefined);
+  try {
+    await written;
+  } catch (error) {
+    if (known === undefined) await all.drop(id);
+    throw error;
+  }
+  return viewOf(id, all.find(cluster, id));
+}
+
+export function readUpload(cluster: ClusterSettings, id: string): UploadView {
+  return viewOf(id, uploads().find(cluster, id));
+}
+
+export async function dropUpload(cluster: ClusterSettings, id: string): Promise<void> {
+  uploads().find(cluster, id);
+  await uploads().drop(id);
+}
+
+/** The path of an uploaded file. */
+export function uploadedFile(cluster: ClusterSettings, id: string): string {
+  return uploads().find(cluster, id).file;
+}

@@ -1,0 +1,38 @@
+import 'server-only';
+import { Audit } from '@/lib/access/accounts/audit';
+import { accountsFile, openAccounts } from '@/lib/access/accounts/database';
+import { Logins } from '@/lib/access/accounts/logins';
+import { Tokens } from '@/lib/access/accounts/tokens';
+import { Users } from '@/lib/access/accounts/users';
+import { consoleHost, dropSingleton, processSingleton } from '@/lib/config/host';
+import { SharedWal } from '@/lib/store/sqlite/shared-wal';
+
+const opened = () =>
+  processSingleton('accounts', () => {
+    const { settings, onStop } = consoleHost();
+    const db = openAccounts(settings.dataDir);
+    const wal = new SharedWal(db, accountsFile(settings.dataDir));
+    onStop.push(() => {
+      dropSingleton('accounts');
+      wal.close();
+      db.close();
+    });
+    return {
+      wal,
+      users: new Users(db),
+      logins: new Logins(db),
+      tokens: new Tokens(db),
+      audit: new Audit(db, settings.audit),
+    };
+  });
+
+/** The console's accounts, opened when the first request needs them. */
+export function accounts(): Omit<ReturnType<typeof opened>, 'wal'> {
+  const all = opened();
+  try {
+    all.wal.limit();
+  } catch (error) {
+    consoleHost().log.warn({ event: 'checkpointFailed', err: error }, 'access.db could not be checkpointed');
+  }
+  return all;
+}

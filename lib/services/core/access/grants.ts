@@ -1,0 +1,42 @@
+import 'server-only';
+import { pathPattern, patternOfBoth, type PathPattern } from '@/lib/access/path-pattern';
+import { grantedRights } from '@/lib/access/rights';
+import { concerns, isAmong, namesFor } from '@/lib/access/roles';
+import type { TokenLimits } from '@/lib/access/accounts/tokens';
+import type { Grant } from '@/lib/api/clusters';
+import { consoleHost } from '@/lib/config/host';
+import { currentActor } from './actor';
+import { needsLogin, type Person } from './person';
+
+type Patterns = readonly PathPattern[] | null;
+
+function inBoth(left: Patterns, right: Patterns): Patterns {
+  if (left === null || right === null) return left ?? right;
+  return left.flatMap((one) => right.flatMap((other) => patternOfBoth(one, other) ?? []));
+}
+
+function limited({ can, paths }: Grant, limits: TokenLimits): Grant {
+  const allowed = grantedRights(limits.can);
+  const both = inBoth(paths?.map(pathPattern) ?? null, limits.paths?.map(pathPattern) ?? null);
+  return { can: can.filter((right) => allowed.has(right)), paths: both?.map(({ text }) => text) ?? null };
+}
+
+/** What somebody may do with a cluster, as a list: pages decide by it what they offer. `reachFor` answers the same questions here. */
+function grantsOf({ claims, limits }: Person, cluster: string): Grant[] {
+  const names = namesFor(claims);
+  const grants = consoleHost()
+    .settings.access.roles.filter((role) => concerns(role, cluster) && isAmong(role, names))
+    .map(({ can, paths }): Grant => ({ can: [...can], paths: paths?.map(({ text }) => text) ?? null }));
+  if (limits === null) return grants;
+  if (limits.clusters !== null && !limits.clusters.includes(cluster)) return [];
+  return grants
+    .map((grant) => limited(grant, limits))
+    .filter(({ can, paths }) => can.length > 0 && paths?.length !== 0);
+}
+
+/** Null for everything. */
+export function currentGrants(cluster: string): Grant[] | null {
+  const { person } = currentActor();
+  if (!needsLogin() || person === 'console') return null;
+  return person === null ? [] : grantsOf(person, cluster);
+}

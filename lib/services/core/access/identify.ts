@@ -1,0 +1,117 @@
+import 'server-only';
+import { LRUCache } from 'lru-cache';
+import type { TokenRecord } from '@/lib/access/accounts/tokens';
+import { ApiError } from '@/lib/api/errors';
+import { cookieValue } from '@/lib/base/cookie';
+import { clock } from '@/lib/config/clock';
+import { consoleHost, remoteAddressHeader, trustedProxyHeader } from '@/lib/config/host';
+import { accounts } from './accounts';
+import { textOfHeader } from './header-text';
+import { oneLine } from './one-line';
+import type { Person } from './person';
+
+/** Who asks: a program by its token, somebody whom a trusted proxy logged in, or somebody whom the console did. */
+
+const groupsMax = 2_000;
+const nameLengthMax = 300;
+
+/** Whoever comes again is the same object, by which it is remembered what they may do: many groups take a while to compare. */
+const people = new LRUCache<string, Person>({ max: 1_000 });
+
+function knownPerson(key: string, make: () => Person): Person {
+  const person = people.get(key) ?? make();
+  people.set(key, person);
+  return person;
+}
+
+const sameAgain = (person: Person | null): Person | null =>
+  person && knownPerson(JSON.stringify(person), () => person);
+
+/** A request, or what the page that is made for one knows of it. */
+export interface Asked {
+  readonly headers: Pick<Headers, 'get'>;
+}
+
+/** One cookie for each console on a host: browsers send them to every port. */
+export function loginCookie(): string {
+  const { port, basePath } = consoleHost().settings;
+  return `zoodeck-login-${port}${basePath.replace(/[^A-Za-z0-9-]/g, '-')}`;
+}
+
+export function cookieOf(request: Asked, name: string): string | null {
+  return cookieValue(request.headers.get('cookie'), name) ?? null;
+}
+
+function byToken(request: Asked): Person | null {
+  const [, text] = /^Bearer +(\S+)$/i.exec(request.headers.get('authorization') ?? '') ?? [];
+  if (text === undefined) return null;
+  const token = accounts().tokens.find(text, request.headers.get(remoteAddressHeader));
+  if (token === null)
+    throw new ApiError(
+      'LOGIN_REQUIRED',
+      'This token is not known here: it was removed, or is of another console.',
+    );
+  if (token.ends !== null && token.ends <= clock.now())
+    throw new ApiError(
+      'LOGIN_REQUIRED',
+      `The token ${token.name} ended at ${new Date(token.ends).toISOString()}.`,
+    );
+  const { name, owner, subject, limits } = token;
+  const claims =
+    owner === null
+      ? { user: null, groups: [], token: name }
+      : { user: owner, groups: groupsNow(token), token: null };
+  return { claims, limits, way: 'token', facts: { token: name, ...(subject !== null && { subject }) } };
+}
+
+/** Of a token's owner: as set for a local user, else as of the last login. */
+function groupsNow({ name, owner, way, groups }: TokenRecord): readonly string[] {
+  if (owner === null || way !== 'password') return groups;
+  const user = accounts().users.find(owner);
+  if (user !== null) return user.groups;
+  throw new ApiError('LOGIN_REQUIRED', `The token ${name} belongs to ${owner}, who was removed.`);
+}
+
+/** The launcher marks requests that came from a trusted proxy; of others it removed the headers. */
+function byProxy(request: Asked): Person | null {
+  const proxy = consoleHost().settings.access.login?.proxy ?? null;
+  if (proxy === null || request.headers.get(trustedProxyHeader) === null) return null;
+  const { userHeader, groupsHeader } = proxy;
+  const sent = [userHeader, groupsHeader].map((name) => (name === null ? null : request.headers.get(name)));
+  const person = knownPerson(JSON.stringify([userHeader, sent]), () => personBehind(userHeader, sent));
+  const { user, groups } = person.claims;
+  if (user === null) return null;
+  accounts().tokens.follow(user, 'proxy', groups);
+  return person;
+}
+
+/** As a proxy names them in its headers; without a user where it names nobody. */
+function personBehind(userHeader: string, sent: readonly (string | null)[]): Person {
+  const [user = '', all = ''] = sent.map((text) => oneLine(textOfHeader(text ?? '')));
+  const groups = all
+    .split(',')
+    .map((group) => group.trim())
+    .filter((group) => group !== '')
+    .slice(0, groupsMax);
+  const name = user.slice(0, nameLengthMax);
+  return {
+    claims: { user: name === '' ? null : name, groups, token: null },
+    limits: null,
+    way: 'proxy',
+    facts: { [userHeader]: name },
+  };
+}
+
+function byLogin(request: Asked): Person | null {
+  const id = cookieOf(request, loginCookie());
+  const login = id === null ? null : accounts().logins.find(id);
+  if (login === null) return null;
+  const { name, groups, way, facts } = login;
+  return { claims: { user: name, groups, token: null }, limits: null, way, facts };
+}
+
+/** Null where nobody is logged in, or nobody has to be. */
+export function personOf(request: Asked): Person | null {
+  if (consoleHost().settings.access.login === null) return null;
+  return sameAgain(byToken(request)) ?? byProxy(request) ?? sameAgain(byLogin(request));
+}

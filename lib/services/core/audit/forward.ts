@@ -1,0 +1,110 @@
+import 'server-only';
+import { write } from 'node:fs';
+import { promisify } from 'node:util';
+import type { Audit } from '@/lib/access/accounts/audit';
+import type { AuditTarget } from '@/lib/config/audit-schema';
+import { consoleHost, processSingleton, type Log } from '@/lib/config/host';
+import { accounts } from '../access/accounts';
+import { every } from '../periodic/every';
+import { jsonLine } from './line-text';
+import { syslogTo, type Send } from './syslog';
+
+/**
+ * Sends each line of the audit on. What a target has is kept, so that one that was down gets what it missed, also after the
+ * console was restarted. Nobody waits for it.
+ */
+
+/** The command line notes lines too, without a word to the console. */
+const lookEveryMs = 5_000;
+const linesTogether = 200;
+
+const writeSome = promisify(write);
+const pipeFullMs = 100;
+
+/** Not by `process.stdout`, which holds up the whole process where nobody reads. */
+const toStdout: Send = async (line) => {
+  const bytes = Buffer.from(jsonLine(line));
+  for (let at = 0; at < bytes.length;) {
+    try {
+      at += (await writeSome(process.stdout.fd, bytes, at, bytes.length - at, null)).bytesWritten;
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code !== 'EAGAIN') throw error;
+      await new Promise((resolve) => setTimeout(resolve, pipeFullMs));
+    }
+  }
+};
+
+export class Forwarder {
+  private isAtWork = false;
+  private isDown = false;
+
+  constructor(
+    private readonly audit: Audit,
+    private readonly name: string,
+    private readonly send: Send,
+    private readonly log: Log,
+  ) {
+    audit.sent(name);
+  }
+
+  /** Sends what the target does not have yet. What fails is tried again when this is called the next time. */
+  async run(): Promise<void> {
+    if (this.isAtWork) return;
+    this.isAtWork = true;
+    try {
+      while (await this.next());
+    } catch (error) {
+      if (!this.isDown)
+        this.log.warn(
+          { event: 'auditTargetDown', target: this.name, err: error },
+          'lines of the audit wait until this target takes them',
+        );
+      this.isDown = true;
+    } finally {
+      this.isAtWork = false;
+    }
+  }
+
+  private async next(): Promise<boolean> {
+    const [dropped, last] = this.audit.range();
+    const after = Math.max(this.audit.sent(this.name), dropped);
+    const upTo = Math.min(after + linesTogether, last);
+    if (upTo <= after) return false;
+    let sent = after;
+    try {
+      for (const line of this.audit.between(after, upTo, {})) {
+        await this.send(line);
+        sent += 1;
+      }
+    } finally {
+      if (sent > after) this.audit.markSent(this.name, sent);
+    }
+    if (this.isDown) this.log.info({ event: 'auditTargetBack', target: this.name }, 'it takes lines again');
+    this.isDown = false;
+    return true;
+  }
+}
+
+const sendTo = (target: AuditTarget): Send => (target.kind === 'stdout' ? toStdout : syslogTo(target.to));
+const nameOf = (target: AuditTarget): string => (target.kind === 'stdout' ? 'stdout' : target.name);
+
+const forwarders = () =>
+  processSingleton('auditForwarders', () => {
+    const { settings, log } = consoleHost();
+    return settings.audit.targets.map(
+      (target) => new Forwarder(accounts().audit, nameOf(target), sendTo(target), log),
+    );
+  });
+
+export function startForwarding(): void {
+  const { settings, onStop } = consoleHost();
+  if (settings.audit.targets.length === 0) return;
+  forwardLines();
+  onStop.push(every('auditForwarding', lookEveryMs, forwardLines).stop);
+}
+
+/** Called after each new line. */
+export function forwardLines(): void {
+  if (consoleHost().settings.audit.targets.length === 0) return;
+  for (const forwarder of forwarders()) void forwarder.run();
+}

@@ -1,0 +1,120 @@
+import 'server-only';
+import { spawn, type ChildProcess } from 'node:child_process';
+import { createSocket } from 'node:dgram';
+import { connect, type Socket } from 'node:net';
+import { hostname } from 'node:os';
+import { connect as connectTls } from 'node:tls';
+import type { AuditLine } from '@/lib/access/accounts/audit';
+import type { SyslogAddress } from '@/lib/config/audit-schema';
+import { jsonLine } from './line-text';
+
+/** Ways to a syslog. Each sends one line, and fails where the line did not go out. */
+
+export type Send = (line: AuditLine) => Promise<void>;
+
+/** Facility "log audit". */
+const facility = 13;
+const severities = { done: 5, started: 5, unknown: 4, refused: 4, failed: 4 } as const;
+const answerMs = 5_000;
+
+const priorityOf = ({ result }: AuditLine): number => facility * 8 + severities[result];
+
+/** RFC 5424: names there are printable ASCII without blanks. */
+export function syslogText(line: AuditLine): string {
+  const name = (text: string, length: number) => text.replace(/[^!-~]/g, '').slice(0, length) || '-';
+  const head = `<${priorityOf(line)}>1 ${new Date(line.at).toISOString()} ${name(hostname(), 255)}`;
+  return `${head} zoodeck ${process.pid} ${name(line.act, 32)} - ${jsonLine(line).trimEnd()}`;
+}
+
+function overUdp(host: string, port: number): Send {
+  return (line) =>
+    new Promise((resolve, reject) => {
+      const socket = createSocket(host.includes(':') ? 'udp6' : 'udp4');
+      const end = (error: Error | null) => {
+        socket.close();
+        if (error === null) resolve();
+        else reject(error);
+      };
+      socket.once('error', end);
+      socket.send(syslogText(line), port, host, end);
+    });
+}
+
+/** One connection for all lines; each is preceded by its length (RFC 6587). */
+function overStream(open: () => Socket, readyEvent: 'connect' | 'secureConnect'): Send {
+  let current: Promise<Socket> | null = null;
+  const connected = (): Promise<Socket> => {
+    current ??= new Promise((resolve, reject) => {
+      const socket = open();
+      socket.unref();
+      const fail = (error: Error) => {
+        current = null;
+        socket.destroy();
+        reject(error);
+      };
+      socket.setTimeout(answerMs, () => fail(new Error('no answer')));
+      socket.once(readyEvent, () => {
+        socket.setTimeout(0);
+        resolve(socket);
+      });
+      socket.on('error', fail);
+      socket.on('close', () => fail(new Error('the connection was closed')));
+      // A syslog says nothing; without a reader its end would not be seen.
+      socket.resume();
+    });
+    return current;
+  };
+  return async (line) => {
+    const socket = await connected();
+    const text = Buffer.from(syslogText(line));
+    await new Promise<void>((resolve, reject) => {
+      const late = setTimeout(() => socket.destroy(new Error('takes no lines')), answerMs);
+      socket.write(Buffer.concat([Buffer.from(`${text.length} `), text]), (error) => {
+        clearTimeout(late);
+        if (error === null || error === undefined) resolve();
+        else reject(error);
+      });
+    });
+  };
+}
+
+/** Node cannot open sockets such as /dev/log, and the system's `logger` can. */
+function overSocket(file: string): Send {
+  let current: ChildProcess | null = null;
+  const program = 'logger';
+  const started = (): ChildProcess => {
+    if (current !== null) return current;
+    const options = ['--socket', file, '--socket-errors=on', '--tag', 'zoodeck', '--size', '64KiB'];
+    const child = spawn(program, [...options, '--prio-prefix'], { stdio: ['pipe', 'ignore', 'ignore'] });
+    const gone = () => {
+      if (current === child) current = null;
+    };
+    child.once('error', gone);
+    child.once('exit', gone);
+    child.stdin.on('error', gone);
+    child.unref();
+    current = child;
+    return child;
+  };
+  return (line) =>
+    new Promise((resolve, reject) => {
+      const child = started();
+      const fail = () => reject(new Error(`${program} cannot write to ${file}`));
+      child.once('error', fail);
+      child.once('exit', fail);
+      child.stdin!.write(`<${priorityOf(line)}>${jsonLine(line)}`, (error) => {
+        child.off('error', fail);
+        child.off('exit', fail);
+        if (error === null || error === undefined) resolve();
+        else fail();
+      });
+    });
+}
+
+export function syslogTo(to: SyslogAddress): Send {
+  if (to.way === 'socket') return overSocket(to.file);
+  const { host, port } = to;
+  if (to.way === 'udp') return overUdp(host, port);
+  if (to.way === 'tcp') return overStream(() => connect({ host, port }), 'connect');
+  return overStream(() => connectTls({ host, port, servername: host }), 'secureConnect');
+}

@@ -1,0 +1,44 @@
+import 'server-only';
+import { systemAuthorities } from '@/lib/client/authorities';
+import { type Dialer, dialerOver } from '@/lib/client/dialer';
+import type { ConnectionTls } from '@/lib/client/tls';
+import { directly } from '@/lib/client/ways';
+import { perCluster } from '@/lib/config/per-cluster';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { Tunnels } from '@/lib/connect/tunnel/tunnels';
+import { noteCertificate } from './certificates';
+
+/**
+ * How the console connects to a cluster: the session, four-letter words, AdminServer and metrics endpoints. The TLS settings are
+ * used here and nowhere else.
+ */
+
+/** The way to the members that the configuration asks for. */
+export const clusterTunnels = perCluster(
+  'tunnels',
+  (cluster: ClusterSettings) => new Tunnels(cluster),
+  // The console's session ends at the same time, and its last request still needs the tunnel.
+  (tunnels) => void setTimeout(() => tunnels.close(), 2_000).unref(),
+);
+
+export const hasTunnel = ({ ssh, socks5 }: ClusterSettings): boolean => ssh !== null || socks5 !== null;
+
+function tlsOf({ tls }: ClusterSettings): ConnectionTls | null {
+  return tls === null ? null : { ...tls, key: tls.key?.reveal() ?? null };
+}
+
+export const clusterDialer = perCluster('dialers', (cluster: ClusterSettings): Dialer =>
+  dialerOver(hasTunnel(cluster) ? clusterTunnels(cluster).way : directly(), {
+    tls: tlsOf(cluster),
+    onOpen: noteCertificate,
+  }),
+);
+
+/**
+ * For the Prometheus server that the configuration names. It need not be near the members. Its certificate may come from their
+ * authority or from a public one, and the console does not show its own certificate there.
+ */
+export const prometheusDialer = perCluster('prometheusDialers', ({ tls }: ClusterSettings): Dialer => {
+  const ca = tls === null || tls.ca === null ? null : [tls.ca, ...systemAuthorities()].join('\n');
+  return dialerOver(directly(), { tls: { ca, cert: null, key: null, servername: null } });
+});

@@ -1,0 +1,69 @@
+import 'server-only';
+import type { ZooKeeperClient } from '@/lib/client/client';
+import type { Stat } from '@/lib/protocol/data';
+import { isEphemeral } from '@/lib/protocol/owners';
+import { formatZxid } from '@/lib/protocol/zxid';
+import type { Db } from '../databases/db';
+
+/**
+ * A few of the oldest znodes at the top of a cluster, with when they were made. Where others stand at their paths, another
+ * ensemble answers, even if its zxids are ahead of those that were seen: behind a tunnel all ensembles have one address.
+ */
+
+const landmarksMax = 5;
+/** One znode may have been made anew. */
+const othersMin = 2;
+/** Of so many children the oldest are found; longer lists are not read. */
+const childrenMax = 200;
+
+const madeOf = ({ czxid, ctime }: Stat): string => `${formatZxid(czxid)} ${ctime}`;
+
+interface Landmark {
+  readonly path: string;
+  readonly made: string;
+}
+
+export class Landmarks {
+  constructor(
+    private readonly db: Db,
+    private readonly cluster: string,
+  ) {}
+
+  /** True where several stand at their paths and none is the one it was. Remembers new ones where all are gone or others. */
+  async areOthers(client: ZooKeeperClient): Promise<boolean> {
+    const known = this.db
+      .prepare('SELECT path, made FROM landmarks WHERE cluster = ?')
+      .all(this.cluster) as Landmark[];
+    const now = await Promise.all(known.map(async ({ path }) => (await client.exists(path)).value));
+    const isSame = known.some(({ made }, index) => {
+      const stat = now[index] ?? null;
+      return stat !== null && madeOf(stat) === made;
+    });
+    if (isSame) return false;
+    this.remember(await this.oldest(client));
+    return now.filter((stat) => stat !== null).length >= othersMin;
+  }
+
+  private async oldest(client: ZooKeeperClient): Promise<Landmark[]> {
+    if (((await client.exists('/')).value?.numChildren ?? 0) > childrenMax) return [];
+    const names = (await client.getChildren('/')).value.children.filter((name) => name !== 'zookeeper');
+    const found = await Promise.all(
+      names.map(async (name) => ({ path: `/${name}`, stat: (await client.exists(`/${name}`)).value })),
+    );
+    return found
+      .flatMap(({ path, stat }) =>
+        stat === null || isEphemeral(stat.ephemeralOwner) ? [] : [{ path, stat }],
+      )
+      .sort((a, b) => (a.stat.czxid < b.stat.czxid ? -1 : 1))
+      .slice(0, landmarksMax)
+      .map(({ path, stat }) => ({ path, made: madeOf(stat) }));
+  }
+
+  private remember(landmarks: readonly Landmark[]): void {
+    const insert = this.db.prepare('INSERT INTO landmarks (cluster, path, made) VALUES (?, ?, ?)');
+    this.db.transaction(() => {
+      this.db.prepare('DELETE FROM landmarks WHERE cluster = ?').run(this.cluster);
+      for (const { path, made } of landmarks) insert.run(this.cluster, path, made);
+    })();
+  }
+}

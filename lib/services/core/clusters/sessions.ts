@@ -1,0 +1,239 @@
+import 'server-only';
+import type { SessionView } from '@/lib/api/clusters';
+import { ZooKeeperClient } from '@/lib/client/client';
+import type { ClientOptions } from '@/lib/client/client-options';
+import type { SessionStatus } from '@/lib/client/session-status';
+import { clock } from '@/lib/config/clock';
+import { consoleHost, processSingleton } from '@/lib/config/host';
+import { perCluster } from '@/lib/config/per-cluster';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { formatSessionId } from '@/lib/protocol/session-id';
+import { formatZxid } from '@/lib/protocol/zxid';
+import { KerberosClient } from '@/lib/sasl/kerberos-client';
+import { countRequest } from '../meter/meter';
+import { noteOwnSession, noteUntoldWrite } from '../databases/own-sessions';
+import { clusterDialer } from './dialer';
+import { largeZnodes } from './large-znodes';
+import { lineageOf } from './lineage';
+import { LongLists } from './long-lists';
+import { memberVersion } from './member-versions';
+import { OwnWrites } from './own-writes';
+import { refusals } from './refusals';
+import { requestLimit } from './request-limit';
+import { WritingClient } from './writing-client';
+
+/**
+ * One session to each cluster, shared by everything the console does: opened by the first use, kept while something
+ * holds it (a live stream, the probes) or used it lately, closed after that.
+ */
+
+/** Without a holder, a session unused for this long is closed; ephemerals made through the console go with it. */
+const idleMs = 600_000;
+const sweepEveryMs = 30_000;
+
+/** By name, what is done with each new session on a member with a quorum, once its cluster is known to be the same. */
+export const whenAttached = () =>
+  processSingleton(
+    'whenAttached',
+    () => new Map<string, (cluster: string, client: ZooKeeperClient) => Promise<void>>(),
+  );
+
+export class ClusterSession {
+  readonly writes = new OwnWrites();
+  private readonly lists = new LongLists();
+  private client: ZooKeeperClient | null = null;
+  private holders = 0;
+  private usedAt = clock.now();
+  private idleSince = clock.now();
+  private readonly listeners = new Set<(view: SessionView) => void>();
+  private readonly openListeners = new Set<(client: ZooKeeperClient) => void>();
+  private readonly sweep = setInterval(() => {
+    this.keepLineage();
+    this.closeIfIdle(clock.now());
+  }, sweepEveryMs).unref();
+
+  /** Its tickets outlive a session, and are renewed meanwhile. */
+  private readonly kerberos: KerberosClient | null;
+
+  constructor(readonly settings: ClusterSettings) {
+    const { kerberos } = settings;
+    this.kerberos = kerberos && new KerberosClient(kerberos.login, kerberos.naming);
+  }
+
+  /** The client, connecting if it was not; its operations wait for the session as long as they may. */
+  use(): ZooKeeperClient {
+    this.usedAt = clock.now();
+    return this.client ?? this.open();
+  }
+
+  /** Opens another session and closes it again. These are two transactions that change no znode. Never rejects. */
+  async causeTransactions(): Promise<void> {
+    const client = new ZooKeeperClient(this.connecting());
+    client.connect();
+    await client.sync('/').catch(() => undefined);
+    await client.close();
+  }
+
+  private connecting(): ClientOptions {
+    const { settings } = this;
+    return {
+      connection: { members: settings.members, chroot: settings.chroot },
+      sessionTimeoutMs: settings.sessionTimeoutMs,
+      dialer: clusterDialer(settings),
+      onRequest: () => countRequest(settings.id),
+      versionOf: (member) => memberVersion(settings.id, member),
+      sasl:
+        this.kerberos ??
+        (settings.sasl && {
+          username: settings.sasl.username,
+          password: settings.sasl.password.reveal(),
+        }),
+      credentials: settings.credentials.map(({ scheme, secret }) => ({
+        scheme,
+        auth: Buffer.from(secret.reveal(), 'utf8'),
+      })),
+    };
+  }
+
+  private open(): ZooKeeperClient {
+    const { settings } = this;
+    const onUntold = (zxid: bigint): void => noteUntoldWrite(settings.id, zxid);
+    const client = new WritingClient(this.writes, this.lists, () => requestLimit(settings), onUntold, {
+      ...this.connecting(),
+      readOnly: true,
+      onStat: (path, stat, listBytes) => largeZnodes(settings.id).note(path, stat, listBytes),
+      onRefused: (path) => refusals(settings.id).note(path),
+    });
+    this.client = client;
+    client.onStatus((status) => this.onStatus(status));
+    client.onAttached(({ newSession }) => {
+      if (client.status.sessionId !== null) noteOwnSession(settings.id, client.status.sessionId);
+      // One on a member without a quorum says nothing of the leader.
+      if (client.status.state !== 'connected') return;
+      const checked = newSession ? lineageOf(settings.id).check(client) : Promise.resolve();
+      // The connection may be lost again; the next one looks.
+      checked
+        .then(() => Promise.all([...whenAttached().values()].map((work) => work(settings.id, client))))
+        .catch(() => undefined);
+    });
+    for (const listener of this.openListeners) listener(client);
+    client.connect();
+    return client;
+  }
+
+  private logged: string = '';
+
+  /** Tells listeners, and the log once a change of state (not once an attempt). */
+  private onStatus(status: SessionStatus): void {
+    const view = this.view();
+    // Before it is forgotten with a session that was lost for long.
+    if (this.client !== null) lineageOf(this.settings.id).saw(this.client.lastZxid);
+    if (this.logged !== status.state) {
+      this.logged = status.state;
+      const fields = {
+        event: 'session',
+        cluster: this.settings.id,
+        state: status.state,
+        member: status.member,
+      };
+      const lost = status.state === 'disconnected' || status.state === 'authFailed';
+      if (lost) consoleHost().log.warn({ ...fields, fault: status.fault }, 'no session to the cluster');
+      else consoleHost().log.info(fields, 'session to the cluster');
+    }
+    for (const listener of this.listeners) listener(view);
+  }
+
+  /** Keeps the session open until the returned function is called (once). */
+  hold(): () => void {
+    this.holders += 1;
+    this.use();
+    let held = true;
+    return () => {
+      if (!held) return;
+      held = false;
+      this.holders -= 1;
+      this.usedAt = clock.now();
+    };
+  }
+
+  /** Something needs it to stay open. */
+  get isHeld(): boolean {
+    return this.holders > 0;
+  }
+
+  /** Called on every change of the session's state; returns what ends that. */
+  onChange(listener: (view: SessionView) => void): () => void {
+    this.listeners.add(listener);
+    return () => this.listeners.delete(listener);
+  }
+
+  /** Called with each new client, before it connects, and at once with the present one. */
+  onOpen(listener: (client: ZooKeeperClient) => void): void {
+    this.openListeners.add(listener);
+    if (this.client !== null) listener(this.client);
+  }
+
+  /** Sessions (0 or 1) and watches this console has on the cluster now. */
+  cost(): { sessions: number; watches: number } {
+    if (this.client === null) return { sessions: 0, watches: 0 };
+    const open = this.client.status.sessionId !== null;
+    return { sessions: open ? 1 : 0, watches: this.client.watchCount };
+  }
+
+  view(): SessionView {
+    const { client } = this;
+    if (client === null) {
+      return {
+        state: 'idle',
+        sessionId: null,
+        member: null,
+        timeoutMs: null,
+        since: this.idleSince,
+        zxid: '0x0',
+        fault: null,
+        nextAttemptAt: null,
+      };
+    }
+    const { status } = client;
+    return {
+      ...status,
+      state: status.state === 'closed' ? 'idle' : status.state,
+      sessionId: status.sessionId === null ? null : formatSessionId(status.sessionId),
+      zxid: formatZxid(client.lastZxid),
+    };
+  }
+
+  /** Has what was seen of the cluster remembered over a restart of the console. */
+  private keepLineage(): void {
+    if (this.client !== null) lineageOf(this.settings.id).saw(this.client.lastZxid);
+    lineageOf(this.settings.id).keep();
+  }
+
+  private closeIfIdle(now: number): void {
+    if (this.client !== null && this.holders === 0 && now - this.usedAt >= idleMs) this.close();
+  }
+
+  private close(): void {
+    const { client } = this;
+    if (client === null) return;
+    this.client = null;
+    this.idleSince = clock.now();
+    lineageOf(this.settings.id).saw(client.lastZxid);
+    client.close();
+    for (const listener of this.listeners) listener(this.view());
+  }
+
+  end(): void {
+    clearInterval(this.sweep);
+    this.close();
+    this.kerberos?.close();
+    this.keepLineage();
+  }
+}
+
+/** The session of a configured cluster; it dials nothing before it is used. */
+export const clusterSession = perCluster(
+  'sessions',
+  (settings: ClusterSettings) => new ClusterSession(settings),
+  (session) => session.end(),
+);

@@ -1,0 +1,1 @@
+export type { Db } from '@/lib/store/sqlite/open';

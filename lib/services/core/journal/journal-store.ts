@@ -1,0 +1,440 @@
+import 'server-only';
+import {
+  keptBytesMax,
+  keptEntriesMax,
+  keptJobBytesMax,
+  type ChangeKind,
+  type ChangeOutcome,
+  type ChangeRow,
+  type ChangesQuery,
+  type CopyPlaces,
+  type NodeImage,
+} from '@/lib/api/changes';
+
+import { nextChangeId } from '@/lib/data/history/change-ids';
+import { formatSessionId } from '@/lib/protocol/session-id';
+import { formatZxid } from '@/lib/protocol/zxid';
+import type { Author } from '../access/actor';
+import type { ToldWrite } from '../clusters/told-writes';
+import { countWithin } from '../databases/within-bytes';
+import { marksOf, type Intended, type SentChange } from './outcome-of';
+import { imageFrom, storedImage, type StoredImage } from './stored-image';
+import type { Db } from '../databases/db';
+import { copyFrom, intendedFrom } from './stored-change';
+
+/**
+ * The journal's rows. An entry is written before its change is sent, as of unknown outcome, and settled when the answer
+ * is there: a console that dies in between leaves an entry that says just that.
+ */
+
+export interface NewChange {
+  readonly cluster: string;
+  readonly at: number;
+  readonly path: string;
+  readonly kind: ChangeKind;
+  readonly actor: Author;
+  readonly job?: string | null;
+  /** The one row of a job that lists show. */
+  readonly isJobHead?: boolean;
+  /** Of a copy or move as a whole. */
+  readonly copy?: CopyPlaces | null;
+  readonly items?: number | null;
+  readonly undoes?: number | null;
+  readonly before: NodeImage | null;
+  readonly after: NodeImage | null;
+  /** Of a single change: what it is to leave. */
+  readonly intended?: Intended;
+  readonly outcome?: ChangeOutcome;
+  readonly code?: string | null;
+  readonly message?: string | null;
+}
+
+export interface Settlement {
+  readonly outcome: ChangeOutcome;
+  readonly code?: string | null;
+  readonly message?: string | null;
+  readonly path?: string;
+  readonly after?: NodeImage | null;
+  readonly items?: number | null;
+  /** Where the ensemble's own history has it. */
+  readonly sent?: ToldWrite;
+}
+
+/** What became of the entry of this id. */
+export interface Settled extends Settlement {
+  readonly id: number;
+}
+
+/** An entry of a job whose outcome nobody wrote down. */
+export type OpenItem = Pick<ChangeRow, 'id' | 'kind' | 'path'> & {
+  readonly cluster: string;
+  readonly before: SentChange['before'];
+};
+
+export interface KeptChange {
+  readonly cluster: string;
+  readonly row: ChangeRow;
+  readonly before: NodeImage | null;
+  readonly after: NodeImage | null;
+}
+
+export interface OpenChange extends KeptChange {
+  readonly intended: Intended;
+}
+
+/** Looked at together. */
+const leftOpenMax = 200;
+
+type StoredImages = Readonly<Record<'before' | 'after', StoredImage | null>>;
+
+export interface StoredRow extends Omit<ChangeRow, 'undoneBy' | 'copy'> {
+  readonly copy: string | null;
+  readonly cluster: string;
+  readonly undoneBy: number | null;
+}
+
+export interface JournalBounds {
+  readonly bytes: number;
+  readonly entries: number;
+  /** Of the znodes of all jobs. */
+  readonly jobBytes?: number;
+}
+
+/** A change that lists show, when it starts as a job or ends. */
+export type ToldChange = Pick<
+  ChangeRow,
+  'id' | 'path' | 'kind' | 'address' | 'name' | 'reason' | 'outcome' | 'code' | 'items' | 'undoes'
+> & { readonly cluster: string; readonly isStart: boolean };
+
+interface Size {
+  bytes: number;
+  entries: number;
+}
+
+/** Entries of a job that are dropped at a time; others are served in between. */
+const droppedTogether = 200;
+
+/** Of a job's znodes that are read together. */
+const heldBytesMax = 16 * 1_048_576;
+
+/** What a row costs besides its texts, roughly, its indexes included. */
+const rowBytes = 300;
+/** Dropping goes down to this share, so that not every new entry drops one. */
+const pruneTo = 0.95;
+
+export const columns = `c.id, c.cluster, c.at, c.path, c.kind, c.address, c.name, c.reason, c.outcome, c.code, c.message, c.job,
+  c.items, c.undoes, c.copy, (SELECT max(u.id) FROM changes u WHERE u.undoes = c.id AND u.outcome = 'done') AS undoneBy`;
+
+export class JournalStore {
+  /** What lists show: single changes, and jobs as a whole. */
+  private readonly heads: Size;
+  /** The znodes of jobs. */
+  private readonly items: Size;
+  private dropped: number;
+  private lastId: number;
+
+  constructor(
+    private readonly db: Db,
+    private readonly bounds: JournalBounds = { bytes: keptBytesMax, entries: keptEntriesMax },
+    private readonly tell: (change: ToldChange) => void = () => undefined,
+  ) {
+    const held = db.prepare(
+      'SELECT count(*) AS entries, coalesce(sum(bytes), 0) AS bytes FROM changes WHERE head = ?',
+    );
+    this.heads = held.get(1) as Size;
+    this.items = held.get(0) as Size;
+    const { last } = db.prepare('SELECT coalesce(max(id), 0) AS last FROM changes').get() as { last: number };
+    this.lastId = last;
+    this.dropped = (
+      db.prepare(`SELECT value FROM journal WHERE name = 'dropped'`).get() as { value: number }
+    ).value;
+  }
+
+  add(change: NewChange): number {
+    return this.addAll([change])[0] as number;
+  }
+
+  /** All or none; the ids in the same order. */
+  addAll(changes: readonly NewChange[]): number[] {
+    const insert = this.db.prepare(
+      `INSERT INTO changes (id, cluster, at, path, kind, head, address, name, reason, outcome, code, message, job, items,
+         undoes, before, after, bytes, intended, copy)
+         VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`,
+    );
+    const added: Readonly<Record<0 | 1, Size>> = {
+      0: { bytes: 0, entries: 0 },
+      1: { bytes: 0, entries: 0 },
+    };
+    const ids = this.db.transaction(() =>
+      changes.map((change) => {
+        const before = storedImage(change.before);
+        const after = storedImage(change.after);
+        const bytes = rowBytes + change.path.length + (before?.length ?? 0) + (after?.length ?? 0);
+        const head = (change.job ?? null) === null || change.isJobHead === true ? 1 : 0;
+        added[head].bytes += bytes;
+        added[head].entries += 1;
+        const { address, name, reason } = change.actor;
+        this.lastId = nextChangeId(this.lastId, change.at, 'console');
+        insert.run(
+          ...[this.lastId, change.cluster, change.at, change.path, change.kind, head, address, name, reason],
+          ...[change.outcome ?? 'unknown', change.code ?? null, change.message ?? null, change.job ?? null],
+          ...[change.items ?? null, change.undoes ?? null, before, after, bytes],
+          change.intended === undefined ? null : JSON.stringify(change.intended),
+          (change.copy ?? null) === null ? null : JSON.stringify(change.copy),
+        );
+        return this.lastId;
+      }),
+    )() as number[];
+    this.count(0, added[0].bytes, added[0].entries);
+    this.count(1, added[1].bytes, added[1].entries);
+    this.prune();
+    changes.forEach((change, index) => {
+      if (change.isJobHead === true && change.kind !== 'createPath') this.tellOf(ids[index]!, true);
+    });
+    return ids;
+  }
+
+  private tellOf(id: number, isStart: boolean): void {
+    const row = this.db
+      .prepare(
+        `SELECT id, cluster, path, kind, address, name, reason, outcome, code, items, undoes FROM changes WHERE id = ?`,
+      )
+      .get(id) as Omit<ToldChange, 'isStart'> | undefined;
+    if (row !== undefined) this.tell({ ...row, isStart });
+  }
+
+  settle(id: number, settlement: Settlement): void {
+    this.settleAll([{ id, ...settlement }]);
+  }
+
+  /** All or none. */
+  settleAll(settled: readonly Settled[]): void {
+    const update = this.db.prepare(
+      `UPDATE changes SET outcome = ?, code = ?, message = ?, path = coalesce(?, path),
+         after = coalesce(?, after), items = coalesce(?, items), bytes = bytes + ?, session = coalesce(?, session),
+         zxid = coalesce(?, zxid) WHERE id = ? RETURNING head`,
+    );
+    const heads: number[] = [];
+    this.db.transaction(() => {
+      for (const {
+        id,
+        outcome,
+        code = null,
+        message = null,
+        path = null,
+        items = null,
+        after = null,
+        sent,
+      } of settled) {
+        const stored = storedImage(after);
+        const length = stored?.length ?? 0;
+        const session = (sent?.session ?? null) === null ? null : formatSessionId(sent!.session!);
+        const zxid = (sent?.zxid ?? null) === null ? null : formatZxid(sent!.zxid!);
+        const place = [session, zxid] as const;
+        const row = update.get(outcome, code, message, path, stored, items, length, ...place, id) as
+          { head: 0 | 1 } | undefined;
+        if (row !== undefined) this.count(row.head, length, 0);
+        if (row?.head === 1) heads.push(id);
+      }
+    })();
+    for (const id of heads) this.tellOf(id, false);
+  }
+
+  /** Removes entries of what turned out not to have been a change. */
+  drop(ids: readonly number[]): void {
+    const remove = this.db.prepare('DELETE FROM changes WHERE id = ? RETURNING head, bytes');
+    this.db.transaction(() => {
+      for (const id of ids) {
+        const row = remove.get(id) as { head: 0 | 1; bytes: number } | undefined;
+        if (row !== undefined) this.count(row.head, -row.bytes, -1);
+      }
+    })();
+  }
+
+  get(cluster: string, id: number): KeptChange | null {
+    const row = this.db
+      .prepare(`SELECT ${columns}, c.before, c.after FROM changes c WHERE c.id = ? AND c.cluster = ?`)
+      .get(id, cluster) as (StoredRow & StoredImages) | undefined;
+    return row === undefined ? null : keptOf(row);
+  }
+
+  /** Newest first; one more than asked for is the sign of a next page. */
+  list(cluster: string, query: ChangesQuery): { changes: ChangeRow[]; more: boolean } {
+    const where = ['c.cluster = ?'];
+    const values: (string | number)[] = [cluster];
+    if (query.job !== undefined) {
+      where.push('c.job = ? AND c.head = 0');
+      values.push(query.job);
+    } else if (query.path === undefined || query.below === '1') where.push('c.head = 1');
+    if (query.path !== undefined && query.below === '0') {
+      where.push('c.path = ?');
+      values.push(query.path);
+    } else if (query.path !== undefined && query.path !== '/') {
+      // A range instead of LIKE: no character of a path is a wildcard, and the index serves it.
+      where.push('(c.path = ? OR (c.path >= ? AND c.path < ?))');
+      values.push(query.path, `${query.path}/`, `${query.path}0`);
+    }
+    if (query.before !== undefined) {
+      where.push('c.id < ?');
+      values.push(query.before);
+    }
+    const rows = this.db
+      .prepare(`SELECT ${columns} FROM changes c WHERE ${where.join(' AND ')} ORDER BY c.id DESC LIMIT ?`)
+      .all(...values, query.limit + 1) as StoredRow[];
+    return { changes: rows.slice(0, query.limit).map(rowOf), more: rows.length > query.limit };
+  }
+
+  /** Which change undid this one, also of one that a recorder keeps. */
+  undoneBy(cluster: string, id: number): number | null {
+    const row = this.db
+      .prepare(`SELECT max(id) AS id FROM changes WHERE undoes = ? AND cluster = ? AND outcome = 'done'`)
+      .get(id, cluster) as { id: number | null };
+    return row.id;
+  }
+
+  /** In which session and transaction a change was made, where that is known. */
+  placeOf(id: number): { readonly session: string | null; readonly zxid: string | null } {
+    const row = this.db.prepare('SELECT session, zxid FROM changes WHERE id = ?').get(id) as
+      { session: string | null; zxid: string | null } | undefined;
+    return { session: row?.session ?? null, zxid: row?.zxid ?? null };
+  }
+
+  /** The entry of a job as a whole. */
+  head(job: string): KeptChange | null {
+    const row = this.db
+      .prepare(`SELECT ${columns}, c.before, c.after FROM changes c WHERE c.job = ? AND c.head = 1`)
+      .get(job) as (StoredRow & StoredImages) | undefined;
+    return row === undefined ? null : keptOf(row);
+  }
+
+  /** Znodes that a job changed, the last first, from before `id` on; as many as are held in memory together. */
+  jobItems(job: string, before: number, limit: number): KeptChange[] {
+    const where = 'WHERE c.job = ? AND c.head = 0 AND c.id < ? ORDER BY c.id DESC LIMIT ?';
+    const sizes = this.db.prepare(`SELECT c.bytes FROM changes c ${where}`).all(job, before, limit);
+    const count = countWithin(sizes as { bytes: number }[], heldBytesMax);
+    const rows = this.db
+      .prepare(`SELECT ${columns}, c.before, c.after FROM changes c ${where}`)
+      .all(job, before, count) as (StoredRow & StoredImages)[];
+    return rows.map(keptOf);
+  }
+
+  /** What a job did to one znode. */
+  ofItem(
+    job: string,
+    { cluster, op, path }: { cluster: string; op: string; path: string },
+  ): KeptChange | null {
+    const row = this.db
+      .prepare(
+        `SELECT ${columns}, c.before, c.after FROM changes c
+         WHERE c.cluster = ? AND c.path = ? AND c.job = ? AND c.kind = ? AND c.head = 0 ORDER BY c.id DESC LIMIT 1`,
+      )
+      .get(cluster, path, job, op) as (StoredRow & StoredImages) | undefined;
+    return row === undefined ? null : keptOf(row);
+  }
+
+  /** Single changes of unknown outcome, the newest first. */
+  leftOpen(cluster: string): OpenChange[] {
+    const rows = this.db
+      .prepare(
+        `SELECT ${columns}, c.before, c.after, c.intended FROM changes c
+         WHERE c.cluster = ? AND c.outcome = 'unknown' AND c.intended IS NOT NULL ORDER BY c.id DESC LIMIT ?`,
+      )
+      .all(cluster, leftOpenMax) as (StoredRow & StoredImages & { intended: string })[];
+    return rows.map(({ intended, ...row }) => ({
+      ...keptOf(row),
+      intended: intendedFrom(intended),
+    }));
+  }
+
+  /** The entries of a job that were opened and never settled: its run was cut short there. */
+  openItems(job: string): OpenItem[] {
+    const rows = this.db
+      .prepare(
+        `SELECT id, cluster, kind, path FROM changes WHERE job = ? AND head = 0 AND outcome = 'unknown' ORDER BY id`,
+      )
+      .all(job) as Omit<OpenItem, 'before'>[];
+    // One at a time: their values may be large.
+    const image = this.db.prepare('SELECT before FROM changes WHERE id = ?');
+    return rows.map((row) => {
+      const { before } = image.get(row.id) as Pick<StoredImages, 'before'>;
+      return { ...row, before: marksOf(imageFrom(before)) };
+    });
+  }
+
+  kept(): { entries: number; bytes: number; bytesMax: number; dropped: number } {
+    const { heads, items, dropped } = this;
+    return {
+      entries: heads.entries + items.entries,
+      bytes: heads.bytes + items.bytes,
+      bytesMax: this.bounds.bytes + this.jobBytesMax,
+      dropped,
+    };
+  }
+
+  private get jobBytesMax(): number {
+    return this.bounds.jobBytes ?? keptJobBytesMax;
+  }
+
+  private count(head: 0 | 1, bytes: number, entries: number): void {
+    const size = head === 1 ? this.heads : this.items;
+    size.bytes += bytes;
+    size.entries += entries;
+  }
+
+  /** Makes room for so many bytes of a job's znodes: other jobs lose theirs, the oldest first and each as a whole. */
+  async reserve(job: string, bytes: number): Promise<void> {
+    while (this.items.bytes + bytes > this.jobBytesMax) {
+      const oldest = this.db
+        .prepare(`SELECT job FROM changes WHERE head = 0 AND job <> ? GROUP BY job ORDER BY min(id) LIMIT 1`)
+        .get(job) as { job: string } | undefined;
+      if (oldest === undefined) return;
+      await this.dropItems(oldest.job);
+    }
+  }
+
+  private async dropItems(job: string): Promise<void> {
+    const some = this.db.prepare('SELECT id FROM changes WHERE head = 0 AND job = ? ORDER BY id LIMIT ?');
+    for (;;) {
+      const rows = some.all(job, droppedTogether) as { id: number }[];
+      if (rows.length === 0) return;
+      this.drop(rows.map(({ id }) => id));
+      await new Promise((resolve) => setImmediate(resolve));
+    }
+  }
+
+  /** Oldest first, until both bounds hold again. */
+  private prune(): void {
+    if (this.heads.bytes <= this.bounds.bytes && this.heads.entries <= this.bounds.entries) return;
+    const { bytes, entries } = this.bounds;
+    const rows = this.db.prepare('SELECT id, bytes FROM changes WHERE head = 1 ORDER BY id').all() as {
+      id: number;
+      bytes: number;
+    }[];
+    let last = 0;
+    let count = 0;
+    let freed = 0;
+    for (const row of rows) {
+      const fits =
+        this.heads.bytes - freed <= bytes * pruneTo && this.heads.entries - count <= entries * pruneTo;
+      // The newest stays whatever its size: it is the one being made.
+      if (fits || count === rows.length - 1) break;
+      last = row.id;
+      count += 1;
+      freed += row.bytes;
+    }
+    this.db.transaction(() => {
+      this.db.prepare('DELETE FROM changes WHERE head = 1 AND id <= ?').run(last);
+      this.db.prepare(`UPDATE journal SET value = value + ? WHERE name = 'dropped'`).run(count);
+    })();
+    this.count(1, -freed, -count);
+    this.dropped += count;
+  }
+}
+
+export function rowOf({ cluster: _cluster, copy, ...row }: StoredRow): ChangeRow {
+  return { ...row, copy: copyFrom(copy) };
+}
+
+function keptOf({ before, after, ...row }: StoredRow & StoredImages): KeptChange {
+  return { cluster: row.cluster, row: rowOf(row), before: imageFrom(before), after: imageFrom(after) };
+}

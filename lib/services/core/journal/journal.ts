@@ -1,0 +1,140 @@
+import 'server-only';
+import type { ChangeKind, ChangeOutcome, NodeImage } from '@/lib/api/changes';
+import { ApiError, isApiError } from '@/lib/api/errors';
+import { lostCheck } from '@/lib/api/lost-check';
+import type { OutcomeCheck } from '@/lib/api/znodes';
+import { isConnectionFault } from '@/lib/client/faults';
+import { clock } from '@/lib/config/clock';
+import { consoleHost, processSingleton } from '@/lib/config/host';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { isKeeperError } from '@/lib/protocol/errors';
+import { LostAnswer } from './outcome';
+import { journalDatabase } from '../databases/journal-database';
+import { currentActor } from '../access/actor';
+import { requireNoSecond } from '../access/second-person';
+import { noteAct } from '../audit/note';
+import { asTold, type ToldWrite } from '../clusters/told-writes';
+import { JournalStore, type Settlement, type ToldChange } from './journal-store';
+import type { Intended } from './outcome-of';
+
+/** The journal of this process: what is written before and after each change. */
+
+export function journal(): JournalStore {
+  return processSingleton('journal', () => new JournalStore(journalDatabase(), undefined, noteChange));
+}
+
+/** The line in the audit names the change in the history, which has what was there before and after. */
+function noteChange({ isStart, cluster, path, kind, outcome, ...change }: ToldChange): void {
+  const { id, code, items, undoes, name, address, reason } = change;
+  const isZnode = path.startsWith('/');
+  noteAct({
+    act: kind,
+    cluster,
+    paths: isZnode ? [path] : [],
+    result: isStart ? 'started' : outcome,
+    by: { name, address, reason },
+    details: {
+      change: id,
+      ...(!isZnode && { command: path }),
+      ...(code !== null && { code }),
+      ...(items !== null && { items }),
+      ...(undoes !== null && { undoes }),
+    },
+  });
+}
+
+/** Writes what a change needs before it may be sent. Where that fails (a full disk), there is no change. */
+export function journalFirst<T>(write: (store: JournalStore) => T): T {
+  try {
+    return write(journal());
+  } catch (cause) {
+    const { log, settings } = consoleHost();
+    log.error(
+      { event: 'journalFailed', err: cause },
+      'a change was refused, because it could not be journalled',
+    );
+    throw new ApiError(
+      'NOT_KEPT',
+      `Nothing was changed, because the console cannot write its history in ${settings.dataDir}: ${(cause as Error).message}. ` +
+        'Free some space there, or start the console with --data on another disk.',
+      {},
+      { cause },
+    );
+  }
+}
+
+/** For what is written after a change: a failure is told in the log and costs this alone. */
+export function journalSafely<T>(write: (store: JournalStore) => T): T | null {
+  try {
+    return write(journal());
+  } catch (error) {
+    consoleHost().log.error({ event: 'journalFailed', err: error }, 'a change could not be journalled');
+    return null;
+  }
+}
+
+/** The znode that a change left whose answer was lost; a sequential one has its name only now. */
+function leftBy(error: unknown): Pick<Settlement, 'path' | 'after'> {
+  if (!(error instanceof LostAnswer) || error.left === null) return {};
+  return {
+    after: error.left.image,
+    ...(error.check.why === 'created' && { path: error.check.path ?? undefined }),
+  };
+}
+
+/** What a failure says of the change: it did not happen, or nobody knows. */
+export function settlementOf(error: unknown): Settlement {
+  const message = error instanceof Error ? error.message : String(error);
+  if (isApiError(error, 'OUTCOME_UNKNOWN')) {
+    const check = lostCheck(error);
+    const outcomes: Partial<Record<OutcomeCheck['found'], ChangeOutcome>> = {
+      applied: 'done',
+      notApplied: 'failed',
+    };
+    const outcome = (check === null ? null : outcomes[check.found]) ?? 'unknown';
+    return { ...leftBy(error), outcome, code: 'OUTCOME_UNKNOWN', message };
+  }
+  if (isApiError(error) || isKeeperError(error)) return { outcome: 'failed', code: error.code, message };
+  if (isConnectionFault(error, 'outcomeUnknown'))
+    return { outcome: 'unknown', code: 'OUTCOME_UNKNOWN', message };
+  return { outcome: 'failed', code: isConnectionFault(error) ? 'DISCONNECTED' : 'INTERNAL', message };
+}
+
+export interface Change {
+  readonly kind: ChangeKind;
+  readonly path: string;
+  readonly before: NodeImage | null;
+  readonly undoes?: number;
+  readonly intended?: Intended;
+}
+
+/** Entries whose answer is awaited. */
+export const underWay = () => processSingleton('changesUnderWay', () => new Set<number>());
+
+/** Runs one change with its entry: written before, settled after, whatever comes of it. */
+export async function journalled<T>(
+  cluster: ClusterSettings,
+  change: Change,
+  work: () => Promise<T>,
+  after: (result: T) => Omit<Settlement, 'outcome'>,
+): Promise<T> {
+  // The others are no changes of a znode.
+  if (['create', 'set', 'acl', 'delete'].includes(change.kind))
+    requireNoSecond(cluster, change.path, currentActor());
+  const entry = { ...change, cluster: cluster.id, at: clock.now(), actor: currentActor(), after: null };
+  const id = journalFirst((store) => store.add(entry));
+  const sent: ToldWrite = { session: null, zxid: null };
+  const settle = (settlement: Settlement) =>
+    journalSafely((store) => store.settle(id, { ...settlement, sent }));
+  underWay().add(id);
+  try {
+    const result = await asTold(sent, work);
+    settle({ outcome: 'done', ...after(result) });
+    return result;
+  } catch (error) {
+    settle(settlementOf(error));
+    throw error;
+  } finally {
+    underWay().delete(id);
+  }
+}

@@ -1,0 +1,40 @@
+import 'server-only';
+import path from 'node:path';
+import { consoleHost } from '@/lib/config/host';
+import { perCluster } from '@/lib/config/per-cluster';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { HistoryReader } from '@/lib/data/history/reader';
+import { journalSafely } from './journal';
+import { journalDatabase } from '../databases/journal-database';
+
+/** Where a cluster's recorder keeps what it needs, and the history that it writes there. */
+
+/**
+ * An id of the configuration may come to stand for another ensemble (`../store/ensembles.ts`), so that a folder is known by a row that moves
+ * with the others.
+ */
+function folderName(id: string): string {
+  const db = journalDatabase();
+  const row = db.prepare('SELECT folder FROM recorderFolders WHERE cluster = ?').get(id) as
+    { folder: string } | undefined;
+  if (row !== undefined) return row.folder;
+  const taken = new Set(
+    (db.prepare('SELECT folder FROM recorderFolders').all() as { folder: string }[]).map(
+      ({ folder }) => folder,
+    ),
+  );
+  let folder = id;
+  for (let count = 2; taken.has(folder); count += 1) folder = `${id}-${count}`;
+  // A full disk must not hide what was recorded.
+  journalSafely(() => db.prepare('INSERT INTO recorderFolders VALUES (?, ?)').run(id, folder));
+  return folder;
+}
+
+export const recorderFolder = ({ id }: Pick<ClusterSettings, 'id'>): string =>
+  path.join(consoleHost().settings.dataDir, 'console', 'recorder', folderName(id));
+
+export const clusterHistory = perCluster(
+  'recordedHistory',
+  (cluster: ClusterSettings) => new HistoryReader(path.join(recorderFolder(cluster), 'changes')),
+  (reader) => reader.close(),
+);

@@ -1,0 +1,65 @@
+import 'server-only';
+import { undoOf, type ChangeRow, type ChangesQuery, type ChangesResponse } from '@/lib/api/changes';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { currentSight } from '../access/sight';
+import { journalIsDurable } from '../databases/journal-database';
+import { journal } from './journal';
+
+/** The history for whoever asks: without lines that name a znode, or the other side of a copy, that they do not see. */
+
+/** Rows looked through before others have their turn. */
+const togetherMax = 500;
+
+const seesBelow = (cluster: string, path: string): boolean => currentSight(cluster).seesBelow(path);
+
+/** Of a copy or move between what is seen and what is not, only the side that is. */
+function seenSide(
+  cluster: string,
+  row: ChangeRow,
+  { from, to }: NonNullable<ChangeRow['copy']>,
+): ChangeRow | null {
+  const [isTo, isFrom] = [seesBelow(cluster, to), seesBelow(from.cluster, from.path)];
+  if (isTo && isFrom) return row;
+  const path = isTo ? to : isFrom && from.cluster === cluster ? from.path : null;
+  return path === null ? null : { ...row, path, copy: null, message: null };
+}
+
+/**
+ * The line as whoever asks sees it, null for none. Who sees all that a job touched sees it as a whole; others see what it did to
+ * single znodes.
+ */
+export function seenChange(cluster: string, row: ChangeRow): ChangeRow | null {
+  if (row.copy !== null) return seenSide(cluster, row, row.copy);
+  const sight = currentSight(cluster);
+  if (sight.isWhole) return row;
+  const { path, kind, job, message } = row;
+  // Commands name a member. Older copies do not say from where they came.
+  if (!path.startsWith('/') || kind === 'copyTree' || kind === 'moveTree') return null;
+  const isTree = undoOf[kind] === 'wholeJob' && kind !== 'createPath';
+  if (!(isTree ? sight.seesBelow(path) : sight.sees(path))) return null;
+  if (job === null || message === null) return row;
+  // What went wrong with one znode of a job may name others of it.
+  const head = row.items === null ? journal().head(job) : null;
+  return head === null || seenChange(head.cluster, head.row)?.message === head.row.message
+    ? row
+    : { ...row, message: null };
+}
+
+export async function listChanges(cluster: ClusterSettings, query: ChangesQuery): Promise<ChangesResponse> {
+  const store = journal();
+  const durable = journalIsDurable();
+  const { isWhole, shows } = currentSight(cluster.id);
+  if (query.path !== undefined && !shows(query.path))
+    return { changes: [], more: false, kept: null, durable };
+  const changes: ChangeRow[] = [];
+  for (let { before } = query; ;) {
+    const page = store.list(cluster.id, { ...query, before, limit: isWhole ? query.limit : togetherMax });
+    changes.push(...page.changes.flatMap((row) => seenChange(cluster.id, row) ?? []));
+    if (isWhole) return { changes, more: page.more, kept: store.kept(), durable };
+    if (!page.more || changes.length > query.limit) break;
+    before = page.changes.at(-1)?.id;
+    await new Promise((resolve) => setImmediate(resolve));
+  }
+  // How much is kept is a figure of what they do not see.
+  return { changes: changes.slice(0, query.limit), more: changes.length > query.limit, kept: null, durable };
+}

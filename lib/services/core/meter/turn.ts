@@ -1,0 +1,1 @@
+export { Turn } from '@/lib/data/subtree/turn';

@@ -1,0 +1,118 @@
+import 'server-only';
+import { LRUCache } from 'lru-cache';
+import { memberName, type Member } from '@/lib/base/connection-string';
+import type { Dialer } from '@/lib/client/dialer';
+import { processSingleton } from '@/lib/config/host';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { withDefaultNames } from '../command-output/monitor-keys';
+import { clusterDialer } from '../clusters/dialer';
+import { countWord } from '../meter/meter';
+import { parseJsonExactly } from './json';
+import { readUrl, type UrlLimits } from './read-url';
+
+/** Asks a member's AdminServer. It is another port, so its absence says nothing about the member. */
+
+const adminTimeoutMs = 2_000;
+const replyBytesMax = 1_048_576;
+
+/** The URL of a command, or null when AdminServer is not to be asked. */
+export function adminUrl(base: string | null, member: Member, command: string): string | null {
+  if (base === null) return null;
+  const host = memberName(member).replace(/:\d+$/, '');
+  return `${base.replaceAll('{host}', host).replace(/\/$/, '')}/${command}`;
+}
+
+export interface AdminTarget {
+  readonly member: Member;
+  readonly adminServer: string | null;
+  readonly dialer: Dialer;
+  /** Whether other members of the cluster have the same address for it, as several on one host do. */
+  readonly isShared?: boolean;
+}
+
+export function adminTarget(cluster: ClusterSettings, member: Member): AdminTarget {
+  const { members, adminServer } = cluster;
+  const urlOf = (one: Member) => adminUrl(adminServer, one, '');
+  const isShared = members.some((one) => one !== member && urlOf(one) === urlOf(member));
+  return { member, adminServer, dialer: clusterDialer(cluster), isShared };
+}
+
+const ownersKeptMs = 600_000;
+
+const keptPorts = () =>
+  processSingleton(
+    'adminServerPorts',
+    () => new LRUCache<string, readonly string[]>({ max: 1_000, ttl: ownersKeptMs }),
+  );
+
+/** The client ports of the one member that answers there. */
+async function portsAt(target: AdminTarget, limits: UrlLimits): Promise<readonly string[]> {
+  const url = adminUrl(target.adminServer, target.member, 'configuration');
+  if (url === null) return [];
+  let ports = keptPorts().get(url);
+  if (ports === undefined) {
+    const reply = await adminReply({ ...target, isShared: false }, 'configuration', limits);
+    // Not kept: the AdminServer may be starting.
+    if (reply === null) return [];
+    const fields = flatten(reply.value, '');
+    ports = [fields.get('client_port'), fields.get('secure_client_port')].filter(
+      (port) => port !== undefined,
+    );
+    keptPorts().set(url, ports);
+  }
+  return ports;
+}
+
+/** Whether the AdminServer that last answered at this member's address is another member's. */
+export function hasOtherOwner({ member, adminServer }: AdminTarget): boolean {
+  const ports = keptPorts().get(adminUrl(adminServer, member, 'configuration') ?? '');
+  return ports !== undefined && !ports.includes(String(member.port));
+}
+
+/** The reply's fields as text, nested ones with a dot; null when there is no AdminServer or it reports an error. */
+export async function adminCommand(
+  target: AdminTarget,
+  command: 'monitor' | 'server_stats',
+): Promise<Map<string, string> | null> {
+  const reply = await adminReply(target, command, { timeoutMs: adminTimeoutMs, bytesMax: replyBytesMax });
+  return reply === null ? null : withDefaultNames(flatten(reply.value, ''));
+}
+
+/**
+ * The reply as it is, wide integers as text; null when there is no AdminServer, it reports an error, or its answer is
+ * above the limits: half a JSON text cannot be read.
+ */
+export async function adminReply(
+  target: AdminTarget,
+  command: string,
+  limits: UrlLimits,
+): Promise<{ readonly value: unknown; readonly bytes: number } | null> {
+  const url = adminUrl(target.adminServer, target.member, command);
+  if (url === null) return null;
+  if (target.isShared === true && !(await portsAt(target, limits)).includes(String(target.member.port)))
+    return null;
+  countWord();
+  try {
+    const { text, bytes } = await readUrl(new URL(url), target.dialer, limits);
+    const value = parseJsonExactly(text) as { readonly command?: unknown; readonly error?: unknown } | null;
+    // Anything may answer with JSON at port 8080; an AdminServer names the command.
+    if (typeof value?.command !== 'string') return null;
+    const failed = value.error !== undefined && value.error !== null;
+    return failed ? null : { value, bytes };
+  } catch {
+    return null;
+  }
+}
+
+/** Leaves as text; null leaves are absent. */
+export function flatten(value: unknown, prefix: string): Map<string, string> {
+  const fields = new Map<string, string>();
+  if (typeof value !== 'object' || value === null) return fields;
+  for (const [name, field] of Object.entries(value)) {
+    const key = prefix === '' ? name : `${prefix}.${name}`;
+    if (field === null) continue;
+    if (typeof field === 'object') for (const [inner, text] of flatten(field, key)) fields.set(inner, text);
+    else fields.set(key, String(field));
+  }
+  return fields;
+}

@@ -1,0 +1,97 @@
+import 'server-only';
+import type { FourLetterWord } from '@/lib/api/words';
+import type { ReadingSource } from '@/lib/api/reading';
+import { memberName, type Member } from '@/lib/base/connection-string';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { AskFault, askWord, type WordAnswer } from '../four-letter/ask';
+import { keeperRefusal, replyKind, whitelistLine } from '../command-output/refusals';
+import { clusterDialer } from '../clusters/dialer';
+import { isKeeper } from '../clusters/member-versions';
+import { adminReply, adminTarget } from './admin-server';
+import { clusterProber } from './prober';
+
+/** Asks one member for one costly thing by whatever way it allows: four-letter words first, then AdminServer. */
+
+/** Longer than this an answer is not read: ten thousand connections are about 2 MiB. */
+const answerBytesMax = 8 * 1_048_576;
+const timeoutMs = 10_000;
+/** For a member that the probes found down, whom all that look would wait for: it may be back since, but need not be. */
+const downTimeoutMs = 2_000;
+
+export interface Question<Answer> {
+  /** In the order they are tried: the next one where a member does not allow the one before. */
+  readonly words: readonly {
+    readonly word: FourLetterWord;
+    readonly read: (text: string, truncated: boolean) => Answer;
+  }[];
+  readonly admin: { readonly command: string; readonly read: (reply: unknown) => Answer };
+  /** What it means that a member closes without a byte, where that is an answer. */
+  readonly silence?: Answer;
+}
+
+export interface MemberAnswer<Answer> {
+  readonly source: ReadingSource;
+  /** Null where `source.fault` says why. */
+  readonly answer: Answer | null;
+}
+
+function isSeenDown(cluster: ClusterSettings, member: Member): boolean {
+  const row = clusterProber(cluster)
+    .list()
+    .find(({ name }) => name === memberName(member));
+  return row?.reading?.up === false;
+}
+
+/** Never throws: a member that cannot be asked is told as that. */
+export async function askMember<Answer>(
+  cluster: ClusterSettings,
+  member: Member,
+  question: Question<Answer>,
+): Promise<MemberAnswer<Answer>> {
+  const startedAt = performance.now();
+  const head = { member: memberName(member), bytes: 0, truncated: false, fault: null, enableWith: null };
+  const told = (
+    answer: Answer | null,
+    rest: Partial<ReadingSource> & { asked: string },
+  ): MemberAnswer<Answer> => ({
+    source: { ...head, ...rest, tookMs: Math.round(performance.now() - startedAt) },
+    answer,
+  });
+  let refusal: string | null = null;
+  const allWords = question.words.map(({ word }) => word);
+  const keeper = isKeeper(cluster.id, head.member) ? keeperRefusal(head.member, allWords) : null;
+  const limits = {
+    timeoutMs: isSeenDown(cluster, member) ? downTimeoutMs : timeoutMs,
+    bytesMax: answerBytesMax,
+    dialer: clusterDialer(cluster),
+  };
+  for (const { word, read } of question.words) {
+    let reply: WordAnswer;
+    try {
+      reply = await askWord(member, word, limits);
+    } catch (error) {
+      if (!(error instanceof AskFault)) throw error;
+      if (error.kind === 'silent' && question.silence !== undefined)
+        return told(question.silence, { asked: word });
+      if (error.kind === 'silent' && keeper !== null) continue;
+      refusal = error.message;
+      break;
+    }
+    const { text, bytes, truncated } = reply;
+    const kind = replyKind(text);
+    if (kind === 'answer') return told(read(text, truncated), { asked: word, bytes, truncated });
+    if (kind === 'notServing') {
+      const fault = `${head.member} serves no requests: it has no quorum, or is still starting.`;
+      return told(null, { asked: word, fault });
+    }
+  }
+  const { command, read } = question.admin;
+  const target = adminTarget(cluster, member);
+  const reply = await adminReply(target, command, limits);
+  if (reply !== null) return told(read(reply.value), { asked: `/${command}`, bytes: reply.bytes });
+  const asked = question.words[0]!.word;
+  if (refusal !== null) return told(null, { asked, fault: refusal });
+  if (keeper !== null) return told(null, { asked, fault: keeper.message, enableWith: keeper.enableWith });
+  const fault = `${head.member} does not allow the word ${asked}, and its AdminServer does not answer either.`;
+  return told(null, { asked, fault, enableWith: whitelistLine() });
+}

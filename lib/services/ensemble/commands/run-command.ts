@@ -1,0 +1,147 @@
+import 'server-only';
+import { type CommandRequest, type CommandResponse } from '@/lib/api/commands';
+import { costOf, type FourLetterWord, isKeeperWord } from '@/lib/api/words';
+import { ApiError } from '@/lib/api/errors';
+import type { Member } from '@/lib/base/connection-string';
+import { clock } from '@/lib/config/clock';
+import { processSingleton } from '@/lib/config/host';
+import { perCluster } from '@/lib/config/per-cluster';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { journalled } from '@/lib/services/core/journal/journal';
+import { clusterDialer } from '@/lib/services/core/clusters/dialer';
+import { findMember } from '@/lib/services/core/clusters/find';
+import { isKeeper } from '@/lib/services/core/clusters/member-versions';
+import { AskFault, askWord, type WordAnswer } from '@/lib/services/core/four-letter/ask';
+import { keeperRefusal, replyKind, whitelistLine } from '@/lib/services/core/command-output/refusals';
+import { tableOf } from '@/lib/services/core/command-output/tables';
+import { currentReach, requireAllowed } from '@/lib/services/core/access/decide';
+
+/** Runs one four-letter word on one configured member, on demand; one that changes the member is journalled. */
+
+export const expensiveEveryMs = 10_000;
+const commandTimeoutMs = 10_000;
+const replyBytesMax = 1_048_576;
+/** Each is a connection of its own; members allow 60 from one address unless told otherwise. */
+const wordsMax = 10;
+
+/** One expensive word a cluster in `everyMs`, over all browsers together. */
+export class RateLimit {
+  private readonly lastAt = new Map<string, number>();
+
+  constructor(private readonly everyMs: number) {}
+
+  /** Takes the turn, or says in how many milliseconds the next one is. */
+  reserve(key: string, now: number): number {
+    const wait = (this.lastAt.get(key) ?? -Infinity) + this.everyMs - now;
+    if (wait > 0) return wait;
+    this.lastAt.set(key, now);
+    return 0;
+  }
+}
+
+function requireTurn(cluster: ClusterSettings, word: FourLetterWord): void {
+  if (costOf(word) !== 'expensive') return;
+  const limit = processSingleton('expensiveWords', () => new RateLimit(expensiveEveryMs));
+  const waitMs = limit.reserve(cluster.id, clock.now());
+  if (waitMs === 0) return;
+  throw new ApiError(
+    'TOO_MANY',
+    `${word} costs a member more the more sessions and watches it has; one such word runs per cluster every ` +
+      `${expensiveEveryMs / 1000} s. The next may run in ${Math.ceil(waitMs / 1000)} s.`,
+    { retryAfterMs: waitMs },
+  );
+}
+
+const underWay = perCluster('wordsUnderWay', () => ({ count: 0 }));
+
+/** Runs `work` if fewer than `wordsMax` words are under way on the cluster, over all browsers together. */
+async function bounded<T>(cluster: ClusterSettings, work: () => Promise<T>): Promise<T> {
+  const words = underWay(cluster);
+  if (words.count >= wordsMax) {
+    throw new ApiError('TOO_MANY', `${wordsMax} words are being asked on this cluster; wait for one.`);
+  }
+  words.count += 1;
+  try {
+    return await work();
+  } finally {
+    words.count -= 1;
+  }
+}
+
+function failure(error: unknown): unknown {
+  if (!(error instanceof AskFault)) return error;
+  const code = error.kind === 'timeout' ? 'TIMEOUT' : 'MEMBER_UNREACHABLE';
+  return new ApiError(code, error.message, {}, { cause: error });
+}
+
+function refused({ message, enableWith }: ReturnType<typeof keeperRefusal>): ApiError {
+  return new ApiError('WORD_REFUSED', message, { enableWith });
+}
+
+const emptyAnswer: WordAnswer = { text: '', bytes: 0, truncated: false };
+
+export async function runCommand(
+  cluster: ClusterSettings,
+  request: CommandRequest,
+): Promise<CommandResponse> {
+  const { word } = request;
+  const member = findMember(cluster, request.member);
+  if (word === 'stmk')
+    throw new ApiError('UNSUPPORTED', 'stmk needs a trace mask, which the console does not send.');
+  if (isKeeperWord(word) && !isKeeper(cluster.id, request.member))
+    throw new ApiError(
+      'UNSUPPORTED',
+      `${word} is a word of ClickHouse Keeper, and ${request.member} is not.`,
+    );
+  if (costOf(word) !== 'mutating') return ask(cluster, member, request);
+  requireAllowed(cluster, 'change');
+  const change = { kind: 'command', path: `${word} ${request.member}`, before: null } as const;
+  return journalled(
+    cluster,
+    change,
+    () => ask(cluster, member, request),
+    () => ({}),
+  );
+}
+
+/** Some figures are counted by the names of top-level znodes, which not everybody sees. */
+function toldOf(cluster: ClusterSettings, text: string): string {
+  return currentReach(cluster.id).hasAll('read') ? text : text.replace(/^.*_per_namespace.*\n?/gm, '');
+}
+
+async function ask(
+  cluster: ClusterSettings,
+  member: Member,
+  request: CommandRequest,
+): Promise<CommandResponse> {
+  const { word } = request;
+  requireTurn(cluster, word);
+  const at = clock.now();
+  const startedAt = performance.now();
+  const options = { dialer: clusterDialer(cluster), timeoutMs: commandTimeoutMs, bytesMax: replyBytesMax };
+  const asked = bounded(cluster, () => askWord(member, word, options));
+  const answer: WordAnswer = await asked.catch((error: unknown) => {
+    // A server that has logged no digest yet answers `hash` with nothing.
+    const isSilent = error instanceof AskFault && error.kind === 'silent';
+    if (isSilent && isKeeper(cluster.id, request.member))
+      throw refused(keeperRefusal(request.member, [word]));
+    if (word === 'hash' && isSilent) return emptyAnswer;
+    throw failure(error);
+  });
+  const text = toldOf(cluster, answer.text);
+  if (replyKind(text) === 'refused') {
+    const enableWith = whitelistLine(word);
+    const message = `${request.member} does not allow ${word}. Its zoo.cfg would: ${enableWith}`;
+    throw refused({ message, enableWith });
+  }
+  return {
+    member: request.member,
+    word,
+    at,
+    tookMs: Math.round(performance.now() - startedAt),
+    raw: text,
+    rawBytes: text === answer.text ? answer.bytes : Buffer.byteLength(text),
+    truncated: answer.truncated,
+    table: replyKind(text) === 'answer' ? tableOf(word, text) : null,
+  };
+}

@@ -1,0 +1,138 @@
+import 'server-only';
+import pMap from 'p-map';
+import { everything, type Reach } from '@/lib/access/roles';
+import { lockListMax, type LockListResponse, type LockRow } from '@/lib/api/locks';
+import type { ZooKeeperClient } from '@/lib/client/client';
+import { clock } from '@/lib/config/clock';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { deadlocksOf, type HeldLock } from './model/deadlocks';
+import { locksAmong } from './model/ephemerals';
+import { mayEndNumbers, nextAfter, type Queue } from './model/queue';
+import { nextSequence } from '@/lib/base/sequence-numbers';
+import { joinPath } from '@/lib/protocol/path';
+import { belowChroot } from '@/lib/services/core/clusters/chroot';
+import { ValueGate } from '@/lib/services/core/redaction/gate';
+import { currentReach } from '@/lib/services/core/access/decide';
+import { guarded } from '@/lib/services/core/clusters/failures';
+import { clusterSession } from '@/lib/services/core/clusters/sessions';
+import { shownStat } from '@/lib/services/core/clusters/shown-stat';
+import { SharedReading } from '@/lib/services/core/probes/shared-reading';
+import { clusterSessions, type SessionReading } from '../sessions/session-reading';
+import { longWaits } from './lock-watch';
+import { circlesView, ownersAt } from './owners';
+import { shortValue } from './short-value';
+import { standing } from './standing';
+
+/** Every lock of a cluster without a walk through its tree: the reading of sessions names all ephemerals. */
+
+const listEveryMs = 2_000;
+/** Locks looked at together, with four small reads each. */
+const concurrency = 8;
+
+type Owners = ReturnType<typeof ownersAt>;
+
+const waitingOf = ({ entries }: Queue) => entries.filter(({ holds }) => !holds);
+
+type LongWaits = ReturnType<typeof longWaits>;
+
+/**
+ * The most urgent first: somebody waits longer than usual, or for a client that is gone; then by how many wait; groups, where nobody
+ * does, last.
+ */
+function inOrder(held: readonly HeldLock[], ownerOf: Owners, longWaitOf: LongWaits): HeldLock[] {
+  const rank = (lock: HeldLock): number => {
+    const { queue } = lock;
+    const waiting = waitingOf(queue).length;
+    const client = ownerOf(queue.entries[0]?.owner ?? null).client;
+    const isStuck = waiting > 0 && (client === 'gone' || client === 'silent');
+    return (
+      (longWaitOf(lock) === null ? 0 : 2e9) +
+      (isStuck ? 1e9 : 0) +
+      waiting -
+      (queue.kind === 'member' ? 1 : 0)
+    );
+  };
+  return held
+    .map((lock) => ({ lock, rank: rank(lock) }))
+    .sort((left, right) => right.rank - left.rank || (left.lock.path < right.lock.path ? -1 : 1))
+    .map(({ lock }) => lock);
+}
+
+async function numbersUsed(client: ZooKeeperClient, path: string): Promise<number | null> {
+  const stat = await shownStat(client, path);
+  return stat === null || stat === 'hidden' ? null : nextSequence(stat);
+}
+
+async function rowOf(
+  gate: ValueGate,
+  client: ZooKeeperClient,
+  held: HeldLock,
+  ownerOf: Owners,
+  longWaitOf: LongWaits,
+): Promise<LockRow | null> {
+  const { path, queue } = held;
+  const isGroup = queue.kind === 'member';
+  const now = isGroup ? { queue, holder: queue.entries[0]!, createdAt: null } : await standing(client, held);
+  if (now === null) return null;
+  const { holder, createdAt } = now;
+  const waiting = waitingOf(now.queue).length;
+  const next = new Set(nextAfter(now.queue, holder.name));
+  return {
+    path,
+    family: queue.family,
+    kind: queue.kind,
+    holder: {
+      ...ownerOf(holder.owner),
+      name: holder.name,
+      value: isGroup ? null : await shortValue(gate, client, joinPath(path, holder.name)),
+      createdAt,
+    },
+    longWait: longWaitOf(held),
+    holding: now.queue.entries.length - waiting,
+    waiting,
+    numbersUsed: mayEndNumbers(queue) ? await numbersUsed(client, path) : null,
+    next: now.queue.entries
+      .filter(({ name }) => next.has(name))
+      .slice(0, 5)
+      .map(({ owner }) => ownerOf(owner))
+      .map(({ session, address }) => ({ session, address })),
+  };
+}
+
+async function readList(
+  cluster: ClusterSettings,
+  reading: SessionReading,
+  reach: Reach,
+): Promise<LockListResponse> {
+  if (reading.ephemerals === null) return { at: null, total: 0, locks: [], deadlocks: [] };
+  const all = locksAmong(reading.ephemerals, (path) => belowChroot(cluster, path));
+  const held = reach.hasAll('clients') ? all : all.filter(({ path }) => reach.below('clients', path));
+  const ownerOf = ownersAt(reading, clock.now());
+  const longWaitOf = longWaits(cluster, clock.now());
+  const client = clusterSession(cluster).use();
+  const shown = inOrder(held, ownerOf, longWaitOf).slice(0, lockListMax);
+  const rows = await pMap(shown, (lock) => rowOf(new ValueGate(cluster), client, lock, ownerOf, longWaitOf), {
+    concurrency,
+  });
+  return {
+    at: reading.at,
+    total: held.length,
+    locks: rows.filter((row) => row !== null),
+    deadlocks: circlesView(deadlocksOf(held), reading),
+  };
+}
+
+/** All who see the same share one list, and a new reading of sessions begins a new one. */
+const lists = new WeakMap<SessionReading, WeakMap<Reach, SharedReading<LockListResponse>>>();
+
+export function listLocks(cluster: ClusterSettings): Promise<LockListResponse> {
+  const reading = clusterSessions(cluster).current();
+  if (reading === null) return Promise.resolve({ at: null, total: 0, locks: [], deadlocks: [] });
+  const own = currentReach(cluster.id);
+  const reach = own.hasAll('clients') ? everything : own;
+  const shared = lists.get(reading) ?? new WeakMap<Reach, SharedReading<LockListResponse>>();
+  lists.set(reading, shared);
+  const list = shared.get(reach) ?? new SharedReading(() => readList(cluster, reading, reach), listEveryMs);
+  shared.set(reach, list);
+  return guarded(clusterSession(cluster), '/', () => list.fresh(clock.now()));
+}

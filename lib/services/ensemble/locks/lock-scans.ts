@@ -1,0 +1,85 @@
+import 'server-only';
+import { ApiError } from '@/lib/api/errors';
+import type { ScanView } from '@/lib/api/locks';
+import { clock } from '@/lib/config/clock';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { deadlocksOf } from './model/deadlocks';
+import { currentReach } from '@/lib/services/core/access/decide';
+import { clusterSession } from '@/lib/services/core/clusters/sessions';
+import { requirePath } from '@/lib/services/core/clusters/views';
+import { Run } from '@/lib/services/core/running/run';
+import { Runner } from '@/lib/services/core/running/runner';
+import { clusterSessions } from '../sessions/session-reading';
+import { LockScan } from './lock-scan';
+import { followLock } from './lock-watch';
+import { circlesView } from './owners';
+
+/** Searches for locks. One a cluster runs at a time. It ends with a reading of sessions, which shows the clients of holders. */
+
+class Scan extends Run {
+  protected readonly failed = { event: 'scanFailed', message: 'lock search failed' };
+  private readonly scan = new LockScan(clusterSession(this.cluster).use(), this.path, () => this.stopAsked);
+  /** Among the locks found up to then: many may look, and only new locks change it. */
+  private circles: { readonly found: number; readonly steps: ReturnType<typeof deadlocksOf> } = {
+    found: 0,
+    steps: [],
+  };
+
+  get view(): ScanView {
+    const { id, path, startedAt, state, error } = this;
+    const { found, ...progress } = this.scan.progress;
+    if (this.circles.found !== found.length)
+      this.circles = { found: found.length, steps: deadlocksOf(found) };
+    return {
+      id,
+      path,
+      startedAt,
+      fault: error?.message ?? null,
+      state: error !== null ? 'failed' : state === 'stopped' ? 'cancelled' : state,
+      ...progress,
+      found: found.map(({ path: at, queue: { family, kind, entries } }) => {
+        const waiting = entries.filter(({ holds }) => !holds);
+        const since = waiting.flatMap(({ createdAt }) => createdAt ?? []);
+        return {
+          path: at,
+          family,
+          kind,
+          holders: entries.length - waiting.length,
+          waiting: waiting.length,
+          waitingSince: since.length === 0 ? null : Math.min(...since),
+        };
+      }),
+      deadlocks: circlesView(this.circles.steps, clusterSessions(this.cluster).current()),
+    };
+  }
+
+  async look(): Promise<void> {
+    await this.scan.run();
+    for (const { path, queue } of this.scan.progress.found)
+      if (queue.entries.some(({ holds }) => !holds)) followLock(this.cluster, path);
+    // Who holds what was found is wanted next; what members do not tell stands in the reading itself.
+    if (!this.stopAsked) await clusterSessions(this.cluster).fresh(clock.now());
+  }
+}
+
+const scans = new Runner<Scan>('lockScans', 20, 'This search is not known any more; start it again.');
+
+const seesScan = ({ cluster, path }: Scan): boolean => currentReach(cluster.id).below('clients', path);
+
+export function startLockScan(cluster: ClusterSettings, path: string): ScanView {
+  requirePath(path);
+  const [running] = scans.running(cluster);
+  if (running !== undefined) {
+    if (!seesScan(running))
+      throw new ApiError('TOO_MANY', 'Somebody else searches for locks on this cluster; wait for it.');
+    const message = `A search below ${running.path} is running on this cluster; wait for it, or end it.`;
+    throw new ApiError('TOO_MANY', message, { id: running.share().id });
+  }
+  const scan = new Scan(cluster, path);
+  return scans.start(scan, () => scan.look()).view;
+}
+
+export const readLockScan = (cluster: ClusterSettings, id: string): ScanView => scans.find(cluster, id).view;
+
+export const cancelLockScan = (cluster: ClusterSettings, id: string): ScanView =>
+  scans.stop(cluster, id).view;

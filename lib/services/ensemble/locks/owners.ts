@@ -1,0 +1,46 @@
+import 'server-only';
+import type { LockOwner, WaitCircle } from '@/lib/api/locks';
+import { isSilent, type SessionFacts } from '@/lib/services/core/command-output/join';
+import { mayWarn } from '@/lib/base/readings';
+import type { WaitStep } from './model/deadlocks';
+import { formatSessionId } from '@/lib/protocol/session-id';
+import type { SessionReading } from '../sessions/session-reading';
+
+/** Who owns the znodes of locks, as the last reading of sessions tells. */
+
+function clientOf(facts: SessionFacts, warns: boolean): LockOwner['client'] {
+  if (!warns) return facts.connection === null ? null : 'live';
+  if (facts.connection === null) return 'gone';
+  return isSilent(facts) ? 'silent' : 'live';
+}
+
+/** By unsigned id; null is one that is hidden. */
+export function ownersAt(reading: SessionReading | null, now: number): (owner: bigint | null) => LockOwner {
+  const warns = reading !== null && mayWarn(reading.at, now);
+  return (owner) => {
+    const facts = owner === null ? undefined : reading?.sessions.get(owner);
+    return {
+      session: formatSessionId(owner ?? 0n),
+      persists: owner === 0n,
+      address: facts?.connection?.address ?? null,
+      member: facts?.member ?? null,
+      client: facts === undefined ? null : clientOf(facts, warns),
+      idleMs: facts?.idleMs ?? null,
+      timeoutMs: facts?.timeoutMs ?? null,
+      expiresAt: facts?.expiresAt ?? null,
+    };
+  };
+}
+
+export function circlesView(
+  circles: readonly (readonly WaitStep[])[],
+  reading: SessionReading | null,
+): WaitCircle[] {
+  return circles.map((circle) =>
+    circle.map(({ session, path }) => ({
+      session: formatSessionId(session),
+      address: reading?.sessions.get(session)?.connection?.address ?? null,
+      path,
+    })),
+  );
+}

@@ -1,0 +1,65 @@
+import 'server-only';
+import pMap from 'p-map';
+import type { ZooKeeperClient } from '@/lib/client/client';
+import type { HeldLock } from './model/deadlocks';
+import { compareSequence, recognise } from './model/names';
+import { queuesOf, type Candidate, type Queue } from './model/queue';
+import { isKeeperError } from '@/lib/protocol/errors';
+import { joinPath } from '@/lib/protocol/path';
+import { shownStat } from '@/lib/services/core/clusters/shown-stat';
+
+/** The queues below one parent, with as few reads as tell them. */
+
+/** Stats under way at a time. */
+const concurrency = 16;
+
+export interface ReadQueues {
+  readonly queues: readonly Queue[];
+  /** Children with a name of a recipe. */
+  readonly recognised: number;
+  /** Of the recognised, those that are not ephemeral and have children. */
+  readonly parents: readonly string[];
+}
+
+/** Reads the Stats of at most `max` recognised children, the first in line first. One that is gone meanwhile is left out. */
+export async function readQueues(
+  client: ZooKeeperClient,
+  path: string,
+  names: readonly string[],
+  max: number,
+): Promise<ReadQueues> {
+  const recognised = names
+    .map((name) => recognise(name))
+    .filter((known) => known !== null)
+    .sort((left, right) => compareSequence(left.sequence, right.sequence));
+  const wanted = recognised.slice(0, max);
+  const candidates: Candidate[] = [];
+  const parents: string[] = [];
+  const look = async ({ name }: (typeof wanted)[number]): Promise<void> => {
+    const stat = await shownStat(client, joinPath(path, name));
+    if (stat === null) return;
+    if (stat === 'hidden') return void candidates.push({ name, owner: null, createdAt: null });
+    const owner = BigInt.asUintN(64, stat.ephemeralOwner);
+    if (owner === 0n && stat.numChildren > 0) parents.push(name);
+    else candidates.push({ name, owner, createdAt: Number(stat.ctime) });
+  };
+  await pMap(wanted, look, { concurrency });
+  return { queues: queuesOf(candidates), recognised: recognised.length, parents };
+}
+
+/** A lock that is followed has fewer children, and few of them are looked at. */
+const followed = { childrenMax: 2_000, entriesMax: 50 };
+
+/** The queues below a parent that is followed; none where it is gone, hidden or large. */
+export async function lockQueuesAt(client: ZooKeeperClient, path: string): Promise<HeldLock[]> {
+  const stat = await shownStat(client, path);
+  if (stat === null || stat === 'hidden' || stat.numChildren > followed.childrenMax) return [];
+  try {
+    const { children } = (await client.getChildren(path)).value;
+    const { queues } = await readQueues(client, path, children, followed.entriesMax);
+    return queues.map((queue) => ({ path, queue }));
+  } catch (error) {
+    if (isKeeperError(error, 'NOAUTH') || isKeeperError(error, 'NONODE')) return [];
+    throw error;
+  }
+}

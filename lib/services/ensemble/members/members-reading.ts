@@ -1,0 +1,135 @@
+import 'server-only';
+import type { ReadingSource } from '@/lib/api/reading';
+import { memberName, type Member } from '@/lib/base/connection-string';
+import { clock } from '@/lib/config/clock';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { withDefaultNames } from '@/lib/services/core/command-output/monitor-keys';
+import { parseMntr } from '@/lib/services/core/command-output/state';
+import { whitelistLine } from '@/lib/services/core/command-output/refusals';
+import { askMember, type Question } from '@/lib/services/core/probes/ask-member';
+import { clusterReading, type SharedReading } from '@/lib/services/core/probes/shared-reading';
+import { adminReply, adminTarget, flatten } from '@/lib/services/core/probes/admin-server';
+import { type DigestLog, hashFromJson, parseHash } from './digests';
+import {
+  environmentFromJson,
+  environmentFromWord,
+  factsFromConf,
+  factsFromConfiguration,
+  fileFromJson,
+  type MemberFacts,
+  membershipFromView,
+  propertiesInForce,
+} from './member-facts';
+import type { Monitor } from './pace';
+
+/** Configuration, process, digests and figures of all members. Read only when somebody asks. */
+
+/** One line for everything that is asked here. */
+export const healthLine = whitelistLine();
+
+export const confQuestion: Question<MemberFacts> = {
+  words: [{ word: 'conf', read: factsFromConf }],
+  admin: { command: 'configuration', read: factsFromConfiguration },
+};
+const environmentQuestion: Question<ReadonlyMap<string, string>> = {
+  words: [{ word: 'envi', read: environmentFromWord }],
+  admin: { command: 'environment', read: environmentFromJson },
+};
+const hashQuestion: Question<DigestLog> = {
+  words: [{ word: 'hash', read: parseHash }],
+  admin: { command: 'hash', read: hashFromJson },
+  // Apache's server that has logged none closes without a byte.
+  silence: new Map(),
+};
+const monitorQuestion: Question<Monitor> = {
+  words: [{ word: 'mntr', read: (text) => parseMntr(text) }],
+  admin: { command: 'monitor', read: (reply) => withDefaultNames(flatten(reply, '')) },
+};
+
+const adminLimits = { timeoutMs: 2_000, bytesMax: 1_048_576 };
+
+export interface MemberReading {
+  readonly name: string;
+  readonly facts: MemberFacts | null;
+  readonly digests: DigestLog | null;
+  readonly monitor: Monitor | null;
+}
+
+export interface MembersReading {
+  readonly at: number;
+  readonly sources: readonly ReadingSource[];
+  readonly members: readonly MemberReading[];
+  /** The figures of the reading before this one, by member, and when they were read; null where there was none. */
+  readonly before: { readonly at: number; readonly monitors: ReadonlyMap<string, Monitor | null> } | null;
+}
+
+/** What only the AdminServer tells: nothing where it does not answer, which is no fault. */
+export async function fromAdmin<Facts>(
+  cluster: ClusterSettings,
+  member: Member,
+  command: string,
+  read: (reply: unknown) => ReadonlyMap<string, Facts>,
+): Promise<ReadonlyMap<string, Facts>> {
+  const target = adminTarget(cluster, member);
+  const reply = await adminReply(target, command, adminLimits);
+  return reply === null ? new Map<string, Facts>() : read(reply.value);
+}
+
+export async function readFacts(
+  cluster: ClusterSettings,
+  member: Member,
+): Promise<{ facts: MemberFacts | null; sources: ReadingSource[] }> {
+  const conf = await askMember(cluster, member, confQuestion);
+  // One that cannot be asked at all would only be waited for again.
+  if (conf.answer === null && conf.source.enableWith === null) return { facts: null, sources: [conf.source] };
+  const environment = await askMember(cluster, member, environmentQuestion);
+  const sources = [conf.source, environment.source];
+  if (conf.answer === null && environment.answer === null) return { facts: null, sources };
+  const [file, properties, view] = await Promise.all([
+    fromAdmin(cluster, member, 'initial_configuration', fileFromJson),
+    fromAdmin(cluster, member, 'system_properties', propertiesInForce),
+    fromAdmin(cluster, member, 'voting_view', membershipFromView),
+  ]);
+  const told = conf.answer?.membership ?? new Map<string, string>();
+  const settings = new Map([
+    ...file,
+    ...properties,
+    ...(environment.answer ?? []),
+    ...(conf.answer?.settings ?? []),
+  ]);
+  return { facts: { settings, membership: told.size > 0 ? told : view }, sources };
+}
+
+async function readMember(
+  cluster: ClusterSettings,
+  member: Member,
+): Promise<{ reading: MemberReading; sources: ReadingSource[] }> {
+  const [{ facts, sources }, hash, monitor] = await Promise.all([
+    readFacts(cluster, member),
+    askMember(cluster, member, hashQuestion),
+    askMember(cluster, member, monitorQuestion),
+  ]);
+  return {
+    reading: { name: memberName(member), facts, digests: hash.answer, monitor: monitor.answer },
+    sources: [...sources, hash.source, monitor.source],
+  };
+}
+
+async function askMembers(cluster: ClusterSettings): Promise<MembersReading> {
+  const last = clusterMembers(cluster).current();
+  const at = clock.now();
+  const members = await Promise.all(cluster.members.map((member) => readMember(cluster, member)));
+  return {
+    at,
+    sources: members.flatMap(({ sources }) => sources),
+    members: members.map(({ reading }) => reading),
+    before:
+      last === null
+        ? null
+        : { at: last.at, monitors: new Map(last.members.map(({ name, monitor }) => [name, monitor])) },
+  };
+}
+
+export function clusterMembers(cluster: ClusterSettings): SharedReading<MembersReading> {
+  return clusterReading('ensemble', cluster, () => askMembers(cluster));
+}

@@ -1,0 +1,147 @@
+import 'server-only';
+import pMap from 'p-map';
+import { LRUCache } from 'lru-cache';
+import { listOf, recordOf } from '@/lib/services/core/command-output/text';
+import { memberName } from '@/lib/base/connection-string';
+import { processSingleton } from '@/lib/config/host';
+import type { ClusterSettings, PrometheusSettings } from '@/lib/config/settings';
+import { prometheusDialer } from '@/lib/services/core/clusters/dialer';
+import { readUrl, UrlFault } from '@/lib/services/core/probes/read-url';
+import { queries, queryOf, valuesOf } from './prometheus-queries';
+import type { Grid } from './series';
+import { type SeriesName } from '@/lib/api/measures';
+
+/**
+ * History from the Prometheus server that a cluster's configuration names: what is older than the console's own samples.
+ * One question a series for all members, a few at a time, and one answer for everybody for a minute.
+ */
+
+const timeoutMs = 10_000;
+const bytesMax = 8 * 1_048_576;
+const atOnce = 4;
+const keptMs = 60_000;
+const keptMax = 32;
+
+type Series = Partial<Record<SeriesName, (number | null)[]>>;
+export interface History {
+  /** By member's name. */
+  readonly series: ReadonlyMap<string, Series>;
+  /** Warnings of the server, and members that it has no series of. */
+  readonly notes: readonly string[];
+}
+
+const notesMax = 5;
+
+/** Why there is none, as a sentence that names the server but no secret. */
+export class HistoryFault extends Error {
+  override readonly name = 'HistoryFault';
+}
+
+function faultOf({ url }: PrometheusSettings, error: unknown): HistoryFault {
+  const { host } = new URL(url);
+  const { code, name, message } = error as NodeJS.ErrnoException;
+  const reason =
+    error instanceof UrlFault
+      ? `${message}${reasonOf(error.body)}`
+      : code === 'ETIMEDOUT' || name === 'TimeoutError' || name === 'AbortError'
+        ? `did not answer within ${timeoutMs / 1000} s`
+        : error instanceof SyntaxError
+          ? 'answers with something that is no JSON'
+          : `cannot be reached (${code ?? message})`;
+  return new HistoryFault(`Prometheus at ${host} ${reason}.`, { cause: error });
+}
+
+/** Prometheus and its likes say why in JSON: `{"status":"error","errorType":"bad_data","error":"…"}`. */
+function reasonOf(body: string): string {
+  try {
+    const { error } = recordOf(JSON.parse(body) as unknown);
+    return typeof error === 'string' && error !== '' ? `: ${error.slice(0, 500).replace(/\.$/, '')}` : '';
+  } catch {
+    const line = body.trim().split('\n')[0] ?? '';
+    return line === '' || line.startsWith('<') ? '' : `: ${line.slice(0, 200)}`;
+  }
+}
+
+/** The `instance` label of each member. */
+function instancesOf({ members }: ClusterSettings, { instance, instances }: PrometheusSettings) {
+  return members.map((member) => {
+    const name = memberName(member);
+    const host = name.replace(/:\d+$/, '');
+    return { name, instance: instances[name] ?? instance.replaceAll('{host}', host) };
+  });
+}
+
+async function ask(cluster: ClusterSettings, settings: PrometheusSettings, query: string, grid: Grid) {
+  const url = new URL(`${settings.url.replace(/\/$/, '')}/api/v1/query_range`);
+  // A value of Prometheus is of the time up to it, a point of the grid of the time from it on.
+  const first = grid.first + grid.stepMs;
+  const last = grid.first + grid.count * grid.stepMs;
+  const times = { start: first / 1000, end: last / 1000, step: grid.stepMs / 1000 };
+  const parameters = { ...settings.parameters, query, ...times };
+  for (const [name, value] of Object.entries(parameters)) url.searchParams.set(name, String(value));
+  const headers: Record<string, string> = { ...settings.headers };
+  if (settings.authorization !== null) headers['authorization'] = settings.authorization.reveal();
+  try {
+    const { text } = await readUrl(url, prometheusDialer(cluster), { timeoutMs, bytesMax }, headers);
+    const reply = JSON.parse(text) as unknown;
+    const values = valuesOf(reply, { ...grid, first });
+    if (values === null) throw new UrlFault('answers with something that is no range of values');
+    return { values, warnings: listOf(recordOf(reply)['warnings']).map(String) };
+  } catch (error) {
+    throw faultOf(settings, error);
+  }
+}
+
+async function read(cluster: ClusterSettings, settings: PrometheusSettings, grid: Grid): Promise<History> {
+  const named = instancesOf(cluster, settings);
+  const history = new Map<string, Series>(named.map(({ name }) => [name, {}]));
+  const notes = new Set<string>();
+  const labels = named.map(({ instance }) => instance);
+  // After one failure the others are asked no further.
+  await pMap(
+    Object.entries(queries) as [SeriesName, string][],
+    async ([series, query]) => {
+      const asked = queryOf(query, labels, settings.labels, grid.stepMs);
+      const { values, warnings } = await ask(cluster, settings, asked, grid);
+      for (const warning of warnings) notes.add(warning);
+      for (const { name, instance } of named) {
+        const points = values.get(instance);
+        if (points !== undefined) history.get(name)![series] = points;
+      }
+    },
+    { concurrency: atOnce },
+  );
+  const { host } = new URL(settings.url);
+  const missing = named.filter(({ name }) => Object.keys(history.get(name)!).length === 0);
+  if (missing.length > 0) {
+    const matchers = missing.map(({ instance }) => `instance=${JSON.stringify(instance)}`).join(', ');
+    const others = Object.entries(settings.labels).map(
+      ([name, value]) => ` and ${name}=${JSON.stringify(value)}`,
+    );
+    const sentence = `Prometheus at ${host} has no series with ${matchers}${others.join('')}.`;
+    if (missing.length === named.length) throw new HistoryFault(sentence);
+    notes.add(sentence);
+  }
+  return { series: history, notes: [...notes].slice(0, notesMax) };
+}
+
+/** Throws `HistoryFault`. */
+export function prometheusHistory(
+  cluster: ClusterSettings,
+  settings: PrometheusSettings,
+  grid: Grid,
+): Promise<History> {
+  const kept = processSingleton(
+    'prometheusHistory',
+    () => new LRUCache<string, Promise<History>>({ max: keptMax, ttl: keptMs }),
+  );
+  const key = `${cluster.id} ${grid.first} ${grid.stepMs} ${grid.count}`;
+  let history = kept.get(key);
+  if (history === undefined) {
+    history = read(cluster, settings, grid);
+    kept.set(key, history);
+    // A failure is told to those who wait, and the next one asks anew.
+    history.catch(() => kept.delete(key));
+  }
+  return history;
+}

@@ -1,0 +1,73 @@
+import {
+  counters,
+  gauges,
+  spanNames,
+  spans,
+  type Counter,
+  type Gauge,
+  type SeriesName,
+} from '@/lib/api/measures';
+import { listOf, recordOf } from '@/lib/services/core/command-output/text';
+import type { Grid } from './series';
+
+/**
+ * From the charts' series to what a Prometheus server is asked, and back. Names are those of ZooKeeper's metricsProvider,
+ * which Apache's server and the bundled one share. Pure.
+ */
+
+/** What is asked for each series; those that the provider does not tell have no query. */
+export const queries: Partial<Record<SeriesName, string>> = Object.fromEntries([
+  ...Object.entries<Gauge | Counter>({ ...gauges, ...counters }).flatMap(([field, row]) =>
+    row.prometheus === undefined ? [] : [[('rate' in row && row.rate) || field, row.prometheus]],
+  ),
+  ...spanNames.map((name) => {
+    const { prometheus: metric } = spans[name];
+    return [`${name}Mean`, `rate(${metric}_sum{$}[step]) / rate(${metric}_count{$}[step])`];
+  }),
+]);
+
+/** A rate over less than this may lie between two scrapes. */
+const windowMinMs = 300_000;
+
+/** In a matcher's text within double quotes. */
+function quoted(text: string): string {
+  return `"${text.replace(/[\\"]/g, '\\$&').replaceAll('\n', '\\n')}"`;
+}
+
+const escapedPattern = (text: string) => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+
+/** A query of the table over these instances. */
+export function queryOf(
+  query: string,
+  instances: readonly string[],
+  labels: Readonly<Record<string, string>>,
+  stepMs: number,
+): string {
+  const pattern = quoted(instances.map(escapedPattern).join('|'));
+  const fixed = Object.entries(labels).map(([name, value]) => `${name}=${quoted(value)}`);
+  const matchers = [`instance=~${pattern}`, ...fixed].join(',');
+  const window = `[${Math.round(Math.max(stepMs, windowMinMs) / 1000)}s]`;
+  return query.replaceAll('[step]', window).replaceAll('$', () => matchers);
+}
+
+/** A reply's values on the grid, by instance; a point that it does not tell is null. Null where it is no matrix. */
+export function valuesOf(reply: unknown, grid: Grid): Map<string, (number | null)[]> | null {
+  const data = recordOf(recordOf(reply)['data']);
+  if (data['resultType'] !== 'matrix') return null;
+  const byInstance = new Map<string, (number | null)[]>();
+  for (const item of listOf(data['result'])) {
+    const { metric, values } = recordOf(item);
+    const instance = recordOf(metric)['instance'];
+    if (typeof instance !== 'string') continue;
+    const points =
+      byInstance.get(instance) ?? Array.from({ length: grid.count }, () => null as number | null);
+    for (const pair of listOf(values)) {
+      const [at, text] = listOf(pair);
+      const index = Math.round((Number(at) * 1000 - grid.first) / grid.stepMs);
+      const value = Number(text);
+      if (index >= 0 && index < grid.count && Number.isFinite(value)) points[index] = value;
+    }
+    byInstance.set(instance, points);
+  }
+  return byInstance;
+}

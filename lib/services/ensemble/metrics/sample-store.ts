@@ -1,0 +1,155 @@
+import 'server-only';
+
+import { groupBy } from '@/lib/base/group-by';
+import { mergeEvery, mergeMinutes, minuteMs, type SampleRow } from './fields';
+import { storedSample, storedText } from './stored-sample';
+import type { Db } from '@/lib/services/core/databases/db';
+
+/**
+ * Samples as read for a day, one row a minute for two days, and one in five minutes for a week. Rows are written once a
+ * round; coarser ones are made from them when their time is over, so that a restart in between loses nothing. What is done
+ * at a time is bounded: after an update or a long pause it takes several rounds.
+ */
+
+export const samplesKeptMs = 24 * 3_600_000;
+export const minutesKeptMs = 2 * 86_400_000;
+export const coarseKeptMs = 7 * 86_400_000;
+export const coarseMs = 5 * minuteMs;
+
+const rolledAtOnceMs = 5 * minuteMs;
+const coarsenedAtOnceMs = 4 * coarseMs;
+const droppedAtOnceMs = 15 * minuteMs;
+/** Clocks are set back by a little all the time. */
+const futureMs = 5 * minuteMs;
+
+type Table = 'samples' | 'minutes';
+
+interface StoredRow {
+  readonly cluster: string;
+  readonly member: string;
+  readonly at: number;
+  readonly fields: string;
+}
+
+function rowOf(stored: StoredRow): SampleRow {
+  return { at: stored.at, member: stored.member, sample: storedSample(stored.fields) };
+}
+
+export class SampleStore {
+  /** Minutes before this time are coarse; null until it was looked up. */
+  private coarseTo: number | null = null;
+
+  constructor(private readonly db: Db) {}
+
+  add(cluster: string, rows: readonly SampleRow[]): void {
+    if (rows.length > 0) this.db.transaction(() => this.insert('samples', cluster, rows))();
+  }
+
+  private insert(table: Table, cluster: string, rows: readonly SampleRow[]): void {
+    const statement = this.db.prepare(
+      `INSERT OR REPLACE INTO ${table} (cluster, member, at, fields) VALUES (?, ?, ?, ?)`,
+    );
+    for (const { member, at, sample } of rows) statement.run(cluster, member, at, storedText(sample));
+  }
+
+  /** Rows as sampled, in order of time. */
+  samples(cluster: string, from: number, to: number): SampleRow[] {
+    return this.select('samples', cluster, from, to);
+  }
+
+  /** Rows a minute, coarser before `minutesKeptMs`, in order of time; the newest are made from their samples. */
+  minutes(cluster: string, from: number, to: number): SampleRow[] {
+    const unrolledFrom = this.rolledUpTo();
+    const rolled = this.select('minutes', cluster, from, to);
+    return [...rolled, ...mergeMinutes(this.samples(cluster, Math.max(from, unrolledFrom), to))];
+  }
+
+  private select(table: Table, cluster: string, from: number, to: number): SampleRow[] {
+    const rows = this.db
+      .prepare(
+        `SELECT cluster, member, at, fields FROM ${table} WHERE cluster = ? AND at >= ? AND at <= ? ORDER BY at, member`,
+      )
+      .all(cluster, from, to) as StoredRow[];
+    return rows.map(rowOf);
+  }
+
+  /** Of all clusters, in order of time. */
+  private between(table: Table, from: number, until: number): Map<string, StoredRow[]> {
+    const rows = this.db
+      .prepare(`SELECT cluster, member, at, fields FROM ${table} WHERE at >= ? AND at < ? ORDER BY at`)
+      .all(from, until) as StoredRow[];
+    return groupBy(rows, (row) => row.cluster);
+  }
+
+  private firstAt(table: Table, from: number): number | null {
+    const row = this.db.prepare(`SELECT MIN(at) AS at FROM ${table} WHERE at >= ?`).get(from);
+    return (row as { at: number | null }).at;
+  }
+
+  /** Samples before this time stand in `minutes`. */
+  private rolledUpTo(): number {
+    const row = this.db.prepare('SELECT MAX(at) AS at FROM minutes').get() as { at: number | null };
+    return row.at === null ? 0 : row.at + minuteMs;
+  }
+
+  /** Makes the rows of minutes that are over. */
+  rollUp(now: number): void {
+    const over = Math.floor(now / minuteMs) * minuteMs;
+    const first = this.firstAt('samples', Math.max(this.rolledUpTo(), over - samplesKeptMs));
+    if (first === null) return;
+    const from = Math.floor(first / minuteMs) * minuteMs;
+    this.db.transaction(() => {
+      for (const [cluster, rows] of this.between('samples', first, Math.min(over, from + rolledAtOnceMs)))
+        this.insert('minutes', cluster, mergeMinutes(rows.map(rowOf)));
+    })();
+  }
+
+  /** Puts one row in place of five where minutes are old. */
+  coarsen(now: number): void {
+    const over = Math.floor((now - minutesKeptMs) / coarseMs) * coarseMs;
+    this.coarseTo ??= this.firstFine();
+    const first = this.firstAt('minutes', this.coarseTo);
+    if (first === null || first >= over) return;
+    const from = Math.floor(first / coarseMs) * coarseMs;
+    const until = Math.min(over, from + coarsenedAtOnceMs);
+    this.db.transaction(() => {
+      const clusters = this.between('minutes', from, until);
+      this.db.prepare('DELETE FROM minutes WHERE at >= ? AND at < ?').run(from, until);
+      for (const [cluster, rows] of clusters)
+        this.insert('minutes', cluster, mergeEvery(rows.map(rowOf), coarseMs));
+    })();
+    this.coarseTo = until;
+  }
+
+  /** Coarse rows stand at multiples of their distance: the first that does not is still to be merged. */
+  private firstFine(): number {
+    const row = this.db.prepare('SELECT at FROM minutes WHERE at % ? != 0 ORDER BY at LIMIT 1').get(coarseMs);
+    return Math.floor(((row as { at: number } | undefined)?.at ?? 0) / coarseMs) * coarseMs;
+  }
+
+  /** Drops what is past its time, and what a clock that ran ahead left in the future: it would hide what comes. */
+  prune(now: number): void {
+    for (const [table, keptMs] of [
+      ['samples', samplesKeptMs],
+      ['minutes', coarseKeptMs],
+    ] as const) {
+      const oldest = this.firstAt(table, 0);
+      if (oldest === null) continue;
+      const until = Math.min(now - keptMs, oldest + droppedAtOnceMs);
+      this.db.prepare(`DELETE FROM ${table} WHERE at < ?`).run(until);
+      this.db.prepare(`DELETE FROM ${table} WHERE at > ?`).run(now + futureMs);
+    }
+  }
+
+  /** When the oldest row kept for a cluster was sampled. */
+  oldest(cluster: string): number | null {
+    const first = (table: Table) =>
+      (
+        this.db.prepare(`SELECT MIN(at) AS at FROM ${table} WHERE cluster = ?`).get(cluster) as {
+          at: number | null;
+        }
+      ).at;
+    const times = [first('samples'), first('minutes')].filter((at) => at !== null);
+    return times.length === 0 ? null : Math.min(...times);
+  }
+}

@@ -1,0 +1,126 @@
+import 'server-only';
+import { memberName } from '@/lib/base/connection-string';
+import { clock } from '@/lib/config/clock';
+import { consoleHost, processSingleton } from '@/lib/config/host';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { processFigures } from '@/lib/services/core/meter/process-figures';
+import { every, type Loop } from '@/lib/services/core/periodic/every';
+import { clusterHistory, clusterProber, type Prober } from '@/lib/services/core/probes/prober';
+import type { Reading } from '@/lib/services/core/probes/reading';
+import { consoleDatabase } from '@/lib/services/core/databases/database';
+import { EventStore } from '@/lib/services/core/databases/events';
+import { TermStore } from '@/lib/services/core/databases/terms';
+import { minuteMs, sampleOf } from './fields';
+import { SampleStore } from './sample-store';
+
+/** Samples every cluster, always, at even moments, whether anybody looks or not. */
+
+const rounds = () => processSingleton('sampledAt', () => new Map<string, number>());
+
+/** When the last round of a cluster ended, whether its members answered or not; null before the first. */
+export function sampledAt(cluster: string): number | null {
+  return rounds().get(cluster) ?? null;
+}
+
+export interface Sampled {
+  readonly id: string;
+  readonly prober: Prober;
+  /** The last minutes of a member, read for whatever reason. */
+  readonly trailOf: (member: string) => readonly Reading[];
+}
+
+/**
+ * Clusters take turns within each interval. The answers of many at once would outlive the young part of the heap, and cost far
+ * more to clear away.
+ */
+export class Sampler {
+  private readonly loops: Loop[] = [];
+  /** When the reading was taken that a member's last sample has. */
+  private readonly takenTo = new Map<string, number>();
+  private rolledAt = 0;
+  private stopped = false;
+
+  constructor(
+    private readonly everyMs: number,
+    private readonly clusters: readonly Sampled[],
+    private readonly samples: SampleStore,
+    private readonly pruned: readonly { prune(now: number): void }[],
+  ) {}
+
+  /** Begins at once, then each cluster at its own moment of every interval. */
+  start(): void {
+    this.clusters.forEach((cluster, index) => {
+      const turnMs = Math.floor((index * this.everyMs) / this.clusters.length);
+      this.repeat(turnMs, (due) => this.sample(cluster, due), clock.now());
+    });
+    this.repeat(0, (due) => this.housekeeping(due));
+  }
+
+  stop(): void {
+    this.stopped = true;
+    for (const loop of this.loops) loop.stop();
+  }
+
+  /** Runs `work` at `firstDue`, and `turnMs` after each multiple of the interval. A slow run skips the turns that it overlaps. */
+  private repeat(turnMs: number, work: (due: number) => Promise<void> | void, firstDue?: number): void {
+    let due = 0;
+    const untilDue = (): number => {
+      const now = clock.now();
+      due = firstDue ?? (Math.floor((now - turnMs) / this.everyMs) + 1) * this.everyMs + turnMs;
+      firstDue = undefined;
+      return Math.max(0, due - now);
+    };
+    this.loops.push(every('sampling', untilDue, () => work(due)));
+  }
+
+  private async sample({ id, prober, trailOf }: Sampled, due: number): Promise<void> {
+    const readings = await prober.refresh(this.everyMs / 2);
+    if (this.stopped) return;
+    rounds().set(id, clock.now());
+    const rows = [...readings].flatMap(([member, reading]) => {
+      const key = `${id} ${member}`;
+      const sample = sampleOf(reading, trailOf(member), this.takenTo.get(key) ?? 0);
+      this.takenTo.set(key, reading.at);
+      return sample === null ? [] : [{ at: due, member, sample }];
+    });
+    this.samples.add(id, rows);
+  }
+
+  private housekeeping(now: number): void {
+    // The clock may have been put back.
+    if (Math.abs(now - this.rolledAt) < minuteMs) return;
+    this.rolledAt = now;
+    this.samples.prune(now);
+    // A round still under way may belong to the minute just over: the one before is surely complete.
+    this.samples.rollUp(now - minuteMs / 2);
+    this.samples.coarsen(now);
+    for (const store of this.pruned) store.prune(now);
+  }
+}
+
+/** Starts the sampling of all configured clusters; a second call changes nothing. */
+export function startSampler(): void {
+  processSingleton('sampler', () => {
+    processFigures();
+    const { settings, log, onStop } = consoleHost();
+    const db = consoleDatabase();
+    const sampler = new Sampler(
+      settings.sampleEveryMs,
+      settings.clusters.map((cluster: ClusterSettings) => ({
+        id: cluster.id,
+        prober: clusterProber(cluster),
+        trailOf: (member) => clusterHistory(cluster).trailOf(member).list(),
+      })),
+      new SampleStore(db),
+      [new EventStore(db), new TermStore(db)],
+    );
+    const members = settings.clusters.flatMap((cluster) => cluster.members.map(memberName));
+    log.info(
+      { event: 'sampling', everyMs: settings.sampleEveryMs, members: members.length },
+      'metrics are sampled',
+    );
+    sampler.start();
+    onStop.push(() => sampler.stop());
+    return sampler;
+  });
+}

@@ -1,0 +1,48 @@
+import 'server-only';
+import { memberName } from '@/lib/base/connection-string';
+import { clock } from '@/lib/config/clock';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { findMember } from '@/lib/services/core/clusters/find';
+import { confQuestion } from '../members/members-reading';
+import { askMember } from '@/lib/services/core/probes/ask-member';
+import { overview } from '@/lib/services/core/probes/overview';
+import { clusterProber } from '@/lib/services/core/probes/prober';
+import { lastEnsembleConfig } from '@/lib/services/core/probes/read-config';
+import { placeholdersOf } from './command';
+import type { Target } from './means';
+import type { Look } from './readiness';
+import type { RollingPorts } from './rolling';
+
+/** What a rolling restart reads of the members. It shares the probes of the pages. */
+
+const freshMs = 500;
+/** These change without anybody changing the configuration. */
+const changing = new Set(['dataDirSize', 'dataLogSize', 'version']);
+
+export async function lookAt(cluster: ClusterSettings): Promise<Look> {
+  const readings = await clusterProber(cluster).refresh(freshMs);
+  const { members, quorum, terms } = await overview(cluster, 0);
+  const config = lastEnsembleConfig(cluster);
+  return { readings, members, quorum, config, newestTerm: terms[0] ?? null, now: clock.now() };
+}
+
+export async function settingsOf(
+  cluster: ClusterSettings,
+  member: string,
+): ReturnType<RollingPorts['settings']> {
+  const { answer, source } = await askMember(cluster, findMember(cluster, member), confQuestion);
+  if (answer === null) return source.enableWith === null ? undefined : null;
+  return Object.fromEntries([...answer.settings, ...answer.membership].filter(([key]) => !changing.has(key)));
+}
+
+export type Targets = ReadonlyMap<string, Target & { readonly hidesSettings: boolean }>;
+
+/** The members by their names. */
+export async function targetsOf(cluster: ClusterSettings, { members }: Look): Promise<Targets> {
+  const targets = cluster.members.map(async (member, index) => {
+    const settings = await settingsOf(cluster, memberName(member));
+    const values = placeholdersOf(member, settings?.['serverId'] ?? members[index]!.serverId);
+    return [memberName(member), { member, values, hidesSettings: settings === null }] as const;
+  });
+  return new Map(await Promise.all(targets));
+}

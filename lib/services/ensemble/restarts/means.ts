@@ -1,0 +1,106 @@
+import 'server-only';
+import { type Member, memberName } from '@/lib/base/connection-string';
+import { shellLine } from '@/lib/base/shell-line';
+import { say, type Words } from '@/lib/base/words';
+import { bundledControl } from '@/lib/config/bundled-control';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { usualSsh } from '@/lib/config/tunnel-schema';
+import { isHopFault } from '@/lib/connect/tunnel/hop-fault';
+import { lastHop } from '@/lib/connect/tunnel/route';
+import { clusterTunnels } from '@/lib/services/core/clusters/dialer';
+import { fetchOutside } from '@/lib/services/core/http/outbound';
+import { filled, type Placeholders } from './command';
+import { reason } from './reasons';
+import type { Ran } from './rolling';
+import { type Exit, runHere, runOverSsh, type Running } from './run-command';
+
+/** Restarts one member by the means that the configuration names. */
+
+const outputMax = 4_000;
+const lastLineMax = 200;
+
+export interface Target {
+  readonly member: Member;
+  readonly values: Placeholders;
+}
+
+/** Returns why it failed, or null. */
+async function attempt(
+  cluster: ClusterSettings,
+  { member, values }: Target,
+  running: Running,
+): Promise<Words | null> {
+  const { restart } = cluster;
+  switch (restart.way) {
+    case 'person':
+      return null;
+    case 'bundled':
+      if (bundledControl()?.stop(memberName(member), 0) === true) return null;
+      return say('this console did not start its process', '它的进程不是本控制台启动的');
+    case 'console':
+      return exitFault(await runHere(filled(restart.run, values).words, restart.folder, running));
+    case 'ssh': {
+      const ssh = cluster.ssh ?? usualSsh;
+      const hop = lastHop(ssh, { host: member.host, user: restart.user, port: restart.port });
+      const host = {
+        hop,
+        way: clusterTunnels(cluster).wayTo(member.host),
+        passphrase: ssh.passphrase?.reveal(),
+      };
+      return exitFault(await runOverSsh(shellLine(filled(restart.run, values).words), host, running));
+    }
+    case 'webhook': {
+      const { ok, status, body } = await fetchOutside(filled([restart.url.reveal()], values).words[0]!, {
+        method: 'POST',
+        headers: { 'content-type': 'application/json' },
+        body: JSON.stringify({
+          cluster: cluster.id,
+          member: memberName(member),
+          ...values,
+          port: member.port,
+        }),
+        signal: running.signal,
+        redirect: 'manual',
+      });
+      await body?.cancel();
+      return ok ? null : say(`the webhook answered with status ${status}`, `webhook 返回了状态 ${status}`);
+    }
+  }
+}
+
+function exitFault(exit: Exit): Words | null {
+  if (exit === 0) return null;
+  if (typeof exit === 'string') return say(`${exit} ended the command`, `命令被 ${exit} 终止`);
+  return say(`the command ended with exit code ${exit}`, `命令的退出码为 ${exit}`);
+}
+
+/** After these, nothing has run. */
+const notStarted = ['ENOENT', 'EACCES', 'ECONNREFUSED', 'ENOTFOUND'];
+
+export async function restartMember(cluster: ClusterSettings, target: Target, seconds: number): Promise<Ran> {
+  const name = memberName(target.member);
+  const signal = AbortSignal.timeout(seconds * 1000);
+  let output = '';
+  const print = (text: string): void => void (output = (output + text).slice(-outputMax));
+  try {
+    const why = await attempt(cluster, target, { signal, print });
+    const line = output.trim().split('\n').at(-1)!.slice(0, lastLineMax);
+    const said = line === '' ? '' : ` (${line})`;
+    return { output, fault: why && reason('commandFailed', name, say(why.en + said, why.zh + said)) };
+  } catch (error) {
+    if (isHopFault(error))
+      return {
+        output,
+        fault: { ...reason('commandFailed', name, error.explained.is), next: error.explained.next },
+      };
+    if (signal.aborted)
+      return { output, fault: reason('notBack', name, seconds, reason('commandRuns', name)), mayAct: true };
+    const { code = '', message } = ((error as Error).cause ?? error) as NodeJS.ErrnoException;
+    const why = message || code;
+    return {
+      output,
+      fault: reason('commandFailed', name, say(why, why)),
+      mayAct: !notStarted.includes(code),
+    };
+  }
+}

@@ -1,0 +1,44 @@
+import type { Reading } from '@/lib/services/core/probes/reading';
+
+/** Whether a member still runs the same process. No member reports that: even its uptime begins anew with each election. Pure. */
+
+export interface Mark {
+  /** It began to serve between these times; null before ZooKeeper 3.6 and without `mntr`. */
+  readonly began: { readonly earliest: number; readonly latest: number } | null;
+  /** Counted since it began to serve. */
+  readonly packets: number | null;
+  /** How often the process joined a leader. */
+  readonly joins: number | null;
+  /** Counted since the process started. */
+  readonly counters: readonly (number | null)[];
+}
+
+/** Clocks of different hosts drift apart. */
+const slackMs = 500;
+
+export function markOf(reading: Reading): Mark {
+  const { at, probeMs, uptimeMs, elections, observerSyncs } = reading;
+  return {
+    began: uptimeMs === null ? null : { earliest: at - uptimeMs, latest: at + probeMs - uptimeMs },
+    packets: reading.packetsReceived,
+    joins: elections === null ? null : elections + (observerSyncs ?? 0),
+    counters: [reading.answerBytes, reading.connects, reading.fsyncCount],
+  };
+}
+
+const fell = (before: number | null, after: number | null = null): boolean =>
+  before !== null && after !== null && after < before;
+
+/** It restarted, or it lost its leader and joined again. */
+export function servesAnew(before: Mark, after: Mark): boolean {
+  if (before.began === null || after.began === null) return fell(before.packets, after.packets);
+  return after.began.earliest > before.began.latest + slackMs;
+}
+
+/** Returns null where it serves anew and nothing shows whether an election or a restart caused that. */
+export function isNewProcess(before: Mark, after: Mark, wasGone: boolean): boolean | null {
+  const isTimed = before.began !== null && after.began !== null;
+  if (!servesAnew(before, after)) return wasGone && !isTimed;
+  if (wasGone || before.counters.some((count, index) => fell(count, after.counters[index]))) return true;
+  return before.joins === null || after.joins === null ? null : after.joins <= before.joins;
+}

@@ -1,0 +1,67 @@
+import { type EnsembleFacts, restartRefusals } from '../members/restart-advice';
+import type { Reading } from '@/lib/services/core/probes/reading';
+import { reason, type Reason } from './reasons';
+
+/** Whether an ensemble is whole, and may lose a member now. Pure. */
+
+/** All members at one moment. */
+export interface Look extends EnsembleFacts {
+  readonly readings: ReadonlyMap<string, Reading>;
+}
+
+export const serves = (reading: Reading | null | undefined): boolean =>
+  ['leader', 'follower', 'observer'].includes(reading?.role ?? '');
+
+export const leaderOf = ({ readings }: Look): Reading | undefined =>
+  [...readings.values()].find(({ role }) => role === 'leader');
+
+export function absence(member: string, reading: Reading): Reason | null {
+  if (reading.hop !== undefined) return { cause: 'tunnel', ...reading.hop };
+  return serves(reading) ? null : reason(reading.up ? 'unread' : 'down', member);
+}
+
+/** A new leader reports the start of its epoch, which is no transaction: followers reach it only with the first write. */
+function isBehind(zxid: string | null, goal: string | null | undefined): boolean {
+  if (zxid === null || goal === null || goal === undefined) return false;
+  return BigInt.asUintN(32, BigInt(goal)) !== 0n && BigInt(zxid) < BigInt(goal);
+}
+
+/** Null if all serve one leader and have what it had at the look before. */
+export function whyNotWhole(look: Look, before: Look): Reason | null {
+  const all = [...look.readings];
+  const [absent] = all.flatMap(([member, reading]) => absence(member, reading) ?? []);
+  if (absent !== undefined) return absent;
+  const count = (wanted: string): number => all.filter(([, { role }]) => role === wanted).length;
+  if (count('leader') !== 1) return reason('noLeader');
+  const { syncedFollowers, syncedObservers, learners } = leaderOf(look)!;
+  const followers = Math.max(count('follower'), (look.quorum.voters ?? 0) - 1);
+  if (syncedFollowers !== null && syncedFollowers < followers)
+    return reason('notSynced', syncedFollowers, followers);
+  if (learners !== null && syncedFollowers !== null && syncedObservers !== null)
+    if (learners > syncedFollowers + syncedObservers) return reason('snapshot');
+  const behind = all.find(([, { zxid }]) => isBehind(zxid, leaderOf(before)?.zxid));
+  return behind === undefined ? null : reason('behind', behind[0]);
+}
+
+/** Null if this member may restart now. */
+export function whyNotReady(look: Look, before: Look, member: string, calmMs: number): Reason | null {
+  const broken = whyNotWhole(look, before);
+  const [refusal] = restartRefusals(look, member, calmMs);
+  if (broken !== null || refusal === undefined) return broken;
+  const { why, members, waitMs } = refusal;
+  if (why === 'recentElection') return reason(why, Math.ceil((waitMs ?? 0) / 1000));
+  return reason(why, members.join(', '));
+}
+
+/** What no waiting changes. */
+export function whyNever(look: Look): Reason | null {
+  const { quorum, members, readings } = look;
+  if (quorum.mode === 'standalone') return reason('standalone');
+  if ((quorum.voters ?? 0) > members.filter(({ role }) => role !== 'observer').length)
+    return reason('hidden');
+  if (![...readings.values()].every(serves)) return null;
+  const needed = members.find(({ name }) =>
+    restartRefusals(look, name, 0).some(({ why }) => why === 'noSpare'),
+  );
+  return needed === undefined ? null : reason('noSpare', needed.name);
+}

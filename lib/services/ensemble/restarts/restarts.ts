@@ -1,0 +1,199 @@
+import 'server-only';
+import { randomUUID } from 'node:crypto';
+import { ApiError } from '@/lib/api/errors';
+import type { RestartOptions, RestartPreview } from '@/lib/api/restarts';
+import { memberName } from '@/lib/base/connection-string';
+import { shellLine } from '@/lib/base/shell-line';
+import { explanation, inLanguage } from '@/lib/base/words';
+import { consoleHost } from '@/lib/config/host';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { currentActor } from '@/lib/services/core/access/actor';
+import { noteAct } from '@/lib/services/core/audit/note';
+import { journalIsDurable } from '@/lib/services/core/databases/journal-database';
+import { filled } from './command';
+import { lookAt, type Targets, targetsOf } from './look';
+import { openStep, type Plan, type Step } from './plan';
+import { isNewProcess, markOf } from './process-mark';
+import { type Look, serves, whyNever } from './readiness';
+import { reason, type Reason } from './reasons';
+import { putInOrder } from './rolling';
+import { clusterRestarts } from './runs';
+import { notesOf } from './views';
+
+/** Starts, continues and stops rolling restarts. Nothing is awaited between deciding and starting, so two requests start one plan. */
+
+function refuse(why: Reason | null): void {
+  if (why !== null) throw new ApiError('RESTART_REFUSED', explanation(why).en, { cause: why.cause });
+}
+
+/** Why no other plan may begin, and this one may not be closed. */
+function unfinished(plan: Plan, { readings, now }: Look): Reason | null {
+  if (plan.state === 'running') return reason('running');
+  const step = plan.isClosed ? undefined : openStep(plan);
+  const reading = step && readings.get(step.member);
+  if (step === undefined || reading === undefined) return null;
+  if (!serves(reading)) return reason('missing', step.member);
+  const { before, wasGone, actsUntil } = step.attempt;
+  if (now >= actsUntil || isNewProcess(before, markOf(reading), wasGone) !== false) return null;
+  return reason('mayRestart', step.member, Math.ceil((actsUntil - now) / 1000));
+}
+
+/** A new plan could make that member the leader, so somebody must continue or end this one first. */
+const withWrongData = ({ isClosed, reason: why }: Plan): Reason | null =>
+  !isClosed && why?.cause === 'data' ? why : null;
+
+/** Several clusters of the configuration may be one ensemble. */
+function refusalOf(look: Look, continued: Plan | null): Reason | null {
+  const [busy] = consoleHost()
+    .settings.clusters.filter(({ members }) =>
+      members.some((member) => look.readings.has(memberName(member))),
+    )
+    .flatMap((cluster) => clusterRestarts(cluster).plans.slice(0, 1))
+    .flatMap((plan) => (plan === continued ? [] : (unfinished(plan, look) ?? withWrongData(plan) ?? [])))
+    // A plan that continues waits for a missing member by itself.
+    .filter(({ cause }) => continued === null || cause !== 'missing');
+  return busy ?? whyNever(look);
+}
+
+function newSteps(look: Look): Step[] {
+  const steps = look.members.map(({ name }): Step => ({
+    member: name,
+    role: 'follower',
+    command: null,
+    output: '',
+    attempt: null,
+    doneAt: null,
+  }));
+  putInOrder(steps, look);
+  return steps;
+}
+
+/** Gives the remaining steps their commands. Returns the first placeholder that is unknown. */
+function fillIn({ restart }: ClusterSettings, steps: readonly Step[], targets: Targets): Reason | null {
+  const run = 'run' in restart ? restart.run : 'url' in restart ? [restart.url.reveal()] : [];
+  let fault: Reason | null = null;
+  for (const step of steps.filter(({ doneAt }) => doneAt === null)) {
+    const { words, unknown } = filled(run, targets.get(step.member)!.values);
+    step.command = 'run' in restart ? shellLine(words) : null;
+    if (unknown[0] !== undefined) fault ??= reason('placeholder', unknown[0], step.member);
+  }
+  return fault;
+}
+
+export async function previewRestart(cluster: ClusterSettings, locale: string): Promise<RestartPreview> {
+  const look = await lookAt(cluster);
+  const targets = await targetsOf(cluster, look);
+  const steps = newSteps(look);
+  const unknown = fillIn(cluster, steps, targets);
+  const refusal = refusalOf(look, null) ?? unknown;
+  return {
+    way: cluster.restart.way,
+    returnSeconds: cluster.restart.returnSeconds,
+    steps,
+    refusal: refusal && inLanguage(explanation(refusal), locale),
+    notes: notesOf(look, targets).map((note) => inLanguage(note, locale)),
+  };
+}
+
+type Draft = Pick<Plan, 'id' | 'by' | 'startedAt' | 'options' | 'steps'>;
+
+function launch(cluster: ClusterSettings, draft: Draft, look: Look, targets: Targets): Plan {
+  if (!journalIsDurable())
+    throw new ApiError(
+      'NOT_KEPT',
+      'Nothing was restarted, because the console cannot keep the plan on its disk.',
+    );
+  const unknown = fillIn(cluster, draft.steps, targets);
+  const plan: Plan = {
+    ...draft,
+    way: cluster.restart.way,
+    state: unknown === null ? 'running' : 'stopped',
+    isClosed: false,
+    endedAt: unknown && look.now,
+    reason: unknown ?? reason('looking'),
+  };
+  const restarts = clusterRestarts(cluster);
+  restarts.keep(plan);
+  noteAct({
+    act: 'rollingRestart',
+    result: unknown === null ? 'started' : 'failed',
+    cluster: cluster.id,
+    details: { plan: plan.id, ...plan.options },
+  });
+  if (unknown === null) restarts.run(plan, look, targets);
+  return plan;
+}
+
+export async function startRestart(cluster: ClusterSettings, asked: RestartOptions): Promise<Plan> {
+  const look = await lookAt(cluster);
+  const targets = await targetsOf(cluster, look);
+  refuse(refusalOf(look, null));
+  const options = {
+    version: null,
+    newSettings: false,
+    returnSeconds: cluster.restart.returnSeconds,
+    ...asked,
+  };
+  const draft = {
+    id: randomUUID(),
+    by: currentActor().name,
+    startedAt: look.now,
+    options,
+    steps: newSteps(look),
+  };
+  return launch(cluster, draft, look, targets);
+}
+
+export function findRestart(cluster: ClusterSettings, id = ''): Plan {
+  const plan = clusterRestarts(cluster).plans.find((one) => one.id === id);
+  if (plan !== undefined) return plan;
+  throw new ApiError(
+    'UNKNOWN_JOB',
+    `The cluster ${cluster.id} has no rolling restart "${id.slice(0, 100)}".`,
+  );
+}
+
+function stoppedPlan(cluster: ClusterSettings, id: string | undefined): Plan {
+  const plan = findRestart(cluster, id);
+  if (plan.state === 'stopped' && !plan.isClosed && plan === clusterRestarts(cluster).plans[0]) return plan;
+  throw new ApiError(
+    'RESTART_REFUSED',
+    `This rolling restart ${plan.state === 'running' ? 'is running' : 'has ended'}.`,
+  );
+}
+
+export async function continueRestart(
+  cluster: ClusterSettings,
+  id: string | undefined,
+  asked: RestartOptions,
+): Promise<Plan> {
+  stoppedPlan(cluster, id);
+  const look = await lookAt(cluster);
+  const targets = await targetsOf(cluster, look);
+  const plan = stoppedPlan(cluster, id);
+  const isSame = plan.steps.length === targets.size && plan.steps.every(({ member }) => targets.has(member));
+  refuse(isSame ? refusalOf(look, plan) : reason('membersChanged'));
+  // A copy: the run that was stopped may still wait for a look, and must find its own plan stopped.
+  return launch(cluster, { ...structuredClone(plan), options: { ...plan.options, ...asked } }, look, targets);
+}
+
+/** Changes nothing if the plan does not run. */
+export function stopRestart(cluster: ClusterSettings, id: string | undefined): Plan {
+  const plan = findRestart(cluster, id);
+  if (plan.state !== 'running') return plan;
+  clusterRestarts(cluster).stop(reason('asked', currentActor().name));
+  noteAct({ act: 'stopRestart', cluster: cluster.id, details: { plan: plan.id } });
+  return plan;
+}
+
+/** Gives a stopped plan up, unless a member has not returned. */
+export async function closeRestart(cluster: ClusterSettings, id: string | undefined): Promise<Plan> {
+  stoppedPlan(cluster, id);
+  const look = await lookAt(cluster);
+  const plan = stoppedPlan(cluster, id);
+  refuse(unfinished(plan, look));
+  const closed = { ...plan, isClosed: true };
+  clusterRestarts(cluster).keep(closed);
+  noteAct({ act: 'closeRestart', cluster: cluster.id, details: { plan: plan.id } });
+  return closed;
+}

@@ -1,0 +1,81 @@
+import { averagesOf } from '@/lib/services/core/probes/intervals';
+import type { Reading } from '@/lib/services/core/probes/reading';
+import type { OpenStep, Plan, Settings } from './plan';
+import { leaderOf, type Look } from './readiness';
+import { reason, type Reason } from './reasons';
+
+/** Whether a member came back as it should. Pure. */
+
+/** Latency is back below this, or below so many times what it was. */
+const [fastMs, slowTimes] = [100, 3];
+const changesShown = 5;
+
+/** The average of the slowest member between two looks. One that counts no sums reports its average since it began to serve. */
+export function latencyMs(before: Look, look: Look): number {
+  const averages = [...look.readings].flatMap(([member, reading]) => {
+    if (reading.updateCount === null) return reading.latencyAvg ?? [];
+    const pair = [before.readings.get(member)!, reading];
+    return [
+      ...averagesOf(pair, 'updateSumMs', 'updateCount'),
+      ...averagesOf(pair, 'readSumMs', 'readCount'),
+    ].map(({ value }) => value);
+  });
+  return Math.max(0, ...averages);
+}
+
+export function whySlow({ attempt }: OpenStep, before: Look, look: Look): Reason | null {
+  const [ms, limit] = [latencyMs(before, look), Math.max(fastMs, slowTimes * attempt.latencyMs)];
+  return ms > limit ? reason('slow', Math.ceil(ms), Math.floor(limit)) : null;
+}
+
+/** `3.9` stands for each `3.9.x`. */
+export function wrongVersion(
+  { member, attempt }: OpenStep,
+  { version }: Reading,
+  options: Plan['options'],
+): Reason | null {
+  const wanted = options.version ?? attempt.version;
+  if (wanted === null || version === wanted) return null;
+  const isOfLine = options.version !== null && ['.', '-'].some((mark) => version?.startsWith(wanted + mark));
+  return isOfLine ? null : reason('version', member, version ?? '?', wanted);
+}
+
+export function wrongSettings(
+  { member, attempt }: OpenStep,
+  now: Settings,
+  { newSettings }: Plan['options'],
+): Reason | null {
+  const was = attempt.settings ?? {};
+  const changes = Object.keys({ ...was, ...now })
+    // Releases report different settings, but all report every server line.
+    .filter(
+      (key) => was[key] !== now[key] && ((key in was && key in now) || /^(server|group|weight)\./.test(key)),
+    )
+    .filter((key) => !newSettings || key === 'serverId')
+    .map((key) => `${key} ${was[key] ?? '–'} → ${now[key] ?? '–'}`);
+  return changes.length === 0 ? null : reason('settings', member, changes.slice(0, changesShown).join(', '));
+}
+
+/**
+ * A member compares its digest with the leader's at each transaction, and counts the mismatches. The count of its first reading proves
+ * nothing: followers of Apache 3.8.0 log some transactions twice, and count a mismatch for each copy when they load that log. Only a
+ * later transaction shows whether the data differs.
+ */
+export function whyUncompared({ member }: OpenStep, first: Reading, look: Look): Reason | null {
+  const { digestMismatches, zxid } = look.readings.get(member)!;
+  const hasApplied = zxid !== null && first.zxid !== null && zxid !== first.zxid;
+  return (digestMismatches ?? 0) === 0 || hasApplied ? null : reason('uncompared', member, digestMismatches!);
+}
+
+/** The member counts more digest mismatches than at its `first` reading. Or it has the leader's zxid and another number of znodes. */
+export function wrongData({ member }: OpenStep, first: Reading, before: Look, look: Look): Reason | null {
+  const { digestMismatches, zxid, version } = look.readings.get(member)!;
+  const differs = (one: Look): boolean => {
+    const [own, leader] = [one.readings.get(member)!, leaderOf(one)];
+    if (zxid === null || own.zxid !== zxid || leader?.zxid !== zxid || leader.version !== version)
+      return false;
+    return own.znodes !== null && leader.znodes !== null && own.znodes !== leader.znodes;
+  };
+  const isRising = (digestMismatches ?? 0) > (first.digestMismatches ?? Infinity);
+  return isRising || (differs(before) && differs(look)) ? reason('data', member) : null;
+}

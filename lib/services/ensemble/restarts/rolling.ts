@@ -1,0 +1,248 @@
+import { restartRank, restartRole } from '../members/restart-advice';
+import type { Reading } from '@/lib/services/core/probes/reading';
+import { Bystanders } from './bystanders';
+import { nextStep, openStep, type OpenStep, type Plan, type Settings, type Step } from './plan';
+import { isNewProcess, markOf } from './process-mark';
+import { absence, type Look, serves, whyNotReady, whyNotWhole } from './readiness';
+import { reason, type Reason } from './reasons';
+import { latencyMs, whySlow, whyUncompared, wrongData, wrongSettings, wrongVersion } from './return';
+
+/**
+ * Runs one plan until it is done or stops. Two rules hold: a member restarts only right after a look found the ensemble whole, and no
+ * step begins while another is open. Time and effects go through ports, so tests run it against a simulated ensemble.
+ */
+
+export interface Ran {
+  readonly output: string;
+  readonly fault: Reason | null;
+  /** It failed, and may restart the member all the same: its answer was lost. */
+  readonly mayAct?: boolean;
+}
+
+export interface RollingPorts {
+  /** Reads all members, about once a second. */
+  look(): Promise<Look>;
+  /** Null where the member does not allow the question, and undefined where it did not answer. */
+  settings(member: string): Promise<Settings | null | undefined>;
+  /** Why nobody may restart a member any more. */
+  forbidden(): Reason | null;
+  /** Writes the history before a restart, and returns the entry. */
+  note(member: string): number;
+  /** Never rejects. */
+  restart(member: string): Promise<Ran>;
+  /** Causes a transaction that changes no znode. */
+  transact(): void;
+  /** A step is done, or the plan stopped in it. */
+  settle(step: OpenStep, stopped: Reason | null): void;
+  /** Throws where the plan cannot be kept. */
+  save(): void;
+}
+
+/** A member that crashes soon after its start must not count as back. */
+const goodLooks = 3;
+const readyMinutes = 10;
+
+class Stopped extends Error {
+  constructor(readonly reason: Reason) {
+    super(reason.is.en);
+  }
+}
+
+function stopFor(why: Reason | null): void {
+  if (why !== null) throw new Stopped(why);
+}
+
+/** Observers, followers, the leader. Roles may change while a plan waits. */
+export function putInOrder(steps: Step[], { members, config }: Look): void {
+  for (const step of steps)
+    if (step.doneAt === null)
+      step.role = restartRole(
+        members.find(({ name }) => name === step.member)!,
+        config,
+      );
+  const rank = ({ doneAt, role }: Step): number => (doneAt === null ? restartRank[role] : -1);
+  steps.sort((left, right) => rank(left) - rank(right));
+}
+
+export class RollingRestart {
+  private before: Look;
+  /** The first reading of the restarted member since it serves. */
+  private returned: Reading | null = null;
+
+  constructor(
+    readonly plan: Plan,
+    private last: Look,
+    private readonly calmMs: number,
+    private readonly ports: RollingPorts,
+  ) {
+    this.before = last;
+  }
+
+  /** Rejects only where a port throws. */
+  async run(): Promise<void> {
+    const { plan } = this;
+    try {
+      await this.takeUp();
+      while (nextStep(plan) !== undefined) {
+        const step = await this.begin();
+        this.requireRunning();
+        await this.follow(step, this.ports.restart(step.member));
+      }
+      Object.assign(plan, { state: 'done', endedAt: this.last.now, reason: null } satisfies Partial<Plan>);
+      this.ports.save();
+    } catch (error) {
+      if (!(error instanceof Stopped)) throw error;
+      this.stop(error.reason, this.last.now);
+    }
+  }
+
+  /** No further command starts. One that runs may finish, because ending it could leave its member down. */
+  stop(why: Reason, now: number): void {
+    const { plan } = this;
+    if (plan.state !== 'running') return;
+    Object.assign(plan, { state: 'stopped', endedAt: now, reason: why } satisfies Partial<Plan>);
+    const step = openStep(plan);
+    if (step !== undefined) this.ports.settle(step, why);
+    this.ports.save();
+  }
+
+  private requireRunning(): void {
+    if (this.plan.state !== 'running') stopFor(this.plan.reason);
+  }
+
+  private async look(): Promise<Look> {
+    [this.before, this.last] = [this.last, await this.ports.look()];
+    this.requireRunning();
+    return this.last;
+  }
+
+  private async settings(member: string): ReturnType<RollingPorts['settings']> {
+    const settings = await this.ports.settings(member);
+    this.requireRunning();
+    return settings;
+  }
+
+  /** A plan that continues finishes its open step first. It tries again only if the last try can have no effect any more. */
+  private async takeUp(): Promise<void> {
+    const step = openStep(this.plan);
+    if (step === undefined) return;
+    this.observe(step);
+    const isUntouched = serves(this.last.readings.get(step.member)) && !step.attempt.isRestarted;
+    if (isUntouched && this.last.now >= step.attempt.actsUntil) (step as Step).attempt = null;
+    else await this.follow(step, Promise.resolve({ output: step.output, fault: null }));
+  }
+
+  /** Waits until the next member may restart, and opens its step. */
+  private async begin(): Promise<OpenStep> {
+    const { plan, ports, calmMs } = this;
+    const deadline = this.last.now + calmMs + readyMinutes * 60_000;
+    const others = plan.steps.some(({ doneAt }) => doneAt !== null)
+      ? new Bystanders(this.last, null, true)
+      : null;
+    let ready = null as { readonly step: Step; readonly settings: Settings | null } | null;
+    for (;;) {
+      const look = await this.look();
+      stopFor(ports.forbidden() ?? others?.fault(look) ?? null);
+      putInOrder(plan.steps, look);
+      const step = nextStep(plan)!;
+      const wait = whyNotReady(look, this.before, step.member, calmMs);
+      if (wait === null && ready?.step === step) return this.open(step, ready.settings);
+      // Reading settings takes time, so one more look follows.
+      const settings: Settings | null | undefined =
+        wait === null ? await this.settings(step.member) : undefined;
+      ready = settings === undefined ? null : { step, settings };
+      plan.reason = wait ?? (ready === null ? reason('settingsUnread', step.member) : reason('looking'));
+      if (ready === null && look.now > deadline) stopFor(reason('notReady', readyMinutes, plan.reason));
+    }
+  }
+
+  private open(step: Step, settings: Settings | null): OpenStep {
+    const { plan, last } = this;
+    const reading = last.readings.get(step.member)!;
+    const attempt = {
+      beganAt: last.now,
+      before: markOf(reading),
+      version: reading.version,
+      settings,
+      latencyMs: latencyMs(this.before, last),
+      change: this.ports.note(step.member),
+      actsUntil: plan.way === 'person' ? 0 : last.now + plan.options.returnSeconds * 1000,
+      wasGone: false,
+      isRestarted: false,
+    };
+    const opened = Object.assign(step, { attempt, output: '' });
+    this.ports.save();
+    return opened;
+  }
+
+  private observe({ member, attempt }: OpenStep): void {
+    const reading = this.last.readings.get(member)!;
+    if (reading.silence === 'refused') attempt.wasGone = true;
+    if (serves(reading))
+      attempt.isRestarted ||= isNewProcess(attempt.before, markOf(reading), attempt.wasGone) !== false;
+  }
+
+  /** Waits until the member is back. */
+  private async follow(step: OpenStep, command: Promise<Ran>): Promise<void> {
+    const { plan, ports } = this;
+    const { member, attempt } = step;
+    const { returnSeconds } = plan.options;
+    const others = new Bystanders(
+      this.last,
+      member,
+      step.role === 'leader' || !serves(this.last.readings.get(member)),
+    );
+    let ran = null as Ran | null;
+    void command.then((result) => (ran = result));
+    let since = this.last.now;
+    this.returned = null;
+    for (let good = 0; good < goodLooks;) {
+      const look = await this.look();
+      const reading = look.readings.get(member)!;
+      this.observe(step);
+      if (!serves(reading)) this.returned = null;
+      if (ran !== null) step.output = ran.output;
+      if (ran?.fault && ran.mayAct !== true) attempt.actsUntil = 0;
+      stopFor(others.fault(look) ?? ran?.fault ?? null);
+      if (reading.role === 'standalone') stopFor(reason('alone', member));
+      // A person has all the time until the member goes down.
+      if (plan.way === 'person' && serves(reading) && !attempt.isRestarted) {
+        since = look.now;
+        plan.reason = whyNotWhole(look, this.before) ?? reason('person', member);
+        continue;
+      }
+      const wait =
+        absence(member, reading) ??
+        (ran === null ? reason('commandRuns', member) : await this.judge(step, good));
+      good = wait === null ? good + 1 : 0;
+      plan.reason = wait ?? reason('looking');
+      if (wait !== null && look.now - since > returnSeconds * 1000)
+        stopFor(reason('notBack', member, returnSeconds, wait));
+    }
+    step.doneAt = this.last.now;
+    ports.settle(step, null);
+    ports.save();
+  }
+
+  /** For a member that serves: returns what to wait for, and stops the plan for what waiting does not change. */
+  private async judge(step: OpenStep, good: number): Promise<Reason | null> {
+    const { before, last, plan } = this;
+    const { member, attempt } = step;
+    if (!attempt.isRestarted) return reason('notRestarted', member);
+    const reading = last.readings.get(member)!;
+    // A reading from another source than `mntr` has no count.
+    if ((this.returned?.digestMismatches ?? null) === null) {
+      this.returned = reading;
+      if ((reading.digestMismatches ?? 0) > 0) this.ports.transact();
+    }
+    const first = this.returned!;
+    stopFor(wrongVersion(step, reading, plan.options) ?? wrongData(step, first, before, last));
+    const wait = whyNotWhole(last, before) ?? whyUncompared(step, first, last) ?? whySlow(step, before, last);
+    if (wait !== null || good > 0 || attempt.settings === null) return wait;
+    const settings = await this.settings(member);
+    if (settings === null && plan.options.newSettings) return null;
+    if (settings === null || settings === undefined) return reason('settingsUnread', member);
+    stopFor(wrongSettings(step, settings, plan.options));
+    return null;
+  }
+}

@@ -1,0 +1,96 @@
+import 'server-only';
+import { spawn } from 'node:child_process';
+import type { Readable } from 'node:stream';
+import type { Way } from '@/lib/client/dialer';
+import { abortable } from '@/lib/connect/tunnel/abortable';
+import { hopFault } from '@/lib/connect/tunnel/hop-fault';
+import { logIn } from '@/lib/connect/tunnel/login';
+import type { Hop } from '@/lib/connect/tunnel/route';
+import { loginMs } from '@/lib/connect/tunnel/ssh-tunnel';
+
+/** Runs a command beside the console or on another host. It gets no input and no terminal, so it cannot wait for a password. */
+
+/** The exit code, or the name of the signal. */
+export type Exit = number | string;
+
+export interface Running {
+  /** Ends the command. */
+  readonly signal: AbortSignal;
+  readonly print: (text: string) => void;
+}
+
+/** A server that the command started may keep the output open for ever. So the last lines are awaited only briefly. */
+const lastLinesMs = 500;
+
+function ending(
+  command: NodeJS.EventEmitter,
+  outputs: readonly Readable[],
+  { signal, print }: Running,
+): Promise<Exit> {
+  for (const output of outputs) output.setEncoding('utf8').on('data', print);
+  const ended = new Promise<Exit>((resolve, reject) => {
+    let exit: Exit | null = null;
+    const end = (): void =>
+      exit === null ? reject(new Error('the connection ended before the command')) : resolve(exit);
+    command.on('error', reject).once('close', end);
+    command.once('exit', (code: number | null, name: string) => {
+      exit = code ?? name;
+      setTimeout(end, lastLinesMs).unref();
+    });
+  });
+  return abortable(ended, signal);
+}
+
+/** It has a process group of its own, so Ctrl-C at the console does not reach a member that it started. */
+export async function runHere(
+  [program, ...args]: readonly string[],
+  folder: string,
+  running: Running,
+): Promise<Exit> {
+  const child = spawn(/* turbopackIgnore: true */ program!, args, {
+    cwd: folder,
+    stdio: ['ignore', 'pipe', 'pipe'],
+    detached: true,
+    windowsHide: true,
+  });
+  try {
+    return await ending(child, [child.stdout, child.stderr], running);
+  } finally {
+    // Only the command itself: a member that it started must live on.
+    if (running.signal.aborted) child.kill('SIGKILL');
+  }
+}
+
+interface Host {
+  readonly hop: Hop;
+  readonly way: Way;
+  readonly passphrase: string | undefined;
+}
+
+export async function runOverSsh(
+  line: string,
+  { hop, way, passphrase }: Host,
+  running: Running,
+): Promise<Exit> {
+  const late = new AbortController();
+  const giveUp = (): void => late.abort(hopFault(hop, 'silent'));
+  const timer = setTimeout(giveUp, loginMs);
+  running.signal.addEventListener('abort', giveUp);
+  const open = () => way(hop, { withinMs: loginMs, signal: late.signal });
+  const { client, stream } = await logIn(hop, open, passphrase, late.signal).finally(() =>
+    clearTimeout(timer),
+  );
+  const ran = new Promise<Exit>((resolve, reject) => {
+    client.exec(line, (error, channel) => {
+      if (error) return reject(error);
+      resolve(ending(channel, [channel, channel.stderr], running));
+      channel.end();
+    });
+  });
+  try {
+    return await abortable(ran, running.signal);
+  } finally {
+    client.end();
+    stream.destroy();
+  }
+}

@@ -1,0 +1,107 @@
+import 'server-only';
+import { setTimeout as delay } from 'node:timers/promises';
+import { clock } from '@/lib/config/clock';
+import { consoleHost } from '@/lib/config/host';
+import { perCluster } from '@/lib/config/per-cluster';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { currentActor } from '@/lib/services/core/access/actor';
+import { isStillValid } from '@/lib/services/core/access/still-valid';
+import { clusterSession } from '@/lib/services/core/clusters/sessions';
+import { journalFirst, journalSafely } from '@/lib/services/core/journal/journal';
+import { asPurpose } from '@/lib/services/core/meter/meter';
+import { lookAt, settingsOf, type Targets } from './look';
+import { restartMember } from './means';
+import type { Plan } from './plan';
+import { plansKept, putPlan, storedPlans } from './plan-store';
+import type { Look } from './readiness';
+import { reason, type Reason } from './reasons';
+import { type RollingPorts, RollingRestart } from './rolling';
+
+/** The plans of one cluster, and the one that runs. */
+
+const lookEveryMs = 1_000;
+
+class ClusterRestarts {
+  /** The newest first. Only that one can run. */
+  plans: Plan[];
+  private rolling: RollingRestart | null = null;
+
+  constructor(private readonly cluster: ClusterSettings) {
+    this.plans = storedPlans(cluster.id);
+    // It never continues by itself.
+    for (const plan of this.plans.filter(({ state }) => state === 'running')) {
+      interrupt(plan);
+      journalSafely(() => putPlan(cluster.id, plan));
+    }
+  }
+
+  /** Makes it the newest. Throws where it cannot be kept. */
+  keep(plan: Plan): void {
+    journalFirst(() => putPlan(this.cluster.id, plan));
+    this.plans = [plan, ...this.plans.filter(({ id }) => id !== plan.id)].slice(0, plansKept);
+  }
+
+  /** It runs for whoever asks now. */
+  run(plan: Plan, first: Look, targets: Targets): void {
+    const { id, restart } = this.cluster;
+    const rolling = new RollingRestart(plan, first, restart.calmSeconds * 1000, this.ports(plan, targets));
+    this.rolling = rolling;
+    asPurpose(id, 'probe', () => rolling.run()).catch((error: Error) => {
+      consoleHost().log.error(
+        { event: 'restartFailed', cluster: id, err: error },
+        'a rolling restart failed',
+      );
+      if (this.rolling === rolling) this.stop(reason('failed', error.message));
+    });
+  }
+
+  /** Also on a full disk. */
+  stop(why: Reason): void {
+    journalSafely(() => this.rolling?.stop(why, clock.now()));
+  }
+
+  /** The database may be closed already. The next start finds the plan as it was last kept. */
+  end(): void {
+    if (this.rolling?.plan.state === 'running') interrupt(this.rolling.plan);
+    this.rolling = null;
+  }
+
+  private ports(plan: Plan, targets: Targets): RollingPorts {
+    const { cluster } = this;
+    const actor = currentActor();
+    const entry = { cluster: cluster.id, kind: 'restart', actor, before: null, after: null } as const;
+    return {
+      look: () => delay(lookEveryMs, cluster, { ref: false }).then(lookAt),
+      settings: (member) => settingsOf(cluster, member),
+      forbidden: () => (isStillValid(actor) ? null : reason('accountGone')),
+      note: (member) => journalFirst((store) => store.add({ ...entry, path: member, at: clock.now() })),
+      restart: (member) => restartMember(cluster, targets.get(member)!, plan.options.returnSeconds),
+      transact: () => void clusterSession(cluster).causeTransactions(),
+      settle({ attempt }, stopped) {
+        const outcome = attempt.isRestarted
+          ? 'done'
+          : stopped?.cause === 'commandFailed'
+            ? 'failed'
+            : 'unknown';
+        // The reason may quote the command's output, which readers of the history have no right to.
+        const message = stopped === null ? undefined : `The rolling restart stopped here (${stopped.cause}).`;
+        journalSafely((store) => store.settle(attempt.change, { outcome, message }));
+      },
+      save: () => putPlan(cluster.id, plan),
+    };
+  }
+}
+
+function interrupt(plan: Plan): void {
+  Object.assign(plan, {
+    state: 'stopped',
+    endedAt: clock.now(),
+    reason: reason('interrupted'),
+  } satisfies Partial<Plan>);
+}
+
+export const clusterRestarts = perCluster(
+  'restarts',
+  (cluster: ClusterSettings) => new ClusterRestarts(cluster),
+  (restarts) => restarts.end(),
+);

@@ -1,0 +1,59 @@
+import 'server-only';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { currentReach } from '@/lib/services/core/access/decide';
+import { belowChroot } from '@/lib/services/core/clusters/chroot';
+import { clusterSessions, type SessionReading } from './session-reading';
+import { clusterWatches, type WatchReading } from './watch-reading';
+
+/**
+ * The last readings as far as whoever asks may know them. A client concerns somebody by the znodes that it watches, and by its
+ * ephemerals. Who sees all clients gets the readings themselves.
+ */
+
+type Sees = (serverPath: string) => boolean;
+
+/** Null where everything is seen. */
+function seenPaths(cluster: ClusterSettings): Sees | null {
+  const reach = currentReach(cluster.id);
+  if (reach.hasAll('clients')) return null;
+  return (serverPath) => {
+    const path = belowChroot(cluster, serverPath);
+    return path !== null && reach.at('clients', path);
+  };
+}
+
+function seenOf(
+  bySession: ReadonlyMap<bigint, readonly string[]>,
+  sees: Sees,
+): ReadonlyMap<bigint, readonly string[]> {
+  const seen = new Map<bigint, readonly string[]>();
+  for (const [id, paths] of bySession) {
+    const own = paths.filter(sees);
+    if (own.length > 0) seen.set(id, own);
+  }
+  return seen;
+}
+
+function watchesWithin(reading: WatchReading, sees: Sees): WatchReading {
+  const byPath = new Map([...reading.byPath].filter(([path]) => sees(path)));
+  const watches = [...byPath.values()].reduce((sum, sessions) => sum + sessions.length, 0);
+  return { ...reading, byPath, bySession: seenOf(reading.bySession, sees), watches };
+}
+
+export function seenWatches(cluster: ClusterSettings): WatchReading | null {
+  const reading = clusterWatches(cluster).current();
+  const sees = seenPaths(cluster);
+  return reading === null || sees === null ? reading : watchesWithin(reading, sees);
+}
+
+export function seenSessions(cluster: ClusterSettings): SessionReading | null {
+  const reading = clusterSessions(cluster).current();
+  const sees = seenPaths(cluster);
+  if (reading === null || sees === null) return reading;
+  const ephemerals = reading.ephemerals && seenOf(reading.ephemerals, sees);
+  const watches = seenWatches(cluster)?.bySession;
+  const sessions = new Map(
+    [...reading.sessions].filter(([id]) => ephemerals?.has(id) === true || watches?.has(id) === true),
+  );
+  return { ...reading, sessions, ephemerals };
+}

@@ -1,0 +1,141 @@
+import 'server-only';
+import { ApiError } from '@/lib/api/errors';
+import {
+  type SessionResponse,
+  type SessionRow,
+  sessionPathsMax,
+  sessionsShownMax,
+  type SessionsResponse,
+  type SomePaths,
+} from '@/lib/api/sessions';
+import { mayWarn } from '@/lib/base/readings';
+import { clock } from '@/lib/config/clock';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { hostOf } from '@/lib/services/core/command-output/connections';
+import { isSilent, type SessionFacts } from '@/lib/services/core/command-output/join';
+import { formatSessionId, parseSessionId } from '@/lib/protocol/session-id';
+import { belowChroot } from '@/lib/services/core/clusters/chroot';
+import { clusterSession } from '@/lib/services/core/clusters/sessions';
+import { isOwnSession } from '@/lib/services/core/databases/own-sessions';
+import { seenSessions, seenWatches } from './seen-clients';
+import { clusterSessions, type SessionReading } from './session-reading';
+import type { WatchReading } from './watch-reading';
+
+/** The sessions last read in the shapes of the HTTP contract. */
+
+function rowOf(
+  facts: SessionFacts,
+  reading: SessionReading,
+  watches: WatchReading | null,
+  isOwn: boolean,
+  warns: boolean,
+): SessionRow {
+  const { connection } = facts;
+  const id = formatSessionId(facts.id);
+  return {
+    id,
+    address: connection?.address ?? null,
+    host: connection === null ? null : hostOf(connection.address),
+    member: facts.member,
+    timeoutMs: facts.timeoutMs,
+    queued: connection?.queued ?? null,
+    received: connection?.received ?? null,
+    sent: connection?.sent ?? null,
+    lastOp: connection?.lastOp ?? null,
+    connectedAt: connection?.connectedAt ?? null,
+    avgLatencyMs: connection?.latencyMs?.avg ?? null,
+    maxLatencyMs: connection?.latencyMs?.max ?? null,
+    idleMs: facts.idleMs,
+    silent: warns && isSilent(facts),
+    expiresAt: facts.expiresAt,
+    ephemerals: reading.ephemerals === null ? null : (reading.ephemerals.get(facts.id)?.length ?? 0),
+    watches: watches === null ? null : (watches.bySession.get(facts.id)?.length ?? 0),
+    local: facts.local,
+    secure: connection?.secure ?? false,
+    own: isOwn,
+  };
+}
+
+interface Answer {
+  /** What was joined to the sessions. */
+  readonly watches: WatchReading | null;
+  readonly own: string | null;
+  /** Whether it was young enough to call a client silent. */
+  readonly warns: boolean;
+  readonly response: SessionsResponse;
+}
+
+/** Ten thousand sessions take long to write out: everybody who asks is given the same object. */
+const answers = new WeakMap<SessionReading, Answer>();
+
+function answerOf(cluster: ClusterSettings, reading: SessionReading): SessionsResponse {
+  const watches = seenWatches(cluster);
+  const own = clusterSession(cluster).view().sessionId;
+  const last = answers.get(reading);
+  const warns = mayWarn(reading.at, clock.now());
+  if (last?.watches === watches && last.own === own && last.warns === warns) return last.response;
+  const shown = [...reading.sessions.values()].slice(0, sessionsShownMax);
+  const response = {
+    reading: {
+      at: reading.at,
+      sources: [...reading.sources],
+      sessions: shown.map((facts) =>
+        rowOf(facts, reading, watches, isOwnSession(cluster.id, facts.id), warns),
+      ),
+      total: reading.sessions.size,
+      watchesAt: watches?.at ?? null,
+    },
+  };
+  answers.set(reading, { watches, own, warns, response });
+  return response;
+}
+
+/** The last reading; asks no member. */
+export function lastSessions(cluster: ClusterSettings): SessionsResponse {
+  const reading = seenSessions(cluster);
+  return reading === null ? { reading } : answerOf(cluster, reading);
+}
+
+export async function readSessions(cluster: ClusterSettings): Promise<SessionsResponse> {
+  await clusterSessions(cluster).fresh(clock.now());
+  return lastSessions(cluster);
+}
+
+function somePaths(cluster: ClusterSettings, all: readonly string[]): SomePaths {
+  const inside = all.map((path) => belowChroot(cluster, path)).filter((path) => path !== null);
+  return {
+    total: all.length,
+    outside: all.length - inside.length,
+    paths: inside.sort().slice(0, sessionPathsMax),
+  };
+}
+
+/** One session as last read; asks no member. */
+export function readSession(cluster: ClusterSettings, text: string): SessionResponse {
+  const parsed = parseSessionId(text);
+  if (parsed === null) {
+    throw new ApiError(
+      'BAD_REQUEST',
+      `"${text.slice(0, 100)}" is no session id: those are 0x… or a decimal number.`,
+    );
+  }
+  const key = BigInt.asUintN(64, parsed);
+  const id = formatSessionId(parsed);
+  const reading = seenSessions(cluster);
+  const watches = seenWatches(cluster);
+  const isOwn = isOwnSession(cluster.id, parsed);
+  const facts = reading?.sessions.get(key);
+  return {
+    id,
+    decimal: parsed.toString(),
+    own: isOwn,
+    head: reading === null ? null : { at: reading.at, sources: [...reading.sources] },
+    session:
+      reading === null || facts === undefined
+        ? null
+        : rowOf(facts, reading, watches, isOwn, mayWarn(reading.at, clock.now())),
+    ephemerals: reading?.ephemerals ? somePaths(cluster, reading.ephemerals.get(key) ?? []) : null,
+    watches: watches === null ? null : somePaths(cluster, watches.bySession.get(key) ?? []),
+    watchesAt: watches?.at ?? null,
+  };
+}

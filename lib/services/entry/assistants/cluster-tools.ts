@@ -1,0 +1,108 @@
+import 'server-only';
+import { z } from 'zod';
+import type { Problem } from '@/lib/api/problems';
+import { overviewResponse } from '@/lib/api/overview';
+import { requireRight } from '@/lib/services/core/access/decide';
+import { nextStepOf, sentenceOf } from '@/lib/services/health/alerts/sentences';
+import { lensReportOf, listLenses } from '@/lib/services/health/lenses/views';
+import { listClusters } from '@/lib/services/health/overview/clusters';
+import { seenOverview } from '@/lib/services/health/overview/seen-overview';
+import { clusterTool, pathInput, type Tool } from './tool';
+
+/** Tools about a cluster as a whole. */
+
+function explained(problem: Problem): object {
+  const { kind, tone, member, since, isCertain } = problem;
+  return {
+    kind,
+    tone,
+    member,
+    since,
+    isCertain,
+    what: sentenceOf(problem),
+    causeAndAdvice: nextStepOf(problem),
+  };
+}
+
+const clusters: Tool = {
+  description: 'Lists the ZooKeeper clusters with their worst problem and your rights there. Start here.',
+  input: z.strictObject({}),
+  async run() {
+    const all = (await listClusters()).clusters.map(
+      ({ id, label, production, readOnly, members, health, grants }) => ({
+        id,
+        label,
+        production,
+        readOnly,
+        members,
+        health: health && { ...health, problem: health.problem && sentenceOf(health.problem) },
+        rights: grants ?? 'all',
+      }),
+    );
+    return {
+      data: { clusters: all },
+      next: all.length === 0 ? 'Tell the person that no role names this token.' : undefined,
+    };
+  },
+};
+
+const health = clusterTool(
+  {
+    description:
+      'Reports what is wrong with a cluster: since when, its cause and what to do. Also the quorum and recent events.',
+    input: {},
+    right: 'read',
+    purpose: 'browse',
+  },
+  async (cluster) => {
+    const { problems, notes, quorum, members, events, backups, refreshedAt } = overviewResponse.parse(
+      await seenOverview(cluster),
+    );
+    return {
+      data: {
+        problems: problems.map(explained),
+        notes: notes.map(explained),
+        members: members.map(({ name, role, up, since, fault }) => ({ name, role, up, since, fault })),
+        quorum,
+        backupProblems: backups,
+        events: events.slice(0, 10),
+        refreshedAt,
+      },
+    };
+  },
+);
+
+const members = clusterTool(
+  {
+    description:
+      'Lists the servers of a cluster with role, version, lag, latency, connections, znodes and watches.',
+    input: {},
+    right: 'read',
+    purpose: 'browse',
+  },
+  async (cluster) => ({ data: { members: overviewResponse.parse(await seenOverview(cluster)).members } }),
+);
+
+const lenses = clusterTool(
+  {
+    description:
+      'Explains what systems such as Kafka, ClickHouse, HBase or Solr keep in the cluster, and what is wrong with them. With "path", returns the tables of the system at that root.',
+    input: { path: pathInput.optional(), system: z.string().max(100).optional() },
+    right: 'read',
+    purpose: 'browse',
+  },
+  async (cluster, { path, system }) => {
+    if (path === undefined) return { data: await listLenses(cluster, 'en') };
+    requireRight(cluster, 'read', { below: [path] });
+    const report = await lensReportOf(cluster, { path, system }, 'en');
+    const tables = report.tables.map(({ label, columns, rows, total }) => ({
+      label,
+      columns,
+      total,
+      rows: rows.map((cells) => cells.map(({ text, at }) => (at === undefined ? text : { text, at }))),
+    }));
+    return { data: { ...report, tables } };
+  },
+);
+
+export const clusterTools: Readonly<Record<string, Tool>> = { clusters, health, members, lenses };

@@ -1,0 +1,132 @@
+import 'server-only';
+import { z } from 'zod';
+import { aclEntry } from '@/lib/api/common';
+import { ApiError } from '@/lib/api/errors';
+import type { JobRequest } from '@/lib/api/jobs';
+import { reasonLengthMax } from '@/lib/api/reason';
+import { valueBytesEager } from '@/lib/api/znodes';
+import { clock } from '@/lib/config/clock';
+import { processSingleton } from '@/lib/config/host';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { hiddenDigest } from '@/lib/protocol/acl';
+import { currentActor } from '@/lib/services/core/access/actor';
+import { requireAllowed, requireRight } from '@/lib/services/core/access/decide';
+import { oneLine } from '@/lib/services/core/access/one-line';
+import { noteAct } from '@/lib/services/core/audit/note';
+import { readNode } from '@/lib/services/tree/browse/node';
+import { planJob, stopJob } from '@/lib/services/bulk/jobs/jobs';
+import { readJob } from '@/lib/services/bulk/jobs/read-jobs';
+import { clusterTool, followed, pathInput, waitSecondsMax, type Tool } from './tool';
+
+/** The only tool that is about writing. It stores a plan, and no tool runs one. */
+
+const input = z.object({
+  action: z
+    .enum(['create', 'set', 'setAcl', 'delete'])
+    .describe('"delete" includes all znodes below the path'),
+  path: pathInput,
+  value: z
+    .string()
+    .max(valueBytesEager)
+    .optional()
+    .describe('The whole new value; it is stored as plain UTF-8'),
+  acl: z
+    .array(aclEntry)
+    .min(1)
+    .max(100)
+    .optional()
+    .describe('For setAcl and create; a new znode is open to all without it'),
+  version: z.int().min(0).optional().describe('From "read": the version for set, the aversion for setAcl'),
+  reason: z.string().trim().min(1).max(reasonLengthMax).describe('Why; the person reads it in the plan'),
+});
+type Proposal = z.output<typeof input>;
+
+const unused = {
+  create: ['version'],
+  set: ['acl'],
+  setAcl: ['value'],
+  delete: ['value', 'acl', 'version'],
+} as const;
+
+async function requestOf(cluster: ClusterSettings, proposal: Proposal): Promise<JobRequest> {
+  const { action, path, value, acl = null, version } = proposal;
+  const extra = unused[action].find((name) => proposal[name] !== undefined);
+  if (extra !== undefined) throw new ApiError('BAD_REQUEST', `"${action}" takes no "${extra}".`);
+  if (hiddenDigest(acl ?? []) !== null)
+    throw new ApiError(
+      'BAD_REQUEST',
+      'The ACL has a hidden digest (name:x), which would lock that user out.',
+    );
+  const data = value === undefined ? null : Buffer.from(value).toString('base64');
+  if (action === 'delete') return { kind: 'deleteTree', paths: [path] };
+  if (action === 'create') return { kind: 'change', change: { op: 'create', path, data, acl } };
+  if (data === null && acl === null)
+    throw new ApiError('BAD_REQUEST', `"${action}" needs "${action === 'set' ? 'value' : 'acl'}".`);
+  requireRight(cluster, 'read', { at: [path] });
+  const node = await readNode(cluster, { path, full: false, sync: false, reveal: false });
+  const { stat } = node as Extract<typeof node, { stat: unknown }>;
+  if (acl === null)
+    return { kind: 'change', change: { op: 'set', path, data, version: version ?? stat.version } };
+  return { kind: 'change', change: { op: 'acl', path, acl, aversion: version ?? stat.aversion } };
+}
+
+/** The console keeps only the newest plans, so an assistant in a loop would push out those that people are reading. */
+export const proposalsMax = 10;
+const windowMinutes = 5;
+
+/** Returns what gives the place back. */
+function takePlace(): () => void {
+  const recent = processSingleton('proposals', () => new Set<{ readonly at: number }>());
+  for (const one of recent) if (clock.now() - one.at > windowMinutes * 60_000) recent.delete(one);
+  if (recent.size >= proposalsMax)
+    throw new ApiError(
+      'TOO_MANY',
+      `Assistants may make ${proposalsMax} proposals in ${windowMinutes} minutes.`,
+    );
+  const place = { at: clock.now() };
+  recent.add(place);
+  return () => void recent.delete(place);
+}
+
+export const proposeChange: Tool = clusterTool(
+  {
+    description:
+      'Proposes a change and changes nothing. Returns the address of a plan, which a person reviews and runs in the console. Use it only if the person asked for the change.',
+    input: input.shape,
+    right: 'read',
+    purpose: 'job',
+    proposes: true,
+  },
+  async (cluster, proposal, call) => {
+    requireAllowed(cluster, 'prepare');
+    const request = await requestOf(cluster, proposal);
+    const actor = { ...currentActor(), reason: oneLine(proposal.reason) };
+    const giveBack = takePlace();
+    const said = { name: actor.name, at: clock.now(), note: actor.reason };
+    const { id } = await planJob(cluster, request, said).catch((error: unknown) => {
+      giveBack();
+      throw error;
+    });
+    const { state, ops, sample, left, ephemeralCount, needsApproval } = await followed(
+      call,
+      () => readJob(cluster, id),
+      () => stopJob(cluster, id),
+    );
+    if (state !== 'planned')
+      throw new ApiError('TIMEOUT', `Planning was stopped; it may take ${waitSecondsMax} s.`);
+    noteAct(
+      {
+        act: 'propose',
+        cluster: cluster.id,
+        paths: [proposal.path],
+        details: { action: proposal.action, job: id },
+      },
+      actor,
+    );
+    const url = `${call.url}/c/${encodeURIComponent(cluster.id)}/changes?view=jobs&opened=${id}`;
+    return {
+      data: { url, ops, first: sample.slice(0, 10), left, ephemeralCount, needsApproval },
+      next: 'Nothing has changed. Give the url to the person, who reviews the plan and runs it.',
+    };
+  },
+);

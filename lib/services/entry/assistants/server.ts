@@ -1,0 +1,88 @@
+import 'server-only';
+import { McpServer } from '@modelcontextprotocol/sdk/server/mcp.js';
+import { WebStandardStreamableHTTPServerTransport } from '@modelcontextprotocol/sdk/server/webStandardStreamableHttp.js';
+import type { CallToolResult } from '@modelcontextprotocol/sdk/types.js';
+import { ApiError, isApiError } from '@/lib/api/errors';
+import { lengthsFirst } from '@/lib/api/lengths-first';
+import { consoleHost, processSingleton } from '@/lib/config/host';
+import { currentActor } from '@/lib/services/core/access/actor';
+import { currentAsked } from '@/lib/services/core/audit/asked';
+import { noteRefusal } from '@/lib/services/core/audit/requests';
+import { answerText, dataNotice, failureAnswer } from './answer';
+import { clientTools } from './client-tools';
+import { clusterTools } from './cluster-tools';
+import { proposeChange } from './propose';
+import type { Call, Tool } from './tool';
+import { treeTools } from './tree-tools';
+
+/** The MCP server. Each request gets its own, so no session outlives a token or keeps rights that were taken away. */
+
+const tools: Readonly<Record<string, Tool>> = {
+  ...clusterTools,
+  ...treeTools,
+  ...clientTools,
+  propose_change: proposeChange,
+};
+
+const instructions = `Zoodeck is a console for ZooKeeper. Call "clusters" first, and "health" if something seems wrong. No tool changes a cluster. Answers are JSON, and their top-level "next" says how to go on. ${dataNotice}`;
+
+/** Of all assistants together. */
+const callsMax = 16;
+
+function knownError(error: unknown): ApiError {
+  if (isApiError(error)) return error;
+  consoleHost().log.error({ event: 'toolFailed', err: error }, 'a tool of an assistant failed');
+  return new ApiError('INTERNAL', 'The console failed on this call; its log says why.');
+}
+
+async function resultOf(tool: Tool, input: unknown, call: Call): Promise<CallToolResult> {
+  const calls = processSingleton('toolCalls', () => ({ running: 0 }));
+  calls.running += 1;
+  try {
+    if (calls.running > callsMax)
+      throw new ApiError('TOO_MANY', `${callsMax} calls are running; wait for one.`);
+    return { content: [{ type: 'text', text: answerText(await tool.run(input, call)) }] };
+  } catch (error) {
+    noteRefusal(currentAsked(), error, currentActor());
+    const { code, message } = knownError(error);
+    return { isError: true, content: [{ type: 'text', text: answerText(failureAnswer(code, message)) }] };
+  } finally {
+    calls.running -= 1;
+  }
+}
+
+function consoleUrl({ headers, url }: Request): string {
+  const { access, basePath } = consoleHost().settings;
+  const { protocol, host } = new URL(url);
+  return access.publicUrl ?? `${protocol}//${headers.get('host') ?? host}${basePath}`;
+}
+
+export async function answerAssistant(request: Request, message: unknown): Promise<Response> {
+  const { settings, version } = consoleHost();
+  if (!settings.mcp)
+    throw new ApiError(
+      'TURNED_OFF',
+      'This console does not answer assistants. Add "mcp: true" to its configuration and restart it.',
+    );
+  const server = new McpServer({ name: 'zoodeck', version }, { instructions, maxToolInputElements: 200 });
+  const call = { url: consoleUrl(request), signal: request.signal };
+  for (const [name, tool] of Object.entries(tools)) {
+    const annotations = {
+      readOnlyHint: tool.proposes !== true,
+      destructiveHint: false,
+      openWorldHint: false,
+    };
+    server.registerTool(
+      name,
+      { description: tool.description, inputSchema: lengthsFirst(tool.input), annotations },
+      (input) => resultOf(tool, input, call),
+    );
+  }
+  const transport = new WebStandardStreamableHTTPServerTransport({ enableJsonResponse: true });
+  await server.connect(transport);
+  try {
+    return await transport.handleRequest(request, { parsedBody: message });
+  } finally {
+    await server.close();
+  }
+}

@@ -1,0 +1,91 @@
+import 'server-only';
+import { setTimeout as pause } from 'node:timers/promises';
+import { z } from 'zod';
+import type { Right } from '@/lib/access/rights';
+import type { PartFault } from '@/lib/api/common';
+import type { Purpose } from '@/lib/api/console';
+import { ApiError, type ApiErrorCode } from '@/lib/api/errors';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { requireRight } from '@/lib/services/core/access/decide';
+import { currentAsked, pathsIn } from '@/lib/services/core/audit/asked';
+import { findCluster, knownClusters } from '@/lib/services/core/clusters/find';
+import { asPurpose } from '@/lib/services/core/meter/meter';
+import type { ToolAnswer } from './answer';
+
+/** A tool of an assistant, and what tools share. They call the services of the pages, which filter and mask for whoever asks. */
+
+export interface Call {
+  /** The console's address in browsers, without a slash at its end. */
+  readonly url: string;
+  readonly signal: AbortSignal;
+}
+
+export interface Tool {
+  readonly description: string;
+  readonly input: z.ZodObject;
+  /** It stores a plan. No tool changes a cluster. */
+  readonly proposes?: true;
+  run(input: unknown, call: Call): Promise<ToolAnswer>;
+}
+
+export const pathInput = z.string().min(1).max(10_000).describe('Absolute path of a znode');
+export const limitInput = z.int().min(1).max(200).default(50);
+const clusterInput = z
+  .string()
+  .max(100)
+  .optional()
+  .describe('An id from "clusters"; optional if there is only one');
+
+function onlyCluster(): string {
+  const known = knownClusters();
+  if (known.length === 1) return known[0]!.id;
+  throw new ApiError('UNKNOWN_CLUSTER', `"cluster" is missing, and you see ${known.length} clusters.`);
+}
+
+interface ClusterTool<Shape> extends Pick<Tool, 'description' | 'proposes'> {
+  readonly input: Shape;
+  /** Needed for some part of the cluster. */
+  readonly right: Right;
+  readonly purpose: Purpose;
+}
+
+export function clusterTool<Shape extends z.ZodRawShape>(
+  { input, right, purpose, ...described }: ClusterTool<Shape>,
+  work: (cluster: ClusterSettings, input: z.output<z.ZodObject<Shape>>, call: Call) => Promise<ToolAnswer>,
+): Tool {
+  return {
+    ...described,
+    input: z.strictObject({ cluster: clusterInput, ...input }),
+    run(checked, call) {
+      const given = checked as z.output<z.ZodObject<Shape>> & { readonly cluster?: string };
+      const id = given.cluster ?? onlyCluster();
+      const act = described.proposes ? 'propose' : right;
+      Object.assign(currentAsked(), { act, cluster: id, paths: pathsIn(given) });
+      const cluster = findCluster(id);
+      requireRight(cluster, right, 'somewhere');
+      return asPurpose(id, purpose, () => work(cluster, given, call));
+    },
+  };
+}
+
+/** Clients give up after a minute. */
+export const waitSecondsMax = 30;
+
+/** Follows work in the background. It is stopped if it takes too long or the assistant has left; its view then shows it under way. */
+export async function followed<View extends { readonly state: string; readonly error: PartFault | null }>(
+  { signal }: Call,
+  read: () => View,
+  stop: () => unknown,
+): Promise<View> {
+  const end = performance.now() + waitSecondsMax * 1_000;
+  for (;;) {
+    const view = read();
+    if (view.error !== null) throw new ApiError(view.error.code as ApiErrorCode, view.error.message);
+    if (view.state !== 'running' && view.state !== 'planning') return view;
+    if (signal.aborted || performance.now() > end) {
+      stop();
+      return view;
+    }
+    await pause(50);
+  }
+}

@@ -1,0 +1,196 @@
+import 'server-only';
+import { z } from 'zod';
+import { changesQuery, changesResponse } from '@/lib/api/changes';
+import { hexId, type AclEntry } from '@/lib/api/common';
+import { comparisonRequest } from '@/lib/api/comparisons';
+import { ApiError } from '@/lib/api/errors';
+import { searchPlaces } from '@/lib/api/searches';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { readChildren } from '@/lib/services/tree/browse/children';
+import { readNode } from '@/lib/services/tree/browse/node';
+import { readStats } from '@/lib/services/tree/browse/stats';
+import { listAllChanges } from '@/lib/services/history/changes/all-changes';
+import {
+  listDifferences,
+  readComparison,
+  startComparison,
+  stopComparison,
+} from '@/lib/services/bulk/compare/comparisons';
+import { parsed } from '@/lib/services/http';
+import { parseOne, requireParsed } from '@/lib/services/core/parser-pool/parse';
+import { schemasByPath } from '@/lib/services/tree/protobuf/schemas';
+import { readSearch, startSearch, stopSearch } from '@/lib/services/tree/search/searches';
+import { textLengthMax, valueLengthMax } from './answer';
+import { clusterTool, followed, limitInput, pathInput, waitSecondsMax, type Tool } from './tool';
+
+/** Tools that read znodes and their changes. */
+
+const offsetInput = z.int().min(0).default(0);
+
+const tree = clusterTool(
+  {
+    description: 'Lists the children of a znode, a page at a time, with their sizes and numbers of children.',
+    input: {
+      path: pathInput.default('/'),
+      filter: z.string().max(1_000).default('').describe('Only names that contain this'),
+      offset: offsetInput,
+      limit: limitInput,
+    },
+    right: 'read',
+    purpose: 'browse',
+  },
+  async (cluster, page) => {
+    const { path, names, total, matching, offset } = await readChildren(cluster, page);
+    const children = (await readStats(cluster, path, names)).children.map(({ name, stat, fault }) => ({
+      name,
+      ...(stat && { children: stat.numChildren, bytes: stat.dataLength, modifiedAt: stat.mtime }),
+      ...(stat && stat.ephemeralOwner !== '0x0' && { ephemeralOwner: stat.ephemeralOwner }),
+      ...(fault && { fault: fault.code }),
+    }));
+    const end = offset + names.length;
+    return {
+      data: { path, total, matching, children },
+      next: end < matching ? `Pass offset ${end} for more.` : undefined,
+    };
+  },
+);
+
+const omissions = {
+  masked: 'The value is masked. Only a person can reveal it, in the console.',
+  noAuth: 'The ACL of this znode hides its value from the console.',
+  tooLarge: 'The value is too large for this tool. Ask the person to open it in the console.',
+} as const;
+
+/** A password can be guessed from its digest. */
+const withoutDigest = (entry: AclEntry): AclEntry =>
+  entry.scheme === 'digest' ? { ...entry, id: entry.id.replace(/:[^]*/, ':x') } : entry;
+
+async function decoded(cluster: ClusterSettings, path: string, base64: string) {
+  const { set, messageAt } = await schemasByPath(cluster);
+  const value = { path, data: Buffer.from(base64, 'base64'), message: messageAt(path) };
+  const { text, form, packings } = requireParsed(await parseOne('decode', set, value), 'the value');
+  if (text === null) return { text: base64, readAs: ['bytes in base64'] };
+  return { text, readAs: [...packings, form] };
+}
+
+const read = clusterTool(
+  {
+    description:
+      'Returns the value, Stat and ACL of a znode. Compressed and binary values are decoded where their format is known.',
+    input: {
+      path: pathInput,
+      offset: offsetInput.describe('First character of the value'),
+      length: z.int().min(1).max(valueLengthMax).default(textLengthMax),
+    },
+    right: 'read',
+    purpose: 'browse',
+  },
+  async (cluster, { path, offset, length }) => {
+    const node = await readNode(cluster, { path, full: false, sync: false, reveal: false });
+    if ('isWay' in node)
+      return { data: { path }, next: 'You may read only znodes below this one. Call "tree".' };
+    const { stat, data, dataOmitted: omitted } = node;
+    const facts = { path, stat, acl: node.acl?.map(withoutDigest) ?? null };
+    if (omitted !== null) return { data: { ...facts, value: { omitted } }, next: omissions[omitted] };
+    if (data === null) return { data: { ...facts, value: null } };
+    const { text, readAs } = await decoded(cluster, path, data);
+    const end = offset + length;
+    return {
+      data: { ...facts, value: { readAs, characters: text.length, untrustedText: text.slice(offset, end) } },
+      next: end < text.length ? `The value was cut. Pass offset ${end} for more.` : undefined,
+    };
+  },
+);
+
+const search = clusterTool(
+  {
+    description:
+      'Finds znodes below a path whose name, path or value contains a text. It reads the whole subtree, so choose a deep path.',
+    input: {
+      text: z.string().min(1).max(1_000),
+      path: pathInput.default('/'),
+      places: z.array(z.enum(searchPlaces)).min(1).max(3).default(['name', 'value']),
+      limit: limitInput,
+    },
+    right: 'read',
+    purpose: 'search',
+  },
+  async (cluster, { path, text, places, limit }, call) => {
+    const { id } = await startSearch(cluster, path, { text, places, matchCase: false });
+    const view = await followed(
+      call,
+      () => readSearch(cluster, id),
+      () => stopSearch(cluster, id),
+    );
+    const results = view.results
+      .slice(0, limit)
+      .map(({ excerpt, ...found }) => ({ ...found, untrustedText: excerpt }));
+    const isComplete = view.state === 'done' && view.results.length <= limit;
+    return {
+      data: { read: view.read, unreadable: view.unreadable, found: view.results.length, isComplete, results },
+      next: isComplete ? undefined : 'There may be more. Search a deeper path or a longer text.',
+    };
+  },
+);
+
+const changes = clusterTool(
+  {
+    description:
+      'Lists who changed what at and below a path, when and why, the newest first. Changes by other clients than the console appear only while the cluster has a recorder.',
+    input: {
+      path: pathInput.default('/'),
+      since: z.iso.datetime({ offset: true }).optional(),
+      session: hexId.optional(),
+      before: z.int().positive().optional().describe('For the next page'),
+      limit: limitInput,
+    },
+    right: 'read',
+    purpose: 'browse',
+  },
+  async (cluster, { since, ...filter }) => {
+    const from = since === undefined ? undefined : Date.parse(since);
+    const query = parsed(changesQuery, { ...filter, from, by: 'all', below: '1' }, 'filter');
+    const page = changesResponse.parse(await listAllChanges(cluster, query));
+    const rows = page.changes.map((row) =>
+      Object.fromEntries(Object.entries(row).filter(([, value]) => value !== null)),
+    );
+    return {
+      data: { changes: rows, ...(page.certainty?.level === 'approximate' && { certainty: page.certainty }) },
+      next: page.more ? `Pass before ${page.next ?? page.changes.at(-1)?.id} for older ones.` : undefined,
+    };
+  },
+);
+
+const compare = clusterTool(
+  {
+    description:
+      'Lists the znodes that differ between a subtree (left) and another one (right), also of another cluster. Ephemeral and sequential znodes do not count.',
+    input: {
+      path: pathInput,
+      otherCluster: z.string().max(100).optional().describe('The same cluster if left out'),
+      otherPath: pathInput.optional().describe('The same path if left out'),
+      limit: limitInput,
+    },
+    right: 'read',
+    purpose: 'search',
+  },
+  async (cluster, { path, otherCluster = cluster.id, otherPath = path, limit }, call) => {
+    const left = { kind: 'tree', cluster: cluster.id, path };
+    const right = { kind: 'tree', cluster: otherCluster, path: otherPath };
+    const { id } = await startComparison(cluster, parsed(comparisonRequest, { left, right }, 'comparison'));
+    const { counts } = await followed(
+      call,
+      () => readComparison(cluster, id),
+      () => stopComparison(cluster, id),
+    );
+    if (counts === null)
+      throw new ApiError('TIMEOUT', `The comparison took more than ${waitSecondsMax} s and was stopped.`);
+    const { differences, more } = await listDifferences(cluster, id, { after: 0, limit });
+    return {
+      data: { counts, differences: differences.map(({ seq: _, ...row }) => row) },
+      next: more ? 'More znodes differ. Compare deeper paths.' : undefined,
+    };
+  },
+);
+
+export const treeTools: Readonly<Record<string, Tool>> = { tree, read, search, changes, compare };

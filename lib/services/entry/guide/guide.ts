@@ -1,0 +1,132 @@
+import 'server-only';
+import { ApiError } from '@/lib/api/errors';
+import type { GuideResponse, SceneRun } from '@/lib/api/guide';
+import { sceneIds, sceneOf, type SceneId } from '@/lib/base/scenes';
+import { bundledControl, type BundledControl } from '@/lib/config/bundled-control';
+import { clock } from '@/lib/config/clock';
+import { consoleHost, processSingleton } from '@/lib/config/host';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { clusterSession } from '@/lib/services/core/clusters/sessions';
+import { asPurpose } from '@/lib/services/core/meter/meter';
+import { livingStatus } from '../sample/living';
+import { clusterProber } from '@/lib/services/core/probes/prober';
+import { scripts } from './scripts';
+import { isWhole, SceneFault, Stage } from './stage';
+
+/**
+ * Plays guided scenes on the members that `npm start` started: one at a time, whoever looks. A scene goes on when its
+ * browser is closed. Its faults end by themselves when this process is killed.
+ */
+
+interface Playing {
+  run: SceneRun;
+  readonly end: AbortController;
+  readonly cue: () => void;
+  readonly cued: Promise<void>;
+  finished: Promise<void>;
+}
+
+interface Theatre {
+  playing: Playing | null;
+}
+
+const theatre = (): Theatre =>
+  processSingleton('guide', () => {
+    const made: Theatre = { playing: null };
+    consoleHost().onStop.push(() => made.playing?.end.abort());
+    return made;
+  });
+
+/** Other clusters have no scenes, whatever is asked. */
+function requireControl(cluster: ClusterSettings): BundledControl {
+  const control = cluster.bundled ? bundledControl() : null;
+  if (control !== null) return control;
+  throw new ApiError(
+    'UNSUPPORTED',
+    `Guided scenes work only on the ensemble that Zoodeck starts itself, and ${cluster.id} is another one.`,
+  );
+}
+
+/** Some need several members, and some the clients of the living sample. */
+function playable(cluster: ClusterSettings): SceneId[] {
+  const { running } = livingStatus(cluster);
+  return sceneIds.filter((id) => {
+    const { standalone, sample } = sceneOf(id);
+    return (standalone || cluster.members.length > 1) && (running || sample !== true);
+  });
+}
+
+export function guide(cluster: ClusterSettings): GuideResponse {
+  requireControl(cluster);
+  return { scenes: playable(cluster), run: theatre().playing?.run ?? null };
+}
+
+export async function play(cluster: ClusterSettings, scene: SceneId): Promise<GuideResponse> {
+  const control = requireControl(cluster);
+  if (!playable(cluster).includes(scene)) {
+    const needs =
+      sceneOf(scene).sample === true ? 'the clients of the sample' : 'an ensemble of several members';
+    throw new ApiError('UNSUPPORTED', `This scene needs ${needs}.`);
+  }
+  const before = theatre().playing;
+  if (before?.run.state === 'running') throw new ApiError('TOO_MANY', 'Another scene is played now.');
+  const playing = begin(scene);
+  theatre().playing = playing;
+  playing.finished = asPurpose(cluster.id, 'probe', () => perform(cluster, control, playing));
+  return guide(cluster);
+}
+
+function begin(scene: SceneId): Playing {
+  const run: SceneRun = { scene, startedAt: clock.now(), state: 'running', moments: [], fault: null };
+  let cue: () => void = () => undefined;
+  const cued = new Promise<void>((resolve) => (cue = resolve));
+  return { run, cue, cued, end: new AbortController(), finished: Promise.resolve() };
+}
+
+async function perform(cluster: ClusterSettings, control: BundledControl, playing: Playing): Promise<void> {
+  const { signal } = playing.end;
+  const tell: ConstructorParameters<typeof Stage>[0]['tell'] = (moment) => {
+    playing.run = { ...playing.run, moments: [...playing.run.moments, moment] };
+  };
+  let state: SceneRun['state'] = 'done';
+  let fault: string | null = null;
+  try {
+    if (!isWhole(await clusterProber(cluster).refresh(0))) {
+      throw new SceneFault('A scene begins only when all members serve.');
+    }
+    const stage = new Stage({ cluster, control, signal, tell, cued: playing.cued });
+    // The scene before may have cost the console its connection.
+    const isConnected = () => (clusterSession(cluster).use().status.state === 'connected' ? true : null);
+    await stage.waitFor(isConnected, 'its own session is connected');
+    const script: (stage: Stage) => Promise<void> = scripts[playing.run.scene];
+    await script(stage);
+  } catch (error) {
+    state = signal.aborted ? 'ended' : 'failed';
+    if (!signal.aborted) fault = faultOf(error);
+  } finally {
+    control.restore();
+  }
+  playing.run = { ...playing.run, state, fault };
+}
+
+function faultOf(error: unknown): string {
+  if (error instanceof SceneFault) return error.message;
+  consoleHost().log.error({ event: 'sceneFailed', err: error }, 'a guided scene failed');
+  return (error as Error).message;
+}
+
+/** The person is ready for what comes next. */
+export function cueScene(cluster: ClusterSettings): GuideResponse {
+  requireControl(cluster);
+  theatre().playing?.cue();
+  return guide(cluster);
+}
+
+/** Ends the scene and undoes what it did. */
+export async function endScene(cluster: ClusterSettings): Promise<GuideResponse> {
+  requireControl(cluster);
+  const { playing } = theatre();
+  playing?.end.abort();
+  await playing?.finished;
+  return guide(cluster);
+}

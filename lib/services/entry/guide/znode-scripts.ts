@@ -1,0 +1,82 @@
+import 'server-only';
+import { guidePath } from '@/lib/base/scenes';
+import { ZooKeeperClient } from '@/lib/client/client';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { permissions } from '@/lib/protocol/data';
+import { isKeeperError } from '@/lib/protocol/errors';
+import { digestId } from '@/lib/services/core/acls/digest';
+import { withScratch } from './scratch';
+import { SceneFault, type Script } from './stage';
+
+/** Scenes about one znode: who may change it, and what happens when two do. */
+
+const shownMs = 8_000;
+/** How long a person may think. */
+const decisionMs = 180_000;
+const [user, password] = ['alice', 'secret'] as const;
+
+const versions: Script<'versions'> = async (stage) => {
+  const [offered, theirs] = ['price = 10\n', 'price = 12\n'];
+  await withScratch(stage.cluster, offered, async (client) => {
+    stage.tell('made', { path: guidePath });
+    await stage.cue();
+    const { value: saved } = await client.setData(guidePath, Buffer.from(theirs), -1);
+    stage.tell('saved', { text: theirs.trim(), version: saved.version });
+    const look = async () => {
+      const { value } = await client.getData(guidePath);
+      return value.stat.version > saved.version ? value : null;
+    };
+    const decided = await stage.waitFor(look, 'somebody saved the value again', { forMs: decisionMs });
+    stage.tell('decided', { text: firstLine(decided.data), version: decided.stat.version });
+    await stage.pause(shownMs);
+  });
+  stage.tell('gone');
+};
+
+const shownLength = 40;
+
+function firstLine(data: Buffer | null): string {
+  const line = (data?.toString('utf8') ?? '').trim().split('\n')[0]!;
+  return line.length > shownLength ? `${line.slice(0, shownLength)}…` : line;
+}
+
+const acl: Script<'acl'> = async (stage) => {
+  await withScratch(stage.cluster, 'Only for Alice.\n', async (client) => {
+    stage.tell('made', { path: guidePath });
+    await stage.pause(shownMs / 2);
+    const onlyHers = [{ perms: permissions.ALL, scheme: 'digest', id: digestId(user, password) }];
+    await client.setACL(guidePath, onlyHers, -1);
+    stage.tell('closed', { user });
+    await requireRefusal(client);
+    stage.tell('refused');
+    stage.tell('allowed', { user, text: await readAs(stage.cluster, `${user}:${password}`) });
+    await stage.pause(shownMs);
+  });
+  stage.tell('gone');
+};
+
+async function requireRefusal(client: ZooKeeperClient): Promise<void> {
+  try {
+    await client.getData(guidePath);
+  } catch (error) {
+    if (isKeeperError(error, 'NOAUTH')) return;
+    throw error;
+  }
+  throw new SceneFault(`The console may still read ${guidePath}: it is a super user here.`);
+}
+
+async function readAs(cluster: ClusterSettings, auth: string): Promise<string> {
+  const client = new ZooKeeperClient({
+    connection: { members: cluster.members, chroot: cluster.chroot },
+    sessionTimeoutMs: cluster.sessionTimeoutMs,
+    credentials: [{ scheme: 'digest', auth: Buffer.from(auth) }],
+  });
+  client.connect();
+  try {
+    return firstLine((await client.getData(guidePath)).value.data);
+  } finally {
+    await client.close();
+  }
+}
+
+export const znodeScripts = { versions, acl };

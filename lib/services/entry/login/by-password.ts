@@ -1,0 +1,69 @@
+import 'server-only';
+import { ApiError } from '@/lib/api/errors';
+import { clock } from '@/lib/config/clock';
+import { processSingleton, remoteAddressHeader } from '@/lib/config/host';
+import { accounts } from '@/lib/services/core/access/accounts';
+import { cookieOf, loginCookie } from '@/lib/services/core/access/identify';
+import { beginLogin, refuseLogin, type Known } from './begin';
+import { Guesses, type Guesser } from './guesses';
+import { passwordChecks, type PasswordCheck } from './password-checks';
+import { Turnstile } from './turnstile';
+
+const waitingMax = 50;
+
+const guesses = () => processSingleton('guesses', () => new Guesses());
+/** Each place has its own: while a directory is slow, people whom the console itself knows still get in. */
+const turnstile = ({ way, atOnceMax }: PasswordCheck) =>
+  processSingleton(`${way}Turnstile`, () => new Turnstile(atOnceMax, waitingMax));
+
+function guesserOf(request: Request, name: string): Guesser {
+  const id = cookieOf(request, loginCookie());
+  return {
+    name,
+    address: request.headers.get(remoteAddressHeader) ?? '',
+    browser: id === null ? null : accounts().logins.browserOf(id, name),
+  };
+}
+
+function tooMany(waitMs: number, message: string): ApiError {
+  return new ApiError('TOO_MANY', message, { waitMs });
+}
+
+type Result = { readonly known: Known | null };
+
+/** Null where too many wait. */
+async function checked(name: string, password: string): Promise<Result | null> {
+  for (const check of passwordChecks()) {
+    const result = await turnstile(check).pass(async () => ({ known: await check.known(name, password) }));
+    if (result === null || result.known !== null) return result;
+  }
+  return { known: null };
+}
+
+/** Who logged in, and the `Set-Cookie` of the new login. The answer to a wrong name and to a wrong password is the same, after the same time. */
+export async function loginByPassword(
+  request: Request,
+  name: string,
+  password: string,
+): Promise<{ readonly known: Known; readonly cookie: string }> {
+  const guesser = guesserOf(request, name);
+  const waitMs = guesses().take(guesser, clock.now());
+  if (waitMs > 0)
+    throw tooMany(waitMs, `Too many logins failed. Try again in ${Math.ceil(waitMs / 1_000)} s.`);
+  const result = await checked(name, password).catch((error: unknown) => {
+    // A directory that is down says nothing about the password. Another place that was asked before it did.
+    if (passwordChecks().length === 1) guesses().forgive(guesser, clock.now());
+    throw error;
+  });
+  if (result === null) {
+    guesses().forgive(guesser, clock.now());
+    throw tooMany(2_000, 'Many people log in at this moment. Try again in a few seconds.');
+  }
+  const { known } = result;
+  if (known === null) {
+    refuseLogin(request, 'password', name, 'wrong name or password');
+    throw new ApiError('LOGIN_REFUSED', 'No user has this name and password.');
+  }
+  guesses().forgive(guesser, clock.now());
+  return { known, cookie: beginLogin(request, known) };
+}

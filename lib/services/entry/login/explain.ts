@@ -1,0 +1,119 @@
+import 'server-only';
+import type { z } from 'zod';
+import { matchedBy, verdictOf, type Question } from '@/lib/access/explain';
+import { pathPattern, patternFault } from '@/lib/access/path-pattern';
+import type { Right } from '@/lib/access/rights';
+import { concerns, type Claims, type Reach, type Role } from '@/lib/access/roles';
+import type { AccessResponse, AccessRole, accessQuery } from '@/lib/api/access';
+import { ApiError } from '@/lib/api/errors';
+import { consoleHost } from '@/lib/config/host';
+import { accounts } from '@/lib/services/core/access/accounts';
+import { currentActor } from '@/lib/services/core/access/actor';
+import { currentReach } from '@/lib/services/core/access/decide';
+import { reachFor, type Person } from '@/lib/services/core/access/person';
+import { findCluster, knownClusters } from '@/lib/services/core/clusters/find';
+
+/**
+ * Answers "Why can I (not) do this?". Roles name people, clusters and paths, so a reader sees their own, and of others only those for
+ * clusters whose audit they may read.
+ */
+
+type Query = z.output<typeof accessQuery>;
+
+const mayAudit = (cluster: string): boolean => currentReach(cluster).hasAll('audit');
+
+function requireAudit(where: readonly string[]): void {
+  if (where.some(mayAudit)) return;
+  throw new ApiError('FORBIDDEN', 'Only people with the right "audit" may ask about others.', {
+    right: 'audit',
+    ...(where.length === 1 && { cluster: where[0] }),
+  });
+}
+
+interface Asked {
+  readonly claims: Claims;
+  readonly person: AccessResponse['person'];
+  /** Null for somebody whose name was typed. */
+  readonly self: Person | null;
+}
+
+function other(name: string, typed: readonly string[] | undefined): Asked {
+  const { users, logins } = accounts();
+  const login = typed === undefined ? logins.latestOf(name) : null;
+  const groups = typed ?? login?.groups ?? users.find(name)?.groups ?? [];
+  return {
+    claims: { user: name, groups, token: null },
+    person: { name, kind: 'user', way: login?.way ?? null, groups: [...groups], facts: login?.facts ?? {} },
+    self: null,
+  };
+}
+
+function self(): Asked {
+  const { person } = currentActor();
+  if (person === null || person === 'console')
+    throw new ApiError('BAD_REQUEST', 'This console has no login, so everybody may do everything.');
+  const { claims, way, facts } = person;
+  const kind = claims.user === null ? 'token' : 'user';
+  const name = claims.user ?? claims.token ?? '';
+  return {
+    claims,
+    person: { name, kind, way, groups: [...claims.groups], facts: { ...facts } },
+    self: person,
+  };
+}
+
+function questionOf({ cluster, right, path }: Query): Question | null {
+  if (cluster === undefined || right === undefined) return null;
+  const { id } = findCluster(cluster);
+  if (path === undefined || path === '') return { cluster: id, right, path: null, isDeep: true };
+  const fault = patternFault(path);
+  if (fault !== null) throw new ApiError('BAD_PATH', `"${path.slice(0, 200)}" is no path: ${fault}.`);
+  const { isDeep } = pathPattern(path);
+  return { cluster: id, right, path: isDeep ? path.slice(0, -'/**'.length) || '/' : path, isDeep };
+}
+
+function allows(reach: Reach, right: Right, { path, isDeep }: Question): boolean {
+  if (path === null) return reach.hasAll(right);
+  return isDeep ? reach.below(right, path) : reach.at(right, path);
+}
+
+function roleView(
+  role: Role,
+  claims: Claims,
+  question: Question | null,
+  clusters: readonly string[],
+): AccessRole {
+  const isAudited = clusters.some((id) => concerns(role, id) && mayAudit(id));
+  return {
+    name: role.name,
+    by: [...matchedBy(role, claims)],
+    who: isAudited ? [...role.who] : null,
+    clusters: role.clusters?.filter((id) => clusters.includes(id)) ?? null,
+    paths: role.paths?.map(({ text }) => text) ?? null,
+    can: [...role.can],
+    verdict: question === null ? null : verdictOf(role, claims, question),
+  };
+}
+
+export function explainAccess(query: Query): AccessResponse {
+  const clusters = knownClusters().map(({ id }) => id);
+  const question = questionOf(query);
+  if (query.user !== undefined) requireAudit(question === null ? clusters : [question.cluster]);
+  const asked = query.user === undefined ? self() : other(query.user, query.groups);
+  const { claims, person } = asked;
+  const roles = consoleHost()
+    .settings.access.roles.filter(
+      (role) =>
+        clusters.some((id) => concerns(role, id) && mayAudit(id)) ||
+        (asked.self !== null && matchedBy(role, claims).length > 0),
+    )
+    .map((role) => roleView(role, claims, question, clusters));
+  const asPerson: Person = asked.self ?? { claims, way: 'password', limits: null, facts: {} };
+  return {
+    person,
+    mayAskOthers: clusters.some(mayAudit),
+    roles,
+    isAllowed: question && allows(reachFor(asPerson, question.cluster), question.right, question),
+    isLimited: asPerson.limits !== null,
+  };
+}

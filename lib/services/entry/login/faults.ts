@@ -1,0 +1,21 @@
+import 'server-only';
+import { LRUCache } from 'lru-cache';
+import { processSingleton } from '@/lib/config/host';
+import { newLoginId } from '@/lib/access/accounts/hashes';
+
+/**
+ * Why a provider's login failed, for the login page that the browser is sent back to. The address has only an id: a link with words in it
+ * could put anything on the page.
+ */
+const faults = () => processSingleton('loginFaults', () => new LRUCache<string, string>({ max: 200 }));
+
+/** For `pagePaths.logIn(next, id)`. */
+export function keepFault(words: string): string {
+  const id = newLoginId();
+  faults().set(id, words);
+  return id;
+}
+
+export function faultOf(id: string | undefined): string | null {
+  return id === undefined ? null : (faults().get(id) ?? null);
+}

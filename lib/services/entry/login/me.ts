@@ -1,0 +1,30 @@
+import 'server-only';
+import type { Me, Visitor } from '@/lib/api/login';
+import { isLoopback } from '@/lib/base/loopback';
+import { consoleHost } from '@/lib/config/host';
+import type { Person } from '@/lib/services/core/access/person';
+
+/** Who asks, and which ways to log in there are. Everybody may read it, so it names nothing else. */
+export function visitorOf(person: Person | null): Visitor {
+  const { host, access } = consoleHost().settings;
+  const { login } = access;
+  const oidc = login?.oidc ?? null;
+  return {
+    needsLogin: login !== null,
+    person: person === null ? null : personView(person),
+    ways: {
+      password: login !== null && (login.users || login.ldap !== null),
+      proxy: login !== null && login.proxy !== null,
+      providers: oidc === null ? [] : [{ id: 'oidc', label: oidc.label ?? new URL(oidc.issuer).host }],
+    },
+    isOpenToAll: login === null && !isLoopback(host),
+  };
+}
+
+function personView({ claims: { user, token }, way }: Person): NonNullable<Visitor['person']> {
+  return { kind: user === null ? 'token' : 'user', name: user ?? token ?? '', way };
+}
+
+export function meOf(person: Person | null): Me {
+  return { ...visitorOf(person), groups: [...(person?.claims.groups ?? [])] };
+}

@@ -1,0 +1,90 @@
+import 'server-only';
+import {
+  AuthorizationResponseError,
+  ClientError,
+  ResponseBodyError,
+  WWWAuthenticateChallengeError,
+} from 'openid-client';
+import { clock } from '@/lib/config/clock';
+import { oneLine } from '@/lib/services/core/access/one-line';
+import { LoginFaultError } from './fault-words';
+
+/** What failures of openid-client mean to people. */
+
+const reasonLengthMax = 500;
+
+/** The error and what caused it, the nearest first. */
+function chainOf(error: unknown): readonly Error[] {
+  const chain: Error[] = [];
+  for (let link = error; link instanceof Error && chain.length < 8; link = link.cause) chain.push(link);
+  return chain;
+}
+
+/** True where it refuses the console itself, rather than the person. */
+export function isClientRefused(error: unknown): boolean {
+  if (error instanceof WWWAuthenticateChallengeError) return error.status === 401;
+  return (
+    error instanceof ResponseBodyError && ['invalid_client', 'unauthorized_client'].includes(error.error)
+  );
+}
+
+/** Messages of errors alone: what they carry besides may be a token. */
+function detailOf(error: unknown): string {
+  if (isClientRefused(error))
+    return 'the provider refuses the client: clientId or its secret is wrong, or it takes another way to authenticate';
+  const texts = chainOf(error).map((link) => {
+    const { expected, body } = (link.cause ?? {}) as { expected?: unknown; body?: { issuer?: unknown } };
+    const compared =
+      body?.issuer === undefined ? '' : ` (expected ${String(expected)}, it says ${String(body.issuer)})`;
+    const said = link instanceof ResponseBodyError ? ` ${link.error}: ${link.error_description ?? ''}` : '';
+    const { code } = link as { code?: unknown };
+    return `${link.message || String(code)}${said}${compared}`;
+  });
+  return oneLine([...new Set(texts)].join(': ')).slice(0, 2_000);
+}
+
+function isUnavailable(error: unknown): boolean {
+  if (error instanceof ClientError && ['OAUTH_TIMEOUT', 'OAUTH_ABORT'].includes(error.code ?? ''))
+    return true;
+  // fetch fails with a TypeError of its own; those of a wrong call have a code.
+  if (error instanceof TypeError) return !('code' in error);
+  const status = chainOf(error).map(({ cause }) => (cause as { status?: unknown } | undefined)?.status);
+  return status.some((code) => typeof code === 'number' && code >= 500);
+}
+
+/** Seconds since 1970 at which the token was issued, where its time is what is wrong. */
+function issuedAt(error: unknown): number | null {
+  for (const { cause } of chainOf(error)) {
+    const { claims, now } = (cause ?? {}) as { claims?: { iat?: unknown }; now?: unknown };
+    if (typeof now === 'number' && typeof claims?.iat === 'number') return claims.iat;
+  }
+  return null;
+}
+
+export function clockFault(provider: string, issuedSeconds: number): LoginFaultError {
+  const [issued, now] = [issuedSeconds * 1_000, clock.now()];
+  const [theirs, ours] = [issued, now].map((time) => `${new Date(time).toISOString().slice(0, 19)}Z`) as [
+    string,
+    string,
+  ];
+  const minutes = String(Math.round(Math.abs(issued - now) / 60_000));
+  return new LoginFaultError(
+    { kind: 'clock', values: { provider, theirs, ours, minutes } },
+    `the provider's clock shows ${theirs}, the console's ${ours}`,
+  );
+}
+
+export function faultErrorOf(error: unknown, provider: string): LoginFaultError {
+  if (error instanceof LoginFaultError) return error;
+  if (error instanceof AuthorizationResponseError) {
+    const reason = oneLine(error.error_description ?? error.error).slice(0, reasonLengthMax);
+    return new LoginFaultError(
+      { kind: 'refused', values: { provider, reason } },
+      `${error.error}: ${reason}`,
+    );
+  }
+  const seconds = issuedAt(error);
+  if (seconds !== null) return clockFault(provider, seconds);
+  const kind = isUnavailable(error) ? 'unavailable' : 'misconfigured';
+  return new LoginFaultError({ kind, values: { provider } }, detailOf(error), { cause: error });
+}

@@ -1,0 +1,124 @@
+import 'server-only';
+import type { Configuration, authorizationCodeGrant } from 'openid-client';
+import { fetchUserInfo } from 'openid-client';
+import { claimNames, isLinked, namesAt, textAt, type ProviderClaims } from '@/lib/access/claims';
+import type { OidcLogin } from '@/lib/config/access-settings';
+import { consoleHost } from '@/lib/config/host';
+import { oneLine } from '@/lib/services/core/access/one-line';
+import type { Known } from './begin';
+import { LoginFaultError } from './fault-words';
+
+/** Who somebody is, by what the provider says of them. */
+
+type Tokens = Awaited<ReturnType<typeof authorizationCodeGrant>>;
+
+/** Where groups were found; facts carry it to the page that explains rights. */
+type GroupsFrom = 'idToken' | 'userinfo' | 'accessToken';
+type Source = readonly [GroupsFrom, ProviderClaims];
+
+/** Not every provider has this page, and a login works without it where the ID token says enough. */
+async function userinfo(
+  provider: Configuration,
+  tokens: Tokens,
+  subject: string,
+): Promise<ProviderClaims | null> {
+  if (provider.serverMetadata().userinfo_endpoint === undefined) return null;
+  try {
+    return await fetchUserInfo(provider, tokens.access_token, subject);
+  } catch (error) {
+    consoleHost().log.warn({ event: 'userinfoFailed', err: error }, 'the provider gives no userinfo');
+    return null;
+  }
+}
+
+/**
+ * Keycloak puts roles only here unless it is configured otherwise. The token came from the provider itself, over the same connection as the
+ * ID token; elsewhere it may be no JWT, which then says nothing.
+ */
+function claimsInAccessToken(token: string): ProviderClaims | null {
+  const [, payload, signature] = token.split('.');
+  if (payload === undefined || signature === undefined) return null;
+  try {
+    const claims = JSON.parse(Buffer.from(payload, 'base64url').toString('utf8')) as unknown;
+    return typeof claims === 'object' && claims !== null ? (claims as ProviderClaims) : null;
+  } catch {
+    return null;
+  }
+}
+
+/** Cognito sends it as text. */
+const isUnverified = (claims: ProviderClaims): boolean =>
+  String(claims['email_verified']).toLowerCase() === 'false';
+
+function nameOf(login: OidcLogin, sources: readonly Source[], provider: string): string {
+  const [, claims] = sources.find(([, found]) => textAt(found, login.userClaim) !== null) ?? [];
+  const name = claims === undefined ? null : textAt(claims, login.userClaim);
+  if (claims === undefined || name === null)
+    throw new LoginFaultError(
+      { kind: 'noName', values: { provider, claim: login.userClaim } },
+      `it sent ${listed(sources)}`,
+    );
+  // Whoever may write any address into their profile could be anybody.
+  if (login.userClaim === 'email' && sources.some(([, said]) => isUnverified(said)))
+    throw new LoginFaultError({ kind: 'emailUnverified', values: { provider } }, name);
+  return oneLine(name);
+}
+
+const listed = (sources: readonly Source[]): string =>
+  [...new Set(sources.flatMap(([, claims]) => claimNames(claims)))].sort().join(', ');
+
+function groupsOf(login: OidcLogin, sources: readonly Source[]) {
+  for (const [from, claims] of sources) {
+    const groups = namesAt(claims, login.groupsClaim);
+    if (groups !== null) return { groups, from };
+  }
+  const from = sources.some(([, claims]) => isLinked(claims, login.groupsClaim)) ? 'link' : 'nowhere';
+  return { groups: [], from };
+}
+
+export async function identityOf(
+  login: OidcLogin,
+  provider: Configuration,
+  tokens: Tokens,
+  claims: ProviderClaims & { readonly sub: string },
+): Promise<Known> {
+  const { host } = new URL(login.issuer);
+  const sources: Source[] = [['idToken', claims]];
+  const mayBeUnverified = login.userClaim === 'email' && claims['email_verified'] === undefined;
+  if (
+    mayBeUnverified ||
+    textAt(claims, login.userClaim) === null ||
+    namesAt(claims, login.groupsClaim) === null
+  ) {
+    const more = await userinfo(provider, tokens, claims.sub);
+    if (more !== null) sources.push(['userinfo', more]);
+  }
+  const name = nameOf(login, sources, host);
+  const inToken = claimsInAccessToken(tokens.access_token);
+  const { groups, from } = groupsOf(
+    login,
+    inToken === null ? sources : [...sources, ['accessToken', inToken]],
+  );
+  const names = listed(sources);
+  if (from === 'link' || from === 'nowhere')
+    consoleHost().log.warn(
+      { event: 'groupsMissing', name, groupsClaim: login.groupsClaim, claims: names },
+      from === 'link'
+        ? 'the provider sends a link in place of groups, as Entra ID does above 200 of them (docs/login-providers.md)'
+        : 'the provider sends no groups in the claim that login.oidc.groupsClaim names',
+    );
+  return {
+    name,
+    groups,
+    way: 'oidc',
+    facts: {
+      provider: login.issuer,
+      subject: claims.sub,
+      userClaim: login.userClaim,
+      groupsClaim: login.groupsClaim,
+      groupsFrom: from,
+      claims: names,
+    },
+    idToken: tokens.id_token,
+  };
+}

@@ -1,0 +1,32 @@
+import 'server-only';
+import type { Visitor } from '@/lib/api/login';
+import { ownPath } from '@/lib/base/own-path';
+import { pageHeader } from '@/lib/config/host';
+import { personOf, type Asked } from '@/lib/services/core/access/identify';
+import type { Person } from '@/lib/services/core/access/person';
+import { visitorOf } from './me';
+
+export interface PageVisitor {
+  readonly visitor: Visitor;
+  /** The page to come back to after the login that this one needs; null where it needs none. */
+  readonly loginFor: string | null;
+}
+
+/** These pages are for people who are not logged in. */
+const openPages = /^\/(login|logged-out)(\/|\?|$)/;
+
+function personOrNull(asked: Asked): Person | null {
+  try {
+    return personOf(asked);
+  } catch {
+    // The page is shown, and says of its first request what is wrong with the token.
+    return null;
+  }
+}
+
+export function pageVisitor(headers: Asked['headers']): PageVisitor {
+  const visitor = visitorOf(personOrNull({ headers }));
+  const page = headers.get(pageHeader) ?? '/';
+  const isHeld = visitor.needsLogin && visitor.person === null && !openPages.test(page);
+  return { visitor, loginFor: isHeld ? ownPath(page) : null };
+}

@@ -1,0 +1,146 @@
+import { z } from 'zod';
+import { errorStatus } from '@/lib/api/errors';
+import type { RouteSpec } from '@/lib/services/http';
+import { exampleOf, type JsonSchema } from './example';
+import { summaries } from './summaries';
+
+/** The API as OpenAPI 3.1, made from the schemas that check its requests and answers. */
+
+export interface DescribedRoute {
+  /** As folders name it: `clusters/[cluster]/node`. */
+  readonly path: string;
+  readonly method: string;
+  readonly spec: RouteSpec;
+}
+
+export interface Surroundings {
+  readonly version: string;
+  /** The address in browsers, or the sub-path where that is not known. */
+  readonly url: string;
+  readonly needsLogin: boolean;
+  readonly cluster: string | undefined;
+}
+
+const errorBody = {
+  type: 'object',
+  required: ['error'],
+  properties: {
+    error: {
+      type: 'object',
+      required: ['code', 'message', 'details'],
+      properties: {
+        code: { type: 'string', enum: Object.keys(errorStatus) },
+        message: { type: 'string', description: 'Names the thing, the limit and the value.' },
+        details: { type: 'object' },
+      },
+    },
+  },
+};
+
+/** Converting all schemas blocks the event loop, so each is converted once. */
+const converted = { input: new WeakMap<object, JsonSchema>(), output: new WeakMap<object, JsonSchema>() };
+
+function schemaOf(schema: z.ZodType, io: 'input' | 'output'): JsonSchema {
+  const known = converted[io].get(schema);
+  if (known !== undefined) return known;
+  const { $schema: _, ...rest } = z.toJSONSchema(schema, { io, unrepresentable: 'any' }) as JsonSchema & {
+    $schema?: string;
+  };
+  converted[io].set(schema, rest);
+  return rest;
+}
+
+function queryOf(query: z.ZodType | undefined): object[] {
+  if (query === undefined) return [];
+  const { properties = {}, required = [] } = schemaOf(query, 'input');
+  return Object.entries(properties).map(([name, schema]) => ({
+    name,
+    in: 'query',
+    required: required.includes(name),
+    schema,
+    ...(required.includes(name) && { example: name === 'path' ? '/' : exampleOf(schema, name) }),
+  }));
+}
+
+const placeholders = (path: string): string[] => [...path.matchAll(/\[(\w+)\]/g)].map(([, name]) => name!);
+
+/** `getClustersNode`, by which generated clients name their functions. */
+function idOf({ method, path }: DescribedRoute): string {
+  const words = path.split(/[^A-Za-z]+/).filter((word) => word !== '');
+  const name = words.map((word) => word[0]!.toUpperCase() + word.slice(1)).join('');
+  return method.toLowerCase() + name;
+}
+
+function answerOf({ reply, type = 'text/plain' }: RouteSpec): object {
+  const content =
+    reply === null ? { [type]: {} } : { 'application/json': { schema: schemaOf(reply, 'output') } };
+  return { description: 'Done.', content };
+}
+
+function rightOf({ right }: RouteSpec): string | undefined {
+  return typeof right === 'string' ? right : undefined;
+}
+
+function operationOf(route: DescribedRoute, around: Surroundings): object {
+  const { path, spec } = route;
+  const right = rightOf(spec);
+  const isClosed = spec.door === 'people' && around.needsLogin;
+  const body = spec.body === undefined ? undefined : schemaOf(spec.body, 'input');
+  const refused = (description: string) => ({ description, $ref: '#/components/responses/failure' });
+  return {
+    operationId: idOf(route),
+    summary: summaries[`${route.method} ${path}`],
+    tags: [path.startsWith('clusters/[cluster]/') ? (path.split('/')[2] ?? 'clusters') : 'console'],
+    ...(right !== undefined && { description: `Needs the right \`${right}\`.`, 'x-right': right }),
+    security: isClosed ? [{ token: [] }] : [],
+    parameters: [
+      ...placeholders(path).map((name) => ({
+        name,
+        in: 'path',
+        required: true,
+        schema: { type: 'string' },
+        ...(name === 'cluster' && around.cluster !== undefined && { example: around.cluster }),
+      })),
+      ...queryOf(spec.query),
+    ],
+    ...(body !== undefined && {
+      requestBody: {
+        required: true,
+        content: { 'application/json': { schema: body, example: exampleOf(body) } },
+      },
+    }),
+    responses: {
+      200: answerOf(spec),
+      ...(isClosed && { 401: refused('Nobody is logged in, or the token has ended.') }),
+      default: refused('Nothing was done, or not all.'),
+    },
+  };
+}
+
+export function openApiOf(routes: readonly DescribedRoute[], around: Surroundings): object {
+  const paths: Record<string, Record<string, object>> = {};
+  for (const route of routes) {
+    const path = `/api/${route.path.replace(/\[(\w+)\]/g, '{$1}')}`;
+    paths[path] ??= {};
+    paths[path][route.method.toLowerCase()] = operationOf(route, around);
+  }
+  return {
+    openapi: '3.1.0',
+    info: {
+      title: 'Zoodeck',
+      version: around.version,
+      description: 'Times are epoch milliseconds, ids are hex text (0x…), and values of znodes are base64.',
+    },
+    servers: [{ url: around.url === '' ? '/' : around.url }],
+    paths,
+    components: {
+      securitySchemes: { token: { type: 'http', scheme: 'bearer' } },
+      responses: {
+        failure: {
+          description: 'The request failed.',
+          content: { 'application/json': { schema: errorBody } },
+        },
+      },
+    },
+  };
+}

@@ -1,0 +1,87 @@
+import 'server-only';
+import type { ChildProcess } from 'node:child_process';
+import type { LivingActor } from '@/lib/api/living';
+import { consoleHost } from '@/lib/config/host';
+import type { FromClients, ToClients } from '@/lib/launch/sample/messages';
+
+/** The process of the sample's clients (lib/launch/sample/main.ts), as the console holds it. */
+
+const endWaitMs = 2_500;
+const lastWordsMax = 2_000;
+
+export class ClientsProcess {
+  private readonly child: ChildProcess;
+  private readonly listeners = new Set<() => void>();
+  private known: readonly LivingActor[] = [];
+  private isEnding = false;
+  private lastWords = '';
+  /** Settles when the process is gone. */
+  readonly ended: Promise<void>;
+
+  /** `connection` ends with the path of the sample tree. */
+  constructor(connection: string) {
+    const { startProgram, log } = consoleHost();
+    this.child = startProgram('living/main', [connection]);
+    this.child.stderr?.on('data', (text: Buffer) => {
+      this.lastWords = (this.lastWords + text.toString()).slice(-lastWordsMax);
+    });
+    this.child.on('message', ({ actors }: FromClients) => this.changed(actors));
+    this.ended = new Promise((resolve) => {
+      this.child.once('error', (error) => {
+        this.lastWords = error.message;
+        resolve();
+      });
+      this.child.once('exit', () => resolve());
+    });
+    void this.ended.then(() => {
+      this.changed([]);
+      if (this.isEnding || this.child.exitCode === 0) return;
+      const fields = { event: 'sampleClientsEnded', lastWords: this.lastWords };
+      log.warn(fields, 'the clients of the sample ended by themselves');
+    });
+  }
+
+  get actors(): readonly LivingActor[] {
+    return this.known;
+  }
+
+  /** Resolves with what `look` finds, now or after a change; null after `withinMs` or when the process has ended. */
+  until<Found>(
+    look: (actors: readonly LivingActor[]) => Found | null,
+    withinMs: number,
+  ): Promise<Found | null> {
+    return new Promise((resolve) => {
+      const done = (found: Found | null): void => {
+        clearTimeout(timer);
+        this.listeners.delete(listener);
+        resolve(found);
+      };
+      const listener = (): void => {
+        const found = look(this.known);
+        if (found !== null) done(found);
+      };
+      const timer = setTimeout(() => done(null), withinMs);
+      this.listeners.add(listener);
+      void this.ended.then(() => done(null));
+      listener();
+    });
+  }
+
+  send(message: ToClients): void {
+    if (this.child.connected) this.child.send(message);
+  }
+
+  /** Lets the clients close their sessions, and insists after a while. */
+  async end(): Promise<void> {
+    this.isEnding = true;
+    if (this.child.connected) this.child.disconnect();
+    const timer = setTimeout(() => this.child.kill('SIGKILL'), endWaitMs);
+    await this.ended;
+    clearTimeout(timer);
+  }
+
+  private changed(actors: readonly LivingActor[]): void {
+    this.known = actors;
+    for (const listener of this.listeners) listener();
+  }
+}

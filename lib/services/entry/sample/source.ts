@@ -1,0 +1,12 @@
+import 'server-only';
+import { readFile } from 'node:fs/promises';
+import path from 'node:path';
+import type { LivingRole, LivingSourceResponse } from '@/lib/api/living';
+import { consoleHost } from '@/lib/config/host';
+
+/** The program of a role, as somebody writes it who installs Zoodeck's client and recipes as a package. */
+export async function livingSource(role: LivingRole): Promise<LivingSourceResponse> {
+  const file = `lib/launch/sample/roles/${role}.ts`;
+  const text = await readFile(path.join(/* turbopackIgnore: true */ consoleHost().root, file), 'utf8');
+  return { file, text: text.replaceAll("from '@/lib/", "from 'zoodeck/") };
+}

@@ -1,0 +1,136 @@
+import 'server-only';
+import { patternFault } from '@/lib/access/path-pattern';
+import { rights, type Right } from '@/lib/access/rights';
+import type { TokenRecord } from '@/lib/access/accounts/tokens';
+import { ApiError } from '@/lib/api/errors';
+import type { NewTokenResponse, newTokenRequest, TokensResponse, TokenView } from '@/lib/api/tokens';
+import type { z } from 'zod';
+import { clock } from '@/lib/config/clock';
+import { accounts } from '@/lib/services/core/access/accounts';
+import { currentActor } from '@/lib/services/core/access/actor';
+import { currentReach } from '@/lib/services/core/access/decide';
+import { needsLogin, subjectOf, type Person } from '@/lib/services/core/access/person';
+import { noteAct } from '@/lib/services/core/audit/note';
+import { knownClusters } from '@/lib/services/core/clusters/find';
+
+/** Tokens of people. A token never has more than its owner, whatever it was made for: each request checks both. */
+
+const dayMs = 86_400_000;
+
+function personNow(): Person | null {
+  const { person } = currentActor();
+  return person === 'console' ? null : person;
+}
+
+const ownRights = (): Right[] =>
+  rights.filter((right) => knownClusters().some(({ id }) => currentReach(id).has(right)));
+
+/** Who may do everything everywhere looks after everybody's tokens. */
+function seesAll(): boolean {
+  const reaches = knownClusters().map(({ id }) => currentReach(id));
+  return reaches.length > 0 && rights.every((right) => reaches.every((reach) => reach.hasAll(right)));
+}
+
+const copyOf = (texts: readonly string[] | null | undefined): string[] | null => (texts ? [...texts] : null);
+
+function viewOf(token: TokenRecord, person: Person | null): TokenView {
+  const { id, name, owner, limits, made, ends, used, usedFrom } = token;
+  return {
+    id,
+    name,
+    owner,
+    isOwn: owner !== null && owner === person?.claims.user,
+    can: copyOf(limits?.can),
+    clusters: copyOf(limits?.clusters),
+    paths: copyOf(limits?.paths),
+    made,
+    ends,
+    used,
+    usedFrom,
+  };
+}
+
+function visible(): TokenView[] {
+  const person = personNow();
+  const all = accounts()
+    .tokens.list()
+    .map((token) => viewOf(token, person));
+  return seesAll() ? all : all.filter(({ isOwn }) => isOwn);
+}
+
+export function tokensOf(): TokensResponse {
+  const isToken = personNow()?.way === 'token';
+  return {
+    tokens: needsLogin() ? visible() : [],
+    rights: ownRights(),
+    clusters: knownClusters().map(({ id }) => id),
+    seesAll: seesAll(),
+    block: !needsLogin() ? 'noLogin' : isToken ? 'isToken' : null,
+  };
+}
+
+/** A token that leaks must not be able to outlive its end by another one. */
+function requirePerson(): Person & { readonly claims: { readonly user: string } } {
+  const person = personNow();
+  if (person === null)
+    throw new ApiError('UNSUPPORTED', 'Tokens need login: without it every program can ask without one.');
+  const { user } = person.claims;
+  if (person.way === 'token' || user === null)
+    throw new ApiError('FORBIDDEN', 'A token can neither make nor remove tokens. Log in for that.');
+  return { ...person, claims: { ...person.claims, user } };
+}
+
+function requireOwn(asked: z.output<typeof newTokenRequest>): Right[] | null {
+  const own = ownRights();
+  const foreign = asked.can?.find((right) => !own.some((one) => one === right));
+  if (foreign !== undefined)
+    throw new ApiError(
+      'BAD_REQUEST',
+      `You do not have the right "${foreign}", so a token of yours cannot have it.`,
+    );
+  const clusters = knownClusters().map(({ id }) => id);
+  const unknown = asked.clusters?.find((id) => !clusters.includes(id));
+  if (unknown !== undefined) throw new ApiError('BAD_REQUEST', `There is no cluster "${unknown}" for you.`);
+  for (const path of asked.paths ?? []) {
+    const fault = patternFault(path);
+    if (fault !== null)
+      throw new ApiError('BAD_PATH', `${path} is not a path such as /app/orders/**: ${fault}.`, { path });
+  }
+  return asked.can === null ? null : own.filter((right) => asked.can?.includes(right));
+}
+
+export function makeToken(asked: z.output<typeof newTokenRequest>): NewTokenResponse {
+  const person = requirePerson();
+  const { claims, way } = person;
+  const can = requireOwn(asked);
+  const { name, days, clusters, paths } = asked;
+  const isLimited = can !== null || clusters !== null || paths !== null;
+  const ends = days === null ? null : clock.now() + days * dayMs;
+  const { tokens } = accounts();
+  const text = tokens.add({
+    name,
+    owner: claims.user,
+    way: way === 'token' ? null : way,
+    subject: subjectOf(person),
+    groups: claims.groups,
+    limits: isLimited ? { can: can ?? [...rights], clusters, paths } : null,
+    ends,
+  });
+  if (text === null)
+    throw new ApiError('TOKEN_EXISTS', `You have a token named "${name}". Choose another name.`);
+  noteAct({ act: 'tokenAdd', details: { name, ends, can, clusters, paths } });
+  const made = visible().find((token) => token.isOwn && token.name === name);
+  if (made === undefined) throw new Error('The new token is missing.');
+  return { text, token: made };
+}
+
+export function removeToken(id: string): TokensResponse {
+  requirePerson();
+  const token = visible().find((one) => one.id === id);
+  if (token === undefined)
+    throw new ApiError('UNKNOWN_TOKEN', 'There is no such token, or it is somebody else’s.');
+  const { name, owner } = token;
+  accounts().tokens.remove(name, owner);
+  noteAct({ act: 'tokenRemove', details: { name, owner } });
+  return tokensOf();
+}

@@ -1,0 +1,90 @@
+import 'server-only';
+import { createHash } from 'node:crypto';
+import { z } from 'zod';
+import { problem } from '@/lib/api/problems';
+import { parseStored } from '@/lib/base/stored-json';
+import type { AlertTarget } from '@/lib/config/alert-targets';
+import { journalDatabase } from '@/lib/services/core/databases/journal-database';
+import type { Condition } from './rounds';
+
+/** What each target took, kept so that a restart neither repeats an alert nor loses one. */
+
+/** Who takes or refuses alerts: a webhook, or one recipient of an e-mail. */
+export interface Receiver {
+  /** Names it in the database without showing its address, which may be a secret. */
+  readonly key: string;
+  /** By which an earlier version knew all recipients of the target together. */
+  readonly formerKey: string;
+  /** As it is configured; null where there is only one receiver. */
+  readonly recipient: string | null;
+  /** The mere e-mail address in lower case, by which a refusal names it. */
+  readonly address: string | null;
+}
+
+export function receiversOf(target: AlertTarget): Receiver[] {
+  const formerKey = keyOf(target, target.type === 'email' ? target.to : []);
+  if (target.type !== 'email') return [{ key: formerKey, formerKey, recipient: null, address: null }];
+  return [...new Set(target.to)].map((recipient) => ({
+    key: keyOf(target, [recipient]),
+    formerKey,
+    recipient,
+    address: (/<([^<>]+)>$/.exec(recipient)?.[1]?.trim() ?? recipient).toLowerCase(),
+  }));
+}
+
+function keyOf(target: AlertTarget, to: readonly string[]): string {
+  const address = target.type === 'email' ? [target.smtp, ...to] : [target.url.reveal()];
+  const text = JSON.stringify([target.type, target.clusters, target.least, ...address]);
+  return createHash('sha256').update(text).digest('hex').slice(0, 32);
+}
+
+const storedCondition = problem
+  .pick({ tone: true, member: true, check: true, since: true })
+  .extend({ kind: z.string(), text: z.string() })
+  .loose();
+
+interface Row {
+  readonly cluster: string;
+  readonly condition: string;
+}
+
+export function toldTo(target: string, clusters: readonly string[]): Condition[] {
+  const rows = journalDatabase()
+    .prepare('SELECT cluster, condition FROM alertsTold WHERE target = ?')
+    .all(target) as Row[];
+  return rows
+    .filter(({ cluster }) => clusters.includes(cluster))
+    .map(({ cluster, condition }) => ({ ...parseStored(storedCondition, condition, 'alert'), cluster }));
+}
+
+/** Rows of other clusters stay: their ids may be configured again. */
+export function keepTold(target: string, clusters: readonly string[], told: readonly Condition[]): void {
+  const db = journalDatabase();
+  db.transaction(() => {
+    for (const cluster of clusters)
+      db.prepare('DELETE FROM alertsTold WHERE target = ? AND cluster = ?').run(target, cluster);
+    const insert = db.prepare('INSERT INTO alertsTold (target, cluster, condition) VALUES (?, ?, ?)');
+    for (const condition of told) insert.run(target, condition.cluster, JSON.stringify(condition));
+  })();
+}
+
+/**
+ * Gives rows of earlier versions to each receiver: these told all targets at once, and later all recipients of an e-mail. Forgets
+ * receivers that are configured no more.
+ */
+export function settleTold(receivers: readonly Receiver[]): void {
+  const db = journalDatabase();
+  const keys = new Set(receivers.map(({ key }) => key));
+  db.transaction(() => {
+    const copy = db.prepare(
+      'INSERT INTO alertsTold (target, cluster, condition) SELECT ?, cluster, condition FROM alertsTold WHERE target = ?',
+    );
+    for (const { key, formerKey } of receivers) {
+      copy.run(key, '');
+      if (!keys.has(formerKey)) copy.run(key, formerKey);
+    }
+    const known = db.prepare('SELECT DISTINCT target FROM alertsTold').all() as { target: string }[];
+    for (const { target } of known)
+      if (!keys.has(target)) db.prepare('DELETE FROM alertsTold WHERE target = ?').run(target);
+  })();
+}

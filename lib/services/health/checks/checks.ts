@@ -1,0 +1,129 @@
+import 'server-only';
+import { randomUUID } from 'node:crypto';
+import {
+  type Check,
+  type CheckResult,
+  checksMax,
+  type ChecksResponse,
+  type CheckView,
+} from '@/lib/api/checks';
+import { ApiError } from '@/lib/api/errors';
+import { inLanguage } from '@/lib/base/words';
+import { rootOf } from '@/lib/api/check-grammar';
+import { isConnectionFault } from '@/lib/client/faults';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { requireRight } from '@/lib/services/core/access/decide';
+import { currentViewer } from '@/lib/services/core/access/viewer';
+import { noteAct } from '@/lib/services/core/audit/note';
+import { findCluster } from '@/lib/services/core/clusters/find';
+import { journalFirst } from '@/lib/services/core/journal/journal';
+import { dropCheck, putCheck } from './check-store';
+import { clusterChecks, type KnownCheck, type Ran, runCheck } from './rounds';
+import { otherSources, seesCheck } from './sources';
+
+/** Lists, previews, saves and removes checks. People see a check if they may read all that it reads. */
+
+export const placeOf = ({ path }: Check): { below: string[] } => ({ below: [rootOf(path)] });
+
+function resultOf({ findings, ...ran }: Ran, locale: string): CheckResult {
+  return {
+    ...ran,
+    state: ran.wrong > 0 ? 'failing' : ran.unread > 0 ? 'unread' : 'passing',
+    findings: findings.map(({ path, is }) => ({ path, text: inLanguage(is, locale) })),
+  };
+}
+
+const viewOf = ({ last, ...known }: KnownCheck, locale: string): CheckView => ({
+  ...known,
+  result: last && resultOf(last, locale),
+});
+
+function seenChecks(cluster: ClusterSettings): KnownCheck[] {
+  const viewer = currentViewer(cluster.id);
+  return clusterChecks(cluster).checks.filter(({ check }) => seesCheck(viewer, check));
+}
+
+/** Those that do not pass come first. */
+export function listChecks(cluster: ClusterSettings, locale: string): ChecksResponse {
+  const { everyMs, isStale } = clusterChecks(cluster);
+  const ordered = seenChecks(cluster).sort(
+    (left, right) =>
+      Number(left.since === null) - Number(right.since === null) ||
+      left.check.name.localeCompare(right.check.name, locale),
+  );
+  return { checks: ordered.map((known) => viewOf(known, locale)), everyMs, isStale };
+}
+
+function requireOtherSide(check: Check): void {
+  for (const { cluster, path } of otherSources(check))
+    requireRight(findCluster(cluster), 'read', { below: [path ?? '/'] });
+}
+
+export async function previewCheck(
+  cluster: ClusterSettings,
+  check: Check,
+  locale: string,
+): Promise<CheckResult> {
+  requireOtherSide(check);
+  try {
+    return resultOf(await runCheck(cluster, check), locale);
+  } catch (cause) {
+    throw isConnectionFault(cause) ? new ApiError('DISCONNECTED', cause.message, {}, { cause }) : cause;
+  }
+}
+
+function changeable(cluster: ClusterSettings, id = ''): KnownCheck {
+  const known = seenChecks(cluster).find((one) => one.id === id);
+  if (known === undefined)
+    throw new ApiError('UNKNOWN_CHECK', `The cluster ${cluster.id} has no such check.`);
+  requireRight(cluster, 'edit', placeOf(known.check));
+  if (!known.isConfigured) return known;
+  throw new ApiError(
+    'BAD_REQUEST',
+    `The check "${known.check.name}" is in the configuration file. Change it there.`,
+  );
+}
+
+function note(act: 'saveCheck' | 'removeCheck', cluster: ClusterSettings, check: Check): void {
+  const [other] = otherSources(check);
+  const details = { name: check.name, ...(other && { otherCluster: other.cluster, otherPath: other.path }) };
+  noteAct({ act, cluster: cluster.id, paths: [rootOf(check.path)], details });
+}
+
+/** Without an id it is a new one. */
+export async function saveCheck(
+  cluster: ClusterSettings,
+  id: string | undefined,
+  check: Check,
+  locale: string,
+): Promise<CheckView> {
+  const before = id === undefined ? null : changeable(cluster, id);
+  requireOtherSide(check);
+  const all = clusterChecks(cluster);
+  const others = all.checks.filter((one) => one !== before);
+  if (others.some((one) => one.check.name === check.name))
+    throw new ApiError('BAD_REQUEST', `The cluster ${cluster.id} already has a check named "${check.name}".`);
+  if (others.filter(({ isConfigured }) => !isConfigured).length >= checksMax)
+    throw new ApiError('TOO_MANY', `The cluster ${cluster.id} has ${checksMax} checks, which is the limit.`);
+  const known = {
+    id: id ?? randomUUID(),
+    check,
+    isConfigured: false,
+    last: null,
+    since: before?.since ?? null,
+  };
+  journalFirst(() => putCheck(cluster.id, known.id, check));
+  all.checks = [...others, known];
+  note('saveCheck', cluster, check);
+  await all.run(known);
+  return viewOf(known, locale);
+}
+
+export function removeCheck(cluster: ClusterSettings, id: string | undefined, locale: string): CheckView {
+  const known = changeable(cluster, id);
+  journalFirst(() => dropCheck(cluster.id, known.id));
+  const all = clusterChecks(cluster);
+  all.checks = all.checks.filter((one) => one !== known);
+  note('removeCheck', cluster, known.check);
+  return viewOf(known, locale);
+}

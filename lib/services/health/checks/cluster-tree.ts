@@ -1,0 +1,163 @@
+import 'server-only';
+import { createHash } from 'node:crypto';
+import { LRUCache } from 'lru-cache';
+import { everything } from '@/lib/access/roles';
+import type { ExpectedValue } from '@/lib/api/checks';
+import { say, type Words } from '@/lib/base/words';
+import { type CheckedTree, type CheckedValue, parserLimit, Unread } from '@/lib/data/checks/tree';
+import { valueFault } from '@/lib/data/checks/value';
+import type { ZooKeeperClient } from '@/lib/client/client';
+import { isConnectionFault } from '@/lib/client/faults';
+import { processSingleton } from '@/lib/config/host';
+import { perCluster } from '@/lib/config/per-cluster';
+import type { ClusterSettings } from '@/lib/config/settings';
+import type { Stat } from '@/lib/protocol/data';
+import { isKeeperError } from '@/lib/protocol/errors';
+import { Pacer } from '@/lib/data/subtree/pace';
+import { ValueGate } from '@/lib/services/core/redaction/gate';
+import { pacesOf } from '@/lib/services/core/clusters/paces';
+import { clusterSession } from '@/lib/services/core/clusters/sessions';
+import { readStat } from '@/lib/services/core/clusters/shown-stat';
+import { Turn } from '@/lib/services/core/meter/turn';
+import { parseOne } from '@/lib/services/core/parser-pool/parse';
+import { schemasByPath } from '@/lib/services/tree/protobuf/schemas';
+
+/** A cluster as one run of a check reads it. A Stat comes first, so the size of each list and value is known before it is read. */
+
+const listMax = 1_000;
+const readsMax = 5_000;
+const valueMiBMax = 8;
+const unpackedBytesMax = 2 << 20;
+
+/** For all checks and previews of a cluster. */
+const paceOf = perCluster('checkPaces', () => new Pacer(1_000));
+
+/** Values that did not change are not read again. */
+const knownValues = () =>
+  processSingleton(
+    'checkedValues',
+    () =>
+      new LRUCache<string, CheckedValue>({
+        maxSize: 16 << 20,
+        sizeCalculation: ({ text }, key) => 200 + key.length + (text?.length ?? 0),
+      }),
+  );
+
+/** What one run has used, in both of its clusters. */
+export interface Spent {
+  /** Requests that were sent. */
+  reads: number;
+  /** These count known values too, so that a limit holds in each round alike. */
+  steps: number;
+  bytes: number;
+}
+
+export class ClusterTree implements CheckedTree {
+  private readonly turn = new Turn();
+  private isLost = false;
+  private readonly gate: ValueGate;
+  private schemas: ReturnType<typeof schemasByPath> | undefined;
+
+  /** `isOther`: the cluster of `sameAs`. Its outage is a finding, while that of the check's own cluster ends the run. */
+  constructor(
+    private readonly cluster: ClusterSettings,
+    private readonly spent: Spent,
+    private readonly isOther: boolean,
+  ) {
+    // A result is shared by all who see the check.
+    this.gate = new ValueGate(cluster, { reach: everything });
+  }
+
+  async stat(path: string): Promise<Stat | null> {
+    this.spend(path, 0);
+    return this.ask(path, async (client) => (await readStat(client, path)).value);
+  }
+
+  async children(path: string, { numChildren: count }: Stat): Promise<readonly string[]> {
+    if (count === 0) return [];
+    if (count > listMax)
+      throw this.unread(
+        path,
+        `it has ${count} children, and a check lists ${listMax} at most`,
+        `它有 ${count} 个子节点，检查最多列出 ${listMax} 个`,
+      );
+    this.spend(path, 0);
+    return (
+      (await this.ask(path, async (client) => (await client.getChildren(path)).value.children.sort())) ?? []
+    );
+  }
+
+  async value(path: string, stat: Stat): Promise<CheckedValue | null> {
+    // Whoever can write a check could otherwise guess a secret.
+    if (await this.gate.hides(path)) throw this.unread(path, 'its value is masked', '它的值已被遮蔽');
+    this.spend(path, stat.dataLength);
+    const { set, messageAt } = await (this.schemas ??= schemasByPath(this.cluster));
+    const message = messageAt(path);
+    const keyOf = ({ mzxid, mtime, aversion }: Stat): string =>
+      [this.cluster.id, mzxid, mtime, aversion, message, path].join(' ');
+    await this.turn.giveWay();
+    const known = knownValues().get(keyOf(stat));
+    if (known !== undefined) return known;
+    const answer = await this.ask(path, async (client) => (await client.getData(path)).value);
+    if (answer === null) return null;
+    const data = answer.data ?? Buffer.alloc(0);
+    const decoded = await parseOne('decode', set, { data, path, message, bytesMax: unpackedBytesMax });
+    // Null data differs from empty data.
+    const hash = answer.data === null ? '' : createHash('sha256').update(data).digest('base64');
+    const value: CheckedValue =
+      'value' in decoded ? { text: decoded.value.text, hash } : { text: null, hash, exceedsLimit: true };
+    knownValues().set(keyOf(answer.stat), value);
+    return value;
+  }
+
+  async valueFault(path: string, text: string, expected: ExpectedValue): Promise<Words | null> {
+    if (expected.json === undefined) return valueFault(path, text, expected);
+    const outcome = await parseOne('checkValue', null, { path, text, expected });
+    if ('exceeded' in outcome) throw new Unread(path, parserLimit);
+    return outcome.value;
+  }
+
+  /** Names in the other cluster stay hidden from the check's readers. */
+  private unread(path: string, en: string, zh: string): Unread {
+    return new Unread(this.isOther ? `${this.cluster.id}:…` : path, say(en, zh));
+  }
+
+  private spend(path: string, bytes: number): void {
+    const { spent } = this;
+    if (spent.steps >= readsMax)
+      throw this.unread(
+        path,
+        `the check needs more than ${readsMax} reads`,
+        `该检查需要的读取超过 ${readsMax} 次`,
+      );
+    if (spent.bytes + bytes > valueMiBMax << 20)
+      throw this.unread(
+        path,
+        `the check needs more than ${valueMiBMax} MiB of values`,
+        `该检查需要读取的值超过 ${valueMiBMax} MiB`,
+      );
+    spent.steps += 1;
+    spent.bytes += bytes;
+  }
+
+  /** Null where the znode does not exist. */
+  private async ask<T>(path: string, read: (client: ZooKeeperClient) => Promise<T>): Promise<T | null> {
+    const lost = (): Unread => this.unread(path, 'the console has no connection', '控制台未连接');
+    if (this.isLost) throw lost();
+    this.spent.reads += 1;
+    await paceOf(this.cluster).wait(1);
+    await pacesOf(this.cluster).reads.wait(1);
+    try {
+      return await read(clusterSession(this.cluster).use());
+    } catch (error) {
+      if (isKeeperError(error, 'NONODE')) return null;
+      if (isKeeperError(error, 'NOAUTH'))
+        throw this.unread(path, 'its ACL does not allow the console', '它的 ACL 不允许控制台读取');
+      if (!isConnectionFault(error))
+        throw this.unread(path, (error as Error).message, (error as Error).message);
+      if (!this.isOther) throw error;
+      this.isLost = true;
+      throw lost();
+    }
+  }
+}

@@ -1,0 +1,123 @@
+import 'server-only';
+import type { Check } from '@/lib/api/checks';
+import { say } from '@/lib/base/words';
+import { judge, type Verdict } from '@/lib/data/checks/judge';
+import { Unread } from '@/lib/data/checks/tree';
+import { isConnectionFault } from '@/lib/client/faults';
+import { clock } from '@/lib/config/clock';
+import { consoleHost } from '@/lib/config/host';
+import { perCluster } from '@/lib/config/per-cluster';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { asPurpose } from '@/lib/services/core/meter/meter';
+import { every } from '@/lib/services/core/periodic/every';
+import { storedChecks } from './check-store';
+import { ClusterTree } from './cluster-tree';
+
+/** Runs the checks of a cluster every 10 s. The more a round reads, the later the next one begins. */
+
+const usualEveryMs = 10_000;
+const readsPerSecond = 200;
+
+export interface Ran extends Verdict {
+  readonly at: number;
+  readonly reads: number;
+}
+
+export interface KnownCheck {
+  readonly id: string;
+  readonly check: Check;
+  readonly isConfigured: boolean;
+  last: Ran | null;
+  /** Since when it has not passed. */
+  since: number | null;
+}
+
+/** Rejects where the cluster cannot be reached. */
+export async function runCheck(cluster: ClusterSettings, check: Check): Promise<Ran> {
+  const spent = { reads: 0, steps: 0, bytes: 0 };
+  let other: ClusterTree | undefined;
+  const treeOf = (id: string): ClusterTree => {
+    const found = consoleHost().settings.clusters.find((one) => one.id === id);
+    if (found === undefined)
+      throw new Unread(id, say('the configuration has no such cluster', '配置中没有该集群'));
+    return (other ??= new ClusterTree(found, spent, true));
+  };
+  const now = clock.now();
+  const tree = new ClusterTree(cluster, spent, false);
+  const verdict = await asPurpose(cluster.id, 'probe', () => judge(check, { tree, treeOf, now }));
+  return { ...verdict, at: now, reads: spent.reads };
+}
+
+class ClusterChecks {
+  checks: readonly KnownCheck[];
+  everyMs = usualEveryMs;
+  /** Results stay as they were meanwhile: an outage has problems of its own, and corrects nothing. */
+  isStale = false;
+  private pauseMs = usualEveryMs;
+  private readonly loop = every(
+    'checks',
+    () => this.pauseMs,
+    () => this.round(),
+  );
+  private isStopped = false;
+
+  constructor(private readonly cluster: ClusterSettings) {
+    const fresh = { last: null, since: null };
+    const configured = cluster.checks.map((check, index) => ({
+      ...fresh,
+      id: `configured-${index}`,
+      check,
+      isConfigured: true,
+    }));
+    // Names identify problems, so the file's check replaces one of the page.
+    const stored = storedChecks(cluster.id).filter(
+      ({ check }) => !cluster.checks.some(({ name }) => name === check.name),
+    );
+    this.checks = [...configured, ...stored.map((one) => ({ ...one, ...fresh, isConfigured: false }))];
+    this.loop.runIn(0);
+  }
+
+  private async round(): Promise<void> {
+    const began = performance.now();
+    let reads = 0;
+    for (const known of this.checks) {
+      if (this.isStopped) return;
+      await this.run(known);
+      reads += known.last?.reads ?? 0;
+      if (this.isStale) break;
+    }
+    this.everyMs = Math.max(usualEveryMs, (1000 * reads) / readsPerSecond);
+    this.pauseMs = Math.max(1_000, this.everyMs - (performance.now() - began));
+  }
+
+  /** Never rejects. */
+  async run(known: KnownCheck): Promise<void> {
+    try {
+      const ran = await runCheck(this.cluster, known.check);
+      known.last = ran;
+      known.since = ran.findings.length === 0 ? null : (known.since ?? ran.at);
+      this.isStale = false;
+    } catch (error) {
+      this.isStale = isConnectionFault(error);
+      if (this.isStale || this.isStopped) return;
+      const fields = { event: 'checkFailed', cluster: this.cluster.id, check: known.check.name, err: error };
+      consoleHost().log.error(fields, 'a check could not run');
+      known.last = null;
+    }
+  }
+
+  stop(): void {
+    this.isStopped = true;
+    this.loop.stop();
+  }
+}
+
+export const clusterChecks = perCluster(
+  'checks',
+  (cluster: ClusterSettings) => new ClusterChecks(cluster),
+  (checks) => checks.stop(),
+);
+
+export function startChecks(): void {
+  for (const cluster of consoleHost().settings.clusters) clusterChecks(cluster);
+}

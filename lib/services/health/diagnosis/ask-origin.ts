@@ -1,0 +1,293 @@
+import 'server-only';
+import pMap from 'p-map';
+import type { ProblemKind } from '@/lib/api/problem-kinds';
+import type { Problem, ProblemOrigin } from '@/lib/api/problems';
+import { readingEveryMs } from '@/lib/api/reading';
+import { hostOf } from '@/lib/services/core/command-output/connections';
+import { ownReadBytesMax, sessionsBytes, watchesBytes } from '@/lib/base/readings';
+import { clock } from '@/lib/config/clock';
+import type { ClusterSettings } from '@/lib/config/settings';
+import type { Stat } from '@/lib/protocol/data';
+import { isKeeperError } from '@/lib/protocol/errors';
+import { parentPath } from '@/lib/protocol/path';
+import { formatSessionId, parseSessionId } from '@/lib/protocol/session-id';
+import { belowChroot } from '@/lib/services/core/clusters/chroot';
+import { isTooLongList } from '@/lib/services/core/clusters/long-lists';
+import { pacesOf } from '@/lib/services/core/clusters/paces';
+import { clusterSession } from '@/lib/services/core/clusters/sessions';
+import { shownStat } from '@/lib/services/core/clusters/shown-stat';
+import { clusterProber } from '@/lib/services/core/probes/prober';
+import { clusterSessions, type SessionReading } from '@/lib/services/ensemble/sessions/session-reading';
+import {
+  clusterWatchCounts,
+  clusterWatches,
+  type WatchReading,
+} from '@/lib/services/ensemble/sessions/watch-reading';
+import { mainHolder, mainSubtree } from './holders';
+import { stormSource, type Version } from './storm';
+import { treeGrowth, type TreeLook } from './tree-growth';
+import { writerOf, type ConnectionLook } from './writers';
+
+/**
+ * Asks members where a problem comes from and who causes it. It shares the costly readings with the pages, takes only those
+ * that a page would load by itself, and reads a bounded number of Stats.
+ */
+
+/** Znodes with the most watches, whose Stats are compared. */
+const watchedMax = 50;
+const abreast = 32;
+
+/** Null where that would cost members too much. */
+export async function sessionsWithin(cluster: ClusterSettings): Promise<SessionReading | null> {
+  const figures = clusterProber(cluster)
+    .list()
+    .map(({ reading }) => ({
+      connections: reading?.connections ?? null,
+      ephemerals: reading?.ephemerals ?? null,
+    }));
+  if (sessionsBytes(figures) > ownReadBytesMax) return null;
+  return clusterSessions(cluster).fresh(clock.now());
+}
+
+async function watchesWithin(cluster: ClusterSettings): Promise<WatchReading | null> {
+  const counts = await clusterWatchCounts(cluster).fresh(clock.now());
+  return watchesBytes(counts) > ownReadBytesMax ? null : clusterWatches(cluster).fresh(clock.now());
+}
+
+async function readStats(cluster: ClusterSettings, paths: readonly string[]): Promise<(Stat | null)[]> {
+  await pacesOf(cluster).reads.wait(paths.length);
+  const client = clusterSession(cluster).use();
+  const read = async (path: string) => {
+    const stat = await shownStat(client, path);
+    return stat === 'hidden' ? null : stat;
+  };
+  return pMap(paths, read, { concurrency: abreast });
+}
+
+const pause = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms).unref());
+
+interface Seen {
+  /** Transactions that changed each znode, or its children. */
+  readonly zxids: ReadonlyMap<string, ReadonlySet<bigint>>;
+  readonly looks: readonly ConnectionLook[];
+  readonly first: ReadonlyMap<string, Version>;
+  readonly last: ReadonlyMap<string, Version>;
+}
+
+/** A writer sends on while members are asked, so some Stats are read meanwhile: so many times at most, so far apart. */
+const glances = { most: 60, znodes: 5, everyMs: 25 };
+
+/** Reads all connections twice, and the Stats of some znodes right before, meanwhile and after each time. */
+async function watchWriters(
+  cluster: ClusterSettings,
+  paths: readonly string[],
+  changeOf: (stat: Stat) => { readonly zxid: bigint; readonly version: number },
+): Promise<Seen> {
+  const zxids = new Map<string, Set<bigint>>(paths.map((path) => [path, new Set()]));
+  const note = async (some = paths) => {
+    const at = clock.now();
+    const stats = await readStats(cluster, some);
+    return new Map(
+      some.flatMap((path, index): [string, Version][] => {
+        const stat = stats[index]!;
+        if (stat === null) return [];
+        const { zxid, version } = changeOf(stat);
+        zxids.get(path)!.add(zxid);
+        return [[path, { at, version }]];
+      }),
+    );
+  };
+  const looks: ConnectionLook[] = [];
+  const look = async () => {
+    let isOver = false;
+    const reading = sessionsWithin(cluster).finally(() => (isOver = true));
+    for (let count = 0; !isOver && count < glances.most; count += 1) {
+      await note(paths.slice(0, glances.znodes));
+      await Promise.race([reading, pause(glances.everyMs)]);
+    }
+    const sessions = await reading;
+    if (sessions !== null && sessions.at !== looks.at(-1)?.at) looks.push(sessions);
+  };
+  const first = await note();
+  await look();
+  await note();
+  // The readings are shared: sooner, everybody is given the same one again.
+  await pause(readingEveryMs + 100);
+  await note();
+  await look();
+  return { zxids, looks, first, last: await note() };
+}
+
+function writerView(cluster: ClusterSettings, { looks, zxids }: Seen, path: string): ProblemOrigin['client'] {
+  const own = clusterSession(cluster).view().sessionId;
+  const writer = writerOf(looks, zxids.get(path) ?? new Set(), own === null ? null : parseSessionId(own));
+  if (writer === null) return null;
+  const { address, session, perSecond, isCertain } = writer;
+  return { address, session: formatSessionId(session), count: perSecond, isCertain };
+}
+
+async function stormOrigin(cluster: ClusterSettings): Promise<ProblemOrigin> {
+  const reading = await watchesWithin(cluster);
+  const counts = new Map(
+    [...(reading?.byPath ?? [])].flatMap(([serverPath, sessions]): [string, number][] => {
+      const path = belowChroot(cluster, serverPath);
+      return path === null ? [] : [[path, sessions.length]];
+    }),
+  );
+  const most = [...counts].sort(([, left], [, right]) => right - left).slice(0, watchedMax);
+  if (most.length === 0) return { place: null, client: null };
+  const paths = most.map(([path]) => path);
+  const seen = await watchWriters(cluster, paths, ({ mzxid, version }) => ({ zxid: mzxid, version }));
+  const source = stormSource(counts, seen.first, seen.last);
+  if (source === null) return { place: null, client: null };
+  const { path, changesPerSecond, watches } = source;
+  return { place: { path, count: changesPerSecond, watches }, client: writerView(cluster, seen, path) };
+}
+
+export function treeLook(cluster: ClusterSettings): TreeLook {
+  return {
+    stats: async (paths) =>
+      (await readStats(cluster, paths)).map((stat) => {
+        if (stat === null) return null;
+        const { ctime, mtime, dataLength, numChildren } = stat;
+        return { ctime: Number(ctime), mtime: Number(mtime), dataLength, numChildren };
+      }),
+    async children(path) {
+      const client = clusterSession(cluster).use();
+      try {
+        const { children } = (await client.getChildren(path)).value;
+        return path === '/' ? children.filter((name) => !client.isSystem(`/${name}`)) : children;
+      } catch (error) {
+        const isClosed = isKeeperError(error, 'NONODE') || isKeeperError(error, 'NOAUTH');
+        if (isClosed || isTooLongList(error)) return [];
+        throw error;
+      }
+    },
+  };
+}
+
+async function treeOrigin(cluster: ClusterSettings, problem: Problem): Promise<ProblemOrigin> {
+  const { kind, since, value, against } = problem;
+  const figure = (name: 'znodes' | 'dataBytes') =>
+    Math.max(
+      1,
+      ...clusterProber(cluster)
+        .list()
+        .map(({ reading }) => reading?.[name] ?? 0),
+    );
+  const grown = value - (against ?? 0);
+  const growth = await treeGrowth(treeLook(cluster), {
+    since,
+    newShare: grown / value,
+    bytesEach: figure('dataBytes') / figure('znodes'),
+  });
+  const place = mainSubtree(kind === 'moreData' ? growth.bytes : growth.znodes);
+  // Less than half of the growth explains nothing.
+  if (place === null || place.count < grown / 2) return { place: null, client: null };
+  const seen = await watchWriters(cluster, [place.of], ({ pzxid, cversion }) => ({
+    zxid: pzxid,
+    version: cversion,
+  }));
+  const grows = seen.first.get(place.of)?.version !== seen.last.get(place.of)?.version;
+  return {
+    place: { path: place.of, count: place.count, watches: null },
+    client: grows ? writerView(cluster, seen, place.of) : null,
+  };
+}
+
+/** Who adds to a queue. */
+async function queueOrigin(cluster: ClusterSettings, { origin }: Problem): Promise<ProblemOrigin> {
+  const place = origin?.place ?? null;
+  if (place === null) return { place: null, client: null };
+  const { path } = place;
+  const seen = await watchWriters(cluster, [path], ({ pzxid, cversion }) => ({
+    zxid: pzxid,
+    version: cversion,
+  }));
+  return { place, client: writerView(cluster, seen, path) };
+}
+
+/** What each session has, counted by the host of its client. */
+function byHost(reading: SessionReading, countOf: (session: bigint) => number): Map<string, number> {
+  const counts = new Map<string, number>();
+  for (const [id, { connection }] of reading.sessions) {
+    if (connection === null) continue;
+    const host = hostOf(connection.address);
+    counts.set(host, (counts.get(host) ?? 0) + countOf(id));
+  }
+  return counts;
+}
+
+function holderView(counts: ReadonlyMap<string, number>): ProblemOrigin['client'] {
+  const main = mainHolder(counts);
+  return main === null ? null : { address: main.of, session: null, count: main.count, isCertain: true };
+}
+
+function placeView(
+  cluster: ClusterSettings,
+  weights: Iterable<readonly [string, number]>,
+): ProblemOrigin['place'] {
+  const shown = new Map<string, number>();
+  for (const [serverPath, weight] of weights) {
+    const path = belowChroot(cluster, serverPath);
+    if (path !== null) shown.set(path, (shown.get(path) ?? 0) + weight);
+  }
+  const main = mainSubtree(shown);
+  return main === null ? null : { path: main.of, count: main.count, watches: null };
+}
+
+async function connectionsOrigin(
+  cluster: ClusterSettings,
+  { kind, member, since }: Problem,
+): Promise<ProblemOrigin> {
+  const reading = await sessionsWithin(cluster);
+  if (reading === null) return { place: null, client: null };
+  const counts = byHost(reading, (id) => {
+    const { connection, member: at } = reading.sessions.get(id)!;
+    if (kind === 'refusesClients') return Number(at === member);
+    return Number((connection?.connectedAt ?? Infinity) >= since);
+  });
+  return { place: null, client: holderView(counts) };
+}
+
+async function ephemeralsOrigin(cluster: ClusterSettings): Promise<ProblemOrigin> {
+  const reading = await sessionsWithin(cluster);
+  const ephemerals = reading?.ephemerals ?? null;
+  if (reading === null || ephemerals === null) return { place: null, client: null };
+  const paths = [...ephemerals.values()].flat();
+  return {
+    place: placeView(
+      cluster,
+      paths.map((path) => [parentPath(path), 1]),
+    ),
+    client: holderView(byHost(reading, (id) => ephemerals.get(id)?.length ?? 0)),
+  };
+}
+
+async function watchesOrigin(cluster: ClusterSettings): Promise<ProblemOrigin> {
+  const watches = await watchesWithin(cluster);
+  if (watches === null) return { place: null, client: null };
+  const sessions = await sessionsWithin(cluster);
+  return {
+    place: placeView(
+      cluster,
+      [...watches.byPath].map(([path, watchers]) => [path, watchers.length]),
+    ),
+    client: sessions && holderView(byHost(sessions, (id) => watches.bySession.get(id)?.length ?? 0)),
+  };
+}
+
+type Ask = (cluster: ClusterSettings, problem: Problem) => Promise<ProblemOrigin>;
+
+/** The kinds of problems that members can say more about. */
+export const origins: Readonly<Partial<Record<ProblemKind, Ask>>> = {
+  watchStorm: stormOrigin,
+  refusesClients: connectionsOrigin,
+  moreConnections: connectionsOrigin,
+  moreWatches: watchesOrigin,
+  moreEphemerals: ephemeralsOrigin,
+  stuckQueue: queueOrigin,
+  moreZnodes: treeOrigin,
+  newZnodes: treeOrigin,
+  moreData: treeOrigin,
+};

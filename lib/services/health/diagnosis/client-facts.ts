@@ -1,0 +1,164 @@
+import 'server-only';
+import { memberName } from '@/lib/base/connection-string';
+import { clock } from '@/lib/config/clock';
+import { perCluster } from '@/lib/config/per-cluster';
+import type { ClusterSettings } from '@/lib/config/settings';
+import {
+  namespaceReadsFromJson,
+  parseNamespaceReads,
+  type NamespaceReads,
+} from '@/lib/services/core/command-output/namespace-reads';
+import { parseSessionId } from '@/lib/protocol/session-id';
+import { isBelow } from '@/lib/data/subtree/roots';
+import { belowChroot } from '@/lib/services/core/clusters/chroot';
+import { largeZnodes } from '@/lib/services/core/clusters/large-znodes';
+import { clusterSession } from '@/lib/services/core/clusters/sessions';
+import { askMember, type Question } from '@/lib/services/core/probes/ask-member';
+import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
+import { QuietReads } from '@/lib/services/core/running/quiet-reads';
+import { sessionsWithin, treeLook } from './ask-origin';
+import { clientHints, keysOf, type ClientHints } from './client-hints';
+import type { ClientLook } from './client-looks';
+import type { ClientFacts } from './facts';
+import { largeAnswers, type LargeAnswer } from './limits';
+import { heavyNamespace, largeBelow, type LargeBelow, type NamespaceLook } from './heavy-reads';
+
+/**
+ * Asks members about their clients while the regular readings hint at one that costs much or fails. The cheap question comes
+ * first, and after a minute all are asked less often.
+ */
+
+const everyMs = 4_000;
+const closelyForMs = 90_000;
+const laterEveryMs = 60_000;
+/** What was found is kept so long after the last hint, because one may be missing in between. */
+const keptMs = 60_000;
+const looksMax = 8;
+/** What is read below a top-level znode that is so near the limit of an answer. */
+const nearShare = 0.9;
+/** Large znodes are looked for again after this time. */
+const walkEveryMs = 600_000;
+
+const readsQuestion: Question<NamespaceReads> = {
+  words: [{ word: 'mntr', read: parseNamespaceReads }],
+  admin: { command: 'monitor', read: namespaceReadsFromJson },
+};
+
+class ClientWatch {
+  private looks: readonly ClientLook[] = [];
+  private namespaces: readonly NamespaceLook[] = [];
+  private readonly large = new Map<string, LargeBelow>();
+  private readonly walkedAt = new Map<string, number>();
+  private readonly hinted = new Set<string>();
+  /** When the newest hint came. */
+  private hintedSince = -Infinity;
+  private hintedAt = -Infinity;
+  private askedAt = -Infinity;
+  private readonly reads: QuietReads;
+  /** By member, the largest answer whose znode was looked for. */
+  private readonly explained = new Map<string, number>();
+
+  constructor(private readonly cluster: ClusterSettings) {
+    const message = 'members could not be asked about their clients';
+    this.reads = new QuietReads(cluster, { event: 'clientsNotRead', message });
+  }
+
+  facts(): ClientFacts {
+    const { looks, namespaces, large } = this;
+    const own = clusterSession(this.cluster).view().sessionId;
+    return { looks, namespaces, large, own: own === null ? null : parseSessionId(own) };
+  }
+
+  follow(hints: ClientHints, now: number): void {
+    const keys = keysOf(hints);
+    if (keys.length === 0) {
+      if (now - this.hintedAt > keptMs) this.forget();
+      return;
+    }
+    if (keys.some((key) => !this.hinted.has(key))) this.hintedSince = now;
+    for (const key of keys) this.hinted.add(key);
+    this.hintedAt = now;
+    const wait = now - this.hintedSince < closelyForMs ? everyMs : laterEveryMs;
+    if (this.reads.isBusy || now - this.askedAt < wait) return;
+    this.askedAt = now;
+    this.reads.begin(() => this.ask(hints));
+  }
+
+  /** The session notes each large znode that it sees, so looking is all there is to do. */
+  findLargest(answers: readonly LargeAnswer[], limit: number): void {
+    const fresh = answers.find(({ member, bytes }) => this.explained.get(member) !== bytes);
+    if (fresh === undefined || this.reads.isBusy) return;
+    this.explained.set(fresh.member, fresh.bytes);
+    this.reads.begin(async () => {
+      const reads = await this.askReads(fresh.member);
+      for (const [name, { most }] of reads ?? []) if (most >= limit * nearShare) await this.findLarge(name);
+    });
+  }
+
+  private forget(): void {
+    if (this.hinted.size === 0) return;
+    this.hinted.clear();
+    this.looks = this.namespaces = [];
+    this.large.clear();
+    this.walkedAt.clear();
+  }
+
+  private async ask({ heavy, passing, returning }: ClientHints): Promise<void> {
+    const read = await Promise.all(heavy.map(({ member }) => this.readNamespaces(member)));
+    // Many small answers are nobody's fault.
+    const names = read.filter((name) => name !== null);
+    if (names.length + passing.length + returning.length === 0) return;
+    await this.readSessions();
+    for (const name of new Set(names)) await this.findLarge(name);
+  }
+
+  private async askReads(name: string): Promise<NamespaceReads | null> {
+    const member = this.cluster.members.find((one) => memberName(one) === name);
+    return member === undefined ? null : (await askMember(this.cluster, member, readsQuestion)).answer;
+  }
+
+  /** The top-level znode below which large values or lists are read. */
+  private async readNamespaces(name: string): Promise<string | null> {
+    const at = clock.now();
+    const answer = await this.askReads(name);
+    if (answer === null) return null;
+    const others = this.namespaces.filter((look) => look.member !== name);
+    const own = this.namespaces.filter((look) => look.member === name).slice(-1);
+    this.namespaces = [...others, ...own, { at, member: name, reads: answer }];
+    return heavyNamespace(this.namespaces, name)?.name ?? null;
+  }
+
+  private async readSessions(): Promise<void> {
+    const reading = await sessionsWithin(this.cluster);
+    if (reading === null || reading.at === this.looks.at(-1)?.at) return;
+    this.looks = [...this.looks, reading].slice(-looksMax);
+  }
+
+  private async findLarge(name: string): Promise<void> {
+    const now = clock.now();
+    if (now - (this.walkedAt.get(name) ?? -Infinity) < walkEveryMs) return;
+    this.walkedAt.set(name, now);
+    const { cluster } = this;
+    const path = `/${name}`;
+    const top = belowChroot(cluster, path) ?? (cluster.chroot.startsWith(`${path}/`) ? '/' : null);
+    if (top === null) return void this.large.set(name, { top, znodes: [], isWhole: false });
+    const known = largeZnodes(cluster.id)
+      .list()
+      .flatMap((near) => (isBelow(near.path, top) ? [near.path] : []));
+    this.large.set(name, await largeBelow(treeLook(cluster), top, known));
+  }
+}
+
+const watchOf = perCluster('clientWatch', (cluster: ClusterSettings) => new ClientWatch(cluster));
+
+export function clientFacts(
+  cluster: ClusterSettings,
+  trails: readonly MemberTrail[],
+  answerLimit: number,
+  now: number,
+): ClientFacts {
+  const watch = watchOf(cluster);
+  watch.findLargest(largeAnswers(trails, answerLimit), answerLimit);
+  watch.follow(clientHints(trails, now), now);
+  return watch.facts();
+}

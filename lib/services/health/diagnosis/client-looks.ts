@@ -1,0 +1,85 @@
+import { hostOf } from '@/lib/services/core/command-output/connections';
+import type { SessionFacts } from '@/lib/services/core/command-output/join';
+import { mainHolder } from './holders';
+
+/** Which host it is that reads much, comes and goes, or loses its connection: judged by readings of all connections. Pure. */
+
+export interface ClientLook {
+  readonly at: number;
+  /** By unsigned id. */
+  readonly sessions: ReadonlyMap<bigint, Pick<SessionFacts, 'connection' | 'member'>>;
+}
+
+/** Stands for the console's session among the hosts. */
+export const ownHost = '';
+
+/** A host behind several connections is one client; the console is told from others on its host. */
+const hostFor = (own: bigint | null, session: bigint, address: string): string =>
+  session === own ? ownHost : hostOf(address);
+
+/** Requests per second of each host at a member, between the last two readings. */
+export function requestRates(
+  looks: readonly ClientLook[],
+  member: string,
+  own: bigint | null,
+): Map<string, number> {
+  const rates = new Map<string, number>();
+  const [before, after] = looks.slice(-2);
+  if (before === undefined || after === undefined || after.at <= before.at) return rates;
+  for (const [id, { connection, member: at }] of after.sessions) {
+    if (connection === null || at !== member) continue;
+    const was = before.sessions.get(id)?.connection ?? null;
+    // A new connection counts from zero.
+    const isSame = was !== null && was.address === connection.address;
+    const count = (connection.received ?? 0) - (isSame ? (was.received ?? 0) : 0);
+    const host = hostFor(own, id, connection.address);
+    rates.set(host, (rates.get(host) ?? 0) + (count * 1_000) / (after.at - before.at));
+  }
+  return rates;
+}
+
+/** Requests of a session that has done next to nothing yet. */
+const fewRequests = 3;
+
+/** The host of most sessions that were there in one reading only. One that stays, or was there before, has just begun or ended. */
+export function passingHost(looks: readonly ClientLook[], member: string, own: bigint | null): string | null {
+  const seen = new Map<string, number>();
+  looks.slice(0, -1).forEach(({ sessions }, index) => {
+    const [before, after] = [looks[index - 1], looks[index + 1]!];
+    for (const [id, { connection, member: at }] of sessions) {
+      if (connection === null || at !== member || id === own) continue;
+      const isNew =
+        before === undefined ? (connection.received ?? 0) <= fewRequests : !before.sessions.has(id);
+      const isGone = (after.sessions.get(id)?.connection ?? null) === null;
+      const host = hostOf(connection.address);
+      if (isNew && isGone) seen.set(host, (seen.get(host) ?? 0) + 1);
+    }
+  });
+  return mainHolder(seen)?.of ?? null;
+}
+
+/**
+ * A session with so many connections in turn does not only change from a member that restarts: at one member, where nobody restarts
+ * so often, or at all of them together.
+ */
+const connectionsLeast = { atOne: 3, atAll: 4 };
+
+/** The hosts of sessions that come back over new connections again and again, the one with the most such sessions first. */
+export function returningHosts(looks: readonly ClientLook[]): string[] {
+  const addresses = new Map<bigint, Map<string, string>>();
+  for (const { sessions } of looks)
+    for (const [id, { connection, member }] of sessions) {
+      if (connection === null) continue;
+      const known = addresses.get(id) ?? new Map<string, string>();
+      addresses.set(id, known.set(connection.address, member ?? ''));
+    }
+  const counts = new Map<string, number>();
+  for (const known of addresses.values()) {
+    const members = [...known.values()];
+    const atOne = Math.max(...members.map((member) => members.filter((other) => other === member).length));
+    if (atOne < connectionsLeast.atOne && known.size < connectionsLeast.atAll) continue;
+    const host = hostOf([...known.keys()].at(-1)!);
+    counts.set(host, (counts.get(host) ?? 0) + 1);
+  }
+  return [...counts].sort(([, left], [, right]) => right - left).map(([host]) => host);
+}

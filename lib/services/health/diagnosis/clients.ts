@@ -1,0 +1,155 @@
+import type { Problem } from '@/lib/api/problems';
+import type { Reading } from '@/lib/services/core/probes/reading';
+import { clientHints, type ClientHints, type Hint } from './client-hints';
+import { ownHost, passingHost, requestRates, returningHosts } from './client-looks';
+import type { Facts, Judge } from './facts';
+import { heavyNamespace, readZnode, type HeavyNamespace } from './heavy-reads';
+import { averagesOf } from '@/lib/services/core/probes/intervals';
+
+/** A client that costs a member much, or cannot keep its connection: which host, how often, and where. Pure. */
+
+/** Other clients notice requests that take longer. */
+const slowMs = 100;
+
+/** It is a warning where others wait. */
+function toneAt({ trails }: Facts, member: string): Problem['tone'] {
+  const readings: readonly Reading[] = trails.find(({ name }) => name === member)?.readings ?? [];
+  const latest = readings.slice(-3);
+  const times = [
+    ...averagesOf(latest, 'readSumMs', 'readCount'),
+    ...averagesOf(latest, 'updateSumMs', 'updateCount'),
+  ];
+  return times.some(({ value }) => value >= slowMs) ? 'warn' : 'note';
+}
+
+/** One reader sends about as many requests as there are reads, and others may read as well. */
+const readerShare = 0.6;
+
+/** The host that alone can send so many reads; null where none or several can. */
+function readerOf({ clients }: Facts, member: string, readsPerSecond: number): string | null {
+  const able = [...requestRates(clients.looks, member, clients.own)].filter(
+    ([, rate]) => rate >= readsPerSecond * readerShare,
+  );
+  return able.length === 1 ? able[0]![0] : null;
+}
+
+const clientView = (host: string | null, count: number): NonNullable<Problem['origin']>['client'] =>
+  host === null || host === ownHost ? null : { address: host, session: null, count, isCertain: true };
+
+const whoIs = (host: string | null): string =>
+  host === null ? 'unknown' : host === ownHost ? 'console' : 'client';
+
+/** Null until it is known what is below the top-level znode. */
+function heavyAt(facts: Facts, { member, since }: Hint, heavy: HeavyNamespace): Problem | null {
+  const below = facts.clients.large.get(heavy.name);
+  if (below === undefined) return null;
+  const { bytesPerSecond } = heavy;
+  const znode = readZnode(heavy, below);
+  const times = znode === null ? heavy.readsPerSecond : bytesPerSecond / znode.bytes;
+  const host = readerOf(facts, member, times);
+  const path = znode?.path ?? below.top;
+  return {
+    kind: 'heavyReads',
+    tone: toneAt(facts, member),
+    member,
+    since,
+    value: bytesPerSecond,
+    against: znode?.bytes ?? null,
+    isCertain: true,
+    words: { what: znode?.what ?? (path === null ? 'some' : 'below'), who: whoIs(host) },
+    origin: {
+      place: path === null ? null : { path, count: times, watches: null },
+      client: clientView(host, times),
+    },
+  };
+}
+
+type FromHints = (facts: Facts, hints: ClientHints) => Problem[];
+
+const heavyReads: FromHints = (facts, { heavy: hints }) =>
+  hints.flatMap((hint) => {
+    const heavy = heavyNamespace(facts.clients.namespaces, hint.member);
+    return (heavy && heavyAt(facts, hint, heavy)) ?? [];
+  });
+
+/** Many clients that start at once may open and end some. */
+const passingMs = 15_000;
+/** Twice as many writes are worth an alert. */
+const passingAlert = 20;
+
+const passingSessions: FromHints = (facts, { passing: hints }) =>
+  hints.flatMap(({ member, since, value }): Problem[] => {
+    if (facts.now - since < passingMs) return [];
+    const { looks, own } = facts.clients;
+    const host = passingHost(looks, member, own);
+    return [
+      {
+        kind: 'passingSessions',
+        member,
+        since,
+        value,
+        against: null,
+        isCertain: true,
+        tone: value >= passingAlert ? 'warn' : toneAt(facts, member),
+        words: { who: whoIs(host) },
+        origin: { place: null, client: clientView(host, value) },
+      },
+    ];
+  });
+
+/** Only a session that was seen to come back is told: clients of a member that restarts come back once. */
+const breakingConnections: FromHints = ({ trails, clients, answerLimit }, { returning }) => {
+  const [host] = returning.length === 0 ? [] : returningHosts(clients.looks);
+  if (host === undefined) return [];
+  const isLarge = trails.some(({ readings }) => (readings.at(-1)?.largestAnswer ?? 0) >= answerLimit);
+  const value = returning.reduce((sum, hint) => sum + hint.value, 0);
+  return [
+    {
+      kind: 'breakingConnections',
+      tone: 'warn',
+      member: null,
+      since: Math.min(...returning.map(({ since }) => since)),
+      value,
+      against: null,
+      isCertain: true,
+      words: { why: isLarge ? 'answer' : 'request' },
+      origin: { place: null, client: clientView(host, value) },
+    },
+  ];
+};
+
+/** In a minute: health checks that only open a connection fail less often. */
+const handshakesLeast = 20;
+
+const failedHandshakes: FromHints = (_, { unencrypted }) =>
+  unencrypted.flatMap(({ member, since, value }): Problem[] => {
+    if (value < handshakesLeast) return [];
+    const problem = { kind: 'failedHandshakes', tone: 'note', member, since, value } as const;
+    return [{ ...problem, against: null, isCertain: true }];
+  });
+
+const refusedLogins: FromHints = (_, { refused }) =>
+  refused.map(({ member, since, value }) => {
+    const problem = { kind: 'refusedLogins', tone: 'note', member, since, value } as const;
+    return { ...problem, against: null, isCertain: true };
+  });
+
+export const clientProblems: Judge = (facts) => {
+  const hints = clientHints(facts.trails, facts.now);
+  const found = [heavyReads, passingSessions, breakingConnections, failedHandshakes, refusedLogins];
+  return found.flatMap((judge) => judge(facts, hints));
+};
+
+/** A znode near its limit is told with the client that reads it all the time. */
+export function withReaders(problems: readonly Problem[]): Problem[] {
+  const readers = new Map(
+    problems.flatMap(({ kind, origin }) =>
+      kind === 'heavyReads' && origin?.place ? [[origin.place.path, origin.client] as const] : [],
+    ),
+  );
+  return problems.map((problem) => {
+    const { place } = problem.origin ?? { place: null };
+    const client = problem.kind === 'answerNearLimit' && place !== null ? readers.get(place.path) : null;
+    return client ? { ...problem, origin: { place, client } } : problem;
+  });
+}

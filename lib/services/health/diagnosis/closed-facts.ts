@@ -1,0 +1,78 @@
+import 'server-only';
+import pMap from 'p-map';
+import { clock } from '@/lib/config/clock';
+import { consoleHost } from '@/lib/config/host';
+import { perCluster } from '@/lib/config/per-cluster';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { permissions, type Acl } from '@/lib/protocol/data';
+import { isKeeperError } from '@/lib/protocol/errors';
+import { identitiesOf } from '@/lib/services/core/acls/identities';
+import { mayDo } from '@/lib/services/core/acls/lockout';
+import { refusals, type Refusal } from '@/lib/services/core/clusters/refusals';
+import { clusterSession } from '@/lib/services/core/clusters/sessions';
+import { asPurpose } from '@/lib/services/core/meter/meter';
+import { SharedReading } from '@/lib/services/core/probes/shared-reading';
+
+/** Where the console was refused, and who may read there. Only what somebody opened is looked at again. */
+
+export interface ClosedSubtree {
+  readonly path: string;
+  readonly since: number;
+  /** Null where members do not show the ACL, as Apache's do not to those whom it keeps out. */
+  readonly readers: readonly string[] | null;
+}
+
+const everyMs = 10_000;
+const checkedMax = 5;
+
+/** Without the hash of a digest. */
+const nameOf = ({ scheme, id }: Acl): string =>
+  `${scheme}:${scheme === 'digest' ? id.slice(0, id.lastIndexOf(':')) : id}`;
+
+/** Null where it is open by now, or gone. */
+async function look(cluster: ClusterSettings, { path, since }: Refusal): Promise<ClosedSubtree | null> {
+  const client = clusterSession(cluster).use();
+  try {
+    const { acl } = (await client.getACL(path)).value;
+    if (mayDo(acl, permissions.READ, await identitiesOf(cluster, client))) return null;
+    const readers = acl.filter(({ perms }) => (perms & permissions.READ) !== 0);
+    return { path, since, readers: readers.map(nameOf) };
+  } catch (error) {
+    if (isKeeperError(error, 'NOAUTH')) return { path, since, readers: null };
+    if (isKeeperError(error, 'NONODE')) return null;
+    throw error;
+  }
+}
+
+async function readClosed(cluster: ClusterSettings): Promise<readonly ClosedSubtree[]> {
+  const known = refusals(cluster.id);
+  const checked = known.list(clock.now()).slice(0, checkedMax);
+  const found = await pMap(
+    checked,
+    async (refusal) => {
+      const closed = await known.check(refusal.path, () => look(cluster, refusal));
+      if (closed === null) known.drop(refusal.path);
+      return closed;
+    },
+    { concurrency: 1 },
+  );
+  return found.filter((closed) => closed !== null);
+}
+
+const readings = perCluster(
+  'closedSubtrees',
+  (cluster: ClusterSettings) =>
+    new SharedReading(() => asPurpose(cluster.id, 'holds', () => readClosed(cluster)), everyMs),
+);
+
+/** Reads nothing where the console has no session, because that would open one. */
+export function closedFacts(cluster: ClusterSettings, now: number): readonly ClosedSubtree[] {
+  if (refusals(cluster.id).list(now).length === 0) return [];
+  const reading = readings(cluster);
+  if (clusterSession(cluster).view().state === 'connected')
+    reading.fresh(now).catch((error: unknown) => {
+      const fields = { event: 'refusalsNotRead', cluster: cluster.id, err: error };
+      consoleHost().log.warn(fields, 'ACLs could not be read');
+    });
+  return reading.current() ?? [];
+}

@@ -1,0 +1,205 @@
+import { median } from '@/lib/base/median';
+import { problemKindNames, type ProblemKind } from '@/lib/api/problem-kinds';
+import type { Problem } from '@/lib/api/problems';
+import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
+import { clientProblems, withReaders } from './clients';
+import { closedSubtrees } from './closed-subtrees';
+import { differentSettings } from './different-settings';
+import { driftProblems } from './drift';
+import type { Facts, Judge } from './facts';
+import { failedChecks } from './failed-checks';
+import { growth } from './growth';
+import { averagesOf, growthOf, lasting, recurring } from '@/lib/services/core/probes/intervals';
+import { lateAnswers } from './late-answers';
+import { limitProblems } from './limits';
+import { outages } from './outages';
+import { crashLoops, idleMembers } from './restarts';
+import { stoppedRestart } from './stopped-restart';
+import { stuckLocks } from './stuck-locks';
+import { stuckQueues } from './stuck-queues';
+import { systemProblems } from './systems';
+
+/** What is wrong, since when and at which member: judged by what changed between readings. Pure. */
+
+/** Clients notice writes and reads that take longer. */
+const slowMs = 100;
+const verySlowMs = 1_000;
+/** The culprit needs so many times what the others need. */
+const slowTimes = 3;
+const filesShare = 0.85;
+const notificationsPerSecond = 2_000;
+
+const tone = (isBad: boolean): Problem['tone'] => (isBad ? 'danger' : 'warn');
+
+/** Members whose log writes last above the bound, and take far longer than the others'. */
+function slowDisks(trails: readonly MemberTrail[]): Problem[] {
+  const latest = trails.map(({ name, readings }) => ({
+    name,
+    readAt: readings.at(-1)?.at ?? 0,
+    writes: averagesOf(readings, 'fsyncSumMs', 'fsyncCount'),
+  }));
+  return latest.flatMap(({ name, readAt, writes }): Problem[] => {
+    const found = lasting(writes, (value) => value >= slowMs, readAt);
+    if (found === null) return [];
+    const others = median(
+      latest.flatMap((one) => (one.name === name ? [] : (one.writes.at(-1)?.value ?? []))),
+    );
+    if (others !== null && found.value < others * slowTimes) return [];
+    const { since, value } = found;
+    return [
+      {
+        kind: 'slowDisk',
+        tone: tone(value >= verySlowMs),
+        member: name,
+        since,
+        value,
+        against: others,
+        isCertain: true,
+      },
+    ];
+  });
+}
+
+/** Only where no member explains it. */
+function slowRequests(trails: readonly MemberTrail[]): Problem[] {
+  const worst = (kind: ProblemKind, sum: 'updateSumMs' | 'readSumMs', count: 'updateCount' | 'readCount') => {
+    const found = trails.flatMap(({ name, readings }) => {
+      const readAt = readings.at(-1)?.at ?? 0;
+      const slow = lasting(averagesOf(readings, sum, count), (value) => value >= slowMs, readAt);
+      return slow === null ? [] : [{ name, slow }];
+    });
+    const top = found.sort((left, right) => right.slow.value - left.slow.value)[0];
+    if (top === undefined) return [];
+    const { since, value } = top.slow;
+    return [
+      {
+        kind,
+        member: top.name,
+        since,
+        value,
+        against: null,
+        isCertain: true,
+        tone: tone(value >= verySlowMs),
+      },
+    ];
+  };
+  return [
+    ...worst('slowWrites', 'updateSumMs', 'updateCount'),
+    ...worst('slowReads', 'readSumMs', 'readCount'),
+  ];
+}
+
+const crowds: Judge = ({ trails }) =>
+  trails.flatMap(({ name, readings }): Problem[] => {
+    const out: Problem[] = [];
+    const last = readings.at(-1);
+    if (last === undefined) return out;
+    const refusals = growthOf(readings, 'rejectedConnections');
+    const refuses = recurring(refusals, (value) => value > 0, last.at, 1);
+    if (refuses !== null)
+      out.push({
+        kind: 'refusesClients',
+        tone: 'warn',
+        member: name,
+        since: refuses.since,
+        isCertain: true,
+        value: refusals.reduce((sum, { from, value }) => sum + (from >= refuses.since ? value : 0), 0),
+        against: null,
+      });
+    const { openFiles, openFilesMax } = last;
+    if (
+      openFiles !== null &&
+      openFilesMax !== null &&
+      openFilesMax > 0 &&
+      openFiles >= openFilesMax * filesShare
+    )
+      out.push({
+        kind: 'filesNearLimit',
+        tone: 'danger',
+        member: name,
+        since: last.at,
+        isCertain: true,
+        value: openFiles,
+        against: openFilesMax,
+      });
+    const rates = growthOf(readings, 'notifications').map(({ from, to, value }) => ({
+      from,
+      to,
+      value: (value * 1_000) / Math.max(1, to - from),
+    }));
+    const storm = lasting(rates, (value) => value >= notificationsPerSecond, last.at);
+    if (storm !== null)
+      out.push({
+        kind: 'watchStorm',
+        tone: 'warn',
+        member: name,
+        since: storm.since,
+        isCertain: true,
+        value: storm.value,
+        against: null,
+      });
+    return out;
+  });
+
+const slowness: Judge = (facts) => {
+  const { trails } = facts;
+  const late = lateAnswers(facts);
+  const culprits = [...slowDisks(trails), ...late.filter(({ member }) => member !== null)];
+  return [
+    ...late.filter(({ member }) => member === null),
+    ...(culprits.length > 0 ? culprits : slowRequests(trails)),
+  ];
+};
+
+const nearLimits: Judge = ({ limits, trails, answerLimit, now }) =>
+  limitProblems(limits, trails, answerLimit, now);
+
+/** Each finds some kinds; what they find is put in order once. */
+const judges: readonly Judge[] = [
+  outages,
+  crashLoops,
+  idleMembers,
+  stoppedRestart,
+  slowness,
+  clientProblems,
+  crowds,
+  stuckLocks,
+  stuckQueues,
+  systemProblems,
+  failedChecks,
+  ({ closed }) => closedSubtrees(closed),
+  ({ drifts }) => driftProblems(drifts),
+  growth,
+  nearLimits,
+  differentSettings,
+];
+
+/** What follows from a problem of the same member, and is not told beside it. */
+const effects: Readonly<Partial<Record<ProblemKind, readonly ProblemKind[]>>> = {
+  crashLoop: ['memberDown', 'outOfReach', 'notJoined', 'notServing', 'hangs', 'slowNetwork'],
+  notJoined: ['memberDown', 'outOfReach', 'hangs', 'slowNetwork'],
+  notServing: ['memberDown', 'outOfReach', 'hangs', 'slowNetwork'],
+};
+
+const tones = { danger: 0, warn: 1, note: 2 } as const;
+const placeOf = new Map(problemKindNames.map((kind, place) => [kind, place]));
+
+/** The worst first; of these a cause before its effects, as the kinds are listed; then the oldest. */
+function byUrgency(left: Problem, right: Problem): number {
+  return (
+    tones[left.tone] - tones[right.tone] ||
+    placeOf.get(left.kind)! - placeOf.get(right.kind)! ||
+    left.since - right.since
+  );
+}
+
+/** In the order in which they are told, without what only follows from another one. */
+export function ranked(judged: readonly Problem[]): Problem[] {
+  const found = withReaders(judged);
+  const isEffect = ({ kind, member }: Problem) =>
+    member !== null &&
+    found.some((other) => other.member === member && effects[other.kind]?.includes(kind) === true);
+  return found.filter((problem) => !isEffect(problem)).sort(byUrgency);
+}
+
+export const diagnose = (facts: Facts): Problem[] => ranked(judges.flatMap((judge) => judge(facts)));

@@ -1,0 +1,142 @@
+import 'server-only';
+import os from 'node:os';
+import { consoleViewer, type Viewer } from '@/lib/access/viewer';
+import { gaugeNames } from '@/lib/api/measures';
+import type { Difference, Problem } from '@/lib/api/problems';
+import { clock } from '@/lib/config/clock';
+import { consoleHost } from '@/lib/config/host';
+import { perCluster } from '@/lib/config/per-cluster';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { clusterChecks } from '../checks/rounds';
+import { settingsSeen } from '@/lib/services/ensemble/members/settings-watch';
+import { SampleStore } from '@/lib/services/ensemble/metrics/sample-store';
+import { systemFindings } from '../lenses/problems';
+import { asPurpose } from '@/lib/services/core/meter/meter';
+import { stuckCircles, waitedLocks } from '@/lib/services/ensemble/locks/lock-watch';
+import { processFigures } from '@/lib/services/core/meter/process-figures';
+import { knownRequestLimit } from '@/lib/services/core/clusters/request-limit';
+import { clusterProber } from '@/lib/services/core/probes/prober';
+import { quorumNow, trailsOf } from '@/lib/services/core/probes/quorum-now';
+import { lastEnsembleConfig } from '@/lib/services/core/probes/read-config';
+import { clusterRestarts } from '@/lib/services/ensemble/restarts/runs';
+import { driftFacts } from '@/lib/services/core/databases/comparison-store';
+import { consoleDatabase } from '@/lib/services/core/databases/database';
+import { origins } from './ask-origin';
+import { clientFacts } from './client-facts';
+import { closedFacts } from './closed-facts';
+import { diagnose } from './diagnose';
+import { differences } from './differences';
+import type { Baseline, Facts } from './facts';
+import { limitFacts } from './limit-facts';
+import { Origins } from './origins';
+import { growingQueues } from './queue-watch';
+import { factsWithin, isToldAll, problemWithin } from './shown-problems';
+
+/** The problems of a cluster, from the last readings. Only where a problem comes from is asked of members, once. */
+
+const baselineAges = [3_600_000, 86_400_000];
+/** So much time around an age is looked at. */
+const aroundMs = 300_000;
+const baselinesKeptMs = 300_000;
+
+interface Kept {
+  at: number;
+  baselines: readonly Baseline[];
+}
+
+const keptBaselines = perCluster('baselines', (): Kept => ({ at: -Infinity, baselines: [] }));
+
+function readBaselines({ id }: ClusterSettings, now: number): Baseline[] {
+  const store = new SampleStore(consoleDatabase());
+  return baselineAges.flatMap((age) => {
+    const at = now - age;
+    const rows = store.minutes(id, at - aroundMs, at + aroundMs);
+    if (rows.length === 0) return [];
+    const figures = gaugeNames.flatMap((name) => {
+      const values = rows.flatMap(({ sample }) => sample[name] ?? []);
+      return values.length === 0 ? [] : [[name, Math.max(...values)] as const];
+    });
+    return [{ at, figures: Object.fromEntries(figures) }];
+  });
+}
+
+/** Figures of an hour and a day ago change slowly, and are read from the database now and then. */
+function baselinesOf(cluster: ClusterSettings, now: number): readonly Baseline[] {
+  const kept = keptBaselines(cluster);
+  if (now - kept.at > baselinesKeptMs) {
+    kept.at = now;
+    kept.baselines = [];
+    try {
+      kept.baselines = readBaselines(cluster, now);
+    } catch (error) {
+      // A database that fails costs the comparison with before, and not the page.
+      const fields = { event: 'baselinesFailed', cluster: cluster.id, err: error };
+      consoleHost().log.warn(fields, 'older samples could not be read');
+    }
+  }
+  return kept.baselines;
+}
+
+const originsOf = perCluster(
+  'origins',
+  (cluster: ClusterSettings) =>
+    new Origins(
+      (problem) => {
+        const ask = origins[problem.kind];
+        return ask === undefined ? null : () => asPurpose(cluster.id, 'holds', () => ask(cluster, problem));
+      },
+      ({ kind }, error) => {
+        const fields = { event: 'originNotFound', cluster: cluster.id, kind, err: error };
+        consoleHost().log.warn(fields, 'members could not be asked where a problem comes from');
+      },
+    ),
+);
+
+function factsOf(cluster: ClusterSettings, now: number): Facts {
+  const trails = trailsOf(cluster);
+  const answerLimit = knownRequestLimit(cluster.id);
+  return {
+    now,
+    rows: clusterProber(cluster).list(),
+    trails,
+    quorum: quorumNow(cluster, lastEnsembleConfig(cluster)),
+    baselines: baselinesOf(cluster, now),
+    limits: limitFacts(cluster, now),
+    locks: waitedLocks(cluster, now),
+    circles: stuckCircles(cluster, now),
+    closed: closedFacts(cluster, now),
+    systems: systemFindings(cluster),
+    drifts: driftFacts(cluster.id),
+    restart: clusterRestarts(cluster).plans[0] ?? null,
+    checks: clusterChecks.made(cluster.id)?.checks ?? [],
+    queues: growingQueues(cluster, trails, now),
+    answerLimit,
+    settings: settingsSeen(cluster, now),
+    host: {
+      load: os.loadavg()[0]!,
+      cores: os.availableParallelism(),
+      loopMs: processFigures().loopDelay().p99Ms,
+    },
+    clients: clientFacts(cluster, trails, answerLimit, now),
+  };
+}
+
+/**
+ * All that is to be told of a cluster to somebody with these rights, in its order. Pages, alerts and the timeline show parts of this
+ * one list.
+ */
+export function findingsOf(cluster: ClusterSettings, viewer: Viewer = consoleViewer): Problem[] {
+  const now = clock.now();
+  const found = diagnose(factsWithin(factsOf(cluster, now), viewer));
+  const known = originsOf(cluster);
+  const explained = isToldAll(viewer.reach) ? known.explain(found, now) : known.recall(found);
+  return explained.flatMap((problem) => problemWithin(problem, viewer) ?? []);
+}
+
+export const problemsOf = (cluster: ClusterSettings, viewer?: Viewer): Problem[] =>
+  findingsOf(cluster, viewer).filter(({ tone }) => tone !== 'note');
+
+/** The figures that are far from what they were an hour or a day ago. */
+export function differencesOf(cluster: ClusterSettings): Difference[] {
+  return differences(trailsOf(cluster), baselinesOf(cluster, clock.now()));
+}

@@ -1,0 +1,32 @@
+import type { Difference } from '@/lib/api/problems';
+import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
+import { figureOf } from './growth';
+import type { Baseline } from './facts';
+
+/** Which figures are far from what they were before. Pure. */
+
+/** How many times as much or as little is worth a line, and by how much at least. */
+const times = 1.5;
+const least: readonly (readonly [Difference['name'], number])[] = [
+  ['connections', 20],
+  ['watches', 1_000],
+  ['znodes', 1_000],
+  ['ephemerals', 100],
+  ['dataBytes', 10_000_000],
+];
+
+export function differences(trails: readonly MemberTrail[], baselines: readonly Baseline[]): Difference[] {
+  return least.flatMap(([name, by]) => {
+    const now = figureOf(trails, name);
+    if (now === null) return [];
+    const before = baselines.flatMap(({ at, figures }) => {
+      const value = figures[name];
+      return value === undefined ? [] : [{ at, value: Math.round(value) }];
+    });
+    const differs = before.some(({ value }) => {
+      const [low, high] = value < now ? [value, now] : [now, value];
+      return high - low >= by && high >= low * times;
+    });
+    return differs ? [{ name, now, before }] : [];
+  });
+}

@@ -1,0 +1,70 @@
+import type { GaugeName } from '@/lib/api/measures';
+import type { ProblemKind } from '@/lib/api/problem-kinds';
+import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
+import type { Judge } from './facts';
+
+/** What a cluster has far more of than before. Pure. */
+
+/** What grew, by which factor and by how much at least: a small cluster may double in peace. */
+const growths: readonly (readonly [ProblemKind, GaugeName, times: number, least: number])[] = [
+  ['moreConnections', 'connections', 3, 200],
+  ['moreWatches', 'watches', 3, 20_000],
+  ['moreEphemerals', 'ephemerals', 3, 2_000],
+  ['moreZnodes', 'znodes', 2, 50_000],
+  ['moreData', 'dataBytes', 2, 100_000_000],
+];
+
+/** The largest figure of the members, each as last read. */
+export function figureOf(trails: readonly MemberTrail[], name: GaugeName): number | null {
+  const values = trails.flatMap(({ readings }) => readings.at(-1)?.[name] ?? []);
+  return values.length === 0 ? null : Math.max(...values);
+}
+
+const sinceBefore: Judge = ({ trails, baselines }) =>
+  growths.flatMap(([kind, name, times, least]) => {
+    const value = figureOf(trails, name);
+    // The nearest one first: growth within the hour says more than growth within the day.
+    const before = baselines.find(({ figures }) => {
+      const was = figures[name];
+      return value !== null && was !== undefined && value >= was * times && value - was >= least;
+    });
+    if (value === null || before === undefined) return [];
+    return [
+      {
+        kind,
+        tone: 'warn',
+        member: null,
+        since: before.at,
+        value,
+        against: before.figures[name]!,
+        isCertain: true,
+      },
+    ];
+  });
+
+/** A bulk import is ordinary life, so it is a note. */
+const soonMs = 600_000;
+const soonLeast = 10_000;
+const soonShare = 0.1;
+
+/** Within the last minutes, at the member that has most now. */
+const justNow: Judge = ({ trails, now }) => {
+  const most = figureOf(trails, 'znodes');
+  const busiest = trails.find(({ readings }) => readings.at(-1)?.znodes === most);
+  if (most === null || busiest === undefined) return [];
+  const counts = busiest.readings.flatMap(({ at, znodes }) =>
+    znodes !== null && now - at <= soonMs ? [{ at, znodes }] : [],
+  );
+  const least = Math.min(...counts.map(({ znodes }) => znodes));
+  // They began to grow after the last reading with about as many.
+  const before = counts.findLast(({ znodes }) => znodes - least <= (most - least) * 0.01);
+  if (before === undefined || most - before.znodes < Math.max(soonLeast, most * soonShare)) return [];
+  const problem = { kind: 'newZnodes', tone: 'note', member: null, isCertain: true } as const;
+  return [{ ...problem, since: before.at, value: most, against: before.znodes }];
+};
+
+/** What is known of an hour or a day says more than what is known of minutes. */
+export const growth: Judge = (facts) => {
+  const found = sinceBefore(facts);
+  return found.some(({ kind }) => kind === 'moreZnodes') ? found : [...found, ...justNow(facts)];
+};

@@ -1,0 +1,135 @@
+import { median } from '@/lib/base/median';
+import type { Problem } from '@/lib/api/problems';
+import { formatNumber } from '@/lib/base/format';
+import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
+import type { Reading } from '@/lib/services/core/probes/reading';
+import { lacksWay } from '@/lib/services/core/probes/silence';
+import type { Facts, Judge } from './facts';
+import { averagesOf, between, recurring, type Lasting } from '@/lib/services/core/probes/intervals';
+
+/**
+ * Members answer the console late: because one of them hangs, because the network to it is slow, or because the console itself is.
+ * All members that answer are compared, and the time for which the console could not take an answer does not count. Pure.
+ */
+
+const lateMs = 100;
+const veryLateMs = 1_000;
+/** The culprit needs so many times what the others need; more where the console's host is busy, because answers vary much then. */
+const lateTimes = 3;
+const lateTimesBusy = 6;
+/** So many answers are compared, about half a minute. */
+const answersCompared = 6;
+const answersLeast = 3;
+const minuteMs = 60_000;
+/** An answer that a network delays takes about the same time each time. */
+const steadyTimes = 1.5;
+/** Of the delay, the member's own part of a request is at most this. */
+const ownShareMax = 0.25;
+/** The console's host is busy from so much load a CPU on, or if the console is so late itself. */
+const busy = { load: 1.5, loopMs: 50 };
+
+interface Answers {
+  readonly name: string;
+  readonly readings: readonly Reading[];
+  /** Those of the last half minute, the quickest first. */
+  readonly last: readonly number[];
+  /** It took at least so long several times in the last minute. */
+  readonly often: number;
+  readonly late: Lasting | null;
+}
+
+const sorted = (values: readonly number[]) => [...values].sort((left, right) => left - right);
+
+function answersOf({ name, readings }: MemberTrail): Answers {
+  const readAt = readings.at(-1)!.at;
+  const times = between(readings, (_, { probeMs, lateMs: own = 0 }) => Math.max(0, probeMs - own));
+  const minute = times.filter(({ to }) => readAt - to <= minuteMs).map(({ value }) => value);
+  return {
+    name,
+    readings,
+    last: sorted(minute.slice(-answersCompared)),
+    often: sorted(minute).at(-answersLeast) ?? 0,
+    late: recurring(times, (value) => value >= lateMs, readAt),
+  };
+}
+
+/** What the member itself needs for a request; null where it does not say. */
+function ownMs(readings: readonly Reading[]): number | null {
+  const last = readings.at(-1)!;
+  const reads = averagesOf(readings, 'readSumMs', 'readCount').filter(({ to }) => last.at - to <= minuteMs);
+  return median(reads.map(({ value }) => value)) ?? last.latencyAvg;
+}
+
+/** Each answer is late by the same time, and the member has little to do with it. */
+function isFar({ last, readings }: Answers, others: readonly Answers[]): boolean {
+  const least = last[0] ?? 0;
+  const own = ownMs(readings);
+  const near = median(others.flatMap((other) => other.last[0] ?? []));
+  // A member that gives no answer is asked for a fixed time.
+  const isAnswered = readings.slice(-answersCompared).every(({ silence }) => silence === undefined);
+  return (
+    isAnswered &&
+    last.length >= answersLeast &&
+    least >= lateMs &&
+    median(last)! <= least * steadyTimes &&
+    own !== null &&
+    own <= least * ownShareMax &&
+    (near === null || least >= near * lateTimes)
+  );
+}
+
+const isBusy = ({ host }: Facts): boolean =>
+  host.load >= busy.load * host.cores || host.loopMs >= busy.loopMs;
+
+function slowConsole(all: readonly Answers[], facts: Facts): Problem[] {
+  const { host } = facts;
+  const late = all.flatMap((one) => (median(one.last)! >= lateMs ? (one.late ?? []) : []));
+  // Of a single member, only a busy console says more than the member.
+  if (late.length === 0 || late.length < all.length || (all.length < 2 && !isBusy(facts))) return [];
+  const value = median(all.map(({ often }) => often))!;
+  const words = {
+    busy: isBusy(facts) ? 'yes' : 'no',
+    load: formatNumber(host.load, 'en', 1),
+    cores: String(host.cores),
+    loop: formatNumber(host.loopMs, 'en'),
+  };
+  const since = Math.max(...late.map((one) => one.since));
+  const tone = isBusy(facts) ? 'note' : 'warn';
+  return [{ kind: 'slowConsole', tone, member: null, since, value, against: null, isCertain: true, words }];
+}
+
+const leads = (readings: readonly Reading[]) => ({
+  leads: readings.at(-1)!.role === 'leader' ? 'yes' : 'no',
+});
+
+function ofMember(one: Answers, others: readonly Answers[], times: number): Problem[] {
+  const { name: member, late, often, readings } = one;
+  const against = median(others.map((other) => other.often));
+  if (late === null || (against !== null && often < against * times)) return [];
+  const { since, value } = late;
+  const tone = value >= veryLateMs ? 'danger' : 'warn';
+  return [{ kind: 'hangs', tone, member, since, value, against, isCertain: false, words: leads(readings) }];
+}
+
+function ofNetwork({ name: member, late, last, readings }: Answers, others: readonly Answers[]): Problem {
+  const against = median(others.flatMap((other) => median(other.last) ?? []));
+  // Observers are far away by design.
+  const tone = readings.at(-1)!.role === 'observer' ? 'note' : 'warn';
+  const figures = { since: late!.since, value: median(last)!, against };
+  return { kind: 'slowNetwork', tone, member, ...figures, isCertain: true, words: leads(readings) };
+}
+
+export const lateAnswers: Judge = (facts) => {
+  // One that does not answer at all is another problem.
+  const answers = ({ readings }: MemberTrail) => readings.at(-1)?.up === true && !lacksWay(readings.at(-1)!);
+  const all = facts.trails.filter(answers).map(answersOf);
+  const othersOf = (one: Answers) => all.filter((other) => other !== one);
+  const far = all.filter((one) => one.late !== null && isFar(one, othersOf(one)));
+  const near = all.filter((one) => !far.includes(one));
+  const ofConsole = slowConsole(near, facts);
+  const times = isBusy(facts) ? lateTimesBusy : lateTimes;
+  return [
+    ...far.map((one) => ofNetwork(one, othersOf(one))),
+    ...(ofConsole.length > 0 ? ofConsole : near.flatMap((one) => ofMember(one, othersOf(one), times))),
+  ];
+};

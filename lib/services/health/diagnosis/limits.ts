@@ -1,0 +1,146 @@
+import type { Problem } from '@/lib/api/problems';
+import type { NearLimit } from '@/lib/services/core/clusters/large-znodes';
+import type { Validity } from '@/lib/services/core/clusters/certificates';
+import type { Reading } from '@/lib/services/core/probes/reading';
+import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
+
+/** What comes near its end before it stops somebody. Pure. */
+
+export interface QuotaUse {
+  readonly path: string;
+  readonly used: number;
+  readonly limit: number;
+  readonly unit: 'znodes' | 'bytes';
+}
+
+export interface LimitFacts {
+  readonly znodes: readonly NearLimit[];
+  /** Null stands for the console itself. */
+  readonly certificates: readonly { readonly member: string | null; readonly validity: Validity }[];
+  readonly quotas: readonly QuotaUse[];
+  /** When the quotas were read. */
+  readonly quotasAt: number;
+}
+
+const nearShare = 0.9;
+const dayMs = 86_400_000;
+/** Certificates that are renewed every day or quarter end soon all the time: the bound is a part of their life. */
+const certificateShare = 0.2;
+const certificateMs = 21 * dayMs;
+
+export const isNearLimit = ({ used, limit }: QuotaUse): boolean => used >= limit * nearShare;
+
+const atPath = (path: string): Pick<Problem, 'origin'> => ({
+  origin: { place: { path, count: 0, watches: null }, client: null },
+});
+
+/** The one that is nearest to its end speaks for its kind. */
+function worst<Of extends { readonly value: number; readonly against: number }>(all: readonly Of[]): Of[] {
+  return [...all].sort((left, right) => right.value / right.against - left.value / left.against).slice(0, 1);
+}
+
+function certificates({ certificates: all }: LimitFacts, now: number): Problem[] {
+  return all.flatMap(({ member, validity: { from, to } }): Problem[] => {
+    const near = Math.min(certificateMs, (to - from) * certificateShare);
+    if (to - now > near) return [];
+    return [
+      {
+        kind: 'certificateNearEnd',
+        member,
+        since: to - near,
+        isCertain: true,
+        against: null,
+        value: Math.max(0, to - now),
+        tone: to - now < near / 4 ? 'danger' : 'warn',
+      },
+    ];
+  });
+}
+
+function znodes({ znodes: all }: LimitFacts): Problem[] {
+  const problem =
+    (kind: 'sequenceNearEnd' | 'answerNearLimit') =>
+    (near: NearLimit): Problem & { against: number } => ({
+      kind,
+      tone: 'warn',
+      member: null,
+      since: near.since,
+      isCertain: true,
+      value: near.value,
+      against: near.limit,
+      ...atPath(near.path),
+    });
+  const isSequence = ({ kind }: NearLimit) => kind === 'sequence';
+  return [
+    ...worst(all.filter(isSequence).map(problem('sequenceNearEnd'))),
+    ...worst(all.filter((near) => !isSequence(near)).map(problem('answerNearLimit'))),
+  ];
+}
+
+function quotas({ quotas: all, quotasAt }: LimitFacts): Problem[] {
+  const near = all.filter(isNearLimit);
+  return (['znodes', 'bytes'] as const).flatMap((wanted) =>
+    worst(
+      near
+        .filter(({ unit }) => unit === wanted)
+        .map(({ path, used, limit }): Problem & { against: number } => ({
+          kind: wanted === 'znodes' ? 'quotaZnodesNearLimit' : 'quotaDataNearLimit',
+          member: null,
+          tone: used >= limit ? 'danger' : 'warn',
+          since: quotasAt,
+          isCertain: true,
+          value: used,
+          against: limit,
+          ...atPath(path),
+        })),
+    ),
+  );
+}
+
+export interface LargeAnswer {
+  readonly member: string;
+  readonly at: number;
+  readonly bytes: number;
+}
+
+/** The largest answer of a process stays in its figures; it is news only while it grows. */
+export function largeAnswers(trails: readonly MemberTrail[], limit: number): LargeAnswer[] {
+  return trails.flatMap(({ name, readings }) => {
+    const grew = readings.findLast((reading, index) => {
+      const before: Reading | undefined = readings[index - 1];
+      const [was, is] = [before?.largestAnswer ?? null, reading.largestAnswer];
+      return was !== null && is !== null && is > was && is >= limit * nearShare;
+    });
+    return grew === undefined ? [] : [{ member: name, at: grew.at, bytes: grew.largestAnswer! }];
+  });
+}
+
+const answers = (trails: readonly MemberTrail[], limit: number): Problem[] =>
+  worst(
+    largeAnswers(trails, limit).map(({ member, at, bytes }): Problem & { against: number } => ({
+      kind: 'answerNearLimit',
+      tone: 'warn',
+      member,
+      since: at,
+      value: bytes,
+      isCertain: true,
+      against: limit,
+    })),
+  );
+
+export function limitProblems(
+  facts: LimitFacts,
+  trails: readonly MemberTrail[],
+  answerLimit: number,
+  now: number,
+): Problem[] {
+  const ofZnodes = znodes(facts);
+  // A znode that is known says more than the size of an answer.
+  const isKnown = ofZnodes.some(({ kind }) => kind === 'answerNearLimit');
+  return [
+    ...certificates(facts, now),
+    ...ofZnodes,
+    ...(isKnown ? [] : answers(trails, answerLimit)),
+    ...quotas(facts),
+  ];
+}

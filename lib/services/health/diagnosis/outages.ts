@@ -1,0 +1,130 @@
+import { explainedWords } from '@/lib/api/problem-figures';
+import type { ProblemKind } from '@/lib/api/problem-kinds';
+import type { Problem } from '@/lib/api/problems';
+import type { MemberRow } from '@/lib/services/core/probes/member-row';
+import { notServing, type MemberTrail } from '@/lib/services/core/probes/not-serving';
+import { hasLeader, outOfReach } from '@/lib/services/core/probes/witness';
+import { lacksWay } from '@/lib/services/core/probes/silence';
+import type { Facts } from './facts';
+
+/** Whether the ensemble works, and who is missing. The members' word counts, not whom the console reaches. Pure. */
+
+const servingRoles: ReadonlySet<string> = new Set(['leader', 'follower', 'observer', 'standalone']);
+/** In an election, two members may be read while each of them leads. */
+const ledByTwoMs = 10_000;
+
+interface Outage {
+  readonly kind: ProblemKind;
+  readonly since: number;
+  readonly member?: string;
+  readonly tone?: Problem['tone'];
+  readonly value?: number;
+  readonly against?: number;
+  readonly words?: Problem['words'];
+}
+
+const problem = (now: number, { kind, since, member, tone, value, against, words }: Outage): Problem => ({
+  kind,
+  tone: tone ?? 'danger',
+  member: member ?? null,
+  since,
+  value: value ?? now - since,
+  against: against ?? null,
+  isCertain: true,
+  words,
+});
+
+/** When a member was last seen to serve; else when the first one was read. */
+function servedUntil(trails: readonly MemberTrail[]): number {
+  const served = trails.map(
+    ({ readings }) => readings.findLast(({ role }) => servingRoles.has(role))?.at ?? 0,
+  );
+  const first = trails.flatMap(({ readings }) => readings[0]?.at ?? []);
+  return Math.max(...served) || Math.min(...first);
+}
+
+/** Those that lead or stand alone, where they cannot be one ensemble. */
+function strangers({ rows, trails }: Facts): readonly string[] {
+  const names = (role: string) =>
+    rows.filter(({ reading }) => reading?.role === role).map(({ name }) => name);
+  const [alone, leaders] = [names('standalone'), names('leader')];
+  if (alone.length > 0) return rows.length > 1 ? [...leaders, ...alone] : [];
+  const hasLed = (name: string): boolean => {
+    const readings = trails.find((trail) => trail.name === name)?.readings ?? [];
+    const began = readings.findLastIndex(({ role }) => role !== 'leader') + 1;
+    return readings.at(-1)!.at - readings[began]!.at >= ledByTwoMs;
+  };
+  return leaders.length > 1 && leaders.every(hasLed) ? leaders : [];
+}
+
+const howOf = ({ reading }: MemberRow): string => reading?.silence ?? 'other';
+
+/** How a member does not answer; a name that leads elsewhere, with its addresses. */
+function wordsOf(row: MemberRow): Record<string, string> {
+  const { from, to } = row.reading?.moved ?? {};
+  const how = howOf(row);
+  if (from === undefined || to === undefined) return { how };
+  return { how, host: row.name.replace(/:\d+$/, ''), from, to };
+}
+
+/** The console's session proves that these run, but no new connection reaches them. */
+const isHeldOnly = ({ reading }: MemberRow): boolean => reading?.up === true && lacksWay(reading);
+
+/** Since when no new connection reaches a member. */
+function silentSince({ name, reading }: MemberRow, trails: readonly MemberTrail[]): number {
+  const readings = trails.find((trail) => trail.name === name)?.readings ?? [];
+  const first = readings[readings.findLastIndex(({ silence }) => silence === undefined) + 1];
+  return first?.at ?? reading!.at;
+}
+
+function silentMembers({ rows, trails, now }: Facts): Problem[] {
+  const reached = new Set(outOfReach(rows));
+  return rows.flatMap((row) => {
+    const { name: member, reading } = row;
+    if (reading === null || reading.silence === 'hop' || (reading.up && !isHeldOnly(row))) return [];
+    const words = wordsOf(row);
+    const since = reading.moved?.since ?? (reading.up ? silentSince(row, trails) : row.since);
+    if (!reached.has(member) && !reading.up)
+      return problem(now, { kind: 'memberDown', member, since, words });
+    const known = reached.has(member) ? 'members' : 'session';
+    return problem(now, { kind: 'outOfReach', tone: 'warn', member, since, words: { ...words, known } });
+  });
+}
+
+/** A jump host or proxy that fails is one problem. The members behind it may well work. */
+function failedHop({ rows, trails, now }: Facts): Problem[] {
+  const row = rows.find(({ reading }) => reading?.hop !== undefined);
+  if (row?.reading?.hop === undefined) return [];
+  const since = row.reading.up ? silentSince(row, trails) : row.since;
+  return [problem(now, { kind: 'tunnel', since, words: explainedWords(row.reading.hop) })];
+}
+
+/** Nothing is said before each member was read once. */
+export function outages(facts: Facts): Problem[] {
+  const { rows, trails, quorum, now } = facts;
+  if (rows.length === 0 || rows.some(({ reading }) => reading === null)) return [];
+  const hop = failedHop(facts);
+  const silent = silentMembers(facts);
+  if (hop.length > 0) return [...hop, ...silent];
+  const foreign = strangers(facts);
+  if (foreign.length > 0) {
+    const since = Math.min(...rows.map((row) => row.since));
+    const words = { members: foreign.join(', '), alone: foreign.length === 1 ? 'yes' : 'no' };
+    return [problem(now, { kind: 'strangers', since, words }), ...silent];
+  }
+  if (rows.every(({ reading }) => reading?.up === false)) {
+    if (rows.length === 1) return silent;
+    const hows = new Set(rows.map(howOf));
+    const since = Math.max(...rows.map((row) => row.since));
+    const words = { how: hows.size === 1 ? [...hows][0]! : 'other' };
+    return [problem(now, { kind: 'noneAnswers', since, value: rows.length, words }), ...silent];
+  }
+  if (hasLeader(rows) || !rows.some(({ reading }) => reading?.role === 'looking')) return silent;
+  const since = servedUntil(trails);
+  const idle = notServing(trails, rows).map(({ name }) => name);
+  const gone = [...silent.map(({ member }) => member), ...idle].join(', ');
+  const isLost = quorum.holds === false;
+  const words = { lost: isLost ? 'yes' : 'no', some: gone === '' ? 'no' : 'yes', members: gone };
+  const figures = { value: quorum.votersUp ?? 0, against: quorum.voters ?? rows.length };
+  return [problem(now, { kind: 'noLeader', since, ...figures, words }), ...silent];
+}

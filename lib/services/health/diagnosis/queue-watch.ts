@@ -1,0 +1,102 @@
+import 'server-only';
+import pMap from 'p-map';
+import { clock } from '@/lib/config/clock';
+import { perCluster } from '@/lib/config/per-cluster';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { compareSequence, recognise } from '@/lib/services/ensemble/locks/model/names';
+import { joinPath } from '@/lib/protocol/path';
+import { clusterSession } from '@/lib/services/core/clusters/sessions';
+import { shownStat } from '@/lib/services/core/clusters/shown-stat';
+import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
+import { QuietReads } from '@/lib/services/core/running/quiet-reads';
+import { treeLook } from './ask-origin';
+import { backlogLeast, backlogSince, firstSight, follow, type QueueUse } from './queue-uses';
+import { treeGrowth } from './tree-growth';
+
+/**
+ * Follows queues that grow. Their parents are looked for only where the members' figures say that znodes are added, with a bounded
+ * number of Stats, and less and less often while none is found. From then on one Stat of each parent says whether anybody takes from it.
+ */
+
+const followEveryMs = 10_000;
+const searchEveryMs = { first: 60_000, most: 960_000 };
+/** Stats that a search may read. */
+const searchStatsMax = 500;
+const queuesMax = 5;
+/** Longer lists of entries are not read. */
+const entriesMax = 20_000;
+/** Some parents have other children too. */
+const numberedShare = 0.9;
+/** A queue that did not grow for this time is not followed any more. */
+const keptMs = 900_000;
+
+class QueueWatch {
+  private uses: readonly QueueUse[] = [];
+  private followedAt = -Infinity;
+  private searchedAt = -Infinity;
+  private pauseMs = searchEveryMs.first;
+  private readonly reads: QuietReads;
+
+  constructor(private readonly cluster: ClusterSettings) {
+    const message = 'queues could not be read';
+    this.reads = new QuietReads(cluster, { event: 'queuesNotFollowed', message });
+  }
+
+  look(trails: readonly MemberTrail[], now: number): readonly QueueUse[] {
+    if (!this.reads.isBusy) {
+      const since = now - this.searchedAt >= this.pauseMs ? backlogSince(trails, now) : null;
+      const isDue = this.uses.length > 0 && now - this.followedAt >= followEveryMs;
+      if (since !== null) this.reads.begin(() => this.search(since, now));
+      else if (isDue) this.reads.begin(() => this.follow(now));
+    }
+    return this.uses;
+  }
+
+  private async follow(now: number): Promise<void> {
+    this.followedAt = now;
+    const client = clusterSession(this.cluster).use();
+    const next = await pMap(this.uses, async (use) => {
+      const stat = await shownStat(client, use.path);
+      return follow(use, stat === 'hidden' ? null : stat, clock.now());
+    });
+    this.uses = next.filter(({ isEmptied, at, addedAt }) => !isEmptied && at - addedAt < keptMs);
+  }
+
+  private async search(since: number, now: number): Promise<void> {
+    this.searchedAt = now;
+    const figures = { since, newShare: 0, bytesEach: 0, statsMax: searchStatsMax };
+    const { znodes } = await treeGrowth(treeLook(this.cluster), figures);
+    const known = new Set(this.uses.map(({ path }) => path));
+    const parents = [...znodes]
+      .filter(([path, count]) => count >= backlogLeast / 2 && !known.has(path))
+      .sort(([, left], [, right]) => right - left)
+      .slice(0, queuesMax);
+    const found = await pMap(parents, ([path]) => this.queueAt(path), { concurrency: 1 });
+    const queues = found.filter((use) => use !== null);
+    this.pauseMs = queues.length > 0 ? searchEveryMs.first : Math.min(searchEveryMs.most, this.pauseMs * 2);
+    this.uses = [...queues, ...this.uses].slice(0, queuesMax);
+  }
+
+  /** Null where the children are no entries of a queue. */
+  private async queueAt(path: string): Promise<QueueUse | null> {
+    const client = clusterSession(this.cluster).use();
+    const stat = await shownStat(client, path);
+    if (stat === null || stat === 'hidden' || stat.numChildren > entriesMax) return null;
+    const names = await treeLook(this.cluster).children(path);
+    const entries = names.flatMap((name) => recognise(name) ?? []).filter(({ kind }) => kind === 'plain');
+    if (entries.length < names.length * numberedShare) return null;
+    const [oldest] = entries.sort((left, right) => compareSequence(left.sequence, right.sequence));
+    const first = oldest === undefined ? null : await shownStat(client, joinPath(path, oldest.name));
+    if (first === null || first === 'hidden' || first.ephemeralOwner !== 0n) return null;
+    return firstSight(path, stat, Number(first.ctime), clock.now());
+  }
+}
+
+const watchOf = perCluster('queueWatches', (cluster: ClusterSettings) => new QueueWatch(cluster));
+
+/** Queues that grew lately, as last read. What is due is read in the background. */
+export const growingQueues = (
+  cluster: ClusterSettings,
+  trails: readonly MemberTrail[],
+  now: number,
+): readonly QueueUse[] => watchOf(cluster).look(trails, now);

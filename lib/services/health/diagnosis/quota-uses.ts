@@ -1,0 +1,56 @@
+import 'server-only';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { isKeeperError } from '@/lib/protocol/errors';
+import { limitsName, parseLimits, quotaRoot, statsName } from '@/lib/protocol/quota';
+import { clusterSession } from '@/lib/services/core/clusters/sessions';
+import { walk } from '@/lib/services/core/clusters/walk';
+import type { QuotaUse } from './limits';
+
+/** What is used of the quotas of a cluster. */
+
+const quotaZnodesMax = 500;
+
+/** What is used of the limits below a znode of quotas. */
+function usesOf(place: string, limitsText: string, statsText: string): QuotaUse[] {
+  const limits = parseLimits(limitsText);
+  const used = parseLimits(statsText);
+  const path = place.slice(quotaRoot.length) || '/';
+  const lower = (soft: number, hard: number) =>
+    Math.min(...[soft, hard].map((limit) => (limit <= 0 ? Infinity : limit)));
+  const uses: QuotaUse[] = [
+    { path, unit: 'znodes', used: used.count, limit: lower(limits.count, limits.countHard) },
+    { path, unit: 'bytes', used: used.bytes, limit: lower(limits.bytes, limits.bytesHard) },
+  ];
+  return uses.filter(({ limit }) => limit !== Infinity);
+}
+
+export async function readQuotas(cluster: ClusterSettings): Promise<QuotaUse[]> {
+  const texts = new Map<string, string>();
+  await walk(cluster, [quotaRoot], {
+    nodesMax: quotaZnodesMax,
+    wants: { data: true },
+    cancelled: () => false,
+    visit(nodes) {
+      for (const { path, data } of nodes) texts.set(path, data?.toString('utf8') ?? '');
+    },
+  });
+  return [...texts].flatMap(([path, text]): QuotaUse[] => {
+    if (!path.endsWith(limitsName)) return [];
+    const place = path.slice(0, -limitsName.length);
+    return usesOf(place, text, texts.get(`${place}${statsName}`) ?? '');
+  });
+}
+
+/** One quota; nothing where it was removed. */
+export async function readQuota(cluster: ClusterSettings, path: string): Promise<QuotaUse[]> {
+  const client = clusterSession(cluster).use();
+  const place = `${quotaRoot}${path === '/' ? '' : path}`;
+  const textOf = async (name: string) =>
+    (await client.getData(`${place}${name}`)).value.data?.toString('utf8') ?? '';
+  try {
+    return usesOf(place, await textOf(limitsName), await textOf(statsName));
+  } catch (error) {
+    if (isKeeperError(error, 'NONODE')) return [];
+    throw error;
+  }
+}

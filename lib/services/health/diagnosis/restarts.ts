@@ -1,0 +1,33 @@
+import type { Problem } from '@/lib/api/problems';
+import { notServing, type Idle } from '@/lib/services/core/probes/not-serving';
+import { restartLoop } from '@/lib/services/core/probes/restart-loop';
+import type { Judge } from './facts';
+
+/** Members that end and start again and again, that do not join after a start, or that stop to serve by themselves. Pure. */
+
+export const crashLoops: Judge = ({ rows, now }) =>
+  rows.flatMap((row): Problem[] => {
+    const loop = restartLoop(row, rows, now);
+    if (loop === null) return [];
+    const { since, starts } = loop;
+    return [
+      {
+        kind: 'crashLoop',
+        tone: 'danger',
+        member: row.name,
+        since,
+        value: starts,
+        against: now - since,
+        isCertain: true,
+      },
+    ];
+  });
+
+function idleProblem({ name, since, after }: Idle, now: number): Problem {
+  const figures = { member: name, since, value: now - since, against: null, isCertain: true };
+  if (after === 'serving') return { ...figures, kind: 'notServing', tone: 'danger' };
+  return { ...figures, kind: 'notJoined', tone: 'danger', words: { after } };
+}
+
+export const idleMembers: Judge = ({ rows, trails, now }) =>
+  notServing(trails, rows).map((idle) => idleProblem(idle, now));

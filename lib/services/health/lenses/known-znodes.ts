@@ -1,0 +1,142 @@
+import 'server-only';
+import { Moments } from '@/lib/lenses/moments';
+import { Hidden } from '@/lib/lenses/hidden';
+import { listMax, type Znode } from '@/lib/lenses/lens';
+import type { ZooKeeperClient } from '@/lib/client/client';
+import type { ClusterSettings } from '@/lib/config/settings';
+import type { Stat } from '@/lib/protocol/data';
+import { isKeeperError } from '@/lib/protocol/errors';
+import { parentPath } from '@/lib/protocol/path';
+import { Pacer } from '@/lib/data/subtree/pace';
+import { isMaskedByUser } from '@/lib/services/core/redaction/gate';
+import { pacesOf } from '@/lib/services/core/clusters/paces';
+import { shownStat } from '@/lib/services/core/clusters/shown-stat';
+import { persistently } from '@/lib/services/core/clusters/walk';
+
+/**
+ * What lenses have read, for all of them together. A round begins with what is known not to have changed: all of it where a recorder follows the
+ * leader, else what is below a watch.
+ */
+
+/** Half of what all reads in the background may take, so that a plan or a search goes on beside it. */
+const readsPerSecond = 4_000;
+const together = 200;
+const keptMax = 300_000;
+
+type Kept<T> = Map<string, Promise<T>>;
+const isBelow = (path: string, top: string): boolean =>
+  path === top || path.startsWith(`${top === '/' ? '' : top}/`);
+
+export class KnownZnodes {
+  /** Requests since the console started. */
+  requests = 0;
+  moments = new Moments();
+  private readonly values: Kept<Znode | null> = new Map();
+  private readonly figures: Kept<Stat | null> = new Map();
+  private readonly lists: Kept<readonly string[]> = new Map();
+  private readonly pace = new Pacer(readsPerSecond);
+
+  constructor(
+    private readonly cluster: ClusterSettings,
+    private readonly isStopped: () => boolean,
+  ) {}
+
+  /** Drops a znode that changed, and the list of its siblings. */
+  changed(path: string): void {
+    this.values.delete(path);
+    this.figures.delete(path);
+    this.lists.delete(path);
+    if (path === '/') return;
+    const parent = parentPath(path);
+    // A value read before has an old Stat as well.
+    this.values.delete(parent);
+    this.figures.delete(parent);
+    this.lists.delete(parent);
+  }
+
+  /** Drops all but what is below these paths. */
+  keepOnly(tops: readonly string[]): void {
+    if (tops.length === 0 || this.values.size + this.figures.size > keptMax) {
+      this.moments = new Moments();
+      for (const kept of [this.values, this.figures, this.lists]) kept.clear();
+      return;
+    }
+    for (const kept of [this.values, this.figures, this.lists])
+      for (const path of kept.keys()) if (!tops.some((top) => isBelow(path, top))) kept.delete(path);
+  }
+
+  znodes(paths: readonly string[]): Promise<(Znode | null)[]> {
+    return this.read(paths, this.values, async (client, path) => {
+      if (isMaskedByUser(this.cluster.id, path)) throw new Hidden(path);
+      try {
+        const { data, stat } = (await client.getData(path)).value;
+        this.moments.see(stat);
+        return { path, data: data ?? new Uint8Array(0), stat };
+      } catch (error) {
+        if (isKeeperError(error, 'NONODE')) return null;
+        throw isKeeperError(error, 'NOAUTH') ? new Hidden(path) : error;
+      }
+    });
+  }
+
+  stats(paths: readonly string[]): Promise<(Stat | null)[]> {
+    return this.read(paths, this.figures, async (client, path) => {
+      const stat = await shownStat(client, path);
+      if (stat === 'hidden') throw new Hidden(path);
+      if (stat !== null) this.moments.see(stat);
+      return stat;
+    });
+  }
+
+  /** Null where the list is too long to be read. */
+  async children(path: string): Promise<readonly string[] | null> {
+    const [stat = null] = await this.stats([path]);
+    if (stat === null || stat.numChildren === 0) return [];
+    if (stat.numChildren > listMax) return null;
+    const [names = []] = await this.read([path], this.lists, async (client, at) => {
+      try {
+        return (await client.getChildren(at)).value.children.sort();
+      } catch (error) {
+        if (isKeeperError(error, 'NONODE')) return [];
+        throw isKeeperError(error, 'NOAUTH') ? new Hidden(at) : error;
+      }
+    });
+    return names;
+  }
+
+  /** Each path once, however many ask; one that failed is asked for again. */
+  private async read<T>(
+    paths: readonly string[],
+    kept: Kept<T>,
+    one: (client: ZooKeeperClient, path: string) => Promise<T>,
+  ): Promise<T[]> {
+    const missing = paths.filter((path) => !kept.has(path));
+    for (let from = 0; from < missing.length; from += together) {
+      const part = missing.slice(from, from + together).filter((path) => !kept.has(path));
+      this.requests += part.length;
+      await this.pace.wait(part.length);
+      await pacesOf(this.cluster).reads.wait(part.length);
+      const answers = part.map((path) => {
+        const answer = persistently(this.cluster, this.isStopped, (client) => one(client, path));
+        kept.set(path, answer);
+        answer.catch(() => kept.delete(path));
+        return answer;
+      });
+      await Promise.allSettled(answers);
+    }
+    return Promise.all(paths.map((path) => kept.get(path) ?? this.again(path, kept, one)));
+  }
+
+  /** It failed a moment ago, or was dropped since. */
+  private again<T>(
+    path: string,
+    kept: Kept<T>,
+    one: (client: ZooKeeperClient, path: string) => Promise<T>,
+  ): Promise<T> {
+    this.requests += 1;
+    const answer = persistently(this.cluster, this.isStopped, (client) => one(client, path));
+    kept.set(path, answer);
+    answer.catch(() => kept.delete(path));
+    return answer;
+  }
+}

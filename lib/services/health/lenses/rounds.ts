@@ -1,0 +1,335 @@
+import 'server-only';
+import pMap from 'p-map';
+import { mayWarn, sessionsBytes } from '@/lib/base/readings';
+import { clock } from '@/lib/config/clock';
+import { perCluster } from '@/lib/config/per-cluster';
+import { consoleHost } from '@/lib/config/host';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { lenses } from '@/lib/lenses/all';
+import { findRoots, type Root } from '@/lib/lenses/find-roots';
+import { Hidden, ifAllowed } from '@/lib/lenses/hidden';
+import type { Finding, Look, Report } from '@/lib/lenses/lens';
+import { readReport } from '@/lib/lenses/read-report';
+import { rememberSecretRoots } from '@/lib/services/core/redaction/system-secrets';
+import { clusterSession } from '@/lib/services/core/clusters/sessions';
+import { liveHub } from '@/lib/services/tree/live/feeds';
+import { asPurpose } from '@/lib/services/core/meter/meter';
+import { Turn } from '@/lib/services/core/meter/turn';
+import { parseOne } from '@/lib/services/core/parser-pool/parse';
+import { every } from '@/lib/services/core/periodic/every';
+import { clusterProber } from '@/lib/services/core/probes/prober';
+import { clusterSessions, type SessionReading } from '@/lib/services/ensemble/sessions/session-reading';
+import { KnownZnodes } from './known-znodes';
+import { RecordedChanges } from './recorded';
+
+/**
+ * Finds the systems of a cluster and reads their state, in rounds. The more a round reads, the later comes the next, so that all lenses together
+ * need at most some 100 reads a second.
+ */
+
+const msPerRead = 10;
+const roundMs = { least: 10_000, most: 600_000 };
+/** After the first round, so that what is ordinary for a moment is told apart soon. */
+const secondRoundMs = 4_000;
+const searchMs = { least: 30_000, most: 900_000 };
+/** Roots of one system. More are counted and not read. */
+export const rootsMax = 1_000;
+const concurrency = 4;
+const sessionsBytesMax = 200_000;
+/** What only looked like a system is not asked again for so long. */
+const mistakenMs = 120_000;
+/** What is kept by watches is read again now and then, for nobody knows what a member forgot to report. */
+const watchedMs = 1_800_000;
+
+export interface SeenFinding extends Omit<Finding, 'since'> {
+  /** From the znodes, or since when this console finds it. */
+  readonly since: number | null;
+  /** When the console found it first. */
+  readonly seen: number;
+}
+
+export interface SeenRoot extends Root {
+  /** Null where it could not be read. */
+  readonly report: Report | null;
+  readonly findings: readonly SeenFinding[];
+  readonly fault: string | null;
+  readonly at: number;
+}
+
+const keyOf = ({ lens, path }: Root): string => `${lens.system} ${path}`;
+
+class TooManyReads extends Error {}
+
+const wordsOf = (error: unknown): string =>
+  error instanceof Hidden || error instanceof TooManyReads
+    ? error.message
+    : String((error as Error).message ?? error);
+
+export class ClusterLenses {
+  private seen = new Map<string, SeenRoot>();
+  private roots: readonly Root[] = [];
+  /** How many roots of a system were found, where that is more than are read. */
+  readonly uncounted = new Map<string, number>();
+  private readonly mistaken = new Map<string, number>();
+  private readonly firstSeen = new Map<string, { readonly at: number; readonly isNew: boolean }>();
+  /** Roots with a finding that was seen once. */
+  private readonly pending = new Set<string>();
+  private readonly followed = new Map<string, boolean>();
+  private readonly znodes: KnownZnodes;
+  private readonly recorded: RecordedChanges;
+  private sessions: SessionReading | null = null;
+  /** Null before `start`, and while the cluster has no system and nobody looks at it. */
+  private pauseMs: number | null = null;
+  private readonly loop = every(
+    'lenses',
+    () => this.pauseMs,
+    () => asPurpose(this.cluster.id, 'holds', () => this.round()),
+  );
+  private release: (() => void) | null = null;
+  private isStopped = false;
+  private rounds = 0;
+  private searchAt = 0;
+  private watchedAt = 0;
+  private lastFault = '';
+
+  constructor(readonly cluster: ClusterSettings) {
+    this.znodes = new KnownZnodes(cluster, () => this.isStopped);
+    this.recorded = new RecordedChanges(cluster);
+  }
+
+  /** Begins the rounds; nothing where they go on. */
+  start(): void {
+    if (this.loop.isIdle) this.loop.runIn(0);
+  }
+
+  /** Resolves when all systems were read once, or `ms` later with false. */
+  async ready(ms: number): Promise<boolean> {
+    this.start();
+    const deadline = performance.now() + ms;
+    // A system would look healthy while its findings wait for the second round.
+    while (this.rounds < (this.pending.size > 0 ? 2 : 1) && performance.now() < deadline && !this.isStopped)
+      await new Promise((resolve) => setTimeout(resolve, 50));
+    return this.rounds > 0;
+  }
+
+  list(): readonly SeenRoot[] {
+    return [...this.seen.values()];
+  }
+
+  get requests(): number {
+    return this.znodes.requests;
+  }
+
+  stop(): void {
+    this.isStopped = true;
+    this.loop.stop();
+    this.release?.();
+  }
+
+  private async round(): Promise<void> {
+    const before = this.znodes.requests;
+    const began = clock.now();
+    this.release ??= clusterSession(this.cluster).hold();
+    let isRead = false;
+    try {
+      await this.forgetChanged(began);
+      if (began >= this.searchAt) await this.search(began);
+      await this.readAll(began);
+      isRead = true;
+      this.lastFault = '';
+    } catch (error) {
+      const fields = { event: 'systemsNotRead', cluster: this.cluster.id, err: error };
+      if (String(error) !== this.lastFault && !this.isStopped)
+        consoleHost().log.warn(fields, 'the systems of a cluster could not be read');
+      this.lastFault = String(error);
+    }
+    // Without any system, the session may end once nobody looks.
+    if (this.roots.length === 0) {
+      this.release?.();
+      this.release = null;
+    }
+    if (isRead) this.rounds += 1;
+    const cost = (this.znodes.requests - before) * msPerRead;
+    const usual = Math.min(roundMs.most, Math.max(roundMs.least, cost));
+    if (this.roots.length > 0 || !isRead) this.pauseMs = this.rounds === 1 ? secondRoundMs : usual;
+    else if (clusterSession(this.cluster).isHeld)
+      this.pauseMs = Math.max(this.searchAt - clock.now(), roundMs.least);
+    else this.pauseMs = null;
+  }
+
+  private async forgetChanged(now: number): Promise<void> {
+    const changed = await this.recorded.since();
+    if (changed !== null) {
+      for (const path of changed) this.znodes.changed(path);
+      return;
+    }
+    const isDue = now - this.watchedAt > watchedMs;
+    if (isDue) this.watchedAt = now;
+    this.znodes.keepOnly(isDue ? [] : [...this.followed].flatMap(([path, stands]) => (stands ? [path] : [])));
+  }
+
+  private async search(now: number): Promise<void> {
+    const before = this.znodes.requests;
+    const { roots } = await findRoots(this.lookFor(Infinity, true), lenses);
+    const bySystem = new Map<string, Root[]>();
+    for (const root of [...roots, ...(await this.stillThere(roots))]) {
+      const { system } = root.lens;
+      bySystem.set(system, [...(bySystem.get(system) ?? []), root]);
+    }
+    this.uncounted.clear();
+    this.roots = [...bySystem].flatMap(([system, all]) => {
+      if (all.length > rootsMax) this.uncounted.set(system, all.length);
+      return all.slice(0, rootsMax);
+    });
+    const cost = (this.znodes.requests - before) * msPerRead;
+    this.searchAt = now + Math.min(searchMs.most, Math.max(searchMs.least, cost));
+  }
+
+  /** A system that lost all its servers may not look like one any more, which is when people want to see it. */
+  private async stillThere(found: readonly Root[]): Promise<Root[]> {
+    const keys = new Set(found.map(keyOf));
+    const others = [...this.seen.values()].filter((root) => !keys.has(keyOf(root)));
+    const stats = await this.lookFor(Infinity, true).stats(others.map(({ path }) => path));
+    return others.flatMap(({ lens, path }, index) =>
+      (stats[index] ?? null) === null ? [] : [{ lens, path }],
+    );
+  }
+
+  private async readAll(now: number): Promise<void> {
+    if (this.roots.length === 0) return void (this.seen = new Map());
+    await this.readSessions(now);
+    const wanted = this.roots.filter(
+      (root) => now - (this.mistaken.get(keyOf(root)) ?? -Infinity) > mistakenMs,
+    );
+    // The second round follows at once, and only settles what may have been ordinary for a moment.
+    const isDue = (root: Root): boolean => this.rounds !== 1 || this.pending.has(keyOf(root));
+    const again = (root: Root): Promise<SeenRoot | null> | SeenRoot =>
+      (isDue(root) ? null : this.seen.get(keyOf(root))) ?? this.readOne(root, now);
+    const read = await pMap(wanted, again, { concurrency });
+    const next = new Map(read.flatMap((one) => (one === null ? [] : [[keyOf(one), one] as const])));
+    this.forgetFindings(next);
+    this.seen = next;
+    rememberSecretRoots(this.cluster, [...next.values()]);
+  }
+
+  private async readOne(root: Root, now: number): Promise<SeenRoot | null> {
+    const { lens, path } = root;
+    try {
+      const report = await readReport(
+        lens,
+        this.lookFor(lens.readsMax, false),
+        path,
+        this.seen.has(keyOf(root)),
+      );
+      if (report === null) {
+        this.mistaken.set(keyOf(root), now);
+        return null;
+      }
+      const findings = report.findings.flatMap((finding) => this.settled(root, finding, now) ?? []);
+      return { lens, path, report, findings, fault: null, at: now };
+    } catch (error) {
+      if (this.isStopped) return null;
+      return { lens, path, report: null, findings: [], fault: wordsOf(error), at: now };
+    }
+  }
+
+  /** Null for what may be over in a moment. */
+  private settled(root: Root, finding: Finding, now: number): SeenFinding | null {
+    const key = `${keyOf(root)} ${finding.kind}`;
+    const known = this.firstSeen.get(key);
+    if (known === undefined) this.firstSeen.set(key, { at: now, isNew: this.seen.has(keyOf(root)) });
+    if (finding.isBrief === true && known === undefined) {
+      this.pending.add(keyOf(root));
+      return null;
+    }
+    const { at, isNew } = known ?? this.firstSeen.get(key)!;
+    return { ...finding, since: finding.since ?? (isNew ? at : null), seen: at };
+  }
+
+  /** What a root that could not be read had before is still known. */
+  private forgetFindings(next: ReadonlyMap<string, SeenRoot>): void {
+    const kept = new Set<string>();
+    for (const [key, { report }] of next)
+      for (const { kind } of report?.findings ?? []) kept.add(`${key} ${kind}`);
+    const failed = [...next].flatMap(([key, { report }]) => (report === null ? [`${key} `] : []));
+    for (const key of this.firstSeen.keys())
+      if (!kept.has(key) && !failed.some((start) => key.startsWith(start))) this.firstSeen.delete(key);
+  }
+
+  /** Only where it costs members little. */
+  private async readSessions(now: number): Promise<void> {
+    const reading = clusterSessions(this.cluster);
+    const figures = clusterProber(this.cluster)
+      .list()
+      .flatMap((row) => (row.reading?.up === true ? [row.reading] : []));
+    const isCheap =
+      figures.some(({ connections }) => connections !== null) && sessionsBytes(figures) <= sessionsBytesMax;
+    const last = isCheap ? await reading.fresh(now).catch(() => null) : reading.current();
+    const isWhole = last?.sources.every(({ fault, truncated }) => fault === null && !truncated) === true;
+    this.sessions = last !== null && isWhole && mayWarn(last.at, now) ? last : null;
+  }
+
+  private lookFor(readsMax: number, isLenient: boolean): Look {
+    const { znodes } = this;
+    const turn = new Turn();
+    let left = readsMax;
+    const spend = (count: number): void => {
+      left -= count;
+      if (left < 0) throw new TooManyReads(`This needs more than ${readsMax} reads.`);
+    };
+    const stats = async (paths: readonly string[]) => {
+      spend(paths.length);
+      if (!isLenient) return znodes.stats(paths);
+      return Promise.all(
+        paths.map((path) => ifAllowed(async () => (await znodes.stats([path]))[0] ?? null, null)),
+      );
+    };
+    return {
+      now: clock.now(),
+      stats,
+      znodes(paths) {
+        spend(paths.length);
+        return znodes.znodes(paths);
+      },
+      children(path) {
+        spend(1);
+        return isLenient ? ifAllowed(() => znodes.children(path), []) : znodes.children(path);
+      },
+      async text({ data, path }) {
+        const outcome = await parseOne('decode', null, { data, path, message: null });
+        return 'value' in outcome ? outcome.value.text : null;
+      },
+      momentOf: (zxid) => znodes.moments.of(zxid, clock.now()),
+      isConnected: (session) => this.isConnected(session),
+      follow: (path) => this.follow(path),
+      rest: () => turn.giveWay(),
+    };
+  }
+
+  private isConnected(session: bigint): boolean | null {
+    if (this.sessions === null) return null;
+    const facts = this.sessions.sessions.get(BigInt.asUintN(64, session));
+    return facts === undefined ? null : facts.connection !== null;
+  }
+
+  private async follow(path: string): Promise<void> {
+    if (this.followed.has(path)) return;
+    this.followed.set(path, false);
+    const stands = await liveHub(this.cluster).follow(path, (changed) => {
+      if (changed === null) this.znodes.keepOnly([]);
+      else this.znodes.changed(changed);
+    });
+    this.followed.set(path, stands);
+  }
+}
+
+export const clusterLenses = perCluster(
+  'lenses',
+  (cluster: ClusterSettings) => new ClusterLenses(cluster),
+  (one) => one.stop(),
+);
+
+/** Every cluster is looked at when the console starts, so that findings are known before somebody comes. */
+export function startLenses(): void {
+  for (const cluster of consoleHost().settings.clusters) clusterLenses(cluster).start();
+}

@@ -1,0 +1,186 @@
+import 'server-only';
+import { hasPath, pathPattern } from '@/lib/access/path-pattern';
+import type { Reach } from '@/lib/access/roles';
+import { ApiError } from '@/lib/api/errors';
+import type {
+  LensCell,
+  LensesResponse,
+  LensNames,
+  LensReport,
+  LensWarnings,
+  SuggestedCommand,
+} from '@/lib/api/lenses';
+import type { ClusterSettings } from '@/lib/config/settings';
+import type { Locale } from '@/lib/i18n/locale';
+import type { Command } from '@/lib/lenses/command';
+import { say, type Cell, type Say, type Warning, type Words } from '@/lib/lenses/lens';
+import { figure } from '@/lib/lenses/words';
+import { formatSessionId } from '@/lib/protocol/session-id';
+import { currentReach } from '@/lib/services/core/access/decide';
+import { clusterLenses, rootsMax, type SeenFinding, type SeenRoot } from './rounds';
+
+/**
+ * What lenses found, for whoever asks. A report speaks of everything below its root, so that only those get it who may read all of that.
+ */
+
+/** The first visitor may come before the first round is over. */
+const readyMs = 25_000;
+const namesMax = 5_000;
+const warningsMax = 5;
+
+/** An empty list would say that there is no system. */
+async function requireRead(cluster: ClusterSettings): Promise<void> {
+  if (await clusterLenses(cluster).ready(readyMs)) return;
+  throw new ApiError(
+    'DISCONNECTED',
+    `The systems of ${cluster.id} could not be read yet. Try again in a moment.`,
+  );
+}
+
+const wordIn = (locale: Locale, text: Say): string =>
+  typeof text === 'string' ? text : locale === 'zh-CN' ? text.zh : text.en;
+
+const tones = { danger: 0, warn: 1, note: 2 } as const;
+export const worstFirst = (left: SeenFinding, right: SeenFinding): number =>
+  tones[left.tone] - tones[right.tone];
+
+export const seenRoots = (cluster: ClusterSettings, reach: Reach): SeenRoot[] =>
+  clusterLenses(cluster)
+    .list()
+    .filter(({ path }) => reach.below('read', path));
+
+const notRead = (fault: string): Words => say(`This could not be read: ${fault}`, `无法读取：${fault}`);
+
+/** What is wrong, then what to do. */
+function sentence(locale: Locale, { is, next }: Pick<SeenFinding, 'is' | 'next'>): string {
+  return locale === 'zh-CN' ? `${is.zh}。${next.zh}` : `${is.en}. ${next.en}`;
+}
+
+const commandIn = (locale: Locale, command: Command | null): SuggestedCommand => ({
+  command: command?.line ?? null,
+  dataLoss: command?.dataLoss ? wordIn(locale, command.dataLoss) : null,
+});
+const noCommand: SuggestedCommand = { command: null, dataLoss: null };
+
+function findingsOf({ findings, fault, path }: SeenRoot, locale: Locale): LensReport['findings'] {
+  const failed =
+    fault === null
+      ? []
+      : [{ tone: 'note' as const, text: wordIn(locale, notRead(fault)), since: null, ...noCommand, path }];
+  const found = [...findings].sort(worstFirst).map((finding) => ({
+    tone: finding.tone,
+    text: sentence(locale, finding),
+    since: finding.since,
+    ...commandIn(locale, finding.command),
+    path: finding.path,
+  }));
+  return [...failed, ...found];
+}
+
+/** One line for what is not read, where a system has very many roots. */
+function unread(cluster: ClusterSettings, reach: Reach, locale: Locale): LensesResponse['lenses'] {
+  if (!reach.hasAll('read')) return [];
+  return [...clusterLenses(cluster).uncounted].map(([system, total]) => {
+    const words = say(
+      `${figure(rootsMax).en} of ${figure(total).en} were read`,
+      `已读取 ${figure(total).zh} 个中的 ${figure(rootsMax).zh} 个`,
+    );
+    const text = wordIn(locale, words);
+    return { system, root: '/', facts: [], findings: [{ tone: 'note', text, since: null, ...noCommand }] };
+  });
+}
+
+export async function listLenses(cluster: ClusterSettings, locale: Locale): Promise<LensesResponse> {
+  await requireRead(cluster);
+  const reach = currentReach(cluster.id);
+  const known = seenRoots(cluster, reach).map((root) => ({
+    system: root.lens.system,
+    root: root.path,
+    facts: (root.report?.facts ?? []).map(({ name, label, value, since }) => ({
+      name,
+      since,
+      label: wordIn(locale, label),
+      value: wordIn(locale, value),
+    })),
+    findings: findingsOf(root, locale),
+  }));
+  return { lenses: [...known, ...unread(cluster, reach, locale)] };
+}
+
+export async function lensReportOf(
+  cluster: ClusterSettings,
+  { system, path: root }: { readonly system?: string | undefined; readonly path: string },
+  locale: Locale,
+): Promise<LensReport> {
+  await requireRead(cluster);
+  const reach = currentReach(cluster.id);
+  const seen = seenRoots(cluster, reach).find(
+    ({ lens, path }) => (system === undefined || lens.system === system) && path === root,
+  );
+  if (seen === undefined)
+    throw new ApiError('NO_NODE', `No such system was recognised at ${root}.`, { path: root });
+  const { lens, path, report, at } = seen;
+  const isOpen = reach.below('clients', path);
+  const cellOf = ({ text, session, ...rest }: Cell): LensCell => ({
+    ...rest,
+    text: wordIn(locale, text),
+    session: isOpen && session !== undefined && session !== 0n ? formatSessionId(session) : undefined,
+  });
+  return {
+    system: lens.system,
+    name: lens.name,
+    root: path,
+    title: report?.title ?? path,
+    readAt: at,
+    facts: (report?.facts ?? []).map((fact) => ({
+      name: fact.name,
+      label: wordIn(locale, fact.label),
+      value: wordIn(locale, fact.value),
+      path: fact.path ?? null,
+      since: fact.since,
+    })),
+    findings: findingsOf(seen, locale),
+    tables: (report?.tables ?? []).map(({ name, label, columns, rows, total }) => ({
+      name,
+      label: wordIn(locale, label),
+      columns: columns.map((column) => wordIn(locale, column)),
+      rows: rows.map((row) => row.map(cellOf)),
+      total,
+    })),
+  };
+}
+
+export function lensNamesOf(cluster: ClusterSettings): LensNames {
+  const roots = seenRoots(cluster, currentReach(cluster.id));
+  const names = roots.flatMap(({ report }) => [...(report?.names ?? [])]);
+  return { names: Object.fromEntries(names.slice(0, namesMax)) };
+}
+
+const patterns = new WeakMap<Warning, ReturnType<typeof pathPattern>>();
+function concerns(warning: Warning, path: string): boolean {
+  const pattern = patterns.get(warning) ?? pathPattern(warning.at);
+  patterns.set(warning, pattern);
+  return hasPath(pattern, path);
+}
+
+const isAbove = (path: string, root: string): boolean => path === '/' || root.startsWith(`${path}/`);
+
+/** The most specific warning of each system at the path; of those below it, what would go with it. */
+export function lensWarningsOf(cluster: ClusterSettings, path: string, locale: Locale): LensWarnings {
+  const roots = seenRoots(cluster, currentReach(cluster.id));
+  const warnings = roots.flatMap(({ lens, path: root, report }): LensWarnings['warnings'] => {
+    const own = report?.warnings.find((warning) => concerns(warning, path));
+    const { system, name } = lens;
+    if (own !== undefined)
+      return [
+        { system, name, tone: own.tone, text: wordIn(locale, own.text), ...commandIn(locale, own.command) },
+      ];
+    if (report === null || !isAbove(path, root)) return [];
+    const text = say(
+      `${name} keeps what it needs at ${root}. It goes with this znode.`,
+      `${name} 在 ${root} 保存所需数据，它会随此 znode 一起被删除。`,
+    );
+    return [{ system, name, tone: 'danger', text: wordIn(locale, text), ...noCommand }];
+  });
+  return { warnings: warnings.slice(0, warningsMax) };
+}

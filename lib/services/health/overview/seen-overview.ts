@@ -1,0 +1,39 @@
+import 'server-only';
+import type { MemberView, OverviewResponse } from '@/lib/api/overview';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { currentViewer } from '@/lib/services/core/access/viewer';
+import { seenSilences, sendsAlerts } from '../alerts/alerts';
+import { backupProblems } from '@/lib/services/bulk/backups/views';
+import { differencesOf, findingsOf } from '../diagnosis/diagnosis';
+import { watchNearLimits } from '../diagnosis/limit-facts';
+import { consoleCost } from '@/lib/services/tree/live/feeds';
+import { overview } from '@/lib/services/core/probes/overview';
+
+/** Somebody who sees a part of the tree could tell by it when others write. */
+const withoutZxid = (member: MemberView): MemberView => ({
+  ...member,
+  zxid: null,
+  lastSeen: { ...member.lastSeen, zxid: null },
+});
+
+/** Members and problems of a cluster, as far as whoever asks may see them. */
+export async function seenOverview(cluster: ClusterSettings): Promise<OverviewResponse> {
+  const standing = await overview(cluster, consoleCost(cluster).browsers);
+  watchNearLimits(cluster);
+  const viewer = currentViewer(cluster.id);
+  const { reach } = viewer;
+  const findings = findingsOf(cluster, viewer);
+  const seesTree = reach.hasAll('read');
+  const offersSample = seesTree && reach.hasAll('members');
+  return {
+    ...standing,
+    members: seesTree ? standing.members : standing.members.map(withoutZxid),
+    emptyTree: offersSample ? standing.emptyTree : null,
+    sampleLoaded: offersSample ? standing.sampleLoaded : null,
+    problems: findings.filter(({ tone }) => tone !== 'note'),
+    notes: findings.filter(({ tone }) => tone === 'note'),
+    differences: differencesOf(cluster),
+    silences: sendsAlerts() && reach.hasAll('members') ? seenSilences(cluster) : null,
+    backups: backupProblems(cluster),
+  };
+}

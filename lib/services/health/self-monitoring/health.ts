@@ -1,0 +1,48 @@
+import 'server-only';
+import type { HealthResponse } from '@/lib/api/health';
+import { consoleHost } from '@/lib/config/host';
+import { needsLogin } from '@/lib/services/core/access/person';
+import { clusterSession } from '@/lib/services/core/clusters/sessions';
+import { sampledAt } from '@/lib/services/ensemble/metrics/sampler';
+import { consoleDatabase, databaseIsKept } from '@/lib/services/core/databases/database';
+import { journalIsDurable } from '@/lib/services/core/databases/journal-database';
+
+/** A round may be held up by members that hang, but not for ever. */
+const roundsMissedMax = 3;
+
+/**
+ * How the console is. That a cluster is away makes it no worse (it is needed most then): what counts is that clusters
+ * are sampled, answering or not, and that its databases take what it writes.
+ */
+export function health(now: number): HealthResponse {
+  const { settings, version } = consoleHost();
+  const clusters = settings.clusters.map((cluster) => {
+    const at = sampledAt(cluster.id);
+    return {
+      id: cluster.id,
+      session: clusterSession(cluster).view().state,
+      sampledAt: at,
+      sampling: at !== null && now - at <= roundsMissedMax * settings.sampleEveryMs,
+    };
+  });
+  const databases = { metrics: databaseIsKept(), changes: journalIsDurable(), answers: databaseAnswers() };
+  const ready = databases.answers && clusters.every(({ sampledAt: at }) => at !== null);
+  const good = ready && databases.metrics && databases.changes && clusters.every(({ sampling }) => sampling);
+  return {
+    status: good ? 'ok' : 'degraded',
+    ready,
+    version,
+    // Everybody may ask, also who did not log in.
+    clusters: needsLogin() ? [] : clusters,
+    databases,
+  };
+}
+
+function databaseAnswers(): boolean {
+  try {
+    consoleDatabase().prepare('SELECT 1').get();
+    return true;
+  } catch {
+    return false;
+  }
+}

@@ -1,0 +1,196 @@
+import type { ConsoleResponse } from '@/lib/api/console';
+import type { Condition } from '../alerts/rounds';
+import type { BackupFigures } from '@/lib/services/bulk/backups/views';
+import { type Meter, probeBuckets } from '@/lib/services/core/meter/meter';
+
+/** The console's figures in the text format of Prometheus (version 0.0.4). Pure. */
+
+type Labels = Readonly<Record<string, string>>;
+type Sample = readonly [Labels, number | null, suffix?: string];
+
+function labelText(labels: Labels): string {
+  const pairs = Object.entries(labels).map(
+    ([name, value]) =>
+      `${name}="${value.replaceAll('\\', '\\\\').replaceAll('"', '\\"').replaceAll('\n', '\\n')}"`,
+  );
+  return pairs.length === 0 ? '' : `{${pairs.join(',')}}`;
+}
+
+function family(
+  name: string,
+  type: 'counter' | 'gauge' | 'histogram',
+  help: string,
+  samples: readonly Sample[],
+): string[] {
+  const lines = samples.flatMap(([labels, value, suffix = '']) =>
+    value === null ? [] : [`${name}${suffix}${labelText(labels)} ${value}`],
+  );
+  return lines.length === 0 ? [] : [`# HELP ${name} ${help}`, `# TYPE ${name} ${type}`, ...lines];
+}
+
+/** Everything, ending with a line feed. */
+export function prometheusText(
+  report: ConsoleResponse,
+  counts: Meter,
+  backups: readonly BackupFigures[] = [],
+  problems: readonly Condition[] = [],
+): string {
+  const { clusters, databases } = report;
+  const each = (value: (cluster: ConsoleResponse['clusters'][number]) => number | null): Sample[] =>
+    clusters.map((cluster) => [{ cluster: cluster.id }, value(cluster)]);
+  const seconds = (ms: number | null) => (ms === null ? null : ms / 1000);
+  const lines = [
+    ...family('zoodeck_info', 'gauge', 'Version of the console and of Node.', [
+      [{ version: report.version, node: report.node }, 1],
+    ]),
+    ...family(
+      'zoodeck_cluster_requests_total',
+      'counter',
+      'Requests to members, four-letter words and AdminServer commands included, by what they are for.',
+      clusters.flatMap(({ id, requests }) =>
+        requests.map(({ purpose, total }): Sample => [{ cluster: id, purpose }, total]),
+      ),
+    ),
+    ...family(
+      'zoodeck_cluster_connected',
+      'gauge',
+      'Whether the console has a session at the cluster. It ends ten minutes after the last visitor.',
+      each(({ session }) => Number(session === 'connected' || session === 'readOnly')),
+    ),
+    ...family(
+      'zoodeck_cluster_sessions',
+      'gauge',
+      'Sessions of the console at the cluster.',
+      each((c) => c.sessions),
+    ),
+    ...family(
+      'zoodeck_cluster_watches',
+      'gauge',
+      'Watches of the console at the cluster.',
+      each((c) => c.watches),
+    ),
+    ...family(
+      'zoodeck_streams',
+      'gauge',
+      'Event streams kept for browsers.',
+      each((c) => c.streams),
+    ),
+    ...family(
+      'zoodeck_browsers',
+      'gauge',
+      'Browsers whose event stream is connected.',
+      each((c) => c.browsers),
+    ),
+    ...family(
+      'zoodeck_sampled_timestamp_seconds',
+      'gauge',
+      'When members were last sampled.',
+      each((c) => seconds(c.sampledAt)),
+    ),
+    ...family(
+      'zoodeck_job_items_total',
+      'counter',
+      'Znodes that jobs have finished with.',
+      clusters.flatMap(({ id }): Sample[] => {
+        const { done, failed } = counts.jobItemsOf(id);
+        return [
+          [{ cluster: id, outcome: 'done' }, done],
+          [{ cluster: id, outcome: 'failed' }, failed],
+        ];
+      }),
+    ),
+    ...family(
+      'zoodeck_probe_duration_seconds',
+      'histogram',
+      'Time to read a member, whether it answered or not.',
+      clusters.flatMap(({ id }) => probeSamples(id, counts)),
+    ),
+    ...family(
+      'zoodeck_database_bytes',
+      'gauge',
+      'Size of a database with its write-ahead log.',
+      databases.map(({ name, bytes }): Sample => [{ database: name }, bytes]),
+    ),
+    ...problemFamily(problems),
+    ...backupFamilies(backups),
+    ...processFamilies(report),
+  ];
+  return `${lines.join('\n')}\n`;
+}
+
+function problemFamily(problems: readonly Condition[]): string[] {
+  return family(
+    'zoodeck_problem',
+    'gauge',
+    'What is wrong with a cluster now: 1 for each problem, a member that is down and a missing leader included.',
+    problems.map(({ cluster, kind, member, tone, check }) => [
+      { cluster, kind, member: member ?? '', tone, ...(check !== undefined && { check }) },
+      1,
+    ]),
+  );
+}
+
+function backupFamilies(backups: readonly BackupFigures[]): string[] {
+  const each = (value: (one: BackupFigures) => number | null): Sample[] =>
+    backups.map((one) => [{ cluster: one.cluster, schedule: one.schedule }, value(one)]);
+  return [
+    ...family(
+      'zoodeck_backup_problem',
+      'gauge',
+      '1 where the last backup of a schedule failed, is late, or its file has gone.',
+      each(({ hasProblem }) => Number(hasProblem)),
+    ),
+    ...family(
+      'zoodeck_backup_last_success_timestamp_seconds',
+      'gauge',
+      'When the last good backup of a schedule was begun; 0 without any.',
+      each(({ lastGoodAt }) => (lastGoodAt ?? 0) / 1000),
+    ),
+    ...family(
+      'zoodeck_backup_last_success_bytes',
+      'gauge',
+      'Size of the last good backup.',
+      each(({ bytes }) => bytes),
+    ),
+    ...family(
+      'zoodeck_backup_last_success_znodes',
+      'gauge',
+      'Znodes in the last good backup.',
+      each(({ nodes }) => nodes),
+    ),
+  ];
+}
+
+function processFamilies({ process: own, startedAt }: ConsoleResponse): string[] {
+  return [
+    ...family('zoodeck_event_loop_delay_p99_seconds', 'gauge', 'How late the event loop is.', [
+      [{}, own.eventLoopP99Ms / 1000],
+    ]),
+    ...family(
+      'zoodeck_event_loop_delay_max_seconds',
+      'gauge',
+      'Longest delay of the event loop in the last ten minutes.',
+      [[{}, own.eventLoopLongestMs / 1000]],
+    ),
+    ...family('process_resident_memory_bytes', 'gauge', 'Resident memory.', [[{}, own.residentBytes]]),
+    ...family('nodejs_heap_size_used_bytes', 'gauge', 'Heap in use.', [[{}, own.heapBytes]]),
+    ...family('process_open_fds', 'gauge', 'Open file descriptors.', [[{}, own.openFiles]]),
+    ...family('process_start_time_seconds', 'gauge', 'When the console started.', [[{}, startedAt / 1000]]),
+  ];
+}
+
+function probeSamples(cluster: string, counts: Meter): Sample[] {
+  return [...counts.probesOf(cluster)].flatMap(([member, durations]): Sample[] => {
+    const labels = { cluster, member };
+    return [
+      ...probeBuckets.map((bound, index): Sample => [
+        { ...labels, le: String(bound) },
+        durations.counts[index]!,
+        '_bucket',
+      ]),
+      [{ ...labels, le: '+Inf' }, durations.count, '_bucket'],
+      [labels, durations.sumSeconds, '_sum'],
+      [labels, durations.count, '_count'],
+    ];
+  });
+}

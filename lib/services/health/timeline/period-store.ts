@@ -1,0 +1,69 @@
+import { subjectOf } from '@/lib/api/problem-kinds';
+import { problem as storedProblem } from '@/lib/api/problems';
+import { parseStored } from '@/lib/base/stored-json';
+
+import type { Period } from './periods';
+import type { Db } from '@/lib/services/core/databases/db';
+
+/** Problems with their begin and end, kept for a while and at most so many a cluster. */
+
+const keptMs = 90 * 86_400_000;
+const keptMax = 2_000;
+
+interface PeriodRow {
+  readonly began: number;
+  readonly seen: number;
+  readonly ended: number | null;
+  readonly problem: string;
+}
+
+const periodOf = ({ problem, ...row }: PeriodRow): Period => ({
+  ...row,
+  problem: parseStored(storedProblem, problem, 'problem'),
+});
+const columns = 'began, seen, ended, problem';
+
+export class PeriodStore {
+  constructor(private readonly db: Db) {}
+
+  put(cluster: string, periods: readonly Period[]): void {
+    if (periods.length === 0) return;
+    const statement = this.db.prepare(
+      `INSERT INTO problems (cluster, began, kind, member, seen, ended, problem) VALUES (?, ?, ?, ?, ?, ?, ?)
+       ON CONFLICT (cluster, began, kind, member) DO UPDATE SET
+         seen = excluded.seen, ended = excluded.ended, problem = excluded.problem`,
+    );
+    this.db.transaction(() => {
+      for (const { problem, began, seen, ended } of periods)
+        statement.run(
+          ...[cluster, began, problem.kind, subjectOf(problem) ?? '', seen, ended, JSON.stringify(problem)],
+        );
+    })();
+  }
+
+  /** Of before the console stopped, too. */
+  open(cluster: string): Period[] {
+    const rows = this.db.prepare(`SELECT ${columns} FROM problems WHERE cluster = ? AND ended IS NULL`);
+    return (rows.all(cluster) as PeriodRow[]).map(periodOf);
+  }
+
+  /** Those that held at some time in the range, the newest first. */
+  list(cluster: string, { from, to, limit }: { from: number; to: number; limit: number }): Period[] {
+    const rows = this.db
+      .prepare(
+        `SELECT ${columns} FROM problems WHERE cluster = ? AND began <= ? AND seen >= ? ORDER BY began DESC LIMIT ?`,
+      )
+      .all(cluster, to, from, limit) as PeriodRow[];
+    return rows.map(periodOf);
+  }
+
+  prune(now: number): void {
+    this.db.prepare('DELETE FROM problems WHERE seen < ?').run(now - keptMs);
+    const clusters = this.db.prepare('SELECT DISTINCT cluster FROM problems').all() as { cluster: string }[];
+    const surplus = this.db.prepare(
+      `DELETE FROM problems WHERE cluster = ? AND began <= (
+         SELECT began FROM problems WHERE cluster = ? ORDER BY began DESC LIMIT 1 OFFSET ?)`,
+    );
+    for (const { cluster } of clusters) surplus.run(cluster, cluster, keptMax);
+  }
+}

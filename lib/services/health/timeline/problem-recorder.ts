@@ -1,0 +1,67 @@
+import 'server-only';
+import { clock } from '@/lib/config/clock';
+import { consoleHost, processSingleton } from '@/lib/config/host';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { problemsOf } from '../diagnosis/diagnosis';
+import { every, type Loop } from '@/lib/services/core/periodic/every';
+import { consoleDatabase } from '@/lib/services/core/databases/database';
+import { PeriodStore } from './period-store';
+import { followPeriods, type Period } from './periods';
+
+/** Keeps from when to when each cluster had which problem, as the diagnosis finds it in the last readings. */
+
+const everyMs = { least: 10_000, most: 30_000, perCluster: 1_000 };
+/** How often it is written that a problem still lasts. */
+const writeEveryMs = 30_000;
+const pruneEveryMs = 3_600_000;
+
+class ProblemRecorder {
+  private readonly followed = new Map<string, readonly Period[]>();
+  private readonly writtenAt = new Map<string, number>();
+  private prunedAt = 0;
+  private readonly loop: Loop;
+
+  constructor(
+    private readonly clusters: readonly ClusterSettings[],
+    private readonly store: PeriodStore,
+  ) {
+    // Many clusters are looked at less often, so that they cost no more.
+    const wanted = Math.max(everyMs.least, clusters.length * everyMs.perCluster);
+    this.loop = every('problemRecording', Math.min(everyMs.most, wanted), () => this.look(clock.now()));
+  }
+
+  private look(now: number): void {
+    for (const cluster of this.clusters) this.follow(cluster, now);
+    if (now - this.prunedAt < pruneEveryMs) return;
+    this.prunedAt = now;
+    this.store.prune(now);
+  }
+
+  private follow(cluster: ClusterSettings, now: number): void {
+    const { id } = cluster;
+    const before = this.followed.get(id) ?? this.store.open(id);
+    const periods = followPeriods(before, problemsOf(cluster), now);
+    this.followed.set(id, periods);
+    const isKnown = ({ began, ended }: Period) =>
+      before.some((period) => period.began === began && (period.ended === null) === (ended === null));
+    const isDue =
+      periods.some(({ ended }) => ended === null) && now - (this.writtenAt.get(id) ?? 0) >= writeEveryMs;
+    if (periods.every(isKnown) && !isDue) return;
+    this.writtenAt.set(id, now);
+    this.store.put(id, periods);
+  }
+
+  stop(): void {
+    this.loop.stop();
+  }
+}
+
+/** Starts once. */
+export function startKeepingProblems(): void {
+  processSingleton('problemKeeper', () => {
+    const { settings, onStop } = consoleHost();
+    const recorder = new ProblemRecorder(settings.clusters, new PeriodStore(consoleDatabase()));
+    onStop.push(() => recorder.stop());
+    return recorder;
+  });
+}

@@ -1,0 +1,150 @@
+import 'server-only';
+import type { z } from 'zod';
+import type { Reach } from '@/lib/access/roles';
+import { consoleViewer, type Viewer } from '@/lib/access/viewer';
+import type { ChangeRow } from '@/lib/api/changes';
+import { metricRanges } from '@/lib/api/metrics';
+import type { TimelineEntry, TimelineKind, timelineQuery, TimelineResponse } from '@/lib/api/timeline';
+import { parseStoredOrNull } from '@/lib/base/stored-json';
+import { clock } from '@/lib/config/clock';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { currentViewer } from '@/lib/services/core/access/viewer';
+import { mayHave } from '@/lib/services/bulk/backups/may-have';
+import { problemWithin } from '../diagnosis/shown-problems';
+import { seenChange } from '@/lib/services/core/journal/seen-changes';
+import { copyFrom } from '@/lib/services/core/journal/stored-change';
+import { consoleDatabase } from '@/lib/services/core/databases/database';
+import { EventStore } from '@/lib/services/core/databases/events';
+import { journalDatabase } from '@/lib/services/core/databases/journal-database';
+import { TermStore } from '@/lib/services/core/databases/terms';
+import { NoteStore } from './note-store';
+import { PeriodStore } from './period-store';
+import { awayMaxMs } from './periods';
+import { electionsOf, spellsOf } from './spells';
+import type { Db } from '@/lib/services/core/databases/db';
+import { storedStrings } from '@/lib/services/core/databases/stored-values';
+
+/** All that happened to a cluster within a range, from what the console keeps. No member is asked. */
+
+/** Of each kind; beyond it the older ones are left out, and the reply says so. */
+const perKindMax = 200;
+/** What began so long before the range may reach into it. */
+const reachMs = 86_400_000;
+const eventsMax = 2_000;
+const termsMax = 500;
+/** Changes looked through for somebody who sees only some. */
+const changesReadMax = 10_000;
+
+interface Range {
+  readonly from: number;
+  readonly to: number;
+}
+
+const moment = (at: number) => ({ at, until: null, lasts: false });
+
+type StoredChange = Omit<ChangeRow, 'copy'> & { readonly copy: string | null };
+
+const changeOf = ({ copy, ...row }: StoredChange): ChangeRow => ({
+  ...row,
+  copy: copyFrom(copy),
+});
+
+/** Reads on until enough of them are seen, so that hidden ones neither fill the list nor count in what is cut. */
+function changesIn(db: Db, cluster: string, { from, to }: Range, reach: Reach): TimelineEntry[] {
+  const page = db.prepare(
+    `SELECT id, at, kind, path, outcome, name, address, reason, items, undoes, job, message, copy FROM changes
+     WHERE cluster = ? AND head = 1 AND at >= ? AND at <= ? ORDER BY at DESC LIMIT ? OFFSET ?`,
+  );
+  const isWhole = reach.hasAll('read');
+  const seen: ChangeRow[] = [];
+  for (let read = 0; read < changesReadMax && seen.length <= perKindMax; read += perKindMax + 1) {
+    const rows = page.all(cluster, from, to, perKindMax + 1, read) as StoredChange[];
+    seen.push(...rows.map(changeOf).flatMap((row) => (isWhole ? row : (seenChange(cluster, row) ?? []))));
+    if (rows.length <= perKindMax) break;
+  }
+  return seen.map(({ at, job: _job, message: _message, copy: _copy, ...change }) => ({
+    ...moment(at),
+    kind: 'change',
+    change,
+  }));
+}
+
+function failedBackupsIn(db: Db, cluster: string, { from, to }: Range, reach: Reach): TimelineEntry[] {
+  const rows = db
+    .prepare(
+      `SELECT ended AS at, name, fault, paths FROM backupRuns
+       WHERE cluster = ? AND fault IS NOT NULL AND ended >= ? AND ended <= ? ORDER BY ended DESC LIMIT ?`,
+    )
+    .all(cluster, from, to, perKindMax + 1) as {
+    at: number;
+    name: string;
+    fault: string;
+    paths: string | null;
+  }[];
+  return rows.flatMap(({ at, paths, ...run }): TimelineEntry[] =>
+    mayHave(reach, parseStoredOrNull(storedStrings, paths, 'backup run'))
+      ? [{ ...moment(at), kind: 'backup', ...run }]
+      : [],
+  );
+}
+
+function problemsIn(db: Db, cluster: string, range: Range, now: number, viewer: Viewer): TimelineEntry[] {
+  const periods = new PeriodStore(db).list(cluster, { ...range, limit: perKindMax + 1 });
+  return periods.flatMap(({ problem: found, began, seen, ended }): TimelineEntry[] => {
+    const problem = problemWithin(found, viewer);
+    if (problem === null) return [];
+    // Where the console was stopped, what lasted then has no end on record.
+    const lasts = ended === null && now - seen <= awayMaxMs;
+    return [{ kind: 'problem', problem, at: began, until: lasts ? null : (ended ?? seen), lasts }];
+  });
+}
+
+/** The newest of each kind, and the kinds that had more. */
+function bounded(entries: readonly TimelineEntry[]): Pick<TimelineResponse, 'entries' | 'cut'> {
+  const counts = new Map<TimelineKind, number>();
+  const kept = [...entries]
+    .sort((left, right) => right.at - left.at)
+    .filter(({ kind }) => {
+      const count = (counts.get(kind) ?? 0) + 1;
+      counts.set(kind, count);
+      return count <= perKindMax;
+    });
+  return { entries: kept, cut: [...counts].flatMap(([kind, count]) => (count > perKindMax ? [kind] : [])) };
+}
+
+export function readTimeline(
+  { metrics, journal }: { readonly metrics: Db; readonly journal: Db },
+  cluster: string,
+  query: z.output<typeof timelineQuery>,
+  now: number,
+  viewer: Viewer = consoleViewer,
+): TimelineResponse {
+  const { reach } = viewer;
+  const to = query.to ?? now;
+  const range = { from: to - metricRanges[query.range], to };
+  const events = new EventStore(metrics).list(cluster, {
+    from: range.from - reachMs,
+    to: Math.min(now, to + reachMs),
+    limit: eventsMax,
+  });
+  const reaches = ({ at, until, lasts }: TimelineEntry) =>
+    at <= to && (lasts ? to : (until ?? at)) >= range.from;
+  // Notes may name any znode.
+  const notes = reach.hasAll('read')
+    ? new NoteStore(journal).list(cluster, { ...range, limit: perKindMax + 1 })
+    : [];
+  const entries: TimelineEntry[] = [
+    ...electionsOf(new TermStore(metrics).list(cluster, termsMax).map(({ term }) => term)),
+    ...spellsOf([...events].reverse()),
+    ...problemsIn(metrics, cluster, range, now, viewer),
+    ...changesIn(journal, cluster, range, reach),
+    ...failedBackupsIn(journal, cluster, range, reach),
+    ...notes.map((note) => ({ ...moment(note.at), kind: 'note' as const, note })),
+  ];
+  return { ...range, ...bounded(entries.filter(reaches)) };
+}
+
+export function timeline(cluster: ClusterSettings, query: z.output<typeof timelineQuery>): TimelineResponse {
+  const databases = { metrics: consoleDatabase(), journal: journalDatabase() };
+  return readTimeline(databases, cluster.id, query, clock.now(), currentViewer(cluster.id));
+}

@@ -1,0 +1,131 @@
+import 'server-only';
+import { certaintyOf } from '@/lib/api/certainty';
+import type { ChangeRow, ChangesQuery, ChangesResponse } from '@/lib/api/changes';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { parseZxid, formatZxid } from '@/lib/protocol/zxid';
+import { firstIdAt } from '@/lib/data/history/change-ids';
+import { currentSight } from '@/lib/services/core/access/sight';
+import { journal } from '@/lib/services/core/journal/journal';
+import { clusterHistory } from '@/lib/services/core/journal/recorded-history';
+import { listChanges, seenChange } from '@/lib/services/core/journal/seen-changes';
+import { Turn } from '@/lib/services/core/meter/turn';
+import { historyQuery, rowOf } from '../recorder/recorded-rows';
+import { idAfter } from '../recorder/transactions';
+import { journalIsDurable } from '@/lib/services/core/databases/journal-database';
+import { completenessOf, type Completeness } from './completeness';
+import { merged, type Step } from './merge';
+import { OwnRows } from './own-rows';
+import { inZxidOrder } from './zxid-order';
+
+/** Everybody's changes as one list: what was made here, with who asked for it and why, and what a recorder knows of others. */
+
+/** Of one answer; another goes on from there. One without any row may take longer. */
+const workMs = 1_000;
+const emptyWorkMs = 3_000;
+/** Of the own history, where a filter leaves out many. */
+const ownTogether = 200;
+/** Ids follow the time, but for many changes within a ms. */
+const slackMs = 1_000;
+
+type Steps = AsyncGenerator<Step<ChangeRow>, void>;
+
+async function* recorded(
+  cluster: ClusterSettings,
+  query: ChangesQuery,
+  own: OwnRows,
+  damaged: () => void,
+): Steps {
+  const { path, session, client, from, to, kinds, zxid } = query;
+  const wanted = zxid === undefined ? null : (parseZxid(zxid) ?? 0n);
+  const end = wanted === null ? Infinity : idAfter(clusterHistory(cluster), wanted);
+  const before = Math.min(query.before ?? Infinity, end);
+  const below = path === undefined || query.below === '1';
+  const filter = { path, session, client, from, to, kinds, below, ...(before < Infinity && { before }) };
+  const { sees } = currentSight(cluster.id);
+  const turn = new Turn();
+  for (const some of clusterHistory(cluster).find(historyQuery(cluster, filter))) {
+    await turn.giveWay();
+    if (some.isDamaged) damaged();
+    for (const change of some) {
+      if (change.kind === 'gap' || (wanted !== null && change.zxid !== wanted)) {
+        if (wanted !== null && change.zxid !== 0n && change.zxid < wanted) return;
+        continue;
+      }
+      const row = own.rowOf(change);
+      if (row !== null && sees(row.path)) yield row;
+      await turn.giveWay();
+    }
+    yield some.from;
+  }
+}
+
+/** Nobody knows whose changes are missing there, so that a gap is also in the list of a session that may have made some. */
+async function* gaps(
+  cluster: ClusterSettings,
+  { from = 0, before }: ChangesQuery,
+  { overlaps }: Completeness,
+): Steps {
+  const query = { fromMs: from, kinds: ['gap'], ...(before !== undefined && { before }) } as const;
+  for (const some of clusterHistory(cluster).find(query)) {
+    for (const change of some) {
+      const row = rowOf(cluster, change);
+      if (row !== null && overlaps(change)) yield row;
+    }
+    yield some.from;
+  }
+}
+
+async function* ownChanges(cluster: ClusterSettings, query: ChangesQuery, own: OwnRows): Steps {
+  const { from = 0, to } = query;
+  const turn = new Turn();
+  let before = Math.min(query.before ?? Infinity, to === undefined ? Infinity : firstIdAt(to + slackMs));
+  for (;;) {
+    await turn.giveWay();
+    const page = journal().list(cluster.id, {
+      ...query,
+      before: before < Infinity ? before : undefined,
+      limit: ownTogether,
+    });
+    for (const row of page.changes) {
+      const seen = seenChange(cluster.id, row);
+      const placed = seen === null ? null : own.placed(seen);
+      if (placed !== null && own.has(placed)) yield placed;
+      await turn.giveWay();
+    }
+    const last = page.changes.at(-1);
+    if (!page.more || last === undefined || last.at < from - slackMs) return;
+    before = last.id;
+    yield before;
+  }
+}
+
+export async function listAllChanges(
+  cluster: ClusterSettings,
+  asked: ChangesQuery,
+): Promise<ChangesResponse> {
+  if (asked.by === undefined || asked.job !== undefined) return listChanges(cluster, asked);
+  const { isWhole, shows } = currentSight(cluster.id);
+  const durable = journalIsDurable();
+  if (asked.path !== undefined && !shows(asked.path))
+    return { changes: [], more: false, next: null, kept: null, durable };
+  const zxid = asked.zxid === undefined ? undefined : formatZxid(parseZxid(asked.zxid) ?? 0n);
+  const query = { ...asked, zxid };
+  const own = new OwnRows(cluster, query);
+  const whole = await completenessOf(cluster, historyQuery(cluster, { ...query, below: true }));
+  // A list without a start begins where the history does, and says so by itself.
+  const isOpen = [query.session, query.client, query.from].every((one) => one === undefined);
+  const doubts = [...whole.doubts].filter((one) => !(isOpen && one === 'beforeHistory'));
+  const hasGaps = query.by !== 'console' && query.zxid === undefined && query.kinds === undefined;
+  const lists = [
+    ...(query.by === 'others' ? [] : [ownChanges(cluster, query, own)]),
+    recorded(cluster, query, own, () => doubts.push('damaged')),
+    ...(hasGaps ? [gaps(cluster, query, whole)] : []),
+  ];
+  const began = performance.now();
+  const isLate = (found: number): boolean => performance.now() - began > (found === 0 ? emptyWorkMs : workMs);
+  const { rows, next } = await merged(lists, query.limit, isLate);
+  const kept = isWhole ? journal().kept() : null;
+  const isRecorded = query.by !== 'console' && clusterHistory(cluster).exists;
+  const answer = { changes: inZxidOrder(rows), more: next !== null, next, kept, durable };
+  return isRecorded ? { ...answer, certainty: certaintyOf(doubts) } : answer;
+}

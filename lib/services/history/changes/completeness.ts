@@ -1,0 +1,69 @@
+import 'server-only';
+import type { Doubt } from '@/lib/api/certainty';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { formatSessionId } from '@/lib/protocol/session-id';
+import type { Period } from '@/lib/data/history/periods';
+import type { HistoryQuery, ReadChange } from '@/lib/data/history/reader';
+import { clusterHistory } from '@/lib/services/core/journal/recorded-history';
+import { Turn } from '@/lib/services/core/meter/turn';
+import { Coverage } from '../recorder/coverage';
+
+/** Whether the history has all the changes that a filter means. Lists and plans say so where it may not. */
+
+export interface Completeness {
+  readonly doubts: ReadonlySet<Doubt>;
+  /** The sum of the changes in each gap is known, which is enough to undo them together. */
+  readonly areGapsSummed: boolean;
+  /** Whether some of the changes may have been made during this gap. */
+  readonly overlaps: (gap: ReadChange) => boolean;
+}
+
+/** The sessions of a busy host are not looked up one by one. */
+const sessionsMax = 200;
+
+function periodsOf(cluster: ClusterSettings, kind: 'session' | 'thinned', sessions: readonly bigint[]) {
+  return sessions.map(
+    (id): Period | undefined => clusterHistory(cluster).periods(kind, formatSessionId(id))[0],
+  );
+}
+
+/** When the changes can have been made. */
+function timesOf(cluster: ClusterSettings, query: HistoryQuery): readonly [number, number] {
+  const { sessions = [], fromMs = 0, untilMs = Infinity } = query;
+  if (sessions.length === 0 || sessions.length > sessionsMax) return [fromMs, untilMs];
+  const lives = periodsOf(cluster, 'session', sessions);
+  return [
+    Math.max(fromMs, Math.min(...lives.map((life) => life?.fromMs ?? 0))),
+    Math.min(untilMs, Math.max(...lives.map((life) => life?.toMs ?? Infinity))),
+  ];
+}
+
+export async function completenessOf(cluster: ClusterSettings, query: HistoryQuery): Promise<Completeness> {
+  const history = clusterHistory(cluster);
+  const coverage = Coverage.of(history);
+  const { sessions, fromMs, untilMs, path = '/' } = query;
+  const [from, to] = timesOf(cluster, query);
+  const overlaps = ({ sinceMs, atMs }: ReadChange): boolean => from <= atMs && (sinceMs ?? atMs) <= to;
+  const doubts = new Set<Doubt>();
+  // Watches do not see sessions begin, so that their age is one more thing that is not known.
+  if (sessions !== undefined && coverage.isWatchedWithin(from, to)) doubts.add('watch');
+  else if (from < (history.sinceMs ?? Infinity)) doubts.add('beforeHistory');
+  if (coverage.lacksUnreadable(path, 'below', from)) doubts.add('unreadable');
+  if (coverage.of(path, from) !== 'all') doubts.add('notWatched');
+  if ([fromMs, untilMs].some((ms) => ms !== undefined && coverage.marginAt(ms) > 0)) doubts.add('clocks');
+  const thinned = periodsOf(cluster, 'thinned', sessions?.slice(0, sessionsMax) ?? []);
+  if (thinned.some((one) => one !== undefined && from <= one.toMs! && one.fromMs! <= to))
+    doubts.add('thinned');
+  // Where both trees were compared, the sum of the gap's changes is known, but not who made them or when.
+  const isSummed = ({ before, sinceMs, atMs }: ReadChange): boolean =>
+    before === null && sessions === undefined && from <= (sinceMs ?? atMs) && atMs < to;
+  const turn = new Turn();
+  let areGapsSummed = true;
+  for (const some of history.find({ kinds: ['gap'], fromMs: from })) {
+    await turn.giveWay();
+    const gaps = some.filter(overlaps);
+    if (gaps.length > 0) doubts.add('gap');
+    areGapsSummed &&= gaps.every(isSummed);
+  }
+  return { doubts, areGapsSummed, overlaps };
+}

@@ -1,0 +1,159 @@
+import 'server-only';
+import pMap from 'p-map';
+import { pastOf, type Doubt, type Past } from '@/lib/api/certainty';
+import type { ZooKeeperClient } from '@/lib/client/client';
+import type { ClusterSettings } from '@/lib/config/settings';
+import type { Stat } from '@/lib/protocol/data';
+import { joinPath, nodeName, parentPath } from '@/lib/protocol/path';
+import type { StoredChange } from '@/lib/data/history/changes';
+import type { ReadChange } from '@/lib/data/history/reader';
+import { belowChroot, fromChroot } from '@/lib/services/core/clusters/chroot';
+import { clusterSession } from '@/lib/services/core/clusters/sessions';
+import { shownStat } from '@/lib/services/core/clusters/shown-stat';
+import { clusterHistory } from '@/lib/services/core/journal/recorded-history';
+import { Turn } from '@/lib/services/core/meter/turn';
+import { Coverage } from '../recorder/coverage';
+import { requireLevel, requireMoment, syncFor } from '../recorder/reach';
+import { Rewind } from './rewind';
+
+/** Goes back to a moment: reads what is there now, and takes away what was recorded since. */
+
+/** Stats read at a time. */
+const concurrency = 16;
+
+export interface PastZnode {
+  /** Null where there was none. `hidden`: there is one, and its Stat may not be read. */
+  readonly stat: Stat | null | 'hidden';
+  /** The first change since then, whose `before` is the znode as it was; null for one that is as it was. */
+  readonly change: ReadChange | null;
+  /** Children came or went since then, so that its `pzxid` is a later one. */
+  readonly hadOthers: boolean;
+}
+
+/** A znode as it is now, and what happened to its list of children since the moment. */
+class Parent {
+  /** By how many it has more than it had. */
+  added = 0;
+  /** Children created between the moment and its own oldest change, or now. */
+  created = 0;
+  hadOthers = false;
+  readonly doubts = new Set<Doubt>();
+
+  constructor(
+    readonly now: Stat | null | 'hidden',
+    /** The last transaction that its count of children has. */
+    private readonly zxid: bigint,
+  ) {}
+
+  takeAway({ zxid, before, after }: StoredChange): void {
+    if (zxid > this.zxid) return;
+    this.added += (after === null ? 0 : 1) - (before === null ? 0 : 1);
+    if (before === null) this.created += 1;
+    this.hadOthers = true;
+  }
+
+  /** `stat` is how its oldest change found it, or how it is now. ZooKeeper's `cversion` counts creations and deletions. */
+  statThen(stat: Stat): Stat {
+    const numChildren =
+      this.now === 'hidden' ? stat.numChildren : Math.max(0, (this.now?.numChildren ?? 0) - this.added);
+    const cversion = stat.cversion + stat.numChildren - 2 * this.created - numChildren;
+    return { ...stat, numChildren, cversion: Math.max(cversion, numChildren) };
+  }
+}
+
+async function parentAt(client: ZooKeeperClient, path: string): Promise<Parent> {
+  const now = await shownStat(client, path);
+  return new Parent(now, now === null || now === 'hidden' ? client.lastZxid : now.pzxid);
+}
+
+export interface MomentOptions {
+  readonly paths: readonly string[];
+  /** Whether the name of a child matters; the count of children is known without. */
+  readonly isNamed: (path: string) => boolean;
+  /** A transaction before any list of children that is given to `names` was read. */
+  readonly settledZxid?: bigint;
+}
+
+/** What these znodes were, and which children they had. Paths are the cluster's own. */
+export class Moment {
+  private constructor(
+    private readonly cluster: ClusterSettings,
+    private readonly atMs: number,
+    private readonly parents: ReadonlyMap<string, Parent>,
+    private readonly coverage: Coverage,
+    private readonly rewind: Rewind,
+  ) {}
+
+  static async of(cluster: ClusterSettings, atMs: number, options: MomentOptions): Promise<Moment> {
+    const { paths, isNamed } = options;
+    const client = clusterSession(cluster).use();
+    await syncFor(cluster, atMs);
+    const settledZxid = options.settledZxid ?? client.lastZxid;
+    const found = await pMap(paths, async (path) => [path, await parentAt(client, path)] as const, {
+      concurrency,
+    });
+    const stats = found.flatMap(([path, { now }]) =>
+      now === null || now === 'hidden' ? [] : { path, stat: now },
+    );
+    await requireLevel(cluster, atMs, { stats });
+    const history = clusterHistory(cluster);
+    const coverage = Coverage.of(history);
+    const rewind = new Rewind({ coverage, fromMs: atMs, settledZxid });
+    const parents = new Map(found.map(([path, parent]) => [fromChroot(cluster, path), parent]));
+    const turn = new Turn();
+    for (const some of history.find({ znodes: new Set(parents.keys()), fromMs: rewind.readsFromMs })) {
+      await turn.giveWay();
+      rewind.isDamaged ||= some.isDamaged;
+      for (const change of some) {
+        const { path, kind } = change;
+        if (kind === 'gap') continue;
+        const own = parents.get(path);
+        if (own !== undefined || isNamed(belowChroot(cluster, path) ?? '')) rewind.takeAway(change);
+        if (own !== undefined && rewind.isAfter(change)) own.created = 0;
+        const parent =
+          path === '/' || kind === 'set' || kind === 'acl' ? undefined : parents.get(parentPath(path));
+        const doubt = rewind.timeDoubt(change);
+        if (doubt !== null) parent?.doubts.add(doubt);
+        if (rewind.isAfter(change)) parent?.takeAway(change);
+      }
+    }
+    // Afterwards, because the history may have dropped its oldest part or found a gap meanwhile.
+    await requireMoment(cluster, atMs);
+    return new Moment(cluster, atMs, parents, coverage, rewind);
+  }
+
+  at(path: string): Past<PastZnode> {
+    const full = fromChroot(this.cluster, path);
+    const past = this.rewind.at(full);
+    if (past.level === 'unknown') return past;
+    const parent = this.parents.get(full)!;
+    const change = past.state && clusterHistory(this.cluster).get(past.state.oldest);
+    if (past.state !== null && change === null) return { level: 'unknown', reasons: ['damaged'] };
+    const found = change === null ? parent.now : (change.before?.stat ?? null);
+    const stat = found === null || found === 'hidden' ? found : parent.statThen(found);
+    const doubts = [...past.reasons, ...(stat === null ? [] : parent.doubts)];
+    const lacks = (of: string): boolean => this.coverage.lacksUnreadable(of, 'children', this.atMs);
+    if (lacks(full) || (full !== '/' && (change === null || stat === null) && lacks(parentPath(full))))
+      doubts.push('unreadable');
+    return pastOf({ stat, change, hadOthers: parent.hadOthers }, doubts);
+  }
+
+  /** Whether the znode is not recorded itself, and only leads to some that are. */
+  isWay(path: string): boolean {
+    return this.coverage.of(fromChroot(this.cluster, path), this.atMs) === 'way';
+  }
+
+  /** Names of a znode's children, given those that it has now. Those that are not recorded are left out. */
+  names(path: string, now: readonly string[]): string[] {
+    const full = fromChroot(this.cluster, path);
+    const names = new Set(now);
+    for (const child of this.rewind.paths()) {
+      if (child === '/' || parentPath(child) !== full) continue;
+      const past = this.rewind.at(child);
+      if (past.level === 'unknown' || past.state?.before) names.add(nodeName(child));
+      else if (past.state !== null) names.delete(nodeName(child));
+    }
+    if (!this.isWay(path)) return [...names];
+    return [...names].filter((name) => this.coverage.of(joinPath(full, name), this.atMs) !== 'none');
+  }
+}

@@ -1,0 +1,180 @@
+import 'server-only';
+import type { ChangeRow, ChangesQuery, NodeImage } from '@/lib/api/changes';
+import type { ClusterSettings } from '@/lib/config/settings';
+import type { Stat } from '@/lib/protocol/data';
+import { formatSessionId, parseSessionId } from '@/lib/protocol/session-id';
+import { formatZxid } from '@/lib/protocol/zxid';
+import type { ReadChange } from '@/lib/data/history/reader';
+import { isBelow } from '@/lib/data/subtree/roots';
+import { fromChroot } from '@/lib/services/core/clusters/chroot';
+import { journal } from '@/lib/services/core/journal/journal';
+import {
+  madeAt,
+  oldestKept,
+  place,
+  placedIn,
+  unplacedAt,
+  type Placed,
+} from '@/lib/services/core/journal/places';
+import { currentReach } from '@/lib/services/core/access/decide';
+import { clusterHistory } from '@/lib/services/core/journal/recorded-history';
+import { seenChange } from '@/lib/services/core/journal/seen-changes';
+import { rowOf } from '../recorder/recorded-rows';
+import { clientOf, sessionsOf } from '../recorder/session-clients';
+import { isOwnSession, isTold } from '@/lib/services/core/databases/own-sessions';
+
+/**
+ * The console's own changes among everybody's. A recorder has them too, so that a list must choose: a single change and a job are one row,
+ * with who asked for it and why. Where a filter leaves out the job but not what it did, its znodes are listed like those of others.
+ */
+
+/** Clocks differ, and a change waits for its turn. */
+const nearMs = 60_000;
+const singles: ReadonlySet<string> = new Set(['create', 'set', 'acl', 'delete']);
+
+/** Who may not see the clients of a znode does not see whose session changed it. */
+export function withSeenClient(cluster: string, row: ChangeRow): ChangeRow {
+  if (currentReach(cluster).at('clients', row.path)) return row;
+  const recorded = row.recorded && { ...row.recorded, user: null };
+  return { ...row, session: null, client: null, recorded };
+}
+
+/** What the own history has of a recorded change: a row of its own, or one of a job's znodes. */
+export function toldBy(
+  cluster: ClusterSettings,
+  { path, kind, at, session, zxid }: ChangeRow,
+): Placed | null {
+  const placed = placedIn(cluster.id, zxid ?? '', path);
+  const own = placed.find(({ isHead }) => !isHead) ?? placed[0];
+  if (own !== undefined) return own;
+  const lost = unplacedAt(cluster.id, kind, path, at);
+  if (lost !== null) place(lost.row.id, session ?? null, zxid ?? null);
+  return lost && { ...lost, row: { ...lost.row, session, zxid } };
+}
+
+/** Whether two images are of one state of one znode. */
+const isSame = (image: NodeImage | null, stat: Stat | undefined): boolean =>
+  image !== null &&
+  stat !== undefined &&
+  image.czxid === formatZxid(stat.czxid) &&
+  image.version === stat.version &&
+  image.aversion === stat.aversion;
+
+/** Nobody told whose a change is that a watch found, or that was made behind a gap. The console's own is known by what it left. */
+function twinOf(cluster: ClusterSettings, change: ReadChange, { path, kind }: ChangeRow): Placed | null {
+  if (change.session !== 0n) return null;
+  const range = { fromMs: change.sinceMs ?? change.atMs, toMs: change.atMs };
+  const isTwin = ({ row }: Placed): boolean => {
+    const kept = journal().get(cluster.id, row.id);
+    if (kept === null) return false;
+    return change.after === null
+      ? isSame(kept.before, change.before?.stat)
+      : isSame(kept.after, change.after.stat);
+  };
+  return madeAt(cluster.id, kind, path, range).find(isTwin) ?? null;
+}
+
+export class OwnRows {
+  private readonly sessions: ReadonlySet<string> | null;
+  /** By job, whether the list has its row. */
+  private readonly jobs = new Map<string, boolean>();
+  private readonly oldest = oldestKept();
+  /** Leaves out jobs, and not what they did. */
+  private readonly isNarrow: boolean;
+  /** The own history lists znodes of jobs by itself. */
+  private readonly isOfOne: boolean;
+
+  constructor(
+    private readonly cluster: ClusterSettings,
+    private readonly query: ChangesQuery,
+  ) {
+    const { client, session, path, below, kinds, zxid } = query;
+    const named = session === undefined ? null : formatSessionId(parseSessionId(session) ?? 0n);
+    const ofClient = client === undefined ? null : sessionsOf(cluster.id, client);
+    this.sessions =
+      named === null
+        ? ofClient && new Set(ofClient)
+        : new Set(ofClient?.includes(named) === false ? [] : [named]);
+    this.isOfOne = path !== undefined && below === '0';
+    this.isNarrow = (path !== undefined && !this.isOfOne) || kinds !== undefined || zxid !== undefined;
+  }
+
+  /** Whether a row of the own history is in the list. */
+  has(row: ChangeRow): boolean {
+    const { from = 0, to = Infinity, kinds, zxid, path, below } = this.query;
+    if (row.at < from || row.at >= to) return false;
+    if (path !== undefined && row.path !== path && (below === '0' || !isBelow(row.path, path))) return false;
+    if (kinds !== undefined && !(kinds as readonly string[]).includes(row.kind)) return false;
+    if (this.sessions !== null && !this.sessions.has(row.session ?? '')) return false;
+    // A job is many transactions.
+    return zxid === undefined || (row.zxid === zxid && (row.items === null || row.kind === 'createPath'));
+  }
+
+  /** With its place in the ensemble's history, as a recorded change has it. */
+  placed(row: ChangeRow): ChangeRow {
+    const known = journal().placeOf(row.id);
+    const { session, zxid } = known.zxid === null ? (this.lost(row) ?? known) : known;
+    const client = session === null ? null : (clientOf(this.cluster.id, session)?.address ?? null);
+    return withSeenClient(this.cluster.id, { ...row, session, zxid, client, recorded: null });
+  }
+
+  /** The transaction of a change whose answer was lost. */
+  private lost({ id, at, path, kind, outcome }: ChangeRow): { session: string; zxid: string } | null {
+    if (outcome !== 'done' || !singles.has(kind)) return null;
+    const { cluster } = this;
+    const query = { path: fromChroot(cluster, path), fromMs: at - nearMs, untilMs: at + nearMs };
+    for (const some of clusterHistory(cluster).find(query))
+      for (const change of some) {
+        if (change.kind !== kind || !isOwnSession(cluster.id, change.session)) continue;
+        const zxid = formatZxid(change.zxid);
+        if (placedIn(cluster.id, zxid, path).length > 0) continue;
+        const session = formatSessionId(change.session);
+        place(id, session, zxid);
+        return { session, zxid };
+      }
+    return null;
+  }
+
+  /** The row of a recorded change; null where it is not in the list, or is there as one of the console's own. */
+  rowOf(change: ReadChange): ChangeRow | null {
+    const found = this.found(change);
+    const row = found && withSeenClient(this.cluster.id, found);
+    // Nobody learns by a filter what they do not see.
+    return this.sessions !== null && (row?.session ?? null) === null ? null : row;
+  }
+
+  private found(change: ReadChange): ChangeRow | null {
+    const { cluster, query } = this;
+    const row = rowOf(cluster, change);
+    if (row === null) return null;
+    const twin = twinOf(cluster, change, row);
+    const isOwn = twin !== null || isOwnSession(cluster.id, change.session);
+    if (query.by === (isOwn ? 'others' : 'console')) return null;
+    // The history does not have ephemerals that ended with the console's session.
+    if (!isOwn || change.kind === 'sessionEnd')
+      return { ...row, undoneBy: journal().undoneBy(cluster.id, row.id) };
+    const told = twin ?? toldBy(cluster, row);
+    if (told === null) {
+      const isInHistory = isTold(cluster.id, change.session, change.zxid) && change.id > this.oldest;
+      return isInHistory && !this.isNarrow ? null : row;
+    }
+    if (told.isHead ? this.isListed(told.row) : this.isOfOne || this.isJobListed(told.row)) return null;
+    const { name, address, reason, job, undoes, undoneBy } = told.row;
+    return { ...row, name, address, reason, job, undoes, undoneBy };
+  }
+
+  private isListed(row: ChangeRow): boolean {
+    const seen = seenChange(this.cluster.id, row);
+    return seen !== null && this.has(seen);
+  }
+
+  private isJobListed({ job }: ChangeRow): boolean {
+    const id = job ?? '';
+    const known = this.jobs.get(id);
+    if (known !== undefined) return known;
+    const head = journal().head(id)?.row ?? null;
+    const isListed = head !== null && this.isListed({ ...head, ...journal().placeOf(head.id) });
+    this.jobs.set(id, isListed);
+    return isListed;
+  }
+}

@@ -1,0 +1,291 @@
+import 'server-only';
+import { LRUCache } from 'lru-cache';
+import pMap from 'p-map';
+import { everything } from '@/lib/access/roles';
+import type { Sight } from '@/lib/access/sight';
+import { certaintyOf, type Certainty, type Past } from '@/lib/api/certainty';
+import { keptAclEntries, type NodeImage } from '@/lib/api/changes';
+import type { Provenance, StatView } from '@/lib/api/common';
+import {
+  valueBytesEager,
+  type ChildrenResponse,
+  type ChildSummary,
+  type NodeResponse,
+  type StatsResponse,
+  type WayResponse,
+} from '@/lib/api/znodes';
+import { clock } from '@/lib/config/clock';
+import { processSingleton } from '@/lib/config/host';
+import type { ClusterSettings } from '@/lib/config/settings';
+import type { Stat } from '@/lib/protocol/data';
+import { KeeperError } from '@/lib/protocol/errors';
+import { joinPath } from '@/lib/protocol/path';
+import { formatZxid } from '@/lib/protocol/zxid';
+import type { Image } from '@/lib/data/history/changes';
+import type { ReadChange } from '@/lib/data/history/reader';
+import { partStat } from '@/lib/data/subtree/part-stat';
+import { requireRight } from '@/lib/services/core/access/decide';
+import { fromChroot } from '@/lib/services/core/clusters/chroot';
+import { clusterHistory } from '@/lib/services/core/journal/recorded-history';
+import { ValueGate } from '@/lib/services/core/redaction/gate';
+import { requireShown } from '@/lib/services/core/access/sight';
+import { sortChildren } from '@/lib/services/tree/browse/child-order';
+import { matchingNames, namesNow, type ChildrenOptions } from '@/lib/services/tree/browse/children';
+import { readNode, type NodeOptions } from '@/lib/services/tree/browse/node';
+import { readFault } from '@/lib/services/tree/browse/stats';
+import { guarded } from '@/lib/services/core/clusters/failures';
+import { lineageOf } from '@/lib/services/core/clusters/lineage';
+import { namedChildren } from '@/lib/services/core/clusters/seen-children';
+import { clusterSession, type ClusterSession } from '@/lib/services/core/clusters/sessions';
+import { requirePath, statView } from '@/lib/services/core/clusters/views';
+import { imageOf } from '@/lib/services/core/journal/image';
+import { protobufAt } from '@/lib/services/tree/protobuf/schemas';
+import { syncFor, unknownPast } from '../recorder/reach';
+import { Moment, type PastZnode } from './moments';
+
+/** The tree as it was: the same answers as of now (lib/services/tree/browse), as of a moment. */
+
+const provenanceAt = (atMs: number, stat: Stat | null): Provenance => ({
+  member: '',
+  at: atMs,
+  zxid: formatZxid(stat === null ? 0n : stat.mzxid),
+});
+
+/** What can be shown of a znode. That there was none is said only where it is certain, because an error carries no mark. */
+function shownPast(past: Past<PastZnode>, path: string, atMs: number) {
+  if (past.level === 'unknown' || (past.level !== 'exact' && past.state.stat === null))
+    throw unknownPast(path, atMs, past.reasons);
+  const { stat } = past.state;
+  if (stat === 'hidden') throw new KeeperError('NOAUTH', { path });
+  return { ...past.state, stat, certainty: certaintyOf(past.reasons) };
+}
+
+/** Somebody who sees only a part counts children by their names. */
+const namesFor =
+  (sight: Sight) =>
+  (path: string): boolean =>
+    !sight.isWhole && sight.shows(path);
+
+/** The Stat for whoever asks. */
+async function seenPast(
+  session: ClusterSession,
+  sight: Sight,
+  moment: Moment,
+  path: string,
+  stat: Stat,
+): Promise<StatView> {
+  if (sight.seesBelow(path)) return statView(stat);
+  const now = await namedChildren(session.use(), sight, path);
+  return statView(partStat(stat, now === null ? stat.numChildren : moment.names(path, now).length));
+}
+
+/** When children came or went last before the moment; the znode's own beginning where that is not kept. */
+function lastChildren(cluster: ClusterSettings, path: string, stat: Stat, atMs: number): Stat {
+  const query = { path: fromChroot(cluster, path), scope: 'children', untilMs: atMs } as const;
+  for (const [last] of clusterHistory(cluster).find(query))
+    if (last !== undefined) return { ...stat, pzxid: last.zxid > stat.czxid ? last.zxid : stat.czxid };
+  return { ...stat, pzxid: stat.czxid };
+}
+
+const isSame = (seen: StatView, was: Stat): boolean =>
+  seen.czxid === formatZxid(was.czxid) &&
+  seen.mzxid === formatZxid(was.mzxid) &&
+  seen.aversion === was.aversion;
+
+function aclOfPast({ acl }: NodeImage, { acl: whole }: Image): Pick<NodeResponse, 'acl' | 'aclFault'> {
+  if (acl !== null) return { acl, aclFault: null };
+  const isLong = whole.length > keptAclEntries;
+  const message = isLong
+    ? `The history shows no ACL of ${whole.length} entries.`
+    : 'Reading the ACL needs READ or ADMIN on the node.';
+  return { acl: null, aclFault: { code: isLong ? 'TOO_LARGE' : 'NO_AUTH', message } };
+}
+
+export function nodeAt(
+  cluster: ClusterSettings,
+  options: NodeOptions,
+  atMs: number,
+): Promise<NodeResponse | WayResponse> {
+  const { path, reveal } = options;
+  requirePath(path);
+  const sight = requireShown(cluster, path);
+  if (!sight.sees(path)) return Promise.resolve({ path, isWay: true });
+  if (reveal) requireRight(cluster, 'reveal', { at: [path] });
+  const session = clusterSession(cluster);
+  return guarded(session, path, async () => {
+    for (;;) {
+      const moment = await Moment.of(cluster, atMs, { paths: [path], isNamed: namesFor(sight) });
+      const { stat: was, change, hadOthers, certainty } = shownPast(moment.at(path), path, atMs);
+      if (was === null) throw new KeeperError('NONODE', { path });
+      const stat = hadOthers ? lastChildren(cluster, path, was, atMs) : was;
+      const facts = {
+        stat: await seenPast(session, sight, moment, path, stat),
+        provenance: provenanceAt(atMs, was),
+        certainty,
+      };
+      if (change !== null) return { path, ...(await pastValue(cluster, options, change)), ...facts };
+      const now = await readNode(cluster, options);
+      // It was changed after the look at the history, which has what it was.
+      if ('isWay' in now || isSame(now.stat, was)) return { ...now, ...facts };
+    }
+  });
+}
+
+async function pastValue(
+  cluster: ClusterSettings,
+  options: NodeOptions,
+  change: ReadChange,
+): Promise<Omit<NodeResponse, 'path' | 'stat' | 'provenance'>> {
+  const { path, full, reveal } = options;
+  const client = clusterSession(cluster).use();
+  const whole = change.images().before;
+  // Dropped since, with the oldest part of the history.
+  if (!whole) throw unknownPast(path, change.atMs, ['beforeHistory']);
+  const gate = new ValueGate(cluster, { reveals: reveal ? 'all' : undefined });
+  const image = (await gate.image(path, imageOf(whole), { isRecorded: true }))!;
+  const isTooLarge = !full && image.dataOmitted === null && image.dataLength > valueBytesEager;
+  if (!isTooLarge && image.dataOmitted === null && image.dataLength > 0) await gate.noteRevealed(path);
+  return {
+    data: isTooLarge ? null : image.data,
+    dataOmitted: isTooLarge ? 'tooLarge' : image.dataOmitted,
+    ...aclOfPast(image, whole),
+    protobuf: await protobufAt(cluster, path),
+    system: client.isSystem(path),
+  };
+}
+
+interface PastList {
+  readonly names: readonly string[];
+  /** Null where there was no znode. */
+  readonly stat: Stat | null;
+  readonly change: ReadChange | null;
+  readonly certainty: Certainty;
+}
+
+/** Names kept of all lists: what was does not change any more, so that further pages cost nothing. */
+const keptNamesMax = 500_000;
+/** A moment this close may still get changes, or doubts. */
+const settledMs = 60_000;
+
+const lists = () =>
+  processSingleton(
+    'pastChildren',
+    () =>
+      new LRUCache<string, PastList>({
+        maxSize: keptNamesMax,
+        sizeCalculation: ({ names }) => names.length + 1,
+      }),
+  );
+
+async function listAt(cluster: ClusterSettings, sight: Sight, path: string, atMs: number): Promise<PastList> {
+  const isWhole = sight.seesBelow(path);
+  const key = `${cluster.id} ${lineageOf(cluster.id).setBack?.at ?? 0} ${atMs} ${path}`;
+  const held = isWhole ? lists().get(key) : undefined;
+  if (held !== undefined) return held;
+  await syncFor(cluster, atMs);
+  const settledZxid = clusterSession(cluster).use().lastZxid;
+  // First, so that the history has each change that the list lacks.
+  const now = await namesNow(clusterSession(cluster), sight, path);
+  const isNamed = (child: string): boolean => sight.shows(child);
+  const moment = await Moment.of(cluster, atMs, { paths: [path], isNamed, settledZxid });
+  const names = await sortChildren(moment.names(path, now));
+  if (moment.isWay(path)) return { names, stat: null, change: null, certainty: certaintyOf(['notWatched']) };
+  const { stat: was, change, hadOthers, certainty } = shownPast(moment.at(path), path, atMs);
+  const stat = was === null || !hadOthers ? was : lastChildren(cluster, path, was, atMs);
+  const list = { names: was === null ? [] : names, stat, change, certainty };
+  if (isWhole && atMs < clock.now() - settledMs) lists().set(key, list);
+  return list;
+}
+
+/** A list of children needs READ, as it does now. */
+async function requireReadable(cluster: ClusterSettings, path: string, change: ReadChange): Promise<void> {
+  const whole = change.images().before;
+  // The caller's roles may name only znodes below this one, and the list is filtered by them.
+  const gate = new ValueGate(cluster, { reach: everything });
+  const image = whole ? await gate.image(path, imageOf(whole), { isRecorded: true }) : null;
+  if (image?.dataOmitted === 'noAuth') throw new KeeperError('NOAUTH', { path });
+}
+
+export function childrenAt(
+  cluster: ClusterSettings,
+  { path, offset, limit, filter }: ChildrenOptions,
+  atMs: number,
+): Promise<ChildrenResponse> {
+  requirePath(path);
+  const sight = requireShown(cluster, path);
+  return guarded(clusterSession(cluster), path, async () => {
+    const { names, stat, change, certainty } = await listAt(cluster, sight, path, atMs);
+    const isWay = !sight.sees(path) || certainty.reasons.includes('notWatched');
+    if (stat === null && !isWay) throw new KeeperError('NONODE', { path });
+    if (change !== null && stat !== null) await requireReadable(cluster, path, change);
+    const matching = matchingNames(names, filter);
+    const seen = isWay || stat === null || sight.seesBelow(path) ? stat : partStat(stat, names.length);
+    return {
+      path,
+      stat: isWay || seen === null ? null : statView(seen),
+      isWay,
+      total: names.length,
+      matching: matching.length,
+      offset,
+      names: matching.slice(offset, offset + limit),
+      provenance: provenanceAt(atMs, isWay ? null : stat),
+      certainty,
+    };
+  });
+}
+
+/** Rows looked at together. */
+const concurrency = 16;
+
+export function statsAt(
+  cluster: ClusterSettings,
+  path: string,
+  names: readonly string[],
+  atMs: number,
+): Promise<StatsResponse> {
+  requirePath(path);
+  const sight = requireShown(cluster, path);
+  const session = clusterSession(cluster);
+  return guarded(session, path, async () => {
+    const paths = names.map((name) => joinPath(path, name));
+    paths.forEach(requirePath);
+    const seen = paths.filter((one) => sight.sees(one));
+    const moment = await Moment.of(cluster, atMs, { paths: seen, isNamed: namesFor(sight) });
+    const gate = new ValueGate(cluster);
+    const children = await pMap(
+      names,
+      async (name): Promise<ChildSummary> => {
+        const child = joinPath(path, name);
+        const system = session.use().isSystem(child);
+        const noNode = { code: 'NO_NODE', message: `There was no node ${child}.` };
+        if (!sight.sees(child))
+          return { name, stat: null, fault: sight.shows(child) ? null : noNode, system };
+        const past = moment.at(child);
+        if (past.level === 'unknown' || (past.level !== 'exact' && past.state.stat === null)) {
+          const { code, message } = unknownPast(child, atMs, past.reasons);
+          const certainty = { ...certaintyOf(past.reasons), level: 'unknown' } as const;
+          return {
+            name,
+            stat: null,
+            fault: moment.isWay(child) ? null : { code, message },
+            system,
+            certainty,
+          };
+        }
+        const { stat: was, change } = past.state;
+        const row = { name, system, certainty: certaintyOf(past.reasons) };
+        if (was === null) return { ...row, stat: null, fault: noNode };
+        const noAuth = { code: 'NO_AUTH', message: `READ is missing on ${child}.` };
+        if (was === 'hidden') return { ...row, stat: null, fault: noAuth };
+        const stat = await seenPast(session, sight, moment, child, was);
+        if (change === null) return { ...row, stat, fault: await readFault(session.use(), child) };
+        const image = change.images().before;
+        const shown = image && (await gate.image(child, imageOf(image), { isRecorded: true, acls: [] }));
+        const isHidden = !shown || shown.dataOmitted === 'noAuth';
+        return { ...row, stat, fault: isHidden ? noAuth : null };
+      },
+      { concurrency },
+    );
+    return { path, children };
+  });
+}

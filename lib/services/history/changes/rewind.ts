@@ -1,0 +1,179 @@
+import { pastOf, type Doubt, type Past } from '@/lib/api/certainty';
+import type { Stat } from '@/lib/protocol/data';
+import { isEphemeral } from '@/lib/protocol/owners';
+import type { StoredChange, StoredImage } from '@/lib/data/history/changes';
+import type { Coverage } from '../recorder/coverage';
+
+/**
+ * Works out what znodes were before some changes, and how certain that is. Reads at a moment, comparisons and undo all use it. Pure.
+ */
+
+/** What a state of a znode is recognised by, as small as can be: there may be very many. */
+export interface Marks extends Pick<Stat, 'czxid' | 'version' | 'aversion'> {
+  readonly isEphemeral: boolean;
+}
+
+/** What the changes did to one znode in all. */
+export interface Trail {
+  /** The change that left the znode as it is in `after`. */
+  readonly newest: number;
+  readonly after: Marks | null;
+  /** The change that found it as it was in `before`. */
+  readonly oldest: number;
+  readonly before: Marks | null;
+  /** Somebody else had a hand in between, so that older changes are left as they are. */
+  readonly isCut: boolean;
+  /** Somebody else deleted the znode again after these changes had deleted it. */
+  readonly isOvertaken: boolean;
+}
+
+interface Growing extends Omit<{ -readonly [Key in keyof Trail]: Trail[Key] }, 'before'> {
+  /** Undefined where that is not known. */
+  before: Marks | null | undefined;
+  /** These are of the oldest change. */
+  session: bigint;
+  thinned: number;
+  sinceMs: number | null;
+  doubts: readonly Doubt[];
+  /** The caller has seen the tree after the newest change. */
+  isSettled: boolean;
+}
+
+export interface RewindOptions {
+  readonly coverage: Coverage;
+  /** Changes from this moment on are taken away. Null where they are not chosen by time. */
+  readonly fromMs: number | null;
+  /** What else they are chosen by. */
+  readonly chosenBy?: 'kind' | 'session' | 'transaction';
+  /** Znodes that came and went up to this transaction are forgotten. */
+  readonly settledZxid: bigint;
+}
+
+const none: readonly Doubt[] = [];
+
+function marksOf(image: StoredImage | null): Marks | null {
+  if (image === null) return null;
+  const { czxid, version, aversion, ephemeralOwner } = image.stat;
+  return { czxid, version, aversion, isEphemeral: isEphemeral(ephemeralOwner) };
+}
+
+export class Rewind {
+  private readonly trails = new Map<string, Growing>();
+  /** Znodes with a change that may have been on either side of the moment. */
+  private readonly near = new Map<string, Doubt>();
+  private readonly marginMs: number;
+  /** A part of the history that may have some of these changes cannot be read. */
+  isDamaged = false;
+
+  constructor(private readonly options: RewindOptions) {
+    this.marginMs = options.fromMs === null ? 0 : options.coverage.marginAt(options.fromMs);
+  }
+
+  /** Changes from this time on must be given to `takeAway`. */
+  get readsFromMs(): number {
+    return (this.options.fromMs ?? 0) - this.marginMs;
+  }
+
+  get size(): number {
+    return this.trails.size;
+  }
+
+  isAfter({ atMs }: StoredChange): boolean {
+    return atMs >= (this.options.fromMs ?? 0);
+  }
+
+  /** Why it is not certain on which side of the moment a change was made. */
+  timeDoubt({ kind, atMs, sinceMs }: StoredChange): Doubt | null {
+    const { fromMs, coverage } = this.options;
+    if (fromMs === null) return null;
+    const earliest = sinceMs ?? atMs;
+    if (earliest < fromMs && fromMs <= atMs)
+      return !coverage.isWatchedAt(atMs) ? 'gap' : kind === 'acl' ? 'acl' : 'watch';
+    const { marginMs } = this;
+    return marginMs > 0 && earliest - marginMs <= fromMs && fromMs <= atMs + marginMs ? 'clocks' : null;
+  }
+
+  /** Why the znode may have been in another state than this change found. */
+  private doubtsBefore(change: StoredChange): readonly Doubt[] {
+    const { thinned, sinceMs, atMs, before, after } = change;
+    const { coverage, chosenBy } = this.options;
+    if (thinned > 0 && sinceMs === null && chosenBy !== 'transaction') return ['thinned'];
+    return before && before.stat.aversion !== after?.stat.aversion && coverage.isWatchedAt(atMs)
+      ? ['acl']
+      : none;
+  }
+
+  /** Newest first. */
+  takeAway(change: StoredChange): void {
+    const { id, path, kind, zxid, session, thinned, sinceMs } = change;
+    if (kind === 'gap') return;
+    const doubt = this.timeDoubt(change);
+    if (doubt !== null && (doubt !== 'acl' || !this.near.has(path))) this.near.set(path, doubt);
+    if (!this.isAfter(change)) return;
+    const after = marksOf(change.after);
+    const known = this.trails.get(path);
+    if (known !== undefined && this.isMisplaced(change, known)) {
+      if (known.newest === known.oldest) Object.assign(known, { newest: id, after });
+      return;
+    }
+    if (known !== undefined && (known.isCut ||= !this.follows(known, change))) return;
+    const isSettled = zxid !== 0n && zxid <= this.options.settledZxid;
+    const trail = Object.assign(known ?? { newest: id, after, isSettled, isCut: false, isOvertaken: false }, {
+      oldest: id,
+      session,
+      thinned,
+      sinceMs,
+      doubts: this.doubtsBefore(change),
+      before: change.before && marksOf(change.before),
+    });
+    const isGone = trail.before === null && trail.after === null;
+    if (isGone && trail.isSettled && trail.doubts.length === 0) this.trails.delete(path);
+    else this.trails.set(path, trail);
+  }
+
+  /** Earlier releases stored a znode that was replaced during a gap as created first, and deleted afterwards. */
+  private isMisplaced({ kind, sinceMs, after }: StoredChange, trail: Growing): boolean {
+    if (kind !== 'create' || sinceMs === null || sinceMs !== trail.sinceMs || !trail.before) return false;
+    return after !== null && after.stat.czxid > trail.before.czxid;
+  }
+
+  /** Whether only chosen changes were made between this one and the trail. */
+  private follows({ before, session, thinned, sinceMs }: Growing, change: StoredChange): boolean {
+    const { chosenBy } = this.options;
+    const left = change.after?.stat ?? null;
+    if (chosenBy === undefined) return true;
+    if (!before || left === null) return before === left;
+    const areChosen = sinceMs === null && (chosenBy === 'kind' || session === change.session);
+    const version = before.version - (areChosen ? thinned : 0);
+    return before.czxid === left.czxid && before.aversion === left.aversion && version === left.version;
+  }
+
+  /** A deletion that was not chosen. Versions show all other changes of others, but nothing is left of this one. */
+  deletedByOther({ id, path }: StoredChange): void {
+    const trail = this.trails.get(path);
+    if (trail !== undefined && id > trail.oldest && (trail.after === null || id < trail.newest))
+      trail.isOvertaken = true;
+  }
+
+  /** The state is null for a znode that is as it was. */
+  at(path: string): Past<Trail | null> {
+    const { coverage, fromMs } = this.options;
+    if (coverage.of(path, fromMs) !== 'all') return { level: 'unknown', reasons: ['notWatched'] };
+    const trail = this.trails.get(path) ?? null;
+    if (trail !== null && trail.before === undefined) return { level: 'unknown', reasons: ['gap'] };
+    const doubts = [...(trail?.doubts ?? none)];
+    if (this.near.has(path)) doubts.push(this.near.get(path)!);
+    if (this.isDamaged) doubts.push('damaged');
+    return pastOf(trail as Trail | null, doubts);
+  }
+
+  /** Znodes that were different, or may have been. */
+  *paths(): Generator<string> {
+    yield* this.trails.keys();
+    for (const path of this.near.keys()) if (!this.trails.has(path)) yield path;
+  }
+}
+
+/** Whether at least the value is certain, and that the znode was there. */
+export const isValueKnown = ({ level, reasons }: Past<unknown>): boolean =>
+  level !== 'unknown' && reasons.every((reason) => reason === 'acl');

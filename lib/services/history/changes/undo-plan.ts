@@ -1,0 +1,86 @@
+import {
+  undoOf,
+  type ChangeResponse,
+  type NodeImage,
+  type UndoBlock,
+  type UndoLoss,
+} from '@/lib/api/changes';
+import { hiddenDigest } from '@/lib/protocol/acl';
+import { isEphemeral } from '@/lib/protocol/owners';
+import type { KeptChange } from '@/lib/services/core/journal/journal-store';
+
+/** Whether a change can be undone now, and what undoing it would not restore. Pure. */
+
+export type UndoView = ChangeResponse['undo'];
+
+/** What stands at the path now, as far as undoing has to know. */
+export interface Standing {
+  readonly version: number;
+  readonly aversion: number;
+  readonly czxid: string;
+  readonly numChildren: number;
+  /** Whether the console may read the value. */
+  readonly isReadable: boolean;
+}
+
+function blocked(does: UndoView['does'], block: UndoBlock): UndoView {
+  return { does, block, loses: [] };
+}
+
+function keepsValue(image: NodeImage | null): boolean {
+  return image !== null && image.dataOmitted === null;
+}
+
+/** `now` is null where the znode does not exist, and `noParent` where it cannot. */
+export function planUndo(change: KeptChange, found: Standing | 'noParent' | null): UndoView {
+  const now = found === 'noParent' ? null : found;
+  const { row, before, after } = change;
+  // A later console may have written kinds that this one does not know.
+  const does = (undoOf as Partial<typeof undoOf>)[row.kind] ?? 'noWay';
+  if (does === 'wholeJob' || does === 'noWay') return blocked(null, does);
+  if (row.outcome !== 'done') return blocked(does, 'notDone');
+  if (row.undoneBy !== null) return blocked(does, 'alreadyUndone');
+  if (does === 'create') {
+    const undo = undoDelete(before, now);
+    return undo.block === null && found === 'noParent' ? blocked('create', 'noParent') : undo;
+  }
+  if (does === 'quota') return undoQuota(change, now);
+  if (now === null) return blocked(does, 'gone');
+  const left = after?.czxid ?? now.czxid;
+  if (left !== now.czxid) return blocked(does, 'changedSince');
+  if (does === 'set') {
+    if (!keepsValue(before)) return blocked(does, 'valueNotKept');
+    if (after?.version !== now.version) return blocked(does, 'changedSince');
+    return { does, block: null, loses: ['versions', 'mzxid'] };
+  }
+  if (does === 'acl') {
+    if (before === null || before.acl === null) return blocked(does, 'aclNotKept');
+    if (hiddenDigest(before.acl) !== null) return blocked(does, 'aclHidden');
+    if (after?.aversion !== now.aversion) return blocked(does, 'changedSince');
+    return { does, block: null, loses: ['versions'] };
+  }
+  if (now.numChildren > 0) return blocked(does, 'hasChildren');
+  if (after?.version !== now.version || (after.aversion ?? 0) !== now.aversion)
+    return blocked(does, 'changedSince');
+  return { does, block: null, loses: now.isReadable ? ['sequence'] : ['sequence', 'value'] };
+}
+
+/** What stands there is of the znode that holds the limits; a quota that was deleted, or none before, has none. */
+function undoQuota({ before, after }: KeptChange, now: Standing | null): UndoView {
+  if (before !== null && !keepsValue(before)) return blocked('quota', 'valueNotKept');
+  if (after === null && now !== null) return blocked('quota', 'exists');
+  if (after !== null && now === null) return blocked('quota', 'gone');
+  if (after?.czxid !== now?.czxid || after?.version !== now?.version) return blocked('quota', 'changedSince');
+  return { does: 'quota', block: null, loses: ['versions'] };
+}
+
+/** An ephemeral lives with its own session, which alone can create it. */
+function undoDelete(before: NodeImage | null, now: Standing | null): UndoView {
+  if (isEphemeral(BigInt(before?.ephemeralOwner ?? '0x0'))) return blocked('create', 'ephemeral');
+  if (!keepsValue(before)) return blocked('create', 'valueNotKept');
+  if (before === null || before.acl === null) return blocked('create', 'aclNotKept');
+  if (hiddenDigest(before.acl) !== null) return blocked('create', 'aclHidden');
+  if (now !== null) return blocked('create', 'exists');
+  const loses: UndoLoss[] = ['czxid', 'versions', 'sequence', 'kind'];
+  return { does: 'create', block: null, loses };
+}

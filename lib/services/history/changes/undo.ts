@@ -1,0 +1,221 @@
+import 'server-only';
+import { certaintyOf, type Doubt } from '@/lib/api/certainty';
+import type { ChangeResponse, UndoBlock, UndoResponse } from '@/lib/api/changes';
+import { ApiError, isApiError } from '@/lib/api/errors';
+import type { JobRequest } from '@/lib/api/jobs';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { aclOf } from '@/lib/protocol/acl';
+import { parentPath } from '@/lib/protocol/path';
+import { limitsPath, parseLimits } from '@/lib/protocol/quota';
+import { formatZxid } from '@/lib/protocol/zxid';
+import { makerOf } from '@/lib/data/history/change-ids';
+import { currentReach } from '@/lib/services/core/access/decide';
+import { clusterHistory } from '@/lib/services/core/journal/recorded-history';
+import { ValueGate } from '@/lib/services/core/redaction/gate';
+import { guarded } from '@/lib/services/core/clusters/failures';
+import { lineageOf } from '@/lib/services/core/clusters/lineage';
+import { clusterSession } from '@/lib/services/core/clusters/sessions';
+import { shownStat } from '@/lib/services/core/clusters/shown-stat';
+import { writeAcl } from '@/lib/services/tree/edit/acl';
+import { createNode } from '@/lib/services/tree/edit/create';
+import { writeData } from '@/lib/services/tree/edit/data';
+import { deleteNode } from '@/lib/services/tree/edit/delete-node';
+import { writeQuota } from '@/lib/services/tree/quota/quota';
+import { limitsView } from '@/lib/services/tree/quota/tree';
+import { readParts } from '@/lib/services/core/journal/image';
+import { journal } from '@/lib/services/core/journal/journal';
+import { seenChange } from '@/lib/services/core/journal/seen-changes';
+import type { KeptChange } from '@/lib/services/core/journal/journal-store';
+import { busyPaths } from '../recorder/busy-paths';
+import { Coverage } from '../recorder/coverage';
+import { keptOf } from '../recorder/recorded-rows';
+import { toldBy, withSeenClient } from './own-rows';
+import { isOwnSession } from '@/lib/services/core/databases/own-sessions';
+import { planUndo, type Standing, type UndoView } from './undo-plan';
+
+/** Taking a change back: the way it went, over the very version it left, so that nobody's later change is lost. */
+
+function find(cluster: ClusterSettings, id: number): KeptChange {
+  if (!Number.isSafeInteger(id)) throw new ApiError('BAD_REQUEST', 'The id of a change is a whole number.');
+  const change = journal().get(cluster.id, id) ?? recordedChange(cluster, id);
+  const row = change && seenChange(cluster.id, change.row);
+  if (change === null || row === null) {
+    throw new ApiError('UNKNOWN_CHANGE', `The journal has no change ${id} of the cluster ${cluster.id}.`);
+  }
+  return { ...change, row };
+}
+
+function recordedChange(cluster: ClusterSettings, id: number): KeptChange | null {
+  const recorded = clusterHistory(cluster).get(id);
+  const change = recorded && keptOf(cluster, recorded);
+  if (change === null) return null;
+  const undoneBy = journal().undoneBy(cluster.id, id);
+  if (!isOwnSession(cluster.id, recorded!.session)) return { ...change, row: { ...change.row, undoneBy } };
+  // A znode of one of the console's own jobs.
+  const own = toldBy(cluster, change.row)?.row;
+  const { name = null, address = null, reason = null } = own ?? {};
+  const author = { name, address, reason, undoneBy: undoneBy ?? own?.undoneBy ?? null };
+  return { ...change, row: { ...change.row, ...author } };
+}
+
+async function standing(
+  cluster: ClusterSettings,
+  path: string,
+): Promise<Standing | null | 'hidden' | 'noParent'> {
+  const client = clusterSession(cluster).use();
+  const parts = await readParts(client, path);
+  if (parts === null) return (await shownStat(client, parentPath(path))) === null ? 'noParent' : null;
+  if (parts.stat === null) return 'hidden';
+  const { version, aversion, czxid, numChildren } = parts.stat;
+  const isReadable = parts.data !== 'noAuth';
+  return { version, aversion, czxid: formatZxid(czxid), numChildren, isReadable };
+}
+
+/** These block undoing whatever stands at the path, so the cluster is not asked. */
+const lastingBlocks: ReadonlySet<UndoBlock> = new Set<UndoBlock>([
+  ...(['wholeJob', 'noWay', 'notDone', 'alreadyUndone'] as const),
+  ...(['ephemeral', 'valueNotKept', 'aclNotKept', 'aclHidden'] as const),
+]);
+
+const rightFor = { create: 'edit', set: 'edit', quota: 'edit', acl: 'acl', delete: 'delete' } as const;
+
+/** Undoing needs the right for what it does, whoever made the change. */
+function isGranted(cluster: ClusterSettings, path: string, does: NonNullable<UndoView['does']>): boolean {
+  const reach = currentReach(cluster.id);
+  if (does === 'quota' && !reach.at('edit', parentPath(path))) return false;
+  return reach.at(rightFor[does], path);
+}
+
+/** Why the znode may have been in another state just before the change than its `before` shows. */
+export function doubtsOfChange(cluster: ClusterSettings, { row, before, after }: KeptChange): Doubt[] {
+  if (!row.recorded || before === null) return [];
+  const isWatched = Coverage.of(clusterHistory(cluster)).isWatchedAt(row.at);
+  if (!isWatched) return row.recorded.since === null ? [] : ['gap'];
+  if (before.aversion !== after?.aversion) return ['acl'];
+  return row.recorded.since === null ? [] : ['watch'];
+}
+
+export async function wouldDisclose(cluster: ClusterSettings, { row, before }: KeptChange): Promise<boolean> {
+  if (row.kind !== 'set' || makerOf(row.id) !== 'recorder' || before === null || before.dataLength === 0)
+    return false;
+  return new ValueGate(cluster).wouldDisclose(row.path, before.acl && aclOf(before.acl));
+}
+
+async function undoView(cluster: ClusterSettings, change: KeptChange): Promise<UndoView> {
+  const offline = planUndo(change, null);
+  if (offline.block !== null && lastingBlocks.has(offline.block)) return offline;
+  const { kind, path } = change.row;
+  if (offline.does !== null && !isGranted(cluster, path, offline.does))
+    return { ...offline, block: 'notGranted' };
+  const now = await standing(cluster, kind === 'quota' ? limitsPath(path) : path);
+  // Asked after the read, which a session to the other cluster may have answered first.
+  if (await lineageOf(cluster.id).isOtherSince(change.row.at)) return { ...offline, block: 'otherCluster' };
+  if (now === 'hidden') return { ...offline, block: 'hidden' };
+  const undo = planUndo(change, now);
+  if (undo.block === null && (await wouldDisclose(cluster, change))) return { ...undo, block: 'valueHidden' };
+  const isBusy = undo.block === null && (await busyPaths(cluster, path, 'own')).has(path);
+  const lacksAcl = undo.block === null && doubtsOfChange(cluster, change).includes('acl');
+  const more = [...(lacksAcl ? (['acl'] as const) : []), ...(isBusy ? (['busy'] as const) : [])];
+  return { ...undo, loses: [...more, ...undo.loses] };
+}
+
+/** Whether its images may have what only a recorder sees. */
+function isRecorded({ row }: KeptChange): boolean {
+  const { id, undoes, job } = row;
+  if (makerOf(id) === 'recorder' || (undoes !== null && makerOf(undoes) === 'recorder')) return true;
+  const kind = job === null ? null : journal().head(job)?.row.kind;
+  return kind === 'undoChanges' || kind === 'change';
+}
+
+export function readChange(cluster: ClusterSettings, id: number): Promise<ChangeResponse> {
+  const change = find(cluster, id);
+  const { row } = change;
+  return guarded(clusterSession(cluster), row.path, async () => {
+    const gate = new ValueGate(cluster);
+    const origin = { isRecorded: isRecorded(change) };
+    return {
+      change: withSeenClient(cluster.id, row),
+      before: await gate.image(row.path, change.before, origin),
+      after: await gate.image(row.path, change.after, origin),
+      certainty: certaintyOf(doubtsOfChange(cluster, change)),
+      undo: await undoView(cluster, change),
+    };
+  });
+}
+
+const blocks: Record<NonNullable<UndoView['block']>, string> = {
+  notDone: 'it did not happen, or nobody knows whether it did',
+  alreadyUndone: 'it was undone already',
+  ephemeral: 'an ephemeral can be created only by the session it lives with',
+  valueNotKept: 'the value before it is not kept',
+  aclNotKept: 'the ACL before it is not kept',
+  aclHidden: 'members hid the digests of its ACL from the console',
+  valueHidden: 'an ACL hid the value before it, and the current ACL would show it',
+  wholeJob: 'it is many changes at once',
+  otherCluster: 'the cluster is another one since, or was set back to older data',
+  noWay: 'this kind of change is not one of a znode',
+  changedSince: 'somebody changed the znode since',
+  gone: 'the znode is gone',
+  exists: 'there is a znode at the path again',
+  hasChildren: 'the znode has children by now',
+  noParent: 'its parent does not exist',
+  hidden: 'the console may not look at the znode, and somebody may have changed it',
+  notGranted: 'your roles do not allow what undoing it would do',
+};
+
+/** Undoes a change, checked against the version that it left. */
+export async function undoChange(cluster: ClusterSettings, id: number): Promise<UndoResponse> {
+  const change = find(cluster, id);
+  const { path } = change.row;
+  const undo = await guarded(clusterSession(cluster), path, () => undoView(cluster, change));
+  if (undo.block !== null) {
+    throw new ApiError('CANNOT_UNDO', `Change ${id} of ${path} cannot be undone: ${blocks[undo.block]}.`, {
+      id,
+      path,
+      block: undo.block,
+    });
+  }
+  try {
+    await perform(cluster, change, undo);
+  } catch (error) {
+    throw isApiError(error, 'APPROVAL_REQUIRED') ? asPlan(error, planFor(change, undo)) : error;
+  }
+  const undoneBy = journal().undoneBy(cluster.id, id);
+  const done = undoneBy === null ? null : journal().get(cluster.id, undoneBy);
+  // Only a journal that could not be written has no entry of it; the change itself is then told.
+  return { change: done?.row ?? change.row };
+}
+
+/** The same undo as a plan, which can wait for a second person. */
+function planFor({ row: { id, path } }: KeptChange, { does }: UndoView): JobRequest {
+  if (does === 'delete') return { kind: 'deleteTree', paths: [path] };
+  // By its id: who asks may not see the value.
+  return { kind: 'change', change: { op: 'undo', path, id } };
+}
+
+function asPlan(error: ApiError, plan: JobRequest): ApiError {
+  return new ApiError(error.code, error.message, { ...error.details, plan }, { cause: error });
+}
+
+async function perform(
+  cluster: ClusterSettings,
+  { row, before, after }: KeptChange,
+  undo: UndoView,
+): Promise<void> {
+  const { path, id } = row;
+  if (undo.does === 'set') {
+    await writeData(cluster, { path, data: before?.data ?? null, version: after?.version ?? 0 }, id);
+  } else if (undo.does === 'acl') {
+    await writeAcl(cluster, { path, acl: [...(before?.acl ?? [])], aversion: after?.aversion ?? 0 }, id);
+  } else if (undo.does === 'quota') {
+    const text = before === null ? null : Buffer.from(before.data ?? '', 'base64').toString('utf8');
+    const limits = text === null ? null : limitsView(parseLimits(text));
+    await writeQuota(cluster, { path, limits, version: after?.version ?? null }, id);
+  } else if (undo.does === 'delete') {
+    const left = { version: after?.version ?? 0, aversion: after?.aversion ?? 0, czxid: after?.czxid ?? '' };
+    await deleteNode(cluster, { path, ...left, undoes: id });
+  } else {
+    const { data = null, acl = null } = before ?? {};
+    await createNode(cluster, { path, data, acl, mode: 'persistent', ttlMs: null }, id);
+  }
+}

@@ -1,0 +1,56 @@
+import { marginAt } from '@/lib/data/history/leader-clock';
+import { watchedRoots, type Period } from '@/lib/data/history/periods';
+import type { HistoryReader } from '@/lib/data/history/reader';
+import { isBelow } from '@/lib/data/subtree/roots';
+import { everywhere } from './unreadable';
+
+/** Which znodes a history recorded at which times, and how precisely. Paths are the ensemble's own. Pure. */
+
+/** `way`: the znode is not recorded, but some below it are. */
+export type Covered = 'all' | 'way' | 'none';
+
+export class Coverage {
+  constructor(
+    private readonly watches: readonly Period[],
+    private readonly clocks: readonly Period[],
+    private readonly unreadable: readonly Period[] = [],
+  ) {}
+
+  static of(history: HistoryReader): Coverage {
+    return new Coverage(history.periods('watch'), history.periods('clock'), history.periods('unreadable'));
+  }
+
+  /** By how much the times of changes around this moment may be wrong. */
+  marginAt(atMs: number): number {
+    return marginAt(this.clocks, atMs);
+  }
+
+  /** Whether watches could not read some children of the znode, or anything below it, at the moment or later. */
+  lacksUnreadable(path: string, scope: 'children' | 'below', fromMs: number): boolean {
+    return this.unreadable.some(
+      ({ key, toMs }) =>
+        toMs! >= fromMs && (key === everywhere || key === path || (scope === 'below' && isBelow(key, path))),
+    );
+  }
+
+  isWatchedAt(atMs: number): boolean {
+    return this.isWatchedWithin(atMs, atMs);
+  }
+
+  isWatchedWithin(fromMs: number, toMs: number): boolean {
+    return this.watches.some((one) => (one.fromMs ?? 0) <= toMs && fromMs <= (one.toMs ?? Infinity));
+  }
+
+  /** From a moment until now. Without one, the changes that are there count for themselves. */
+  of(path: string, fromMs: number | null): Covered {
+    let covered: Covered = 'all';
+    for (const watch of this.watches) {
+      if (fromMs === null || (watch.toMs ?? Infinity) < fromMs) continue;
+      const roots = watchedRoots(watch);
+      if (roots.some((root) => root === path || isBelow(path, root))) continue;
+      if (!roots.some((root) => isBelow(root, path))) return 'none';
+      covered = 'way';
+    }
+    return covered;
+  }
+}

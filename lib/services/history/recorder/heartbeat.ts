@@ -1,0 +1,29 @@
+import type { RecorderStatus } from '@/lib/data/history/recorder-messages';
+
+/**
+ * Passes a recorder's status on. A process that hangs, for example on its disk, cannot say that it is behind, so its silence does.
+ * Seconds are counted and not measured, so that a stall of the console is not taken for one of the recorder.
+ */
+
+const silentSecondsMax = 4;
+
+export class Heartbeat {
+  private status: RecorderStatus | null = null;
+  private silentSeconds = 0;
+
+  constructor(private readonly report: (status: RecorderStatus) => void) {}
+
+  heard(changed?: RecorderStatus): void {
+    const wasSilent = this.silentSeconds > silentSecondsMax;
+    this.silentSeconds = 0;
+    this.status = changed ?? this.status;
+    if (this.status !== null && (changed !== undefined || wasSilent)) this.report(this.status);
+  }
+
+  secondPassed(): void {
+    if (this.status?.phase !== 'level') return;
+    this.silentSeconds += 1;
+    if (this.silentSeconds > silentSecondsMax)
+      this.report({ ...this.status, phase: 'lagging', behindSeconds: this.silentSeconds });
+  }
+}

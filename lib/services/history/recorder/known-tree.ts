@@ -1,0 +1,137 @@
+import 'server-only';
+import { JuteReader } from '@/lib/jute/reader';
+import { JuteWriter } from '@/lib/jute/writer';
+import { readAcl, stat as statRecord, type Stat, writeAcl } from '@/lib/protocol/data';
+import type { Image } from '@/lib/data/history/changes';
+import { type Db, openDatabase } from '@/lib/store/sqlite/open';
+
+/**
+ * What watched znodes were when they were last read. A watch tells that something changed, and this what was there before. On the disk, so that it
+ * outlives the console.
+ */
+
+const migrations: readonly string[] = [
+  `CREATE TABLE znodes (path TEXT PRIMARY KEY, stat BLOB NOT NULL, acl BLOB NOT NULL, data BLOB, walk INTEGER NOT NULL);
+   CREATE TABLE state (name TEXT PRIMARY KEY, value TEXT NOT NULL) WITHOUT ROWID;`,
+];
+
+interface Row {
+  readonly stat: ArrayBuffer;
+  readonly acl: ArrayBuffer;
+  readonly data: ArrayBuffer | null;
+}
+
+const packed = (write: (writer: JuteWriter) => void): Buffer => {
+  const writer = new JuteWriter(128);
+  write(writer);
+  return writer.copy();
+};
+
+const readStat = (bytes: ArrayBuffer): Stat => statRecord.read(new JuteReader(Buffer.from(bytes)));
+
+export class KnownTree {
+  private readonly db: Db;
+  /** Of the znodes seen in the present walk. */
+  private walk: number;
+  /** Not on the disk before the history has their changes: a console that is killed must find these again. */
+  private readonly staged = new Map<string, Image | null>();
+
+  constructor(file: string) {
+    this.db = openDatabase(file, migrations);
+    this.walk = Number(this.state('walk') ?? 0);
+  }
+
+  private state(name: string): string | null {
+    const row = this.db.prepare('SELECT value FROM state WHERE name = ?').get(name) as
+      { value: string } | undefined;
+    return row?.value ?? null;
+  }
+
+  private setState(name: string, value: string): void {
+    this.db.prepare('INSERT OR REPLACE INTO state VALUES (?, ?)').run(name, value);
+  }
+
+  /** The last transaction that is known here; null before the first walk has ended. */
+  get position(): bigint | null {
+    const text = this.state('position');
+    return text === null ? null : BigInt(text);
+  }
+
+  stage(path: string, image: Image | null): void {
+    this.staged.set(path, image);
+  }
+
+  /** Call it when the history takes the changes so far, and the result when it has them up to a transaction. */
+  prepare(): (zxid: bigint) => void {
+    const images = [...this.staged];
+    return (zxid) =>
+      this.together(() => {
+        for (const [path, image] of images) {
+          this.set(path, image);
+          if (this.staged.get(path) === image) this.staged.delete(path);
+        }
+        this.setState('position', String(zxid));
+      });
+  }
+
+  get size(): number {
+    return (this.db.prepare('SELECT count(*) AS count FROM znodes').get() as { count: number }).count;
+  }
+
+  together(work: () => void): void {
+    this.db.transaction(work)();
+  }
+
+  beginWalk(): void {
+    this.walk += 1;
+    this.setState('walk', String(this.walk));
+  }
+
+  /** Notes that the znode is there; returns the Stat known of it. */
+  meet(path: string): Stat | null {
+    const row = this.db.prepare('SELECT stat FROM znodes WHERE path = ?').get(path) as
+      Pick<Row, 'stat'> | undefined;
+    if (row === undefined) return null;
+    this.db.prepare('UPDATE znodes SET walk = ? WHERE path = ?').run(this.walk, path);
+    return readStat(row.stat);
+  }
+
+  /** Znodes that the present walk has not met. */
+  unmet(): string[] {
+    const rows = this.db.prepare('SELECT path FROM znodes WHERE walk < ? ORDER BY path DESC').all(this.walk);
+    return (rows as { path: string }[]).map(({ path }) => path);
+  }
+
+  get(path: string): Image | null {
+    if (this.staged.has(path)) return this.staged.get(path)!;
+    const row = this.db.prepare('SELECT stat, acl, data FROM znodes WHERE path = ?').get(path) as
+      Row | undefined;
+    if (row === undefined) return null;
+    return {
+      stat: readStat(row.stat),
+      acl: readAcl(new JuteReader(Buffer.from(row.acl))),
+      data: row.data === null ? null : Buffer.from(row.data),
+    };
+  }
+
+  set(path: string, image: Image | null): void {
+    if (image === null) return void this.db.prepare('DELETE FROM znodes WHERE path = ?').run(path);
+    const { stat, acl, data } = image;
+    this.db.prepare('INSERT OR REPLACE INTO znodes VALUES (?, ?, ?, ?, ?)').run(
+      path,
+      packed((writer) => statRecord.write(writer, stat)),
+      packed((writer) => writeAcl(writer, acl)),
+      data,
+      this.walk,
+    );
+  }
+
+  clear(): void {
+    this.staged.clear();
+    this.db.exec("DELETE FROM znodes; DELETE FROM state WHERE name = 'position'");
+  }
+
+  close(): void {
+    this.db.close();
+  }
+}

@@ -1,0 +1,149 @@
+import 'server-only';
+import type { ChildProcess } from 'node:child_process';
+import os from 'node:os';
+import type { Member } from '@/lib/base/connection-string';
+import type { Dialer } from '@/lib/client/dialer';
+import { consoleHost } from '@/lib/config/host';
+import type {
+  FromRecorder,
+  RecorderSettings,
+  RecorderStatus,
+  ToldChange,
+  ToRecorder,
+  WatchMessage,
+  WritesMessage,
+} from '@/lib/data/history/recorder-messages';
+import { Heartbeat } from './heartbeat';
+import { Relay } from './relay';
+
+/** A recorder's process as the console holds it. It ends with the console, and says by itself how far it is. */
+
+const heapMb = 8_192;
+/** What was not written by then comes from the leader again. */
+const endWaitMs = 1_000;
+const lastWordsMax = 2_000;
+/** Answers of the console and of members on the same machine come first. */
+const niceness = 10;
+
+export interface RecorderEvents {
+  status(status: RecorderStatus): void;
+  /** Sessions began. */
+  sessions(): void;
+  /** What happened to znodes that `watch` named; `isMissed` if there was more. */
+  changed(changes: readonly ToldChange[], isMissed: boolean): void;
+  /** It is gone, and was not told to end. */
+  ended(reason: string): void;
+}
+
+export type Watched = Extract<FromRecorder, { type: 'watched' }>;
+
+function lower(pid: number | undefined): void {
+  try {
+    if (pid !== undefined) os.setPriority(pid, niceness);
+  } catch {
+    // It has ended already, or the system does not allow it.
+  }
+}
+
+export class RecorderProcess {
+  private readonly child: ChildProcess;
+  private readonly relay: Relay | null;
+  private lastWords = '';
+  private isEnding = false;
+  private readonly gone: Promise<void>;
+  private readonly asked = new Map<number, (answer: Watched | null) => void>();
+  private lastAsked = 0;
+  private readonly heartbeat = new Heartbeat((status) => !this.isEnding && this.events.status(status));
+
+  constructor(
+    settings: RecorderSettings,
+    /** Opens its connections; null where it opens them by itself. */
+    tunnel: Dialer | null,
+    private readonly events: RecorderEvents,
+  ) {
+    this.relay =
+      tunnel &&
+      new Relay(tunnel, (error) => {
+        this.lastWords = error.message;
+        this.child.kill();
+      });
+    this.child = consoleHost().startProgram('recorder/main', [], heapMb);
+    lower(this.child.pid);
+    this.child.stderr?.on('data', (text: Buffer) => {
+      this.lastWords = (this.lastWords + text.toString()).slice(-lastWordsMax);
+    });
+    this.child.on('message', (message: FromRecorder) => this.heard(message));
+    this.gone = new Promise((resolve) => {
+      this.child.on('error', (error) => {
+        this.lastWords = error.message;
+        resolve();
+      });
+      this.child.once('exit', () => resolve());
+    });
+    const beats = setInterval(() => this.heartbeat.secondPassed(), 1_000).unref();
+    void this.gone.then(() => {
+      clearInterval(beats);
+      this.relay?.close();
+      for (const answer of this.asked.values()) answer(null);
+      if (!this.isEnding) events.ended(this.lastWords.trim().split('\n').at(-1) ?? '');
+    });
+    this.tell({ type: 'start', settings: { ...settings, relay: this.relay?.path } });
+  }
+
+  private heard(message: FromRecorder): void {
+    if (this.isEnding) return;
+    switch (message.type) {
+      case 'status':
+        return this.heartbeat.heard(message.status);
+      case 'alive':
+        return this.heartbeat.heard();
+      case 'sessions':
+        return this.events.sessions();
+      case 'changed':
+        return this.events.changed(message.changes, message.isMissed);
+      case 'watched':
+        this.asked.get(message.id)?.(message);
+        return void this.asked.delete(message.id);
+      case 'failed':
+        this.lastWords = message.reason;
+    }
+  }
+
+  private tell(message: ToRecorder): boolean {
+    // A send fails only when the process is ending, and `exit` reports that with the better reason.
+    return this.child.connected && this.child.send(message, () => {});
+  }
+
+  follow(leader: readonly Member[]): void {
+    if (this.relay !== null) this.relay.allowed = leader;
+    this.tell({ type: 'follow', leader });
+  }
+
+  report(writes: Omit<WritesMessage, 'type'>): void {
+    this.tell({ type: 'writes', ...writes });
+  }
+
+  /** Changes of these are told from now on; null where the process has ended. */
+  watch(wants: Pick<WatchMessage, 'nodes' | 'subtrees'>): Promise<Watched | null> {
+    this.lastAsked += 1;
+    const id = this.lastAsked;
+    return new Promise((resolve) => {
+      if (!this.child.connected) return resolve(null);
+      this.asked.set(id, resolve);
+      this.tell({ type: 'watch', id, ...wants, ended: { nodes: [], subtrees: [] } });
+    });
+  }
+
+  unwatch(ended: WatchMessage['ended']): void {
+    this.tell({ type: 'watch', id: null, nodes: [], subtrees: [], ended });
+  }
+
+  /** Lets it write what it has, and insists after a while. */
+  async end(): Promise<void> {
+    this.isEnding = true;
+    if (this.child.connected) this.child.disconnect();
+    const timer = setTimeout(() => this.child.kill('SIGKILL'), endWaitMs);
+    await this.gone;
+    clearTimeout(timer);
+  }
+}

@@ -1,0 +1,123 @@
+import 'server-only';
+import type { Certainty, Doubt } from '@/lib/api/certainty';
+import { ApiError } from '@/lib/api/errors';
+import { clock } from '@/lib/config/clock';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { formatZxid } from '@/lib/protocol/zxid';
+import { fromChroot } from '@/lib/services/core/clusters/chroot';
+import { lineageOf } from '@/lib/services/core/clusters/lineage';
+import { clusterSession } from '@/lib/services/core/clusters/sessions';
+import { clusterHistory } from '@/lib/services/core/journal/recorded-history';
+import { Turn } from '@/lib/services/core/meter/turn';
+import { Coverage } from './coverage';
+import { clusterRecorder } from './recorder';
+import type { Checked } from './watch-recorder';
+
+/** How far the recorded history reaches: back to its oldest moment, and up to what the console has seen. */
+
+/** The recorder writes what it has every 200 ms. */
+const levelMs = 3_000;
+const lookEveryMs = 25;
+/** The clock of a browser may be ahead by so much. */
+const aheadMs = 600_000;
+
+function unknownMoment(atMs: number, oldest: number | null, why: string, more: object = {}): ApiError {
+  const from = oldest === null ? '' : ` The oldest moment is ${new Date(oldest).toISOString()}.`;
+  const message = `What was there at ${new Date(atMs).toISOString()} is not known: ${why}.${from}`;
+  return new ApiError('MOMENT_UNKNOWN', message, { oldest, ...more });
+}
+
+const explanations: Readonly<Record<Doubt, string>> = {
+  thinned: 'the history left out some of its many writes',
+  gap: 'nothing was recorded at that time',
+  beforeHistory: 'the recorded history begins later',
+  behind: 'the recorder does not have the latest changes',
+  notWatched: 'it is outside the subtrees that are recorded',
+  watch: 'a watch reported a change near that time, and not exactly when',
+  acl: 'watches do not report changes of ACLs',
+  unreadable: 'watches could not read all znodes there',
+  clocks: 'it was changed near that time, and the clocks of the console and the leader differ',
+  damaged: 'a part of the history is damaged',
+  addresses: 'not all sessions of the client are known',
+};
+
+/** The history has the moment, but not this znode at it. */
+export function unknownPast(path: string, atMs: number, reasons: readonly Doubt[]): ApiError {
+  const certainty: Certainty = { level: 'unknown', reasons: [...new Set(reasons)] };
+  const why = certainty.reasons.map((reason) => explanations[reason]).join('; ');
+  const message = `What ${path} was at ${new Date(atMs).toISOString()} is not known: ${why}.`;
+  return new ApiError('MOMENT_UNKNOWN', message, { path, certainty });
+}
+
+/**
+ * The oldest moment that can be reached; null without any. Behind a gap that nobody could compare, nobody knows what was changed in it, and so
+ * not what was there before.
+ */
+async function oldestOf(cluster: ClusterSettings): Promise<number | null> {
+  const oldest = clusterHistory(cluster).sinceMs;
+  const turn = new Turn();
+  for (const some of clusterHistory(cluster).find({ kinds: ['gap'] })) {
+    await turn.giveWay();
+    const gap = some.find(({ before }) => before === undefined);
+    if (gap !== undefined) return Math.max(oldest ?? 0, gap.atMs + 1);
+  }
+  return oldest;
+}
+
+/** Refuses a moment before the history begins, and one while nobody recorded. */
+export async function requireMoment(cluster: ClusterSettings, atMs: number): Promise<void> {
+  await lineageOf(cluster.id).requireSameSince(atMs, 'This moment');
+  const oldest = await oldestOf(cluster);
+  if (oldest === null) throw unknownMoment(atMs, null, 'no recorder follows this cluster');
+  if (atMs > clock.now() + aheadMs) throw unknownMoment(atMs, oldest, 'it is in the future');
+  if (atMs < oldest) throw unknownMoment(atMs, oldest, 'the recorded history begins later');
+  const turn = new Turn();
+  for (const some of clusterHistory(cluster).find({ kinds: ['gap'], fromMs: atMs })) {
+    await turn.giveWay();
+    const gap = some.find(({ sinceMs, atMs: endMs }) => (sinceMs ?? endMs) < atMs && atMs <= endMs);
+    if (gap === undefined) continue;
+    const [from, to] = [gap.sinceMs ?? gap.atMs, gap.atMs];
+    const times = `${new Date(from).toISOString()} to ${new Date(to).toISOString()}`;
+    throw unknownMoment(atMs, oldest, `nothing was recorded from ${times}`, { gap: { from, to } });
+  }
+}
+
+/** Also refuses a subtree of which nothing is recorded. */
+export async function requirePast(cluster: ClusterSettings, path: string, at: number): Promise<void> {
+  await requireMoment(cluster, at);
+  if (Coverage.of(clusterHistory(cluster)).of(fromChroot(cluster, path), at) === 'none')
+    throw unknownPast(path, at, ['notWatched']);
+}
+
+/** A new epoch has a zxid before its first transaction. */
+const isFirstOfEpoch = (zxid: bigint): boolean => BigInt.asUintN(32, zxid) === 0n;
+
+/** A member may lag behind the leader, but not for longer than this. */
+const recentMs = 60_000;
+
+/** Lets the console's member catch up, so that what it answers has all changes before the moment. */
+export async function syncFor(cluster: ClusterSettings, atMs: number): Promise<void> {
+  // Only what is refused at a glance. The search for gaps comes after the history was read.
+  if (atMs < (clusterHistory(cluster).sinceMs ?? Infinity)) await requireMoment(cluster, atMs);
+  if (atMs > clock.now() - recentMs) await clusterSession(cluster).use().sync('/');
+}
+
+/** Waits until the history has all that the console has seen: a change that is missing would be taken for none. False if it does not. */
+export async function becomesLevel(cluster: ClusterSettings, checked: Checked): Promise<boolean> {
+  const zxid = clusterSession(cluster).use().lastZxid;
+  const recorder = clusterRecorder(cluster);
+  for (const until = performance.now() + levelMs; ;) {
+    // Not each transaction changes a znode, and a watch tells only of those.
+    if (recorder.isWatching && (await recorder.catchUp(checked))) return true;
+    const hasAll = (clusterHistory(cluster).position ?? -1n) >= zxid;
+    if (!recorder.isWatching && (hasAll || (recorder.isLevel && isFirstOfEpoch(zxid)))) return true;
+    if (performance.now() > until) return false;
+    await new Promise((resolve) => setTimeout(resolve, lookEveryMs));
+  }
+}
+
+export async function requireLevel(cluster: ClusterSettings, atMs: number, checked: Checked): Promise<void> {
+  if (await becomesLevel(cluster, checked)) return;
+  const behind = formatZxid(clusterSession(cluster).use().lastZxid);
+  throw unknownMoment(atMs, await oldestOf(cluster), explanations.behind, { behind });
+}

@@ -1,0 +1,99 @@
+import 'server-only';
+import {
+  type ReadersQuery,
+  type ReadersResponse,
+  readersShownMax,
+  type ReaderState,
+  readerStates,
+} from '@/lib/api/readers';
+import { hostOf } from '@/lib/services/core/command-output/connections';
+import { ownReadBytesMax, watchesBytes } from '@/lib/base/readings';
+import { clock } from '@/lib/config/clock';
+import { perCluster } from '@/lib/config/per-cluster';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { formatSessionId } from '@/lib/protocol/session-id';
+import { fromChroot } from '@/lib/services/core/clusters/chroot';
+import { clusterConnections, type ConnectionReading } from '@/lib/services/ensemble/sessions/session-reading';
+import {
+  clusterWatchCounts,
+  clusterWatches,
+  type WatchReading,
+} from '@/lib/services/ensemble/sessions/watch-reading';
+import { clientOf } from './session-clients';
+
+/** Who has the new value of a znode, judged by who watched it before the change and who watches it since. */
+
+/** Readings of watches that are kept, so that there is one from before a change. */
+const keptMax = 6;
+
+const looks = perCluster('watchLooks', (_: ClusterSettings) => new Array<WatchReading>());
+
+function keep(cluster: ClusterSettings): readonly WatchReading[] {
+  const kept = looks(cluster);
+  const newest = clusterWatches(cluster).current();
+  if (newest !== null && newest.at !== kept.at(-1)?.at) kept.push(newest);
+  kept.splice(0, kept.length - keptMax);
+  return kept;
+}
+
+/** Those who may still have the old value come first. */
+const order: readonly ReaderState[] = ['notified', 'gone', 'again', 'since'];
+
+/** `before` is null where nobody looked before the change. */
+export function readerState(
+  before: ReadonlySet<bigint> | null,
+  after: ReadonlySet<bigint>,
+  session: bigint,
+  isGone: boolean,
+): ReaderState {
+  if (after.has(session)) return before?.has(session) === true ? 'again' : 'since';
+  return isGone ? 'gone' : 'notified';
+}
+
+export function readersOf(cluster: ClusterSettings, { path, at }: ReadersQuery): ReadersResponse {
+  const kept = keep(cluster);
+  const changedAt = at ?? Infinity;
+  const watchersIn = (reading: WatchReading | null): ReadonlySet<bigint> =>
+    new Set(reading?.byPath.get(fromChroot(cluster, path)) ?? []);
+  const before = kept.findLast((reading) => reading.at <= changedAt) ?? null;
+  const newest = kept.at(-1) ?? null;
+  const after = newest !== null && newest.at > changedAt ? newest : null;
+  const counts = Object.fromEntries(readerStates.map((state) => [state, 0])) as Record<ReaderState, number>;
+  const told = { path, before: before?.at ?? null, counts, readers: [] };
+  if (after === null) return { ...told, after: null };
+  const connected = clusterConnections(cluster).current();
+  const [old, now] = [before && watchersIn(before), watchersIn(after)];
+  const readers = [...new Set([...(old ?? []), ...now])].map((id) => {
+    const state = readerState(old, now, id, isGone(connected, id, changedAt));
+    counts[state] += 1;
+    return { session: formatSessionId(id), client: addressOf(cluster, connected, id), state };
+  });
+  readers.sort((one, other) => order.indexOf(one.state) - order.indexOf(other.state));
+  return {
+    ...told,
+    after: { at: after.at, sources: [...after.sources] },
+    readers: readers.slice(0, readersShownMax),
+  };
+}
+
+const isGone = (connected: ConnectionReading | null, id: bigint, changedAt: number): boolean =>
+  connected !== null && connected.isWhole && connected.at > changedAt && !connected.connections.has(id);
+
+function addressOf(cluster: ClusterSettings, connected: ConnectionReading | null, id: bigint): string | null {
+  const address = connected?.connections.get(id)?.address;
+  return address === undefined
+    ? (clientOf(cluster.id, formatSessionId(id))?.address ?? null)
+    : hostOf(address);
+}
+
+/** Reads nothing where members would have much to tell. */
+export async function readReaders(cluster: ClusterSettings, query: ReadersQuery): Promise<ReadersResponse> {
+  keep(cluster);
+  const counts = await clusterWatchCounts(cluster).fresh(clock.now());
+  if (watchesBytes(counts) <= ownReadBytesMax)
+    await Promise.all([
+      clusterWatches(cluster).fresh(clock.now()),
+      clusterConnections(cluster).fresh(clock.now()),
+    ]);
+  return readersOf(cluster, query);
+}

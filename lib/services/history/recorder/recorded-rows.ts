@@ -1,0 +1,94 @@
+import 'server-only';
+import type { ChangeKind, ChangeRow, ChangesQuery, NodeImage } from '@/lib/api/changes';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { parseSessionId, formatSessionId } from '@/lib/protocol/session-id';
+import { formatZxid } from '@/lib/protocol/zxid';
+import type { Image, RecordedKind } from '@/lib/data/history/changes';
+import type { HistoryQuery, ReadChange } from '@/lib/data/history/reader';
+import { belowChroot, fromChroot } from '@/lib/services/core/clusters/chroot';
+import { imageOf } from '@/lib/services/core/journal/image';
+import type { KeptChange } from '@/lib/services/core/journal/journal-store';
+import { clientOf, sessionsOf } from './session-clients';
+
+/** Recorded changes in the shape of the console's own, for lists and for undoing. */
+
+const kindOf: Readonly<Record<RecordedKind, ChangeKind>> = {
+  create: 'create',
+  set: 'set',
+  acl: 'acl',
+  delete: 'delete',
+  sessionEnd: 'delete',
+  gap: 'gap',
+};
+
+const known = (id: bigint, format: (id: bigint) => string): string | null => (id === 0n ? null : format(id));
+
+/** Null for a change outside of the cluster's chroot. A gap concerns everything. */
+export function rowOf(cluster: ClusterSettings, change: ReadChange): ChangeRow | null {
+  const path = change.kind === 'gap' ? '/' : belowChroot(cluster, change.path);
+  if (path === null) return null;
+  const session = known(change.session, formatSessionId);
+  const client = session === null ? null : clientOf(cluster.id, session);
+  return {
+    id: change.id,
+    at: change.atMs,
+    path,
+    kind: kindOf[change.kind],
+    address: null,
+    name: null,
+    reason: null,
+    outcome: 'done',
+    code: null,
+    message: null,
+    job: null,
+    copy: null,
+    items: null,
+    undoes: null,
+    undoneBy: null,
+    client: client?.address ?? null,
+    session,
+    zxid: known(change.zxid, formatZxid),
+    recorded: {
+      sessionEnded: change.kind === 'sessionEnd',
+      thinned: change.thinned,
+      since: change.sinceMs,
+      user: client?.user ?? null,
+    },
+  };
+}
+
+const nodeImage = (image: Image | null | undefined): NodeImage | null => (image ? imageOf(image) : null);
+
+/** With what was there before and after. */
+export function keptOf(cluster: ClusterSettings, change: ReadChange): KeptChange | null {
+  const row = rowOf(cluster, change);
+  if (row === null) return null;
+  const { before, after } = change.images();
+  return { cluster: cluster.id, row, before: nodeImage(before), after: nodeImage(after) };
+}
+
+type Filter = Pick<ChangesQuery, 'path' | 'session' | 'client' | 'from' | 'to'> & {
+  readonly below: boolean;
+  readonly kinds?: readonly ('create' | 'set' | 'acl' | 'delete')[];
+  readonly before?: number;
+};
+
+export function historyQuery(cluster: ClusterSettings, filter: Filter): HistoryQuery {
+  const { path = '/', below, session, client, from, to, kinds, before } = filter;
+  const named = session === undefined ? null : (parseSessionId(session) ?? 0n);
+  const ofClient =
+    client === undefined ? null : sessionsOf(cluster.id, client).map((id) => parseSessionId(id) ?? 0n);
+  const sessions = named === null ? ofClient : ofClient?.includes(named) === false ? [] : [named];
+  const all = kinds?.flatMap((kind): RecordedKind[] =>
+    kind === 'delete' ? ['delete', 'sessionEnd'] : [kind],
+  );
+  return {
+    path: fromChroot(cluster, path),
+    scope: below ? 'below' : 'own',
+    ...(sessions !== null && { sessions }),
+    ...(all !== undefined && { kinds: all }),
+    ...(from !== undefined && { fromMs: from }),
+    ...(to !== undefined && { untilMs: to }),
+    ...(before !== undefined && { before }),
+  };
+}

@@ -1,0 +1,399 @@
+import 'server-only';
+import { ApiError } from '@/lib/api/errors';
+import type { RecorderFault, RecorderRequest, RecorderView } from '@/lib/api/recorder';
+import { memberName, type Member } from '@/lib/base/connection-string';
+import { clock } from '@/lib/config/clock';
+import { consoleHost } from '@/lib/config/host';
+import { perCluster } from '@/lib/config/per-cluster';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { resetBudget } from '@/lib/data/history/budget-file';
+import type { RecorderSettings, RecorderStatus } from '@/lib/data/history/recorder-messages';
+import { currentReach } from '@/lib/services/core/access/decide';
+import { clusterDialer, hasTunnel } from '@/lib/services/core/clusters/dialer';
+import { clusterSession } from '@/lib/services/core/clusters/sessions';
+import { clusterHistory, recorderFolder } from '@/lib/services/core/journal/recorded-history';
+import { changeFeed } from '@/lib/services/tree/live/change-feed';
+import { asPurpose } from '@/lib/services/core/meter/meter';
+import { every, type Loop } from '@/lib/services/core/periodic/every';
+import { clusterProber } from '@/lib/services/core/probes/prober';
+import { AuditLogs } from './audit-logs';
+import { feedChanges, feedOf } from './live-feed';
+import { observerId } from './observer-id';
+import { RecorderProcess } from './process';
+import { noteSessions } from './session-clients';
+import { choose, chosenSubtrees, isWanted } from './wanted';
+import { WatchRecorder, type Checked } from './watch-recorder';
+import { speakTls, wayToLeader } from './way-to-leader';
+
+/**
+ * One recorder a cluster: runs where somebody wants it, and is told where leaders take learners in. Only who leads listens there, so that
+ * the recorder finds the leader by itself. Where no leader can be followed, a recursive watch takes its place.
+ */
+
+const lookEveryMs = 10_000;
+/** While nobody says where a leader is. */
+const lookSoonMs = 1_000;
+/** How often members are read during a long sync. */
+const writesEveryMs = 2_000;
+/** A restart costs the leader nothing: the process connects only when its budget allows it. */
+const restartMs = 5_000;
+/** How long a closed port is tried before a watch takes its place, and how soon it is tried again. */
+const closedMs = 10_000;
+const closedAgainMs = 600_000;
+/** Znodes that one watch may be for: after each connection all their Stats are compared. */
+const watchedMax = 100_000;
+/** A console that only starts and ends again has no use for a recorder. */
+const startAfterMs = 1_500;
+
+interface Fault {
+  readonly fault: RecorderFault;
+  readonly reason: string | null;
+}
+
+export class ClusterRecorder {
+  private isOn = false;
+  /** One of them runs at most: both write the same history. */
+  private process: RecorderProcess | null = null;
+  private watcher: WatchRecorder | null = null;
+  private ending: Promise<void> = Promise.resolve();
+  private status: RecorderStatus | null = null;
+  private fault: Fault | null = null;
+  private addresses: readonly Member[] = [];
+  private loop: Loop | null = null;
+  private auditLogs: AuditLogs | null = null;
+  private explained: string | null = null;
+  /** Since when nobody answers where a leader should be, and until when a watch takes its place. */
+  private closedSince: number | null = null;
+  private watchUntil = -Infinity;
+  private ownId: number | null = null;
+  private readonly listeners = new Set<(status: RecorderStatus) => void>();
+
+  constructor(private readonly cluster: ClusterSettings) {}
+
+  /** Called whenever the recorder has more, or its state changed; returns what ends that. */
+  onStatus(listener: (status: RecorderStatus) => void): () => void {
+    this.listeners.add(listener);
+    return () => this.listeners.delete(listener);
+  }
+
+  /** It is told of changes alone, and not of each transaction. */
+  get isWatching(): boolean {
+    return this.watcher !== null;
+  }
+
+  get isLevel(): boolean {
+    return this.status?.phase === 'level';
+  }
+
+  /** Has the watch record all that happened until now. False where it cannot. */
+  async catchUp(checked: Checked): Promise<boolean> {
+    return (await this.watcher?.settle(checked)) ?? false;
+  }
+
+  start(): void {
+    if (this.isOn) return;
+    this.isOn = true;
+    this.fault = null;
+    this.auditLogs = new AuditLogs(this.cluster);
+    const failed = (error: Error): void => {
+      this.endSources();
+      this.ended(error.message);
+    };
+    this.loop = every('recorder', lookEveryMs, () => this.look().catch(failed));
+    this.lookIn(0);
+  }
+
+  private lookIn(delayMs: number): void {
+    this.loop?.runIn(delayMs);
+  }
+
+  /** Where learners are taken in may change with a reconfiguration. */
+  private async look(): Promise<void> {
+    const way = await wayToLeader(this.cluster);
+    await this.ending;
+    if (!this.isOn) return;
+    // While no member answers, the last ones known stay.
+    if (way === null) return this.lookIn(lookSoonMs);
+    if (way.fault !== null) this.fault = { fault: way.fault, reason: null };
+    if (way.fault === null && !this.isClosed(performance.now())) this.follow(way.addresses);
+    else this.watch();
+  }
+
+  // --- a leader ---------------------------------------------------------------------------------------------------
+
+  private follow(addresses: readonly Member[]): void {
+    if (this.watcher !== null) {
+      this.endSources();
+      return this.lookIn(0);
+    }
+    const isSame = addresses.map(memberName).join() === this.addresses.map(memberName).join();
+    if (isSame && this.process !== null) return;
+    this.addresses = addresses;
+    const tunnel = hasTunnel(this.cluster) ? clusterDialer(this.cluster) : null;
+    this.process ??= new RecorderProcess(this.settings(), tunnel, {
+      status: (status) => this.told(status),
+      sessions: () => noteSessions(this.cluster),
+      changed: (changes, isMissed) =>
+        changeFeed(this.cluster.id).tell(feedChanges(this.cluster, changes), isMissed),
+      ended: (reason) => this.ended(reason),
+    });
+    this.process.follow(addresses);
+  }
+
+  private get serverId(): number {
+    return (this.ownId ??= observerId(consoleHost().settings.dataDir, this.cluster.id));
+  }
+
+  private settings(): RecorderSettings {
+    const { juteMaxBuffer, history } = this.cluster;
+    const { tls, sasl, kerberos } = history;
+    return {
+      folder: recorderFolder(this.cluster),
+      serverId: this.serverId,
+      bounds: { days: history.days, bytes: history.bytes },
+      tls: tls && {
+        ca: tls.ca ?? '',
+        cert: tls.cert,
+        key: tls.key?.reveal() ?? null,
+        checksNames: tls.checksNames,
+      },
+      sasl: sasl === null ? kerberos : { username: sasl.username, password: sasl.password.reveal() },
+      juteMaxBufferBytes: juteMaxBuffer ?? 1_048_576,
+    };
+  }
+
+  private told(status: RecorderStatus): void {
+    const wasLevel = this.isLevel;
+    this.status = status;
+    if (this.isLevel !== wasLevel) this.levelled();
+    if (this.process !== null) {
+      if (status.phase === 'level') this.fault = this.explained = this.closedSince = null;
+      else if (status.phase === 'paused' || status.phase === 'receiving' || status.phase === 'lagging')
+        this.reachedLeader();
+      else if (status.reason !== null) void this.explain(status.reason);
+      if (status.phase === 'receiving' && (status.behindSeconds ?? 0) > 1)
+        void this.reportWrites(this.process);
+    }
+    for (const listener of this.listeners) listener(status);
+  }
+
+  /** Earlier connection failures no longer apply. The reason for a crash does, because it may have caused a pause. */
+  private reachedLeader(): void {
+    this.explained = this.closedSince = null;
+    if (this.fault?.fault !== 'ended') this.fault = null;
+  }
+
+  /** The status changes each second of a sync, and a long one needs to know how much the leader queues behind it. */
+  private async reportWrites(process: RecorderProcess): Promise<void> {
+    const prober = clusterProber(this.cluster);
+    // Without readings, the recorder limits the sync by time.
+    await prober.refresh(writesEveryMs).catch(() => undefined);
+    const readings = prober
+      .list()
+      .flatMap(({ reading }) => (reading?.up === true && reading.zxid !== null ? [reading] : []));
+    const reading = readings.find(({ role }) => role === 'leader') ?? readings[0];
+    if (reading === undefined) return;
+    const bytes = reading.lastProposalBytes ?? 0;
+    process.report({ zxid: reading.zxid!, proposalBytes: bytes > 0 ? bytes : null });
+  }
+
+  /** The live stream follows a recorder that is level, and sets watches while it is not. */
+  private levelled(): void {
+    const { cluster, process, isLevel } = this;
+    changeFeed(cluster.id).set(isLevel && process !== null ? feedOf(cluster, process) : null);
+    // Sessions that are there already began unseen.
+    if (isLevel) noteSessions(cluster);
+  }
+
+  /** Asks once for each reason: what a leader with TLS does to one without looks like any other end of a connection. */
+  private async explain(reason: string): Promise<void> {
+    if (this.explained === reason) return;
+    this.explained = reason;
+    const { cluster } = this;
+    // Without a leader there is nothing to explain.
+    const serves = asPurpose(cluster.id, 'probe', () => clusterSession(cluster).use().exists('/'));
+    const isServing = await serves.then(
+      () => true,
+      () => false,
+    );
+    // Without a ticket, nothing may connect to the leader.
+    const isTls = isServing && !reason.includes('Kerberos: ') && (await speakTls(cluster, this.addresses));
+    if (this.explained !== reason) return;
+    if (!isServing) return void (this.explained = null);
+    const isClosed = reason.includes('cannot be reached');
+    const wantsTls = isTls && (cluster.history.tls === null || isClosed);
+    this.fault = { fault: wantsTls ? 'tls' : isClosed ? 'closed' : 'refused', reason };
+    if (this.fault.fault !== 'closed') return;
+    this.closedSince ??= performance.now();
+    this.lookIn(closedMs);
+  }
+
+  /** Between two leaders nobody answers either, but not for so long. */
+  private isClosed(now: number): boolean {
+    if (this.closedSince !== null && now - this.closedSince >= closedMs) {
+      this.closedSince = null;
+      this.watchUntil = now + closedAgainMs;
+    }
+    return now < this.watchUntil;
+  }
+
+  private ended(reason: string): void {
+    if (!this.isOn) return;
+    const { log } = consoleHost();
+    log.warn({ event: 'recorderEnded', cluster: this.cluster.id, reason }, 'a recorder ended by itself');
+    this.fault = { fault: 'ended', reason };
+    this.process = this.status = null;
+    this.levelled();
+    this.lookIn(restartMs);
+  }
+
+  // --- a watch ----------------------------------------------------------------------------------------------------
+
+  private watch(): void {
+    if (this.watcher !== null) return;
+    if (this.process !== null) {
+      this.endSources();
+      return this.lookIn(0);
+    }
+    const { cluster } = this;
+    const subtrees = chosenSubtrees(cluster);
+    const { znodes } = costOf(cluster);
+    if (subtrees.length === 0 && (znodes ?? 0) > watchedMax)
+      return void (this.fault = { fault: 'tooLarge', reason: null });
+    this.watcher = new WatchRecorder({
+      cluster,
+      folder: recorderFolder(cluster),
+      subtrees,
+      status: (status) => this.told(status),
+      failed: (fault, reason) => {
+        this.endSources();
+        this.fault = { fault, reason };
+        this.lookIn(closedAgainMs);
+      },
+    });
+  }
+
+  private endSources(): void {
+    const { process, watcher } = this;
+    this.process = this.watcher = this.status = null;
+    this.levelled();
+    const { log } = consoleHost();
+    this.ending = Promise.all([this.ending, process?.end(), watcher?.end()]).then(
+      () => undefined,
+      (error: unknown) => log.warn({ event: 'recorderNotEnded', err: error }, 'a recorder did not end well'),
+    );
+  }
+
+  async stop(): Promise<void> {
+    this.isOn = false;
+    this.loop?.stop();
+    this.auditLogs?.stop();
+    this.fault = this.explained = this.closedSince = null;
+    this.watchUntil = -Infinity;
+    this.endSources();
+    await this.ending;
+  }
+
+  private get state(): RecorderView['state'] {
+    if (!this.isOn) return 'off';
+    if (this.process === null && this.watcher === null) return this.fault === null ? 'starting' : 'failed';
+    return this.status?.phase ?? 'starting';
+  }
+
+  view(): RecorderView {
+    const { history } = this.cluster;
+    const kept = clusterHistory(this.cluster).kept();
+    const pause = this.status?.pause;
+    return {
+      state: this.state,
+      source: this.watcher === null ? 'leader' : 'watch',
+      fault: this.fault?.fault ?? null,
+      reason: this.fault?.reason ?? this.status?.reason ?? null,
+      behindSeconds: this.status?.behindSeconds ?? null,
+      pause: pause === undefined ? null : { cause: pause.cause, until: pause.untilMs },
+      isConfigured: history.recorder !== null,
+      addresses: this.addresses.map(memberName),
+      serverId: this.serverId,
+      subtrees: [...chosenSubtrees(this.cluster)],
+      cost: costOf(this.cluster),
+      kept: kept && {
+        since: kept.sinceMs,
+        changes: kept.changes,
+        bytes: kept.bytes,
+        bytesMax: history.bytes,
+        days: history.days,
+      },
+    };
+  }
+}
+
+/** What the leader sends first: its whole tree. Members tell its size with their other figures. */
+function costOf(cluster: ClusterSettings): RecorderView['cost'] {
+  const readings = clusterProber(cluster)
+    .list()
+    .flatMap(({ reading }) => reading ?? []);
+  const most = (figures: readonly (number | null)[]): number | null =>
+    figures.reduce((max, figure) => (figure === null ? max : Math.max(max ?? 0, figure)), null);
+  return {
+    znodes: most(readings.map(({ znodes }) => znodes)),
+    bytes: most(readings.map(({ dataBytes }) => dataBytes)),
+  };
+}
+
+export const clusterRecorder = perCluster(
+  'recorders',
+  (cluster: ClusterSettings) => new ClusterRecorder(cluster),
+  (recorder) => recorder.stop(),
+);
+
+/** For whoever sees a part of the tree: the figures would tell of the rest. */
+function withoutFigures(view: RecorderView): RecorderView {
+  const cost = { znodes: null, bytes: null };
+  const kept = view.kept && { ...view.kept, changes: 0, bytes: 0 };
+  return { ...view, reason: null, addresses: [], subtrees: [], cost, kept };
+}
+
+export async function seenRecorder(cluster: ClusterSettings): Promise<RecorderView> {
+  const view = await recorderView(cluster);
+  return currentReach(cluster.id).hasAll('read') ? view : withoutFigures(view);
+}
+
+/** Before somebody starts it, what it would cost and where it would connect to. */
+async function recorderView(cluster: ClusterSettings): Promise<RecorderView> {
+  const view = clusterRecorder(cluster).view();
+  if (view.state !== 'off') return view;
+  const way = await wayToLeader(cluster);
+  if (way === null) return view;
+  const source = way.fault === null ? 'leader' : 'watch';
+  return { ...view, source, fault: way.fault, addresses: way.addresses.map(memberName) };
+}
+
+export async function setRecorder(
+  cluster: ClusterSettings,
+  { on, subtrees }: RecorderRequest,
+): Promise<RecorderView> {
+  if (cluster.history.recorder !== null)
+    throw new ApiError(
+      'BAD_REQUEST',
+      `Whether changes of ${cluster.id} are recorded is set in the console's configuration file; change it there.`,
+    );
+  const recorder = clusterRecorder(cluster);
+  // Others are watched from its next start on.
+  if (subtrees !== undefined) await recorder.stop();
+  choose(cluster, on, subtrees ?? chosenSubtrees(cluster));
+  if (on) recorder.start();
+  else {
+    await recorder.stop();
+    // So an operator who has fixed the cause can end a pause.
+    if (recorder.view().state === 'off') resetBudget(recorderFolder(cluster));
+  }
+  return recorder.view();
+}
+
+export function startRecorders(): void {
+  const { settings, onStop } = consoleHost();
+  const begin = (): void => {
+    for (const cluster of settings.clusters) if (isWanted(cluster)) clusterRecorder(cluster).start();
+  };
+  onStop.push(clock.after(startAfterMs, begin));
+}

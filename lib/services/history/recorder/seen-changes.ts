@@ -1,0 +1,79 @@
+import type { ChangeDraft, Image } from '@/lib/data/history/changes';
+import type { Reported } from './reported';
+
+/**
+ * What must have happened between two looks at a znode. A change has an exact time only if one event reported it and it explains the whole
+ * difference. All others get the span of time in which they happened. Pure.
+ */
+
+export interface Look {
+  readonly path: string;
+  readonly before: Image | null;
+  readonly after: Image | null;
+  readonly readMs: number;
+  /** Null where no watch reported anything. */
+  readonly reported: Reported | null;
+  /** Behind a gap: when it began. */
+  readonly gapFromMs: number | null;
+  /** The console's clock minus the members'. */
+  readonly offsetMs: number;
+}
+
+/** The members' time of the one creation or write that an event reported; null where anything else happened too. */
+export function soleChangeTime({ before, after, reported, gapFromMs }: Look): number | null {
+  if (after === null || reported?.count !== 1 || gapFromMs !== null) return null;
+  const { czxid, version, aversion, mtime } = after.stat;
+  const was = before?.stat ?? { czxid, version: -1, aversion: 0 };
+  return was.czxid === czxid && was.version + 1 === version && was.aversion === aversion
+    ? Number(mtime)
+    : null;
+}
+
+function timesOf(look: Look): Pick<ChangeDraft, 'atMs' | 'sinceMs'> {
+  const { before, after, readMs, reported, gapFromMs, offsetMs } = look;
+  const own = (ms: bigint | number): number => Math.min(Number(ms) + offsetMs, readMs);
+  const exactMs = soleChangeTime(look);
+  if (exactMs !== null) return { atMs: own(exactMs), sinceMs: null };
+  if (gapFromMs !== null)
+    return { atMs: after === null ? readMs : Math.max(own(after.stat.mtime), gapFromMs), sinceMs: gapFromMs };
+  if (reported === null)
+    return { atMs: readMs, sinceMs: own(before?.stat.mtime ?? after?.stat.ctime ?? readMs) };
+  return { atMs: after === null ? reported.lastMs : readMs, sinceMs: reported.earliestMs };
+}
+
+export function changesBetween(look: Look): ChangeDraft[] {
+  const { path, before, after, reported, readMs, offsetMs } = look;
+  const facts = { path, session: 0n, ...timesOf(look) };
+  const isOther = before?.stat.czxid !== after?.stat.czxid;
+  const changes: ChangeDraft[] = [];
+  // Also a znode that was gone again before it could be read.
+  if (before === null ? after === null && reported?.hasCreation === true : isOther)
+    changes.push({ ...facts, kind: 'delete', zxid: reported?.deletedBy ?? 0n, before, after: null });
+  if (after === null) return changes;
+  const { stat } = after;
+  if (before === null || isOther) {
+    // Who owns an ephemeral created it.
+    const made = { kind: 'create', session: stat.ephemeralOwner, zxid: stat.czxid } as const;
+    return [...changes, { ...facts, ...made, before: null, after, thinned: stat.version }];
+  }
+  const isSet = before.stat.mzxid !== stat.mzxid;
+  let found = before;
+  if (before.stat.aversion !== stat.aversion) {
+    found = { ...before, acl: after.acl, stat: { ...before.stat, aversion: stat.aversion } };
+    // No watch reports it, so it may be as old as the last value.
+    const sinceMs = Math.min(Number(before.stat.mtime) + offsetMs, facts.sinceMs ?? readMs);
+    const atMs = isSet ? facts.atMs : readMs;
+    changes.push({
+      ...facts,
+      atMs,
+      sinceMs: Math.max(sinceMs, 1),
+      kind: 'acl',
+      zxid: 0n,
+      before,
+      after: found,
+    });
+  }
+  const thinned = Math.max(0, stat.version - before.stat.version - 1);
+  if (isSet) changes.push({ ...facts, kind: 'set', zxid: stat.mzxid, before: found, after, thinned });
+  return changes;
+}

@@ -1,0 +1,53 @@
+import 'server-only';
+import { connectionsBytes } from '@/lib/base/readings';
+import { clock } from '@/lib/config/clock';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { parseSessionId } from '@/lib/protocol/session-id';
+import type { ChangeDraft } from '@/lib/data/history/changes';
+import { clusterSession } from '@/lib/services/core/clusters/sessions';
+import { clusterProber } from '@/lib/services/core/probes/prober';
+import { clusterConnections, type ConnectionReading } from '@/lib/services/ensemble/sessions/session-reading';
+
+/**
+ * Who made changes that a watch told of. The console knows its own writes. Of others, a member tells each connection's last answer: where
+ * that is the write itself, its session made it.
+ */
+
+const writes = /^(CREA|DELE|SETD|SETA|MULT|Create|Remove|Set|Multi)/;
+const readBytesMax = 100_000;
+
+export function writerOf({ connections }: Pick<ConnectionReading, 'connections'>, zxid: bigint): bigint {
+  for (const [session, { lastOp, lastZxid }] of connections)
+    if (lastZxid === zxid && writes.test(lastOp ?? '')) return BigInt.asIntN(64, session);
+  return 0n;
+}
+
+export async function signed(
+  cluster: ClusterSettings,
+  changes: readonly ChangeDraft[],
+): Promise<readonly ChangeDraft[]> {
+  const { writes: own, view } = ownSession(cluster);
+  // A member reports a change before it answers whoever made it.
+  await own.answered();
+  const session = view === null ? 0n : (parseSessionId(view) ?? 0n);
+  const isOpen = ({ session: known, zxid }: ChangeDraft): boolean => known === 0n && zxid !== 0n;
+  const first = changes.map((change) =>
+    isOpen(change) && own.has(change.zxid) ? { ...change, session } : change,
+  );
+  const connections = clusterProber(cluster)
+    .list()
+    .map(({ reading }) => reading?.connections ?? null);
+  if (!first.some(isOpen) || connectionsBytes(connections) > readBytesMax) return first;
+  const reading = await clusterConnections(cluster)
+    .fresh(clock.now())
+    .catch(() => null);
+  if (reading === null) return first;
+  return first.map((change) =>
+    isOpen(change) ? { ...change, session: writerOf(reading, change.zxid) } : change,
+  );
+}
+
+function ownSession(cluster: ClusterSettings) {
+  const session = clusterSession(cluster);
+  return { writes: session.writes, view: session.view().sessionId };
+}

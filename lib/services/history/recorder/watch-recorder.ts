@@ -1,0 +1,432 @@
+import 'server-only';
+import { rmSync } from 'node:fs';
+import path from 'node:path';
+import type { RecorderFault } from '@/lib/api/recorder';
+import type { ZooKeeperClient } from '@/lib/client/client';
+import { isConnectionFault } from '@/lib/client/faults';
+import type { WatchEvent } from '@/lib/client/session-client';
+import { clock } from '@/lib/config/clock';
+import type { ClusterSettings } from '@/lib/config/settings';
+import type { Stat } from '@/lib/protocol/data';
+import { isKeeperError } from '@/lib/protocol/errors';
+import { parentPath } from '@/lib/protocol/path';
+import { formatZxid, parseZxid } from '@/lib/protocol/zxid';
+import type { ChangeDraft, Image } from '@/lib/data/history/changes';
+import { toleranceMs } from '@/lib/data/history/leader-clock';
+import { HistoryWriter } from '@/lib/data/history/writer';
+import { untilAnswered } from '@/lib/data/subtree/again';
+import { isBelow } from '@/lib/data/subtree/roots';
+import { walkTree } from '@/lib/data/subtree/walk';
+import type { RecorderPhase, RecorderStatus } from '@/lib/data/history/recorder-messages';
+import { fromChroot } from '@/lib/services/core/clusters/chroot';
+import { pacesOf } from '@/lib/services/core/clusters/paces';
+import { ClusterSession, clusterSession } from '@/lib/services/core/clusters/sessions';
+import { treeReader } from '@/lib/services/core/clusters/walk';
+import { asPurpose } from '@/lib/services/core/meter/meter';
+import { KnownTree } from './known-tree';
+import { ReportedZnodes } from './reported';
+import { changesBetween, soleChangeTime, type Look } from './seen-changes';
+import { signed } from './signatures';
+import { everywhere, UnreadableZnodes } from './unreadable';
+
+/**
+ * Records changes where no leader can be followed: a recursive watch tells which znode changed, and the console reads it. After a lost
+ * connection it compares all Stats. It has a session of its own, because the live stream adds and removes watches in the other one.
+ */
+
+const readTogether = 32;
+/** So long changes wait for others, and for the question who made them. */
+const writeEveryMs = 2_000;
+const tidyEveryMs = 10_000;
+/** Of znodes that wait to be read; with more, all are compared. */
+const waitingMax = 10_000;
+
+export interface WatchRecorderParts {
+  readonly cluster: ClusterSettings;
+  readonly folder: string;
+  readonly subtrees: readonly string[];
+  readonly status: (status: RecorderStatus) => void;
+  readonly failed: (fault: RecorderFault, reason: string) => void;
+}
+
+/** What somebody is about to ask the history for: znodes with their Stats, or a subtree. */
+export type Checked =
+  | { readonly stats: readonly { readonly path: string; readonly stat: Stat | null }[] }
+  | { readonly below: string };
+
+export class WatchRecorder {
+  private readonly session: ClusterSession;
+  private readonly writer: HistoryWriter;
+  private readonly known: KnownTree;
+  private readonly waiting = new ReportedZnodes();
+  private readonly unreadable = new UnreadableZnodes();
+  private drafts: ChangeDraft[] = [];
+  private phase: RecorderPhase = 'connecting';
+  /** Counts connections, so that what belongs to an earlier one ends. */
+  private round = 0;
+  private reading: Promise<void> | null = null;
+  private writing: Promise<void> = Promise.resolve();
+  private newestZxid = 0n;
+  /** Everything before this time is in the drafts or the history. */
+  private completeMs = 0;
+  private isFirstWalk = false;
+  private isOver = false;
+  private readonly timers: NodeJS.Timeout[];
+
+  constructor(private readonly parts: WatchRecorderParts) {
+    const { cluster, folder } = parts;
+    const { days, bytes } = cluster.history;
+    this.writer = new HistoryWriter(path.join(folder, 'changes'), { days, bytes }, () => clock.now());
+    this.known = new KnownTree(path.join(folder, 'known.db'));
+    this.newestZxid = this.writer.position ?? 0n;
+    this.session = new ClusterSession(cluster);
+    this.session.onOpen((client) => {
+      client.onWatch((event) => this.onWatch(event));
+      client.onAttached(() => void this.catchUp(client));
+      client.onWatchesLost(() => void this.catchUp(client));
+    });
+    this.session.onChange(({ state }) => {
+      if (state !== 'connected') this.enter('connecting');
+    });
+    this.session.hold();
+    this.timers = [
+      setInterval(() => void this.write(), writeEveryMs),
+      setInterval(() => this.tidy(), tidyEveryMs),
+    ];
+  }
+
+  /** The disk may be full, or the history damaged. */
+  private fail(error: unknown): void {
+    if (!this.isOver) this.parts.failed('ended', (error as Error).message);
+  }
+
+  private tidy(): void {
+    try {
+      this.writer.tidy();
+    } catch (error) {
+      this.fail(error);
+    }
+  }
+
+  private get roots(): readonly string[] {
+    return this.parts.subtrees.length === 0 ? ['/'] : this.parts.subtrees;
+  }
+
+  private full(node: string): string {
+    return fromChroot(this.parts.cluster, node);
+  }
+
+  private enter(phase: RecorderPhase): void {
+    this.phase = phase;
+    this.tell();
+  }
+
+  private tell(): void {
+    if (this.isOver) return;
+    const { position, newestId } = this.writer;
+    this.parts.status({
+      phase: this.phase,
+      reason: null,
+      zxid: position === null ? null : formatZxid(position),
+      znodes: this.known.size,
+      newestId,
+    });
+  }
+
+  // --- after each connection --------------------------------------------------------------------------------------
+
+  private async catchUp(client: ZooKeeperClient): Promise<void> {
+    this.round += 1;
+    const { round } = this;
+    this.enter('receiving');
+    this.writer.clock.disconnected();
+    const { roots } = this;
+    try {
+      for (const root of roots) await client.addWatch(root, 'persistentRecursive');
+      await this.compare(client, roots, () => this.isOver || round !== this.round);
+      if (this.isOver || round !== this.round) return;
+      this.enter('level');
+      this.readSoon();
+    } catch (error) {
+      if (this.isOver || isConnectionFault(error)) return;
+      const isOld = isKeeperError(error, 'UNIMPLEMENTED');
+      this.parts.failed(isOld ? 'noWatches' : 'ended', (error as Error).message);
+    }
+  }
+
+  /** Reads whatever differs from what was known. Without anything known, there is nothing to compare with. */
+  private async compare(
+    client: ZooKeeperClient,
+    roots: readonly string[],
+    isOver: () => boolean,
+  ): Promise<void> {
+    const { known, writer } = this;
+    const watched = roots.map((root) => this.full(root));
+    const isSame = (writer.watched ?? watched).join('\n') === watched.join('\n');
+    if (isSame && known.position === writer.position && known.position !== null) await this.write();
+    const isFirst = !isSame || known.position === null || known.position !== writer.position;
+    const [sinceMs, position] = [writer.knownMs, writer.position ?? 0n];
+    this.isFirstWalk = isFirst;
+    if (isFirst) known.clear();
+    // Earlier releases did not note what they watched.
+    else if (writer.watched === null) writer.setWatched(watched, 0);
+    const from = client.lastZxid;
+    const reader = {
+      run: <T>(work: (client: ZooKeeperClient) => Promise<T>) => untilAnswered(() => work(client), isOver),
+      reads: pacesOf(this.parts.cluster).reads,
+    };
+    known.beginWalk();
+    let found = 0;
+    const look = async (paths: readonly string[]): Promise<void> => {
+      for (let at = 0; at < paths.length; at += readTogether)
+        found += await this.look(client, paths.slice(at, at + readTogether), isFirst ? 'first' : sinceMs);
+    };
+    for await (const nodes of walkTree(reader, roots, {})) {
+      if (isOver()) return;
+      const other: string[] = [];
+      known.together(() => {
+        for (const { path: node, stat } of nodes) {
+          const before = known.meet(node);
+          if (before?.mzxid !== stat?.mzxid || before?.aversion !== stat?.aversion) other.push(node);
+          if (stat === null) this.unreadable.refused(node);
+          else this.unreadable.walked(node, stat);
+          // Children that came and went again leave no other trace.
+          if (stat !== null && stat.pzxid > position) found += 1;
+        }
+      });
+      await look(other);
+    }
+    await look(known.unmet());
+    if (isOver()) return;
+    if (isFirst) this.takeOver(watched);
+    this.noteUnreadable();
+    this.completeMs = clock.now();
+    if (sinceMs !== null && (isFirst || found > 0))
+      this.drafts.push(gapLine(sinceMs, isFirst ? undefined : null));
+    this.note(from);
+    await this.write();
+  }
+
+  /** The copy of the tree that a recorder of the leader left is out of date from now on. */
+  private takeOver(watched: readonly string[]): void {
+    for (const name of ['tree', 'before'])
+      rmSync(path.join(this.parts.folder, name), { recursive: true, force: true });
+    this.writer.setWatched(watched, clock.now());
+    this.isFirstWalk = false;
+  }
+
+  // --- changes ----------------------------------------------------------------------------------------------------
+
+  private onWatch(event: WatchEvent): void {
+    if (event.type === 'NodeChildrenChanged') return;
+    this.waiting.add(event, clock.now());
+    this.unreadable.reported(event);
+    if (this.waiting.size > waitingMax) {
+      this.waiting.clear();
+      return void this.catchUp(this.session.use());
+    }
+    this.readSoon();
+  }
+
+  private readSoon(): void {
+    if (this.phase !== 'level' || this.waiting.size === 0 || this.isOver) return;
+    this.reading ??= this.readSome().then((goesOn) => {
+      this.reading = null;
+      if (goesOn) this.readSoon();
+    });
+  }
+
+  private async readSome(): Promise<boolean> {
+    const some = this.waiting.next(readTogether);
+    try {
+      await pacesOf(this.parts.cluster).reads.wait(some.length * 2);
+      await this.look(this.session.use(), some, null);
+      return true;
+    } catch (error) {
+      // After a lost connection, all is compared.
+      if (!isConnectionFault(error)) this.fail(error);
+      return false;
+    }
+  }
+
+  /** Reads znodes and notes what happened to them; returns how much did. */
+  private async look(
+    client: ZooKeeperClient,
+    nodes: readonly string[],
+    since: number | 'first' | null,
+  ): Promise<number> {
+    const reports = nodes.map((node) => this.waiting.take(node));
+    const images = await asPurpose(this.parts.cluster.id, 'live', () =>
+      Promise.all(nodes.map((node) => imageOf(client, node))),
+    );
+    if (this.isOver) return 0;
+    // A hidden one is there, and not for us to read.
+    const read = nodes.flatMap((node, index) => {
+      const after = images[index]!;
+      const reported = reports[index]!();
+      if (after === 'hidden') this.unreadable.refused(node);
+      return after === 'hidden' ? [] : { node, after, reported };
+    });
+    if (since === 'first') {
+      this.known.together(() => read.forEach(({ node, after }) => this.known.set(node, after)));
+      return 0;
+    }
+    const changes = read.flatMap(({ node, ...seen }) =>
+      this.changesOf({ path: this.full(node), before: this.known.get(node), ...seen, gapFromMs: since }),
+    );
+    const placed =
+      since === null ? await Promise.all(changes.map((one) => this.dated(client, one))) : changes;
+    this.drafts.push(...placed);
+    for (const { node, after } of read) this.known.stage(node, after);
+    return changes.length;
+  }
+
+  private changesOf(seen: Omit<Look, 'readMs' | 'offsetMs'>): ChangeDraft[] {
+    const look = { ...seen, readMs: clock.now(), offsetMs: 0 };
+    const leaderMs = soleChangeTime(look);
+    const { reported } = look;
+    if (leaderMs !== null && reported !== null) {
+      const atMs = this.writer.clock.convert({ leaderMs, receivedMs: reported.lastMs, isLive: true });
+      if (!this.writer.clock.isLate) this.waiting.date(reported, atMs);
+    }
+    return changesBetween({ ...look, offsetMs: this.writer.clock.offsetMs });
+  }
+
+  /** Members before 3.9 do not tell the transaction of a deletion, but the parent's Stat does until its next child comes or goes. */
+  private async dated(client: ZooKeeperClient, change: ChangeDraft): Promise<ChangeDraft> {
+    if (change.kind !== 'delete' || change.zxid !== 0n) return change;
+    const { chroot } = this.parts.cluster;
+    const parent = parentPath(change.path.slice(chroot.length) || '/');
+    const stat = await client.exists(parent).catch(() => null);
+    return { ...change, zxid: stat?.value?.pzxid ?? 0n };
+  }
+
+  private note(zxid: bigint): void {
+    if (zxid > this.newestZxid) this.newestZxid = zxid;
+  }
+
+  /** Members report changes before they answer a later read: without any that wait, all is known up to its transaction. */
+  private async advance(): Promise<void> {
+    const seen = parseZxid(clusterSession(this.parts.cluster).view().zxid) ?? 0n;
+    if (this.phase !== 'level' || seen <= this.newestZxid) return;
+    const client = this.session.use();
+    const { round } = this;
+    if (client.lastZxid < seen) await client.exists('/').catch(() => undefined);
+    const { lastZxid } = client;
+    if (round === this.round && this.waiting.size === 0 && this.reading === null) this.note(lastZxid);
+  }
+
+  private get isIdle(): boolean {
+    return this.phase === 'level' && this.waiting.size === 0 && this.reading === null;
+  }
+
+  private complete(untilMs: number): void {
+    this.completeMs = Math.max(this.completeMs, untilMs);
+  }
+
+  /** Records all that happened until now, also the changes of ACLs of these znodes. False where that is not possible. */
+  async settle(checked: Checked): Promise<boolean> {
+    const { round } = this;
+    const isOn = (): boolean => this.phase === 'level' && round === this.round && !this.isOver;
+    const beganMs = clock.now();
+    try {
+      if (!isOn()) return false;
+      const reader = treeReader(this.parts.cluster, () => !isOn());
+      const batches = 'stats' in checked ? [checked.stats] : walkTree(reader, [checked.below], {});
+      for await (const nodes of batches) {
+        // These were read in another session. The events that they reflect come before this answer.
+        await this.session.use().sync('/');
+        if (!isOn()) return false;
+        for (const { path: node, stat } of nodes) if (stat !== null) this.check(node, stat);
+      }
+      if ('below' in checked) await this.session.use().sync('/');
+    } catch (error) {
+      if (isConnectionFault(error)) return false;
+      throw error;
+    }
+    // Not until nothing waits: under constant writes, something always does.
+    for (let left = Math.ceil(this.waiting.size / readTogether) + 1; left > 0 && isOn(); left -= 1) {
+      this.readSoon();
+      await this.reading;
+    }
+    if (!isOn()) return false;
+    this.complete(beganMs);
+    this.noteUnreadable();
+    await this.write();
+    return isOn();
+  }
+
+  /** Looks for what no watch reports. */
+  private check(node: string, stat: Stat): void {
+    if (!this.roots.some((root) => root === node || isBelow(node, root))) return;
+    this.unreadable.check(node, stat);
+    const known = stat.aversion === 0 ? null : this.known.get(node);
+    if (known !== null && known.stat.aversion !== stat.aversion) this.waiting.suspect(node);
+  }
+
+  private noteUnreadable(): void {
+    for (const parent of this.unreadable.parents)
+      this.writer.note({
+        kind: 'unreadable',
+        key: parent === everywhere ? parent : this.full(parent),
+        fromMs: null,
+        toMs: clock.now(),
+        detail: null,
+      });
+  }
+
+  /** One at a time: the history is in the order of the changes. */
+  private write(): Promise<void> {
+    this.writing = this.writing.then(() => this.writeNow()).catch((error: unknown) => this.fail(error));
+    return this.writing;
+  }
+
+  private async writeNow(): Promise<void> {
+    await this.advance();
+    // A connection that is silent for a whole timeout is given up.
+    if (this.isIdle)
+      this.complete(Math.max(this.waiting.datedMs, clock.now() - this.parts.cluster.sessionTimeoutMs));
+    if (this.isOver || this.isFirstWalk || this.phase === 'connecting') return;
+    const drafts = this.drafts.splice(0);
+    const commit = this.known.prepare();
+    const { completeMs } = this;
+    const changes = drafts.length === 0 ? drafts : await signed(this.parts.cluster, drafts);
+    if (this.isOver) return;
+    for (const change of changes) {
+      this.writer.add(change);
+      this.note(change.zxid);
+    }
+    if (this.newestZxid === 0n) return;
+    this.writer.flush(this.newestZxid, completeMs);
+    commit(this.newestZxid);
+    if (changes.length > 0) this.tell();
+  }
+
+  async end(): Promise<void> {
+    if (this.isIdle) this.complete(clock.now() - toleranceMs);
+    this.noteUnreadable();
+    if (this.phase === 'level') await this.write();
+    this.isOver = true;
+    for (const timer of this.timers) clearInterval(timer);
+    this.session.end();
+    await Promise.all([this.reading, this.writing]);
+    this.known.close();
+    this.writer.close();
+  }
+}
+
+async function imageOf(client: ZooKeeperClient, node: string): Promise<Image | null | 'hidden'> {
+  try {
+    const [read, owned] = await Promise.all([client.getData(node), client.getACL(node)]);
+    return { data: read.value.data, stat: read.value.stat, acl: owned.value.acl };
+  } catch (error) {
+    if (isKeeperError(error, 'NONODE')) return null;
+    if (isKeeperError(error, 'NOAUTH')) return 'hidden';
+    throw error;
+  }
+}
+
+function gapLine(sinceMs: number, before: null | undefined): ChangeDraft {
+  const facts = { path: '/', atMs: clock.now(), sinceMs, zxid: 0n, session: 0n };
+  return { kind: 'gap', ...facts, before, after: null };
+}

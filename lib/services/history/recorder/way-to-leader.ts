@@ -1,0 +1,76 @@
+import 'server-only';
+import type { RecorderFault } from '@/lib/api/recorder';
+import { memberName, type Member } from '@/lib/base/connection-string';
+import { isDialFault } from '@/lib/client/dial-fault';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { clusterDialer } from '@/lib/services/core/clusters/dialer';
+import { isKeeper } from '@/lib/services/core/clusters/member-versions';
+import { type EnsembleServer, serverOfMember } from '@/lib/services/core/probes/ensemble-config';
+import { clusterProber } from '@/lib/services/core/probes/prober';
+import { ensembleConfig } from '@/lib/services/core/probes/read-config';
+
+/** Where a cluster's leader takes learners in, from what the console knows anyway, or why there is no such place. */
+
+export type Way =
+  | { readonly addresses: readonly Member[]; readonly fault: null }
+  | {
+      readonly addresses: readonly [];
+      readonly fault: Extract<RecorderFault, 'standalone' | 'keeper' | 'unnamed'>;
+    };
+
+const configWaitMs = 5_000;
+const anyAddress = new Set(['0.0.0.0', '::', '0:0:0:0:0:0:0:0']);
+
+const none = (fault: 'standalone' | 'keeper' | 'unnamed'): Way => ({ addresses: [], fault });
+
+/** Null while no member says anything. */
+export async function wayToLeader(cluster: ClusterSettings): Promise<Way | null> {
+  const { members, history, id } = cluster;
+  if (history.quorum.length > 0) return { addresses: history.quorum, fault: null };
+  if (members.some((member) => isKeeper(id, memberName(member)))) return none('keeper');
+  const { config, readable } = await ensembleConfig(cluster, configWaitMs).catch(() => ({
+    config: null,
+    readable: false,
+  }));
+  const roles = clusterProber(cluster)
+    .list()
+    .flatMap(({ reading }) => (reading?.up === true ? [reading.role] : []));
+  if (config === null) {
+    if (readable || roles.includes('standalone')) return none('standalone');
+    return roles.includes('leader') || roles.includes('follower') ? none('unnamed') : null;
+  }
+  const voters = config.servers.filter(({ role }) => role === 'participant');
+  const addresses = voters.flatMap((server) => {
+    // A server may name every address of its own, which is none to others.
+    const member = members.find((one) => serverOfMember(config, one) === server);
+    return server.quorumAddresses.flatMap((address) => reachable(address, member));
+  });
+  return addresses.length === 0 ? none('unnamed') : { addresses, fault: null };
+}
+
+function reachable(
+  address: EnsembleServer['quorumAddresses'][number],
+  member: Member | undefined,
+): readonly Member[] {
+  if (!anyAddress.has(address.host)) return [address];
+  return member === undefined ? [] : [{ host: member.host, port: address.port }];
+}
+
+const askWithinMs = 3_000;
+
+/** Whether somebody speaks TLS at one of these addresses, trusted or not. */
+export async function speakTls(cluster: ClusterSettings, addresses: readonly Member[]): Promise<boolean> {
+  const answers = await Promise.all(
+    addresses.map(async (address) => {
+      try {
+        const stream = await clusterDialer(cluster).connect(address, { tls: true, withinMs: askWithinMs });
+        stream.destroy();
+        return true;
+      } catch (error) {
+        if (!isDialFault(error)) return false;
+        return error.step === 'certificate' || (error.step === 'tls' && /ALERT/.test(error.code));
+      }
+    }),
+  );
+  return answers.includes(true);
+}

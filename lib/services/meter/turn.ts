@@ -1,1 +1,0 @@
-export { Turn } from '@/lib/subtree/turn';

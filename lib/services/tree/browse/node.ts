@@ -1,0 +1,96 @@
+import 'server-only';
+import { type NodeResponse, valueBytesEager, type WayResponse } from '@/lib/api/znodes';
+import type { ZooKeeperClient } from '@/lib/client/client';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { isKeeperError } from '@/lib/protocol/errors';
+import { requireRight } from '@/lib/services/core/access/decide';
+import { requireShown } from '@/lib/services/core/access/sight';
+import { ValueGate } from '@/lib/services/core/redaction/gate';
+import { guarded } from '@/lib/services/core/clusters/failures';
+import { clusterSession } from '@/lib/services/core/clusters/sessions';
+import { seenStat } from '@/lib/services/core/clusters/seen-children';
+import { protobufAt } from '../protobuf/schemas';
+import { readStat } from '@/lib/services/core/clusters/shown-stat';
+import { aclView } from '@/lib/protocol/acl';
+import { dataView, provenanceOf, requirePath } from '@/lib/services/core/clusters/views';
+
+export interface NodeOptions {
+  readonly path: string;
+  /** Also a value above `valueBytesEager`. */
+  readonly full: boolean;
+  /** Waits until the member has caught up with the leader first. */
+  readonly sync: boolean;
+  /** Also a value that is masked. */
+  readonly reveal: boolean;
+}
+
+type Acl = Pick<NodeResponse, 'acl' | 'aclFault'>;
+
+/** The ACL, or why it cannot be read: it needs a permission that reading the rest does not. */
+async function readAcl(client: ZooKeeperClient, path: string): Promise<Acl> {
+  try {
+    return { acl: aclView((await client.getACL(path)).value.acl), aclFault: null };
+  } catch (error) {
+    if (!isKeeperError(error, 'NOAUTH')) throw error;
+    const message = 'Reading the ACL needs READ or ADMIN on the node.';
+    return { acl: null, aclFault: { code: 'NO_AUTH', message } };
+  }
+}
+
+type Value = Pick<NodeResponse, 'stat' | 'data' | 'dataOmitted' | 'provenance'>;
+
+/** The Stat first, so that a large value is not moved unless asked for. The value's own Stat replaces it. */
+async function readValue(
+  cluster: ClusterSettings,
+  client: ZooKeeperClient,
+  { path, full, reveal }: NodeOptions,
+): Promise<Value> {
+  const gate = new ValueGate(cluster, { reveals: reveal ? 'all' : undefined });
+  const valueOf = async (read: Awaited<ReturnType<ZooKeeperClient['getData']>>): Promise<Value> => {
+    const { data, stat } = read.value;
+    const seen = await seenStat(cluster.id, client, path, stat);
+    // It may have got its value after the Stat was read.
+    const dataOmitted = stat.dataLength > 0 ? await gate.refusal(path) : null;
+    const shown = dataOmitted === null ? dataView(data) : null;
+    if (dataOmitted === null && stat.dataLength > 0) await gate.noteRevealed(path);
+    return { stat: seen, data: shown, dataOmitted, provenance: provenanceOf(read) };
+  };
+  const found = await readStat(client, path);
+  if (found.value === null) {
+    // Reading says it in the member's own words, NONODE, and settles the case where it was created meanwhile.
+    return valueOf(await client.getData(path));
+  }
+  const stat = await seenStat(cluster.id, client, path, found.value);
+  const omitted = { stat, data: null, provenance: provenanceOf(found) };
+  const refusal = found.value.dataLength > 0 ? await gate.refusal(path) : null;
+  if (refusal !== null) return { ...omitted, dataOmitted: refusal };
+  if (!full && found.value.dataLength > valueBytesEager) return { ...omitted, dataOmitted: 'tooLarge' };
+  try {
+    return valueOf(await client.getData(path));
+  } catch (error) {
+    if (!isKeeperError(error, 'NOAUTH')) throw error;
+    return { ...omitted, dataOmitted: 'noAuth' };
+  }
+}
+
+/** Value, Stat and ACL of one node, read side by side; nothing is read of one that only leads on. */
+export function readNode(
+  cluster: ClusterSettings,
+  options: NodeOptions,
+): Promise<NodeResponse | WayResponse> {
+  const { path } = options;
+  requirePath(path);
+  if (!requireShown(cluster, path).sees(path)) return Promise.resolve({ path, isWay: true });
+  if (options.reveal) requireRight(cluster, 'reveal', { at: [path] });
+  const session = clusterSession(cluster);
+  return guarded(session, path, async () => {
+    const client = session.use();
+    if (options.sync) await client.sync(path);
+    const [value, acl, protobuf] = await Promise.all([
+      readValue(cluster, client, options),
+      readAcl(client, path),
+      protobufAt(cluster, path),
+    ]);
+    return { path, ...value, ...acl, protobuf, system: client.isSystem(path) };
+  });
+}

@@ -1,0 +1,216 @@
+import 'server-only';
+import { randomUUID } from 'node:crypto';
+import { ApiError } from '@/lib/api/errors';
+import { type CreateNodeRequest, type MissingParentsResponse } from '@/lib/api/znodes';
+import type { ZooKeeperClient } from '@/lib/client/client';
+import type { Answered } from '@/lib/client/session-client';
+import { clock } from '@/lib/config/clock';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { type Acl, createdStat, type Stat } from '@/lib/protocol/data';
+import type { MultiOp } from '@/lib/protocol/multi';
+import { parentPath } from '@/lib/protocol/path';
+import { createFlags } from '@/lib/protocol/proto';
+import { requirePath } from '@/lib/services/core/clusters/views';
+import { requireRight } from '@/lib/services/core/access/decide';
+import { currentActor } from '@/lib/services/core/access/actor';
+import { requireNoSecond } from '@/lib/services/core/access/second-person';
+import { imageOf, intendedOf, readParts } from '@/lib/services/core/journal/image';
+import { journalFirst, journalSafely, settlementOf, underWay } from '@/lib/services/core/journal/journal';
+import type { Settlement } from '@/lib/services/core/journal/journal-store';
+import { guarded } from '@/lib/services/core/clusters/failures';
+import { asTold, type ToldWrite } from '@/lib/services/core/clusters/told-writes';
+import { clusterSession } from '@/lib/services/core/clusters/sessions';
+import { shownStat } from '@/lib/services/core/clusters/shown-stat';
+import { foundOf, lookAt, type Found } from '@/lib/services/core/journal/look';
+import { LostAnswer, withOutcome } from '@/lib/services/core/journal/outcome';
+import type { Birthplace, Now, SentChange } from '@/lib/services/core/journal/outcome-of';
+import { parentsMax } from '@/lib/api/limits';
+
+/**
+ * A znode together with the parents it lacks: one transaction, so that none is left behind where another is refused, and
+ * in the journal one job, which is undone as one.
+ */
+
+/** The znodes above the path that do not exist, the topmost first. */
+async function missingAbove(client: ZooKeeperClient, path: string): Promise<string[]> {
+  const missing: string[] = [];
+  for (let at = parentPath(path); at !== '/'; at = parentPath(at)) {
+    if ((await shownStat(client, at)) !== null) break;
+    missing.unshift(at);
+    if (missing.length > parentsMax) {
+      throw new ApiError('TOO_MANY', `More than ${parentsMax} znodes above ${path} are missing.`, {
+        path,
+        limit: parentsMax,
+      });
+    }
+  }
+  return missing;
+}
+
+export function readMissingParents(cluster: ClusterSettings, path: string): Promise<MissingParentsResponse> {
+  requirePath(path);
+  const session = clusterSession(cluster);
+  return guarded(session, path, async () => ({ missing: await missingAbove(session.use(), path) }));
+}
+
+export interface CreatedTogether {
+  readonly path: string;
+  readonly stat: Stat | null;
+}
+
+interface Wanted {
+  readonly path: string;
+  readonly mode: CreateNodeRequest['mode'];
+  readonly data: Buffer | null;
+  readonly acl: readonly Acl[];
+  readonly ttlMs: number;
+  readonly birthplace: Birthplace;
+}
+
+function operationFor({ path, mode, data, acl, ttlMs }: Wanted): MultiOp {
+  const fields = { path, data, acl: [...acl], flags: createFlags[mode] };
+  if (mode === 'persistentWithTtl' || mode === 'persistentSequentialWithTtl') {
+    return { op: 'createTTL', ...fields, ttl: BigInt(ttlMs) };
+  }
+  return { op: mode === 'container' ? 'createContainer' : 'create2', ...fields };
+}
+
+const birthOf = (stat: Stat): Stat => ({ ...stat, mzxid: stat.czxid, version: 0, aversion: 0 });
+
+/**
+ * The Stat that each was made with, which a transaction's answer does not bring: what is read afterwards, with the
+ * versions of its birth, where it is the very znode; null where it is gone or cannot be read just now.
+ */
+function birthsOf(client: ZooKeeperClient, paths: readonly string[], zxid: bigint): Promise<(Stat | null)[]> {
+  return Promise.all(
+    paths.map(async (path) => {
+      const stat = (await client.exists(path).catch(() => null))?.value ?? null;
+      return stat?.czxid === zxid ? birthOf(stat) : null;
+    }),
+  );
+}
+
+interface Made {
+  readonly made: readonly string[];
+  readonly births: readonly (Stat | null)[];
+}
+
+/** Looks for the znode, which is the one that was sent only if one transaction made it and its parents. */
+async function lookTogether(
+  client: ZooKeeperClient,
+  sent: SentChange,
+  parents: readonly string[],
+): Promise<Now<Found> & { readonly parents: readonly Found[] }> {
+  const now = await lookAt(client, sent);
+  if (now.nodes.length === 0) return { ...now, parents: [] };
+  const parts = await Promise.all(parents.map((at) => readParts(client, at)));
+  const found = parts.flatMap((one, index) => (one === null ? [] : [foundOf(parents[index]!, one)]));
+  const isTogether = ({ image }: Found): boolean =>
+    found.length === parents.length && found.every((parent) => parent.image.czxid === image.czxid);
+  return {
+    ...now,
+    nodes: now.nodes.map((node) => ({ ...node, isAsAsked: isTogether(node) })),
+    parents: found,
+  };
+}
+
+async function parentsToMake(cluster: ClusterSettings, path: string): Promise<string[]> {
+  const parents = await missingAbove(clusterSession(cluster).use(), path);
+  requireRight(cluster, 'edit', { at: parents });
+  return parents;
+}
+
+function settleAll(ids: readonly number[], settlements: readonly Settlement[], sent: ToldWrite): void {
+  ids.forEach((id, index) => journalSafely((store) => store.settle(id, { ...settlements[index]!, sent })));
+}
+
+/** The transaction and its entries in the journal; answers with the znode asked for. */
+export async function createTogether(
+  cluster: ClusterSettings,
+  wanted: Wanted,
+): Promise<Answered<CreatedTogether>> {
+  const { path, birthplace } = wanted;
+  const session = clusterSession(cluster);
+  const parents = await parentsToMake(cluster, path);
+  const parent: Omit<Wanted, 'path'> = {
+    mode: 'persistent',
+    data: null,
+    acl: wanted.acl,
+    ttlMs: 0,
+    birthplace: { ...birthplace, isSequential: false, owner: null },
+  };
+  const all: readonly Wanted[] = [...parents.map((at) => ({ ...parent, path: at })), wanted];
+  for (const one of all) requireNoSecond(cluster, one.path, currentActor());
+  const intended = all.map((one) => intendedOf(one.data, one.acl, one.birthplace));
+  const job = randomUUID();
+  const entry = {
+    cluster: cluster.id,
+    at: clock.now(),
+    actor: currentActor(),
+    job,
+    before: null,
+    after: null,
+  };
+  const ids = journalFirst((store) =>
+    store.addAll([
+      { ...entry, path, kind: 'createPath', isJobHead: true, items: all.length },
+      ...all.map((one, index) => ({
+        ...entry,
+        path: one.path,
+        kind: 'create' as const,
+        intended: intended[index]!,
+      })),
+    ]),
+  );
+  const sent: ToldWrite = { session: null, zxid: null };
+  const settle = (settlements: readonly Settlement[]): void => settleAll(ids, settlements, sent);
+  const settleMade = ({ zxid, value: { made, births } }: Answered<Made>): string => {
+    const own = made.at(-1) ?? path;
+    settle([
+      { outcome: 'done', path: own },
+      ...made.map((at, index): Settlement => {
+        const { data, acl } = at === own ? wanted : parent;
+        // It was made whether or not it could be read afterwards.
+        const stat = births[index] ?? createdStat(zxid, data?.byteLength ?? 0);
+        return { outcome: 'done', path: at, after: imageOf({ stat, data, acl }) };
+      }),
+    ]);
+    return own;
+  };
+  const change: SentChange = { kind: 'create', path, before: null, intended: intended.at(-1)! };
+  let madeParents: readonly Found[] = [];
+  for (const id of ids) underWay().add(id);
+  try {
+    const answer = await withOutcome<Answered<Made>>(
+      session,
+      change,
+      async (client) => {
+        const done = await asTold(sent, () => client.multi(all.map(operationFor)));
+        const made = done.value.flatMap((result) => ('path' in result ? [result.path] : []));
+        return { ...done, value: { made, births: await birthsOf(client, made, done.zxid) } };
+      },
+      {
+        async look(client) {
+          const { parents: found, ...now } = await lookTogether(client, change, parents);
+          madeParents = found;
+          return now;
+        },
+      },
+    );
+    return {
+      ...answer,
+      value: { path: settleMade(answer), stat: answer.value.births.at(-1) ?? null },
+    };
+  } catch (error) {
+    const head = settlementOf(error);
+    const left = error instanceof LostAnswer ? error.left : null;
+    if (left === null) settle([head, ...all.map(() => head)]);
+    else {
+      const made = [...madeParents, left].map(({ path: at, image }) => ({ ...head, path: at, after: image }));
+      settle([{ ...head, after: null }, ...made]);
+    }
+    throw error;
+  } finally {
+    for (const id of ids) underWay().delete(id);
+  }
+}

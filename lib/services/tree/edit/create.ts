@@ -1,0 +1,103 @@
+import 'server-only';
+import { ApiError } from '@/lib/api/errors';
+import type { CreateNodeRequest, CreateNodeResponse } from '@/lib/api/znodes';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { openAcl } from '@/lib/protocol/data';
+import { isKeeperError } from '@/lib/protocol/errors';
+import { ops } from '@/lib/protocol/ops';
+import { parentPath, pathFault } from '@/lib/protocol/path';
+import { aclOf } from '@/lib/protocol/acl';
+import { requireRight } from '@/lib/services/core/access/decide';
+import { provenanceOf } from '@/lib/services/core/clusters/views';
+import { imageOf, intendedOf } from '@/lib/services/core/journal/image';
+import { journalled } from '@/lib/services/core/journal/journal';
+import { guarded } from '@/lib/services/core/clusters/failures';
+import { seenStat } from '@/lib/services/core/clusters/seen-children';
+import { clusterSession } from '@/lib/services/core/clusters/sessions';
+import { enableTtl, someLack } from './create-modes';
+import { createTogether } from './create-parents';
+import { refuseHiddenDigests } from '@/lib/services/core/acls/hidden-digests';
+import { readBirthplace } from '@/lib/services/core/journal/look';
+import { withOutcome } from '@/lib/services/core/journal/outcome';
+
+const sequential: readonly string[] = [
+  'persistentSequential',
+  'ephemeralSequential',
+  'persistentSequentialWithTtl',
+];
+const withTtl: readonly string[] = ['persistentWithTtl', 'persistentSequentialWithTtl'];
+/** A sequential node's path is a prefix: what must be a valid path is the name it will get. */
+function checkPath(path: string, isSequential: boolean): void {
+  const fault = pathFault(isSequential ? `${path}0000000000` : path);
+  if (fault !== null) throw new ApiError('BAD_PATH', `Not a path: ${fault}.`, { path });
+}
+
+/** Creates one node. `undoes` is the journal's entry that this undoes. */
+export function createNode(
+  cluster: ClusterSettings,
+  request: CreateNodeRequest,
+  undoes?: number,
+): Promise<CreateNodeResponse> {
+  const { path, mode } = request;
+  const isSequential = sequential.includes(mode);
+  checkPath(path, isSequential);
+  // A role may have the prefix, and not the name that the znode gets.
+  if (isSequential) requireRight(cluster, 'edit', { at: [`${path}0000000000`] });
+  const ttlMs = request.ttlMs ?? null;
+  if (withTtl.includes(mode) && ttlMs === null) {
+    throw new ApiError(
+      'BAD_REQUEST',
+      `A node of mode ${mode} needs ttlMs, its time to live in milliseconds.`,
+    );
+  }
+  const data = request.data === null ? null : Buffer.from(request.data, 'base64');
+  if (request.acl !== null) refuseHiddenDigests(path, request.acl);
+  const acl = request.acl === null ? openAcl : aclOf(request.acl);
+  const session = clusterSession(cluster);
+  return guarded(session, path, async () => {
+    const isEphemeral = mode === 'ephemeral' || mode === 'ephemeralSequential';
+    const birthplace = await readBirthplace(session.use(), path, { isSequential, isEphemeral });
+    const intended = intendedOf(data, acl, birthplace);
+    try {
+      const created =
+        request.parents === true
+          ? await createTogether(cluster, { path, mode, data, acl, ttlMs: ttlMs ?? 0, birthplace })
+          : await journalled(
+              cluster,
+              { kind: 'create', path, before: null, undoes, intended },
+              () =>
+                withOutcome(session, { kind: 'create', path, before: null, intended }, (client) =>
+                  client.create(path, data, acl, mode, ttlMs ?? 0),
+                ),
+              ({ value }) => ({ path: value.path, after: imageOf({ stat: value.stat, data, acl }) }),
+            );
+      const { path: made, stat } = created.value;
+      return {
+        path: made,
+        stat: stat === null ? null : await seenStat(cluster.id, session.use(), made, stat),
+        provenance: provenanceOf(created),
+      };
+    } catch (error) {
+      throw explained(cluster, error, path, mode);
+    }
+  });
+}
+
+/** Two answers of the member say less than the console knows. */
+function explained(cluster: ClusterSettings, error: unknown, path: string, mode: string): unknown {
+  if (isKeeperError(error, 'NONODE')) {
+    const parent = parentPath(path);
+    return new ApiError('NO_NODE', `There is no node ${parent} to create ${path} in.`, { path: parent });
+  }
+  if (isKeeperError(error, 'UNIMPLEMENTED') && withTtl.includes(mode)) {
+    const isSwitchedOff = !someLack(cluster, ops.createTTL);
+    return new ApiError(
+      'UNSUPPORTED',
+      isSwitchedOff
+        ? `The member does not create nodes with a time to live; ${enableTtl} in its zoo.cfg allows it.`
+        : 'This release of the member has no nodes with a time to live.',
+      { mode, ...(isSwitchedOff ? { enableWith: enableTtl } : {}) },
+    );
+  }
+  return error;
+}

@@ -1,0 +1,141 @@
+import 'server-only';
+import { ApiError } from '@/lib/api/errors';
+import { samplePath, type SampleResponse } from '@/lib/api/znodes';
+import type { ZooKeeperClient } from '@/lib/client/client';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { isKeeperError } from '@/lib/protocol/errors';
+import type { Walked } from '@/lib/data/subtree/walk';
+import { journalled } from '@/lib/services/core/journal/journal';
+import { guarded } from '@/lib/services/core/clusters/failures';
+import { clusterSession } from '@/lib/services/core/clusters/sessions';
+import { walk } from '@/lib/services/core/clusters/walk';
+import { intendedOf } from '@/lib/services/core/journal/image';
+import { readBirthplace } from '@/lib/services/core/journal/look';
+import { withOutcome } from '@/lib/services/core/journal/outcome';
+import { isSampleMarker, sampleNodes, type SampleNode } from './sample-tree';
+
+/** Loading the sample tree and taking it away again. */
+
+const chunkNodes = 50;
+/** Whoever put more than this into the sample tree removes it as any other subtree. */
+const sampleNodesMax = 20_000;
+
+async function createChunk(client: ZooKeeperClient, nodes: readonly SampleNode[]): Promise<void> {
+  const operations = nodes.map(({ path, data, acl, flags }) => ({
+    op: 'create' as const,
+    path,
+    data,
+    acl: [...acl],
+    flags,
+  }));
+  await client.multi(operations);
+}
+
+/** Creates the tree; the marked root first, so that one interrupted half-way can be removed as well. */
+export function loadSample(cluster: ClusterSettings): Promise<SampleResponse> {
+  const change = { kind: 'import', path: samplePath, before: null } as const;
+  return journalled(cluster, change, () => createSample(cluster), itemsOf);
+}
+
+/** Loads it unless it is there, also where a part of it was deleted. */
+export async function loadSampleIfMissing(cluster: ClusterSettings): Promise<void> {
+  const session = clusterSession(cluster);
+  const isThere = await guarded(session, samplePath, async () => {
+    const client = session.use();
+    if ((await client.exists(samplePath)).value === null) return false;
+    await requireMark(client);
+    return true;
+  });
+  if (!isThere) await loadSample(cluster);
+}
+
+function itemsOf({ nodes }: SampleResponse) {
+  return { items: nodes, after: null };
+}
+
+function createSample(cluster: ClusterSettings): Promise<SampleResponse> {
+  const session = clusterSession(cluster);
+  return guarded(session, samplePath, async () => {
+    const nodes = sampleNodes();
+    for (let at = 0; at < nodes.length; at += chunkNodes) {
+      const chunk = nodes.slice(at, at + chunkNodes);
+      const { path, data, acl } = chunk[0]!;
+      const intended = intendedOf(data, acl, await readBirthplace(session.use(), path));
+      // One transaction made all or none of a chunk.
+      const change = { kind: 'create', path, before: null, intended } as const;
+      await withOutcome(session, change, (client) => createChunk(client, chunk), { about: samplePath });
+    }
+    return { path: samplePath, nodes: nodes.length };
+  });
+}
+
+/** Removes the tree with everything put into it since, if its root carries the mark. */
+export function removeSample(cluster: ClusterSettings): Promise<SampleResponse> {
+  const change = { kind: 'deleteTree', path: samplePath, before: null } as const;
+  return journalled(cluster, change, () => deleteSample(cluster), itemsOf);
+}
+
+function deleteSample(cluster: ClusterSettings): Promise<SampleResponse> {
+  const session = clusterSession(cluster);
+  return guarded(session, samplePath, async () => {
+    const client = session.use();
+    await requireMark(client);
+    return { path: samplePath, nodes: await removeAll(cluster, client) };
+  });
+}
+
+async function requireMark(client: ZooKeeperClient): Promise<void> {
+  const { value } = await client.getData(samplePath);
+  if (isSampleMarker(value.data)) return;
+  const message = `${samplePath} is not marked as the sample tree, so it is left alone.`;
+  throw new ApiError('BAD_REQUEST', message, { path: samplePath });
+}
+
+/**
+ * What changes while it is removed is looked at again: sessions of clients that died still end, and somebody may write. So
+ * often at most.
+ */
+const passesMax = 10;
+const passEveryMs = 500;
+const changedMeanwhile = ['NONODE', 'NOTEMPTY', 'BADVERSION'] as const;
+
+async function removeAll(cluster: ClusterSettings, client: ZooKeeperClient): Promise<number> {
+  let removed = 0;
+  for (let pass = 1; ; pass += 1) {
+    try {
+      await removePass(cluster, client, (count) => (removed += count));
+      return removed;
+    } catch (error) {
+      if (!isKeeperError(error)) throw error;
+      if (removed > 0 && (await client.exists(samplePath)).value === null) return removed;
+      if (pass === passesMax || !changedMeanwhile.some((code) => code === error.code)) {
+        const { path = samplePath } = error.context;
+        throw new ApiError('NOT_EMPTY', `${path} could not be removed: ${error.code}.`, { path });
+      }
+      await new Promise((resolve) => setTimeout(resolve, passEveryMs));
+    }
+  }
+}
+
+/** From the leaves up. Some members hide the Stat of the node that only its own user may read: it has its first version. */
+async function removePass(
+  cluster: ClusterSettings,
+  client: ZooKeeperClient,
+  onRemoved: (count: number) => void,
+): Promise<void> {
+  const found: Walked[] = [];
+  await walk(cluster, [samplePath], {
+    nodesMax: sampleNodesMax,
+    wants: {},
+    cancelled: () => false,
+    visit: (nodes) => void found.push(...nodes),
+  });
+  const operations = found
+    .reverse()
+    .map(({ path, stat }) => ({ op: 'delete' as const, path, version: stat?.version ?? 0 }));
+  for (let at = 0; at < operations.length; at += chunkNodes) {
+    const chunk = operations.slice(at, at + chunkNodes);
+    await client.multi(chunk);
+    onRemoved(chunk.length);
+  }
+}

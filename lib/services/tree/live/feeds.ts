@@ -1,0 +1,52 @@
+import 'server-only';
+import { clock } from '@/lib/config/clock';
+import type { Stat } from '@/lib/protocol/data';
+import { formatZxid } from '@/lib/protocol/zxid';
+import { perCluster } from '@/lib/config/per-cluster';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { statView } from '@/lib/services/core/clusters/views';
+import { clusterSession } from '@/lib/services/core/clusters/sessions';
+import { readingListeners } from '@/lib/services/core/probes/reading-listeners';
+import { LiveHub } from './hub';
+
+/** One hub a cluster, and what the rest of the console tells it. */
+
+export const liveHub = perCluster(
+  'live',
+  (cluster: ClusterSettings) => {
+    const hub = new LiveHub(clusterSession(cluster));
+    readingListeners(cluster.id).add((at) => hub.publishOverview(at));
+    return hub;
+  },
+  (hub) => hub.stop(),
+);
+
+/** ZooKeeper fires no watch when an ACL changes; what this console changes itself, its browsers still learn. A recorder tells of all. */
+export function publishAclChange(cluster: ClusterSettings, path: string, stat: Stat, zxid: bigint): void {
+  const hub = liveHub.made(cluster.id);
+  if (hub === undefined || hub.isRecorded) return;
+  hub.publish({
+    kind: 'aclChanged',
+    path,
+    at: clock.now(),
+    zxid: formatZxid(zxid),
+    stat: statView(stat),
+    folded: 0,
+    own: true,
+  });
+}
+
+/** What this console costs a cluster now: its sessions and watches there, and the browsers they serve. */
+export function consoleCost(cluster: ClusterSettings): {
+  sessions: number;
+  watches: number;
+  browsers: number;
+  streams: number;
+} {
+  const hub = liveHub.made(cluster.id);
+  return {
+    ...clusterSession(cluster).cost(),
+    browsers: hub?.browsers ?? 0,
+    streams: hub?.streamCount ?? 0,
+  };
+}

@@ -1,0 +1,209 @@
+import 'server-only';
+import type { ZooKeeperClient } from '@/lib/client/client';
+import { isConnectionFault } from '@/lib/client/faults';
+import { consoleHost } from '@/lib/config/host';
+import type { Stat } from '@/lib/protocol/data';
+import { isKeeperError } from '@/lib/protocol/errors';
+import { parentPath } from '@/lib/protocol/path';
+import type { ClusterSession } from '@/lib/services/core/clusters/sessions';
+import { coverOf } from './covers';
+import { newUpstream, type Upstream } from './upstream';
+
+/**
+ * The watches that stand at the members: one a znode, and beyond a bound a few recursive ones that stand for many. A path wanted both as a node and
+ * as a subtree has one recursive watch, which tells of both (members of 3.8 keep one mode a path).
+ */
+
+export const upstreamWatchesMax = 500;
+/** A one-time watch on the children of a longer list would fetch that list again at every change. */
+const fallbackChildrenMax = 5_000;
+
+export async function statOf(client: ZooKeeperClient, path: string): Promise<Stat | null | undefined> {
+  try {
+    return (await client.exists(path)).value;
+  } catch (error) {
+    if (isKeeperError(error)) return undefined;
+    throw error;
+  }
+}
+
+export class MemberWatches {
+  client: ZooKeeperClient | null = null;
+  private ownCount = 0;
+  private readonly covers = new Set<Upstream>();
+
+  constructor(
+    private readonly session: ClusterSession,
+    private readonly upstreams: Map<string, Upstream>,
+    /** One attempt at a time for each path. */
+    private readonly arm: (upstream: Upstream) => Promise<void>,
+  ) {}
+
+  /** Members before 3.6, and older releases of ClickHouse Keeper, have one-time watches alone. */
+  get persistent(): boolean {
+    return this.client?.lacks('addWatch') !== true;
+  }
+
+  /** A new connection, or a member that has forgotten them. */
+  lost(): void {
+    for (const upstream of this.upstreams.values()) {
+      if (upstream.standing === 'recorded') continue;
+      upstream.standing = null;
+      this.disown(upstream);
+    }
+  }
+
+  private own(upstream: Upstream): void {
+    if (!upstream.hasOwnWatch) this.ownCount += 1;
+    upstream.hasOwnWatch = true;
+  }
+
+  private disown(upstream: Upstream): void {
+    if (upstream.hasOwnWatch) this.ownCount -= 1;
+    upstream.hasOwnWatch = false;
+  }
+
+  async set(upstream: Upstream): Promise<void> {
+    const client = this.session.use();
+    const { path } = upstream;
+    try {
+      if (await this.isCovered(upstream)) {
+        upstream.standing = 'covered';
+        upstream.stat = await statOf(client, path);
+      } else {
+        this.own(upstream);
+        const isRecursive = upstream.wants.subtree > 0 || upstream.isCover;
+        const mode = isRecursive ? 'persistentRecursive' : 'persistent';
+        if (this.persistent && (await this.setPersistent(client, path, mode))) {
+          upstream.standing = mode;
+          upstream.stat = await statOf(client, path);
+        } else {
+          await this.setOneTime(client, upstream);
+          upstream.standing = 'oneTime';
+        }
+      }
+      upstream.reason = null;
+    } catch (error) {
+      upstream.standing = null;
+      this.disown(upstream);
+      upstream.reason = isConnectionFault(error)
+        ? `There is no connection to the cluster: ${error.message}.`
+        : `The member refused the watch: ${(error as Error).message}.`;
+    }
+  }
+
+  /** False where the member has no such watches. */
+  private async setPersistent(
+    client: ZooKeeperClient,
+    path: string,
+    mode: 'persistent' | 'persistentRecursive',
+  ): Promise<boolean> {
+    try {
+      await client.addWatch(path, mode);
+      return true;
+    } catch (error) {
+      if (!isKeeperError(error, 'UNIMPLEMENTED')) throw error;
+      return false;
+    }
+  }
+
+  private async setOneTime(client: ZooKeeperClient, upstream: Upstream): Promise<void> {
+    const { value } = await client.exists(upstream.path, true);
+    upstream.armed = value;
+    if (upstream.stat === undefined) upstream.stat = value;
+    if (value === null || value.numChildren > fallbackChildrenMax) return;
+    try {
+      await client.getChildren(upstream.path, true);
+    } catch (error) {
+      if (!isKeeperError(error, 'NONODE') && !isKeeperError(error, 'NOAUTH')) throw error;
+    }
+  }
+
+  async remove(upstream: Upstream): Promise<void> {
+    if (!upstream.hasOwnWatch) return;
+    this.disown(upstream);
+    await this.client?.removeWatches(upstream.path).catch(ignoreLost);
+  }
+
+  // --- one for many -----------------------------------------------------------------------------------------------
+
+  private async isCovered(upstream: Upstream): Promise<boolean> {
+    if (!this.persistent || upstream.isCover) return false;
+    if (this.coverAbove(upstream.path) === null && !upstream.hasOwnWatch) {
+      if (this.ownCount < upstreamWatchesMax) return false;
+      this.addCover(upstream.path);
+    }
+    const cover = this.coverAbove(upstream.path);
+    if (cover === null || cover === upstream) return false;
+    await this.arm(cover);
+    return cover.standing === 'persistentRecursive';
+  }
+
+  private coverAbove(path: string): Upstream | null {
+    if (this.covers.size === 0) return null;
+    for (let at = path; ; at = parentPath(at)) {
+      const upstream = this.upstreams.get(at);
+      if (upstream?.isCover === true) return upstream;
+      if (at === '/') return null;
+    }
+  }
+
+  private addCover(wanted: string): void {
+    const own = [...this.upstreams.values()].filter(({ hasOwnWatch, isCover }) => hasOwnWatch && !isCover);
+    const path = coverOf([...own.map((upstream) => upstream.path), wanted]);
+    const cover = this.upstreams.get(path) ?? newUpstream(path);
+    this.upstreams.set(path, cover);
+    cover.isCover = true;
+    this.covers.add(cover);
+    const below = own.filter((upstream) => upstream !== cover && this.coverAbove(upstream.path) === cover);
+    // They count no more, so that whoever comes next need not wait.
+    for (const upstream of below) this.disown(upstream);
+    void this.arm(cover).then(() => this.takePlaceOf(below, cover));
+  }
+
+  private async takePlaceOf(below: readonly Upstream[], cover: Upstream): Promise<void> {
+    if (cover.standing === null) {
+      // The member refused it: they keep what they have.
+      for (const upstream of below) if (upstream.standing !== null) this.own(upstream);
+      return;
+    }
+    for (const upstream of below) {
+      while (upstream.arming !== null) await upstream.arming;
+      if (upstream.hasOwnWatch) continue;
+      if (upstream.standing !== null && upstream.standing !== 'recorded') upstream.standing = 'covered';
+      await this.client?.removeWatches(upstream.path).catch(ignoreLost);
+    }
+  }
+
+  /** Covers that nobody needs any more, ready to be settled. */
+  idleCovers(): Upstream[] {
+    if (this.covers.size === 0) return [];
+    const used = new Set(
+      [...this.upstreams.values()]
+        .filter(({ standing }) => standing === 'covered' || standing === null)
+        .map(({ path }) => this.coverAbove(path)),
+    );
+    const idle = [...this.covers].filter((cover) => !used.has(cover));
+    for (const cover of idle) {
+      cover.isCover = false;
+      this.covers.delete(cover);
+    }
+    return idle;
+  }
+
+  /** A cover tells of much that nobody wants. */
+  isWanted(path: string): boolean {
+    if (this.covers.size === 0) return true;
+    if ((this.upstreams.get(path)?.wants.node ?? 0) > 0) return true;
+    for (let at = path; ; at = parentPath(at)) {
+      if ((this.upstreams.get(at)?.wants.subtree ?? 0) > 0) return true;
+      if (at === '/') return false;
+    }
+  }
+}
+
+/** Watches end with their connection: where that is gone there is nothing left to remove. */
+function ignoreLost(error: unknown): void {
+  if (isConnectionFault(error) || isKeeperError(error)) return;
+  consoleHost().log.error({ event: 'removeWatchesFailed', err: error }, 'a watch could not be removed');
+}

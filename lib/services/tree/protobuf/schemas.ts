@@ -1,0 +1,175 @@
+import 'server-only';
+import { createHash } from 'node:crypto';
+import { ApiError } from '@/lib/api/errors';
+import { protoFilesMax } from '@/lib/api/limits';
+import type { AddProtobufFiles, ProtobufHint, ProtobufResponse, SetProtobufPath } from '@/lib/api/protobuf';
+import { clock } from '@/lib/config/clock';
+import { consoleHost } from '@/lib/config/host';
+import { perCluster } from '@/lib/config/per-cluster';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { fromBase64, toBase64 } from '@/lib/data/values/bytes';
+import { currentReach } from '@/lib/services/core/access/decide';
+import { parseOne, requireParsed, type Result } from '@/lib/services/core/parser-pool/parse';
+import { configuredFiles } from './configured';
+import { faultText, type ProtoFault } from '@/lib/data/protobuf/fault';
+import type { ProtoFile } from '@/lib/data/protobuf/read-file';
+import { ruleFor, type Rule } from '@/lib/data/values/proto/rules';
+import { forgetFile, storeFiles, storeRule, storedFiles, storedRules } from './store';
+
+/**
+ * What users added to read protobuf by names: files with messages, and which paths hold which message. The configuration
+ * names some, others were set up on the page. They are read when they are first needed, and again when one changes.
+ */
+
+interface Known {
+  readonly pool: Result<'protobufPool'>;
+  readonly revision: string;
+  readonly files: readonly ProtoFile[];
+}
+
+async function make(cluster: ClusterSettings): Promise<Known> {
+  const faults: ProtoFault[] = [];
+  const files = [...configuredFiles(cluster.protobuf, faults), ...storedFiles(cluster.id)];
+  const outcome = await parseOne('protobufPool', null, files);
+  if ('exceeded' in outcome)
+    faults.push(
+      ...files.map(({ name }) => ({
+        file: name,
+        line: null,
+        reason: `parsing all files ${outcome.exceeded}`,
+      })),
+    );
+  const made =
+    'value' in outcome
+      ? outcome.value
+      : { set: new Uint8Array(), messages: new Map(), faults: [], defined: [] };
+  const pool = { ...made, faults: [...faults, ...made.faults] };
+  for (const fault of pool.faults)
+    consoleHost().log.warn(
+      { event: 'protobufFile', cluster: cluster.id, reason: faultText(fault) },
+      'a file with protobuf messages is not used',
+    );
+  return { pool, files, revision: createHash('sha256').update(pool.set).digest('hex').slice(0, 16) };
+}
+
+const knownTo = perCluster(
+  'protobuf',
+  (cluster: ClusterSettings) => {
+    const made = make(cluster);
+    made.catch(() => knownTo.forget(cluster.id));
+    return made;
+  },
+  'forget',
+);
+
+/** Those of the page come last, so that they win over the configuration's for the same path. */
+function rulesOf({ id, protobuf }: ClusterSettings): Rule[] {
+  return [...protobuf.messages, ...storedRules(id)];
+}
+
+/** What the value at a path is by its path; null where nobody said. */
+export async function protobufAt(cluster: ClusterSettings, path: string): Promise<ProtobufHint | null> {
+  const rule = ruleFor(rulesOf(cluster), path);
+  if (rule === null) return null;
+  const { revision, pool } = await knownTo(cluster);
+  const { message } = rule;
+  const isKnown = pool.defined.includes(message);
+  const reasons = [`No file defines ${message}`, ...pool.faults.slice(0, 3).map(faultText)];
+  return { message, revision, fault: isKnown ? null : `${reasons.join('. ')}.` };
+}
+
+export interface Schemas {
+  /** The descriptors; null if no path has a message. */
+  readonly set: Uint8Array | null;
+  readonly messageAt: (path: string) => string | null;
+}
+
+/** Finds the message of each path, for reading many values. */
+export async function schemasByPath(cluster: ClusterSettings): Promise<Schemas> {
+  const rules = rulesOf(cluster);
+  if (rules.length === 0) return { set: null, messageAt: () => null };
+  const { set, defined } = (await knownTo(cluster)).pool;
+  const names = new Set(defined);
+  const messageAt = (path: string): string | null => {
+    const message = ruleFor(rules, path)?.message;
+    return message !== undefined && names.has(message) ? message : null;
+  };
+  return { set, messageAt };
+}
+
+/** Whoever sees a part of the tree is told of the messages that may be there. */
+export async function protobufOf(cluster: ClusterSettings): Promise<ProtobufResponse> {
+  const all = await allProtobuf(cluster);
+  const reach = currentReach(cluster.id);
+  if (reach.hasAll('read')) return all;
+  const { mayConcern } = await import('@/lib/data/protobuf/part');
+  const paths = all.paths.filter(({ path }) => mayConcern(reach, path));
+  const messages = new Set(paths.map(({ message }) => message));
+  const part = await parseOne('protobufPart', (await knownTo(cluster)).pool.set, [...messages]);
+  return {
+    ...all,
+    paths,
+    files: all.files.filter((file) => file.messages.some((message) => messages.has(message))),
+    set: toBase64(requireParsed(part, 'the protobuf files')),
+  };
+}
+
+async function allProtobuf(cluster: ClusterSettings): Promise<ProtobufResponse> {
+  const { pool, revision, files } = await knownTo(cluster);
+  const added = new Map(storedFiles(cluster.id).map(({ name, at, by }) => [name, { at, by }]));
+  const names = new Set([...files.map(({ name }) => name), ...pool.faults.map(({ file }) => file)]);
+  return {
+    revision,
+    files: [...names].map((name) => ({
+      name,
+      messages: [...(pool.messages.get(name) ?? [])],
+      faults: pool.faults.filter(({ file }) => file === name).map(faultText),
+      added: added.get(name) ?? null,
+    })),
+    paths: [
+      ...cluster.protobuf.messages.map((rule) => ({ ...rule, isConfigured: true })),
+      ...storedRules(cluster.id).map((rule) => ({ ...rule, isConfigured: false })),
+    ],
+    set: toBase64(pool.set),
+  };
+}
+
+/** Takes all of them, or none: a file that cannot be used would be missed only later. */
+export async function addFiles(
+  cluster: ClusterSettings,
+  { files }: AddProtobufFiles,
+  by: string | null,
+): Promise<ProtobufResponse> {
+  const at = clock.now();
+  const fresh = files.map(({ name, data }) => ({ name, bytes: fromBase64(data), at, by }));
+  const names = new Set(fresh.map(({ name }) => name));
+  const others = (await knownTo(cluster)).files.filter(({ name }) => !names.has(name));
+  if (others.length + fresh.length > protoFilesMax)
+    throw new ApiError('TOO_MANY', `A cluster has at most ${protoFilesMax} files with protobuf messages.`);
+  const pool = requireParsed(
+    await parseOne('protobufPool', null, [...others, ...fresh]),
+    'the protobuf files',
+  );
+  const faults = pool.faults.filter(({ file }) => names.has(file));
+  if (faults.length > 0) {
+    const lines = faults.map(faultText);
+    throw new ApiError('BAD_REQUEST', lines.join('\n'), { faults: lines });
+  }
+  storeFiles(cluster.id, fresh);
+  knownTo.forget(cluster.id);
+  return protobufOf(cluster);
+}
+
+export function removeFile(cluster: ClusterSettings, name: string): Promise<ProtobufResponse> {
+  forgetFile(cluster.id, name);
+  knownTo.forget(cluster.id);
+  return protobufOf(cluster);
+}
+
+export function setPath(
+  cluster: ClusterSettings,
+  { path, message }: SetProtobufPath,
+): Promise<ProtobufResponse> {
+  storeRule(cluster.id, path, message);
+  return protobufOf(cluster);
+}

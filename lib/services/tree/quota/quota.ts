@@ -1,0 +1,197 @@
+import 'server-only';
+import { ApiError } from '@/lib/api/errors';
+import type { NodeImage } from '@/lib/api/changes';
+import type { QuotaLimits, QuotaResponse, SetQuotaRequest, SetQuotaResponse } from '@/lib/api/quotas';
+import type { ZooKeeperClient } from '@/lib/client/client';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { openAcl, type Stat } from '@/lib/protocol/data';
+import { isKeeperError, KeeperError } from '@/lib/protocol/errors';
+import type { MultiOp } from '@/lib/protocol/multi';
+import { parentPath } from '@/lib/protocol/path';
+import { limitsPath, limitsText, parseLimits, statsPath, unusedText } from '@/lib/protocol/quota';
+import { requireRight } from '@/lib/services/core/access/decide';
+import { provenanceOf } from '@/lib/services/core/clusters/views';
+import { imageOf, intendedOf, readParts, type ImageParts } from '@/lib/services/core/journal/image';
+import { journalled } from '@/lib/services/core/journal/journal';
+import { guarded } from '@/lib/services/core/clusters/failures';
+import { clusterSession } from '@/lib/services/core/clusters/sessions';
+import { readBirthplace } from '@/lib/services/core/journal/look';
+import { withOutcome } from '@/lib/services/core/journal/outcome';
+import type { SentChange } from '@/lib/services/core/journal/outcome-of';
+import { lineInForce } from '@/lib/services/ensemble/members/line-in-force';
+import {
+  limitsOf,
+  limitsView,
+  missingParents,
+  quotaAbove,
+  quotasBelow,
+  requireQuotaPath,
+  trimParents,
+} from './tree';
+
+/**
+ * The quota of one path: read, set and deleted in the tree's own znodes, the same bytes as Apache's shell writes, so that
+ * each reads the other's. A new one is one transaction.
+ */
+
+const enforceQuota = 'enforceQuota=true';
+
+async function textAt(client: ZooKeeperClient, path: string): Promise<{ text: string; stat: Stat } | null> {
+  try {
+    const { data, stat } = (await client.getData(path)).value;
+    return { text: data?.toString('utf8') ?? '', stat };
+  } catch (error) {
+    if (isKeeperError(error, 'NONODE')) return null;
+    throw error;
+  }
+}
+
+export function readQuota(cluster: ClusterSettings, path: string): Promise<QuotaResponse> {
+  requireQuotaPath(cluster, path);
+  const session = clusterSession(cluster);
+  return guarded(session, path, async () => {
+    const client = session.use();
+    const there = await client.exists(path);
+    if (there.value === null) throw new KeeperError('NONODE', { path });
+    const [limits, stats, above, below, enforced] = await Promise.all([
+      textAt(client, limitsPath(path)),
+      textAt(client, statsPath(path)),
+      quotaAbove(client, path),
+      quotasBelow(cluster, path),
+      lineInForce(cluster, 'enforceQuota'),
+    ]);
+    const used = stats === null || limits === null ? null : parseLimits(stats.text);
+    return {
+      path,
+      limits: limits === null ? null : limitsView(parseLimits(limits.text)),
+      version: limits?.stat.version ?? null,
+      used: used === null ? null : { count: Math.max(used.count, 0), bytes: Math.max(used.bytes, 0) },
+      above,
+      below,
+      enforced,
+      enforceWith: enforceQuota,
+      provenance: provenanceOf(there),
+    };
+  });
+}
+
+/** As Apache's shell: a quota within another would take its znodes out of the outer one's count. */
+async function requireAlone(cluster: ClusterSettings, client: ZooKeeperClient, path: string): Promise<void> {
+  const [above, below] = await Promise.all([quotaAbove(client, path), quotasBelow(cluster, path)]);
+  if (above === null && below.length === 0) return;
+  const where = above === null ? `${below[0]} below it has` : `${above} above it has`;
+  throw new ApiError('NESTED_QUOTA', `${path} can have no quota, because ${where} one.`, {
+    path,
+    above,
+    below,
+  });
+}
+
+function changedSince(path: string): ApiError {
+  return new ApiError('VERSION_CONFLICT', `The quota of ${path} was changed since it was read.`, { path });
+}
+
+/** Parents, limits and usage, which the member counts as it takes it in. */
+async function createQuota(client: ZooKeeperClient, path: string, limits: Buffer): Promise<Stat | null> {
+  const parents = await missingParents(client, path);
+  const create = (at: string, data: Buffer | null): MultiOp => ({
+    op: 'create',
+    path: at,
+    data,
+    acl: [...openAcl],
+    flags: 0,
+  });
+  const stats = (await client.exists(statsPath(path))).value;
+  const { zxid } = await client.multi([
+    ...parents.map((at) => create(at, null)),
+    create(limitsPath(path), limits),
+    ...(stats === null ? [create(statsPath(path), Buffer.from(unusedText))] : []),
+  ]);
+  return statOf(client, limitsPath(path), zxid);
+}
+
+/** A transaction is answered without Stats. Null where somebody wrote since, or it cannot be read any more. */
+async function statOf(client: ZooKeeperClient, path: string, mzxid: bigint): Promise<Stat | null> {
+  const stat = await client.exists(path).then(
+    ({ value }) => value,
+    () => null,
+  );
+  return stat?.mzxid === mzxid ? stat : null;
+}
+
+/** The znode of the limits after the write; null where there is none, or nothing is known of it. */
+async function write(client: ZooKeeperClient, request: SetQuotaRequest): Promise<Stat | null> {
+  const { path, limits, version } = request;
+  if (limits === null) {
+    const stats = (await client.exists(statsPath(path))).value;
+    await client.multi([
+      { op: 'delete', path: limitsPath(path), version: version ?? 0 },
+      ...(stats === null ? [] : [{ op: 'delete' as const, path: statsPath(path), version: -1 }]),
+    ]);
+    return null;
+  }
+  const data = Buffer.from(limitsText(limitsOf(limits)));
+  if (version === null) return createQuota(client, path, data);
+  return (await client.setData(limitsPath(path), data, version)).value;
+}
+
+/** The limits are a znode of their own, which a change creates, sets or deletes. */
+async function sentOf(
+  client: ZooKeeperClient,
+  { path, limits, version }: SetQuotaRequest,
+  before: NodeImage | null,
+): Promise<SentChange> {
+  const at = limitsPath(path);
+  const data = limits === null ? null : Buffer.from(limitsText(limitsOf(limits)));
+  const birthplace = version === null ? await readBirthplace(client, at) : undefined;
+  const kind = version === null ? 'create' : limits === null ? 'delete' : 'set';
+  return { kind, path: at, before, intended: intendedOf(data, null, birthplace) };
+}
+
+function requireSense(limits: QuotaLimits | null, version: number | null): void {
+  if (limits === null ? version !== null : Object.values(limits).some((limit) => limit !== null)) return;
+  throw new ApiError('BAD_REQUEST', 'A quota has at least one limit; without any, delete the one there is.');
+}
+
+/** Sets, changes or deletes a path's quota over the version that was read. `undoes`: the entry that this undoes. */
+export function writeQuota(
+  cluster: ClusterSettings,
+  request: SetQuotaRequest,
+  undoes?: number,
+): Promise<SetQuotaResponse> {
+  const { path, limits, version } = request;
+  requireQuotaPath(cluster, path);
+  // Nobody lifts the quota that others gave them.
+  requireRight(cluster, 'edit', { at: [parentPath(path)] });
+  requireSense(limits, version);
+  const session = clusterSession(cluster);
+  return guarded(session, path, async () => {
+    const client = session.use();
+    if (limits !== null) {
+      if ((await client.exists(path)).value === null) throw new KeeperError('NONODE', { path });
+      await requireAlone(cluster, client, path);
+    }
+    const parts = await readParts(client, limitsPath(path));
+    if ((parts?.stat?.version ?? null) !== version) throw changedSince(path);
+    const before = parts && imageOf(parts);
+    const sent = await sentOf(client, request, before);
+    try {
+      await journalled(
+        cluster,
+        { kind: 'quota', path, before, undoes, intended: sent.intended },
+        () => withOutcome(session, sent, (current) => write(current, request), { about: path }),
+        (stat) => ({ after: limits === null ? null : imageOf(writtenParts(stat, limits)) }),
+      );
+    } catch (error) {
+      if (!isKeeperError(error) || !['BADVERSION', 'NODEEXISTS'].includes(error.code)) throw error;
+      throw changedSince(path);
+    }
+    // Empty znodes that stay do nothing, and the quota is gone.
+    if (limits === null) await trimParents(session.use(), path).catch(() => undefined);
+    return { path, limits };
+  });
+}
+
+function writtenParts(stat: Stat | null, limits: QuotaLimits): ImageParts {
+  return { stat, data: Buffer.from(limitsText(limitsOf(limits))), acl: openAcl };
+}

@@ -1,0 +1,102 @@
+import { expect, test } from 'vitest';
+import { Audit, type AuditEntry } from '@/lib/access/accounts/audit';
+import { accountMigrations } from '@/lib/access/accounts/database';
+import { openDatabase } from '@/lib/store/sqlite/open';
+
+const bounds = { ageMs: 1e12, lines: 1e6 };
+const open = () => openDatabase(':memory:', accountMigrations);
+const entry = (more: Partial<AuditEntry> = {}): AuditEntry => ({
+  at: 1_000,
+  who: 'user:ann',
+  from: '10.0.0.1',
+  act: 'set',
+  cluster: 'orders',
+  path: '/app/a',
+  reason: null,
+  result: 'done',
+  details: null,
+  ...more,
+});
+const all = (audit: Audit, filter = {}) => audit.between(...audit.range(), filter);
+
+test('lines are read as they were written, the oldest first', () => {
+  const audit = new Audit(open(), bounds);
+  const first = audit.note(entry({ details: { change: 7 }, reason: '每周清理' }));
+  const second = audit.note(entry({ at: 900, who: null, path: null }));
+  expect(all(audit)).toEqual([first, second]);
+  expect(first).toMatchObject(entry({ details: { change: 7 }, reason: '每周清理' }));
+  expect(audit.find(second.id)).toBe(2);
+  expect(audit.find('x-y')).toBeNull();
+});
+
+test('filters have what they say, and a path has what is below it', () => {
+  const audit = new Audit(open(), bounds);
+  audit.note(entry({ path: '/应用/a' }));
+  audit.note(entry({ path: '/应用' }));
+  audit.note(entry({ path: '/应用b', who: 'token:ann', act: 'delete' }));
+  audit.note(entry({ path: null, who: 'user:anna', reason: 'Ticket 100%', at: 2_000 }));
+  const paths = (filter: object) => all(audit, filter).map(({ path }) => path);
+  expect(paths({ path: '/应用' })).toEqual(['/应用/a', '/应用']);
+  expect(paths({ path: '/' })).toHaveLength(3);
+  expect(paths({ who: 'ann' })).toHaveLength(3);
+  expect(paths({ who: 'user:ann' })).toHaveLength(2);
+  expect(paths({ who: '10.0.0.1' })).toHaveLength(4);
+  expect(paths({ act: 'delete' })).toEqual(['/应用b']);
+  expect(paths({ text: 'ticket 100%' })).toEqual([null]);
+  expect(paths({ from: 1_001 })).toEqual([null]);
+  expect(paths({ to: 2_000 })).toHaveLength(3);
+});
+
+test('no statement changes or removes a line', () => {
+  const db = open();
+  new Audit(db, bounds).note(entry());
+  expect(() => db.exec(`UPDATE audit SET who = 'user:bob'`)).toThrow('only added to');
+  expect(() => db.exec('DELETE FROM audit')).toThrow('only added to');
+});
+
+test('the check finds lines that somebody changed or removed in the file', () => {
+  const scene = () => {
+    const db = open();
+    const audit = new Audit(db, bounds);
+    const ids = [1, 2, 3, 4].map((at) => audit.note(entry({ at })).id);
+    db.exec('DROP TRIGGER auditKept; DROP TRIGGER auditCut');
+    return { db, audit, ids };
+  };
+  const whole = scene();
+  expect(whole.audit.check(whole.ids)).toEqual({
+    lines: 4,
+    first: whole.ids[0],
+    last: whole.ids[3],
+    fault: null,
+  });
+  const faultAfter = (sql: string, known: readonly string[] = []): string | null => {
+    const { db, audit } = scene();
+    db.exec(sql);
+    return audit.check(known).fault;
+  };
+  expect(faultAfter(`UPDATE audit SET who = 'user:bob' WHERE seq = 3`)).toContain(
+    `after ${whole.ids[1]} was changed`,
+  );
+  expect(faultAfter('DELETE FROM audit WHERE seq = 2')).toContain('1 lines are missing after');
+  expect(faultAfter('DELETE FROM audit WHERE seq = 1')).toContain('missing after the beginning');
+  expect(faultAfter('DELETE FROM audit WHERE seq = 4')).toContain('1 lines are missing at the end');
+  const rewritten = `DELETE FROM audit WHERE seq = 4; UPDATE sqlite_sequence SET seq = 3`;
+  expect(faultAfter(rewritten)).toBeNull();
+  expect(faultAfter(rewritten, [whole.ids[3]!])).toBe(`There is no line ${whole.ids[3]}`);
+});
+
+test('the oldest lines go by age and by number, and the chain stays whole', () => {
+  const audit = new Audit(open(), { ageMs: 1_000, lines: 5 });
+  for (let at = 1; at <= 4; at += 1) audit.note(entry({ at }));
+  audit.prune(1_003);
+  expect(all(audit).map(({ at }) => at)).toEqual([3, 4]);
+  for (let at = 5; at <= 14; at += 1) audit.note(entry({ at }));
+  audit.prune(14);
+  expect(all(audit).map(({ at }) => at)).toEqual([10, 11, 12, 13, 14]);
+  expect(audit.check()).toMatchObject({ lines: 5, fault: null });
+  audit.prune(100_000);
+  expect(all(audit)).toEqual([]);
+  expect(audit.check()).toMatchObject({ lines: 0, fault: null });
+  audit.note(entry());
+  expect(audit.check()).toMatchObject({ lines: 1, fault: null });
+});

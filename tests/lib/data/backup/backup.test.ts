@@ -1,0 +1,145 @@
+import { gunzipSync, gzipSync } from 'node:zlib';
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import type { BackupNode } from '@/lib/data/backup/format';
+import { openBackup } from '@/lib/data/backup/read';
+import { backupText, type BackupSource } from '@/lib/data/backup/write';
+import { openAcl } from '@/lib/protocol/data';
+import { ttlOwner } from '@/lib/protocol/owners';
+import type { Walked } from '@/lib/data/subtree/walk';
+
+const stat = {
+  ...{ czxid: 1n, mzxid: 2n, pzxid: 3n, ctime: 1_700_000_000_000n, mtime: 1_700_000_000_001n },
+  ...{ version: 4, cversion: 5, aversion: 6, ephemeralOwner: 0n, dataLength: 2, numChildren: 0 },
+};
+const node = (path: string, more: Partial<Walked> = {}): Walked => ({
+  ...{ path, place: { path, above: null }, stat, readable: true, acl: openAcl, data: Buffer.from('hi') },
+  ...more,
+});
+
+async function* one<T>(item: T) {
+  yield item;
+}
+
+async function written(nodes: Walked[], more: Partial<BackupSource> = {}) {
+  const told = { nodes: 0, unread: 0, bytes: 0 };
+  const source = { cluster: 'prod', root: '/kafka', nodes: one(nodes), ...more };
+  const parts: string[] = [];
+  for await (const part of backupText(source, told)) parts.push(part);
+  return parts.join('');
+}
+
+async function read(file: string | Buffer) {
+  const backup = await openBackup([Buffer.from(file)]);
+  const found = { head: backup.head, nodes: [] as BackupNode[], unread: [] as string[] };
+  for await (const { nodes, unread } of backup.batches) {
+    found.nodes.push(...nodes.map((one) => one.node));
+    found.unread.push(...unread);
+  }
+  return { ...found, isUnreadKnown: backup.isUnreadKnown() };
+}
+
+describe('a backup', () => {
+  test('says of each znode what it was, and what could not be read', async () => {
+    const text = await written([
+      node('/kafka', { data: null }),
+      node('/kafka/a', { stat: { ...stat, ephemeralOwner: 77n } }),
+      node('/kafka/b', { stat: { ...stat, ephemeralOwner: -(1n << 63n) } }),
+      node('/kafka/c', { stat: { ...stat, ephemeralOwner: ttlOwner(60_000n) } }),
+      node('/kafka/d', { readable: false, stat: null, data: null, acl: null }),
+    ]);
+    const { head, nodes, unread } = await read(gzipSync(text));
+    expect(head).toMatchObject({ version: 2, cluster: 'prod', root: '/kafka' });
+    expect(nodes.map(({ path, data }) => [path, data])).toEqual([
+      ['', null],
+      ['/a', 'aGk='],
+      ['/b', 'aGk='],
+      ['/c', 'aGk='],
+    ]);
+    expect(nodes[0]).toMatchObject({ version: 4, cversion: 5, mtime: 1_700_000_000_001 });
+    expect(nodes[1]).toMatchObject({ ephemeral: true });
+    expect(nodes[2]).toMatchObject({ container: true });
+    expect(nodes[3]).toMatchObject({ ttlMs: 60_000 });
+    expect(unread).toEqual(['/d']);
+  });
+
+  test('is refused where a byte of it differs, a line is missing or its end is', async () => {
+    const text = await written([node('/kafka/a'), node('/kafka/b')]);
+    const lines = text.split('\n');
+    await expect(read(text.replace('aGk=', 'aGo='))).rejects.toThrow('its checksum differs');
+    await expect(read([lines[0], ...lines.slice(2)].join('\n'))).rejects.toThrow('its last line says 2');
+    await expect(read(lines.slice(0, 2).join('\n'))).rejects.toThrow('it was cut off');
+    const packed = gzipSync(text);
+    await expect(read(packed.subarray(0, -12))).rejects.toThrow('it was cut off');
+    packed[packed.length >> 1]! ^= 0xff;
+    await expect(read(packed)).rejects.toThrow(/damaged|differs|JSON|neither/);
+  });
+
+  test('that a person changed is read without its checksum, in any encoding and with any line ends', async () => {
+    const text = await written([node('/kafka/é')]);
+    const changed = text.replace(/,"sha256":"[0-9a-f]+"/, '').replace('aGk=', 'aGo=');
+    for (const file of [
+      changed,
+      `\ufeff${changed}`,
+      changed.replaceAll('\n', '\r\n'),
+      changed.replaceAll('\n', '\r'),
+    ]) {
+      for (const encoding of ['utf8', 'utf16le'] as const)
+        expect((await read(Buffer.from(file, encoding))).nodes).toMatchObject([{ path: '/é', data: 'aGo=' }]);
+    }
+    expect((await read(text.replaceAll('\n', '\r\n'))).nodes).toHaveLength(1);
+  });
+
+  test('that could not be finished says why', async () => {
+    async function* broken() {
+      yield [node('/kafka/a')];
+      throw new Error('the member went away');
+    }
+    const text = await written([], { nodes: broken(), whyCut: (error) => (error as Error).message });
+    await expect(read(gzipSync(text))).rejects.toThrow('it was cut off after 1 znodes: the member went away');
+    await expect(written([], { nodes: broken() })).rejects.toThrow('the member went away');
+  });
+
+  test('of version 1 is read, and says whether all that is not in it is known', async () => {
+    const lines = [
+      { format: 'zoodeck', version: 1, cluster: 'prod', root: '/a', at: '2026-01-01T00:00:00.000Z' },
+      { path: '/b', data: 'aGk=', acl: null, ephemeral: true },
+    ];
+    const file = (end: object) => [...lines, end].map((line) => JSON.stringify(line)).join('\n');
+    const named = await read(file({ end: true, nodes: 1, unreadable: 1, unreadablePaths: ['/c'] }));
+    expect(named).toMatchObject({
+      nodes: [{ path: '/b', ephemeral: true }],
+      unread: ['/c'],
+      isUnreadKnown: true,
+    });
+    expect((await read(file({ end: true, nodes: 1, unreadable: 5 }))).isUnreadKnown).toBe(false);
+  });
+
+  test('of a later version is refused with its number', async () => {
+    await expect(read('{"format":"zoodeck","version":3}')).rejects.toThrow(
+      'it has version 3, and this console reads up to 2',
+    );
+  });
+
+  test('is read alike however its bytes arrive', async () => {
+    const text = await written([node('/kafka/é'), node('/kafka/b')]);
+    const plain = Buffer.from(text.replaceAll('\n', '\r\n'));
+    await fc.assert(
+      fc.asyncProperty(
+        fc.array(fc.integer({ min: 1, max: plain.length }), { maxLength: 8 }),
+        fc.boolean(),
+        async (cuts, packed) => {
+          const file = packed ? gzipSync(plain) : plain;
+          const at = [0, ...cuts.filter((cut) => cut < file.length).sort((a, b) => a - b), file.length];
+          const chunks = at.slice(1).map((end, index) => file.subarray(at[index], end));
+          const backup = await openBackup(chunks);
+          const paths: string[] = [];
+          for await (const { nodes } of backup.batches) paths.push(...nodes.map((one) => one.node.path));
+          expect(paths).toEqual(['/é', '/b']);
+        },
+      ),
+      { seed: 7, numRuns: 60 },
+    );
+    expect(gunzipSync(gzipSync(text)).toString()).toBe(text);
+  });
+});

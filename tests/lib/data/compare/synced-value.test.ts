@@ -1,0 +1,99 @@
+import { expect, test } from 'vitest';
+import { compareRules } from '@/lib/data/compare/rules';
+import { syncedValue } from '@/lib/data/compare/synced-value';
+
+/** The exact text that a sync writes, and the values that it refuses. */
+
+function synced(
+  left: string,
+  right: string | null,
+  substitute = ['dev=prod'],
+  ignore = ['#$.db.host', '#$.nodes[*].port'],
+): string {
+  const rules = compareRules(ignore, substitute).forValue('/a');
+  const value = syncedValue(Buffer.from(left), right === null ? null : Buffer.from(right), rules);
+  return typeof value === 'string' ? `refused: ${value}` : String(value.data);
+}
+
+const filled = (form: string, host: string, pool: number): string =>
+  form.replace('HOST', host).replace('POOL', String(pool));
+
+test.each([
+  '{"db": {"host": "HOST", "id": 9007199254740993, "pool": POOL}}',
+  '{"db.host": "HOST", "db.pool": POOL}',
+  '// ours\n{"db": {"host": "HOST", /* most */ "pool": POOL,},}',
+  '\ufeff{"db": {"host": "HOST", "pool": POOL}}',
+  'db: # ours\r\n    host: HOST # there\r\n    pool: POOL\r\nmode: 0755\r\n',
+  'db.host: HOST\ndb.pool: POOL\n',
+  'db: {host: HOST, pool: POOL}',
+  'db: !Source\n  host: !Name HOST\n  pool: POOL\n',
+  'a: 1\n---\ndb:\n  host: HOST\n---\npool: POOL\n',
+  'a: &a {pool: POOL}\ndb:\n  <<: *a\n  host: >-\n    HOST\n',
+  'db.host = HOST\ndb.pool=POOL\nbrokers[0]=a,\\\n  b\n',
+  'db.host=\\\n  HOST\rdb.pool=POOL',
+  'db.host.name=HOST\nnodes[0].id=POOL',
+  '<?xml version="1.0"?>\n<db>\n  <host>HOST</host> <!-- there -->\n  <pool>POOL</pool>\n</db>',
+  '<db host="HOST" pool="POOL"/>',
+])('only the pool changes in %j', (form) =>
+  expect(synced(filled(form, 'staging', 20), filled(form, 'live', 10))).toBe(filled(form, 'live', 20)),
+);
+
+test.each([
+  ['unparsed', 'db:\n  host: HOST\n  pool: POOL\nversion: @project.version@\n'],
+  ['unparsed', '[db]\nhost = "HOST"\npool = POOL\n'],
+  ['unparsed', 'db { host: HOST }\npool: POOL'],
+  ['unparsed', "{ // ours\n db: {host: 'HOST', pool: POOL}}"],
+  ['unparsed', "{db:{host:'HOST'},pool:POOL}"],
+  ['unparsed', 'db.host HOST\ndb.pool POOL'],
+  ['unparsed', 'db.host=a\ndb.host=HOST\ndb.pool=POOL'],
+  ['unparsed', '\u0000\u0001HOST POOL'],
+  ['onPurpose', 'db = { host = "HOST" }\npool = POOL'],
+  ['onPurpose', '{"db": "{\\"host\\": \\"HOST\\"}", "pool": POOL}'],
+  ['onPurpose', '<config><db><host>HOST</host></db><pool>POOL</pool></config>'],
+  ['onPurpose', 'a: &a {host: HOST}\ndb: *a\npool: POOL'],
+  ['onPurpose', 'db:\n  host: &h HOST\ncopy: *h\npool: POOL'],
+])('a sync is refused as %s for %j', (why, form) =>
+  expect(synced(filled(form, 'staging', 20), filled(form, 'live', 10))).toBe(`refused: ${why}`),
+);
+
+test.each([
+  [
+    'a field that only the right side has',
+    '{"db":{"n":2}}',
+    '{"db":{"host":"h"}}',
+    '{"db":{"n":2, "host":"h"}}',
+  ],
+  ['the same in YAML', 'db:\n  n: 2\nz: 1\n', 'db:\n    host: h\n', 'db:\n  n: 2\n  host: h\nz: 1\n'],
+  ['the same in .properties', 'n=2\n', 'db.host=h\nn=1', 'n=2\ndb.host=h\n'],
+  ['a field that only the left side has', 'db:\n  host: a\n  n: 2\n', 'db:\n  n: 1\n', 'db:\n  n: 2\n'],
+  ['plain text', 'dev and localhost', 'x', 'prod and localhost'],
+  ['a new znode', '{"db":{"host":"dev1"}}', null, '{"db":{"host":"prod1"}}'],
+  ['another format', '{"db":{"host":"1"}}', 'db.host=2', 'refused: onPurpose'],
+  ['an empty left value', '', 'db.host=2', 'refused: onPurpose'],
+  [
+    'list items that moved',
+    'nodes: [{id: a, port: 1}, {id: b, port: 2}]',
+    'nodes: [{id: b, port: 8}, {id: a, port: 9}]',
+    'refused: onPurpose',
+  ],
+  [
+    'a list item without a counterpart',
+    'nodes: [{id: a, port: 1}, {id: b, port: 2}]',
+    'nodes: [{id: a, port: 9}]',
+    'refused: onPurpose',
+  ],
+])('%s', (_, left, right, result) => expect(synced(left, right)).toBe(result));
+
+test('a rule that names the znode protects any value that cannot be parsed', () =>
+  expect(synced('YQ', 'Yg', [], ['/a#$.db.host'])).toBe('refused: unparsed'));
+
+test.each([
+  [['a=b', 'b=a', 'dev=x', 'dev-db=prod-db', '$1=$&'], 'a b dev dev-db $1', 'b a x prod-db $&'],
+  [['5=20', 'db1=db2'], '5 15 2.5.1 10.0.0.5 db1 db10', '20 15 2.5.1 10.0.0.5 db2 db10'],
+  [['/a#$.pool: 5=20', '5=6'], '{"pool":5,"n":5}', '{"pool":20,"n":6}'],
+  [['/other#$.pool: 5=20'], '{"pool":5}', '{"pool":5}'],
+  [['#$.pool: 5=20'], 'pool: &p 5\nn: *p', 'refused: substitution'],
+  [['#$.pool: 5=20'], '[db]\npool=5', 'refused: substitution'],
+  [['dev=a"b'], '{"x":"dev"}', 'refused: substitution'],
+  [[`a=${'b'.repeat(9_000)}`], 'a'.repeat(200), 'refused: substitution'],
+])('substitutions %#', (rules, left, result) => expect(synced(left, null, rules)).toBe(result));

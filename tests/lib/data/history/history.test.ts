@@ -1,0 +1,292 @@
+import { cpSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { randomBytes } from 'node:crypto';
+import path from 'node:path';
+import Database from 'libsql';
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import type { ChangeDraft } from '@/lib/data/history/changes';
+import { HistoryReader, type HistoryQuery } from '@/lib/data/history/reader';
+import { HistoryWriter, type HistoryBounds } from '@/lib/data/history/writer';
+import { Random } from '../../../sim/random';
+import { below, draft, someDrafts, withTempDir } from './drafts';
+
+/** Writer and reader of one history, over the same files. */
+
+const startMs = Date.UTC(2026, 0, 5, 12);
+const dayMs = 86_400_000;
+const minuteMs = 60_000;
+const ample: HistoryBounds = { days: 30, bytes: 1e9 };
+const seeds = fc.integer({ min: 0, max: 1e9 });
+
+class Clock {
+  ms = startMs;
+  readonly now = (): number => this.ms;
+}
+
+function read(folder: string, query: HistoryQuery = {}) {
+  const reader = new HistoryReader(folder);
+  try {
+    return [...reader.find(query)].flat();
+  } finally {
+    reader.close();
+  }
+}
+const zxids = (folder: string, query: HistoryQuery = {}) =>
+  read(folder, query).map(({ zxid }) => Number(zxid));
+
+/** None is thinned: each writes another path. */
+const rare = (count: number, first = 1): ChangeDraft[] =>
+  Array.from({ length: count }, (_, index) =>
+    draft({ path: `/app/${first + index}`, atMs: startMs + index, zxid: BigInt(first + index) }),
+  );
+
+test('everything is found again by path, subtree, session, kind and time, newest first', () =>
+  withTempDir('history', async (folder) => {
+    let runs = 0;
+    await fc.assert(
+      fc.asyncProperty(seeds, async (seed) => {
+        const random = new Random(seed);
+        const home = path.join(folder, String((runs += 1)));
+        const clock = new Clock();
+        const writer = new HistoryWriter(home, ample, clock.now);
+        const changes = someDrafts(random, 300, startMs).map((one) =>
+          // Thinning is another test's.
+          one.path.startsWith('/busy') ? { ...one, path: `${one.path}/${one.zxid}` } : one,
+        );
+        for (const change of changes) {
+          writer.add(change);
+          clock.ms = Math.max(clock.ms, change.atMs);
+          if (below(random, 9) === 0) writer.flush(change.zxid);
+          if (below(random, 60) === 0) writer.tidy();
+        }
+        writer.flush(changes.at(-1)!.zxid);
+        if (below(random, 2) === 0) {
+          clock.ms += 2 * 60 * minuteMs;
+          writer.tidy();
+        }
+        const expected = (is: (change: ChangeDraft) => boolean): number[] =>
+          changes
+            .filter(is)
+            .map(({ zxid }) => Number(zxid))
+            .reverse();
+        const { path: one, session, kind } = changes[below(random, changes.length)]!;
+        const above = one.slice(0, one.lastIndexOf('/'));
+        const isChild = (of: string): boolean => of.slice(0, of.lastIndexOf('/')) === above;
+        const fromMs = changes[100]!.atMs;
+        const untilMs = changes[200]!.atMs;
+        expect(zxids(home)).toEqual(expected(() => true));
+        expect(zxids(home, { path: one })).toEqual(expected((change) => change.path === one));
+        expect(zxids(home, { path: above, scope: 'below' })).toEqual(
+          expected((change) => change.path.startsWith(`${above}/`)),
+        );
+        expect(zxids(home, { path: above, scope: 'children' })).toEqual(
+          expected((change) => isChild(change.path) && !['set', 'acl'].includes(change.kind)),
+        );
+        expect(zxids(home, { sessions: [session], kinds: [kind] })).toEqual(
+          expected((change) => change.session === session && change.kind === kind),
+        );
+        expect(zxids(home, { fromMs, untilMs })).toEqual(
+          expected(({ atMs }) => atMs >= fromMs && atMs < untilMs),
+        );
+        writer.close();
+      }),
+      { numRuns: 10 },
+    );
+  }));
+
+test('after a kill at any point, the history is what some flush returned from, and goes on there', () =>
+  withTempDir('history', async (folder) => {
+    let runs = 0;
+    await fc.assert(
+      fc.asyncProperty(seeds, async (seed) => {
+        const random = new Random(seed);
+        let home = path.join(folder, String((runs += 1)));
+        const clock = new Clock();
+        let writer = new HistoryWriter(home, ample, clock.now);
+        let next = 1;
+        for (let step = 0; step < 25; step += 1) {
+          const count = 1 + below(random, 40);
+          for (const change of rare(count, next)) writer.add(change);
+          next += count;
+          writer.flush(BigInt(next - 1));
+          clock.ms += below(random, 3) === 0 ? 2 * 60 * minuteMs : 100;
+          if (below(random, 4) === 0) writer.tidy();
+          if (below(random, 5) > 0) continue;
+          // What is not flushed, or tentative, is not there afterwards.
+          if (below(random, 2) === 0) writer.beginTentative();
+          for (const change of rare(5, 1_000_000)) writer.add(change);
+          if (below(random, 2) === 0 && home.endsWith('x')) writer.spill();
+          // A killed process leaves its files as they are: they are copied while the writer has them open.
+          const after = `${home}x`;
+          cpSync(home, after, { recursive: true });
+          writer.close();
+          home = after;
+          writer = new HistoryWriter(home, ample, clock.now);
+          expect(writer.position).toBe(BigInt(next - 1));
+        }
+        writer.flush(BigInt(next - 1));
+        const found = zxids(home);
+        expect(found.filter((zxid) => zxid < 1_000_000)).toEqual(
+          Array.from({ length: next - 1 }, (_, index) => next - 1 - index),
+        );
+        const ids = read(home).map(({ id }) => id);
+        expect(new Set(ids).size).toBe(ids.length);
+        writer.close();
+      }),
+      { numRuns: 8 },
+    );
+  }));
+
+test('what was begun tentatively is taken back by the next start, and kept by a flush', () =>
+  withTempDir('history', async (folder) => {
+    const home = path.join(folder, 'a');
+    const killed = path.join(folder, 'b');
+    const writer = new HistoryWriter(home, ample);
+    for (const change of rare(10)) writer.add(change);
+    writer.flush(10n);
+    writer.beginTentative();
+    for (const change of rare(5_000, 11)) writer.add(change);
+    writer.spill();
+    expect(zxids(home)).toHaveLength(5_010);
+    cpSync(home, killed, { recursive: true });
+    writer.flush(5_010n);
+    writer.close();
+    expect(new HistoryWriter(home, ample).position).toBe(5_010n);
+    expect(zxids(home)).toHaveLength(5_010);
+    expect(new HistoryWriter(killed, ample).position).toBe(10n);
+    expect(zxids(killed)).toHaveLength(10);
+  }));
+
+describe('retention', () => {
+  test('deletes whole days that are too old, and no other', () =>
+    withTempDir('history', async (folder) => {
+      const clock = new Clock();
+      const writer = new HistoryWriter(folder, { days: 3, bytes: 1e9 }, clock.now);
+      for (let day = 0; day < 10; day += 1) {
+        writer.add(draft({ path: '/daily', atMs: clock.ms, zxid: BigInt(day + 1) }));
+        writer.flush(BigInt(day + 1));
+        clock.ms += dayMs + 1;
+        writer.tidy();
+      }
+      const found = zxids(folder);
+      expect(found[0]).toBe(10);
+      expect(found.length).toBeGreaterThanOrEqual(2);
+      expect(found.length).toBeLessThanOrEqual(4);
+      const reader = new HistoryReader(folder);
+      const { sinceMs } = reader.kept()!;
+      expect(clock.ms - sinceMs).toBeLessThanOrEqual(5 * dayMs);
+      expect(writer.position).toBe(10n);
+      reader.close();
+      writer.close();
+    }));
+
+  test('keeps the newest within the bytes', () =>
+    withTempDir('history', async (folder) => {
+      const clock = new Clock();
+      const bytes = 2 << 20;
+      const writer = new HistoryWriter(folder, { days: 30, bytes }, clock.now);
+      for (let zxid = 1; zxid <= 150; zxid += 1) {
+        const one = draft({ path: `/p${zxid}`, atMs: clock.ms, zxid: BigInt(zxid) });
+        const data = randomBytes(40_000);
+        writer.add({ ...one, after: { ...one.after!, data } });
+        writer.flush(BigInt(zxid));
+        clock.ms += 1_000;
+        if (zxid % 5 === 0) writer.tidy();
+      }
+      const size = readdirSync(folder).reduce((sum, name) => sum + statSync(path.join(folder, name)).size, 0);
+      expect(size).toBeLessThan(bytes * 1.25);
+      const found = zxids(folder);
+      expect(found.length).toBeGreaterThan(20);
+      expect(found).toEqual(Array.from({ length: found.length }, (_, index) => 150 - index));
+      writer.close();
+    }));
+});
+
+test('a reader meets every change once while the writer packs and goes on', () =>
+  withTempDir('history', async (folder) => {
+    const clock = new Clock();
+    const writer = new HistoryWriter(folder, ample, clock.now);
+    const write = (count: number, first: number): void => {
+      for (let at = 0; at < count; at += 7) {
+        for (const change of rare(Math.min(7, count - at), first + at)) writer.add(change);
+        writer.flush(BigInt(first + at));
+      }
+    };
+    write(3_000, 1);
+    const reader = new HistoryReader(folder);
+    const found: number[] = [];
+    let steps = 0;
+    for (const changes of reader.find({})) {
+      found.push(...changes.map(({ zxid }) => Number(zxid)));
+      steps += 1;
+      if (steps % 50 !== 0) continue;
+      write(1_500, 3_001 + steps * 100);
+      clock.ms += 2 * minuteMs;
+      writer.tidy();
+    }
+    expect(steps).toBeGreaterThan(50);
+    expect(found).toEqual(Array.from({ length: 3_000 }, (_, index) => 3_000 - index));
+    reader.close();
+    writer.close();
+  }));
+
+describe('damage', () => {
+  test('of a block does not end the reader, nor keep the writer from going on', () =>
+    withTempDir('history', async (folder) => {
+      const writer = new HistoryWriter(folder, ample);
+      for (const change of rare(9_000)) writer.add(change);
+      writer.flush(9_000n);
+      writer.close();
+      const db = new Database(
+        path.join(
+          folder,
+          readdirSync(folder).find((name) => name.endsWith('.db'))!,
+        ),
+      );
+      const [{ first }] = db.prepare('SELECT first FROM blocks ORDER BY first LIMIT 1 OFFSET 4').all() as [
+        { first: number },
+      ];
+      db.prepare("UPDATE blocks SET head = x'0011', body = x'ff' WHERE first = ?").run(first);
+      db.close();
+      expect(zxids(folder)).toHaveLength(8_000);
+      const reader = new HistoryReader(folder);
+      expect(reader.get(first)).toBeNull();
+      expect([...reader.find({})].filter(({ isDamaged }) => isDamaged).map(({ from }) => from)).toEqual([
+        first,
+      ]);
+      reader.close();
+      const again = new HistoryWriter(folder, ample);
+      expect(again.position).toBe(9_000n);
+      again.close();
+    }));
+
+  test('of a whole file sets it aside, and the history goes on from the one before', () =>
+    withTempDir('history', async (folder) => {
+      const clock = new Clock();
+      const writer = new HistoryWriter(folder, ample, clock.now);
+      for (const zxid of [1, 2]) {
+        for (const change of rare(1, zxid)) writer.add(change);
+        writer.flush(BigInt(zxid));
+        clock.ms += 2 * dayMs;
+        if (zxid === 1) writer.tidy();
+      }
+      writer.close();
+      const names = readdirSync(folder).filter((name) => name.endsWith('.db'));
+      expect(names).toHaveLength(2);
+      const newest = path.join(folder, names.sort().at(-1)!);
+      writeFileSync(newest, Buffer.alloc(readFileSync(newest).length, 'x'));
+      writeFileSync(`${newest}-wal`, '');
+      const again = new HistoryWriter(folder, ample, clock.now);
+      expect(again.position).toBe(1n);
+      expect(readdirSync(folder).some((name) => name.endsWith('.damaged'))).toBe(true);
+      expect(zxids(folder)).toEqual([1]);
+      again.close();
+    }));
+});
+
+test('the folder is its owner’s alone', () =>
+  withTempDir('history', async (folder) => {
+    const home = path.join(folder, 'secrets');
+    new HistoryWriter(home, ample).close();
+    expect(statSync(home).mode & 0o777).toBe(0o700);
+  }));

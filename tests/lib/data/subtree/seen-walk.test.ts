@@ -1,0 +1,55 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { pathPattern } from '@/lib/access/path-pattern';
+import { reachOf } from '@/lib/access/roles';
+import { rootsBelow, sightOf } from '@/lib/access/sight';
+import type { ZooKeeperClient } from '@/lib/client/client';
+import { createdStat } from '@/lib/protocol/data';
+import { KeeperError } from '@/lib/protocol/errors';
+import { joinPath } from '@/lib/protocol/path';
+import { Pacer } from '@/lib/data/subtree/pace';
+import { walkTree, type TreeReader } from '@/lib/data/subtree/walk';
+
+const names = ['a', 'b', 'c'];
+/** Three levels of three children each. */
+const all = ['/'];
+for (const path of all)
+  if (path.split('/').length < 4 || path === '/') all.push(...names.map((name) => joinPath(path, name)));
+const childrenOf = (path: string): string[] => names.filter((name) => all.includes(joinPath(path, name)));
+
+/** What is read of each path. */
+function readerOf(asked: Set<string>): TreeReader {
+  const answer = async (path: string) => {
+    if (!all.includes(path)) throw new KeeperError('NONODE', { path });
+    const children = childrenOf(path);
+    const stat = { ...createdStat(5n, 0), numChildren: children.length, cversion: 3, pzxid: 9n };
+    return { value: { data: null, children, stat } };
+  };
+  const client = {
+    isSystem: () => false,
+    getData: (path: string) => (asked.add(path), answer(path)),
+    getChildren: answer,
+  } as unknown as ZooKeeperClient;
+  return { run: (work) => work(client), reads: new Pacer(1_000_000) };
+}
+
+const pattern = fc
+  .tuple(fc.array(fc.constantFrom(...names, 'none', '*'), { maxLength: 3 }), fc.boolean())
+  .map(([parts, isDeep]) => pathPattern(`/${[...parts, ...(isDeep ? ['**'] : [])].join('/')}`));
+
+test('a walk for somebody has each znode that they see, once, and the children that they see', async () => {
+  await fc.assert(
+    fc.asyncProperty(fc.array(pattern, { minLength: 1, maxLength: 4 }), async (paths) => {
+      const role = { name: '', who: [], clusters: null, paths, can: new Set(['read'] as const) };
+      const sight = sightOf(reachOf([role]));
+      const asked = new Set<string>();
+      const found = [];
+      for await (const nodes of walkTree(readerOf(asked), rootsBelow(sight, '/'), { data: true, sight }))
+        found.push(...nodes);
+      expect(found.map(({ path }) => path).sort()).toEqual(all.filter(sight.sees).sort());
+      expect([...asked].filter((path) => !sight.sees(path))).toEqual([]);
+      for (const { path, stat } of found)
+        expect(stat?.numChildren).toBe(sight.among(path, childrenOf(path)).length);
+    }),
+  );
+});

@@ -1,0 +1,127 @@
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { makePool } from '@/lib/data/protobuf/pool';
+import { encodeText, joined } from '@/lib/data/values/bytes';
+import { ruleFor } from '@/lib/data/values/proto/rules';
+import { openSchemas, schemaOf } from '@/lib/data/values/proto/schemas';
+import { encoderOf, readValue } from '@/lib/data/values/read';
+import { nodeBytes, orderBytes, shopFiles, textFile } from '../../../support/protobuf';
+
+/** Protobuf by the messages that users add. */
+
+const registry = openSchemas(makePool(shopFiles).set);
+const order = schemaOf(registry, 'shop.v1.Order')!;
+const node = schemaOf(registry, 'shop.next.Node')!;
+const hex = (digits: string): Uint8Array => new Uint8Array(Buffer.from(digits, 'hex'));
+const json = (text: string | null): unknown => JSON.parse(text ?? 'null');
+
+test('names, enumerations, maps, times and messages inside are shown, and all 64 bits of numbers', () => {
+  expect(json(order.read(orderBytes))).toEqual({
+    order_id: 'A-17',
+    customer: '9007199254740993',
+    state: 'STATE_PAID',
+    lines: [{ sku: 'tea', count: 2, price: { currency: 'EUR', cents: '450', rate: { factor: 1.5 } } }],
+    gifts: { Ada: { sku: 'cup' } },
+    history: { '1700000000000': 'STATE_SENT' },
+    placed_at: '2026-12-23T16:46:20.250Z',
+    ratings: [-1, 5, 300],
+    weights: [0.5, 1],
+    discount: 0.1,
+    serial: '18446744073709551615',
+  });
+});
+
+test('editions keep zeros that were written, groups and single numbers of lists', () => {
+  expect(json(node.read(nodeBytes))).toEqual({ id: 0, next: { id: 7, codes: [1, -2] } });
+  expect(node.write(node.read(nodeBytes)!)).toEqual(nodeBytes);
+});
+
+test('fields that the message does not name stand under their numbers, and forbid editing', async () => {
+  const newer = joined([orderBytes, hex('a206036e6577')]);
+  expect(json(order.read(newer))).toMatchObject({ order_id: 'A-17', 100: 'new' });
+  const reading = await readValue(newer, { schema: order });
+  expect(reading.form).toBe('schema');
+  expect(encoderOf(reading, order)).toBeNull();
+});
+
+describe('a value that can be written back', () => {
+  test('is edited as JSON, and numbers without quotes keep all digits', async () => {
+    const reading = await readValue(orderBytes, { schema: order });
+    const encode = encoderOf(reading, order)!;
+    expect(encode(reading.text!)).toEqual(orderBytes);
+    const edited = encode(reading.text!.replace('"9007199254740993"', '9007199254740995'))!;
+    expect(json(order.read(edited))).toMatchObject({ customer: '9007199254740995' });
+  });
+
+  test('says what is wrong', () => {
+    expect(() => order.write('{"state": "STOLEN"}')).toThrow(/STOLEN/);
+    expect(() => order.write('{"colour": 1}')).toThrow(/colour/);
+  });
+});
+
+test('text and other bytes at such a path are read as before', async () => {
+  for (const [bytes, form] of [
+    [encodeText('{"order_id": "A-17"}'), 'utf-8'],
+    [encodeText('ready'), 'utf-8'],
+    [hex('fffefdfc00'), null],
+  ] as const)
+    expect(await readValue(bytes, { schema: order })).toMatchObject({ form });
+});
+
+test('the path that names a value most closely decides', () => {
+  const rules = ['/', '/shop', '/*/orders', '/shop/orders', '/shop/orders/old'].map((path) => ({
+    path,
+    message: `for ${path}`,
+  }));
+  const pathFor = (path: string) => ruleFor(rules, path)?.path;
+  expect(pathFor('/shop/orders/17')).toBe('/shop/orders');
+  expect(pathFor('/shop/orders/old/3')).toBe('/shop/orders/old');
+  expect(pathFor('/depot/orders/17')).toBe('/*/orders');
+  expect(pathFor('/shop/ordersome')).toBe('/shop');
+  expect(pathFor('/')).toBe('/');
+  expect(ruleFor(rules.slice(1), '/other')).toBeNull();
+});
+
+test('no value, however broken, hangs the reader or makes it throw', () => {
+  const broken = fc
+    .record({
+      sample: fc.constantFrom(orderBytes, nodeBytes),
+      at: fc.nat(),
+      removed: fc.nat({ max: 6 }),
+      added: fc.uint8Array({ maxLength: 6 }),
+    })
+    .map(({ sample, at, removed, added }) => {
+      const from = at % (sample.length + 1);
+      return joined([sample.subarray(0, from), added, sample.subarray(from + removed)]);
+    });
+  fc.assert(
+    fc.property(fc.oneof(fc.uint8Array({ maxLength: 300 }), broken), (bytes) => {
+      for (const schema of [order, node]) {
+        const text = schema.read(bytes);
+        expect(text === null || typeof json(text) === 'object').toBe(true);
+      }
+    }),
+    { numRuns: 3_000, seed: 21 },
+  );
+});
+
+test.each([
+  ['a million empty messages', '2200'],
+  ['messages in messages', '13'],
+  ['unknown messages in messages', 'a2067f'],
+  ['a list of small numbers', '52ffff3f01'],
+  ['entries of maps without anything', '2a00'],
+])('%s end within the bound', (_, part) => {
+  const one = hex(part);
+  const bytes = new Uint8Array(1_000_000);
+  for (let at = 0; at < bytes.length; at += one.length) bytes.set(one.subarray(0, bytes.length - at), at);
+  for (const schema of [order, node]) expect(schema.read(bytes)?.length ?? 0).toBeLessThan(5_000_000);
+});
+
+test('names that JavaScript gives a meaning are fields like others', () => {
+  const text = 'message constructor { optional int32 toString = 1; optional constructor valueOf = 2; }';
+  const { set, faults } = makePool([textFile('odd.proto', text)]);
+  expect(faults).toEqual([]);
+  const odd = schemaOf(openSchemas(set), 'constructor')!;
+  expect(odd.read(hex('080112020802'))).toContain('"toString": 2');
+});

@@ -1,0 +1,154 @@
+import { describe, expect, test } from 'vitest';
+import { Acceptor } from '@/lib/sasl/kerberos/acceptor';
+import { randomKey, seal } from '@/lib/sasl/kerberos/encryption';
+import { GssContext, GssError } from '@/lib/sasl/kerberos/gss';
+import { Initiator } from '@/lib/sasl/kerberos/initiator';
+import type { KeytabEntry } from '@/lib/sasl/kerberos/keytab';
+import { GssapiClient, GssapiServer } from '@/lib/sasl/gssapi';
+import { entryOf, principal, ticketOf } from '../../../support/kerberos-tickets';
+
+/** Which tickets a service takes, and what it says of the others. */
+
+const entry = entryOf('zookeeper/zk1');
+const acceptor = (entries: readonly KeytabEntry[] = [entry], now?: () => number): Acceptor =>
+  new Acceptor(
+    {
+      entries: () => entries,
+      principal: principal('zookeeper/zk1'),
+      name: 'zk.keytab',
+      clockSkewSeconds: 300,
+    },
+    now,
+  );
+const now = Math.floor(Date.now() / 1000);
+
+/** What the server says in the end: the client, or why it is refused. */
+function outcome(server: GssapiServer, client: GssapiClient): string {
+  let said: Buffer = client.start();
+  for (;;) {
+    const move = server.step(said);
+    if ('fault' in move) return move.fault;
+    if (move.client !== null) return move.client.names.join('/');
+    said = client.respond(move.answer!);
+  }
+}
+
+test('a good ticket makes a client known', () => {
+  expect(outcome(new GssapiServer(acceptor()), new GssapiClient(ticketOf({ entry })))).toBe('ann');
+});
+
+describe('one sentence says why a ticket is refused', () => {
+  test.each([
+    [
+      'for another service',
+      () => ticketOf({ entry: entryOf('hbase/h1') }),
+      'its ticket is for hbase/h1@EXAMPLE.COM, and this server is zookeeper/zk1@EXAMPLE.COM',
+    ],
+    [
+      'of another realm',
+      () => ticketOf({ entry: entryOf('zookeeper/zk1@ELSEWHERE') }),
+      'its ticket is for zookeeper/zk1@ELSEWHERE, and this server is zookeeper/zk1@EXAMPLE.COM',
+    ],
+    [
+      'that ended',
+      () => ticketOf({ entry, endTime: now - 3720 }),
+      /^the ticket of ann@EXAMPLE\.COM ended at 20.* UTC, 1 h 2 min ago$/,
+    ],
+    [
+      'that begins later',
+      () => ticketOf({ entry, startTime: now + 900 }),
+      /^the ticket of ann@EXAMPLE\.COM is valid from .* on, and it is .* here$/,
+    ],
+    [
+      'of a newer key',
+      () => ticketOf({ entry: entryOf('zookeeper/zk1', 3) }),
+      'its ticket needs the key of zookeeper/zk1@EXAMPLE.COM in version 3 (aes256-cts-hmac-sha1-96), and zk.keytab has version 1 (aes256-cts-hmac-sha1-96)',
+    ],
+    [
+      'of another type',
+      () => ticketOf({ entry: entryOf('zookeeper/zk1', 1, randomKey(19)) }),
+      'its ticket needs the key of zookeeper/zk1@EXAMPLE.COM in version 1 (aes128-cts-hmac-sha256-128), and zk.keytab has version 1 (aes256-cts-hmac-sha1-96)',
+    ],
+    [
+      'of another key with the same version',
+      () => ticketOf({ entry: entryOf('zookeeper/zk1') }),
+      "the key of zookeeper/zk1@EXAMPLE.COM in zk.keytab is another than the KDC's",
+    ],
+    [
+      'of somebody else',
+      () => ({ ...ticketOf({ entry }), client: principal('eve') }),
+      'eve@EXAMPLE.COM came with a ticket of ann@EXAMPLE.COM',
+    ],
+    [
+      'whose key the client does not know',
+      () => ({ ...ticketOf({ entry }), key: randomKey(18) }),
+      'its proof was made with another key than its ticket has',
+    ],
+  ])('%s', (_name, credential, expected) => {
+    expect(outcome(new GssapiServer(acceptor()), new GssapiClient(credential()))).toEqual(
+      typeof expected === 'string' ? expected : expect.stringMatching(expected),
+    );
+  });
+
+  test('a token that comes again', () => {
+    const service = acceptor();
+    const token = new GssapiClient(ticketOf({ entry })).start();
+    expect(new GssapiServer(service).step(token)).toHaveProperty('answer');
+    expect(new GssapiServer(service).step(token)).toEqual({
+      fault: 'the token of ann@EXAMPLE.COM was used before (a replay)',
+    });
+  });
+
+  test('another clock', () => {
+    const late = acceptor([entry], () => now + 360);
+    const fault = outcome(new GssapiServer(late), new GssapiClient(ticketOf({ entry, endTime: now + 9000 })));
+    expect(fault).toMatch(
+      /^the clock of ann@EXAMPLE\.COM is (6 min|5 min 5\d s).* behind \(.* there, .* here\)$/,
+    );
+  });
+
+  test('tokens that are none', () => {
+    const server = () => new GssapiServer(acceptor());
+    expect(server().step(Buffer.alloc(0))).toEqual({
+      fault: expect.stringContaining('it has no Kerberos ticket'),
+    });
+    expect(server().step(Buffer.from('username="bob"'))).toEqual({
+      fault: expect.stringContaining('its token'),
+    });
+  });
+});
+
+test('who knows the ticket alone cannot go on, and cannot act as somebody else', () => {
+  const credential = ticketOf({ entry });
+  const client = new Initiator(credential);
+  const server = new GssapiServer(acceptor());
+  const reply = server.step(client.token());
+  if (!('answer' in reply)) throw new Error(reply.fault);
+  const context = client.finish(reply.answer!);
+  const offer = server.step(Buffer.alloc(0));
+  if (!('answer' in offer)) throw new Error(offer.fault);
+  expect(context.unwrap(offer.answer!)).toEqual(Buffer.of(1, 0, 0, 0));
+  expect(server.step(context.wrap(Buffer.from('\x01\0\0\0eve@EXAMPLE.COM')))).toEqual({
+    fault: 'ann@EXAMPLE.COM may not act as eve@EXAMPLE.COM',
+  });
+});
+
+test('wrapped tokens are read whether sealed, turned or plain, once and in order', () => {
+  const key = randomKey(18);
+  const keys = { key, isAcceptorKey: false, sendFrom: 7, receiveFrom: 9 };
+  const one = new GssContext({ ...keys, isInitiator: true });
+  const other = new GssContext({ ...keys, isInitiator: false, sendFrom: 9, receiveFrom: 7 });
+  const text = Buffer.from('layers');
+  const first = one.wrap(text);
+  expect(other.unwrap(first)).toEqual(text);
+  expect(() => other.unwrap(first)).toThrow(GssError);
+  expect(() => one.unwrap(first)).toThrow('it sent a token of ours back');
+  // As Windows does it: encrypted, with filler and turned to the right by 28 bytes.
+  const head = Buffer.from('050402ff0000000000000000000000' + '08', 'hex');
+  head.writeUInt16BE(3, 4);
+  const sealed = seal(key, 24, Buffer.concat([text, Buffer.alloc(3), head]));
+  const sent = Buffer.from(head);
+  sent.writeUInt16BE(28, 6);
+  const turned = Buffer.concat([sent, sealed.subarray(-28), sealed.subarray(0, -28)]);
+  expect(other.unwrap(turned)).toEqual(text);
+});

@@ -1,0 +1,119 @@
+import { existsSync, mkdirSync, readdirSync, renameSync, statSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import * as one from '@/app/api/clusters/[cluster]/backups/[id]/route';
+import * as all from '@/app/api/clusters/[cluster]/backups/route';
+import type { BackupSchedule, BackupSettings, BackupsResponse } from '@/lib/api/backups';
+import { checkBackup } from '@/lib/data/backup/make';
+import type { ZooKeeperClient } from '@/lib/client/client';
+import { openAcl } from '@/lib/protocol/data';
+import { backupFigures, backupProblems } from '@/lib/services/bulk/backups/views';
+import { connectTo } from '../../../../support/connect';
+import { callRoute, cluster, startServices, type ServicesHost } from '../../../../support/console-host';
+import { farTime } from '../../../../support/far-time';
+import { startInProcess, type InProcessServer } from '../../../../support/in-process';
+import { removeDir, tempDir } from '../../../../support/temp';
+import { until } from '../../../../support/wait';
+
+/** Schedules of the configuration file and of the page, over a real server and a real folder. */
+let dir: string;
+let folder: string;
+let server: InProcessServer;
+let host: ServicesHost;
+let client: ZooKeeperClient;
+
+const settings = (more: Partial<BackupSettings> = {}): BackupSettings => ({
+  ...{ name: 'config', paths: ['/app'], when: `daily at ${farTime}`, timeZone: 'UTC', folder, keep: 2 },
+  ...more,
+});
+const configured = (port: number) => ({
+  ...cluster('prod', [port], { readOnly: true }),
+  backups: [settings()],
+});
+
+beforeAll(async () => {
+  dir = await tempDir('backups');
+  folder = path.join(dir, 'mounted');
+  mkdirSync(folder);
+  server = await startInProcess(path.join(dir, 'server'));
+  client = connectTo(server.port);
+  await client.create('/app', Buffer.from('root'), openAcl, 'persistent');
+  for (let index = 0; index < 30; index += 1)
+    await client.create(`/app/${index}`, Buffer.from(`value ${index}`), openAcl, 'persistent');
+  host = startServices([configured(server.port)]);
+});
+afterAll(async () => {
+  client?.close();
+  await host?.stop();
+  await server?.close();
+  await removeDir(dir);
+});
+
+const list = async () => (await callRoute(all.GET, 'GET', 'prod')).body as BackupsResponse;
+const runs = new Map<string, number>();
+/** The schedule once the next of its backups has ended. */
+async function ended(name: string): Promise<BackupSchedule> {
+  const schedule = await until(`a backup of ${name}`, async () => {
+    const found = (await list()).schedules.find((each) => each.name === name)!;
+    const isNew = found.running === null && found.last !== null && found.last.endedAt > (runs.get(name) ?? 0);
+    return isNew ? found : undefined;
+  });
+  runs.set(name, schedule.last!.endedAt);
+  return schedule;
+}
+const backUp = async (name: string): Promise<BackupSchedule> => {
+  const { id } = (await list()).schedules.find((each) => each.name === name)!;
+  expect((await callRoute(one.POST, 'POST', 'prod', { params: { id }, body: {} })).status).toBe(200);
+  return ended(name);
+};
+
+test('the first backup of the configuration is made at once, also of a read-only cluster, and is whole', async () => {
+  const schedule = await ended('config');
+  expect(schedule).toMatchObject({
+    origin: 'file',
+    problem: null,
+    last: { nodes: 31, unread: 0, fault: null },
+  });
+  const [made] = schedule.files;
+  expect(schedule.files).toHaveLength(1);
+  expect(made).toMatchObject({ nodes: 31, complete: true, before: false });
+  expect(made!.name).toMatch(/^\d{4}-\d\d-\d\dT\d{6}Z_prod_app_[0-9a-f]{8}\.jsonl\.gz$/);
+  const stored = path.join(folder, made!.name);
+  expect(await checkBackup(stored)).toMatchObject({ nodes: 31, head: { root: '/app', cluster: 'prod' } });
+  expect(statSync(stored).mode & 0o777).toBe(0o600);
+  expect(new Date(schedule.nextAt!).toISOString()).toContain(`T${farTime}:00`);
+  const refused = await callRoute(one.DELETE, 'DELETE', 'prod', { params: { id: schedule.id } });
+  expect(refused.body.error.message).toContain("is set in the console's configuration file");
+});
+
+test('the oldest go once a new one is verified; files of others in the folder stay', async () => {
+  writeFileSync(path.join(folder, '2020-01-01T000000Z_prod_app_00000000.jsonl.gz'), 'of another console');
+  const [first] = (await list()).schedules[0]!.files;
+  await until('another second', () => (Date.now() - first!.at > 1_000 ? true : undefined));
+  const second = await backUp('config');
+  expect(second.files).toHaveLength(2);
+  await until('another second', () => (Date.now() - second.files[0]!.at > 1_000 ? true : undefined));
+  const third = await backUp('config');
+  expect(third.files.map(({ name }) => name)).not.toContain(first!.name);
+  expect(third.files).toHaveLength(2);
+  expect(readdirSync(folder)).toHaveLength(3);
+});
+
+test('a failure is told with its reason, and nothing good is dropped', async () => {
+  const { files } = (await list()).schedules[0]!;
+  renameSync(folder, `${folder}-away`);
+  const failed = await backUp('config');
+  expect(failed.problem).toMatchObject({
+    kind: 'failed',
+    message: `The folder ${folder} does not exist; create it, or mount its disk.`,
+  });
+  const [prod] = [configured(server.port)];
+  expect(backupProblems(prod)).toEqual([failed.problem]);
+  expect(backupFigures(prod)).toMatchObject([{ schedule: 'config', hasProblem: true, nodes: 31 }]);
+  // Tried again soon, not only tomorrow.
+  expect(failed.nextAt! - failed.last!.endedAt).toBe(600_000);
+  expect(existsSync(folder)).toBe(false);
+  renameSync(`${folder}-away`, folder);
+  expect((await backUp('config')).problem).toBeNull();
+  expect(readdirSync(folder)).toEqual(expect.arrayContaining([files[0]!.name]));
+});

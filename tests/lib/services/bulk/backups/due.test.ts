@@ -1,0 +1,72 @@
+import { expect, test } from 'vitest';
+import { BackupCalendar } from '@/lib/config/backup-calendar';
+import { dueAt, problemOf, type History, type NotedRun, type Seen } from '@/lib/services/bulk/backups/due';
+
+/** When a schedule's next backup is due, and when its absence is a problem. */
+
+const minuteMs = 60_000;
+const hourMs = 60 * minuteMs;
+const daily = BackupCalendar.of('daily at 02:30', 'UTC') as BackupCalendar;
+const day = (date: number, hours = 2, minutes = 30): number => Date.UTC(2026, 4, date, hours, minutes);
+
+const run = (at: number, fault: string | null = null): NotedRun => ({
+  ...{ at, endedAt: at + minuteMs, nodes: 3, unread: 0, bytes: 90, fault },
+  file: fault === null ? `file-${at}` : null,
+  paths: null,
+});
+const good = (at: number): History => ({ last: run(at), lastGood: run(at), failures: 0 });
+const failed = (at: number, failures: number): History => ({
+  ...{ last: run(at, 'The disk is full.'), lastGood: run(day(1)), failures },
+});
+const none: History = { last: null, lastGood: null, failures: 0 };
+
+test('the first backup is made at once, the next at its time, and one that was missed as soon as possible', () => {
+  expect(dueAt(daily, none, day(1, 10))).toBe(day(1, 10));
+  expect(dueAt(daily, good(day(1)), 0)).toBe(day(2));
+  // The console was down from the first to the fifth: it is due since the second, once.
+  expect(dueAt(daily, good(day(1)), 0)).toBeLessThan(day(5));
+  expect(dueAt(daily, good(day(5, 9)), 0)).toBe(day(6));
+  // What was changed at noon does not make up for the morning.
+  expect(dueAt(daily, good(day(1)), day(4, 12))).toBe(day(5));
+});
+
+test('a failure is tried again after ten minutes, then less often, and at its time in any case', () => {
+  const waits = [1, 2, 3, 4, 5, 6, 7, 20].map((failures) => {
+    const { last } = failed(day(2), failures);
+    return (dueAt(daily, failed(day(2), failures), 0)! - last!.endedAt) / minuteMs;
+  });
+  expect(waits).toEqual([10, 20, 40, 80, 160, 320, 360, 360]);
+  expect(dueAt(daily, failed(day(2, 1, 0), 20), 0)).toBe(day(2));
+});
+
+test('a schedule that was corrected after a failure is tried at once, and once', () => {
+  const corrected = day(2, 3);
+  expect(dueAt(daily, failed(day(2), 20), corrected)).toBe(corrected);
+  expect(dueAt(daily, failed(corrected, 21), corrected)! - corrected).toBeGreaterThan(5 * hourMs);
+  // The configuration file may have changed before the console started. A backup that went well is not repeated for that.
+  expect(dueAt(daily, failed(day(2), 20), 0, corrected)).toBe(corrected);
+  expect(dueAt(daily, good(day(2)), 0, corrected)).toBe(day(3));
+});
+
+test('a problem is a failure, a backup that is late, or a file that has gone', () => {
+  const seen = (now: number, more: Partial<Seen> = {}): Seen => ({
+    ...{ now, changedAt: 0, awakeSince: 0, files: [{ name: `file-${day(1)}` }], folderFault: null },
+    ...more,
+  });
+  expect(problemOf(daily, good(day(1)), seen(day(2) + hourMs))).toBeNull();
+  expect(problemOf(daily, good(day(1)), seen(day(2) + hourMs + 1))).toMatchObject({
+    kind: 'late',
+    since: day(2),
+  });
+  // The console has only just started, and makes it.
+  expect(problemOf(daily, good(day(1)), seen(day(5), { awakeSince: day(5) - minuteMs }))).toBeNull();
+  expect(problemOf(daily, failed(day(2), 1), seen(day(2, 3)))).toMatchObject({
+    ...{ kind: 'failed', message: 'The disk is full.', lastGoodAt: day(1) },
+  });
+  expect(problemOf(daily, good(day(1)), seen(day(1, 4), { files: [] }))).toMatchObject({ kind: 'gone' });
+  const away = { files: null, folderFault: { message: 'The disk is away.', since: day(1, 3) } };
+  expect(problemOf(daily, good(day(1)), seen(day(1, 4), away))).toMatchObject({
+    ...{ kind: 'gone', message: 'The disk is away.', since: day(1, 3) },
+  });
+  expect(problemOf(daily, good(day(1)), seen(day(1, 4), { files: null }))).toBeNull();
+});

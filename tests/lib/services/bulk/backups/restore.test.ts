@@ -1,0 +1,73 @@
+import { expect, test } from 'vitest';
+import * as file from '@/app/api/clusters/[cluster]/backups/[id]/files/[name]/route';
+import * as one from '@/app/api/clusters/[cluster]/backups/[id]/route';
+import * as all from '@/app/api/clusters/[cluster]/backups/route';
+import type { BackupSchedule } from '@/lib/api/backups';
+import { openAcl, permissions } from '@/lib/protocol/data';
+import { treeOf } from '../../../../support/change-kinds';
+import { callRoute, cluster } from '../../../../support/console-host';
+import { plan, run } from '../../../../support/import-jobs';
+import { serviceScene } from '../../../../support/service-scene';
+import { until } from '../../../../support/wait';
+
+/** A schedule made on the page, and one of its backups brought back. */
+const scene = serviceScene('restore', (port) => [cluster('c', [port])]);
+
+const schedules = async () => (await callRoute(all.GET, 'GET', 'c')).body.schedules as BackupSchedule[];
+
+const settings = { name: 'app', paths: ['/app'], when: 'every 6 hours', timeZone: 'Europe/Berlin', keep: 3 };
+
+test('a scheduled backup brings back what was deleted and changed, znode by znode', async () => {
+  const { client } = scene;
+  const readOnly = [{ ...openAcl[0]!, perms: permissions.READ | permissions.ADMIN | permissions.DELETE }];
+  await client.create('/app', Buffer.from('root'), openAcl, 'persistent');
+  await client.create('/app/guarded', Buffer.from([0, 255]), readOnly, 'persistent');
+  for (let index = 0; index < 300; index += 1)
+    await client.create(`/app/n${index}`, Buffer.from(`value ${index}`), openAcl, 'persistent');
+  const before = await treeOf(client, '/app');
+
+  const { folders } = (await callRoute(all.GET, 'GET', 'c')).body as { folders: string[] };
+  const made = await callRoute(all.POST, 'POST', 'c', { body: { ...settings, folder: folders[0] } });
+  expect([made.status, made.body.schedules[0].name]).toEqual([200, 'app']);
+  const schedule = await until('the first backup', async () => {
+    const [found] = await schedules();
+    return found?.files.length === 1 ? found : undefined;
+  });
+
+  await client.delete('/app/guarded', -1);
+  for (let index = 0; index < 200; index += 1) await client.delete(`/app/n${index}`, -1);
+  await client.setData('/app/n250', Buffer.from('changed'), -1);
+
+  const params = { id: schedule.id, name: schedule.files[0]!.name };
+  const { body: upload } = await callRoute(file.POST, 'POST', 'c', { params, body: {} });
+  expect(upload.root).toBe('/app');
+  const wish = { kind: 'import', path: '/app', upload: upload.id, overwrite: true, prune: false } as const;
+  const planned = await plan(wish);
+  expect(planned).toMatchObject({ state: 'planned', items: 202 });
+  expect(await run(planned)).toMatchObject({ state: 'done' });
+  expect(await treeOf(client, '/app')).toEqual(before);
+});
+
+test('the page may write to allowed folders alone, name no other file, and finds its files again after an undo', async () => {
+  const [schedule] = await schedules();
+  const { id, folder, files } = schedule!;
+  const refused = await callRoute(all.POST, 'POST', 'c', {
+    body: { ...settings, name: 'etc', folder: '/etc' },
+  });
+  expect([refused.status, refused.body.error.message]).toEqual([
+    400,
+    expect.stringContaining('Backups may not be written to /etc. Add it to backupFolders'),
+  ]);
+  const stranger = { params: { id, name: '../console/changes.db' } };
+  expect((await callRoute(file.DELETE, 'DELETE', 'c', stranger)).status).toBe(404);
+  const twice = await callRoute(all.POST, 'POST', 'c', { body: { ...settings, folder } });
+  expect(twice.body.error.message).toContain('There is already a schedule "app"');
+
+  expect((await callRoute(one.DELETE, 'DELETE', 'c', { params: { id } })).body.schedules).toEqual([]);
+  const again = await callRoute(all.POST, 'POST', 'c', { body: { ...settings, folder } });
+  expect(again.body.schedules[0].files).toEqual(files);
+  const params = { id, name: files[0]!.name };
+  expect((await callRoute(file.DELETE, 'DELETE', 'c', { params })).body.schedules[0]).toMatchObject({
+    ...{ files: [], problem: { kind: 'gone' } },
+  });
+});

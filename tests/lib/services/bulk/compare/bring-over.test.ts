@@ -1,0 +1,184 @@
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import * as itemRoute from '@/app/api/clusters/[cluster]/jobs/[id]/items/[seq]/route';
+import * as planRoute from '@/app/api/clusters/[cluster]/jobs/[id]/plan/route';
+import type { ZooKeeperClient } from '@/lib/client/client';
+import { openAcl } from '@/lib/protocol/data';
+import { compare, linesOf, listed, tree, withRules } from '../../../../support/comparisons';
+import { connectTo } from '../../../../support/connect';
+import { callRoute, cluster, startServices, type ServicesHost } from '../../../../support/console-host';
+import { plan, run, upload } from '../../../../support/import-jobs';
+import { startInProcess, type InProcessServer } from '../../../../support/in-process';
+import { removeDir, tempDir } from '../../../../support/temp';
+
+/** What one side has is brought over to the other by a plan. */
+
+let dir: string;
+let server: InProcessServer;
+let host: ServicesHost;
+let client: ZooKeeperClient;
+beforeAll(async () => {
+  dir = await tempDir('bring-over');
+  server = await startInProcess(dir);
+  host = startServices([cluster('a', [server.port])]);
+  client = connectTo(server.port);
+});
+afterAll(async () => {
+  client?.close();
+  await host?.stop();
+  await server?.close();
+  await removeDir(dir);
+});
+
+const make = async (nodes: Readonly<Record<string, string>>): Promise<void> => {
+  for (const [path, text] of Object.entries(nodes))
+    await client.create(path, Buffer.from(text), openAcl, 'persistent');
+};
+const textAt = async (path: string): Promise<string | undefined> =>
+  (await client.getData(path)).value.data?.toString();
+
+test('single lines bring what they need, and a value keeps what differs on purpose', async () => {
+  await make({
+    ...{
+      '/l': '',
+      '/l/db': '{"host":"dev-db","pool":5}',
+      '/l/new': 'dev-db',
+      '/l/new/x': '',
+      '/l/new/x/y': 'y',
+    },
+    ...{ '/l/other': 'o', '/l/xml': '<a><n>1</n></a>' },
+    ...{ '/r': '', '/r/db': '{"host":"db7","pool":7}', '/r/old': '', '/r/old/below': '', '/r/stays': '' },
+    '/r/xml': '<a><n>2</n><host>2</host></a>',
+  });
+  const found = await compare({
+    ...{ left: tree('a', '/l'), right: tree('a', '/r') },
+    ...{ ignore: ['#$.host', '#$.a.host', '/stays'], substitute: ['dev-db=prod-db'] },
+  });
+  const planned = await plan(
+    {
+      kind: 'bringOver',
+      path: '/r',
+      comparison: found.id,
+      lists: [],
+      paths: ['/db', '/new/x/y', '/old', '/xml'],
+    },
+    'a',
+  );
+  expect(planned).toMatchObject({
+    ...{ state: 'planned', ops: { create: 3, set: 1, acl: 0, delete: 2 } },
+    left: [{ path: '/r/xml', why: 'onPurpose' }],
+  });
+  expect(await run(planned, 'r')).toMatchObject({ state: 'done', done: 6 });
+  expect(await textAt('/r/db')).toBe('{"host":"db7","pool":5}');
+  expect(await textAt('/r/new')).toBe('prod-db');
+  const after = await compare({
+    ...{ left: tree('a', '/l'), right: tree('a', '/r') },
+    ...{ ignore: ['#$.host', '#$.a.host', '/stays'], substitute: ['dev-db=prod-db'] },
+  });
+  expect(linesOf(await listed(after))).toEqual(['left /other', 'different /xml: value']);
+});
+
+test('a rule for a field changes that field, and the plan shows each substitution', async () => {
+  const other = '{"attempts":5,"version":"2.5.1","host":"dev-db"}';
+  await make({ '/f': '', '/f/db': '{"pool":5,"n":5}', '/f/new': other, '/f/empty': '' });
+  await make({ '/g': '', '/g/db': '{"pool":20,"n":1}', '/g/null': '' });
+  for (const path of ['/f/null', '/g/empty']) await client.create(path, null, openAcl, 'persistent');
+  const request = {
+    ...{ left: tree('a', '/f'), right: tree('a', '/g') },
+    ...{ ignore: ['#$.host'], substitute: ['/db#$.pool: 5=20', 'dev-db=prod-db'] },
+  };
+  const found = await compare(request);
+  const planned = await plan(
+    { kind: 'bringOver', path: '/g', comparison: found.id, lists: ['left', 'different'], paths: [] },
+    'a',
+  );
+  expect(planned).toMatchObject({
+    ops: { create: 1, set: 3 },
+    substitutions: {
+      count: 2,
+      znodes: 2,
+      listed: [
+        { path: '/g/new', count: 1 },
+        { path: '/g/db', count: 1 },
+      ],
+    },
+    ignoredCopied: { count: 1, listed: ['/g/new'] },
+  });
+  const { body } = await callRoute(itemRoute.GET, 'GET', 'a', { params: { id: planned.id, seq: '1' } });
+  expect(body.substitutions).toEqual([{ at: 8, from: '5', to: '20' }]);
+  expect((await run(planned, 'g')).state).toBe('done');
+  expect(await Promise.all(['db', 'new', 'empty', 'null'].map((name) => textAt(`/g/${name}`)))).toEqual([
+    ...['{"pool":20,"n":5}', other.replace('dev', 'prod'), '', undefined],
+  ]);
+  expect(await listed(await compare(request))).toEqual([]);
+});
+
+test('a saved plan runs later, without what somebody changed meanwhile', async () => {
+  await make({
+    '/s': '',
+    '/s/a': '1',
+    '/s/b': '1',
+    '/s/new': '1',
+    '/t': '',
+    '/t/a': '0',
+    '/t/b': '0',
+    '/t/gone': '0',
+  });
+  const found = await compare({ left: tree('a', '/s'), right: tree('a', '/t') });
+  const lists = ['left', 'different', 'right'] as const;
+  const planned = await plan(
+    { kind: 'bringOver', path: '/t', comparison: found.id, lists: [...lists], paths: [] },
+    'a',
+  );
+  const response = await planRoute.GET(
+    new Request('http://127.0.0.1:3000/api', { headers: { host: '127.0.0.1:3000' } }),
+    {
+      params: Promise.resolve({ cluster: 'a', id: planned.id }),
+    },
+  );
+  const file = await response.text();
+  expect(
+    file.split('\n').map((line) => line.replace(/"(acl|czxid|at)":(\[[^\]]*\][^\]]*\]|"[^"]*")/g, '"$1"')),
+  ).toEqual([
+    '{"format":"zoodeck-plan","version":1,"cluster":"a","root":"/t","at"}',
+    '{"op":"create","path":"/new","text":"1","acl"}',
+    '{"op":"set","path":"/a","text":"1","version":0,"czxid"}',
+    '{"op":"set","path":"/b","text":"1","version":0,"czxid"}',
+    '{"op":"delete","path":"/gone","version":0,"aversion":0,"czxid"}',
+    '{"end":true}',
+    '',
+  ]);
+  await client.setData('/t/a', Buffer.from('mine'), -1);
+  const sent = await upload(Buffer.from(file), 'a');
+  expect(sent.root).toBe('/t');
+  const again = await plan(
+    {
+      ...{ kind: 'import', path: '/t', upload: sent.id, name: 'plan.jsonl' },
+      overwrite: true,
+      prune: false,
+      keepTop: false,
+    },
+    'a',
+  );
+  expect(again).toMatchObject({
+    ...{ ops: { create: 1, set: 1, acl: 0, delete: 1 }, left: [{ path: '/t/a', why: 'changed' }] },
+  });
+  expect((await run(again, 't')).state).toBe('done');
+  expect(await textAt('/t/a')).toBe('mine');
+  expect(await textAt('/t/b')).toBe('1');
+  const changed = await withRules(found, { ignore: ['/a'] });
+  expect(changed.counts?.different).toBe(1);
+});
+
+test('only a subtree as it is now can be the target', async () => {
+  const found = await compare({ left: tree('a', '/s'), right: tree('a', '/t') });
+  const other = {
+    kind: 'bringOver',
+    path: '/s',
+    comparison: found.id,
+    lists: ['left' as const],
+    paths: [],
+  } as const;
+  await expect(plan({ ...other, lists: ['left'], paths: [] }, 'a')).rejects.toThrow(
+    'is not /s of a as it is now',
+  );
+});

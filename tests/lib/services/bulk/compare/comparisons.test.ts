@@ -1,0 +1,113 @@
+import { existsSync, readdirSync } from 'node:fs';
+import path from 'node:path';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import type { ZooKeeperClient } from '@/lib/client/client';
+import { openAcl, permissions, type Acl } from '@/lib/protocol/data';
+import { compare, linesOf, listed, shown, tree, withRules } from '../../../../support/comparisons';
+import { connectTo } from '../../../../support/connect';
+import { cluster, startServices, type ServicesHost } from '../../../../support/console-host';
+import { upload } from '../../../../support/import-jobs';
+import { startInProcess, type InProcessServer } from '../../../../support/in-process';
+import { removeDir, tempDir } from '../../../../support/temp';
+
+/** Two clusters and files, compared through the routes. */
+
+let dirs: string[];
+let servers: InProcessServer[];
+let host: ServicesHost;
+let clients: ZooKeeperClient[];
+
+beforeAll(async () => {
+  dirs = [await tempDir('compare-a'), await tempDir('compare-b')];
+  servers = await Promise.all(dirs.map((dir) => startInProcess(dir)));
+  host = startServices([cluster('a', [servers[0]!.port]), cluster('b', [servers[1]!.port])]);
+  clients = servers.map(({ port }) => connectTo(port));
+});
+afterAll(async () => {
+  for (const client of clients ?? []) client.close();
+  await host?.stop();
+  for (const server of servers ?? []) await server.close();
+  for (const dir of dirs ?? []) await removeDir(dir);
+});
+
+async function make(
+  side: 0 | 1,
+  nodes: Readonly<Record<string, string>>,
+  acl: readonly Acl[] = openAcl,
+): Promise<void> {
+  for (const [at, text] of Object.entries(nodes))
+    await clients[side]!.create(at, Buffer.from(text), acl, 'persistent');
+}
+
+test('subtrees with other roots have four lists, and rules change without reading them again', async () => {
+  const readOnly = [{ scheme: 'world', id: 'anyone', perms: permissions.READ }];
+  await make(0, {
+    ...{ '/dev': '', '/dev/db': '{"url":"jdbc:dev-db:1","pool":5}', '/dev/same': 'x', '/dev/new': 'n' },
+    ...{ '/dev/new/below': 'b', '/dev/order': 'a: 1\nb: 2\n' },
+  });
+  await make(0, { '/dev/acl': 'x' }, readOnly);
+  await make(1, {
+    ...{ '/app': '', '/app/prod': '', '/app/prod/db': '{"pool":7,"url":"jdbc:prod-db:1"}' },
+    ...{ '/app/prod/same': 'x', '/app/prod/old': 'o', '/app/prod/order': 'b: 2\na: 1', '/app/prod/acl': 'x' },
+  });
+  await clients[0]!.create('/dev/live', null, openAcl, 'ephemeral');
+  await clients[0]!.create('/dev/seq-', null, openAcl, 'persistentSequential');
+
+  const run = await compare({ left: tree('a', '/dev'), right: tree('b', '/app/prod') });
+  expect(run).toMatchObject({
+    ...{ state: 'done', error: null, left: { read: 9, changed: 0 }, right: { read: 6 } },
+    counts: { left: 2, right: 1, different: 2, unread: 0, equal: 3, sequential: 1 },
+  });
+  expect(linesOf(await listed(run))).toEqual([
+    ...['different /acl: acl', 'different /db: value', 'left /new', 'left /new/below', 'right /old'],
+  ]);
+  expect(linesOf(await listed(run, { is: 'left', limit: 1, after: 3 }))).toEqual(['left /new/below']);
+  expect(linesOf(await listed(run, { text: 'W/BE' }))).toEqual(['left /new/below']);
+
+  const found = await shown(run, '/db');
+  expect(found.left?.acl).toHaveLength(1);
+  expect(found.places).toMatchObject([
+    {
+      ...{ place: '$.url', left: 'jdbc:dev-db:1', right: 'jdbc:prod-db:1' },
+      ...{ ignore: '/db#$.url', substitute: '/db#$.url: dev-db=prod-db', substituteAll: 'dev-db=prod-db' },
+    },
+    {
+      place: '$.pool',
+      left: '5',
+      right: '7',
+      ignore: '/db#$.pool',
+      substitute: '/db#$.pool: 5=7',
+      substituteAll: null,
+    },
+  ]);
+  const ruled = await withRules(run, {
+    ...{ ignore: ['/db#$.pool', '/new/**', '/acl'], substitute: ['dev-db=prod-db'], all: true },
+  });
+  expect(linesOf(await listed(ruled))).toEqual(['left /live', 'right /old', 'left /seq-0000000006']);
+  expect(ruled.counts).toMatchObject({ equal: 4 });
+  expect(readdirSync(path.join(host.dataDir, 'console', 'comparisons')).length).toBe(1);
+});
+
+test('a file of another program is a side, and says what it does not know', async () => {
+  await make(0, { '/conf': '', '/conf/app': '', '/conf/app/port': '80', '/conf/app/host': 'h' });
+  const sent = await upload(Buffer.from('/app/port=81\n/app/host=h\n'), 'a');
+  const run = await compare({
+    left: { kind: 'upload', upload: sent.id, name: 'app.properties', path: '/' },
+    right: tree('a', '/conf'),
+  });
+  expect(run).toMatchObject({ error: null, left: { hasAcls: false, file: { name: 'app.properties' } } });
+  expect(linesOf(await listed(run))).toEqual(['different /app/port: value']);
+});
+
+test('bad rules, sides that do not exist and damaged files are refused with the reason', async () => {
+  const both = { left: tree('a', '/'), right: tree('b', '/') };
+  await expect(compare({ ...both, ignore: ['db'] })).rejects.toThrow('db must begin with /');
+  await expect(compare({ ...both, substitute: ['x'] })).rejects.toThrow('x must be LEFT=RIGHT');
+  await expect(compare({ ...both, left: tree('a', '/none') })).rejects.toThrow('NO_NODE');
+  await expect(compare({ ...both, left: tree('c', '/') })).rejects.toThrow('UNKNOWN_CLUSTER');
+  const sent = await upload(Buffer.from('{"format":"zoodeck","version":2}\n{"path":""'), 'a');
+  const run = await compare({ ...both, left: { kind: 'upload', upload: sent.id, path: '/' } });
+  expect(run.state).toBe('failed');
+  expect(run.error?.message).toContain('The file has an error in line 2');
+  expect(existsSync(path.join(host.dataDir, 'console', 'comparisons'))).toBe(true);
+});

@@ -1,0 +1,119 @@
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import * as one from '@/app/api/clusters/[cluster]/saved-comparisons/[id]/route';
+import * as all from '@/app/api/clusters/[cluster]/saved-comparisons/route';
+import type { SavedView } from '@/lib/api/saved-comparisons';
+import type { ZooKeeperClient } from '@/lib/client/client';
+import { openAcl } from '@/lib/protocol/data';
+import { conditionsOf } from '@/lib/services/health/alerts/conditions';
+import { compare, linesOf, listed, shown, tree } from '../../../../support/comparisons';
+import { connectTo } from '../../../../support/connect';
+import { callRoute, cluster, startServices, type ServicesHost } from '../../../../support/console-host';
+import { startInProcess, type InProcessServer } from '../../../../support/in-process';
+import { asUser as as, rulesWith } from '../../../../support/people';
+import { removeDir, tempDir } from '../../../../support/temp';
+import { until } from '../../../../support/wait';
+
+/** Saved comparisons that run by themselves, and what people see who may read only a part. */
+
+let dir: string;
+let server: InProcessServer;
+let host: ServicesHost;
+let client: ZooKeeperClient;
+const main = () => cluster('a', [server.port]);
+beforeAll(async () => {
+  dir = await tempDir('saved-comparisons');
+  server = await startInProcess(dir);
+  const access = rulesWith(
+    [
+      { name: 'sre', who: ['user:ann'], can: ['all'] },
+      {
+        name: 'team',
+        who: ['user:bob'],
+        on: { clusters: ['a'], paths: ['/l/**', '/r/open/**'] },
+        can: ['jobs'],
+      },
+    ],
+    { masked: [{ paths: ['/*/secret'] }] },
+  );
+  host = startServices([main()], undefined, access);
+  client = connectTo(server.port);
+  for (const [path, text] of [
+    ...[
+      ['/l', ''],
+      ['/l/open', ''],
+      ['/l/open/x', '1'],
+      ['/l/hidden', 'h'],
+      ['/l/secret', 'pw-1'],
+      ['/l/gone', 'g'],
+    ],
+    ...[
+      ['/r', ''],
+      ['/r/open', ''],
+      ['/r/open/x', '1'],
+      ['/r/hidden', 'other'],
+      ['/r/secret', 'pw-2'],
+    ],
+  ] as const)
+    await client.create(path!, Buffer.from(text!), openAcl, 'persistent');
+});
+afterAll(async () => {
+  client?.close();
+  await host?.stop();
+  await server?.close();
+  await removeDir(dir);
+});
+
+test('masked values are not compared, and nobody learns of what they may not see', async () => {
+  const both = { left: tree('a', '/l'), right: tree('a', '/r') };
+  const whole = await compare(both, as('ann'));
+  expect(linesOf(await listed(whole, {}, as('ann')))).toEqual([
+    ...['left /gone', 'different /hidden: value', 'unread /secret'],
+  ]);
+  const secret = await shown(whole, '/secret', as('ann'));
+  expect([secret.left, secret.right]).toMatchObject([
+    { data: null, dataHash: null },
+    { data: null, dataHash: null },
+  ]);
+  const part = await compare(both, as('bob'));
+  expect(linesOf(await listed(part, {}, as('bob')))).toEqual([
+    'unread /gone',
+    'unread /hidden',
+    'unread /secret',
+  ]);
+  expect(await listed(whole, {}, as('bob'))).toBe(undefined);
+  await expect(compare({ ...both, left: tree('a', '/other') }, as('bob'))).rejects.toThrow('FORBIDDEN');
+});
+
+test('a saved comparison runs at once and on request, and alerts while something differs', async () => {
+  const save = (body: object, who = 'ann') => callRoute(all.POST, 'POST', 'a', { body, headers: as(who) });
+  const list = async (who = 'ann') =>
+    (await callRoute(all.GET, 'GET', 'a', { headers: as(who) })).body.comparisons as SavedView[];
+  const settings = { name: 'drift', left: tree('a', '/l/open'), right: tree('a', '/r/open') };
+  const saved = await save({ ...settings, when: 'daily at 06:00' });
+  expect(saved.status).toBe(200);
+  const first = await until('it ran', async () => ((await list())[0]?.last ? (await list())[0] : undefined));
+  expect(first).toMatchObject({
+    driftedSince: null,
+    last: { fault: null, counts: { equal: 2, different: 0 } },
+  });
+  expect((await save(settings)).body.error.message).toContain('already a comparison "drift"');
+  expect((await save({ ...settings, name: 'x', when: 'sometimes' })).status).toBe(400);
+
+  await client.setData('/r/open/x', Buffer.from('2'), -1);
+  const { id } = first!;
+  await callRoute(one.POST, 'POST', 'a', { params: { id }, body: {}, headers: as('ann') });
+  await until('it found the change', async () => (await list())[0]?.driftedSince ?? undefined);
+  expect(conditionsOf(main()).filter(({ kind }) => kind === 'drift')).toMatchObject([
+    { text: expect.stringMatching(/^drift: 1 znode differs\. Compare them now/) as string, tone: 'warn' },
+  ]);
+  await client.delete('/r/open/x', -1);
+  await client.delete('/r/open', -1);
+  await callRoute(one.POST, 'POST', 'a', { params: { id }, body: {}, headers: as('ann') });
+  await until('it failed', async () => (await list())[0]?.last?.fault ?? undefined);
+  expect(conditionsOf(main()).find(({ kind }) => kind === 'notCompared')?.text).toMatch(
+    /^The comparison drift could not run: /,
+  );
+  expect(await list('bob')).toHaveLength(1);
+  await callRoute(one.DELETE, 'DELETE', 'a', { params: { id }, headers: as('ann') });
+  expect(await list()).toEqual([]);
+});

@@ -1,0 +1,44 @@
+import { expect, test } from 'vitest';
+import { openAcl, permissions } from '@/lib/protocol/data';
+import { applyChunk } from '@/lib/services/bulk/jobs/apply';
+import type { JobItem } from '@/lib/services/bulk/jobs/job-items';
+import { ReadWindow } from '@/lib/data/subtree/read-window';
+import { cluster } from '../../../../support/console-host';
+import { serviceScene } from '../../../../support/service-scene';
+
+const scene = serviceScene('apply', (port) => [cluster('c', [port])]);
+
+const only = (perms: number) => [{ perms, scheme: 'world', id: 'anyone' }];
+const deletion = (path: string, seq: number): JobItem => ({
+  ...{ seq, cluster: 'c', op: 'delete', path, args: { version: 0, czxid: '0x0' } },
+});
+
+test.each([true, false])(
+  'a delete that a member refuses ends no others (history keeps values: %s)',
+  async (keepsImages) => {
+    const { client } = scene;
+    const root = keepsImages ? '/kept' : '/not-kept';
+    await client.create(root, null, openAcl, 'persistent');
+    // Members return nothing of this one to the console, but let it be deleted.
+    await client.create(`${root}/hidden`, null, only(permissions.WRITE), 'persistent');
+    await client.create(`${root}/locked`, null, only(permissions.READ | permissions.CREATE), 'persistent');
+    await client.create(`${root}/locked/child`, null, openAcl, 'persistent');
+    const { czxid } = (await client.exists(`${root}/locked/child`)).value!;
+    const items = [
+      { ...deletion(`${root}/locked/child`, 0), args: { version: 0, czxid: `0x${czxid.toString(16)}` } },
+      deletion(`${root}/hidden`, 1),
+    ];
+    const applied = await applyChunk(client, items, {
+      ...{
+        source: () => Promise.resolve(null),
+        begin: () => undefined,
+        keepsImages,
+        window: new ReadWindow(),
+      },
+    });
+    const byPath = new Map(applied.map(({ item, how, fault }) => [item.path, [how, fault?.code]]));
+    expect(byPath.get(`${root}/locked/child`)).toEqual(['not', 'NOAUTH']);
+    expect(byPath.get(`${root}/hidden`)).toEqual(['sent', undefined]);
+    expect((await client.getChildren(root)).value.children).toEqual(['locked']);
+  },
+);

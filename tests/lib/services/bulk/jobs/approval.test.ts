@@ -1,0 +1,232 @@
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import * as acl from '@/app/api/clusters/[cluster]/acl/route';
+import * as data from '@/app/api/clusters/[cluster]/data/route';
+import * as approval from '@/app/api/clusters/[cluster]/jobs/[id]/approval/route';
+import * as job from '@/app/api/clusters/[cluster]/jobs/[id]/route';
+import * as jobs from '@/app/api/clusters/[cluster]/jobs/route';
+import * as node from '@/app/api/clusters/[cluster]/node/route';
+import type { AuditFilter } from '@/lib/access/accounts/audit';
+import type { JobRequest, JobView } from '@/lib/api/jobs';
+import type { ZooKeeperClient } from '@/lib/client/client';
+import { openAcl } from '@/lib/protocol/data';
+import { accounts } from '@/lib/services/core/access/accounts';
+import { alertedOf } from '@/lib/services/health/alerts/conditions';
+import { startApprovalAlerts } from '@/lib/services/health/alerts/approval-alerts';
+import { connectTo } from '../../../../support/connect';
+import { callRoute, cluster, startServices, type ServicesHost } from '../../../../support/console-host';
+import { startInProcess, type InProcessServer } from '../../../../support/in-process';
+import { removeDir, tempDir } from '../../../../support/temp';
+import { until } from '../../../../support/wait';
+import { asUser as as, rulesWith } from '../../../../support/people';
+
+// Ann and Bob may do everything, but changes below /live need a second person. Eve may change znodes too, and approve nothing. Rita only reads.
+let dir: string;
+let server: InProcessServer;
+let host: ServicesHost;
+let client: ZooKeeperClient;
+const local = () => cluster('a', [server.port]);
+
+beforeAll(async () => {
+  dir = await tempDir('approval');
+  server = await startInProcess(dir);
+  const access = rulesWith(
+    [
+      { name: 'team', who: ['user:ann', 'user:bob'], can: ['all'] },
+      { name: 'editors', who: ['user:eve'], can: ['edit', 'jobs'] },
+      { name: 'readers', who: ['user:rita'], can: ['read'] },
+      { name: 'spelled', who: ['user:ANN'], can: ['all'] },
+    ],
+    { approval: [{ paths: ['/live/**'] }] },
+  );
+  host = startServices([local()], undefined, access);
+  startApprovalAlerts();
+  client = connectTo(server.port);
+  await client.create('/live', Buffer.from('old'), openAcl, 'persistent');
+});
+afterAll(async () => {
+  client?.close();
+  await host?.stop();
+  await server?.close();
+  await removeDir(dir);
+});
+
+const base64 = (text: string): string => Buffer.from(text).toString('base64');
+const value = async (path = '/live') => (await client.getData(path)).value.data?.toString();
+const version = async () => (await client.exists('/live')).value!.version;
+
+async function settled(who: string, id: string, moving: readonly string[]): Promise<JobView> {
+  return until('the job moved on', async () => {
+    const { body } = await callRoute(job.GET, 'GET', 'a', { params: { id }, headers: as(who) });
+    return moving.includes(body.state) ? undefined : (body as JobView);
+  });
+}
+async function planned(who: string, request: JobRequest): Promise<JobView> {
+  const { body } = await callRoute(jobs.POST, 'POST', 'a', { body: request, headers: as(who) });
+  return settled(who, body.id, ['planning']);
+}
+const run = (who: string, id: string, body: object, reason = 'because') =>
+  callRoute(job.POST, 'POST', 'a', {
+    params: { id },
+    body,
+    headers: { ...as(who), 'x-zoodeck-reason': encodeURIComponent(reason) },
+  });
+const decide = (who: string, id: string, decision: 'approve' | 'refuse', note = '') =>
+  callRoute(approval.POST, 'POST', 'a', { params: { id }, body: { decision, note }, headers: as(who) });
+const auditOf = (filter: AuditFilter) =>
+  accounts()
+    .audit.between(0, 1e9, filter)
+    .map(({ act, who, reason }) => [act, who, reason]);
+const setTo = async (text: string): Promise<JobRequest> => ({
+  kind: 'change',
+  change: { op: 'set', path: '/live', data: base64(text), version: await version() },
+});
+
+test('a change at once is refused, whatever it changes', async () => {
+  const change = { headers: as('ann') };
+  const answers = [
+    await callRoute(data.PUT, 'PUT', 'a', { ...change, body: { path: '/live', data: null, version: 0 } }),
+    await callRoute(acl.PUT, 'PUT', 'a', {
+      ...change,
+      body: {
+        path: '/live',
+        acl: [{ scheme: 'world', id: 'anyone', permissions: ['READ', 'ADMIN'] }],
+        aversion: 0,
+      },
+    }),
+    await callRoute(node.POST, 'POST', 'a', {
+      ...change,
+      body: { path: '/live/x/y', data: null, acl: null, mode: 'persistent', parents: true },
+    }),
+  ];
+  expect(answers.map(({ body }) => body.error.code)).toEqual(answers.map(() => 'APPROVAL_REQUIRED'));
+  expect(await value()).toBe('old');
+});
+
+test('a plan waits, is alerted, and runs once somebody else approves it', async () => {
+  const plan = await planned('ann', await setTo('new'));
+  expect(plan).toMatchObject({ items: 1, needsApproval: true });
+  expect((await run('ann', plan.id, {})).body.error.code).toBe('APPROVAL_REQUIRED');
+  expect((await run('ann', plan.id, { without: 'ask' }, 'ticket 7')).body).toMatchObject({
+    state: 'waiting',
+    mayDecide: false,
+    approval: { asked: { name: 'ann', note: 'ticket 7' }, decided: null },
+  });
+  expect(alertedOf(local()).map(({ text }) => text)).toContainEqual(
+    expect.stringContaining('ann asks for approval: set /live. Reason: ticket 7.'),
+  );
+  expect((await decide('ann', plan.id, 'approve')).status).toBe(403);
+  expect((await decide('eve', plan.id, 'approve')).status).toBe(403);
+  expect(await value()).toBe('old');
+  expect(
+    (await callRoute(job.GET, 'GET', 'a', { params: { id: plan.id }, headers: as('bob') })).body.mayDecide,
+  ).toBe(true);
+  await decide('bob', plan.id, 'approve', 'looks right');
+  expect(await settled('ann', plan.id, ['running'])).toMatchObject({
+    state: 'done',
+    by: { name: 'ann', reason: 'ticket 7 · approved by bob · looks right' },
+    approval: { decided: { name: 'bob', how: 'approved' } },
+  });
+  expect(await value()).toBe('new');
+  expect(auditOf({ result: 'done', who: 'user:bob' })).toEqual([['approve', 'user:bob', 'looks right']]);
+  expect(auditOf({ result: 'done', who: 'user:ann' })).toEqual([
+    ['requestApproval', 'user:ann', 'ticket 7'],
+    ['change', 'user:ann', 'ticket 7 · approved by bob · looks right'],
+  ]);
+});
+
+test('a refusal is in the audit log under the name of the person who refused', async () => {
+  const plan = await planned('ann', await setTo('unwanted'));
+  await run('ann', plan.id, { without: 'ask' });
+  await decide('bob', plan.id, 'refuse', 'not today');
+  expect(auditOf({ act: 'reject' })).toEqual([['reject', 'user:bob', 'not today']]);
+});
+
+test('two approvals at the same time run a plan once', async () => {
+  const plan = await planned('ann', await setTo('once'));
+  await run('ann', plan.id, { without: 'ask' });
+  const before = await version();
+  const answers = await Promise.all([decide('bob', plan.id, 'approve'), decide('bob', plan.id, 'approve')]);
+  expect(answers.map(({ status }) => status)).toEqual([200, 200]);
+  expect(await settled('ann', plan.id, ['running'])).toMatchObject({ state: 'done', done: 1, faultCount: 0 });
+  expect(await version()).toBe(before + 1);
+});
+
+test('a refused plan does not run, and says why', async () => {
+  const plan = await planned('ann', await setTo('refused'));
+  await run('ann', plan.id, { without: 'ask' });
+  expect((await decide('bob', plan.id, 'refuse', 'not today')).body).toMatchObject({
+    state: 'refused',
+    approval: { decided: { how: 'refused', note: 'not today' } },
+  });
+  expect((await decide('bob', plan.id, 'approve')).body.state).toBe('refused');
+  expect((await run('ann', plan.id, { without: 'emergency' })).body.state).toBe('refused');
+  expect(await value()).toBe('once');
+});
+
+test('what changed since the plan is left alone', async () => {
+  const plan = await planned('ann', await setTo('late'));
+  await run('ann', plan.id, { without: 'ask' });
+  await client.setData('/live', Buffer.from('by somebody else'), -1);
+  await decide('bob', plan.id, 'approve');
+  const ended = await settled('bob', plan.id, ['running']);
+  expect(ended).toMatchObject({ state: 'failed', faults: [{ path: '/live', code: 'CHANGED' }] });
+  expect(await value()).toBe('by somebody else');
+});
+
+test('an emergency needs a reason, runs at once and alerts the others', async () => {
+  const plan = await planned('eve', await setTo('urgent'));
+  expect((await run('eve', plan.id, { without: 'emergency' }, ' ')).body.error.code).toBe('REASON_REQUIRED');
+  await run('eve', plan.id, { without: 'emergency' }, 'all is down');
+  const ended = await settled('eve', plan.id, ['running']);
+  expect(ended).toMatchObject({ state: 'done', by: { reason: 'Emergency: all is down' } });
+  expect(await value()).toBe('urgent');
+  expect(alertedOf(local()).map(({ tone, text }) => [tone, text])).toContainEqual([
+    'danger',
+    expect.stringContaining('eve changed without approval, as an emergency: set /live.'),
+  ]);
+});
+
+test('nobody approves their own plan, after a colleague forwarded it or under another spelling', async () => {
+  const plan = await planned('ann', await setTo('forwarded'));
+  expect((await run('eve', plan.id, { without: 'ask' })).body.state).toBe('waiting');
+  for (const who of ['ann', 'ANN']) expect((await decide(who, plan.id, 'approve')).status).toBe(403);
+  expect((await decide('bob', plan.id, 'refuse')).body).toEqual(
+    expect.not.objectContaining({ author: expect.anything() }),
+  );
+  expect(await value()).not.toBe('forwarded');
+});
+
+test('a reader can neither forward nor withdraw a colleague’s plan', async () => {
+  const plan = await planned('ann', await setTo('withdrawn'));
+  const withdraw = (who: string) =>
+    callRoute(job.DELETE, 'DELETE', 'a', { params: { id: plan.id }, headers: as(who) });
+  expect((await run('rita', plan.id, { without: 'ask' })).status).toBe(403);
+  await run('ann', plan.id, { without: 'ask' });
+  expect((await withdraw('rita')).status).toBe(403);
+  expect((await withdraw('ann')).body.state).toBe('cancelled');
+});
+
+test('a znode with the parents that it lacks, and an ACL, are planned too', async () => {
+  const made = await planned('ann', {
+    kind: 'change',
+    change: { op: 'create', path: '/live/a/b', data: base64('x'), acl: null },
+  });
+  expect(made.sample.map(({ op, path }) => `${op} ${path}`)).toEqual(['create /live/a', 'create /live/a/b']);
+  await run('ann', made.id, { without: 'ask' });
+  await decide('bob', made.id, 'approve');
+  expect((await settled('ann', made.id, ['running'])).state).toBe('done');
+  expect(await value('/live/a/b')).toBe('x');
+  const acls = await planned('ann', {
+    kind: 'change',
+    change: {
+      op: 'acl',
+      path: '/live/a',
+      acl: [{ scheme: 'world', id: 'anyone', permissions: ['READ', 'ADMIN'] }],
+      aversion: 0,
+    },
+  });
+  await run('ann', acls.id, { without: 'ask' });
+  await decide('bob', acls.id, 'approve');
+  expect((await settled('ann', acls.id, ['running'])).state).toBe('done');
+  expect((await client.getACL('/live/a')).value.acl).toHaveLength(1);
+});

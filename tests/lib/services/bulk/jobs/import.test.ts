@@ -1,0 +1,76 @@
+import { expect, test } from 'vitest';
+import { openAcl, permissions, type Acl } from '@/lib/protocol/data';
+import type { CreateMode } from '@/lib/protocol/proto';
+import { cluster } from '../../../../support/console-host';
+import { exported, plan, run } from '../../../../support/import-jobs';
+import { serviceScene } from '../../../../support/service-scene';
+
+/** What an import must not touch. */
+const scene = serviceScene('import', (port) => [cluster('c', [port])]);
+
+const closed: readonly Acl[] = [{ perms: 31, scheme: 'digest', id: 'alice:zCF1zTmRqJrTnjnoHKyrTWIPGbI=' }];
+const make = (path: string, data = 'x', acl = openAcl, mode: CreateMode = 'persistent') =>
+  scene.client.create(path, Buffer.from(data), acl, mode);
+const valueOf = async (path: string) => (await scene.client.getData(path)).value.data?.toString();
+
+const importing = (path: string, file: Buffer, prune = false) =>
+  plan({ kind: 'import', path, file: file.toString('base64'), overwrite: true, prune });
+
+test('ephemerals of the file are not made, and those of living sessions are not written', async () => {
+  await make('/kafka');
+  await make('/kafka/controller', 'now', openAcl, 'ephemeral');
+  const file = await exported('/kafka', 'jsonl');
+  expect(file.toString()).toContain('"ephemeral":true');
+  const elsewhere = await importing('/copy', file);
+  expect(elsewhere).toMatchObject({ items: 1, left: [{ path: '/copy/controller', why: 'ephemeral' }] });
+  const line = Buffer.from('/=controller=old\n');
+  expect(await importing('/kafka', line)).toMatchObject({
+    ...{ items: 0, left: [{ path: '/kafka/controller', why: 'ephemeral' }] },
+  });
+});
+
+test('deleting what the file lacks spares what the export could not read, and what the console may not', async () => {
+  for (const path of ['/prod', '/prod/app', '/prod/app/open', '/prod/new', '/prod/new/open'])
+    await make(path);
+  await make('/prod/app/secret', 'x', closed);
+  const file = await exported('/prod/app', 'jsonl');
+  expect(file.toString()).toContain('"unreadablePaths":["/secret"]');
+  await make('/prod/app/later');
+  const planned = await importing('/prod/app', file, true);
+  expect(planned.sample).toEqual([{ op: 'delete', path: '/prod/app/later' }]);
+  expect(planned.left).toEqual([{ path: '/prod/app/secret', why: 'unread' }]);
+  // A file that does not say what it lacks deletes nothing.
+  const older = Buffer.from(file.toString().replace(/,"unreadablePaths":\[[^\]]*\]/, ''));
+  expect(await importing('/prod/app', older, true)).toMatchObject({ items: 0 });
+  await make('/prod/new/secret', 'x', closed);
+  const other = await importing('/prod/new', Buffer.from('/=open=x\n'), true);
+  expect(other).toMatchObject({ items: 0, left: [{ path: '/prod/new/secret', why: 'unreadable' }] });
+});
+
+test('what zkui’s file sets after a deletion stays, and its masks replace nothing', async () => {
+  await make('/rep');
+  await make('/rep/app');
+  for (const name of ['feature', 'gone']) await make(`/rep/app/${name}`, 'on');
+  await make('/rep/app/password', 'real');
+  const file = '-/app\n/app=feature=on\n/app=password=SOPA/PIPA BLACKLISTED VALUE\n';
+  const planned = await importing('/rep', Buffer.from(file));
+  expect(planned.left).toEqual([{ path: '/rep/app/password', why: 'masked' }]);
+  expect(await run(planned, 'rep')).toMatchObject({ state: 'done' });
+  expect((await scene.client.getChildren('/rep/app')).value.children.sort()).toEqual(['feature', 'password']);
+  expect(await valueOf('/rep/app/password')).toBe('real');
+});
+
+test('an ACL that lets nobody but its owner read is left as it is', async () => {
+  await make('/mine', 'x', [{ perms: permissions.READ, scheme: 'world', id: 'anyone' }, ...closed]);
+  const file = await exported('/mine', 'jsonl');
+  expect(await importing('/theirs', file)).toMatchObject({ items: 0, left: [{ why: 'aclHidden' }] });
+});
+
+test('a key called zookeeper is one like any other, and ZooKeeper’s own znodes stay as they are', async () => {
+  await make('/settings');
+  const file = Buffer.from('zookeeper=zk1:2181\n');
+  await run(await importing('/settings', file), 'settings');
+  expect(await valueOf('/settings/zookeeper')).toBe('zk1:2181');
+  const own = [{ path: '/zookeeper', why: 'system' }];
+  expect(await importing('/', file)).toMatchObject({ items: 0, left: own });
+});

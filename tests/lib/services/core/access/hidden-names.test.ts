@@ -1,0 +1,322 @@
+import { gzipSync } from 'node:zlib';
+import { zipSync } from 'fflate';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { exportFormats } from '@/lib/api/transfer';
+import type { ZooKeeperClient } from '@/lib/client/client';
+import { consoleHost, installHost } from '@/lib/config/host';
+import { aclView } from '@/lib/protocol/acl';
+import { openAcl } from '@/lib/protocol/data';
+import { formatSessionId } from '@/lib/protocol/session-id';
+import { formatZxid } from '@/lib/protocol/zxid';
+import { ownFolder } from '@/lib/services/bulk/backups/schedules';
+import { jobs } from '@/lib/services/bulk/jobs/registry';
+import { connectTo } from '../../../../support/connect';
+import { cluster, startServices, type ServicesHost } from '../../../../support/console-host';
+import { startInProcess, type InProcessServer } from '../../../../support/in-process';
+import { asUser } from '../../../../support/people';
+import { bodies, routes, type Route } from '../../../../support/routes';
+import { removeDir, tempDir } from '../../../../support/temp';
+import { answered, Caller, fullId, refusals } from './markers/caller';
+import { wordsIn } from './markers/decode';
+import * as scene from './markers/scene';
+
+/**
+ * Three users call every route, download and MCP tool, and each answer is searched for the markers of ./markers/scene.ts. Ann has a part of
+ * one cluster, Rita has all of it, and neither may reveal values. The operator may do everything.
+ */
+const { markers, own, paths } = scene;
+const words: string[] = Object.values(markers);
+/** What names others' znodes and clients without a word. */
+const traces: string[] = [];
+const operator = new Caller(asUser('op', 'sre'), words);
+const [ann, rita] = [new Caller(asUser('ann'), words), new Caller(asUser('rita'), words)];
+const users = [ann, rita, operator];
+
+/** Routes that cannot succeed in this scene, and why. Their refusals are searched too. */
+const unreachable: Readonly<Record<string, readonly string[]>> = {
+  'They need the bundled ensemble, and work only on its own znodes': [
+    ...['GET', 'POST', 'PUT', 'DELETE'].map((method) => `${method} ./guide`),
+    ...['GET ./living', 'POST ./living', 'DELETE ./living', 'GET ./living/source'],
+  ],
+  'They need three members, and name only members': [
+    ...['POST ./reconfig', 'POST ./restarts', 'POST ./restarts/[id]/close'],
+    ...['GET', 'POST', 'DELETE'].map((method) => `${method} ./restarts/[id]`),
+  ],
+  'They read no znode': [
+    ...['POST login', 'GET login/oidc', 'GET login/oidc/back'],
+    ...['GET openapi.json', 'GET health/ready', 'POST zstd'],
+  ],
+};
+
+const dirs: string[] = [];
+const servers: InProcessServer[] = [];
+const clients: ZooKeeperClient[] = [];
+let host: ServicesHost;
+let files: scene.BackupFile[];
+let tools: { name: string; inputSchema: { properties?: object } }[];
+const known: Record<string, string[]> = { notes: ['1'] };
+
+beforeAll(async () => {
+  for (const name of ['markers', 'markers-other']) {
+    dirs.push(await tempDir(name));
+    servers.push(await startInProcess(dirs.at(-1)!, { forceSync: 'no' }));
+    clients.push(connectTo(servers.at(-1)!.port));
+  }
+  const clusters = ['main', scene.otherId].map((id, at) =>
+    cluster(id, [servers[at]!.port], { sessionTimeoutMs: 40_000 }),
+  );
+  host = startServices(clusters, undefined, scene.access);
+  installHost({ ...consoleHost(), settings: { ...consoleHost().settings, mcp: true } });
+  const [client, other] = clients as [ZooKeeperClient, ZooKeeperClient];
+  await scene.plantTrees(client, other);
+  files = await scene.useFeatures(operator, client);
+  const { stat } = (await client.getData(scene.payroll)).value;
+  traces.push(...[stat.czxid, stat.pzxid].map(formatZxid));
+  known['sessions'] = [formatSessionId(BigInt(`0x${client.getSessionId().toString('hex')}`))];
+  words.push(...traces);
+  for (const user of [operator, ann]) await scene.startOwnWork(user, files);
+  tools = (await operator.mcp('tools/list', {})).tools;
+}, 300_000);
+afterAll(async () => {
+  for (const client of clients) client.close();
+  await host?.stop();
+  for (const server of servers) await server.close();
+  for (const dir of dirs) await removeDir(dir);
+});
+
+const places = ['/', '/app', own, `${own}/kafka`, ...Object.values(paths)];
+
+/** The user's own ids, and those of the operator, which they might guess. */
+async function paramsFor(
+  user: Caller,
+  { id: route }: Route,
+  only?: string,
+): Promise<Record<string, string>[]> {
+  const kind = /([a-z-]+)\/\[(id|stream)\]/.exec(route)?.[1];
+  if (kind === undefined) return [{}];
+  if (kind === 'backups') return files.map(({ id, name }) => ({ id, name }));
+  const changes =
+    kind === 'changes' ? (await operator.json('GET ./changes', null, {}, 'by=all&limit=200')).changes : [];
+  const ids = [
+    ...(user.ids[kind] ?? []),
+    ...(operator.ids[kind] ?? []),
+    ...(known[kind] ?? []),
+    ...changes.map(({ id }: { id: number }) => String(id)),
+  ];
+  return (only === undefined ? [...new Set([...ids, 'unknown'])] : [only]).flatMap((id) => {
+    const items = route.endsWith('[seq]') ? jobs().store.items.page(id, { limit: 200 }) : [{ seq: 0 }];
+    return items.map(({ seq }) => ({ id, seq: String(seq), stream: id }));
+  });
+}
+
+/** The route's schema says which of these it takes. */
+function queriesFor({ id, handler }: Route, path: string): string[] {
+  const { shape = {} } = (handler.spec.query ?? {}) as { shape?: object };
+  const given = Object.entries({ path, role: 'worker', name: 'a.proto', by: 'all', below: '1', node: '/' });
+  const base = new URLSearchParams(given.filter(([name]) => name in shape)).toString();
+  if (id.endsWith('/export')) return exportFormats.map((format) => `${base}&format=${format}`);
+  const times = 'at' in shape && 'path' in shape ? [base, `${base}&at=${scene.times.before}`] : [base];
+  return 'reveal' in shape ? times.flatMap((query) => [query, `${query}&reveal=1`]) : times;
+}
+
+function bodyFor({ id, method }: Route, path: string, params: Record<string, string>): unknown {
+  if (id.endsWith('[cluster]/commands')) return { member: `127.0.0.1:${servers[0]!.port}`, word: 'mntr' };
+  if (id === fullId('PUT ./acl')) return { path, acl: aclView(openAcl), aversion: 0 };
+  if (id.includes('/uploads') && method !== 'GET' && method !== 'DELETE') return new Blob(['{}']);
+  if (method === 'PUT' && /backups|checks|saved-comparisons/.test(id)) {
+    const folder = id.includes('backups')
+      ? { folder: ownFolder(), paths: [files.find((file) => file.id === params['id'])!.root] }
+      : {};
+    const body = JSON.parse(JSON.stringify(bodies[id]).replaceAll('"/a"', JSON.stringify(path)));
+    return { ...body, ...folder, name: `changed ${params['id']}` };
+  }
+  return JSON.parse(JSON.stringify(bodies[id] ?? null).replaceAll('"/a"', JSON.stringify(path)));
+}
+
+async function callAll(some: readonly Route[], at: readonly string[], only?: string): Promise<void> {
+  for (const route of some) {
+    const takesPath =
+      queriesFor(route, '/')[0]!.includes('path=') || JSON.stringify(bodies[route.id] ?? '').includes('"/a"');
+    for (const user of users)
+      for (const params of await paramsFor(user, route, only))
+        for (const path of takesPath ? at : [own])
+          for (const query of queriesFor(route, path)) {
+            const body = bodyFor(route, path, params);
+            const headers = body instanceof Blob ? { 'content-type': 'application/octet-stream' } : undefined;
+            await user.ask(route.id, { params, query, body, headers }, `${route.id} ${query}`, params['id']);
+          }
+  }
+}
+
+async function callTools(user: Caller): Promise<void> {
+  for (const { name, inputSchema } of tools) {
+    const takes = inputSchema.properties ?? {};
+    for (const path of 'path' in takes ? places : [own]) {
+      const given = {
+        cluster: 'main',
+        path,
+        text: scene.valueStart,
+        otherPath: `${own}/cart`,
+        action: 'delete',
+        reason: 'test',
+      };
+      const input = Object.fromEntries(Object.entries(given).filter(([key]) => key in takes));
+      const result = await user.mcp('tools/call', { name, arguments: input }, `tool ${name} ${path}`);
+      if (result.isError !== true) answered.add(`tool ${name}`);
+    }
+  }
+}
+
+function leaks(): string[] {
+  const { closedValue, closedDigest, outside } = markers;
+  const hidden = new Map([
+    [ann, words],
+    [rita, Object.values(markers).filter((word) => word !== outside)],
+    [operator, [closedValue, closedDigest]],
+  ]);
+  return [...hidden].flatMap(([user, own]) =>
+    own.flatMap((word) =>
+      [...(user.seen.get(word) ?? [])].map(
+        (label) => `${user.headers['x-forwarded-user']} gets ${word}: ${label}`,
+      ),
+    ),
+  );
+}
+
+const withMethod = (...methods: string[]): Route[] =>
+  routes.filter(({ method }) => methods.includes(method)).sort((one, other) => (one.id < other.id ? -1 : 1));
+
+test('no read, download or tool shows what a user may not see', async () => {
+  for (const read of ['sessions', 'watches', 'ensemble']) await operator.json(`POST ./${read}`);
+  const isExport = ({ id }: Route): boolean => id.endsWith('/export');
+  await callAll(withMethod('GET').filter(isExport), ['/', `${own}/kafka/config`]);
+  await callAll(
+    withMethod('GET').filter((route) => !isExport(route)),
+    places,
+  );
+  for (const user of users) await callTools(user);
+  expect(leaks()).toEqual([]);
+}, 300_000);
+
+test('an undo does not write a value that an ACL hid into a znode that is open now', async () => {
+  const path = paths.opened;
+  const [{ id }] = (await ann.json('GET ./changes', null, {}, `by=others&kinds=set&path=${path}`)).changes;
+  expect((await ann.ask('POST ./changes/[id]/undo', { params: { id } })).text).toContain('valueHidden');
+  for (const body of [
+    { kind: 'change', change: { op: 'undo', path, id } },
+    { kind: 'undoChanges', path, from: scene.times.before },
+  ])
+    expect(await ann.start('jobs', body)).toMatchObject({ left: [{ path, why: 'valueHidden' }] });
+});
+
+/** What the console has stored for the plans. */
+let planned = '';
+
+test('no plan shows it, before or after it runs', async () => {
+  const ofJob = withMethod('GET').filter(({ id }) => id.includes('/jobs/'));
+  const plans = await scene.plansOf(ann, operator);
+  for (const [author, body] of plans) {
+    const { id, state } = await author.start('jobs', body);
+    expect(state, JSON.stringify(body)).toBe('planned');
+    for (const { data, args } of jobs().store.items.whole(id))
+      planned += `${data?.toString()} ${JSON.stringify(args)}`;
+    await callAll(ofJob, [own], id);
+  }
+  const change = { op: 'set', path: `${own}/live`, data: scene.base64(markers.masked), version: 0 };
+  const waiting = await operator.start('jobs', { kind: 'change', change });
+  expect(await operator.json('POST ./jobs/[id]', { without: 'ask' }, { id: waiting.id })).toMatchObject({
+    state: 'waiting',
+  });
+  await callAll(ofJob, [own], waiting.id);
+  await rita.json('POST ./jobs/[id]/approval', { decision: 'approve' }, { id: waiting.id });
+  expect(await rita.ended('jobs', waiting.id)).toMatchObject({ state: 'done' });
+  const { id } = await ann.start('jobs', { kind: 'undoChanges', path: own, from: scene.times.before });
+  await ann.json('POST ./jobs/[id]', { confirm: 'orders', allowLockout: true }, { id });
+  expect(await ann.ended('jobs', id)).toMatchObject({ state: 'done' });
+  await callAll(ofJob, [own], id);
+  await callAll(
+    withMethod('GET').filter((route) => /changes|node$/.test(route.id)),
+    places,
+  );
+  for (const user of users) user.ids['jobs'] = user.ids['jobs']?.slice(-2) ?? [];
+  expect(leaks()).toEqual([]);
+}, 300_000);
+
+test('the stream of live changes does not show it', async () => {
+  const request = new Request('http://127.0.0.1:3000/api', { headers: ann.headers });
+  const { handler } = routes.find(({ id }) => id === fullId('GET ./events'))!;
+  const response = await handler(request, { params: Promise.resolve({ cluster: 'main' }) });
+  const reader = response.body!.pipeThrough(new TextDecoderStream()).getReader();
+  let text = '';
+  const readUpTo = async (pattern: RegExp): Promise<string> => {
+    while (!pattern.test(text)) text += (await reader.read()).value!.toString();
+    return pattern.exec(text)![1]!;
+  };
+  const stream = await readUpTo(/"stream":"([^"]+)"/);
+  await ann.json(
+    'PUT ./events/[stream]',
+    { watches: ['/', own].map((path) => ({ path, mode: 'subtree' })) },
+    { stream },
+  );
+  await clients[0]!.setData(scene.payroll, Buffer.from(markers.outside), -1);
+  await clients[0]!.setData(paths.masked, Buffer.from(markers.masked), -1);
+  await clients[0]!.setData(`${own}/cart`, Buffer.from('last'), -1);
+  await readUpTo(/(orders\/cart)/);
+  await reader.cancel();
+  ann.search(Buffer.from(text), 'the stream');
+  expect(leaks()).toEqual([]);
+});
+
+test('the markers are where somebody could find them', () => {
+  const routesWith = (word: string) =>
+    new Set([...(operator.seen.get(word) ?? [])].map((label) => label.split(' ')[1])).size;
+  expect(routesWith(markers.outside)).toBeGreaterThan(25);
+  expect(routesWith(markers.otherCluster)).toBeGreaterThan(8);
+  for (const word of [markers.masked, markers.credential, markers.deletedCredential])
+    expect(routesWith(word), word).toBeGreaterThan(1);
+  expect(wordsIn(Buffer.from(planned), [markers.closedValue, markers.closedDigest])).toHaveLength(2);
+});
+
+test('no change shows it, nor does the history afterwards', async () => {
+  // The console keeps only the newest searches and comparisons.
+  const startAgain = async (): Promise<void> => {
+    await operator.start('searches', { path: '/zookeeper', text: 'cart', places: ['name'] });
+    await operator.start('comparisons', { left: scene.tree('/zookeeper'), right: scene.tree('/zookeeper') });
+  };
+  await startAgain();
+  await callAll(withMethod('PUT', 'PATCH'), [`${own}/cart`]);
+  await callAll(withMethod('POST'), [`${own}/cart`]);
+  for (const user of users) for (const id of user.ids['jobs'] ?? []) await user.ended('jobs', id);
+  await callAll(
+    withMethod('GET').filter(({ id }) => /changes$|audit|timeline/.test(id)),
+    ['/', own],
+  );
+  await startAgain();
+  await callAll(
+    withMethod('DELETE').sort((one, other) => other.id.length - one.id.length),
+    [`${own}/cart`],
+  );
+  expect(leaks()).toEqual([]);
+}, 300_000);
+
+test('every route and tool has succeeded, or is listed with the reason why it cannot', () => {
+  const all = [...routes.map(({ id }) => id), ...tools.map(({ name }) => `tool ${name}`)];
+  const missing = all.filter((id) => !answered.has(id));
+  const listed = Object.values(unreachable).flat().map(fullId);
+  expect(missing.filter((id) => !listed.includes(id)).map((id) => `${id}: ${refusals.get(id)}`)).toEqual([]);
+  expect(listed.filter((id) => !all.includes(id))).toEqual([]);
+});
+
+test('a marker is found in each encoding, also in one within another', () => {
+  const value = Buffer.from(`{"a":"${markers.masked}"}`);
+  const encodings: ((bytes: Buffer) => Buffer)[] = [
+    (bytes) => bytes,
+    (bytes) => Buffer.from(`"${bytes.toString('base64')}"`),
+    (bytes) => Buffer.from(`0x${bytes.toString('hex')}`),
+    (bytes) => gzipSync(bytes),
+    (bytes) => Buffer.from(zipSync({ file: bytes })),
+  ];
+  for (const outer of encodings)
+    for (const inner of encodings)
+      expect(wordsIn(outer(inner(value)), Object.values(markers))).toEqual([markers.masked]);
+});

@@ -1,0 +1,64 @@
+import { expect, test } from 'vitest';
+import * as exporting from '@/app/api/clusters/[cluster]/export/route';
+import * as node from '@/app/api/clusters/[cluster]/node/route';
+import { dropSingleton } from '@/lib/config/host';
+import { lenses } from '@/lib/lenses/all';
+import { possibleRoots } from '@/lib/lenses/secrets';
+import { accounts } from '@/lib/services/core/access/accounts';
+import { callRoute, cluster } from '../../../../support/console-host';
+import { plant } from '../../../../support/plant';
+import { serviceScene } from '../../../../support/service-scene';
+
+// No lens runs here, as right after a start.
+const scene = serviceScene('system-secrets', (port) => [cluster('main', [port], { chroot: '/inner' })]);
+const omitted = async (path: string) =>
+  (await callRoute(node.GET, 'GET', 'main', { query: { path } })).body.dataOmitted;
+
+test.each(lenses.filter(({ secrets }) => secrets !== undefined))(
+  '$name is recognised by its signs',
+  (lens) => {
+    const { signs, places, name } = lens.secrets!;
+    expect(lens.rootAt('/x', signs)).toBe('/x');
+    // Otherwise most paths of any tree would cost requests.
+    expect(name !== undefined || places.every((place) => !place.startsWith('*'))).toBe(true);
+  },
+);
+
+test.each([
+  ['/config/users/ann', ['kafka /']],
+  ['/a/config/users/b/config/brokers', ['kafka /a', 'kafka /a/config/users/b']],
+  ['/solr/security.json', ['solr /solr']],
+  ['/ledgers/00/0000/L0001', ['bookkeeper /ledgers']],
+  ['/configs/users/ann', []],
+  ['/a/b/c/d/e/f', []],
+])('%s may be a credential of %j', (path, roots) => {
+  expect(possibleRoots(path).map((root) => `${root.lens.system} ${root.path}`)).toEqual(roots);
+});
+
+test('a credential is masked at the first request, and stays so without its system and after a restart', async () => {
+  await plant(scene.client, {
+    '/inner/kafka/config/users/ann': 'word',
+    '/inner/kafka/brokers': null,
+    '/inner/kafka/admin': null,
+    '/inner/app/config/users/ann': 'word',
+  });
+  expect([await omitted('/kafka/config/users/ann'), await omitted('/app/config/users/ann')]).toEqual([
+    'masked',
+    null,
+  ]);
+  await scene.client.delete('/inner/kafka/brokers', -1);
+  dropSingleton('secretRoots');
+  expect(await omitted('/kafka/config/users/ann')).toBe('masked');
+});
+
+test('an export that has a credential is in the audit log as a reveal', async () => {
+  const exported = async (path: string) => {
+    const request = new Request(`http://127.0.0.1:3000/api?path=${path}&format=csv`, {
+      headers: { host: '127.0.0.1:3000' },
+    });
+    return (await exporting.GET(request, { params: Promise.resolve({ cluster: 'main' }) })).text();
+  };
+  for (const path of ['/app', '/kafka']) expect(await exported(path)).toContain('word');
+  const reveals = accounts().audit.between(0, 1e9, { act: 'reveal' });
+  expect(reveals.map(({ path }) => path)).toEqual([expect.stringMatching(/^\/kafka\/config/)]);
+});

@@ -1,0 +1,34 @@
+import { expect, test } from 'vitest';
+import type { ZooKeeperClient } from '@/lib/client/client';
+import { openAcl } from '@/lib/protocol/data';
+import { Landmarks } from '@/lib/services/core/clusters/landmarks';
+import { openDatabase } from '@/lib/services/core/databases/database';
+import { openStage } from '../../../../support/recipe-stage';
+import { journalMigrations } from '@/lib/store/schemas/journal-schema';
+
+/** Two ensembles that one address leads to, one after the other, as through a tunnel. */
+
+const make = (client: ZooKeeperClient, path: string) => client.create(path, null, openAcl, 'persistent');
+
+test('another ensemble is recognised by its znodes, also where its zxids are ahead', async () => {
+  const [{ client: a }, { client: b }] = await Promise.all([
+    openStage().then((stage) => stage.client()),
+    openStage().then((stage) => stage.client()),
+  ]);
+  const landmarks = () => new Landmarks(database, 'c');
+  const database = openDatabase(':memory:', journalMigrations);
+  // A tree without znodes says nothing.
+  expect(await landmarks().areOthers(a)).toBe(false);
+  await make(b, '/first');
+  for (const client of [a, b]) for (const path of ['/brokers', '/config', '/admin']) await make(client, path);
+  expect(await landmarks().areOthers(a)).toBe(false);
+  expect(await landmarks().areOthers(a)).toBe(false);
+  expect(await landmarks().areOthers(b)).toBe(true);
+  expect(await landmarks().areOthers(b)).toBe(false);
+  // One that stayed is enough.
+  for (const path of ['/brokers', '/config']) {
+    await b.delete(path, -1);
+    await make(b, path);
+  }
+  expect(await landmarks().areOthers(b)).toBe(false);
+});

@@ -1,0 +1,42 @@
+import { expect, test } from 'vitest';
+import { sortEnsembles, type Ensemble } from '@/lib/services/core/databases/ensembles';
+
+/** Whose rows are whose, when an id of the configuration stands for other members than before. */
+
+const of = (key: string, members: string, chroot = ''): Ensemble => ({
+  ...{ key, members: members.split(' '), chroot },
+});
+const moves = (known: readonly Ensemble[], configured: readonly Ensemble[]) =>
+  sortEnsembles(known, configured).moves.map(({ from, to }) => `${from} > ${to}`);
+
+test('rows stay with their id while one member stays, also where the database is older than this list', () => {
+  expect(moves([], [of('main', 'a b')])).toEqual([]);
+  expect(moves([of('main', 'a b c')], [of('main', 'c d')])).toEqual([]);
+  expect(sortEnsembles([of('main', 'a b c')], [of('main', 'c d')]).known).toEqual([of('main', 'c d')]);
+});
+
+test('another ensemble under the same id finds nothing, and the first one finds its own again', () => {
+  const first = sortEnsembles([of('main', 'a')], [of('main', 'b')]);
+  expect(first.moves).toEqual([{ from: 'main', to: 'main#1' }]);
+  const second = sortEnsembles(first.known, [of('main', 'c')]);
+  expect(second.moves).toEqual([{ from: 'main', to: 'main#2' }]);
+  const back = sortEnsembles(second.known, [of('main', 'a')]);
+  expect(back.moves).toEqual([
+    { from: 'main', to: 'main#3' },
+    { from: 'main#1', to: 'main' },
+  ]);
+});
+
+test('an ensemble keeps its rows under a new id, and two that swap their ids swap their rows', () => {
+  expect(moves([of('main', 'a')], [of('orders', 'a')])).toEqual(['main > orders']);
+  expect(moves([of('x', 'a'), of('y', 'b')], [of('x', 'b'), of('y', 'a')])).toEqual([
+    ...['x > x#1', 'y > y#1', 'y#1 > x', 'x#1 > y'],
+  ]);
+});
+
+test('another chroot is another ensemble, and two ids of the same members each keep their own', () => {
+  expect(moves([of('main', 'a', '/one')], [of('main', 'a', '/two')])).toEqual(['main > main#1']);
+  const known = [of('read', 'a'), of('write', 'a')];
+  expect(moves(known, known.toReversed())).toEqual([]);
+  expect(moves([of('read', 'a')], known)).toEqual([]);
+});

@@ -1,0 +1,115 @@
+import { randomBytes } from 'node:crypto';
+import { afterEach, expect, test } from 'vitest';
+import * as acl from '@/app/api/clusters/[cluster]/acl/route';
+import * as undo from '@/app/api/clusters/[cluster]/changes/[id]/undo/route';
+import * as changes from '@/app/api/clusters/[cluster]/changes/route';
+import * as data from '@/app/api/clusters/[cluster]/data/route';
+import * as job from '@/app/api/clusters/[cluster]/jobs/[id]/route';
+import * as jobs from '@/app/api/clusters/[cluster]/jobs/route';
+import * as node from '@/app/api/clusters/[cluster]/node/route';
+import type { ChangeRow } from '@/lib/api/changes';
+import type { JobView } from '@/lib/api/jobs';
+import { openAcl } from '@/lib/protocol/data';
+import { settleLeftOpen } from '@/lib/services/core/journal/left-open';
+import { changeKinds, treeOf, type Ask } from '../../../../support/change-kinds';
+import { callRoute, cluster, type RouteReply } from '../../../../support/console-host';
+import { serviceScene } from '../../../../support/service-scene';
+import { until } from '../../../../support/wait';
+import { journalDatabase } from '@/lib/services/core/databases/journal-database';
+
+/**
+ * The disk of the console is full: SQLite may not make its file longer, which is the same error. Values are random, because the
+ * history packs others.
+ */
+const scene = serviceScene('full-disk', (port) => [cluster('c', [port])]);
+
+const pages = (name: string): number =>
+  Object.values(journalDatabase().prepare(`PRAGMA ${name}`).get() as Record<string, number>)[0]!;
+const fillDisk = (): void => {
+  journalDatabase().exec('VACUUM; PRAGMA wal_checkpoint(TRUNCATE)');
+  journalDatabase().exec(`PRAGMA max_page_count = ${pages('page_count')}`);
+};
+const freeDisk = (): void => void journalDatabase().exec('PRAGMA max_page_count = 1000000');
+afterEach(freeDisk);
+
+const valueOf = async (path: string) => (await scene.client.getData(path)).value.data?.length;
+const look = (id: string, moving: string) =>
+  until(`no longer ${moving}`, async () => {
+    const view = (await callRoute(job.GET, 'GET', 'c', { params: { id } })).body as JobView;
+    return view.state === moving ? undefined : view;
+  });
+
+test('a change whose znode cannot be kept is not made, and is made once there is space', async () => {
+  await scene.client.create('/big', randomBytes(200_000), openAcl, 'persistent');
+  const write = () => callRoute(data.PUT, 'PUT', 'c', { body: { path: '/big', data: '', version: 0 } });
+  await callRoute(changes.GET, 'GET', 'c', {});
+  fillDisk();
+  const refused = await write();
+  expect([refused.status, refused.body.error.code, await valueOf('/big')]).toEqual([
+    507,
+    'NOT_KEPT',
+    200_000,
+  ]);
+  freeDisk();
+  expect([(await write()).status, await valueOf('/big')]).toEqual([200, 0]);
+});
+
+test('no kind of change is made that cannot be kept', async () => {
+  const ask: Ask = (method, resource, body) => {
+    const routes: Readonly<Record<string, object>> = { acl, data, node };
+    const handler = (routes[resource] as Record<string, typeof data.PUT>)[method]!;
+    return callRoute(handler, method, 'c', { body });
+  };
+  await callRoute(changes.GET, 'GET', 'c', {});
+  for (const [name, { make }] of Object.entries(changeKinds)) {
+    const root = `/${name}-${'x'.repeat(3_000)}`;
+    await scene.client.create(root, null, openAcl, 'persistent');
+    await scene.client.create(`${root}/value`, Buffer.from('old'), openAcl, 'persistent');
+    const before = await treeOf(scene.client, root);
+    fillDisk();
+    const answer = (await make(ask, root)) as RouteReply;
+    freeDisk();
+    expect([name, answer.body.error?.code]).toEqual([name, 'NOT_KEPT']);
+    expect(await treeOf(scene.client, root)).toEqual(before);
+  }
+});
+
+test('what a disk that fills after the change cannot keep is found out later', async () => {
+  await scene.client.create('/later', Buffer.from('old'), openAcl, 'persistent');
+  await callRoute(changes.GET, 'GET', 'c', {});
+  journalDatabase().exec('VACUUM; PRAGMA wal_checkpoint(TRUNCATE)');
+  // There is room for the entry and not for the value that is written.
+  journalDatabase().exec(`PRAGMA max_page_count = ${pages('page_count') + 8}`);
+  const body = { path: '/later', data: randomBytes(200_000).toString('base64'), version: 0 };
+  expect((await callRoute(data.PUT, 'PUT', 'c', { body })).status).toBe(200);
+  const last = async () => (await callRoute(changes.GET, 'GET', 'c', {})).body.changes[0] as ChangeRow;
+  expect((await last()).outcome).toBe('unknown');
+  freeDisk();
+  await settleLeftOpen('c', scene.client);
+  const { id, outcome } = await last();
+  expect(outcome).toBe('done');
+  const undone = await callRoute(undo.POST, 'POST', 'c', { params: { id: String(id) }, body: {} });
+  expect([undone.status, await valueOf('/later')]).toEqual([200, 3]);
+});
+
+test('a job stops before what it cannot keep, and runs on once there is space', async () => {
+  await scene.client.create('/tree', null, openAcl, 'persistent');
+  for (let index = 0; index < 20; index += 1)
+    await scene.client.create(`/tree/${index}`, randomBytes(100_000), openAcl, 'persistent');
+  const { body } = await callRoute(jobs.POST, 'POST', 'c', {
+    body: { kind: 'deleteTree', paths: ['/tree'] },
+  });
+  await look(body.id, 'planning');
+  const run = () => callRoute(job.POST, 'POST', 'c', { params: { id: body.id }, body: { confirm: 'tree' } });
+  // The beginning of the job still finds room, what it deletes does not.
+  journalDatabase().exec('PRAGMA wal_checkpoint(TRUNCATE)');
+  journalDatabase().exec(`PRAGMA max_page_count = ${pages('page_count') + 20}`);
+  await run();
+  expect(await look(body.id, 'running')).toMatchObject({
+    ...{ state: 'interrupted', done: 0, resumable: true, error: { code: 'NOT_KEPT' } },
+  });
+  expect((await scene.client.getChildren('/tree')).value.children).toHaveLength(20);
+  freeDisk();
+  await run();
+  expect(await look(body.id, 'running')).toMatchObject({ state: 'done', done: 21 });
+});

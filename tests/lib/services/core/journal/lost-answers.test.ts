@@ -1,0 +1,153 @@
+import { expect, test } from 'vitest';
+import * as acl from '@/app/api/clusters/[cluster]/acl/route';
+import * as undo from '@/app/api/clusters/[cluster]/changes/[id]/undo/route';
+import * as changes from '@/app/api/clusters/[cluster]/changes/route';
+import * as data from '@/app/api/clusters/[cluster]/data/route';
+import * as job from '@/app/api/clusters/[cluster]/jobs/[id]/route';
+import * as jobs from '@/app/api/clusters/[cluster]/jobs/route';
+import * as node from '@/app/api/clusters/[cluster]/node/route';
+import * as quota from '@/app/api/clusters/[cluster]/quota/route';
+import type { ChangeRow } from '@/lib/api/changes';
+import type { AclEntry } from '@/lib/api/common';
+import type { JobView } from '@/lib/api/jobs';
+import { lostCheck } from '@/lib/api/lost-check';
+import type { OutcomeCheck } from '@/lib/api/znodes';
+import { openAcl } from '@/lib/protocol/data';
+import { ops, type OpName } from '@/lib/protocol/ops';
+import { aclOf } from '@/lib/protocol/acl';
+import { errorOf } from '@/lib/queries/fetcher';
+import { imageOf, intendedOf } from '@/lib/services/core/journal/image';
+import { journal } from '@/lib/services/core/journal/journal';
+import { settleLeftOpen } from '@/lib/services/core/journal/left-open';
+import { readBirthplace } from '@/lib/services/core/journal/look';
+import { isAsIntended } from '@/lib/services/core/journal/outcome-of';
+import type { RouteHandler } from '@/lib/services/http';
+import { callRoute, cluster } from '../../../../support/console-host';
+import { serviceScene } from '../../../../support/service-scene';
+import { until } from '../../../../support/wait';
+
+/** A write reaches the member, the connection ends, and its answer is lost: what the history says, and what undo does. */
+
+const scene = serviceScene('lost-answers', (_, proxyPort) => [cluster('c', [proxyPort])]);
+
+const text = (value: string): string => Buffer.from(value).toString('base64');
+const valueOf = async (path: string) =>
+  (await scene.client.exists(path)).value === null
+    ? null
+    : ((await scene.client.getData(path)).value.data?.toString() ?? '');
+
+/** Sends a change whose answer is lost; its entry in the history, and what the reply says of it. */
+async function losing(
+  op: OpName,
+  route: RouteHandler,
+  method: string,
+  body: object,
+): Promise<ChangeRow & { readonly check: OutcomeCheck }> {
+  // A session that is open: the proxy cuts at the write, not before it.
+  await callRoute(node.GET, 'GET', 'c', { query: { path: '/' } });
+  scene.proxy.cutAtReplyTo(ops[op].code);
+  const answer = await callRoute(route, method, 'c', { body });
+  expect(answer.body.error?.code).toBe('OUTCOME_UNKNOWN');
+  const [change] = (await callRoute(changes.GET, 'GET', 'c', {})).body.changes as ChangeRow[];
+  return { ...change!, check: lostCheck(errorOf(answer.status, JSON.stringify(answer.body)))! };
+}
+const takeBack = async ({ id }: ChangeRow) =>
+  (await callRoute(undo.POST, 'POST', 'c', { params: { id: String(id) }, body: {} })).status;
+const creation = (path: string, value: string, more = {}) => ({
+  ...{ path, data: text(value), acl: null, mode: 'persistent', ttlMs: null },
+  ...more,
+});
+
+test('a value and an ACL that were written can be undone', async () => {
+  await scene.client.create('/value', Buffer.from('old'), openAcl, 'persistent');
+  const set = await losing('setData', data.PUT, 'PUT', { path: '/value', data: text('new'), version: 0 });
+  expect([set.outcome, await valueOf('/value')]).toEqual(['done', 'new']);
+  expect([await takeBack(set), await valueOf('/value')]).toEqual([200, 'old']);
+  const entries = [{ scheme: 'world', id: 'anyone', permissions: ['READ', 'ADMIN'] }];
+  const body = { path: '/value', acl: entries, aversion: 0, allowLockout: true };
+  const change = await losing('setACL', acl.PUT, 'PUT', body);
+  expect([change.outcome, await takeBack(change)]).toEqual(['done', 200]);
+  expect((await scene.client.getACL('/value')).value.acl).toEqual(openAcl);
+});
+
+test('a znode that was made can be undone, whatever its mode', async () => {
+  const made = await losing('create2', node.POST, 'POST', creation('/made', 'x'));
+  expect([made.outcome, await takeBack(made), await valueOf('/made')]).toEqual(['done', 200, null]);
+  await scene.client.create('/seq', null, openAcl, 'persistent');
+  const body = creation('/seq/n-', 'x', { mode: 'persistentSequential' });
+  const sequential = await losing('create2', node.POST, 'POST', body);
+  expect([sequential.outcome, sequential.path]).toEqual(['done', '/seq/n-0000000000']);
+  expect(sequential.check).toMatchObject({ found: 'applied', why: 'created', path: '/seq/n-0000000000' });
+  expect([await takeBack(sequential), await valueOf('/seq/n-0000000000')]).toEqual([200, null]);
+});
+
+test('a znode that was made with its parents can be undone with them', async () => {
+  const made = await losing('multi', node.POST, 'POST', creation('/a/b/c', 'x', { parents: true }));
+  expect([made.kind, made.outcome, await valueOf('/a/b/c')]).toEqual(['createPath', 'done', 'x']);
+  const look = (id: string, moving: string) =>
+    until(`no longer ${moving}`, async () => {
+      const view = (await callRoute(job.GET, 'GET', 'c', { params: { id } })).body as JobView;
+      return view.state === moving ? undefined : view;
+    });
+  const { body } = await callRoute(jobs.POST, 'POST', 'c', { body: { kind: 'restore', job: made.job } });
+  expect(await look(body.id, 'planning')).toMatchObject({ items: 3, leftCount: 0 });
+  await callRoute(job.POST, 'POST', 'c', { params: { id: body.id }, body: {} });
+  expect(await look(body.id, 'running')).toMatchObject({ state: 'done' });
+  expect(await valueOf('/a')).toBeNull();
+});
+
+test('a znode that may not be read is called neither ours nor somebody else’s', () => {
+  const own: AclEntry = { scheme: 'digest', id: `nobody:${'A'.repeat(27)}=`, permissions: ['READ'] };
+  const intended = intendedOf(Buffer.from('x'), aclOf([own]));
+  const parts = { stat: null, data: 'noAuth', acl: null } as const;
+  expect(isAsIntended(imageOf(parts), intended)).toBeNull();
+  expect(isAsIntended(imageOf({ ...parts, acl: openAcl }), intended)).toBe(false);
+  // The entry for whoever asks comes back as an identity: the value alone tells.
+  const forAuth = intendedOf(Buffer.from('x'), aclOf([{ ...own, scheme: 'auth', id: '' }]));
+  expect(isAsIntended(imageOf({ stat: null, data: Buffer.from('x'), acl: openAcl }), forAuth)).toBe(true);
+});
+
+test('a znode that a colleague made first is not called ours', async () => {
+  const before = creation('/theirs', 'mine');
+  await callRoute(node.GET, 'GET', 'c', { query: { path: '/' } });
+  await scene.client.create('/theirs', Buffer.from('theirs'), openAcl, 'persistent');
+  const change = await losing('create2', node.POST, 'POST', before);
+  expect([change.outcome, await takeBack(change), await valueOf('/theirs')]).toEqual([
+    ...['failed', 409, 'theirs'],
+  ]);
+});
+
+test('a quota that was set, changed or deleted is told as such', async () => {
+  await scene.client.create('/limited', null, openAcl, 'persistent');
+  const limits = { count: 5, bytes: null, countHard: null, bytesHard: null };
+  for (const [op, body] of [
+    ['multi', { limits, version: null }],
+    ['setData', { limits: { ...limits, count: 6 }, version: 0 }],
+    ['multi', { limits: null, version: 1 }],
+  ] as const) {
+    const { outcome, path, check } = await losing(op, quota.PUT, 'PUT', { path: '/limited', ...body });
+    expect([outcome, path, check.found, check.why, check.path]).toEqual([
+      ...['done', '/limited', 'applied', 'saved', '/limited'],
+    ]);
+  }
+});
+
+test('a sequential create that the console did not live to see answered is found by the next session', async () => {
+  const actor = { address: null, name: null, reason: null };
+  const opened: number[] = [];
+  for (const parent of ['/sent', '/unsent']) {
+    await scene.client.create(parent, null, openAcl, 'persistent');
+    const path = `${parent}/n-`;
+    const birthplace = await readBirthplace(scene.client, path, { isSequential: true });
+    const intended = intendedOf(Buffer.from('x'), openAcl, birthplace);
+    const entry = { cluster: 'c', at: Date.now(), path, kind: 'create', actor, intended } as const;
+    opened.push(journal().add({ ...entry, before: null, after: null }));
+  }
+  await scene.client.create('/sent/n-', Buffer.from('x'), openAcl, 'persistentSequential');
+  await settleLeftOpen('c', scene.client);
+  const found = opened.map((id) => journal().get('c', id)!.row);
+  expect(found.map(({ outcome, path }) => [outcome, path])).toEqual([
+    ['done', '/sent/n-0000000000'],
+    ['failed', '/unsent/n-'],
+  ]);
+});

@@ -1,0 +1,122 @@
+import { describe, expect, test } from 'vitest';
+import { memberView as memberViewSchema } from '@/lib/api/overview';
+import { advance, firstRow, memberView } from '@/lib/services/core/probes/member-row';
+import { fromMonitor, nothingMeasured, type Reading } from '@/lib/services/core/probes/reading';
+
+/** What several readings of one member tell of it. */
+
+function reading(part: Partial<Reading>): Reading {
+  return {
+    ...nothingMeasured,
+    ...{ at: 1_000, up: true, role: 'follower', source: 'mntr', probeMs: 3, fault: null, blindSpots: [] },
+    ...part,
+  };
+}
+
+describe('a member over time', () => {
+  const steps = (...readings: Reading[]) => {
+    let row = firstRow('zk1:2181', 0);
+    return readings.map((next) => {
+      const step = advance(row, next);
+      row = step.row;
+      return { since: row.since, events: step.events.map(({ kind, from, to }) => [kind, from, to]) };
+    });
+  };
+
+  test('several members behind one address are no restarts and no changes of role', () => {
+    const leader = (at: number) => reading({ at, uptimeMs: at + 500_000, role: 'leader' });
+    const follower = (at: number) => reading({ at, uptimeMs: at + 90_000, role: 'follower' });
+    const told = steps(follower(10_000), leader(20_000), follower(30_000), leader(40_000), follower(50_000));
+    expect(told.flatMap(({ events }) => events)).toEqual([]);
+    const { row } = advance(advance(firstRow('zk:2181', 0), follower(10_000)).row, leader(20_000));
+    const { blindSpots } = memberView(row, 20_000, { serverId: null, lag: null });
+    expect(blindSpots.map(({ what }) => what)).toEqual(['sharedAddress']);
+  });
+
+  test('a member that pauses while it is asked is not several members', () => {
+    const at = (time: number, probeMs: number) =>
+      reading({ at: time, probeMs, uptimeMs: time + probeMs - 500 });
+    const { row } = advance(advance(firstRow('zk:2181', 0), at(10_000, 3)).row, at(20_000, 3_800));
+    expect(row.sharedAt).toBe(null);
+    expect(advance(row, at(30_000, 3)).row).toMatchObject({ sharedAt: null, starts: [] });
+  });
+
+  test('going down, and coming back as another role, are told once each', () => {
+    const told = steps(
+      reading({ at: 1_000 }),
+      reading({ at: 2_000, up: false, role: 'down' }),
+      reading({ at: 3_000, up: false, role: 'down' }),
+      reading({ at: 4_000, role: 'leader' }),
+    );
+    expect(told).toEqual([
+      { since: 1_000, events: [] },
+      { since: 2_000, events: [['memberDown', 'follower', null]] },
+      { since: 2_000, events: [] },
+      {
+        since: 4_000,
+        events: [
+          ['memberUp', null, 'leader'],
+          ['roleChanged', 'follower', 'leader'],
+        ],
+      },
+    ]);
+  });
+
+  test('a restart between two readings is seen by the uptime', () => {
+    const [, second] = steps(reading({ uptimeMs: 500_000 }), reading({ at: 6_000, uptimeMs: 4_000 }));
+    expect(second?.events).toEqual([['memberRestarted', 'follower', 'follower']]);
+    const [, steady] = steps(reading({ uptimeMs: 500_000 }), reading({ at: 6_000, uptimeMs: 499_500 }));
+    expect(steady?.events).toEqual([]);
+  });
+
+  test('a restart is told once, and also where the member was seen in an election in between', () => {
+    const before = reading({ uptimeMs: 500_000, elections: 1 });
+    const electing = reading({ at: 5_000, role: 'unknown', uptimeMs: null });
+    const after = { at: 6_000, uptimeMs: 900, elections: 1 };
+    const kinds = (...readings: Reading[]) =>
+      steps(...readings).map(({ events }) => events.map(([kind]) => kind));
+    expect(kinds(before, electing, reading(after))).toEqual([[], [], ['memberRestarted']]);
+    expect(kinds(before, electing, reading({ ...after, elections: 2 }))).toEqual([[], [], []]);
+    const down = reading({ at: 5_000, up: false, role: 'down', uptimeMs: null });
+    expect(kinds(before, down, reading(after))).toEqual([[], ['memberDown'], ['memberUp']]);
+  });
+
+  test('a member that hung goes on with its time, one that was started again begins anew', () => {
+    const before = reading({ at: 1_000, uptimeMs: 500_000, elections: 1 });
+    const hung = reading({ at: 5_000, up: false, role: 'down', uptimeMs: null, elections: null });
+    const sinceOf = (after: Partial<Reading>) =>
+      steps(before, hung, reading({ at: 16_000, ...after })).at(-1)!.since;
+    expect(sinceOf({ uptimeMs: 515_000, elections: 1 })).toBe(1_000);
+    // The leader hung: the others elected, and it joined them.
+    expect(sinceOf({ uptimeMs: 900, elections: 2 })).toBe(1_000);
+    expect(sinceOf({ uptimeMs: 900, elections: 1 })).toBe(16_000);
+  });
+
+  test('an election begins the uptime anew without being told as a restart', () => {
+    const before = { uptimeMs: 500_000, elections: 1, observerSyncs: 0 };
+    const after = { at: 6_000, uptimeMs: 4_000 };
+    const kinds = (more: Partial<Reading>) =>
+      steps(reading(before), reading({ ...after, ...more }))[1]!.events.map(([kind]) => kind);
+    expect(kinds({ elections: 2, observerSyncs: 0 })).toEqual([]);
+    expect(kinds({ elections: 1, observerSyncs: 1 })).toEqual([]);
+    expect(kinds({ elections: 1, observerSyncs: 0 })).toEqual(['memberRestarted']);
+  });
+
+  test('rows read and not yet read pass the contract', () => {
+    const row = firstRow('zk1:2181', 5);
+    const nowhere = { serverId: null, lag: null };
+    expect(memberViewSchema.parse(memberView(row, 9, nowhere))).toMatchObject({
+      role: 'unknown',
+      up: false,
+      source: 'none',
+    });
+    const read = advance(row, reading({ ...fromMonitor(new Map([['znode_count', '7']])), at: 8 })).row;
+    const placed = { serverId: '3', lag: { ms: 1_500, atLeast: false } };
+    expect(memberViewSchema.parse(memberView(read, 9, placed))).toMatchObject({
+      ...placed,
+      role: 'follower',
+      znodes: 7,
+      since: 8,
+    });
+  });
+});

@@ -1,0 +1,78 @@
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { ApiError } from '@/lib/api/errors';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { Run } from '@/lib/services/core/running/run';
+import { Runner } from '@/lib/services/core/running/runner';
+import { cluster, startServices, type ServicesHost } from '../../../../support/console-host';
+import { type FakeMember, startFakeMember } from '../../../../support/fake-member';
+
+/** No member answers, because the work of these runs asks nothing. */
+let fake: FakeMember;
+let host: ServicesHost;
+let one: ClusterSettings;
+let two: ClusterSettings;
+beforeAll(async () => {
+  fake = await startFakeMember(() => null);
+  one = cluster('one', [fake.member.port]);
+  two = cluster('two', [fake.member.port]);
+  host = startServices([one, two]);
+});
+afterAll(async () => {
+  await host.stop();
+  await fake.stop();
+});
+
+class Sample extends Run {
+  protected readonly failed = { event: 'sampleFailed', message: 'a sample failed' };
+}
+
+/** Work that ends when told to. */
+function held(): { work: () => Promise<void>; end: () => void; fail: (error: Error) => void } {
+  let [end, fail] = [(): void => undefined, (_: Error): void => undefined];
+  const ended = new Promise<void>((resolve, reject) => ([end, fail] = [resolve, reject]));
+  return { work: () => ended, end, fail };
+}
+
+test('running work is kept, and of what ended the oldest goes first', async () => {
+  const runner = new Runner<Sample>('test.kept', 2, 'Not known.');
+  const [first, second] = [held(), held()];
+  const long = runner.start(new Sample(one, '/long'), first.work);
+  const short = runner.start(new Sample(two, '/short'), second.work);
+  expect([runner.running().length, runner.running(one)]).toEqual([2, [long]]);
+  second.end();
+  await expect.poll(() => short.state).toBe('done');
+  const next = runner.start(new Sample(one, '/next'), held().work);
+  expect([runner.find(one, long.id), runner.find(one, next.id)]).toEqual([long, next]);
+  expect(() => runner.find(two, short.id)).toThrow('Not known.');
+  expect(() => runner.find(two, long.id)).toThrow('Not known.');
+});
+
+test('a run says what ended it, and the log has what the console did not expect', async () => {
+  const runner = new Runner<Sample>('test.failed', 9, 'Not known.');
+  const failed = async (error: Error, isStopped = false) => {
+    const { work, fail } = held();
+    const run = runner.start(new Sample(one, '/a'), work);
+    if (isStopped) runner.stop(one, run.id);
+    expect(run.state).toBe('running');
+    fail(error);
+    await expect.poll(() => run.isRunning).toBe(false);
+    return [run.state, run.error?.code];
+  };
+  expect(await failed(new ApiError('NO_NODE', 'There is no node /a.'))).toEqual(['failed', 'NO_NODE']);
+  expect(await failed(new ApiError('NO_NODE', 'There is no node /a.'), true)).toEqual(['stopped', 'NO_NODE']);
+  expect(host.warnings).not.toContain('sampleFailed');
+  expect(await failed(new Error('a defect'))).toEqual(['failed', 'INTERNAL']);
+  expect(host.warnings).toContain('sampleFailed');
+});
+
+test('work ends and is forgotten when the console stops', async () => {
+  const ending = startServices([one]);
+  const runner = new Runner<Sample>('test.ended', 9, 'Not known.');
+  const { work, end } = held();
+  const run = runner.start(new Sample(one, '/a'), work);
+  await ending.stop();
+  expect(run.stopAsked).toBe(true);
+  expect(() => runner.find(one, run.id)).toThrow('Not known.');
+  end();
+  await expect.poll(() => run.state).toBe('stopped');
+});

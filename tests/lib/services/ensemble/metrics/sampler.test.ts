@@ -1,0 +1,38 @@
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { Prober } from '@/lib/services/core/probes/prober';
+import { unread } from '@/lib/services/core/probes/reading';
+import { SampleStore } from '@/lib/services/ensemble/metrics/sample-store';
+import { Sampler } from '@/lib/services/ensemble/metrics/sampler';
+import { openDatabase } from '@/lib/services/core/databases/database';
+
+test('clusters are read in turns within each interval', async () => {
+  vi.useFakeTimers({ now: 1_000_000 });
+  onTestFinished(() => void vi.useRealTimers());
+  const asked: [string, number][] = [];
+  const members = [{ host: 'zk1', port: 2181 }];
+  const clusters = ['a', 'b', 'c', 'd'].map((id) => {
+    const probe = () => {
+      asked.push([id, Date.now() % 1_000]);
+      return Promise.resolve({ ...unread, up: true, at: Date.now(), znodes: 5 });
+    };
+    const prober = new Prober({ cluster: id, members, probe, onEvents: () => undefined });
+    return { id, prober, trailOf: () => [] };
+  });
+  const db = openDatabase(':memory:');
+  const store = new SampleStore(db);
+  const sampler = new Sampler(1_000, clusters, store, []);
+  sampler.start();
+  await vi.advanceTimersByTimeAsync(2_900);
+  sampler.stop();
+  const round = [
+    ['a', 0],
+    ['b', 250],
+    ['c', 500],
+    ['d', 750],
+  ];
+  expect(asked.slice(-8)).toEqual([...round, ...round]);
+  expect(store.samples('d', 0, Date.now()).map(({ at }) => at)).toEqual([
+    1_000_000, 1_000_750, 1_001_750, 1_002_750,
+  ]);
+  db.close();
+});

@@ -1,0 +1,208 @@
+import fc from 'fast-check';
+import { beforeEach, expect, test } from 'vitest';
+import type { Reading } from '@/lib/services/core/probes/reading';
+import { openStep } from '@/lib/services/ensemble/restarts/plan';
+import { reason } from '@/lib/services/ensemble/restarts/reasons';
+import { Simulated } from './simulated';
+
+let sim: Simulated;
+beforeEach(() => void (sim = new Simulated()));
+
+const why = async (...options: Parameters<Simulated['run']>) => (await sim.run(...options)).reason?.is.en;
+
+/** Changes what the command does for the member b. */
+function atB(command: Simulated['command']): void {
+  const usual = sim.command;
+  sim.command = (member) => (member === 'b' ? command(member) : usual(member));
+}
+
+test.each([5, 0.2])(
+  'observers go first and the leader last, with one election (%s s each)',
+  async (seconds) => {
+    sim.command = async (member) => sim.kill(member, seconds);
+    expect((await sim.run()).state).toBe('done');
+    expect([sim.order, sim.elections.length]).toEqual(['obca', 1]);
+  },
+);
+
+test('members that answer only srvr are restarted too', async () => {
+  for (const member of Object.values(sim.members))
+    member.reports = { uptimeMs: null, elections: null, syncedFollowers: null, quorumSize: null };
+  sim.command = async (member) => sim.kill(member, 0.2);
+  expect([(await sim.run()).state, sim.order]).toEqual(['done', 'obca']);
+});
+
+test('it waits a minute after an election, and the new leader goes last', async () => {
+  sim.elect('b');
+  await sim.run();
+  expect(sim.commands[0]!.at - sim.elections[0]!).toBeGreaterThanOrEqual(60_000);
+  expect(sim.order).toBe('oacb');
+});
+
+test.each<[string, Partial<Reading>, string]>([
+  ['a', { syncedFollowers: 1 }, 'counts 1 of 2 followers'],
+  ['a', { learners: 4, syncedObservers: 1 }, 'sending a snapshot'],
+  ['c', { zxid: '0x100000001' }, 'c is behind'],
+  ['c', { role: 'looking' }, 'c does not serve'],
+  ['c', { role: 'leader' }, 'exactly one leader'],
+])('nothing restarts while %s reports %o', async (member, reports, text) => {
+  sim.members[member]!.reports = reports;
+  expect(await why()).toMatch(new RegExp(`not ready after 10 minutes.*${text}`));
+  expect(sim.order).toBe('');
+});
+
+test('followers of a leader that has written nothing yet are not behind', async () => {
+  sim.eachSecond = () => (sim.members['a']!.reports = sim.leader === 'a' ? { zxid: '0x200000000' } : {});
+  expect((await sim.run()).state).toBe('done');
+});
+
+test.each<[Partial<Reading>, string]>([
+  [{ version: '3.6.3' }, 'b came back with version 3.6.3 instead of 3.8.0'],
+  [{ role: 'standalone' }, 'b came back as a standalone server'],
+  [{ znodes: 5 }, 'b came back with other data'],
+  [{ zxid: '0x100000001' }, 'b is not back after 120 s. b is behind'],
+  [{ latencyAvg: 900 }, 'b is not back after 120 s. Requests take 900 ms'],
+])('a member that returns with %o stops the plan', async (reports, text) => {
+  atB(async () => {
+    sim.kill('b', 5);
+    sim.members['b']!.reports = reports;
+  });
+  expect(await why()).toContain(text);
+  expect(sim.order).toBe('ob');
+});
+
+test('an upgrade requires the new version of each member', async () => {
+  sim.command = async (member) => {
+    sim.kill(member, 5);
+    if (member !== 'c') sim.members[member]!.reports = { version: '3.9.7' };
+  };
+  expect(await why({ version: '3.9' })).toBe('c came back with version 3.8.0 instead of 3.9');
+});
+
+test('other settings stop the plan until somebody allows them', async () => {
+  atB(async () => {
+    sim.kill('b', 5);
+    sim.members['b']!.settings = { tickTime: '500', newInThisRelease: '1' };
+  });
+  expect(await why()).toBe('b came back with another configuration: tickTime 2000 → 500, server.1 a → –');
+  expect([(await sim.run({ newSettings: true })).state, sim.order]).toEqual(['done', 'obca']);
+});
+
+test('a member that did not return is never forgotten', async () => {
+  atB(async () => sim.kill('b'));
+  for (let round = 0; round < 3; round += 1) expect(await why()).toBe('b is not back after 120 s. b is down');
+  expect(sim.order).toBe('ob');
+  sim.kill('b', 30);
+  expect([(await sim.run()).state, sim.order]).toEqual(['done', 'obca']);
+});
+
+test.each<[string, Simulated['command']]>([
+  ['b still runs its old process', async () => {}],
+  ['command for b has not ended', () => new Promise(() => sim.kill('b', 5))],
+  ['c went down, and it was not its turn', async () => sim.kill('c', 5)],
+  ['c restarted or left the ensemble', async () => sim.kill('c', 0.2)],
+  ['left the ensemble', async () => sim.elect('c')],
+])('a wrong command stops the plan: %s', async (text, command) => {
+  atB(command);
+  expect(await why()).toContain(text);
+  expect(sim.order).toBe('ob');
+});
+
+test('a command that failed runs again when the plan continues', async () => {
+  atB(async () => (sim.order === 'ob' ? { fault: reason('failed', 'no') } : sim.kill('b', 5)));
+  expect((await sim.run()).state).toBe('stopped');
+  expect([(await sim.run()).state, sim.order]).toEqual(['done', 'obbca']);
+});
+
+test('a step is on disk before its command, and a command that may still act does not run twice', async () => {
+  atB(async () => {
+    expect(openStep(sim.saved)?.member).toBe('b');
+    const late = sim.now + 30_000;
+    sim.eachSecond = () => sim.now === late && sim.kill('b', 5);
+    sim.rolling.stop(reason('interrupted'), sim.now);
+  });
+  expect((await sim.run()).state).toBe('stopped');
+  expect([(await sim.run()).state, sim.order]).toEqual(['done', 'obca']);
+});
+
+test('a person has all the time to restart a member', async () => {
+  sim.saved.way = 'person';
+  sim.command = async (member) => {
+    const late = sim.now + 900_000;
+    sim.eachSecond = () => {
+      if (sim.now !== late) return;
+      expect(sim.rolling.plan.reason?.is.en).toBe(`Restart ${member} now`);
+      sim.kill(member, 100);
+    };
+  };
+  expect((await sim.run()).state).toBe('done');
+});
+
+test('whatever fails, no command runs while a member is down or within a minute of an election', async () => {
+  const fault = fc.tuple(
+    fc.nat(200),
+    fc.constantFrom('a', 'b', 'c', 'o', 'console'),
+    fc.constantFrom(0.2, 3, 40, 200),
+  );
+  await fc.assert(
+    fc.asyncProperty(fc.array(fault, { maxLength: 8 }), async (faults) => {
+      sim = new Simulated();
+      const began = sim.now;
+      sim.eachSecond = () => {
+        for (const [, who, seconds] of faults.filter(([at]) => sim.now === began + at * 1000))
+          if (who === 'console') sim.rolling.stop(reason('interrupted'), sim.now);
+          else sim.kill(who, seconds);
+      };
+      for (let round = 0; round < 20 && sim.saved.state !== 'done'; round += 1) await sim.run();
+      expect([sim.saved.state, [...sim.order].sort().join('')]).toEqual(['done', 'abco']);
+      for (const { at, down } of sim.commands) {
+        expect(down).toEqual([]);
+        expect(sim.elections.filter((election) => election <= at && at - election < 60_000)).toEqual([]);
+      }
+    }),
+    { seed: 7, numRuns: 150 },
+  );
+});
+
+test('digest mismatches stop the plan exactly if the data differs, however many were counted while loading', async () => {
+  const world = fc.record({
+    loaded: fc.nat(2_000),
+    differs: fc.boolean(),
+    isBusy: fc.boolean(),
+    seconds: fc.constantFrom(0.2, 5),
+  });
+  await fc.assert(
+    fc.asyncProperty(world, async ({ loaded, differs, isBusy, seconds }) => {
+      sim = new Simulated();
+      let count: number | null = null;
+      const report = () => (sim.members['b']!.reports = { digestMismatches: count ?? 0 });
+      sim.transact = () => {
+        sim.zxid += 1n;
+        if (count !== null && differs) count += 1;
+        report();
+      };
+      if (isBusy) sim.eachSecond = sim.transact;
+      atB(async () => {
+        sim.kill('b', seconds);
+        count = loaded + (differs ? 1 : 0);
+        report();
+      });
+      report();
+      const plan = await sim.run();
+      expect([plan.state, plan.reason?.cause]).toEqual(differs ? ['stopped', 'data'] : ['done', undefined]);
+    }),
+    { numRuns: 30 },
+  );
+});
+
+test('mismatches that no transaction explains stop the plan as uncertain', async () => {
+  sim.transact = () => {};
+  atB(async () => {
+    sim.kill('b', 5);
+    sim.members['b']!.reports = { digestMismatches: 3 };
+  });
+  expect(await why()).toContain(
+    'b is not back after 120 s. b counted digest mismatches while it loaded its data (3)',
+  );
+  expect(sim.order).toBe('ob');
+});

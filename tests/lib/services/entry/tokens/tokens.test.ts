@@ -1,0 +1,92 @@
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { GET as listClusters } from '@/app/api/clusters/route';
+import { DELETE as removeToken } from '@/app/api/tokens/[id]/route';
+import { GET as listTokens, POST as makeToken } from '@/app/api/tokens/route';
+import type { TokensResponse } from '@/lib/api/tokens';
+import { remoteAddressHeader } from '@/lib/config/host';
+import { accounts } from '@/lib/services/core/access/accounts';
+import { callRoute, cluster, startServices, type ServicesHost } from '../../../../support/console-host';
+import { asUser, loginWith } from '../../../../support/people';
+
+let host: ServicesHost;
+beforeAll(() => {
+  host = startServices(
+    [cluster('one', [1]), cluster('two', [1])],
+    undefined,
+    loginWith([
+      { name: 'operators', who: ['group:sre'], can: ['all'] },
+      { name: 'orders', who: ['group:orders'], on: { clusters: ['one'] }, can: ['read', 'edit'] },
+    ]),
+  );
+});
+afterAll(() => host.stop());
+
+const ann = asUser('ann', 'orders');
+const make = (body: object, headers: Record<string, string>) =>
+  callRoute(makeToken, 'POST', '', { body, headers });
+const list = async (headers: Record<string, string>): Promise<TokensResponse> =>
+  (await callRoute(listTokens, 'GET', '', { headers })).body as TokensResponse;
+const withToken = (text: string) => ({ authorization: `Bearer ${text}`, [remoteAddressHeader]: '10.0.0.9' });
+const clustersOf = async (text: string): Promise<string[] | number> => {
+  const { status, body } = await callRoute(listClusters, 'GET', '', { headers: withToken(text) });
+  return status === 200 ? (body as { clusters: { id: string }[] }).clusters.map(({ id }) => id) : status;
+};
+
+test('a token is shown once, works, and says when and from where it was used', async () => {
+  const { status, body } = await make({ name: ' deploy ' }, ann);
+  expect(status).toBe(200);
+  const { text, token } = body as { text: string; token: TokensResponse['tokens'][0] };
+  expect(text).toMatch(/^zdk_/);
+  expect(token).toMatchObject({ name: 'deploy', owner: 'ann', isOwn: true, can: null, used: null });
+  expect(Math.round((token.ends! - token.made) / 86_400_000)).toBe(90);
+  expect(await clustersOf(text)).toEqual(['one']);
+  const { tokens } = await list(ann);
+  expect(JSON.stringify(tokens)).not.toContain(text);
+  expect(tokens).toMatchObject([{ name: 'deploy', usedFrom: '10.0.0.9' }]);
+  expect((await make({ name: 'deploy' }, ann)).body.error.code).toBe('TOKEN_EXISTS');
+  expect((await make({ name: 'deploy' }, asUser('bob', 'orders'))).status).toBe(200);
+});
+
+test('a token has no more than its owner, and loses what its owner loses', async () => {
+  const refused = await make({ name: 'x', can: ['read', 'members'] }, ann);
+  expect(refused.body.error.message).toContain('You do not have the right "members"');
+  expect((await make({ name: 'x', clusters: ['two'] }, ann)).status).toBe(400);
+  expect((await make({ name: 'x', paths: ['app'] }, ann)).body.error.code).toBe('BAD_PATH');
+  const sue = await make({ name: 'all' }, asUser('sue', 'sre'));
+  expect(await clustersOf(sue.body.text)).toEqual(['one', 'two']);
+  // She comes again with other groups.
+  await list(asUser('sue', 'orders'));
+  expect(await clustersOf(sue.body.text)).toEqual(['one']);
+  await list(asUser('sue'));
+  expect(await clustersOf(sue.body.text)).toEqual([]);
+});
+
+test('a token of a local user ends with the user', async () => {
+  await accounts().users.set('tom', 'long enough', ['sre']);
+  const text = accounts().tokens.add({
+    ...{ name: 'ci', owner: 'tom', way: 'password', groups: [], limits: null, ends: null },
+  })!;
+  expect(await clustersOf(text)).toEqual(['one', 'two']);
+  accounts().users.remove('tom');
+  expect(await clustersOf(text)).toBe(401);
+});
+
+test('a token can neither make nor remove tokens', async () => {
+  const { text, token } = (await make({ name: 'first' }, ann)).body;
+  expect((await make({ name: 'second' }, withToken(text))).status).toBe(403);
+  const removal = { params: { id: token.id }, headers: withToken(text) };
+  expect((await callRoute(removeToken, 'DELETE', '', removal)).status).toBe(403);
+  expect(await list(withToken(text))).toMatchObject({ block: 'isToken' });
+});
+
+test('who may do everything sees and removes the tokens of others, and nobody else does', async () => {
+  const { text, token } = (await make({ name: 'leaked' }, ann)).body;
+  const remove = (headers: Record<string, string>) =>
+    callRoute(removeToken, 'DELETE', '', { params: { id: token.id }, headers });
+  expect((await list(asUser('bob', 'orders'))).tokens.every(({ owner }) => owner === 'bob')).toBe(true);
+  expect((await remove(asUser('bob', 'orders'))).body.error.code).toBe('UNKNOWN_TOKEN');
+  const sue = asUser('sue', 'sre');
+  expect((await list(sue)).tokens.map(({ owner }) => owner)).toContain('ann');
+  expect((await remove(sue)).status).toBe(200);
+  expect(await clustersOf(text)).toBe(401);
+});

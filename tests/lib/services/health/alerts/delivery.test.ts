@@ -1,0 +1,142 @@
+import { createServer, type Server } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import type { AlertTarget } from '@/lib/config/alert-targets';
+import { Secret } from '@/lib/config/secret';
+import { Delivery } from '@/lib/services/health/alerts/delivery';
+import type { Condition } from '@/lib/services/health/alerts/rounds';
+import { receiversOf, settleTold } from '@/lib/services/health/alerts/told';
+import { journalDatabase } from '@/lib/services/core/databases/journal-database';
+import { cluster, type ServicesHost, startServices } from '../../../../support/console-host';
+
+/** A webhook that refuses while a test says so. */
+let hook: Server;
+let refuses: boolean;
+let taken: string[];
+let answer: () => void;
+let target: AlertTarget;
+let host: ServicesHost;
+const clusters = [cluster('a', [1]), cluster('b', [2])];
+
+beforeEach(async () => {
+  refuses = false;
+  taken = [];
+  answer = () => undefined;
+  hook = createServer((request, response) => {
+    let text = '';
+    request.on('data', (chunk) => (text += chunk));
+    request.on('end', () => {
+      const { alerts } = JSON.parse(text) as { alerts: { status: string; cluster: string; kind: string }[] };
+      if (!refuses) taken.push(...alerts.map(({ status, cluster, kind }) => `${status} ${cluster} ${kind}`));
+      answer();
+      response.writeHead(refuses ? 503 : 200).end();
+    });
+  });
+  await new Promise<void>((resolve) => hook.listen(0, '127.0.0.1', resolve));
+  const url = new Secret(`http://127.0.0.1:${(hook.address() as AddressInfo).port}/hunter2`);
+  target = { type: 'webhook', url, clusters: null, least: 'warn' };
+  host = startServices(clusters);
+});
+afterEach(async () => {
+  await host.stop();
+  await new Promise((resolve) => hook.close(resolve));
+});
+
+const problem = (kind: string, of = 'a', tone: 'warn' | 'danger' = 'danger'): Condition => ({
+  ...{ cluster: of, kind, member: null, tone, since: 0, text: 'A problem.' },
+});
+const never = () => false;
+
+/** A console that just started and sees the same problems for 30 s. */
+async function started(at: number, conditions: readonly Condition[], to = target): Promise<Delivery> {
+  const delivery = new Delivery(to, clusters, at);
+  for (const now of [at, at + 30_000]) await delivery.look(conditions, now, never);
+  return delivery;
+}
+
+test('an alert that a target refuses is sent again, also after a restart, and then no more', async () => {
+  refuses = true;
+  const delivery = await started(0, [problem('noLeader')]);
+  await delivery.look([problem('noLeader')], 40_000, never);
+  expect(host.warnings).toEqual(['alertNotSent', 'alertNotSent']);
+  refuses = false;
+  await started(100_000, [problem('noLeader')]);
+  await started(200_000, [problem('noLeader')]);
+  expect(taken).toEqual(['firing a noLeader']);
+  expect(JSON.stringify(journalDatabase().prepare('SELECT * FROM alertsTold').all())).not.toContain(
+    'hunter2',
+  );
+});
+
+test('one that the database cannot keep is sent once, and kept with the next one', async () => {
+  journalDatabase().exec(
+    `CREATE TRIGGER full BEFORE INSERT ON alertsTold BEGIN SELECT RAISE(ABORT, 'full'); END`,
+  );
+  const delivery = await started(0, [problem('noLeader')]);
+  await delivery.look([problem('noLeader')], 40_000, never);
+  expect([taken, host.warnings]).toEqual([['firing a noLeader'], ['alertsNotKept']]);
+  journalDatabase().exec('DROP TRIGGER full');
+  const both = [problem('noLeader'), problem('hangs')];
+  for (const now of [50_000, 80_000]) await delivery.look(both, now, never);
+  await started(100_000, both);
+  expect(taken).toEqual(['firing a noLeader', 'firing a hangs']);
+});
+
+test('more problems than one message takes are all told, those that come during a send too', async () => {
+  const many = Array.from({ length: 250 }, (_, index) => problem(`kind${index}`));
+  const delivery = new Delivery(target, clusters, 0);
+  await delivery.look(many.slice(0, 150), 0, never);
+  let during: Promise<void> | null = null;
+  answer = () => (during ??= delivery.look(many, 31_000, never));
+  for (const seconds of [30, 40, 70, 80]) await delivery.look(many, seconds * 1_000, never);
+  expect(during).not.toBeNull();
+  expect(taken).toEqual(many.map(({ kind }) => `firing a ${kind}`));
+});
+
+test('a target gets the clusters and problems it wants', async () => {
+  const delivery = await started(
+    ...([0, [problem('slowDisk', 'a', 'warn'), problem('hangs', 'b')]] as const),
+    { ...target, clusters: ['a'], least: 'danger' },
+  );
+  expect(taken).toEqual([]);
+  await delivery.look([problem('slowDisk')], 40_000, never);
+  expect(taken).toEqual(['firing a slowDisk']);
+});
+
+test('what earlier versions sent is not sent again, and rows of removed targets go', async () => {
+  const db = journalDatabase();
+  const insert = db.prepare('INSERT INTO alertsTold (target, cluster, condition) VALUES (?, ?, ?)');
+  const mail: AlertTarget = {
+    ...{ type: 'email', clusters: null, least: 'warn', smtp: 'smtp://127.0.0.1:1', from: 'a@b.org' },
+    ...{ to: ['one@b.org', 'two@b.org'], username: null, password: null, requireTls: false },
+  };
+  // The first version knew no targets, and the second no recipients.
+  for (const key of ['', 'gone']) insert.run(key, 'a', JSON.stringify(problem('noLeader')));
+  insert.run('81be6a36c689bb9c163dbd3511dd51c5', 'a', JSON.stringify(problem('hangs')));
+  const receivers = [target, mail].flatMap(receiversOf);
+  for (let start = 0; start < 2; start += 1) settleTold(receivers);
+  await started(0, [problem('noLeader')]);
+  expect(taken).toEqual([]);
+  const told = db.prepare('SELECT target, json_extract(condition, ?) AS kind FROM alertsTold').all('$.kind');
+  const [hook, one, two] = receivers.map(({ key }) => key);
+  expect(told).toHaveLength(5);
+  expect(told).toEqual(
+    expect.arrayContaining([
+      { target: hook, kind: 'noLeader' },
+      ...[one, two].flatMap((key) => ['noLeader', 'hangs'].map((kind) => ({ target: key, kind }))),
+    ]),
+  );
+});
+
+test('a target that refuses is asked less and less often, but at once where there is news', async () => {
+  refuses = true;
+  let requests = 0;
+  answer = () => void (requests += 1);
+  const delivery = new Delivery(target, clusters, 0);
+  for (let at = 0; at < 3_600; at += 10) await delivery.look([problem('noLeader')], at * 1_000, never);
+  // After 10, 20, 40 … seconds, and then every ten minutes.
+  expect(requests).toBe(11);
+  for (const at of [3_600, 3_610, 3_620, 3_630])
+    await delivery.look([problem('noLeader'), problem('hangs')], at * 1_000, never);
+  expect(requests).toBe(12);
+});

@@ -1,0 +1,96 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { AlertRounds, type Condition } from '@/lib/services/health/alerts/rounds';
+
+const slow: Condition = {
+  ...{ cluster: 'c', kind: 'slowDisk', member: 'zk1', tone: 'warn', since: 0, text: 'Writes are slow' },
+};
+const never = () => false;
+
+/** One look, after which the target takes what waits or refuses it. */
+function look(
+  rounds: AlertRounds,
+  seconds: number,
+  conditions: readonly Condition[],
+  { isHeldBack = never, refuses = false }: { isHeldBack?: () => boolean; refuses?: boolean } = {},
+): string[] {
+  rounds.look(conditions, seconds * 1_000, isHeldBack);
+  const notices = rounds.waiting();
+  if (!refuses) rounds.took(notices);
+  return notices.map(({ status }) => status);
+}
+
+test('a problem is told once when it lasts, and once when it is over', () => {
+  const rounds = new AlertRounds([], 0);
+  expect(look(rounds, 0, [slow])).toEqual([]);
+  expect(look(rounds, 20, [])).toEqual([]);
+  expect(look(rounds, 30, [slow])).toEqual(['firing']);
+  expect(look(rounds, 40, [slow])).toEqual([]);
+  expect(look(rounds, 90, [])).toEqual([]);
+  expect(look(rounds, 100, [])).toEqual(['resolved']);
+  expect(look(rounds, 110, [])).toEqual([]);
+});
+
+test('one that passes by itself is not told at all', () => {
+  const rounds = new AlertRounds([], 0);
+  expect(look(rounds, 0, [slow])).toEqual([]);
+  expect(look(rounds, 70, [])).toEqual([]);
+});
+
+test('after a restart only what the target took is not told again, and its end is told', () => {
+  const before = new AlertRounds([], 0);
+  const other = { ...slow, member: 'zk2' };
+  look(before, 0, [slow, other]);
+  look(before, 30, [slow]);
+  expect(look(before, 40, [slow, other], { refuses: true })).toEqual(['firing']);
+  expect(before.told()).toEqual([slow]);
+  const after = new AlertRounds(before.told(), 100_000);
+  expect(look(after, 100, [slow, other])).toEqual([]);
+  expect(look(after, 140, [slow, other])).toEqual(['firing']);
+  expect(look(after, 200, [])).toEqual(['resolved', 'resolved']);
+  expect(after.told()).toEqual([]);
+});
+
+test('a problem that ended while the target refused is told with its end', () => {
+  const rounds = new AlertRounds([], 0);
+  look(rounds, 0, [slow]);
+  expect(look(rounds, 30, [slow], { refuses: true })).toEqual(['firing']);
+  expect(look(rounds, 90, [], { refuses: true })).toEqual(['firing', 'resolved']);
+  expect(look(rounds, 900, [])).toEqual(['firing', 'resolved']);
+  expect(look(rounds, 910, [])).toEqual([]);
+});
+
+test('one that comes back while its end is sent is news again', () => {
+  const rounds = new AlertRounds([slow], 0);
+  rounds.look([], 60_000, never);
+  const end = rounds.waiting();
+  rounds.look([slow], 70_000, never);
+  rounds.took(end);
+  expect(look(rounds, 80, [slow])).toEqual([]);
+  expect(look(rounds, 100, [slow])).toEqual(['firing']);
+});
+
+test('a silenced problem is told once its silence ends', () => {
+  const rounds = new AlertRounds([], 0);
+  look(rounds, 0, [slow]);
+  expect(look(rounds, 40, [slow], { isHeldBack: () => true })).toEqual([]);
+  expect(look(rounds, 50, [slow])).toEqual(['firing']);
+});
+
+test('whatever happens, beginnings and ends reach the target in turn, and never twice', () => {
+  const moments = fc.array(fc.record({ holds: fc.boolean(), refuses: fc.boolean(), later: fc.nat(90) }));
+  fc.assert(
+    fc.property(moments, (rows) => {
+      const rounds = new AlertRounds([], 0);
+      let seconds = 0;
+      const taken: string[] = [];
+      for (const { holds, refuses, later } of rows) {
+        seconds += later;
+        const notices = look(rounds, seconds, holds ? [slow] : [], { refuses });
+        if (!refuses) taken.push(...notices);
+      }
+      taken.forEach((status, index) => expect(status).toBe(index % 2 === 0 ? 'firing' : 'resolved'));
+    }),
+    { seed: 5, numRuns: 500 },
+  );
+});

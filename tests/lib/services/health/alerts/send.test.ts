@@ -1,0 +1,90 @@
+import { createServer, type Server } from 'node:http';
+import net, { type AddressInfo } from 'node:net';
+import { afterEach, expect, test } from 'vitest';
+import { Secret } from '@/lib/config/secret';
+import { send, type Addressed } from '@/lib/services/health/alerts/send';
+import { sentenceOf } from '@/lib/services/health/alerts/sentences';
+
+const stops: (() => Promise<unknown>)[] = [];
+afterEach(() => Promise.all(stops.splice(0).map((stop) => stop())));
+
+async function listening(server: Server | net.Server): Promise<number> {
+  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
+  stops.push(() => new Promise((resolve) => server.close(resolve)));
+  return (server.address() as AddressInfo).port;
+}
+
+const notice: Addressed = {
+  status: 'firing',
+  label: 'Orders <prod>',
+  condition: {
+    ...{ cluster: 'orders', kind: 'slowDisk', member: 'zk1', tone: 'danger', since: 0 },
+    text: sentenceOf({
+      ...{
+        kind: 'slowDisk',
+        tone: 'danger',
+        member: 'zk1',
+        since: 0,
+        value: 1_501,
+        against: 4,
+        isCertain: true,
+      },
+    }),
+  },
+};
+const all = { clusters: null, least: 'warn' } as const;
+
+test('a webhook gets the problem with its figures, Slack a text without markup', async () => {
+  const bodies: string[] = [];
+  const port = await listening(
+    createServer((request, response) => {
+      let text = '';
+      request.on('data', (chunk) => (text += chunk));
+      request.on('end', () => {
+        bodies.push(text);
+        response.end('ok');
+      });
+    }),
+  );
+  const url = new Secret(`http://127.0.0.1:${port}/hook`);
+  await send({ ...all, type: 'webhook', url }, [notice]);
+  await send({ ...all, type: 'slack', url }, [notice]);
+  const [hook, slack] = bodies.map((body) => JSON.parse(body));
+  expect(hook.alerts).toMatchObject([
+    { status: 'firing', cluster: 'orders', kind: 'slowDisk', member: 'zk1' },
+  ]);
+  expect(slack.text).toBe(
+    'Orders &lt;prod&gt;: Writes are slow: zk1 needs 1,501 ms to write to its disk (the others 4 ms) (since 1970-01-01T00:00:00.000Z)',
+  );
+});
+
+test('a target that refuses is an error, so that the alert is sent again', async () => {
+  const port = await listening(createServer((_, response) => response.writeHead(500).end()));
+  const url = new Secret(`http://127.0.0.1:${port}/hook`);
+  await expect(send({ ...all, type: 'webhook', url }, [notice])).rejects.toThrow('status 500');
+});
+
+test('an e-mail names the problem in its subject', async () => {
+  let sent = '';
+  const port = await listening(
+    net.createServer((socket) => {
+      let isData = false;
+      socket.write('220 here\r\n');
+      socket.on('data', (chunk) => {
+        const text = chunk.toString();
+        if (isData) sent += text;
+        if (isData && !sent.endsWith('\r\n.\r\n')) return;
+        const wasData = isData;
+        isData = !wasData && text.startsWith('DATA');
+        socket.write(isData ? '354 go on\r\n' : text.startsWith('QUIT') ? '221 bye\r\n' : '250 ok\r\n');
+      });
+    }),
+  );
+  const target = {
+    ...({ ...all, type: 'email', to: ['ops@example.org'], from: 'zoodeck@example.org' } as const),
+    ...{ smtp: `smtp://127.0.0.1:${port}`, username: null, password: null, requireTls: false },
+  };
+  await send(target, [notice]);
+  expect(sent).toContain('To: ops@example.org');
+  expect(sent.replace(/=?\r\n */g, ' ')).toContain('Writes are slow');
+});

@@ -1,0 +1,199 @@
+import { gzipSync } from 'node:zlib';
+import { beforeAll, expect, test } from 'vitest';
+import { parse } from 'yaml';
+import * as one from '@/app/api/clusters/[cluster]/checks/[id]/route';
+import { POST as preview } from '@/app/api/clusters/[cluster]/checks/preview/route';
+import * as all from '@/app/api/clusters/[cluster]/checks/route';
+import { GET as overview } from '@/app/api/clusters/[cluster]/overview/route';
+import { check, type CheckView } from '@/lib/api/checks';
+import { judge } from '@/lib/data/checks/judge';
+import { openAcl } from '@/lib/protocol/data';
+import { conditionsOf } from '@/lib/services/health/alerts/conditions';
+import { AlertRounds } from '@/lib/services/health/alerts/rounds';
+import { storedChecks } from '@/lib/services/health/checks/check-store';
+import { ClusterTree } from '@/lib/services/health/checks/cluster-tree';
+import { findCluster } from '@/lib/services/core/clusters/find';
+import { problemsOf } from '@/lib/services/health/diagnosis/diagnosis';
+import { consoleDatabase } from '@/lib/services/core/databases/database';
+import { PeriodStore } from '@/lib/services/health/timeline/period-store';
+import { followPeriods } from '@/lib/services/health/timeline/periods';
+import { callRoute, cluster } from '../../../../support/console-host';
+import { asUser, rulesWith } from '../../../../support/people';
+import { plant } from '../../../../support/plant';
+import { serviceScene } from '../../../../support/service-scene';
+
+const leaders = check.parse({
+  name: 'leaders',
+  path: '/app/*/leader',
+  expect: { exists: true },
+  severity: 'danger',
+});
+const scene = serviceScene(
+  'checks',
+  (port) => [
+    { ...cluster('main', [port]), checks: [leaders] },
+    cluster('staging', [port], { chroot: '/staging' }),
+    cluster('down', [1]),
+  ],
+  rulesWith(
+    [
+      { name: 'ops', who: ['user:ops'], can: ['all'] },
+      { name: 'team', who: ['user:team'], on: { clusters: ['main'], paths: ['/conf/**'] }, can: ['edit'] },
+    ],
+    { masked: [{ paths: ['/secret'] }] },
+  ),
+);
+const headers = asUser('ops');
+
+beforeAll(async () => {
+  await plant(scene.client, {
+    '/app/a/leader': '{"state":"up","id":9007199254740993,"hosts":[{"port":80.0}]}',
+    '/app/b/leader': gzipSync('{"state":"down"}'),
+    '/app/c': null,
+    '/conf/flag': '\ufeffon\r\n',
+    '/conf/db/url': 'one',
+    '/staging/conf/db/url': 'two',
+    '/staging/copy/url': 'one',
+    '/staging/more/url': 'one',
+    '/staging/more/private': null,
+    '/secret': 'word',
+    '/kafka/config/users/ann': 'word',
+    ...Object.fromEntries(
+      ['brokers/ids', 'brokers/topics', 'admin', 'cluster', 'controller_epoch'].map((name) => [
+        `/kafka/${name}`,
+        '1',
+      ]),
+    ),
+    ...Object.fromEntries(Array.from({ length: 1_001 }, (_, index) => [`/wide/${index}`, null])),
+    ...Object.fromEntries(
+      Array.from({ length: 10 }, (_, index) => [`/large/${index}`, 'x '.repeat(450_000)]),
+    ),
+  });
+  await scene.client.create('/conf/db/session', null, openAcl, 'ephemeral');
+  await scene.client.create('/closed', Buffer.from('x'), [{ ...openAcl[0]!, perms: 2 }], 'persistent');
+});
+
+const run = async (path: string, expected: string, who = headers) =>
+  (
+    await callRoute(preview, 'POST', 'main', {
+      headers: who,
+      body: { name: 'x', path, expect: parse(`{ ${expected} }`) },
+    })
+  ).body;
+
+test('the first check after the start does not quote a secret of a system', async () => {
+  expect((await run('/kafka/config/users/ann', 'value: x')).findings[0].text).toContain(
+    'its value is masked',
+  );
+});
+
+test.each([
+  ['/app/*/leader', 'exists', ['/app/c/leader is missing']],
+  ['/none/*/leader', 'exists', ['/none is missing']],
+  ['/app/c/*', 'exists', ['/app/c has no children']],
+  ['/*/flag', 'exists: false', ['/conf/flag exists']],
+  ['/app', "children: '>=3'", []],
+  ['/app/*', 'children: 1', ['/app/c has 0 children, not 1']],
+  ['/wide', 'children: 1..1000', ['/wide has 1001 children, not 1..1000']],
+  [
+    '/app/*/leader',
+    'value: { json: $.state, is: up }',
+    ['$.state of /app/b/leader is "down", not "up"', '/app/c/leader is missing'],
+  ],
+  ['/app/a/leader', "value: { json: $.id, is: '9007199254740993', isNot: '9007199254740992' }", []],
+  ['/app/a/leader', "value: { json: '$.hosts[0].port', is: 80 }", []],
+  ['/app/a/leader', 'value: { json: $.role }', ['/app/a/leader has no $.role']],
+  ['/conf/flag', 'value: on', []],
+  ['/conf/flag', 'value: { json: $.a }', ['The value of /conf/flag is not JSON']],
+  ['/app/c', 'value: { contains: x }', ['The value of /app/c does not contain "x"']],
+  ['/conf/db', "sameAs: 'staging:/copy'", []],
+  ['/conf/db', "sameAs: 'staging:/more'", ['/conf/db lacks children that staging:/more has']],
+  [
+    '/conf/*',
+    "sameAs: 'staging:/conf'",
+    ['/conf/db/url has another value than staging:/conf/db/url', 'staging:/conf/flag is missing'],
+  ],
+])('%s with { %s }', async (path, expected, texts) => {
+  expect(await run(path, expected)).toMatchObject({
+    state: texts.length === 0 ? 'passing' : 'failing',
+    findings: texts.map((text) => ({ text })),
+  });
+});
+
+test.each([
+  ['/closed', 'value: x', 'its ACL does not allow the console'],
+  ['/secret', 'value: word', 'its value is masked'],
+  ['/wide/*', 'exists', 'it has 1001 children, and a check lists 1000 at most'],
+  ['/large/*', 'value: { contains: x }', 'more than 8 MiB of values'],
+  ['/conf', "sameAs: 'down:/conf'", 'the console has no connection'],
+])('%s with { %s } cannot be read, and does not pass', async (path, expected, why) => {
+  expect(await run(path, expected)).toMatchObject({
+    state: 'unread',
+    findings: [{ text: expect.stringContaining(why) }],
+  });
+});
+
+test('a value is read again only after it changed', async () => {
+  await plant(scene.client, { '/kept': 'a' });
+  expect([(await run('/kept', 'value: a')).reads, (await run('/kept', 'value: a')).reads]).toEqual([2, 1]);
+  await scene.client.setData('/kept', Buffer.from('b'), -1);
+  expect(await run('/kept', 'value: a')).toMatchObject({ state: 'failing', reads: 2 });
+});
+
+test('the age counts from the last change of the value', async () => {
+  const { value: stat } = await scene.client.setData('/conf', null, -1);
+  const tree = new ClusterTree(findCluster('main'), { reads: 0, steps: 0, bytes: 0 }, false);
+  const fresh = check.parse({ name: 'x', path: '/conf', expect: { ageBelow: '5m' } });
+  const wrong = async (ms: number) =>
+    (await judge(fresh, { tree, treeOf: () => tree, now: Number(stat.mtime) + ms })).wrong;
+  expect([await wrong(299_999), await wrong(300_000)]).toEqual([0, 1]);
+});
+
+test('each failing check is a problem, an alert and a period of its own, for those who may read its znodes', async () => {
+  const team = asUser('team');
+  const body = { name: 'flag', path: '/conf/flag', expect: { value: 'off' } };
+  const { id } = (await callRoute(all.POST, 'POST', 'main', { headers: team, body })).body;
+  expect(storedChecks('main')).toMatchObject([{ id, check: { name: 'flag' } }]);
+  const main = findCluster('main');
+  const conditions = () => conditionsOf(main).filter(({ kind }) => kind === 'check');
+  await expect.poll(conditions).toMatchObject([
+    {
+      tone: 'danger',
+      text: expect.stringContaining('“leaders” fails for 1 of 3 znodes: /app/c/leader is missing'),
+    },
+    { tone: 'warn', text: expect.stringContaining('“flag” fails: The value of /conf/flag is "on"') },
+  ]);
+  const alerts = new AlertRounds([], 0);
+  for (const now of [0, 30_000]) alerts.look(conditions(), now, () => false);
+  expect(alerts.waiting().map(({ condition }) => condition.check)).toEqual(['leaders', 'flag']);
+  const store = new PeriodStore(consoleDatabase());
+  store.put('main', followPeriods([], problemsOf(main), 5));
+  expect(
+    store
+      .open('main')
+      .flatMap(({ problem }) => problem.check ?? [])
+      .sort(),
+  ).toEqual(['flag', 'leaders']);
+
+  for (const route of [overview, all.GET]) {
+    const text = JSON.stringify((await callRoute(route, 'GET', 'main', { headers: team })).body);
+    expect([text.includes('/conf/flag'), /leaders|\/app/.test(text)]).toEqual([true, false]);
+  }
+  expect((await run('/conf', "sameAs: 'main:/app'", team)).error.code).toBe('FORBIDDEN');
+  expect((await run('/conf', "sameAs: 'staging:/conf'", team)).error.code).toBe('UNKNOWN_CLUSTER');
+  expect((await callRoute(all.POST, 'POST', 'main', { headers, body })).body.error.message).toContain(
+    'named "flag"',
+  );
+  await callRoute(one.DELETE, 'DELETE', 'main', { headers: team, params: { id } });
+  expect(storedChecks('main')).toEqual([]);
+});
+
+test('a configured check cannot be removed, and passes by itself when the znodes are corrected', async () => {
+  const first = async (): Promise<CheckView> =>
+    (await callRoute(all.GET, 'GET', 'main', { headers })).body.checks[0];
+  expect(
+    (await callRoute(one.DELETE, 'DELETE', 'main', { headers, params: { id: (await first()).id } })).status,
+  ).toBe(400);
+  await plant(scene.client, { '/app/c/leader': null });
+  await expect.poll(first).toMatchObject({ since: null, result: { state: 'passing', total: 3 } });
+});

@@ -1,0 +1,184 @@
+import { describe, expect, test } from 'vitest';
+import type { ConnectionFacts } from '@/lib/services/core/command-output/connections';
+import { sentenceOf } from '@/lib/services/health/alerts/sentences';
+import type { ClientLook } from '@/lib/services/health/diagnosis/client-looks';
+import { diagnose } from '@/lib/services/health/diagnosis/diagnose';
+import type { ClientFacts } from '@/lib/services/health/diagnosis/facts';
+import { largeBelow, type NamespaceLook } from '@/lib/services/health/diagnosis/heavy-reads';
+import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
+import { nothingMeasured, type Reading } from '@/lib/services/core/probes/reading';
+import { factsWith } from '../../../../support/facts';
+
+const now = 600_000;
+const everyMs = 5_000;
+
+/** A reading every five seconds, whose figures rise by so much each time. */
+function trail(name: string, each: Partial<Record<keyof Reading, number>>, from = 0): MemberTrail {
+  const readings = Array.from({ length: 25 }, (_, index): Reading => {
+    const risen = Object.entries(each).map(([key, value]) => [key, Math.max(0, index - from) * value]);
+    return {
+      ...nothingMeasured,
+      ...{ at: now - (24 - index) * everyMs, up: true, role: 'follower', source: 'mntr', probeMs: 2 },
+      ...{ fault: null, blindSpots: [], connections: 40 },
+      ...Object.fromEntries(risen),
+    };
+  });
+  return { name, readings };
+}
+
+/** `received` by address; the port is the session's id. */
+function look(at: number, received: Readonly<Record<string, number>>, ids?: readonly bigint[]): ClientLook {
+  const sessions = Object.entries(received).map(([address, count], index) => {
+    const connection = { address, received: count } as ConnectionFacts;
+    return [ids?.[index] ?? BigInt(address.split(':')[1]!), { connection, member: 'zk1' }] as const;
+  });
+  return { at, sessions: new Map(sessions) };
+}
+
+const nobody: ClientFacts = { looks: [], namespaces: [], large: new Map(), own: null };
+const said = (trails: readonly MemberTrail[], clients: Partial<ClientFacts> = {}) =>
+  diagnose(factsWith({ now, trails, clients: { ...nobody, ...clients } })).map(
+    (problem) => `${problem.tone}: ${sentenceOf(problem)}`,
+  );
+
+describe('heavy reads', () => {
+  const sends = trail('zk1', { answerBytes: 150_000_000 });
+  const namespaces = (count: number, bytes: number): NamespaceLook[] =>
+    [0, 1].map((times) => ({
+      at: now - (1 - times) * 5_000,
+      member: 'zk1',
+      reads: new Map([['reports', { count: times * count, bytes: times * bytes, most: 0 }]]),
+    }));
+  const value = { path: '/reports/all', what: 'value', bytes: 1_000_000 } as const;
+  const looks = [
+    look(now - 10_000, { '10.0.0.1:1': 0, '10.0.0.1:2': 0, '10.0.0.2:3': 0 }),
+    look(now, { '10.0.0.1:1': 150, '10.0.0.1:2': 150, '10.0.0.2:3': 20 }),
+  ];
+  const large = (...znodes: { path: string; what: 'value' | 'children'; bytes: number }[]) =>
+    new Map([['reports', { top: '/reports', znodes, isWhole: true }]]);
+
+  test('name the znode, and the host behind several connections', () => {
+    const known = { looks, namespaces: namespaces(150, 150_001_800), large: large(value) };
+    expect(said([sends], known)).toEqual([
+      'note: /reports/all has 977 KiB, and 10.0.0.1 reads it 30 times a second (28.6 MiB/s)',
+    ]);
+    const slow = trail('zk1', { answerBytes: 150_000_000, readCount: 100, readSumMs: 40_000 });
+    expect(said([slow], known)[0]).toMatch(/^warn: \/reports\/all has/);
+  });
+
+  test('say less where two values are as large, and nothing while answers are many and small', () => {
+    const twins = large(value, { ...value, path: '/reports/old' });
+    expect(said([sends], { looks, namespaces: namespaces(150, 150_001_800), large: twins })).toEqual([
+      'note: Large answers: 10.0.0.1 reads 28.6 MiB/s below /reports',
+    ]);
+    expect(
+      said([sends], { looks, namespaces: namespaces(300_000, 150_000_000), large: large(value) }),
+    ).toEqual([]);
+  });
+
+  test('name a list of children, and the console where it reads itself', () => {
+    const list = large({ path: '/reports', what: 'children', bytes: 390_000 });
+    const known = { looks, namespaces: namespaces(150, 58_501_200), large: list };
+    expect(said([sends], { ...known, own: 1n })[0]).toMatch(
+      /^note: The list of children of \/reports has 381 KiB, and clients read it 30 times a second/,
+    );
+    const alone = [look(now - 10_000, { '10.0.0.9:9': 0 }), look(now, { '10.0.0.9:9': 300 })];
+    expect(said([sends], { ...known, looks: alone, own: 9n })[0]).toContain(
+      'and this console reads it 30 times',
+    );
+  });
+});
+
+test('large values and lists below a znode are found by a bounded number of Stats', async () => {
+  const names = Array.from({ length: 30_000 }, (_, index) => `row-${String(index).padStart(10, '0')}`);
+  const tree = new Map([
+    ['/a', ['rows', 'big']],
+    ['/a/rows', names],
+  ]);
+  let stats = 0;
+  const look = {
+    stats: async (paths: readonly string[]) => {
+      stats += paths.length;
+      return paths.map((path) => ({
+        ...{ ctime: 0, mtime: 0, dataLength: path === '/a/big' ? 900_000 : 5 },
+        numChildren: tree.get(path)?.length ?? 0,
+      }));
+    },
+    children: async (path: string) => tree.get(path) ?? [],
+  };
+  expect(await largeBelow(look, '/a')).toEqual({
+    top: '/a',
+    znodes: [
+      { path: '/a/big', what: 'value', bytes: 900_000 },
+      { path: '/a/rows', what: 'children', bytes: 420_000 },
+    ],
+    isWhole: false,
+  });
+  expect(stats).toBeLessThan(600);
+});
+
+describe('sessions that come and go', () => {
+  const loop = trail('zk1', { connects: 225 });
+
+  test('are of the host whose sessions are there in one reading only', () => {
+    const looks = [
+      look(now - 20_000, { '10.0.0.1:1': 900, '10.0.0.2:2': 1 }),
+      look(now - 10_000, { '10.0.0.1:1': 950, '10.0.0.2:3': 1, '10.0.0.3:4': 1 }),
+      look(now, { '10.0.0.1:1': 990, '10.0.0.3:4': 3 }),
+    ];
+    expect(said([loop], { looks })).toEqual(['warn: 10.0.0.2 opens and closes 45 sessions a second at zk1']);
+    expect(said([loop])).toEqual(['warn: Clients open and close 45 sessions a second at zk1']);
+  });
+
+  test('are not those of clients that start, or that come back', () => {
+    expect(said([trail('zk1', { connects: 225, connections: 225 })])).toEqual([]);
+    expect(said([trail('zk1', { connects: 225, reconnects: 225 }, 22)])).toEqual([]);
+  });
+});
+
+describe('a connection that breaks again and again', () => {
+  const returning = trail('zk1', { connects: 5, reconnects: 5 });
+  const seen = (count: number) =>
+    Array.from({ length: count }, (_, index) =>
+      look(now - (count - index) * 10_000, { [`10.0.0.7:${4_000 + index}`]: 1 }, [7n]),
+    );
+
+  test('is told when one session was seen with several connections', () => {
+    expect(said([returning], { looks: seen(3) })).toEqual([
+      'warn: 10.0.0.7 loses its connection again and again: 60 times in the last minute',
+    ]);
+    expect(said([returning], { looks: seen(2) })).toEqual([]);
+    // While members restart in order, clients go from one to the next.
+    const moved = seen(3).map(({ at, sessions }, index) => ({
+      at,
+      sessions: new Map([...sessions].map(([id, facts]) => [id, { ...facts, member: `zk${index}` }])),
+    }));
+    expect(said([returning], { looks: moved })).toEqual([]);
+  });
+
+  test('is not told once no session comes back', () => {
+    const { name, readings } = returning;
+    const stopped = readings.map((reading, index) =>
+      index < 22 ? reading : { ...reading, reconnects: readings[21]!.reconnects },
+    );
+    expect(said([{ name, readings: stopped }], { looks: seen(4) })).toEqual([]);
+  });
+
+  test('is a note where TLS fails, and nothing where a health check only connects', () => {
+    expect(said([trail('zk1', { failedHandshakes: 3 })])).toEqual([
+      'note: zk1 refused 36 TLS connections in the last minute',
+    ]);
+    expect(said([trail('zk1', { failedHandshakes: 1 })])).toEqual([]);
+    // Members count failed handshakes among the refused logins.
+    expect(said([trail('zk1', { failedLogins: 3, failedHandshakes: 1 })])).toEqual([
+      'note: zk1 refused 24 logins in the last minute',
+    ]);
+  });
+});
+
+test('thousands of new znodes within minutes are a note, until they are deleted', () => {
+  const grown = trail('zk1', { znodes: 5_000 }, 14);
+  expect(said([grown])).toEqual(['note: Many new znodes: 50,000 instead of 0']);
+  const last = { ...grown.readings.at(-1)!, at: now, znodes: 10 };
+  expect(said([{ name: 'zk1', readings: [...grown.readings, last] }])).toEqual([]);
+});

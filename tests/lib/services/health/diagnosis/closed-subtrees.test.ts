@@ -1,0 +1,55 @@
+import { expect, test } from 'vitest';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { openAcl, permissions } from '@/lib/protocol/data';
+import { digestId } from '@/lib/services/core/acls/digest';
+import { nextStepOf, sentenceOf } from '@/lib/services/health/alerts/sentences';
+import { Refusals } from '@/lib/services/core/clusters/refusals';
+import { clusterSession } from '@/lib/services/core/clusters/sessions';
+import { closedFacts, type ClosedSubtree } from '@/lib/services/health/diagnosis/closed-facts';
+import { diagnose } from '@/lib/services/health/diagnosis/diagnose';
+import { cluster as settings } from '../../../../support/console-host';
+import { factsWith } from '../../../../support/facts';
+import { serviceScene } from '../../../../support/service-scene';
+import { until } from '../../../../support/wait';
+
+let one: ClusterSettings;
+const scene = serviceScene('closed', (port) => {
+  one = settings('one', [port]);
+  return [one];
+});
+
+test.each<[ClosedSubtree['readers'], string]>([
+  [['digest:vault'], 'The ACL lets only digest:vault read /vault, and keeps the console out'],
+  [[], 'The ACL lets nobody read /vault'],
+  [null, 'The ACL of /vault keeps the console out'],
+])('read by %j', (readers, sentence) => {
+  const [problem] = diagnose(
+    factsWith({ now: 9, trails: [], closed: [{ path: '/vault', since: 1, readers }] }),
+  );
+  expect(problem).toMatchObject({ tone: 'note', since: 1, origin: { place: { path: '/vault' } } });
+  expect(sentenceOf(problem!)).toBe(sentence);
+  expect(nextStepOf(problem!)).toContain('a superuser');
+});
+
+test('the highest closed znode stands for all below it, and is forgotten when nobody opens it any more', () => {
+  const refusals = new Refusals();
+  for (const path of ['/a/b/c', '/a/b', '/a/b/d', '/a/bc', '/zookeeper/config']) refusals.note(path, 1_000);
+  expect(refusals.list(2_000).map(({ path }) => path)).toEqual(['/a/b', '/a/bc']);
+  expect(refusals.list(9_000_000)).toEqual([]);
+});
+
+test('a subtree that was opened in vain is told until its ACL lets the console in', async () => {
+  const acl = [{ perms: permissions.ALL, scheme: 'digest', id: digestId('vault', 'secret') }];
+  await scene.client.create('/vault', null, acl, 'persistent');
+  let now = Date.now();
+  const closed = () => closedFacts(one, (now += 20_000));
+  expect(closed()).toEqual([]);
+  const console = clusterSession(one).use();
+  await expect(console.getChildren('/vault')).rejects.toThrow();
+  expect(await until('it is told', () => (closed().length > 0 ? closed() : undefined))).toMatchObject([
+    { path: '/vault', readers: null },
+  ]);
+  scene.client.addAuthInfo('digest', Buffer.from('vault:secret'));
+  await scene.client.setACL('/vault', openAcl, -1);
+  await until('it is open', () => (closed().length === 0 ? true : undefined));
+});

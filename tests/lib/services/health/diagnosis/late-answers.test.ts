@@ -1,0 +1,84 @@
+import { describe, expect, test } from 'vitest';
+import { diagnose } from '@/lib/services/health/diagnosis/diagnose';
+import type { HostLoad } from '@/lib/services/health/diagnosis/facts';
+import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
+import { nothingMeasured, type Reading } from '@/lib/services/core/probes/reading';
+import { factsWith } from '../../../../support/facts';
+
+/** Who is to blame for late answers: a member, the network to it, or the console. */
+
+const now = 300_000;
+/** The answers of two minutes, one every 5 s: `times` again and again. */
+function trail(name: string, times: readonly number[], more: Partial<Reading> = {}): MemberTrail {
+  const readings = Array.from({ length: 25 }, (_, index): Reading => ({
+    ...nothingMeasured,
+    ...{
+      at: now - (24 - index) * 5_000,
+      up: true,
+      role: 'follower',
+      source: 'mntr',
+      fault: null,
+      blindSpots: [],
+    },
+    ...{ probeMs: times[index % times.length]!, latencyAvg: 0.4, ...more },
+  }));
+  return { name, readings };
+}
+
+const told = (trails: readonly MemberTrail[], host?: HostLoad) =>
+  diagnose(factsWith({ now, trails, ...(host && { host }) }));
+const near = [trail('zk1', [1, 2, 3]), trail('zk2', [2, 1])];
+const busyHost = { load: 8, cores: 2, loopMs: 70 };
+
+describe('answers that are late', () => {
+  test('by the same time each time, though the member itself is quick, come over a slow network', () => {
+    expect(told([...near, trail('zk3', [203, 215, 201, 230])])).toMatchObject([
+      { kind: 'slowNetwork', tone: 'warn', member: 'zk3', value: 215, against: 2 },
+    ]);
+    expect(told([...near, trail('zk3', [203], { role: 'observer' })])).toMatchObject([{ tone: 'note' }]);
+  });
+
+  test('are told of the member where it needs the time itself, or some answers are quick', () => {
+    const slow = trail('zk3', [403, 415], { latencyAvg: 380 });
+    expect(told([...near, slow])).toMatchObject([{ kind: 'hangs', member: 'zk3', words: { leads: 'no' } }]);
+    const pauses = trail('zk3', [3, 900, 2], { role: 'leader' });
+    expect(told([...near, pauses])).toMatchObject([{ kind: 'hangs', words: { leads: 'yes' } }]);
+  });
+
+  test('end soon after the last one', () => {
+    const until = (seconds: number) => {
+      const { name, readings } = trail('zk3', [900]);
+      const quick = readings.map((reading) =>
+        reading.at > now - seconds * 1_000 ? { ...reading, probeMs: 2 } : reading,
+      );
+      return told([...near, { name, readings: quick }]).map(({ kind }) => kind);
+    };
+    expect(until(5)).toEqual(['hangs']);
+    expect(until(15)).toEqual([]);
+  });
+
+  test('of all members at once are told as one note, with the load of the console', () => {
+    const all = [trail('zk1', [150, 400]), trail('zk2', [120, 260]), trail('zk3', [900, 130])];
+    expect(told(all, busyHost)).toMatchObject([
+      { kind: 'slowConsole', tone: 'note', member: null, words: { busy: 'yes', load: '8', cores: '2' } },
+    ]);
+    expect(told(all)).toMatchObject([{ kind: 'slowConsole', tone: 'warn', words: { busy: 'no' } }]);
+  });
+
+  test('accuse nobody while both cores of the machine are busy', () => {
+    const some = [
+      trail('zk1', [40, 310, 90, 20, 180]),
+      trail('zk2', [12, 140, 60]),
+      trail('zk3', [80, 30, 220, 9]),
+    ];
+    expect(told(some, busyHost)).toEqual([]);
+    const far = [...some.slice(0, 2), trail('zk3', [1_210, 1_340, 1_290])];
+    expect(told(far, busyHost)).toMatchObject([{ kind: 'slowNetwork', member: 'zk3' }]);
+    const hung = [...some.slice(0, 2), trail('zk3', [900, 20, 1_900])];
+    expect(told(hung, busyHost)).toMatchObject([{ kind: 'hangs', member: 'zk3' }]);
+  });
+
+  test('do not count for the time in which the console could not take them', () => {
+    expect(told([...near, trail('zk3', [900], { lateMs: 870 })])).toEqual([]);
+  });
+});

@@ -1,0 +1,93 @@
+import { expect, test } from 'vitest';
+import { diagnose } from '@/lib/services/health/diagnosis/diagnose';
+import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
+import { nothingMeasured, type Reading } from '@/lib/services/core/probes/reading';
+import { factsWith } from '../../../../support/facts';
+
+/** Whether the ensemble works, as its members tell, and not as far as the console reaches. */
+
+const now = 1_000_000;
+
+/** A reading every 5 s for two minutes: `before`, and for the last `forMs` what `then` says. */
+function trail(
+  name: string,
+  before: Partial<Reading>,
+  then: Partial<Reading> = before,
+  forMs = 60_000,
+): MemberTrail {
+  const readings = Array.from({ length: 25 }, (_, index): Reading => {
+    const at = now - (24 - index) * 5_000;
+    return {
+      ...nothingMeasured,
+      ...{
+        at,
+        up: true,
+        role: 'follower',
+        source: 'mntr',
+        probeMs: 2,
+        fault: null,
+        blindSpots: [],
+        quorumSize: 3,
+      },
+      ...(at >= now - forMs ? then : before),
+    };
+  });
+  return { name, readings };
+}
+
+const leads = { role: 'leader', syncedFollowers: 2 } as const;
+const refused = { up: false, role: 'down', silence: 'refused', quorumSize: null } as const;
+const looks = { role: 'looking' } as const;
+const found = (...trails: MemberTrail[]) =>
+  diagnose(factsWith({ now, trails })).map(({ kind, member, words }) => [
+    kind,
+    member,
+    words?.how ?? words?.lost,
+  ]);
+
+test('a leader that the console alone does not reach is no outage', () => {
+  const others = [trail('zk1', {}), trail('zk2', {})];
+  expect(found(...others, trail('zk3', leads, refused))).toEqual([['outOfReach', 'zk3', 'refused']]);
+  // The others may not know yet that it is gone.
+  expect(found(...others, trail('zk3', leads, refused, 5_000))).toEqual([['memberDown', 'zk3', 'refused']]);
+});
+
+test('a follower that the leader counts is not down, and one that it misses is', () => {
+  const follower = trail('zk2', {}, refused);
+  expect(found(trail('zk1', leads), follower, trail('zk3', {}))).toEqual([['outOfReach', 'zk2', 'refused']]);
+  const missing = trail('zk1', leads, { ...leads, syncedFollowers: 1 });
+  expect(found(missing, follower, trail('zk3', {}))).toEqual([['memberDown', 'zk2', 'refused']]);
+});
+
+test('without a leader, the first line says whether too few voters work', () => {
+  expect(found(trail('zk1', leads, looks), trail('zk2', {}, looks), trail('zk3', {}, refused))).toEqual([
+    ['noLeader', null, 'no'],
+    ['memberDown', 'zk3', 'refused'],
+  ]);
+  expect(found(trail('zk1', leads, looks), trail('zk2', {}, refused), trail('zk3', {}, refused))).toEqual([
+    ['noLeader', null, 'yes'],
+    ['memberDown', 'zk2', 'refused'],
+    ['memberDown', 'zk3', 'refused'],
+  ]);
+});
+
+test('where nobody answers, how they are silent says whether they run', () => {
+  const silent = { ...refused, silence: 'unreachable' } as const;
+  expect(found(trail('zk1', leads, refused), trail('zk2', {}, refused))[0]).toEqual([
+    'noneAnswers',
+    null,
+    'refused',
+  ]);
+  expect(found(trail('zk1', leads, silent), trail('zk2', {}, refused))[0]).toEqual([
+    'noneAnswers',
+    null,
+    'other',
+  ]);
+});
+
+test('members that do not belong together are told as that, but not two leaders in an election', () => {
+  const alone = trail('zk2', { role: 'standalone', quorumSize: null });
+  expect(found(trail('zk1', leads), alone)).toEqual([['strangers', null, undefined]]);
+  expect(found(trail('zk1', leads), trail('zk2', leads))).toEqual([['strangers', null, undefined]]);
+  expect(found(trail('zk1', leads), trail('zk2', {}, leads, 5_000))).toEqual([]);
+});

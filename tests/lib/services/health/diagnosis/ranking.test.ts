@@ -1,0 +1,44 @@
+import { expect, test } from 'vitest';
+import type { ProblemKind } from '@/lib/api/problem-kinds';
+import type { Problem } from '@/lib/api/problems';
+import { ranked } from '@/lib/services/health/diagnosis/diagnose';
+
+/** Given these findings, the first line is this one. `kind member!` is grave, `kind member?` only a note. */
+
+function problem(text: string): Problem {
+  const [kind, member = ''] = text.replace(/[!?]$/, '').split(' ');
+  return {
+    kind: kind as ProblemKind,
+    member: member === '' ? null : member,
+    tone: text.endsWith('!') ? 'danger' : text.endsWith('?') ? 'note' : 'warn',
+    ...{ since: 0, value: 1, against: null, isCertain: true },
+  };
+}
+
+test.each([
+  ['that writes fail comes before who is missing', 'noLeader!', ['memberDown zk2!', 'memberDown zk3!']],
+  [
+    'a member that crashes again and again is not also down',
+    'crashLoop zk2!',
+    ['memberDown zk2!', 'hangs zk2!'],
+  ],
+  ['nor is one that never joined', 'notJoined zk2!', ['memberDown zk2!', 'slowNetwork zk2']],
+  [
+    'a member that is down comes before a slow disk of another',
+    'memberDown zk2!',
+    ['slowDisk zk1!', 'watchStorm zk1'],
+  ],
+  ['a slow disk comes before the writes that wait for it', 'slowDisk zk1', ['slowWrites zk1', 'moreWatches']],
+  ['a busy console comes before what it measured', 'slowConsole', ['hangs zk1', 'slowReads zk2']],
+  ['a lock that nobody gets comes before other settings', 'stuckLock', ['settingsDiffer zk2', 'moreZnodes']],
+  [
+    'what is grave comes before what its place in the list would say',
+    'filesNearLimit zk1!',
+    ['outOfReach zk3', 'slowDisk zk2'],
+  ],
+  ['a note comes last', 'moreZnodes', ['slowConsole?', 'settingsDiffer?']],
+])('%s', (_, first, others) => {
+  const [top, ...rest] = ranked([...others, first].map(problem));
+  expect(`${top!.kind} ${top!.member ?? ''}`.trim()).toBe(first.replace(/[!?]$/, ''));
+  for (const one of rest) expect(one.member === top!.member && one.kind === 'memberDown').toBe(false);
+});

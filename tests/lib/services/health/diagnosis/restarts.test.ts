@@ -1,0 +1,106 @@
+import { expect, test } from 'vitest';
+import { diagnose } from '@/lib/services/health/diagnosis/diagnose';
+import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
+import { nothingMeasured, type Reading } from '@/lib/services/core/probes/reading';
+import { factsWith } from '../../../../support/facts';
+
+/** Members that end and start, by plan or not. */
+
+const serves = { role: 'follower', up: true } as const;
+const down = { role: 'down', up: false, silence: 'refused' } as const;
+const closes = { role: 'unknown', up: true } as const;
+const looks = { role: 'looking', up: true } as const;
+const reset = { role: 'down', up: false, silence: 'unreachable' } as const;
+const leads = { role: 'leader', up: true, syncedFollowers: 1 } as const;
+type Part = Partial<Reading>;
+
+/** A reading every 5 s from 0 on, as `at` makes it of the second. */
+function trail(name: string, seconds: number, at: (second: number) => Part): MemberTrail {
+  const readings = Array.from({ length: seconds / 5 + 1 }, (_, index): Reading => ({
+    ...nothingMeasured,
+    ...{
+      at: index * 5_000,
+      up: true,
+      role: 'follower',
+      source: 'mntr',
+      probeMs: 2,
+      fault: null,
+      blindSpots: [],
+    },
+    ...at(index * 5),
+  }));
+  return { name, readings };
+}
+
+/** What is told of `zk1` after so many seconds, while the others serve. */
+function told(
+  seconds: number,
+  zk1: (second: number) => Part,
+  others: (second: number) => Part = () => serves,
+) {
+  const trails = [
+    trail('zk1', seconds, zk1),
+    trail('zk2', seconds, others),
+    trail('zk3', seconds, () => leads),
+  ];
+  return diagnose(factsWith({ now: seconds * 1_000, trails }));
+}
+const kinds = (...args: Parameters<typeof told>) => told(...args).map(({ kind }) => kind);
+
+/** Down for the first 10 s of each 30, from second 30 to second `until`. */
+const crashes = (until: number) => (second: number) =>
+  second >= 30 && second < until && second % 30 < 10 ? down : serves;
+
+test('a member that ends and starts again and again is one problem, whether it runs at the moment or not', () => {
+  const running = told(140, crashes(Infinity));
+  expect(running).toMatchObject([
+    { kind: 'crashLoop', member: 'zk1', since: 40_000, value: 4, against: 100_000, tone: 'danger' },
+  ]);
+  expect(kinds(155, crashes(Infinity))).toEqual(['crashLoop']);
+  // Two starts may have been planned.
+  expect(kinds(80, crashes(Infinity))).toEqual([]);
+  expect(kinds(65, crashes(Infinity))).toEqual(['memberDown']);
+});
+
+test('it is over soon after the member ran for longer than before, and then it may be down', () => {
+  expect(kinds(170, crashes(130))).toEqual(['crashLoop']);
+  expect(kinds(175, crashes(130))).toEqual([]);
+  expect(kinds(190, (second) => (second >= 130 ? down : crashes(130)(second)))).toEqual(['memberDown']);
+});
+
+test('restarts of all members in order are no problem, however often', () => {
+  const inTurn = (offset: number) => (second: number) => ((second + offset) % 60 < 10 ? down : serves);
+  const trails = [0, 20, 40].map((offset, index) => trail(`zk${index}`, 275, inTurn(offset)));
+  expect(diagnose(factsWith({ now: 275_000, trails })).map(({ kind }) => kind)).toEqual([]);
+  const together = [0, 0, 0].map((offset, index) => trail(`zk${index}`, 275, inTurn(offset)));
+  const found = diagnose(factsWith({ now: 275_000, trails: together }));
+  expect(found.map(({ kind }) => kind)).toEqual(['crashLoop', 'crashLoop', 'crashLoop']);
+});
+
+test('a member that has not joined since its restart is told as that, though it seems down in between', () => {
+  const answers = [closes, looks, closes, reset];
+  const restarted = (second: number) =>
+    second < 20 ? serves : second < 30 ? down : answers[(second / 5) % answers.length]!;
+  for (const seconds of [65, 70, 75, 80])
+    expect(told(seconds, restarted)).toMatchObject([
+      { kind: 'notJoined', member: 'zk1', since: 30_000, words: { after: 'start' } },
+    ]);
+  // It may take a while.
+  expect(kinds(50, restarted)).toEqual([]);
+  // A member that was never seen to say its role may refuse to.
+  expect(kinds(80, (second) => (second >= 20 && second < 30 ? down : closes))).toEqual([]);
+  // It hangs after all.
+  expect(kinds(120, (second) => (second > 80 ? reset : restarted(second)))).toEqual(['memberDown']);
+});
+
+test('a full disk is suspected only where a member stopped to serve without a restart', () => {
+  expect(kinds(80, (second) => (second < 20 ? serves : looks))).toEqual(['notServing']);
+  // The others stop soon after it was told.
+  const stops = (from: number) => (second: number) => (second < from ? serves : looks);
+  const trails = [trail('zk1', 60, stops(20)), trail('zk2', 60, stops(40)), trail('zk3', 60, stops(40))];
+  expect(diagnose(factsWith({ now: 60_000, trails })).map(({ kind }) => kind)).toEqual([
+    'noLeader',
+    'notServing',
+  ]);
+  expect(told(80, () => looks)).toMatchObject([{ kind: 'notJoined', words: { after: 'unknown' } }]);
+});

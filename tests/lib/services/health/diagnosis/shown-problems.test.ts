@@ -1,0 +1,73 @@
+import { expect, test } from 'vitest';
+import { pathPattern } from '@/lib/access/path-pattern';
+import { grantedRights, type Right } from '@/lib/access/rights';
+import { nothing, reachOf, type Reach } from '@/lib/access/roles';
+import { consoleViewer, type Viewer } from '@/lib/access/viewer';
+import { problemKindNames } from '@/lib/api/problem-kinds';
+import type { Problem } from '@/lib/api/problems';
+import { sentenceOf } from '@/lib/services/health/alerts/sentences';
+import { problemWithin } from '@/lib/services/health/diagnosis/shown-problems';
+
+// Ann sees /orders with its clients, Ron reads everything and sees no clients.
+const reach = (can: Right[], paths: string[] | null) =>
+  reachOf([
+    { name: '', who: [], clusters: null, paths: paths && paths.map(pathPattern), can: grantedRights(can) },
+  ]);
+const ofMain = (own: Reach): Viewer => ({
+  reach: own,
+  reachAt: (id) => (id === 'main' ? own : nothing),
+  readsAll: false,
+});
+const ann = ofMain(reach(['read', 'clients'], ['/orders/**']));
+const ron = ofMain(reach(['read'], null));
+
+/** Words of all sentences: those that others' znodes and clients are in, and those of members. */
+const wordsFor = (path: string): Record<string, string> => ({
+  ...{ path, paths: path, znode: 'secret', name: 'secret', clients: 'secret', readers: 'secret' },
+  ...{ who: 'client', others: '3', what: 'value', known: 'one', several: 'yes', why: 'answer', address: '' },
+  ...{ lost: 'no', some: 'no', members: 'm', after: 'x', setting: 's', own: '1', rest: '', more: 'no' },
+  ...{ how: 'other', alone: 'yes', leads: 'no', comparison: 'daily', fault: 'f' },
+  ...{ system: 'Kafka', finding: 'a broker is missing', missing: 'm', unread: 'no', check: path },
+});
+const at = (kind: Problem['kind'], path: string): Problem => ({
+  kind,
+  ...{ tone: 'warn', member: null, since: 0, value: 7, against: 9, isCertain: true },
+  words: wordsFor(path),
+  sources: [{ cluster: 'main', path }],
+  origin: {
+    place: { path, count: 1, watches: null },
+    client: { address: 'secret:1', session: null, count: 1, isCertain: true },
+  },
+});
+
+test.each(problemKindNames)('%s names no hidden znode and no hidden client', (kind) => {
+  const told = problemWithin(at(kind, '/payroll/secret'), ann);
+  // What is left is a figure of the members, in a whole sentence.
+  if (told !== null) expect(sentenceOf(told)).not.toMatch(/secret|payroll/);
+  expect(JSON.stringify(told?.origin ?? null)).not.toMatch(/secret|payroll/);
+  expect(problemWithin(at(kind, '/orders/x'), ann)?.origin?.place?.path).toBe('/orders/x');
+  const read = problemWithin(at(kind, '/payroll/x'), ron);
+  if (read !== null) expect(sentenceOf(read)).not.toContain('secret');
+  const whole = at(kind, '/payroll');
+  expect(problemWithin(whole, consoleViewer)).toBe(whole);
+});
+
+test.each(['check', 'drift', 'notCompared'] as const)(
+  '%s is hidden with any of its sources, and if they are unknown',
+  (kind) => {
+    const admin = ofMain(reach(['read', 'clients'], null));
+    const { sources: _, ...old } = at(kind, '/orders/x');
+    for (const problem of [old, { ...old, sources: [{ cluster: 'other', path: '/' }] }]) {
+      expect(problemWithin(problem, admin)).toBeNull();
+      expect(problemWithin(problem, consoleViewer)).toBe(problem);
+    }
+  },
+);
+
+test('a finding of a system needs all below its root', () => {
+  expect(problemWithin(at('kafka', '/orders'), ofMain(reach(['read'], ['/orders'])))).toBeNull();
+});
+
+test('how many other locks there are is only told to who sees them all', () => {
+  expect(problemWithin(at('stuckLock', '/orders/lock'), ann)?.words?.['others']).toBe('no');
+});

@@ -1,0 +1,76 @@
+import { expect, test } from 'vitest';
+import { problems as chinese } from '@/lib/i18n/zh-CN/problems';
+import { nextStepOf, sentenceOf } from '@/lib/services/health/alerts/sentences';
+import { diagnose } from '@/lib/services/health/diagnosis/diagnose';
+import { nothingMeasured, type Reading } from '@/lib/services/core/probes/reading';
+import type { Silence } from '@/lib/services/core/probes/silence';
+import { factsWith } from '../../../../support/facts';
+
+/** What an operator reads of a member that the console does not reach. */
+
+const now = 1_000_000;
+const moved = { from: '10.0.0.3', to: '10.0.0.9', since: now - 61_000 };
+
+function reading(at: number, more: Partial<Reading>): Reading {
+  const known = { at, up: true, role: 'follower', source: 'mntr', probeMs: 2, quorumSize: 3 } as const;
+  return { ...nothingMeasured, ...known, fault: null, blindSpots: [], ...more };
+}
+
+/** For the last minute the member is as said; the leader counts it, or not. */
+function lineOf(then: Partial<Reading>, isCounted: boolean) {
+  const times = [now - 120_000, now - 60_000, now];
+  const leads = { role: 'leader', syncedFollowers: isCounted ? 2 : 1 } as const;
+  const trails = [
+    { name: 'zk1.shop:2181', readings: times.map((at) => reading(at, leads)) },
+    { name: 'zk2.shop:2181', readings: times.map((at) => reading(at, {})) },
+    { name: 'zk3.shop:2181', readings: times.map((at, index) => reading(at, index === 0 ? {} : then)) },
+  ];
+  const [problem, ...others] = diagnose(factsWith({ now, trails }));
+  expect(others).toEqual([]);
+  return {
+    problem: problem!,
+    english: `${sentenceOf(problem!)}. ${nextStepOf(problem!)}`,
+    chinese: sentenceOf(problem!, chinese),
+  };
+}
+
+const down = { up: false, role: 'down', quorumSize: null } as const;
+
+test.each<[Silence, string, string]>([
+  ['refused', 'zk3.shop:2181 is down: its port refuses connections.', '其端口拒绝连接'],
+  ['unreachable', 'zk3.shop:2181 is down: nothing answers at its address.', '其地址没有任何应答'],
+  ['hangs', 'zk3.shop:2181 is down: it accepts connections and does not answer.', '它接受连接但不应答'],
+  ['noAddress', 'cannot reach zk3.shop:2181: its host name leads to no address.', '其主机名没有对应的地址'],
+  ['noRoute', 'cannot reach zk3.shop:2181: no route leads to its address.', '没有到其地址的路由'],
+  ['certificate', 'cannot reach zk3.shop:2181: its TLS certificate is not trusted.', '其 TLS 证书不受信任'],
+  ['ownCertificate', 'it does not accept the console’s TLS certificate.', '它不接受控制台的 TLS 证书'],
+  ['foreign', 'cannot reach zk3.shop:2181: something else answers at its port.', '在其端口应答的是其他程序'],
+])('%s is told in both languages', (silence, english, inChinese) => {
+  const lost = lineOf({ ...down, silence }, false);
+  expect(lost.problem.kind).toBe('memberDown');
+  expect(lost.english).toContain(english);
+  expect(lost.chinese).toContain(inChinese);
+  const hidden = lineOf({ ...down, silence }, true);
+  expect(hidden.problem.kind).toBe('outOfReach');
+  expect(hidden.english).toContain('zk3.shop:2181, which works: ');
+});
+
+test('a name that leads elsewhere is told with both addresses and since when', () => {
+  const { problem, english } = lineOf({ ...down, silence: 'moved', moved }, true);
+  expect(problem).toMatchObject({ kind: 'outOfReach', since: moved.since });
+  expect(english).toContain(
+    'zk3.shop now leads to 10.0.0.9, until then to 10.0.0.3, and nothing answers there. ',
+  );
+  expect(english).toContain('Check DNS.');
+});
+
+test('a member that only the console’s session still reaches is told too, with its vote', () => {
+  const held = { role: 'unknown', source: 'client', quorumSize: null, silence: 'refused' } as const;
+  expect(lineOf({ ...held, silence: 'moved', moved }, true).problem).toMatchObject({
+    kind: 'outOfReach',
+    since: moved.since,
+  });
+  const missed = lineOf(held, false);
+  expect(missed.problem).toMatchObject({ kind: 'outOfReach', since: now - 60_000 });
+  expect(missed.english).toContain('The console’s session there goes on, but new connections fail.');
+});

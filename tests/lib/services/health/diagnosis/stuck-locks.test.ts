@@ -1,0 +1,69 @@
+import { expect, test } from 'vitest';
+import { diagnose } from '@/lib/services/health/diagnosis/diagnose';
+import { sentenceOf } from '@/lib/services/health/alerts/sentences';
+import type { WaitedLock } from '@/lib/services/ensemble/locks/lock-watch';
+import { factsWith } from '../../../../support/facts';
+
+const now = 10_000_000;
+
+interface Given {
+  readonly path?: string;
+  readonly waiting?: number;
+  readonly isOwnerless?: boolean;
+  readonly holder?: Partial<WaitedLock['holder']>;
+}
+
+const lock = ({ path = '/ledger', waiting = 5, isOwnerless = false, holder = {} }: Given): WaitedLock => ({
+  ...{ key: path, path },
+  wait: { since: now - 60_000, waiting, isCrowd: waiting >= 5, isOwnerless, isSteady: true },
+  holder: {
+    ...{ value: 'ledger-0', znode: 'lock-0000000001', owner: 7n, address: '10.0.0.7:50123', isEnding: false },
+    ...holder,
+  },
+});
+
+const judged = (...locks: Given[]) => diagnose(factsWith({ now, trails: [], locks: locks.map(lock) }));
+
+test.each<[string, Given]>([
+  ['ledger-0 at 10.0.0.7 holds /ledger, and 5 clients wait for it', {}],
+  ['10.0.0.7 holds /ledger, and 5 clients wait for it', { holder: { value: null } }],
+  ['0x7 holds /ledger, and 5 clients wait for it', { holder: { value: null, address: null } }],
+  [
+    '10.0.0.7 worker holds /ledger, and 1 client waits for it',
+    { waiting: 1, holder: { value: '10.0.0.7 worker' } },
+  ],
+  ['ledger-0 at 10.0.0.7 holds /aU+202Eb, and 5 clients wait for it', { path: '/a\u202eb' }],
+  [
+    'Nobody can get /ledger: the persistent znode lock-0000000001 is first in line, and 5 clients wait',
+    { isOwnerless: true },
+  ],
+])('%s', (sentence, given) =>
+  expect(judged(given).map((problem) => sentenceOf(problem))).toEqual([sentence]),
+);
+
+test('a crowd is a problem, and a few who wait are a note', () => {
+  expect(judged({}).map(({ tone }) => tone)).toEqual(['warn']);
+  expect(judged({ waiting: 3 }).map(({ tone }) => tone)).toEqual(['note']);
+});
+
+test('the lock that most wait for speaks for all', () => {
+  const [problem, ...others] = judged({ path: '/a' }, { path: '/b', waiting: 9 }, { path: '/c', waiting: 2 });
+  expect(others).toEqual([]);
+  expect(problem).toMatchObject({ value: 9, origin: { place: { path: '/b' } } });
+  expect(sentenceOf(problem!)).toContain('9 clients wait for it (also at 1 other lock)');
+});
+
+test('clients that wait for each other are named with their locks, before all others', () => {
+  const circles = [
+    { since: now - 90_000, paths: ['/left', '/right'], clients: ['10.0.0.7:1', '10.0.0.8:2'] },
+  ];
+  const [first] = diagnose(factsWith({ now, trails: [], circles, locks: [lock({})] }));
+  expect(sentenceOf(first!)).toBe(
+    'Deadlock: 2 clients (10.0.0.7:1, 10.0.0.8:2) wait for each other at /left, /right',
+  );
+  expect(first).toMatchObject({ tone: 'warn', since: now - 90_000 });
+});
+
+test('a session that ends soon releases its lock by itself', () => {
+  expect(judged({ holder: { isEnding: true } })).toEqual([]);
+});

@@ -1,0 +1,32 @@
+import { expect, test } from 'vitest';
+import { clusterLenses } from '@/lib/services/health/lenses/rounds';
+import { cluster } from '../../../support/console-host';
+import { factsOf } from '../../../support/lens-tree';
+import { kafkaOf, topicOf } from '../../../support/lens-trees/kafka';
+import { plant } from '../../../support/plant';
+import { recordedConsole } from '../../../support/recorded-console';
+
+const recorded = recordedConsole('zoodeck');
+
+test('with a recorder, a round reads only what changed, also when a session ends', async () => {
+  const { ensemble, client } = recorded;
+  const broker = ensemble.client();
+  await plant(
+    client,
+    kafkaOf([1], [topicOf('orders', { partitions: Array.from({ length: 200 }, () => [1, 2]) })]),
+  );
+  await plant(broker, kafkaOf([1, 2], []));
+  await recorded.level();
+  const lenses = clusterLenses(
+    cluster(
+      'zoodeck',
+      ensemble.members.map(({ port }) => port),
+    ),
+  );
+  await lenses.ready(60_000);
+  const first = lenses.requests;
+  expect(first).toBeGreaterThan(200);
+  await broker.close();
+  await expect.poll(() => factsOf(lenses.list()[0]!.report!)['brokers']).toBe('1 of 2');
+  expect(lenses.requests - first).toBeLessThan(20);
+});

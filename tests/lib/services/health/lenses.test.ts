@@ -1,0 +1,110 @@
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import type { LensesResponse, LensWarnings } from '@/lib/api/lenses';
+import type { ZooKeeperClient } from '@/lib/client/client';
+import { openAcl } from '@/lib/protocol/data';
+import { clusterLenses } from '@/lib/services/health/lenses/rounds';
+import { cluster, startServices, type ServicesHost } from '../../../support/console-host';
+import { connectTo } from '../../../support/connect';
+import { startInProcess, type InProcessServer } from '../../../support/in-process';
+import { replicaOf, tableOf } from '../../../support/lens-trees/clickhouse';
+import { kafkaOf, topicOf } from '../../../support/lens-trees/kafka';
+import { plant } from '../../../support/plant';
+import { asUser, loginWith } from '../../../support/people';
+import { askRoute, routes } from '../../../support/routes';
+import { removeDir, tempDir } from '../../../support/temp';
+
+/** Lenses on a real server: the roots are found, read and shown to those who may read all of them. */
+
+const table = '/clickhouse/tables/01/hits';
+/** The console may not read its definition. */
+const closed = '/clickhouse/tables/01/closed';
+let dir: string;
+let server: InProcessServer;
+let host: ServicesHost;
+let client: ZooKeeperClient;
+
+async function ask<Reply>(id: string, user: string, query = '', headers = {}): Promise<Reply> {
+  const route = routes.find((one) => one.id === `GET clusters/[cluster]/${id}`)!;
+  const answer = await askRoute(route, {
+    headers: { ...asUser(user), ...headers },
+    params: { cluster: 'main' },
+    query,
+  });
+  expect(answer.status, answer.text).toBe(200);
+  return JSON.parse(answer.text) as Reply;
+}
+
+const lensesFor = async (user: string, headers = {}) =>
+  (await ask<LensesResponse>('lenses', user, '', headers)).lenses;
+
+beforeAll(async () => {
+  dir = await tempDir('lenses');
+  server = await startInProcess(dir);
+  host = startServices(
+    [cluster('main', [server.port])],
+    undefined,
+    loginWith([
+      { name: 'all', who: ['user:operator'], can: ['all'] },
+      {
+        name: 'part',
+        who: ['user:ann'],
+        on: { clusters: ['main'], paths: ['/clickhouse/**'] },
+        can: ['all'],
+      },
+      { name: 'way', who: ['user:bob'], on: { clusters: ['main'], paths: ['/brokers/**'] }, can: ['all'] },
+    ]),
+  );
+  client = connectTo(server.port);
+  const states = { 0: { leader: -1, isr: [3] } };
+  await plant(client, kafkaOf([1, 2], [topicOf('orders', { partitions: [[3, 1]], states })]));
+  await plant(client, tableOf(table, [replicaOf(table, 'r1'), replicaOf(table, 'r2', { isAway: true })]));
+  await plant(client, tableOf(closed, [replicaOf(closed, 'r1')]));
+  await client.setACL(`${closed}/metadata`, [{ perms: 31, scheme: 'digest', id: 'ann:x' }], 0);
+});
+
+afterAll(async () => {
+  await client.close();
+  await host.stop();
+  await server.close();
+  await removeDir(dir);
+});
+
+test('lists all systems with findings, times and commands', async () => {
+  // The first answer waits for the second round, which confirms what is ordinary for a moment.
+  const lenses = await lensesFor('operator');
+  expect(lenses.map(({ system, root }) => [system, root])).toEqual([
+    ['kafka', '/'],
+    ['clickhouse', closed],
+    ['clickhouse', table],
+  ]);
+  const [kafka, failed, clickhouse] = lenses;
+  expect(failed!.findings).toMatchObject([
+    { tone: 'note', text: `This could not be read: The console may not read ${closed}/metadata.` },
+  ]);
+  expect(kafka!.findings[0]).toMatchObject({ tone: 'danger' });
+  expect(kafka!.findings[0]!.text).toMatch(/^1 partition has no leader: orders-0\. /);
+  expect(kafka!.findings[0]!.since).toBeGreaterThan(Date.now() - 60_000);
+  expect(clickhouse!.findings[0]!.command).toBe(`SYSTEM DROP REPLICA 'r2' FROM ZKPATH '${table}'`);
+  expect(clickhouse!.findings[0]!.dataLoss).toMatch(/^The table loses the parts/);
+  const [chinese] = await lensesFor('operator', { 'accept-language': 'zh-CN' });
+  expect(chinese!.findings[0]!.text).toMatch(/^1 个分区没有 leader：orders-0。/);
+});
+
+test('shows a system only to those who may read all of it', async () => {
+  expect((await lensesFor('ann')).map(({ system }) => system)).toEqual(['clickhouse', 'clickhouse']);
+  expect(await lensesFor('bob')).toEqual([]);
+  expect(await ask('lenses/names', 'bob')).toEqual({ names: {} });
+  expect(await ask('lenses/warnings', 'bob', 'path=/brokers/ids/1')).toEqual({ warnings: [] });
+  const { warnings } = await ask<LensWarnings>('lenses/warnings', 'operator', 'path=/brokers/ids/1');
+  expect(warnings).toMatchObject([{ system: 'kafka', tone: 'danger' }]);
+});
+
+test('hides what Kafka keeps secret', async () => {
+  await client.create('/config/users/ann', Buffer.from('quincunx'), openAcl, 'persistent');
+  const node = await ask<{ dataOmitted: string }>('node', 'operator', 'path=/config/users/ann');
+  expect(node.dataOmitted).toBe('masked');
+});
+
+test('reads the tree at a bounded rate', () => {
+  expect(clusterLenses(cluster('main', [server.port])).requests).toBeLessThan(400);
+});

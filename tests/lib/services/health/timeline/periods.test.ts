@@ -1,0 +1,78 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import type { Problem } from '@/lib/api/problems';
+import { awayMaxMs, followPeriods, type Period } from '@/lib/services/health/timeline/periods';
+
+/** From when to when problems held, told from what is wrong at each look. */
+
+const start = Date.UTC(2026, 10, 22, 12, 0, 0);
+const slow = (since: number, value = 500): Problem => ({
+  ...{ kind: 'slowDisk', tone: 'warn', member: 'zk1:2181', since, value, against: 4, isCertain: true },
+});
+
+/** Looks every 10 s; what is true at a place in `found` holds at that look. All periods there ever were, the oldest first. */
+function follow(found: readonly boolean[], stepMs = 10_000): Period[] {
+  const all = new Map<number, Period>();
+  let followed: Period[] = [];
+  let since = 0;
+  found.forEach((holds, index) => {
+    const now = start + index * stepMs;
+    if (holds && found[index - 1] !== true) since = now;
+    followed = followPeriods(followed, holds ? [slow(since)] : [], now);
+    for (const period of followed) all.set(period.began, period);
+  });
+  return [...all.values()].sort((left, right) => left.began - right.began);
+}
+
+const spans = (periods: readonly Period[]) =>
+  periods.map(({ began, ended }) => [began - start, ended === null ? null : ended - start]);
+
+test('a problem has one begin and one end, also when it is absent for a moment', () => {
+  const found = [false, true, true, false, true, ...Array<boolean>(9).fill(false)];
+  expect(spans(follow(found))).toEqual([[10_000, 40_000]]);
+});
+
+test('its end is known at the first look that does not find it, and taken back when it goes on', () => {
+  expect(spans(follow([true, true, false]))).toEqual([[0, 10_000]]);
+  expect(spans(follow([true, true, false, true]))).toEqual([[0, null]]);
+});
+
+test('it keeps its worst figures and its first begin, however far back the readings reach later', () => {
+  const first = followPeriods([], [slow(start - 20_000, 500)], start);
+  const worst = followPeriods(first, [slow(start - 10_000, 1_500)], start + 10_000);
+  const [period] = followPeriods(worst, [slow(start, 300)], start + 20_000);
+  expect(period).toMatchObject({ began: start - 20_000, seen: start + 20_000, problem: { value: 1_500 } });
+});
+
+test('what is compared with a day ago begins when it is found', () => {
+  const grown: Problem = { ...slow(start - 86_400_000), kind: 'moreZnodes', member: null };
+  expect(followPeriods([], [grown], start)[0]?.began).toBe(start);
+});
+
+test('after a long pause of the console the old period ends where it was last seen, and another begins', () => {
+  const before = followPeriods([], [slow(start)], start);
+  const later = start + 3_600_000;
+  const after = followPeriods(before, [slow(later - 5_000)], later);
+  expect(spans(after)).toEqual([
+    [3_595_000, null],
+    [0, 0],
+  ]);
+  expect(spans(followPeriods(after, [slow(later)], later + 10_000))).toEqual([[3_595_000, null]]);
+});
+
+test('periods of one problem never overlap, and cover each look at which it held', () => {
+  fc.assert(
+    fc.property(fc.array(fc.boolean(), { minLength: 1, maxLength: 60 }), (found) => {
+      const all = follow(found);
+      all.forEach(({ began }, index) => {
+        const before = all[index - 1];
+        if (before !== undefined) expect(began - before.seen).toBeGreaterThan(awayMaxMs);
+      });
+      found.forEach((holds, index) => {
+        const now = start + index * 10_000;
+        if (holds) expect(all.some(({ began, seen }) => began <= now && seen >= now)).toBe(true);
+      });
+    }),
+    { seed: 3 },
+  );
+});

@@ -1,0 +1,203 @@
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import type { ClusterEvent, LeaderTerm } from '@/lib/api/overview';
+import type { Problem } from '@/lib/api/problems';
+import { timelineResponse, type TimelineEntry } from '@/lib/api/timeline';
+import {
+  PUT as correct,
+  DELETE as remove,
+  POST as restore,
+} from '@/app/api/clusters/[cluster]/notes/[id]/route';
+import { POST as add } from '@/app/api/clusters/[cluster]/notes/route';
+import { GET as read } from '@/app/api/clusters/[cluster]/timeline/route';
+import type { RouteHandler } from '@/lib/services/http';
+import { JournalStore } from '@/lib/services/core/journal/journal-store';
+import { openDatabase } from '@/lib/services/core/databases/database';
+import { EventStore } from '@/lib/services/core/databases/events';
+import { journalMigrations } from '@/lib/store/schemas/journal-schema';
+import { TermStore } from '@/lib/services/core/databases/terms';
+import { PeriodStore } from '@/lib/services/health/timeline/period-store';
+import { spellsOf } from '@/lib/services/health/timeline/spells';
+import { readTimeline } from '@/lib/services/health/timeline/timeline';
+import { cluster, startServices, type ServicesHost } from '../../../../support/console-host';
+
+/** What happened to a cluster, from all that the console keeps, on one time axis. */
+
+const now = Date.UTC(2026, 10, 22, 12, 0, 0);
+const minute = 60_000;
+const event = (
+  minutes: number,
+  kind: ClusterEvent['kind'],
+  more: Partial<ClusterEvent> = {},
+): ClusterEvent => ({
+  ...{ at: now + minutes * minute, kind, member: 'zk1:2181', from: null, to: null },
+  ...more,
+});
+
+describe('members', () => {
+  const told = (events: readonly ClusterEvent[]) =>
+    spellsOf(events).map((entry) => {
+      const what = entry.kind === 'member' ? entry.what : entry.kind;
+      const until = entry.lasts ? '…' : entry.until === null ? '' : `–${(entry.until - now) / minute}`;
+      return `${what} ${(entry.at - now) / minute}${until}`;
+    });
+
+  test('one that went and came back is one entry with its length; one that is away still lasts', () => {
+    const events = [
+      event(1, 'memberDown', { from: 'leader' }),
+      event(2, 'memberDown', { member: 'zk2:2181' }),
+      event(5, 'memberUp', { to: 'follower' }),
+      event(6, 'memberRestarted'),
+    ];
+    expect(told(events)).toEqual(['away 1–5', 'restarted 6', 'away 2…']);
+  });
+
+  test('changes of role within an election are left out; others are told', () => {
+    const role = (from: string, to: string) => event(1, 'roleChanged', { from, to });
+    expect(told([role('follower', 'looking'), role('looking', 'leader')])).toEqual([]);
+    expect(told([role('observer', 'follower')])).toEqual(['role 1']);
+  });
+
+  test('a session that was lost lasts until there is a new one', () => {
+    expect(
+      told([event(1, 'sessionLost', { member: null }), event(3, 'sessionBack', { member: null })]),
+    ).toEqual(['console 1–3']);
+  });
+});
+
+describe('the whole', () => {
+  const problem: Problem = {
+    ...{ kind: 'slowDisk', tone: 'danger', member: 'zk1:2181', since: now, value: 1_500, against: 4 },
+    isCertain: true,
+  };
+  const term = (minutes: number, leader: string): LeaderTerm => ({
+    ...{ leader, epoch: 1, from: now + minutes * minute, fromExact: true, to: null },
+    ...{ withoutLeaderMs: null, withoutExact: false, departure: null },
+  });
+
+  function databases() {
+    const metrics = openDatabase(':memory:');
+    const journal = openDatabase(':memory:', journalMigrations);
+    return { metrics, journal };
+  }
+
+  test('elections, members, problems, changes and failed backups stand in order, with what reaches into the range', () => {
+    const both = databases();
+    const events = new EventStore(both.metrics);
+    for (const one of [event(-40, 'memberDown'), event(-8, 'memberUp'), event(-200, 'memberRestarted')])
+      events.add('main', one);
+    const terms = new TermStore(both.metrics);
+    terms.put('main', { term: term(-90, 'zk2:2181'), seenAt: now });
+    terms.put('main', { term: term(-7, 'zk1:2181'), seenAt: now });
+    const period = { problem, began: now - 30 * minute, seen: now - 5_000, ended: null };
+    new PeriodStore(both.metrics).put('main', [period]);
+    new JournalStore(both.journal).add({
+      ...{ cluster: 'main', at: now - 3 * minute, path: '/a', kind: 'set', before: null, after: null },
+      ...{ actor: { name: 'kim', address: null, reason: 'repair' }, outcome: 'done' },
+    });
+    both.journal.exec(
+      `INSERT INTO backupRuns (cluster, name, at, ended, nodes, unread, bytes, fault)
+       VALUES ('main', 'nightly', 1, ${now - 2 * minute}, 0, 0, 0, 'The disk is full.'),
+              ('main', 'nightly', 1, ${now - minute}, 5, 0, 9, NULL)`,
+    );
+    const reply = readTimeline(both, 'main', { range: '15m' }, now);
+    timelineResponse.parse(reply);
+    const short = ({ kind, at, lasts }: TimelineEntry) => `${kind} ${(at - now) / minute}${lasts ? '…' : ''}`;
+    expect(reply.entries.map(short)).toEqual([
+      ...['backup -2', 'change -3', 'leader -7', 'problem -30…', 'member -40'],
+    ]);
+    expect(reply.entries[2]).toMatchObject({ before: 'zk2:2181', term: { leader: 'zk1:2181' } });
+    expect(reply.cut).toEqual([]);
+    // A problem that nobody watched any more has an end.
+    const later = readTimeline(both, 'main', { range: '1h', to: now }, now + 10 * minute);
+    expect(later.entries.find(({ kind }) => kind === 'problem')).toMatchObject({
+      until: now - 5_000,
+      lasts: false,
+    });
+  });
+
+  test('of very many changes the newest are shown, and the reply says that there are more', () => {
+    const both = databases();
+    const store = new JournalStore(both.journal);
+    store.addAll(
+      Array.from({ length: 300 }, (_, index) => ({
+        ...{ cluster: 'main', at: now - index * 1_000, path: `/${index}`, kind: 'set' as const },
+        ...{ before: null, after: null, actor: { name: null, address: null, reason: null } },
+      })),
+    );
+    const { entries, cut } = readTimeline(both, 'main', { range: '15m' }, now);
+    expect([entries.length, entries[0]?.at, cut]).toEqual([200, now, ['change']]);
+    const plan = both.journal
+      .prepare(
+        `EXPLAIN QUERY PLAN SELECT id FROM changes WHERE cluster = 'a' AND head = 1 AND at >= 1 AND at <= 2`,
+      )
+      .all() as { detail: string }[];
+    expect(plan[0]?.detail).toContain('changesByTime');
+  });
+
+  test('problems are kept a while, a bounded number a cluster', () => {
+    const { metrics } = databases();
+    const store = new PeriodStore(metrics);
+    const at = (began: number) => ({ problem, began, seen: began, ended: began });
+    store.put('old', [at(now - 91 * 86_400_000)]);
+    store.put(
+      'busy',
+      Array.from({ length: 2_100 }, (_, index) => at(now - index)),
+    );
+    store.prune(now);
+    expect(store.list('old', { from: 0, to: now, limit: 9 })).toEqual([]);
+    expect(store.list('busy', { from: 0, to: now, limit: 9_999 })).toHaveLength(2_000);
+  });
+});
+
+describe('notes', () => {
+  let host: ServicesHost;
+  beforeAll(() => {
+    host = startServices([cluster('main', [1]), cluster('ro', [2], { readOnly: true })]);
+  });
+  afterAll(() => host.stop());
+
+  async function call(
+    handler: RouteHandler,
+    of: string,
+    { id = '', body }: { id?: string; body?: unknown } = {},
+  ) {
+    const request = new Request('http://console/api/x?range=1h', {
+      method: body === undefined ? 'GET' : 'POST',
+      headers: { host: 'console', 'content-type': 'application/json', 'x-forwarded-user': 'kim' },
+      ...(body !== undefined && { body: JSON.stringify(body) }),
+    });
+    const response = await handler(request, { params: Promise.resolve({ cluster: of, id }) });
+    return { status: response.status, reply: (await response.json()) as never };
+  }
+  const notesOf = async (of: string) => {
+    const { reply } = await call(read, of);
+    return (reply as { entries: TimelineEntry[] }).entries.flatMap((entry) =>
+      entry.kind === 'note' ? [entry.note] : [],
+    );
+  };
+
+  test('say who wrote them, can be corrected, removed and brought back, of a read-only cluster too', async () => {
+    const at = Date.now() - 5_000;
+    for (const of of ['main', 'ro']) {
+      expect((await call(add, of, { body: { at, text: ' Rack 4 lost power ' } })).status).toBe(200);
+      const [made] = await notesOf(of);
+      expect(made).toMatchObject({ at, text: 'Rack 4 lost power', name: 'kim', changedAt: null });
+      const id = String(made!.id);
+      await call(correct, of, { id, body: { at: at - 1_000, text: 'Rack 5\nlost power' } });
+      expect(await notesOf(of)).toMatchObject([{ at: at - 1_000, text: 'Rack 5\nlost power' }]);
+      await call(remove, of, { id });
+      expect(await notesOf(of)).toEqual([]);
+      await call(restore, of, { id });
+      expect(await notesOf(of)).toHaveLength(1);
+    }
+  });
+
+  test('of one cluster cannot be reached from another, and hold no control characters', async () => {
+    const { id } = (await notesOf('main'))[0]!;
+    const elsewhere = await call(correct, 'ro', { id: String(id + 100), body: { at: 1, text: 'x' } });
+    expect(elsewhere).toMatchObject({ status: 404, reply: { error: { code: 'UNKNOWN_NOTE' } } });
+    expect((await call(correct, 'ro', { id: String(id), body: { at: 1, text: 'x' } })).status).toBe(404);
+    expect((await call(add, 'main', { body: { at: 1, text: 'a\u202eb' } })).status).toBe(400);
+    expect((await call(add, 'main', { body: { at: 1, text: '  ' } })).status).toBe(400);
+  });
+});

@@ -1,0 +1,94 @@
+import { Random } from '../../../../../sim/random';
+import { Asker } from './asker';
+import { Clients, root } from './clients';
+import { Findings } from './findings';
+import { checkComparisons, checkLists, checkMoments } from './read-checks';
+import { readTree, Truth } from './truth';
+import { checkSessionUndo, checkSingleUndos, checkWayBack } from './undo-checks';
+import { World } from './world';
+
+/** One run: random changes under some troubles, then every answer about them is held against the truth. */
+
+export const troubles = [
+  ...['hot', 'chroot', 'killed', 'leader', 'gap', 'full'],
+  ...['ahead', 'behind', 'watch', 'subtree'],
+] as const;
+export type Trouble = (typeof troubles)[number];
+
+const skewMs = 180_000;
+const stepsOfPart = 40;
+
+async function work(
+  world: World,
+  clients: Clients,
+  truth: Truth,
+  random: Random,
+  isHot: boolean,
+): Promise<void> {
+  for (let step = 1; step <= stepsOfPart; step += 1) {
+    await clients.step();
+    for (let write = 0; isHot && write < 2; write += 1) await clients.hotStep();
+    await world.pass(random.pick([0, 0, 1, 40, 900, 2_500]));
+    if (step % 8 !== 0) continue;
+    await world.pass(1);
+    truth.moments.push({ atMs: world.nowMs, tree: new Map(truth.tree) });
+    await world.pass(random.pick([0, 1]));
+  }
+}
+
+/** It ends early once `isEnough`. */
+export async function runModel(
+  seed: number,
+  chosen: readonly Trouble[],
+  isEnough = (_faults: readonly string[]) => false,
+): Promise<Findings> {
+  const has = (trouble: Trouble): boolean => chosen.includes(trouble);
+  const watched = has('subtree') ? [`${root}/a`, `${root}/hot0`] : has('watch') ? [] : null;
+  const world = new World({
+    ...{ chroot: has('chroot') ? '/inner' : '', watched, hasGaps: has('gap') },
+    historyBytes: has('full') ? 90_000 : 1e9,
+    aheadMs: has('ahead') ? skewMs : has('behind') ? -skewMs : 0,
+  });
+  const [random, truth, findings] = [new Random(seed), new Truth(), new Findings()];
+  const clients = new Clients(world, truth, random);
+  await world.start();
+  try {
+    await clients.plant();
+    const eye = await world.connect();
+    await world.startRecorder();
+    await world.pass(5_000);
+    await clients.join();
+    for (let part = 0; part < 4; part += 1) {
+      const isOff = part === 1 && (has('gap') || has('killed'));
+      if (isOff) await world.stopRecorder(has('killed'));
+      if (part === 2 && has('leader')) await world.replaceLeader(has('ahead') ? -skewMs : world.aheadMs);
+      await work(world, clients, truth, random, has('hot'));
+      if (isOff) await world.startRecorder();
+      if (has('hot') && (part === 3 || random.chance(0.5))) await world.pass(3_700_000);
+      await world.tidy();
+    }
+    findings.hold('the model', [...truth.tree].sort(), [...(await readTree(eye, root))].sort());
+    const follow = async () => {
+      const before = truth.follow(await readTree(eye, root));
+      await world.pass(3_000);
+      await world.recorded();
+      return before;
+    };
+    const ask = new Asker(world.cluster.id);
+    const checking = { truth, ask, random, findings, follow };
+    // The console's session begins, which is a transaction too.
+    await ask.node(root, world.nowMs);
+    await follow();
+    const session = random.pick(truth.log.slice(-20)).who;
+    const checks = [
+      () => checkLists(checking, !has('gap') && !has('full') && watched === null),
+      ...[checkMoments, checkComparisons],
+      ...random.shuffled([checkSingleUndos, () => checkSessionUndo(checking, session)]),
+      ...[checkWayBack, checkWayBack],
+    ];
+    for (const check of checks) if (!isEnough(findings.faults)) await check(checking);
+  } finally {
+    await world.stop();
+  }
+  return findings;
+}

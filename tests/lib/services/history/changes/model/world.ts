@@ -1,0 +1,195 @@
+import { mkdirSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { setImmediate as turn } from 'node:timers/promises';
+import type { ZooKeeperClient } from '@/lib/client/client';
+import { usualHistory } from '@/lib/config/history-schema';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { HistoryWriter } from '@/lib/data/history/writer';
+import { recorderFolder } from '@/lib/services/core/journal/recorded-history';
+import { clusterRecorder } from '@/lib/services/history/recorder/recorder';
+import { Database } from '@/server/processors/database';
+import { openStorage, Recorder } from '@/server/recorder/recorder';
+import { SessionTracker } from '@/server/session/session-tracker';
+import { connectTo } from '../../../../../support/connect';
+import { cluster, startServices, type ServicesHost } from '../../../../../support/console-host';
+import { startInProcess, type InProcessServer } from '../../../../../support/in-process';
+import { freePorts } from '../../../../../support/ports';
+import { removeDir, tempDir } from '../../../../../support/temp';
+import { until } from '../../../../../support/wait';
+
+/** A real member, a real recorder and the console's services in one process. Time passes only when the test says so. */
+
+export interface WorldOptions {
+  readonly chroot: string;
+  /** The member is standalone, so that watches record these subtrees, or all. */
+  readonly watched: readonly string[] | null;
+  /** A recorder that comes back gets the whole tree. */
+  readonly hasGaps: boolean;
+  readonly historyBytes: number;
+  /** By how much the member's clock is ahead. */
+  readonly aheadMs: number;
+}
+
+const clockKey = Symbol.for('zoodeck.clock');
+const fail = (error: Error): never => {
+  throw error;
+};
+let worlds = 0;
+
+export class World {
+  private readonly number = (worlds += 1);
+  /** The worlds of one process share the console's journal, which keeps the newest jobs. */
+  nowMs = Date.UTC(2026, 0, this.number);
+  aheadMs: number;
+  cluster!: ClusterSettings;
+  private home!: string;
+  private ports!: number[];
+  private server!: InProcessServer;
+  private host!: ServicesHost;
+  private recording: { readonly recorder: Recorder; readonly writer: HistoryWriter } | null = null;
+  private readonly clients: ZooKeeperClient[] = [];
+
+  constructor(readonly options: WorldOptions) {
+    this.aheadMs = options.aheadMs;
+  }
+
+  async start(): Promise<void> {
+    const after = (delayMs: number, run: () => void) => {
+      const timer = setTimeout(run, delayMs).unref();
+      return () => clearTimeout(timer);
+    };
+    Object.assign(globalThis, { [clockKey]: { now: () => this.nowMs, after } });
+    [this.home, this.ports] = [await tempDir('history-model'), await freePorts(3)];
+    mkdirSync(path.join(this.home, 'member'));
+    writeFileSync(path.join(this.home, 'member', 'myid'), '1\n');
+    await this.startMember();
+    const { chroot, watched } = this.options;
+    const history = { ...usualHistory, subtrees: watched ?? [] };
+    this.cluster = cluster(`world${this.number}`, [this.ports[0]!], {
+      chroot,
+      history,
+      sessionTimeoutMs: 40_000,
+    });
+    this.host = startServices([this.cluster]);
+  }
+
+  private async startMember(): Promise<void> {
+    const [clientPort, quorum, election] = this.ports as [number, number, number];
+    const ensemble = {
+      standaloneEnabled: 'false',
+      initLimit: 30,
+      syncLimit: 30,
+      'server.1': `127.0.0.1:${quorum}:${election}`,
+    };
+    this.server = await startInProcess(
+      path.join(this.home, 'member'),
+      { clientPort, forceSync: 'no', ...(this.options.watched === null && ensemble) },
+      { 'zookeeper.forceSnapshotSync': String(this.options.hasGaps) },
+      { wallMs: () => this.nowMs + this.aheadMs, monotonicMs: () => performance.now() },
+    );
+  }
+
+  async connect(chroot = this.options.chroot): Promise<ZooKeeperClient> {
+    const connection = { members: [{ host: '127.0.0.1', port: this.ports[0]! }], chroot };
+    const client = connectTo(this.ports[0]!, { sessionTimeoutMs: 40_000, ...{ connection } });
+    this.clients.push(client);
+    await until('the client is connected', () => client.exists('/'), undefined, 2);
+    return client;
+  }
+
+  /** The next leader may have another clock. */
+  async replaceLeader(aheadMs: number): Promise<void> {
+    await this.server.close();
+    this.aheadMs = aheadMs;
+    await this.startMember();
+    for (const client of this.clients.filter(({ status }) => status.state !== 'closed'))
+      await until('the client is back', () => client.exists('/'), undefined, 5);
+    if (this.recording === null) return;
+    this.recording.recorder.follow([]);
+    await this.follow();
+  }
+
+  async startRecorder(): Promise<void> {
+    if (this.options.watched !== null) {
+      clusterRecorder(this.cluster).start();
+      return void (await until(
+        'watches record',
+        () => clusterRecorder(this.cluster).isLevel || undefined,
+        undefined,
+        2,
+      ));
+    }
+    const folder = recorderFolder(this.cluster);
+    const [nowMs, quiet] = [() => this.nowMs, () => undefined];
+    const bounds = { days: 30, bytes: this.options.historyBytes };
+    const writer = new HistoryWriter(path.join(folder, 'changes'), bounds, nowMs);
+    const events = {
+      warn: quiet,
+      onCommit: quiet,
+      onSlowCommit: quiet,
+      onSnapshot: quiet,
+      onSnapshotFailure: fail,
+    };
+    const recorder = new Recorder({
+      settings: { folder, serverId: 1_000_001, bounds, tls: null, sasl: null, juteMaxBufferBytes: 1 << 20 },
+      database: new Database(new SessionTracker(2_000, 0), true, () => 0, 'on'),
+      ...{ storage: openStorage(folder, events), writer, warn: quiet, failed: fail, nowMs },
+      // The link takes no time, however busy this machine is.
+      monotonicMs: () => 0,
+    });
+    await recorder.start();
+    this.recording = { recorder, writer };
+    await this.follow();
+  }
+
+  private async follow(): Promise<void> {
+    const { recorder } = this.recording!;
+    recorder.follow([{ host: '127.0.0.1', port: this.ports[1]! }]);
+    await until(
+      'the recorder is level',
+      () => recorder.status().phase === 'level' || undefined,
+      undefined,
+      2,
+    );
+    await this.recorded();
+  }
+
+  /** One that is killed loses what it had not written to the history. */
+  async stopRecorder(isKilled: boolean): Promise<void> {
+    await clusterRecorder(this.cluster).stop();
+    const recorder = this.recording?.recorder;
+    this.recording = null;
+    if (recorder !== undefined && isKilled) recorder.notes.flush = () => undefined;
+    await recorder?.stop();
+  }
+
+  /** Lets time pass once the recorder has what happened. */
+  async pass(ms: number): Promise<void> {
+    const notes = this.recording?.recorder.notes;
+    const last = this.server.database.lastApplied;
+    while (notes !== undefined && BigInt.asUintN(32, last) > 0n && notes.lastApplied < last) await turn();
+    if (ms > 1) await clusterRecorder(this.cluster).catchUp({ stats: [] });
+    this.nowMs += ms;
+  }
+
+  /** The history has all that happened. */
+  async recorded(): Promise<void> {
+    await this.pass(2);
+    this.recording?.recorder.notes.flush();
+  }
+
+  /** What a recorder does every ten seconds: it thins, packs and drops. */
+  async tidy(): Promise<void> {
+    await this.recorded();
+    this.recording?.writer.tidy();
+  }
+
+  async stop(): Promise<void> {
+    for (const client of this.clients) client.close();
+    await this.stopRecorder(false);
+    await this.host.stop();
+    await this.server.close();
+    await removeDir(this.home);
+    Reflect.deleteProperty(globalThis, clockKey);
+  }
+}

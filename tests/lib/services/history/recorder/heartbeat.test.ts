@@ -1,0 +1,18 @@
+import { expect, test } from 'vitest';
+import { Heartbeat } from '@/lib/services/history/recorder/heartbeat';
+
+test('a process that hangs does not count as up to date until it is heard again', () => {
+  const reported: string[] = [];
+  const heartbeat = new Heartbeat(({ phase, behindSeconds = 0 }) =>
+    reported.push(`${phase} ${behindSeconds}`),
+  );
+  const pass = (seconds: number): void => {
+    for (let second = 0; second < seconds; second += 1) heartbeat.secondPassed();
+  };
+  heartbeat.heard({ phase: 'level', reason: null, zxid: '0x1', znodes: 1, newestId: 0 });
+  pass(4);
+  heartbeat.heard();
+  pass(6);
+  heartbeat.heard();
+  expect(reported).toEqual(['level 0', 'lagging 5', 'lagging 6', 'level 0']);
+});
