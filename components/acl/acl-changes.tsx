@@ -12,7 +12,7 @@ const tones: Record<AclChange['kind'], Tone> = {
   changed: 'warn',
 };
 
-/** What a new list of entries does to the old one, entry by entry. */
+/** Shows the difference between two ACLs, entry by entry. */
 export function AclChanges({
   before,
   after,
@@ -44,7 +44,7 @@ export function AclChanges({
   );
 }
 
-/** A list as ZooKeeper's shell writes it. */
+/** Shows an ACL in the notation of zkCli. */
 export function AclLines({ acl }: { readonly acl: readonly AclEntry[] }) {
   return (
     <pre tabIndex={0} className="overflow-auto rounded-base bg-sunken p-2 text-xs">

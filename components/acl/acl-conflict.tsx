@@ -18,7 +18,7 @@ export interface AclConflictProps {
   readonly onDiscard: () => void;
 }
 
-/** Somebody else changed the ACL first: base, theirs and yours, and the three ways on. */
+/** Resolves a concurrent ACL change. Shows base, theirs and yours, and offers to discard, overwrite or keep editing. */
 export function AclConflict({ cluster, base, save, onKeep, onDiscard }: AclConflictProps) {
   const t = useTranslations('acl.conflict');
   if (save.step.kind !== 'conflict') return null;

@@ -6,14 +6,14 @@ import { allPermissions } from '@/lib/api/acl-rules';
 import type { AclEntry } from '@/lib/api/common';
 import { formatList } from '@/lib/base/format';
 
-/** An ACL in words, one sentence an entry: who may do what. */
+/** Describes an ACL in one sentence per entry. */
 export function AclSentence({ entries }: { readonly entries: readonly AclEntry[] }) {
   const t = useTranslations('acl.sentence');
   const { locale } = useDisplay();
   const who = ({ scheme, id }: AclEntry): string => {
     if (scheme === 'world') return t('everyone');
     if (scheme === 'auth') return t('console');
-    // A digest begins with its user; the hash behind it says nothing to a reader.
+    // A digest id is `user:hash`. The hash is of no use to the reader.
     if (scheme === 'digest') return id.split(':')[0] ?? id;
     return scheme === 'ip' ? t('address', { id }) : id;
   };

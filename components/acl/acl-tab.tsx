@@ -23,7 +23,7 @@ export interface AclTabProps {
   readonly useDirty: (what: string, path: string, dirty: boolean) => void;
 }
 
-/** The ACL as entries, edited as a whole and checked against its version. */
+/** Edits the ACL as a whole. Saving checks the ACL version. */
 export function AclTab(props: AclTabProps) {
   const t = useTranslations('acl');
   const { node } = props;
@@ -54,7 +54,7 @@ function AclEditor({
   const entries = edited?.entries ?? acl;
   const dirty = edited !== null && !sameAcl(edited.base.acl, edited.entries);
   useDirty('acl', node.path, dirty);
-  // ZooKeeper gives its own nodes the version -1, which no save can be checked against.
+  // ZooKeeper's own znodes have ACL version -1, so a save cannot be version-checked.
   const system = node.stat.aversion < 0;
   const locked = system ? t('system') : readOnly;
   const faults = aclFaults(entries);

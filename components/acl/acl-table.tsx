@@ -14,13 +14,11 @@ import type { AclEntry, PermissionName } from '@/lib/api/common';
 
 export interface AclTableProps {
   readonly entries: readonly AclEntry[];
-  /** One for each entry. */
   readonly faults: readonly (EntryFault | null)[];
   readonly locked: boolean;
   readonly onChange: (entries: readonly AclEntry[]) => void;
 }
 
-/** One line an entry: scheme, id, and the five permissions as words. */
 export function AclTable({ entries, faults, locked, onChange }: AclTableProps) {
   const t = useTranslations('acl');
   const replace = (index: number, entry: AclEntry | null): void =>
@@ -45,7 +43,7 @@ export function AclTable({ entries, faults, locked, onChange }: AclTableProps) {
 interface AclRowProps {
   readonly number: number;
   readonly entry: AclEntry;
-  /** No entry above has its scheme. */
+  /** Whether this is the first entry with its scheme. */
   readonly isFirst: boolean;
   readonly fault: EntryFault | null;
   readonly locked: boolean;
@@ -54,7 +52,7 @@ interface AclRowProps {
 
 function AclRow({ number, entry, isFirst, fault: found, locked, onChange }: AclRowProps) {
   const t = useTranslations('acl');
-  // Members show `user:x` to those who may not change the ACL: no fault of whoever reads it.
+  // Members mask the hash as `user:x` for clients that may not change the ACL. That is not an input error.
   const isMasked = found === 'digestHash' && entry.id.endsWith(':x');
   const fault = isMasked ? null : found;
   const id = useId();
@@ -110,7 +108,7 @@ function AclRow({ number, entry, isFirst, fault: found, locked, onChange }: AclR
   );
 }
 
-/** Whom a scheme means; only the first entry with it leads further. */
+/** Explains a scheme. Only the first entry with that scheme links to more help. */
 function SchemeHelp({ scheme, isFirst }: { readonly scheme: string; readonly isFirst: boolean }) {
   const t = useTranslations('acl');
   if (!isScheme(scheme)) return t('otherScheme');
@@ -121,7 +119,7 @@ function SchemeHelp({ scheme, isFirst }: { readonly scheme: string; readonly isF
   );
 }
 
-/** The id to keep when the scheme changes: those of world and auth mean nothing elsewhere. */
+/** Returns the id to keep when the scheme changes. The fixed id of `world` is not valid for other schemes. */
 function withoutFixed(entry: AclEntry): string {
   return entry.scheme === 'world' ? '' : entry.id;
 }

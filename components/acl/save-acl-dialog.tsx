@@ -20,7 +20,7 @@ export interface SaveAclDialogProps {
   readonly path: string;
 }
 
-/** Shows what changes before it is saved, and asks once more where the console would lock itself out. */
+/** Shows the changes before saving, and asks for confirmation if the console would lock itself out. */
 export function SaveAclDialog({ base, save, cluster, path }: SaveAclDialogProps) {
   const t = useTranslations('acl');
   const common = useTranslations('common');

@@ -25,7 +25,7 @@ export type AclStep =
   | { readonly kind: 'conflict'; readonly entries: readonly AclEntry[]; readonly details: ConflictDetails };
 
 export interface SaveAcl {
-  /** Why, where the cluster asks. */
+  /** The reason for the change. Some clusters require one. */
   readonly reason: {
     readonly required: boolean;
     readonly text: string;
@@ -37,7 +37,7 @@ export interface SaveAcl {
   readonly close: () => void;
 }
 
-/** The way of an ACL save: reviewed, sent, and then saved, refused, questioned (lock-out) or overtaken. */
+/** Tracks an ACL save from the review to success, an error, a lockout warning or a version conflict. */
 export function useSaveAcl(cluster: string, path: string, onSaved: () => void): SaveAcl {
   const [step, setStep] = useState<AclStep>({ kind: 'idle' });
   const [reason, setReason] = useState('');

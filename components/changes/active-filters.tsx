@@ -11,11 +11,11 @@ import type { JobRequest } from '@/lib/api/jobs';
 import { isOfSomeone, unfiltered, type ChangesAddress, type FilterProps } from './use-change-items';
 
 export interface ActiveFiltersProps extends FilterProps {
-  /** Whether all that is shown may be undone together. */
+  /** Whether the listed changes may be undone together. */
   readonly mayUndo: boolean;
 }
 
-/** What is asked of the history, each part with a way to drop it, and the way to undo all that fits. */
+/** Shows the active filters as removable chips, and a button that undoes all matching changes. */
 export function ActiveFilters({ address, onAddress, mayUndo }: ActiveFiltersProps) {
   const t = useTranslations('changes');
   const plan = useContext(PlanContext);
@@ -70,7 +70,7 @@ export function ActiveFilters({ address, onAddress, mayUndo }: ActiveFiltersProp
   );
 }
 
-/** The plan that undoes what the filter shows; null where a plan could not be told as much. */
+/** Returns the request that undoes the filtered changes, or null if an undo job cannot express the filter. */
 function undoOf(address: ChangesAddress): JobRequest | null {
   const { path, below, session, client, zxid, from, to, kinds, by, q } = address;
   if (!isOfSomeone(address) || by === 'console' || q !== '' || (path !== null && !below)) return null;

@@ -28,16 +28,15 @@ export interface ChangeDialogProps {
   readonly id: number;
   readonly onClose: () => void;
   readonly onGo: (path: string) => void;
-  /** Shows another change instead. */
   readonly onOpen: (id: number) => void;
-  /** Plans to take a whole job back; null where that is not offered. */
+  /** Plans the undo of a whole job. Null if that is not offered. */
   readonly onRestore: ((job: string) => void) | null;
   /** Shows the znodes of a job. */
   readonly onJob: (job: string) => void;
   readonly valueChange: ComponentType<ValueChangeProps>;
 }
 
-/** One change in full: when, by whom, what was there before and after, what else its client did, and the way back. */
+/** Shows the details of a change: time, author, state before and after, other changes by its client, and undo. */
 export function ChangeDialog(props: ChangeDialogProps) {
   const { cluster, id, onClose } = props;
   const t = useTranslations('journal');
@@ -113,9 +112,9 @@ interface FooterProps extends ChangeDialogProps {
   readonly data: ChangeResponse | undefined;
   readonly undo: ReturnType<typeof useUndo>;
   readonly reason: string;
-  /** It can be undone by itself. */
+  /** Whether this change can be undone on its own. */
   readonly possible: boolean;
-  /** A reason is given where one is needed. */
+  /** False while a required reason is missing. */
   readonly ready: boolean;
   readonly plan: ((request: JobRequest) => void) | null;
   readonly closeRef: RefObject<HTMLButtonElement | null>;

@@ -19,7 +19,6 @@ export interface ChangeFactsProps {
   readonly valueChange: ComponentType<ValueChangeProps>;
 }
 
-/** When, by whom, and what it did to the znode. */
 export function ChangeFacts({ cluster, data, valueChange }: ChangeFactsProps) {
   const t = useTranslations('journal');
   const { change } = data;
@@ -37,7 +36,7 @@ export function ChangeFacts({ cluster, data, valueChange }: ChangeFactsProps) {
   );
 }
 
-/** Whether it can be undone, and what that does not restore. */
+/** Shows whether the change can be undone, and what an undo does not restore. */
 export function UndoFacts({ undo }: Pick<ChangeResponse, 'undo'>) {
   const t = useTranslations('journal');
   return (
@@ -88,7 +87,7 @@ function When({ change }: { readonly change: ChangeRow }) {
   );
 }
 
-/** Who changed it here, and why. */
+/** Shows the author and the reason of a change made in this console. */
 function Person({ change }: { readonly change: ChangeRow }) {
   const t = useTranslations('journal');
   return (
@@ -110,7 +109,7 @@ function Person({ change }: { readonly change: ChangeRow }) {
   );
 }
 
-/** Another client, as far as members told of it. */
+/** Shows what the members reported about the external client that made the change. */
 function Client({ cluster, change }: { readonly cluster: string; readonly change: ChangeRow }) {
   const t = useTranslations('journal.recorded');
   const { client, session, zxid, recorded, undoneBy } = change;
@@ -159,7 +158,7 @@ function Client({ cluster, change }: { readonly cluster: string; readonly change
 
 const hasLines = (bytes: Uint8Array): boolean => bytes.includes(10);
 
-/** Texts of several lines are compared line by line; others are quicker to read as they are. */
+/** Returns both values for a line diff if either has several lines. Single lines are easier to read without a diff. */
 function linesOf(before: NodeImage | null, after: NodeImage | null) {
   if (before === null || after === null || before.dataHash === after.dataHash) return null;
   if (before.data === null || after.data === null) return null;

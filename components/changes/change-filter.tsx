@@ -11,7 +11,7 @@ import { TimeFilter } from './time-filter';
 import { meaningOf } from './typed-filter';
 import { shownKinds, type FilterProps } from './use-change-items';
 
-/** Whose changes, of what kind and when. What is typed is a path, an id, an address, or looked for in the list. */
+/** Filters by author, kind and time. The text field takes a path, an id, a client address or free text. */
 export function ChangeFilter({ address, onAddress }: FilterProps) {
   const t = useTranslations('changes');
   const kinds = useTranslations('journal.kinds');
@@ -45,7 +45,7 @@ function TypedFilter({ address, onAddress }: FilterProps) {
   const submit = (event: FormEvent): void => {
     event.preventDefault();
     const meant = meaningOf(typed);
-    // What is asked of the history is added to what is asked already, and stands below as one of the filters.
+    // A path, id or address is added to the active filters and appears as a chip below.
     const asked = Object.fromEntries(Object.entries(meant).filter(([, value]) => value !== null));
     onAddress({ ...asked, q: meant.q });
     setTyped(meant.q ?? '');

@@ -21,17 +21,16 @@ import { recordedWho, useRecordedDetails } from './recorded-words';
 export interface ChangeGridProps {
   readonly cluster: string;
   readonly items: readonly ChangeItem[];
-  /** The change whose details are open. */
   readonly openId: number | null;
   readonly onChange: (id: number) => void;
   readonly onPath: (path: string) => void;
 }
 
-/** What changed, newest first. A change of this console opens its details, one of others the znode. */
+/** Lists changes, newest first. A journal row opens its details; a watch event opens the znode. */
 export function ChangeGrid({ cluster, items, openId, onChange, onPath }: ChangeGridProps) {
   const t = useTranslations('changes');
   const newest = items[0]?.key ?? null;
-  // What is there when the list opens is not new.
+  // Rows that exist when the list opens are not highlighted as new.
   const [first] = useState(newest);
   const columns: WideColumn<ChangeItem>[] = [
     {
@@ -80,7 +79,7 @@ export function ChangeGrid({ cluster, items, openId, onChange, onPath }: ChangeG
 const isGap = (item: ChangeItem): boolean =>
   item.kind === 'gap' || (item.kind === 'made' && item.change.kind === 'gap');
 
-/** Changes are missing here: why, or from when to when. */
+/** Marks missing changes, with the reason or the time range. */
 function Gap({ item }: { readonly item: ChangeItem }) {
   const gapText = useGapText();
   const recordedDetails = useRecordedDetails();
@@ -94,7 +93,7 @@ function Gap({ item }: { readonly item: ChangeItem }) {
   );
 }
 
-/** A change of this console looks like what watches would report of it. */
+/** Maps each change kind to the watch event whose icon it uses. */
 const looksLike: Readonly<Record<ChangeKind, ZnodeEventKind>> = {
   create: 'created',
   createPath: 'created',
@@ -156,7 +155,7 @@ function Where({ cluster, item }: { readonly cluster: string; readonly item: Cha
   );
 }
 
-/** People and other clients may have the same address. */
+/** The icon distinguishes console users from other clients, because they may have the same address. */
 function Maker({ isOwn, title, children }: { isOwn: boolean; title?: string; children: ReactNode }) {
   const t = useTranslations('changes');
   const Icon = isOwn ? UserRound : Cable;
@@ -186,7 +185,7 @@ function Who({ item }: { readonly item: ChangeItem }) {
       </Maker>
     );
   }
-  // Who creates an ephemeral owns it. Of other changes no member reports the client.
+  // The creator of an ephemeral znode is its owner. For other events, members do not report the client.
   const { kind, stat } = item.row.event;
   const owner =
     kind === 'created' && stat !== null && stat.ephemeralOwner !== '0x0' ? stat.ephemeralOwner : null;
@@ -243,7 +242,7 @@ function Undo({ item }: { readonly item: ChangeItem }) {
   );
 }
 
-/** Whether its details may offer a way back; they check the znode itself. Several changes are undone as their job. */
+/** Whether the details may offer an undo; they also check the znode. A bulk change is undone through its job. */
 function mayUndo({ kind, outcome, undoneBy, items, job }: ChangeRow): boolean {
   const isKnown = items === null || job !== null;
   return (

@@ -20,7 +20,7 @@ export interface ChangeListProps {
   readonly onOpen: (id: number) => void;
 }
 
-/** A page of the journal after the other, with what is kept in all below. */
+/** Lists the journal page by page, with its retention below. */
 export function ChangeList({ cluster, filter, withPath, onOpen }: ChangeListProps) {
   const t = useTranslations('journal');
   const reach = useTranslations('recorder');

@@ -15,12 +15,12 @@ export interface ChangeMenuProps {
   readonly plan: ((request: JobRequest) => void) | null;
 }
 
-/** From a recorded change to what belongs to it: its transaction, its client's host, and the tree before it. */
+/** Links a recorded change to its transaction, its client's host, and the tree before it. */
 export function ChangeMenu({ cluster, change, plan }: ChangeMenuProps) {
   const t = useTranslations('journal.recorded');
   const router = useRouter();
   const { client, zxid, path, at, recorded } = change;
-  // The tree of a moment lacks what was changed in it.
+  // The tree at a point in time excludes the changes made at exactly that time.
   const before = recorded?.since ?? at;
   return (
     <Menu

@@ -1,11 +1,11 @@
 import type { OverviewResponse } from '@/lib/api/overview';
 
 /**
- * How many changes a second a cluster has, from zxids that its probes read anyway: every transaction takes the next one. It
- * decides whether a page watches the whole tree by itself.
+ * Estimates a cluster's changes per second from the zxids that the probes already read (each transaction takes one).
+ * The rate decides whether a page watches the whole tree by default.
  */
 
-/** Up to this, watching everything costs a member next to nothing. */
+/** Up to this many changes per second, watching the whole tree costs a member almost nothing. */
 export const watchAllRateMax = 50;
 
 export interface ZxidReading {
@@ -13,14 +13,14 @@ export interface ZxidReading {
   readonly at: number;
 }
 
-/** A leader counts its changes in the lower 32 bits, and the epoch above them is its own. */
+/** The lower 32 bits of a zxid count the leader's changes. The upper bits are its epoch. */
 const counterOf = (zxid: bigint): bigint => BigInt.asUintN(32, zxid);
 const isSameEpoch = (one: bigint, other: bigint): boolean =>
   one - counterOf(one) === other - counterOf(other);
 // not wide: it has 32 bits.
 const changesOf = (zxid: bigint): number => Number(counterOf(zxid));
 
-/** The newest zxid that a member told, and when. */
+/** Returns the newest zxid that a member reported, with the time of the probe. */
 export function newestZxid({ members }: Pick<OverviewResponse, 'members'>): ZxidReading | null {
   let newest: ZxidReading | null = null;
   for (const { up, zxid, probedAt } of members) {
@@ -32,8 +32,8 @@ export function newestZxid({ members }: Pick<OverviewResponse, 'members'>): Zxid
 }
 
 /**
- * Changes a second: the average since the leader began or the only server started where that is little already, else what
- * was counted since the first reading. Null where neither is known.
+ * Returns changes per second, or null if unknown. Uses the average since the leader's term or the standalone server
+ * started, if that is low enough. Otherwise measures since the first reading.
  */
 export function changeRate(
   overview: Pick<OverviewResponse, 'members' | 'terms'>,
@@ -41,7 +41,7 @@ export function changeRate(
 ): number | null {
   const newest = newestZxid(overview);
   if (newest === null) return null;
-  // Either may have begun earlier than is known, so the average is never too low.
+  // The term or the server may have started earlier than we know, so the average is never too low.
   const term = overview.terms.find(({ to }) => to === null);
   const uptimes = overview.members.map(({ uptimeMs }) => uptimeMs ?? 0);
   const lastedMs = term === undefined ? Math.max(0, ...uptimes) : newest.at - term.from;

@@ -21,7 +21,7 @@ export interface ChangeTableProps {
   readonly cluster: string;
   readonly label: string;
   readonly changes: readonly ChangeRow[];
-  /** Left out where all rows are of one znode. */
+  /** False if all rows belong to one znode. */
   readonly withPath: boolean;
   readonly onOpen: (id: number) => void;
 }
@@ -88,7 +88,6 @@ interface KindCellProps {
   readonly onOpen: (id: number) => void;
 }
 
-/** What was done, and the way to all that is known of it. */
 function KindCell({ row, onOpen }: KindCellProps) {
   const t = useTranslations('journal');
   if (row.kind === 'gap') return <span className="text-warn-text">{t('kinds.gap')}</span>;

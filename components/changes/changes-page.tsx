@@ -42,20 +42,20 @@ import { WatchList } from './watch-list';
 
 export interface ChangesPageProps {
   readonly cluster: string;
-  /** The choice between changes and jobs. */
+  /** The switch between changes and jobs. */
   readonly views: ReactNode;
-  /** Plans to undo a whole job; null where nothing may be changed. */
+  /** Plans the undo of a whole job. Null if changes are not allowed. */
   readonly onRestore: ((job: string) => void) | null;
   readonly valueChange: ComponentType<ValueChangeProps>;
 }
 
-/** What changed, when and by whom, as one list: everybody's changes where they are recorded, else this console's and what watches report. */
+/** Lists the changes of all clients if the recorder is on, otherwise this console's changes and watch events. */
 export function ChangesPage(props: ChangesPageProps) {
   const { cluster, views } = props;
   const t = useTranslations('changes');
   const recorder = useRecorder(cluster);
   const view = recorder.data;
-  // Who sees only a part of the tree is not told of the recorder, and gets the same list.
+  // Users who see only part of the tree get no recorder status, but they get the same list.
   const isKnown = !recorder.isPending;
   const isRecorded = view !== undefined && records(view);
   return (
@@ -104,7 +104,7 @@ function List({ cluster, recorder, onRestore, valueChange }: ListProps) {
       {job === null && !isRecorded && address.by !== 'console' && (
         <WatchList targets={watched.targets} onChange={watched.set} />
       )}
-      {/* The whole list has a row for each gap. */}
+      {/* The unfiltered list already has a row for each gap. */}
       {(isOfSomeone(address) || address.kinds !== null || list.items.length === 0) && (
         <CertaintyNote certainty={list.kept?.certainty} className="border-b border-line" />
       )}
@@ -158,7 +158,6 @@ interface ToolsProps {
   readonly waiting: number;
 }
 
-/** What of the changes is shown, and whether the list goes on. */
 function Tools({ address, onAddress, waiting }: ToolsProps) {
   const t = useTranslations('changes');
   return (
@@ -202,7 +201,6 @@ interface FootProps {
   readonly recorder: RecorderView | null;
 }
 
-/** How much is shown and kept, the list as a file, and what is older. */
 function Foot({ cluster, list, recorder }: FootProps) {
   const t = useTranslations('changes');
   const reach = useTranslations('recorder');

@@ -15,7 +15,7 @@ export const eventLooks: Record<ZnodeEventKind, { readonly icon: LucideIcon; rea
   aclChanged: { icon: KeyRound, color: 'text-warn-text' },
 };
 
-/** What changed, from the Stat read after it and the one the last event of the path showed. */
+/** Describes an event by comparing its Stat with the Stat of the previous event for the same path. */
 export function useEventDetails({ event, before }: EventRow): string {
   const t = useTranslations('live.details');
   const { locale } = useDisplay();
@@ -51,7 +51,6 @@ export function useEventDetails({ event, before }: EventRow): string {
   return parts.join(' · ');
 }
 
-/** What may be missing, and why. */
 export function useGapText(): (row: GapRow) => string {
   const t = useTranslations('live.gaps');
   const { locale } = useDisplay();

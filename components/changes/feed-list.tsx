@@ -15,11 +15,11 @@ export interface FeedListProps {
   readonly onPin: (key: number) => void;
   readonly onUnpin: (key: number) => void;
   readonly onOpen: (path: string) => void;
-  /** The newest row glows as it comes in. */
+  /** Whether to highlight the newest row when it arrives. */
   readonly glow: boolean;
 }
 
-/** The rows in sight, newest first. */
+/** Renders the visible rows, newest first. */
 export function FeedList({ rows, pinned, onPin, onUnpin, onOpen, glow }: FeedListProps) {
   const t = useTranslations('live');
   const scroller = useRef<HTMLDivElement>(null);

@@ -15,7 +15,6 @@ import { FeedEventRow, feedColumns } from './feed-row';
 
 export interface FeedPanelProps {
   readonly feed: FeedStore;
-  /** How many rows the feed keeps. */
   readonly rowsMax: number;
   readonly filter: string;
   readonly onFilter: (filter: string) => void;

@@ -19,7 +19,6 @@ export interface FeedEventRowProps {
   readonly onOpen: (path: string) => void;
 }
 
-/** Time, zxid, kind, path, what changed. */
 export function FeedEventRow({ row, pinned, onPin, onOpen }: FeedEventRowProps) {
   const t = useTranslations('live');
   const { locale, zone } = useDisplay();
@@ -75,7 +74,6 @@ export function FeedEventRow({ row, pinned, onPin, onOpen }: FeedEventRowProps) 
   );
 }
 
-/** Where the feed has a hole, it says so. */
 export function FeedGapRow({ row }: { readonly row: GapRow }) {
   const { locale, zone } = useDisplay();
   const text = useGapText()(row);

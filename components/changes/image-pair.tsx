@@ -10,13 +10,13 @@ import { previewOf } from './preview';
 export interface ImagePairProps {
   readonly before: NodeImage | null;
   readonly after: NodeImage | null;
-  /** What stands for a side that is not there. */
+  /** The placeholder text for a missing side. */
   readonly nothing: { readonly before: string; readonly after: string };
-  /** False where the values are shown by other means. */
+  /** False if the values are shown elsewhere. */
   readonly withValue?: boolean;
 }
 
-/** Value and ACL before and after, beside each other where there is room. */
+/** Shows the value and ACL before and after a change, side by side if there is room. */
 export function ImagePair({ before, after, nothing, withValue = true }: ImagePairProps) {
   const t = useTranslations('journal');
   return (

@@ -12,7 +12,7 @@ export interface JournalTabProps {
   readonly valueChange: ComponentType<ValueChangeProps>;
 }
 
-/** What was changed at one znode, by anybody as far as it is recorded. */
+/** Lists the recorded changes of one znode, by any client. */
 export function JournalTab({ cluster, path, onGo, valueChange }: JournalTabProps) {
   const [shown, setShown] = useState<number | null>(null);
   return (

@@ -6,12 +6,12 @@ import { Badge } from '@/components/ui/badge';
 import { useCluster } from '@/lib/queries/clusters';
 import { useLiveState } from '@/lib/queries/live';
 
-/** Whether changes arrive as they happen. */
+/** Shows whether live updates are arriving. */
 export function LiveBadge({ cluster }: { readonly cluster: string }) {
   const t = useTranslations('live.state');
   const { connection } = useLiveState();
   const session = useCluster(cluster)?.session.state;
-  // The stream to the browser stands while there is nothing to come through it.
+  // The stream to the browser stays open even when the ZooKeeper session is down.
   const cut = session === 'disconnected' || session === 'authFailed';
   const shown = connection === 'open' && cut ? 'noSession' : connection;
   return (

@@ -3,8 +3,8 @@ import type { ZnodeEventKind } from '@/lib/api/live';
 import type { EventRow, FeedRow, GapRow } from '@/lib/queries/live-feed';
 
 /**
- * One list of what changed: the history, and where nothing records others' changes, what watches report of them. Watches report
- * this console's changes too; those are left out, because the history has them with who made them and why.
+ * Merges the journal with watch events, which show other clients' changes while the recorder is off. Events for this
+ * console's own changes are dropped, because the journal has them with author and reason.
  */
 
 export type ChangeItem =
@@ -26,15 +26,15 @@ export interface ItemFilter {
 }
 
 export interface ChangeSources {
-  /** Newest first, filtered already but for the text. */
+  /** Newest first. All filters except `text` are already applied. */
   readonly changes: readonly ChangeRow[];
-  /** Whether the history has older ones. */
+  /** Whether the journal has older changes. */
   readonly hasOlder: boolean;
   /** Newest first. */
   readonly feed: readonly FeedRow[];
 }
 
-/** Newest first. Where the history goes on, the list ends with its oldest loaded change: below it, something would be missing. */
+/** Returns the items, newest first. If the journal has more pages, older watch events are omitted to avoid a gap. */
 export function mergeChanges({ changes, hasOlder, feed }: ChangeSources, filter: ItemFilter): ChangeItem[] {
   const made = changes.filter((change) => change.kind === 'gap' || matches(filter, textsOf(change)));
   const end = hasOlder ? (changes.at(-1)?.at ?? -Infinity) : -Infinity;
@@ -65,7 +65,7 @@ function seenItem(row: FeedRow): ChangeItem {
 
 const atOf = (row: FeedRow): number => (row.kind === 'gap' ? row.at : row.event.at);
 
-/** A gap is shown whatever is wanted: what is missing there may have been it. */
+/** A gap passes every filter, because the missing events may have matched. */
 function isWanted(row: FeedRow, filter: ItemFilter): boolean {
   if (row.kind === 'gap') return true;
   const { path, own, kind } = row.event;

@@ -10,12 +10,11 @@ import { wholeTree, type Watched } from './use-watched';
 
 export interface NoChangesProps {
   readonly isFiltered: boolean;
-  /** Null where others' changes are recorded. */
+  /** Null if the recorder records other clients' changes. */
   readonly watched: Watched | null;
   readonly onAll: () => void;
 }
 
-/** Why the list is empty, and what will be in it. */
 export function NoChanges({ isFiltered, watched, onAll }: NoChangesProps) {
   const t = useTranslations('changes');
   const { locale } = useDisplay();

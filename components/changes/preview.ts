@@ -1,17 +1,15 @@
 import { isReadable } from '@/lib/base/readable';
 
-/** The beginning of a value as text a person can read: pure. */
-
 const previewBytes = 4_096;
 
 export interface Preview {
   readonly text: string;
   readonly kind: 'text' | 'hex';
-  /** Bytes left out at the end. */
+  /** The number of bytes truncated at the end. */
   readonly more: number;
 }
 
-/** Text where the bytes are readable UTF-8; else hex. */
+/** Returns the beginning of a value as text if it is readable UTF-8, otherwise as hex. */
 export function previewOf(base64: string): Preview {
   const bytes = Uint8Array.from(atob(base64), (char) => char.charCodeAt(0));
   const shown = bytes.slice(0, previewBytes);
@@ -24,7 +22,7 @@ export function previewOf(base64: string): Preview {
 
 function textOf(bytes: Uint8Array, isCut: boolean): string | null {
   try {
-    // A cut may fall inside a character; the decoder keeps an unfinished one back when more is to come.
+    // Truncation may split a character. In stream mode the decoder holds the incomplete character back.
     const text = new TextDecoder('utf-8', { fatal: true }).decode(bytes, { stream: isCut });
     return isReadable(text) ? text : null;
   } catch {

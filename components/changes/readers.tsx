@@ -25,7 +25,7 @@ export interface ReadersProps {
   readonly change: ChangeRow;
 }
 
-/** Which clients have the new value. Members are asked only when somebody wants to know. */
+/** Shows which clients have read the new value. Members are queried only on request. */
 export function Readers({ cluster, change }: ReadersProps) {
   const t = useTranslations('journal.readers');
   const read = useReaders(cluster);

@@ -6,12 +6,12 @@ import type { ChangeRow } from '@/lib/api/changes';
 import { formatNumber } from '@/lib/base/format';
 import { useClock } from './use-clock';
 
-/** Who made a change that a recorder tells of, by the best name that is known. */
+/** Returns the best known name for the author of a recorded change. */
 export function recordedWho({ recorded, client, session }: ChangeRow): string | null {
   return recorded?.user ?? client ?? session ?? null;
 }
 
-/** What the list says of a change by another client, beside what it was and who made it. */
+/** Formats the details column for another client's change. */
 export function useRecordedDetails(): (change: ChangeRow) => string {
   const t = useTranslations('changes.recorded');
   const { locale } = useDisplay();

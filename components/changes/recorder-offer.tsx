@@ -22,7 +22,7 @@ export interface RecorderOfferProps {
   readonly view: RecorderView;
 }
 
-/** What recording everybody's changes costs, and the button that starts it. Whoever does not want it closes it. */
+/** Offers to start the recorder and explains its cost. The user can dismiss the offer. */
 export function RecorderOffer({ cluster, view }: RecorderOfferProps) {
   const t = useTranslations('recorder');
   const isClosed = useSyncExternalStore(
@@ -33,7 +33,7 @@ export function RecorderOffer({ cluster, view }: RecorderOfferProps) {
   const set = useSetRecorder(cluster);
   const mayStart = useMay(cluster).hasAll('members');
   const { state, fault, reason, isConfigured } = view;
-  // It was started, and somebody has to know that it does not record.
+  // The recorder was started but is not recording. This warning cannot be dismissed.
   const isFaulty = state !== 'off';
   if (isClosed && !isFaulty)
     return (
@@ -99,7 +99,7 @@ interface SubtreesProps {
   readonly onStart: (subtrees: string[]) => void;
 }
 
-/** Which parts of a tree are recorded that is too large to be watched as a whole. */
+/** Selects the subtrees to record if the tree is too large to watch as a whole. */
 function Subtrees({ view, disabled, onStart }: SubtreesProps) {
   const t = useTranslations('recorder');
   const [typed, setTyped] = useState(view.subtrees.join(' '));
@@ -123,7 +123,6 @@ function Subtrees({ view, disabled, onStart }: SubtreesProps) {
   );
 }
 
-/** What it takes from whom, so that nobody starts it unknowing. */
 function Costs({ view }: Pick<RecorderOfferProps, 'view'>) {
   const t = useTranslations('recorder.costs');
   const { locale } = useDisplay();

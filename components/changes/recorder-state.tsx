@@ -17,7 +17,7 @@ export interface RecorderStateProps {
   readonly view: RecorderView;
 }
 
-/** Whether everybody's changes are recorded now; more about it, and the way to end it, when it is pressed. */
+/** Shows the recorder's state. The popover has details and the stop button. */
 export function RecorderState({ cluster, view }: RecorderStateProps) {
   const t = useTranslations('recorder');
   const { state } = view;
@@ -67,7 +67,7 @@ function RecorderFacts({ cluster, view }: RecorderStateProps) {
           <p>
             {t('reaches')} <AbsoluteTime at={kept.since} toSecond className="text-ink" />
           </p>
-          {/* Nobody who sees a part of the tree learns how much there is. */}
+          {/* The size is hidden from users who see only part of the tree. */}
           {kept.bytes > 0 && (
             <p className="tnum">
               {t('kept', {

@@ -17,11 +17,11 @@ export interface SameClientProps {
   readonly cluster: string;
   readonly change: ChangeRow;
   readonly onOpen: (id: number) => void;
-  /** Opens a plan; null where nothing may be changed. */
+  /** Opens a plan. Null if changes are not allowed. */
   readonly plan: ((request: JobRequest) => void) | null;
 }
 
-/** What else was changed in the session of a recorded change, with the way to undo all of it. */
+/** Lists other changes from the same session, and offers to undo them all. */
 export function SameClient({ cluster, change, onOpen, plan }: SameClientProps) {
   const t = useTranslations('journal.recorded');
   const kinds = useTranslations('journal.kinds');
@@ -30,7 +30,7 @@ export function SameClient({ cluster, change, onOpen, plan }: SameClientProps) {
   const { data } = useNewestChanges(
     cluster,
     session === null ? null : { by: 'others', session },
-    // One of them may be this one.
+    // The result may include this change.
     shownMax + 1,
   );
   if (session === null || data === undefined) return null;

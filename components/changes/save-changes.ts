@@ -5,7 +5,7 @@ import type { ChangeItem } from './merge';
 
 const head = ['time', 'change', 'path', 'name', 'address', 'reason', 'outcome', 'zxid', 'client', 'session'];
 
-/** The list as a file, made here: it is on the page already. */
+/** Saves the list as CSV. The file is built in the browser, which already has the data. */
 export function saveChanges(cluster: string, items: readonly ChangeItem[]): void {
   const lines = items.flatMap((item) => {
     const at = new Date(item.at).toISOString();

@@ -8,7 +8,7 @@ import { FeedPanel } from './feed-panel';
 
 const rowsMax = 200;
 
-/** What happens to the selected node and right below it while it is looked at. */
+/** Shows live events for the selected znode and its list of children. */
 export function SelectedFeed({
   path,
   onOpen,

@@ -13,7 +13,7 @@ const minuteMs = 60_000;
 const spans = { '15m': 15 * minuteMs, '1h': 60 * minuteMs, '24h': 1_440 * minuteMs, '7d': 10_080 * minuteMs };
 type Span = keyof typeof spans;
 
-/** From when to when: the last minutes or hours by one click, any other time by two fields. */
+/** Selects a time range, from presets or with two fields. */
 export function TimeFilter({ address, onAddress }: FilterProps) {
   const t = useTranslations('changes.time');
   const clock = useClock();

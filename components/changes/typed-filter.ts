@@ -1,25 +1,25 @@
-/** What somebody means who types into the filter of changes. Pure. */
+/** The parsed input of the changes filter. */
 
 export interface TypedFilter {
   readonly path: string | null;
   readonly session: string | null;
   readonly client: string | null;
   readonly zxid: string | null;
-  /** Looked for in the loaded changes. */
+  /** Free text to search for in the loaded changes. */
   readonly q: string | null;
 }
 
 const nothing: TypedFilter = { path: null, session: null, client: null, zxid: null, q: null };
 
 const hexId = /^0x[0-9a-f]{1,16}$/i;
-/** The id of a server or the time is in the upper bytes of a session's id; a zxid has its epoch there, which is small. */
+/** Session ids are longer: their upper bytes hold the server id or the time, while a zxid has a small epoch there. */
 const zxidDigitsMax = 12;
 const ip4 = /^\d{1,3}(\.\d{1,3}){3}(:\d+)?$/;
 const ip6 = /^\[?[0-9a-f:.]+(%\w+)?(\]:\d+|\])?$/i;
-/** Times of day have colons too. */
+/** A time of day also has colons, so the pattern alone is not enough. */
 const isIp6 = (text: string): boolean => ip6.test(text) && /::|(:[^:]*){7}/.test(text);
 
-/** A path, an id or an address is asked of the history. */
+/** Recognizes a path, a session id, a zxid or a client address. Anything else is free text. */
 export function meaningOf(typed: string): TypedFilter {
   const path = typed.trimStart();
   if (path.startsWith('/')) return { ...nothing, path };

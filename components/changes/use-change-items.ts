@@ -15,7 +15,7 @@ import { useFeedState, useLive } from '@/lib/queries/live';
 import { shownRows } from '@/lib/queries/live-feed';
 import { makers, mergeChanges, type ChangeItem } from './merge';
 
-// The contract's values; its module would bring its parser along.
+// Repeats the API contract's values, because importing its module would add its parser to the bundle.
 export const shownKinds = ['create', 'set', 'acl', 'delete'] as const satisfies NonNullable<
   ChangesQuery['kinds']
 >;
@@ -35,7 +35,7 @@ const parsers = {
   to: parseAsInteger,
   /** Shows the znodes of this job. */
   job: parseAsString,
-  /** Its details are open. */
+  /** The change whose details are open. */
   change: parseAsInteger.withOptions(push),
 };
 
@@ -49,7 +49,6 @@ export interface FilterProps {
 
 export const useChangesAddress = () => useQueryStates(parsers);
 
-/** Takes all filters off. */
 export const unfiltered: AddressChange = {
   path: null,
   below: null,
@@ -63,7 +62,7 @@ export const unfiltered: AddressChange = {
   to: null,
 };
 
-/** Whether only changes are wanted of which watches tell too little. */
+/** Whether a filter on session, client, zxid or time is set. Watch events cannot be filtered by these. */
 export const isOfSomeone = ({ session, client, zxid, from, to }: ChangesAddress): boolean =>
   [session, client, zxid, from, to].some((one) => one !== null);
 
@@ -92,16 +91,16 @@ export interface ChangeItems {
   readonly isLoading: boolean;
   readonly error: Error | null;
   readonly retry: () => void;
-  /** Changes of others that wait while the list is paused. */
+  /** The number of watch events buffered while the list is paused. */
   readonly waiting: number;
-  /** Changes of others that gave way to newer ones. */
+  /** The number of watch events evicted by newer ones. */
   readonly displaced: number;
   readonly kept: ChangesResponse | undefined;
-  /** Null where the history has no more. */
+  /** Null if the journal has no more pages. */
   readonly older: { readonly isLoading: boolean; readonly load: () => void } | null;
 }
 
-/** The list that the address asks for. Where nothing records others' changes, it has what watches report of them. */
+/** Returns the changes that match the URL's filters. Includes watch events while the recorder is off. */
 export function useChangeItems(cluster: string, address: ChangesAddress, isRecorded: boolean): ChangeItems {
   const { path, below, q, by, job, kinds } = address;
   const feed = useFeedState(useLive().feed);

@@ -6,7 +6,7 @@ import { formatClock } from '@/lib/base/format';
 
 const dayMs = 86_400_000;
 
-/** The time of day as text, with the day where it was another one. */
+/** Formats the time of day, and adds the date if the time is 24 hours ago or more. */
 export function useClock(): (at: number) => string {
   const { locale, zone } = useDisplay();
   const now = useNow();

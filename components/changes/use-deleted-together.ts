@@ -7,15 +7,15 @@ import { useNewestChanges } from '@/lib/queries/changes';
 const countedMax = 100;
 
 export interface DeletedTogether {
-  /** Znodes below that went by the same hand. */
+  /** The number of descendants that the same client deleted. */
   readonly below: number;
-  /** There are more than were counted. */
+  /** Whether there are more than were counted. */
   readonly more: boolean;
-  /** Brings all of them back. */
+  /** The request that restores all of them. */
   readonly request: JobRequest;
 }
 
-/** Of a recorded deletion: what the same client deleted below the znode. Clients delete a subtree one znode after the other. */
+/** Finds the descendants that the same client deleted, because clients delete a subtree one znode at a time. */
 export function useDeletedTogether(cluster: string, change: ChangeRow | undefined): DeletedTogether | null {
   const { path, session, recorded, kind } = change ?? {};
   const isDeletion = kind === 'delete' && recorded !== null && recorded !== undefined;

@@ -9,8 +9,8 @@ import { listFrom, moreText, wholeList } from './watch-address';
 const store = browserStore('watches', listFrom);
 
 /**
- * What the address says to watch, and how to change it. This browser keeps the rest of a list that is too long for it, and nothing
- * is known of such a list until the browser was asked.
+ * Returns the watch list from the URL, and its setter. A list that is too long for the URL is completed from browser
+ * storage, and is null until the storage has been read.
  */
 export function useWatchAddress(
   cluster: string,

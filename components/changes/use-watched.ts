@@ -10,19 +10,19 @@ import { useWatchAddress } from './use-watch-address';
 import { targetsFrom, textOf } from './watch-address';
 
 export const wholeTree: readonly WatchTarget[] = [{ path: '/', mode: 'subtree' }];
-/** In the address where everything was removed: without it, the page would choose again. */
+/** Marks in the URL that the user removed all watches. Without it, the page would apply its default again. */
 const noneText = 'none';
 
 export interface Watched {
   readonly targets: readonly WatchTarget[];
   readonly set: (targets: readonly WatchTarget[]) => void;
-  /** Changes a second, where these are too many to watch the whole tree unasked; else null. */
+  /** Changes per second, if the rate is too high to watch the whole tree by default. Otherwise null. */
   readonly tooMany: number | null;
 }
 
 /**
- * What the page watches: what its address says, else what was chosen before, else the whole tree where that costs the members
- * little. A path that the page was opened for is watched too. Nothing is watched where that is not needed.
+ * Chooses the page's watches: those in the URL, else the previous choice, else the whole tree if its change rate is
+ * low. The path that the page was opened for is added. Watches nothing unless `isNeeded`.
  */
 export function useWatched(cluster: string, asked: string | null, isNeeded: boolean): Watched {
   const live = useLive();
@@ -30,7 +30,7 @@ export function useWatched(cluster: string, asked: string | null, isNeeded: bool
   const [kept, setKept] = useState<readonly string[] | null>(() =>
     live.watched.length === 0 ? null : live.watched.map(textOf),
   );
-  // On the way to another page the address is that one's already, while this page still stands.
+  // During navigation the URL already belongs to the next page, while this page is still mounted.
   if (inAddress !== null && inAddress.join() !== kept?.join()) setKept(inAddress);
   const rate = useChangeRate(cluster);
   const chosen = inAddress ?? kept;
@@ -47,8 +47,8 @@ export function useWatched(cluster: string, asked: string | null, isNeeded: bool
   }, [live, key]);
 
   useEffect(() => {
-    // What was chosen before is in the address again; the page's own choice is not. While the way to this page ends, nuqs drops
-    // all that is to be written into the address.
+    // Restores the user's previous choice (not the default) to the URL. The write is deferred, because nuqs drops URL
+    // updates while the navigation to this page finishes.
     if (isNeeded && inAddress === null && kept !== null && key !== wholeTree.map(textOf).join())
       queueMicrotask(() => setInAddress(kept));
     // eslint-disable-next-line react-hooks/exhaustive-deps -- once, when the page opens
@@ -64,7 +64,7 @@ export function useWatched(cluster: string, asked: string | null, isNeeded: bool
   return { targets, set, tooMany: chosen === null && rate !== null && !isCalm ? rate : null };
 }
 
-/** Changes a second when the page opened; null until known. */
+/** Returns the changes per second when the page opened, or null until that is known. */
 function useChangeRate(cluster: string): number | null {
   const { data } = useOverview(cluster, 'off');
   const [first, setFirst] = useState<ZxidReading | null>(null);

@@ -1,14 +1,14 @@
 import type { WatchTarget } from '@/lib/api/live';
 import { pathFault } from '@/lib/protocol/path';
 
-/** Watches as the address writes them: a path for its subtree, `node:` before it for the one znode. */
+/** In the URL, a plain path watches its subtree, and `node:PATH` watches the single znode. */
 const nodePrefix = 'node:';
 
 export function textOf(target: WatchTarget): string {
   return target.mode === 'node' ? `${nodePrefix}${target.path}` : target.path;
 }
 
-/** What is not a path is left out: an address is typed and pasted by people. */
+/** Skips invalid paths and duplicates, because people type and paste URLs. */
 export function targetsFrom(texts: readonly string[]): WatchTarget[] {
   const targets = texts.map((text): WatchTarget => {
     const node = text.startsWith(nodePrefix);
@@ -23,10 +23,10 @@ export function targetsFrom(texts: readonly string[]): WatchTarget[] {
   });
 }
 
-/** Last in an address that holds only the first of a long list. */
+/** The last item of a list that was truncated to fit in the URL. */
 export const moreText = 'more';
 
-/** The list that this browser keeps, where the address has its beginning; else what the address has. */
+/** Returns the stored list if the URL holds a truncated prefix of it, otherwise the URL's list. */
 export function wholeList(
   inAddress: readonly string[],
   kept: readonly string[] | null,
@@ -37,7 +37,6 @@ export function wholeList(
   return first.every((text, index) => text === kept[index]) ? kept : first;
 }
 
-/** A list that the browser stored. */
 export function listFrom(text: string | null): readonly string[] {
   try {
     const list = JSON.parse(text ?? '[]') as unknown;

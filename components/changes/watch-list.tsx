@@ -17,7 +17,7 @@ export interface WatchListProps {
   readonly onChange: (targets: readonly WatchTarget[]) => void;
 }
 
-/** What is watched, whether each watch stands, and why not. A form adds another one. */
+/** Lists the watches with their status, and has a form to add one. */
 export function WatchList({ targets, onChange }: WatchListProps) {
   const t = useTranslations('live');
   const state = useLiveState();

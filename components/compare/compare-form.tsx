@@ -19,7 +19,7 @@ export interface CompareFormProps {
   readonly cluster: string;
   readonly choice: CompareChoice;
   readonly busy: boolean;
-  /** There is a result that other rules can be applied to. */
+  /** Whether there is a result to apply changed rules to. */
   readonly canApply: boolean;
   readonly onCompare: (choice: CompareChoice) => void;
   readonly onRules: (rules: TypedRules) => void;
@@ -37,7 +37,7 @@ export function CompareForm({ cluster, choice, busy, canApply, onCompare, onRule
   const count = linesIn(form.ignore).length + linesIn(form.substitute).length;
   const isChanged =
     form.ignore !== choice.ignore || form.substitute !== choice.substitute || form.all !== choice.all;
-  // A swap shows other fields, which keep what was typed for themselves.
+  // The fields keep their own input state, so a swap has to remount them.
   const [swaps, setSwaps] = useState(0);
   return (
     <form onSubmit={submit} className="flex flex-col gap-3">

@@ -25,11 +25,11 @@ const SaveDialog = dynamic(() => import('./save-dialog').then((module) => module
 export interface ComparePageProps {
   readonly cluster: string;
   readonly valueChange: ComponentType<ValueChangeProps>;
-  /** Plans to bring something over; `again` compares anew once that is done. */
+  /** Plans a sync. `again` repeats the comparison after the sync is done. */
   readonly onBring: (cluster: string, request: JobRequest, again: () => void) => void;
 }
 
-/** The comparison of the address: begun, followed, and judged by other rules. */
+/** Starts and tracks the comparison that the URL describes, and applies changed rules to it. */
 function useComparing(cluster: string) {
   const { address, setAddress, choice, isAsked } = useCompareAddress(cluster);
   const isKnown = useClusters().data !== undefined;
@@ -81,7 +81,7 @@ function useComparing(cluster: string) {
   };
 }
 
-/** What differs between two trees. The address has the sides and the rules, so that it can be shared. */
+/** Compares two trees. The URL holds both sides and the rules, so it can be shared. */
 export function ComparePage({ cluster, valueChange, onBring }: ComparePageProps) {
   const t = useTranslations('compare');
   const { address, setAddress, choice, isAsked, isKnown, view, compare, apply, add, ...comparing } =
@@ -156,7 +156,7 @@ function joined(rules: string, more: string): string {
   return rules.trim() === '' ? more : `${rules.trimEnd()}\n${more}`;
 }
 
-/** Compares once where somebody opened an address with both sides, whose results are not kept. */
+/** Runs the comparison once if the URL names both sides but no stored result exists. */
 function useSharedAddress(isWanted: boolean, compare: () => void): void {
   const isBegun = useRef(false);
   const run = useRef(compare);

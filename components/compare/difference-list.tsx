@@ -19,22 +19,22 @@ export interface DifferenceListProps {
   readonly cluster: string;
   readonly view: ComparisonView;
   readonly list: ComparisonList;
-  /** The open difference. */
+  /** The path of the expanded difference. */
   readonly node: string | null;
   readonly onNode: (node: string | null) => void;
   readonly marked: ReadonlySet<string>;
-  /** Null where nothing can be brought over. */
+  /** Null if nothing can be synced. */
   readonly onMark: ((paths: readonly string[], isMarked: boolean) => void) | null;
   readonly onRule: (rule: NewRule) => void;
   readonly valueChange: ComponentType<ValueChangeProps>;
 }
 
-/** One of the lists, a page at a time; each line opens to both values. */
+/** Shows one list of differences, page by page. Each row expands to show both values. */
 export function DifferenceList(props: DifferenceListProps) {
   const { cluster, view, list, node, onNode, marked, onMark, onRule, valueChange } = props;
   const t = useTranslations('compare.list');
   const [text, setText] = useState('');
-  /** The last row of each page before this one. */
+  /** The cursors of the previous pages: the `seq` of each page's last row. */
   const [before, setBefore] = useState<readonly number[]>([]);
   const query = useDifferences(cluster, view, { is: list, text, after: before.at(-1) ?? 0 });
   const rows = query.data?.differences ?? [];
@@ -151,7 +151,7 @@ function Line({ row, isOpen, onOpen, isMarked, onMark, children }: LineProps) {
 interface PagesProps {
   readonly count: number;
   readonly page: number;
-  /** Null where a filter leaves out some. */
+  /** Null while a filter is set. */
   readonly total: number | null;
   readonly more: boolean;
   readonly onBack: () => void;

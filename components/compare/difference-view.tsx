@@ -29,11 +29,11 @@ export interface DifferenceViewProps {
   readonly onRule: (rule: NewRule) => void;
 }
 
-/** One difference side by side, with the rules that would leave it out. */
+/** Shows one difference side by side, and offers rules that would ignore it. */
 export function DifferenceView({ cluster, view, path, valueChange: Value, onRule }: DifferenceViewProps) {
   const t = useTranslations('compare.detail');
   const { data, error, refetch } = useDifference(cluster, view, path);
-  // The same bytes stay the same object, or what differs would be looked for anew each time.
+  // Keeps the identity of the byte arrays stable, so that the diff is not recomputed on every render.
   const bytes = useMemo(
     () => ({ before: bytesOf(data?.left ?? null), after: bytesOf(data?.right ?? null) }),
     [data],
@@ -133,7 +133,7 @@ function Places({ places, onRule }: PlacesProps) {
 
 const wordChars = 16;
 
-/** Long words are cut, so that the end of the label still shows where the rule applies. */
+/** Truncates long words, so that the end of the label still shows where the rule applies. */
 function shortened({ from, to }: NonNullable<PlaceRow['words']>): NonNullable<PlaceRow['words']> {
   const cut = (word: string): string => (word.length > wordChars ? `${word.slice(0, wordChars - 1)}…` : word);
   return { from: cut(from), to: cut(to) };

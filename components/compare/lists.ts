@@ -1,4 +1,4 @@
 import type { ComparisonList } from '@/lib/api/comparisons';
 
-/** In the order in which the page shows them. */
+/** In display order. */
 export const lists = ['different', 'left', 'right', 'unread'] as const satisfies readonly ComparisonList[];

@@ -31,7 +31,6 @@ export interface ResultProps {
   readonly valueChange: ComponentType<ValueChangeProps>;
 }
 
-/** The answer in a sentence, then the lists, then what can be brought over. */
 export function Result({ cluster, view, onStop, ...props }: ResultProps) {
   if (view.counts === null) return <Progress view={view} onStop={onStop} />;
   return <Lists key={view.id} cluster={cluster} view={view} counts={view.counts} {...props} />;

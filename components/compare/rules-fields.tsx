@@ -4,7 +4,7 @@ import { useTranslations } from 'use-intl';
 import { Field, Textarea } from '@/components/ui/input';
 import { Switch } from '@/components/ui/switch';
 
-/** Rules as a person types them, one a line. */
+/** Rules as the user types them, one per line. */
 export interface TypedRules {
   readonly ignore: string;
   readonly substitute: string;

@@ -18,7 +18,7 @@ export interface SaveDialogProps {
   readonly onClose: () => void;
 }
 
-/** Keeps a comparison with its rules under a name, which can run daily. One of the same name is replaced. */
+/** Saves a comparison and its rules, optionally with a daily run. Replaces a saved comparison of the same name. */
 export function SaveDialog({ cluster, comparison, onClose }: SaveDialogProps) {
   const t = useTranslations('compare.saved');
   const common = useTranslations('common');

@@ -18,7 +18,7 @@ export interface SavedListProps {
   readonly onOpen: (saved: SavedView) => void;
 }
 
-/** Saved comparisons with what they found last; nothing where there are none. */
+/** Lists saved comparisons with their last result. Renders nothing if there are none. */
 export function SavedList({ cluster, onOpen }: SavedListProps) {
   const t = useTranslations('compare.saved');
   const { data, error, refetch } = useSavedComparisons(cluster);

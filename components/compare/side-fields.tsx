@@ -17,7 +17,7 @@ import { useClusters } from '@/lib/queries/clusters';
 import { useUpload } from '@/lib/queries/uploads';
 
 export interface SideFieldsProps {
-  /** The cluster whose page this is. */
+  /** The cluster of the current page. */
   readonly cluster: string;
   readonly label: string;
   readonly side: ComparedSide;
@@ -27,7 +27,7 @@ export interface SideFieldsProps {
 const kinds = ['tree', 'backup', 'upload'] as const;
 const dayMs = 86_400_000;
 
-/** What one side is: a subtree now or earlier, a backup, or a file. */
+/** Selects one side: a subtree (now or at a point in time), a backup, or an uploaded file. */
 export function SideFields({ cluster, label, side, onSide }: SideFieldsProps) {
   const t = useTranslations('compare');
   const [kind, setKind] = useState<ComparedSide['kind']>(side.kind);
@@ -202,7 +202,7 @@ function UploadFields({
   const send = async (file: File | null): Promise<void> => {
     const view = await start(file);
     if (view === null || file === null) return;
-    // The comparison needs it after this form is gone.
+    // Keeps the upload after this form unmounts, because the comparison needs it.
     take();
     onSide({ kind: 'upload', upload: view.id, name: file.name, path: '/' });
   };

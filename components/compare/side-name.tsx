@@ -6,7 +6,6 @@ import { AbsoluteTime } from '@/components/ui/values';
 import type { ComparedSide } from '@/lib/api/comparisons';
 import { useClusters } from '@/lib/queries/clusters';
 
-/** A side in a few words: its cluster and path, or its file. */
 export function SideName({ side }: { readonly side: ComparedSide }) {
   const t = useTranslations('compare');
   const clusters = useClusters().data?.clusters ?? [];

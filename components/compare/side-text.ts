@@ -1,6 +1,6 @@
 import type { ComparedSide } from '@/lib/api/comparisons';
 
-/** A side as the address has it: `tree:prod:/app`, `tree:prod@1767225600000:/app`. Pure. */
+/** Encodes a comparison side for the URL: `tree:prod:/app`, `tree:prod@1767225600000:/app`. */
 
 const encode = encodeURIComponent;
 
@@ -19,7 +19,7 @@ export function sideText(side: ComparedSide): string {
   return `backup:${side.cluster}:${side.schedule}:${encode(side.file ?? '')}:${side.path}`;
 }
 
-/** Null for a text that names none. */
+/** Returns null if the text is not a valid side. */
 export function sideOf(text: string | null): ComparedSide | null {
   const tree = /^tree:([^:@]+)(?:@(\d{1,15}))?:(\/.*)$/s.exec(text ?? '');
   if (tree !== null) {
@@ -37,7 +37,6 @@ export function sideOf(text: string | null): ComparedSide | null {
   return { kind: 'backup', cluster, schedule, path, ...(file !== '' && { file: decode(file) }) };
 }
 
-/** Rules, one a line, without blank ones. */
 export const linesIn = (text: string): string[] =>
   text
     .split('\n')

@@ -5,7 +5,7 @@ import type { CompareChoice } from './compare-form';
 import { lists } from './lists';
 import { linesIn, sideOf, sideText } from './side-text';
 
-/** What the address holds of the page: both sides with their rules, the run with its results, and what is open. */
+/** The page's URL state: both sides, the rules, the id of the run, and the open list and difference. */
 export function useCompareAddress(cluster: string) {
   const [address, setAddress] = useQueryStates({
     left: parseAsString,
@@ -30,7 +30,7 @@ export function useCompareAddress(cluster: string) {
   return { address, setAddress, choice, isAsked: address.left !== null && address.right !== null };
 }
 
-/** The same path of another cluster, or the same subtree to be changed. */
+/** Returns the default right side: the same path in another cluster, or in this one if there is no other. */
 function counterpartOf(
   left: ComparedSide,
   cluster: string,
@@ -49,7 +49,7 @@ export const requestOf = ({ left, right, ignore, substitute, all }: CompareChoic
   all,
 });
 
-/** The parts of the address that say what is compared. */
+/** Returns the URL parameters that define the comparison. */
 export const addressOf = ({ left, right, ignore, substitute, all }: CompareChoice) => ({
   left: sideText(left),
   right: sideText(right),

@@ -12,13 +12,13 @@ import type { JobRequest } from '@/lib/api/jobs';
 
 export interface AclDialogProps {
   readonly paths: readonly string[];
-  /** A znode whose ACL may be taken over; null where there is none to read. */
+  /** A znode whose ACL can be copied. Null if none is readable. */
   readonly model: { readonly path: string; readonly acl: readonly AclEntry[] } | null;
   readonly onClose: () => void;
   readonly onPlan: (request: JobRequest) => void;
 }
 
-/** Which ACL many znodes, and all below them, are to have: one of the usual ones, or that of a znode on screen. */
+/** Selects the ACL to apply to subtrees: a preset, or the ACL of the znode on screen. */
 export function AclDialog({ paths, model, onClose, onPlan }: AclDialogProps) {
   const t = useTranslations('jobs.acl');
   const create = useTranslations('node.create');

@@ -14,14 +14,14 @@ import { useClusters } from '@/lib/queries/clusters';
 
 export interface CopyDialogProps {
   readonly cluster: string;
-  /** One, or several that go below one znode, each under its own name. */
+  /** Several paths are placed below one target znode, and each keeps its name. */
   readonly paths: readonly string[];
   readonly onClose: () => void;
-  /** The cluster that the copy goes to, and what is asked of it. */
+  /** `target` is the destination cluster. */
   readonly onPlan: (target: string, request: JobRequest) => void;
 }
 
-/** Where a subtree goes: within its cluster or to another one, as a copy or for good. */
+/** Asks for the destination of a copy or move, in the same cluster or another one. */
 export function CopyDialog({ cluster, paths, onClose, onPlan }: CopyDialogProps) {
   const t = useTranslations('jobs.copy');
   const common = useTranslations('common');

@@ -21,7 +21,7 @@ export interface ItemChangeProps {
   readonly valueChange: ComponentType<ValueChangeProps>;
 }
 
-/** What a job does to one znode: its value and its ACL before and after. */
+/** Shows a znode's value and ACL before and after a job. */
 export function ItemChange({ cluster, job, seq, valueChange }: ItemChangeProps) {
   const t = useTranslations('jobs.items');
   const { data, error, refetch } = useJobItem(cluster, job, seq);
@@ -58,7 +58,7 @@ function Values({
 }) {
   const t = useTranslations('jobs.items');
   const { locale } = useDisplay();
-  // The same bytes stay the same object, or what differs would be looked for anew each time.
+  // Keeps the identity of the byte arrays stable, so that the diff is not recomputed on every render.
   const bytes = useMemo(() => ({ before: bytesOf(before), after: bytesOf(after) }), [before, after]);
   const omitted = [before, after].find((image) => image !== null && image.dataOmitted !== null);
   if (omitted && omitted.dataOmitted !== null) {

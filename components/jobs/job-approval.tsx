@@ -9,7 +9,7 @@ import { RelativeTime } from '@/components/ui/values';
 import type { ApprovalView, JobView } from '@/lib/api/jobs';
 import { useDecision } from '@/lib/queries/jobs';
 
-/** Who asked for a second person and what that one decided. Whoever may decide does it here. */
+/** Shows who requested approval and what was decided. Approvers approve or reject here. */
 export function JobApproval({ view }: { readonly view: JobView }) {
   const t = useTranslations('jobs.approval');
   const { approval, state } = view;
@@ -20,7 +20,7 @@ export function JobApproval({ view }: { readonly view: JobView }) {
       {approval.decided !== null && (
         <Said
           words={t(approval.decided.how, { name: approval.decided.name ?? '?' })}
-          // An emergency has one reason, which is shown already.
+          // An emergency run has only one reason, which is already shown above.
           said={approval.decided.how === 'emergency' ? { ...approval.decided, note: null } : approval.decided}
         />
       )}
@@ -29,7 +29,7 @@ export function JobApproval({ view }: { readonly view: JobView }) {
   );
 }
 
-/** An assistant can be misled by what it read, so its plans say where they come from. */
+/** Marks plans that an AI assistant proposed, because text that it read may have misled it. */
 export function JobProposal({ view: { proposal } }: { readonly view: JobView }) {
   const t = useTranslations('jobs.proposal');
   if (proposal === undefined) return null;

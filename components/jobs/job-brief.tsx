@@ -9,7 +9,7 @@ import { JobFacts } from './job-facts';
 import { JobProgress } from './job-progress';
 import { PathList } from './path-list';
 
-/** A plan or its progress, as the terminal prints it. */
+/** Shows a plan or its progress in the terminal. */
 export function JobBrief({ view }: { readonly view: JobView }) {
   const t = useTranslations('terminal');
   if (view.state !== 'planned') return <JobProgress view={view} />;

@@ -17,7 +17,7 @@ function Loaded({ cluster, id }: JobCommandsProps) {
   return data === undefined ? <Skeleton className="h-20" /> : <CommandLines cluster={cluster} list={data} />;
 }
 
-/** A plan as commands of zkCli. */
+/** Shows a plan as zkCli commands. */
 export function JobCommands(props: JobCommandsProps) {
   return <CommandDetails>{() => <Loaded {...props} />}</CommandDetails>;
 }

@@ -21,7 +21,7 @@ export interface JobDialogProps {
   readonly onDone: (view: JobView) => void;
 }
 
-/** Plans first and changes nothing until the person says so. */
+/** Shows the plan first. Nothing changes until the user confirms. */
 export function JobDialog({ cluster, request, onClose, onDone, valueChange }: JobDialogProps) {
   const t = useTranslations('jobs');
   const kinds = useTranslations('journal.kinds');
@@ -37,7 +37,7 @@ export function JobDialog({ cluster, request, onClose, onDone, valueChange }: Jo
   return (
     <JobWindow
       cluster={cluster}
-      // A question only as long as it is one.
+      // The title is a question only until the job starts.
       title={
         view === undefined || view.state === 'planning' || view.state === 'planned'
           ? t(`titles.${request.kind}`, { path: pathOf(request) })
@@ -65,7 +65,7 @@ export function JobDialog({ cluster, request, onClose, onDone, valueChange }: Jo
   );
 }
 
-/** What it deletes, as far as people read about each of them. */
+/** Returns the first few paths that the job deletes from this cluster, to show warnings for them. */
 function touchedBy(request: JobRequest, cluster: string): readonly string[] {
   if (request.kind === 'deleteTree') return request.paths.slice(0, warnedMax);
   const isMoved = request.kind === 'moveTree' && request.from.cluster === cluster;

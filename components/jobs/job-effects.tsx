@@ -9,7 +9,7 @@ import type { JobEffects as Effects } from '@/lib/api/jobs';
 import { useJobEffects } from '@/lib/queries/jobs';
 import { PathList } from './path-list';
 
-/** Whom the plan reaches besides the tree; the members are asked only by the button. */
+/** Shows the watches and sessions that a plan affects. Members are queried only when the button is pressed. */
 export function JobEffects({ cluster, id }: { readonly cluster: string; readonly id: string }) {
   const t = useTranslations('jobs.effects');
   const read = useJobEffects(cluster, id);

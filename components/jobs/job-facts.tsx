@@ -22,7 +22,7 @@ import { PathList, type Line } from './path-list';
 import { ProgressBar } from '@/components/ui/progress-bar';
 import type { JobView } from '@/lib/api/jobs';
 
-/** Reading goes on; how many znodes so far, and of how many where that is known. */
+/** Shows the progress of planning: the znodes read so far, and the total if it is known. */
 export function Planning({ read, expected }: Pick<JobView, 'read' | 'expected'>) {
   const t = useTranslations('jobs');
   const { locale } = useDisplay();
@@ -41,7 +41,7 @@ export function Planning({ read, expected }: Pick<JobView, 'read' | 'expected'>)
   );
 }
 
-/** What a job takes along, before anything is changed. */
+/** Summarizes a plan and its side effects. */
 export function JobFacts({ view }: { readonly view: JobView }) {
   const t = useTranslations('jobs');
   const { locale } = useDisplay();
@@ -110,7 +110,7 @@ export function JobFacts({ view }: { readonly view: JobView }) {
   );
 }
 
-/** What the rules of a sync do to the values. */
+/** Shows how the rules of a sync change the values. */
 function RuleEffects({ view: { substitutions, ignoredCopied } }: { readonly view: JobView }) {
   const t = useTranslations('jobs');
   return (
@@ -141,7 +141,7 @@ function RuleEffects({ view: { substitutions, ignoredCopied } }: { readonly view
   );
 }
 
-/** Znodes that the plan does not touch, and those that it changes only in part. */
+/** Lists the znodes that the plan skips or changes only in part. */
 function LeftOut({ view }: { readonly view: JobView }) {
   const t = useTranslations('jobs');
   const lines = view.left.map(({ path, why }) => ({
@@ -163,7 +163,7 @@ function LeftOut({ view }: { readonly view: JobView }) {
   );
 }
 
-/** Limits that the plan would go over. */
+/** Lists the quotas that the plan would exceed. */
 function Quotas({ quotas }: Pick<JobView, 'quotas'>) {
   const t = useTranslations('jobs.quotas');
   const { locale } = useDisplay();
@@ -185,14 +185,14 @@ function Quotas({ quotas }: Pick<JobView, 'quotas'>) {
   );
 }
 
-/** Whether what the job does is still to come, goes on, is over, or was cut short. */
+/** Selects the tense of the texts: the job is pending, running, finished or aborted. */
 function tenseOf({ state, resumable }: JobView): 'ahead' | 'now' | 'over' | 'cut' {
   if (state === 'running') return 'now';
   if (state === 'done') return 'over';
   return state === 'planned' || resumable ? 'ahead' : 'cut';
 }
 
-/** An import deletes too, where it was asked to; copies and moves leave what their sessions hold. */
+/** Returns what the job does with ephemerals. An import can delete them too; copies and moves leave them alone. */
 function ephemeralWords({ kind }: Pick<JobView, 'kind'>): 'delete' | 'stay' {
   return kind === 'deleteTree' || kind === 'import' ? 'delete' : 'stay';
 }
@@ -220,10 +220,10 @@ function Summary({ view }: { readonly view: JobView }) {
   );
 }
 
-/** Shorter runs are over before anybody waits. */
+/** Shorter durations are not worth showing. */
 const toldSeconds = 20;
 
-/** What is worth knowing before it runs: how long it takes, and whether it can be undone. */
+/** Shows how long a job will take, and whether it can be undone. */
 function Ahead({ view }: { readonly view: JobView }) {
   const { leastSeconds } = view;
   const t = useTranslations('jobs');
@@ -238,9 +238,9 @@ function Ahead({ view }: { readonly view: JobView }) {
   );
 }
 
-/** How much of the job can be undone. */
+/** Returns how much of the job can be undone. */
 function undoWords({ undo, ops, items, lostCount, ...view }: JobView) {
-  // Undoing a create or an ACL takes no values.
+  // Undoing a create or an ACL change needs no stored values.
   const needsValues = ops.delete > 0 || ops.set > 0;
   if (undo.kept !== 'all' && (undo.kept !== 'versions' || needsValues)) return undo.kept;
   const ephemerals = ephemeralWords(view) === 'delete' ? view.ephemeralCount : 0;
@@ -252,7 +252,7 @@ interface WarningProps {
   readonly icon: LucideIcon;
   readonly count: number;
   readonly words: string;
-  /** What follows from it. */
+  /** The consequence or the next step. */
   readonly next?: string | undefined;
   readonly children: readonly Line[];
 }

@@ -22,12 +22,12 @@ export interface JobItemsProps {
   readonly valueChange: ComponentType<ValueChangeProps>;
 }
 
-/** All that a job does, in order and a page at a time; each opens to what it changes. One alone is open. */
+/** Lists a job's operations in order, page by page. One row at a time expands to show its change. */
 export function JobItems({ cluster, view, valueChange }: JobItemsProps) {
   const t = useTranslations('jobs.items');
   const { locale } = useDisplay();
   const [op, setOp] = useState<JobOp | 'all'>('all');
-  /** The last item of each page before this one. */
+  /** The cursors of the previous pages: the `seq` of each page's last item. */
   const [before, setBefore] = useState<readonly number[]>([]);
   const [opened, setOpened] = useState<number | null>(null);
   const query = useJobItems(cluster, view.id, { op: op === 'all' ? undefined : op, after: before.at(-1) });
@@ -116,7 +116,7 @@ interface ItemProps {
   readonly item: JobItemRow;
   readonly withOp: boolean;
   readonly isOpen: boolean;
-  /** Null where it is the only one, and always open. */
+  /** Null for the only item, which is always expanded. */
   readonly onOpen: ((isOpen: boolean) => void) | null;
   readonly children: React.ReactNode;
 }

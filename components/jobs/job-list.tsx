@@ -41,7 +41,7 @@ export interface JobListProps {
   readonly onOpen: (id: string) => void;
 }
 
-/** The jobs of a cluster, newest first, whatever became of them. */
+/** Lists a cluster's jobs in all states, newest first. */
 export function JobList({ cluster, onOpen }: JobListProps) {
   const t = useTranslations('jobs.list');
   const columns = useColumns(onOpen);

@@ -11,7 +11,7 @@ export interface JobPlacesProps {
   readonly view: Pick<JobView, 'copy' | 'path'>;
 }
 
-/** Which cluster a job changes, and where: always in sight, from the plan to the report. */
+/** Shows the cluster and path that a job changes. It stays visible from the plan to the report. */
 export function JobPlaces({ cluster, view: { copy, path } }: JobPlacesProps) {
   const t = useTranslations('jobs.places');
   const clusters = useClusters().data?.clusters ?? [cluster];

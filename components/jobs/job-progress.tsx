@@ -6,10 +6,10 @@ import { formatDuration, formatNumber } from '@/lib/base/format';
 import type { JobView } from '@/lib/api/jobs';
 import { ProgressBar } from '@/components/ui/progress-bar';
 
-/** Less is not worth telling. */
+/** Shorter durations are not worth showing. */
 const toldSeconds = 20;
 
-/** How far a job is, and what could not be done. */
+/** Shows a job's progress and its failed operations. */
 export function JobProgress({ view }: { readonly view: JobView }) {
   const t = useTranslations('jobs');
   const { locale } = useDisplay();

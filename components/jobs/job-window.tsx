@@ -26,25 +26,24 @@ import { JobProgress } from './job-progress';
 export interface JobWindowProps {
   readonly cluster: ClusterView;
   readonly title: ReactNode;
-  /** Undefined while it is asked for. */
+  /** Undefined while loading. */
   readonly view: JobView | undefined;
   readonly step: ReturnType<typeof useJobStep>;
-  /** Why there is no plan to show. */
   readonly error: Error | null;
   readonly onRetry: () => void;
   readonly onClose: () => void;
-  /** Makes the plan anew; null where what was asked is not known any more. */
+  /** Plans again. Null if the original request is no longer known. */
   readonly onPlan: (() => void) | null;
-  /** Plans to store a file as one znode that cannot be imported otherwise; null where the file is not at hand. */
+  /** Plans to store a file that cannot be imported as the value of one znode. Null if the file is not available. */
   readonly onStore: (() => void) | null;
-  /** Plans to take the whole job back; null where that is not offered. */
+  /** Plans the undo of the whole job. Null if that is not offered. */
   readonly onRestore: (() => void) | null;
   readonly valueChange: ComponentType<ValueChangeProps>;
-  /** What the job does to systems that use the znodes. */
+  /** Warnings about systems that use the znodes. */
   readonly warnings?: ReactNode;
 }
 
-/** One job from its plan to its report. What deletes wants the name typed; Cancel has the focus. */
+/** Shows a job from its plan to its report. Deletions require typing the name. Cancel has the initial focus. */
 export function JobWindow(props: JobWindowProps) {
   const { cluster, title, view, step, error, onRetry, onClose } = props;
   const downloads = useDownloads();
@@ -132,17 +131,16 @@ function Confirm({ text }: { readonly text: string }) {
   );
 }
 
-/** One that failed before there was anything in it says only why. */
+/** A job that failed before it had any items shows only its error. */
 function hasPlan({ state, items, error }: JobView): boolean {
   return state !== 'planning' && (items > 0 || error === null);
 }
 
-/** Copies read their values when they run, so that a file would lack them. */
+/** Copies and moves read their values when they run, so a saved plan would not contain them. */
 function isSavable({ state, items, kind }: JobView): boolean {
   return state === 'planned' && items > 0 && kind !== 'copyTree' && kind !== 'moveTree';
 }
 
-/** It waits for a second person before it runs. */
 function needsSecond({ needsApproval, approval }: JobView): boolean {
   return needsApproval && approval === null;
 }
@@ -151,16 +149,16 @@ function isRunnable(view: JobView): boolean {
   return view.items > 0 && (view.state === 'planned' || view.resumable);
 }
 
-/** What a person types before znodes go: the name, or how many roots there are. */
+/** Returns the text that the user must type to confirm a deletion: the znode's name, or the number of roots. */
 function confirmOf(view: JobView): string | null {
   if (view.ops.delete === 0 || view.kind === 'restore') return null;
   return view.roots === 1 ? nodeName(view.path) || '/' : String(view.roots);
 }
 
 interface FooterProps extends JobWindowProps {
-  /** It can be run, or run on. */
+  /** Whether the job can be run or resumed. */
   readonly waiting: boolean;
-  /** What running asks for is given. */
+  /** Whether all required confirmations and the reason are given. */
   readonly ready: boolean;
   readonly cancelRef: RefObject<HTMLButtonElement | null>;
   readonly onRun: (without?: 'ask' | 'emergency') => void;
@@ -168,7 +166,7 @@ interface FooterProps extends JobWindowProps {
   readonly linkTo: Downloads['linkTo'];
 }
 
-/** One button from step to step, so that it keeps the focus. */
+/** A shared key keeps this the same button across job states, so that it keeps the focus. */
 const wayOut = 'wayOut';
 
 function Footer(props: FooterProps) {

@@ -15,11 +15,11 @@ export interface OpenedJobProps {
   readonly id: string;
   readonly onClose: () => void;
   readonly valueChange: ComponentType<ValueChangeProps>;
-  /** Null where nothing may be changed. */
+  /** Null if changes are not allowed. */
   readonly onRestore: ((job: string) => void) | null;
 }
 
-/** A job found again, as it stands: followed, stopped, resumed, given up, undone. */
+/** Shows an existing job, which the user can follow, stop, resume, abandon or undo. */
 export function OpenedJob({ cluster, id, onClose, onRestore, valueChange }: OpenedJobProps) {
   const kinds = useTranslations('journal.kinds');
   const t = useTranslations('journal');

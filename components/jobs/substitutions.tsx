@@ -11,7 +11,7 @@ export interface SubstitutionsProps {
 
 const contextChars = 40;
 
-/** Each substitution in a value, with the text around it in its line. */
+/** Shows each substitution with the surrounding text of its line. */
 export function Substitutions({ value, substitutions }: SubstitutionsProps) {
   const t = useTranslations('jobs.items');
   const text = new TextDecoder('utf-8', { ignoreBOM: true }).decode(value);

@@ -5,7 +5,7 @@ import { useTranslations } from 'use-intl';
 import { AbsoluteTime } from '@/components/ui/values';
 import type { JobRequest } from '@/lib/api/jobs';
 
-/** Which changes an undo means. The dialog covers the filter or the moment that chose them. */
+/** Shows which changes an undo covers, because the dialog hides the filter or point in time that selected them. */
 export function UndoScope({ request }: { readonly request: JobRequest & { kind: 'undoChanges' } }) {
   const t = useTranslations('jobs.scope');
   const kindName = useTranslations('journal.kinds');

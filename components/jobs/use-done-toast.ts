@@ -4,7 +4,6 @@ import { useTranslations } from 'use-intl';
 import { useToast } from '@/components/ui/toast';
 import type { JobView } from '@/lib/api/jobs';
 
-/** Shows what a job did. */
 export function useDoneToast(): (view: JobView) => void {
   const t = useTranslations('jobs');
   const toast = useToast();

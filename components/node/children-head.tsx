@@ -6,7 +6,7 @@ import { cx } from '@/components/ui/cx';
 import { nextSort, type Sort } from '@/components/ui/sort';
 import { sortedMax } from './use-child-order';
 
-/** Sizes of subtrees, once they are added up, take the room of version and time. */
+/** Once subtree sizes are measured, their columns replace version and modification time. */
 export function childColumns(isMeasured: boolean): string {
   const columns = isMeasured
     ? 'grid-cols-[minmax(160px,1fr)_76px_76px_84px_96px_68px_68px]'
@@ -18,7 +18,7 @@ const heads = ['name', 'kind', 'size', 'children', 'version', 'modified'] as con
 const sizeHeads = ['znodes', 'bytes', 'added'] as const;
 const measuredHeads = ['name', ...sizeHeads, 'kind', 'size', 'children'] as const;
 
-/** The columns of the children; a press on one sorts by it. */
+/** The header row of the children table. Clicking a column sorts by it. */
 export function ChildrenHead(props: {
   readonly sort: Sort | null;
   readonly onSort: (sort: Sort | null) => void;

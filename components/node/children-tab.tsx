@@ -41,7 +41,7 @@ export interface ChildrenTabProps {
   readonly onCreate: (() => void) | null;
 }
 
-/** The children as a table: names from the list, the rest read for the rows in sight. */
+/** Shows the children as a table. Stats are read only for the visible rows. */
 export function ChildrenTab(props: ChildrenTabProps) {
   const { cluster, path, stat, filter } = props;
   const t = useTranslations('node.children');
@@ -113,7 +113,7 @@ function CreateButton({ onCreate }: { readonly onCreate: () => void }) {
 function ChildRows(props: {
   readonly path: string;
   readonly names: readonly string[];
-  /** Null until somebody has them added up. */
+  /** Null until the user has measured the subtrees. */
   readonly sizes: SizesView['children'] | null;
   readonly onOpen: (path: string) => void;
 }) {
@@ -189,7 +189,7 @@ function ChildCells({
   readonly name: string;
   readonly around: string;
   readonly row: RowStat | undefined;
-  /** Null where nothing was measured; `later` for a child that came after it. */
+  /** Null if nothing was measured. `later` if the child was created after the measurement. */
   readonly size: SubtreeSize | 'later' | null;
   readonly onOpen: () => void;
 }) {
@@ -243,7 +243,7 @@ function ChildCells({
   );
 }
 
-/** Of the child and all below it. */
+/** Totals for the child's whole subtree. */
 function SizeCells({ size }: { readonly size: SubtreeSize | null }) {
   return (
     <>

@@ -12,7 +12,7 @@ export interface ChangedBannerProps {
   readonly onCompare: () => void;
 }
 
-/** The node changed under unsaved edits: nothing is touched, but it is said. */
+/** Warns that the znode changed while there are unsaved edits. The edits are kept. */
 export function ChangedBanner({ value, node, onCompare }: ChangedBannerProps) {
   const t = useTranslations('node.changed');
   if (value.behind === null || value.draft === null) return null;

@@ -14,19 +14,19 @@ import type { BookmarkState } from './use-bookmark';
 export interface GoneStateProps {
   readonly cluster: string;
   readonly path: string;
-  /** Whether it was read before: then it was deleted while on screen, and what was read stays below. */
+  /** Whether the znode was deleted while on screen. Its last content then stays visible below. */
   readonly seen: boolean;
   readonly bookmark: BookmarkState;
   readonly onCreate: ((parent: string, name: string) => void) | null;
   readonly onGo: (path: string) => void;
 }
 
-/** No znode at this path: never was, as far as we know, or deleted a moment ago. */
+/** Shown if there is no znode at the path, or if it was just deleted. */
 export function GoneState({ cluster, path, seen, bookmark, onCreate, onGo }: GoneStateProps) {
   const t = useTranslations('node');
   const places = useTranslations('places');
   const isPast = useMoment() !== null;
-  // Blanks at the end are part of a path, and pasted along more often than meant.
+  // Trailing spaces are part of a path, but they are usually pasted by accident.
   const meant = path.trimEnd();
   const actions = (
     <>

@@ -10,11 +10,11 @@ import { pagePaths } from '@/lib/queries/paths';
 export interface LastChangeProps {
   readonly cluster: string;
   readonly path: string;
-  /** The transaction that changed the znode last; null where there is no znode. */
+  /** The zxid of the znode's last change. Null if the znode does not exist. */
   readonly mzxid: string | null;
 }
 
-/** A recorder has a change within this time. */
+/** The recorder normally has a change within this time. */
 const soonMs = 500;
 const looksMax = 4;
 
@@ -24,7 +24,7 @@ const isOf = (row: ChangeRow | undefined, mzxid: string | null): row is ChangeRo
     ? row.kind === 'delete'
     : typeof row.zxid === 'string' && BigInt(row.zxid) >= BigInt(mzxid));
 
-/** Who changed or deleted the znode last, where that is known, with the way to the change. */
+/** Shows who last changed or deleted the znode, if known, and links to the change. */
 export function LastChange({ cluster, path, mzxid }: LastChangeProps) {
   const t = useTranslations('node.last');
   const { data } = useNewestChanges(cluster, { by: 'all', path }, 1, {

@@ -15,7 +15,7 @@ export interface NodeActionsProps {
   readonly refreshing: boolean;
 }
 
-/** What can be done with the node. Deleting stands in the menu, never one click away. */
+/** Delete is in the menu, so that it always takes more than one click. */
 export function NodeActions({ actions, refreshing }: NodeActionsProps) {
   const t = useTranslations('node.actions');
   return (

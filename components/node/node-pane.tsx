@@ -32,12 +32,12 @@ import { useLastNode } from './use-last-node';
 import { useValueDraft } from './value/use-value-draft';
 import { ValueSkeleton, ValueTab } from './value/value-tab';
 
-// What the value's tab does not need comes when it is first looked at.
+// Everything that the value tab does not need is loaded on first use.
 const StatTab = dynamic(() => import('./stat-tab').then((module) => module.StatTab), { ssr: false });
 const ChildrenTab = dynamic(() => import('./children-tab').then((module) => module.ChildrenTab), {
   ssr: false,
 });
-const WayState = dynamic(() => import('./way-state').then((module) => module.WayState), {
+const RestrictedState = dynamic(() => import('./way-state').then((module) => module.RestrictedState), {
   ssr: false,
   loading: () => <ValueSkeleton />,
 });
@@ -49,7 +49,7 @@ export type NodeTab = (typeof nodeTabs)[number];
 export interface NodePaneProps {
   readonly cluster: ClusterView;
   readonly path: string;
-  /** Null: the one that has something to show. */
+  /** Null selects the tab that has content. */
   readonly tab: NodeTab | null;
   readonly onTab: (tab: NodeTab) => void;
   readonly filter: string;
@@ -62,29 +62,29 @@ export interface NodePaneProps {
   readonly onSession: (id: string) => void;
   readonly onCreate: (parent: string, name?: string) => void;
   readonly onDelete: (path: string) => void;
-  /** Shown on phones, where tree and node are two views. */
+  /** Phones show the tree and the znode as separate views, with a back button. */
   readonly onBack: () => void;
   readonly acl: (node: NodeResponse) => ReactNode;
   readonly history: (path: string) => ReactNode;
-  /** What can be done with the node and all below it. */
+  /** Actions on the znode's whole subtree. */
   readonly moreActions: (node: NodeResponse | undefined) => readonly Action[];
-  /** Who an ephemeral belongs to. */
+  /** Renders the owner of an ephemeral znode. */
   readonly owner: (node: NodeResponse) => ReactNode;
-  /** Told when leaving would lose edits. */
+  /** Is notified of unsaved edits. */
   readonly guard: LeaveGuard;
 }
 
-/** One node: where it is, what was read of it and when, and its four views. */
+/** Shows one znode: its path, when and where it was read, and its tabs. */
 export function NodePane(props: NodePaneProps) {
   const { cluster, path } = props;
   const t = useTranslations('node');
   const [full, setFull] = useState<string | null>(null);
   const [sync, setSync] = useState(false);
-  /** Only as long as one stays there: coming back, the value is masked again. */
+  /** The value is masked again as soon as the user leaves the znode. */
   const [revealed, setRevealed] = useState<string | null>(null);
   if (revealed !== null && revealed !== path) setRevealed(null);
   const query = useNode(cluster.id, path, { full: full === path, sync, reveal: revealed === path });
-  // Its row may be out of sight or gone from the tree before the news of its own deletion comes.
+  // Watches the znode itself, because its tree row may be off screen or removed before its delete event arrives.
   useLiveNode(path);
   const gone = isApiError(query.error, 'NO_NODE');
   const node = useLastNode(path, query.data);
@@ -171,16 +171,16 @@ interface UnreadProps extends NodePaneProps {
   readonly onRetry: () => void;
 }
 
-/** Why there is nothing to show of the path. */
+/** Explains why the znode could not be read. */
 function Unread({ cluster, path, error, onGo, onRetry }: UnreadProps) {
   if (isApiError(error, 'FORBIDDEN'))
-    return <WayState cluster={cluster.id} path={path} error={error} onGo={onGo} />;
-  // What is no path stays none, however often it is asked for; the path bar above is where it is mended.
+    return <RestrictedState cluster={cluster.id} path={path} error={error} onGo={onGo} />;
+  // Retrying an invalid path cannot help. The user corrects it in the path bar.
   const isPath = !isApiError(error, 'BAD_PATH');
   return <ErrorState error={error} subject={path} onRetry={isPath ? onRetry : undefined} />;
 }
 
-/** Stands while there are edits. */
+/** Mounted while there are unsaved edits. */
 function ReadersBefore({ cluster, path }: { readonly cluster: string; readonly path: string }) {
   useReadersBefore(cluster, path);
   return null;
@@ -190,7 +190,7 @@ interface NodeTabsProps extends NodePaneProps {
   readonly node: NodeResponse;
   readonly readOnly: string | null;
   readonly canCreate: boolean;
-  /** Editing was asked for: the editor takes the focus, and says so. */
+  /** The user asked to edit. The editor takes the focus and calls `onEditing`. */
   readonly editing: boolean;
   readonly onEditing: () => void;
   readonly onLoadFull: () => void;
@@ -198,20 +198,20 @@ interface NodeTabsProps extends NodePaneProps {
   readonly loadingFull: boolean;
 }
 
-/** A znode without data but with children is a folder. */
+/** Opens the children tab for a znode that has children but no data. */
 function tabWithContent({ stat }: NodeResponse): NodeTab {
   return stat.dataLength === 0 && stat.numChildren > 0 ? 'children' : 'value';
 }
 
 function NodeTabs(props: NodeTabsProps) {
   const { cluster, node, readOnly } = props;
-  // Decided once for a znode: its first child must not take an editor away.
+  // The tab is chosen once per znode, so that a new first child does not replace the open editor.
   const [opened, setOpened] = useState({ path: node.path, tab: tabWithContent(node) });
   if (opened.path !== node.path) setOpened({ path: node.path, tab: tabWithContent(node) });
   const tab = props.tab ?? opened.tab;
   const t = useTranslations('node.tabs');
   const value = useValueDraft(cluster.id, node);
-  // Where a review was asked for; it stays so until the part that shows it is loaded and takes it.
+  // The path for which a review was requested. It stays set until the lazily loaded SaveFlow handles it.
   const [reviewAt, setReviewAt] = useState<string | null>(null);
   props.guard.useDirty('value', node.path, value.dirty);
   const review = (): void => setReviewAt(node.path);

@@ -5,7 +5,7 @@ import { CertaintyNote } from '@/components/ui/certainty-note';
 import { AbsoluteTime } from '@/components/ui/values';
 import type { NodeResponse } from '@/lib/api/znodes';
 
-/** Why a znode at a moment may have been different. Somebody who looks for the last good value must not copy a later one. */
+/** Explains why a past state may be inexact. A user who looks for the last good value must not copy a later one. */
 export function PastNote({ node }: { readonly node: NodeResponse }) {
   const t = useTranslations('recorder.certainty');
   const { certainty, stat, provenance } = node;

@@ -11,7 +11,7 @@ import { VisibleText } from '@/components/ui/visible-text';
 import { pathFault } from '@/lib/protocol/path';
 import type { BookmarkState } from './use-bookmark';
 
-/** Where there is little room, the path has a line of its own. */
+/** In a narrow container, the path gets its own line. */
 const place = '@max-lg:order-last @max-lg:w-full @max-lg:flex-none';
 
 interface CrumbsProps {
@@ -23,7 +23,7 @@ export interface PathBarProps extends CrumbsProps {
   readonly bookmark: BookmarkState;
 }
 
-/** The path as crumbs; editable as text, and pasting a whole path into it is the way to jump. */
+/** Shows the path as breadcrumbs. The user can also edit it as text, or paste a path to jump there. */
 export function PathBar({ path, onGo, bookmark }: PathBarProps) {
   const t = useTranslations('node.path');
   const places = useTranslations('places');
@@ -53,11 +53,11 @@ export function PathBar({ path, onGo, bookmark }: PathBarProps) {
 function Crumbs({ path, onGo }: CrumbsProps) {
   const t = useTranslations('node.path');
   const list = useRef<HTMLOListElement>(null);
-  // Where it is longer than its place, its end tells what one looks at.
+  // If the path overflows, show its end, which names the current znode.
   useLayoutEffect(() => {
     list.current?.scrollTo({ top: list.current.scrollHeight });
   }, [path]);
-  // What is no path has no way there; it stands as it was asked for.
+  // An invalid path has no breadcrumbs and is shown as entered.
   if (pathFault(path) !== null)
     return <span className="min-w-0 py-1 pr-1 font-mono text-xs break-all">{path}</span>;
   const names = path === '/' ? [] : path.slice(1).split('/');
@@ -78,7 +78,7 @@ function Crumbs({ path, onGo }: CrumbsProps) {
       {names.map((name, index) => {
         const to = `/${names.slice(0, index + 1).join('/')}`;
         const last = index === names.length - 1;
-        // On a phone the way there stays short: the last two names, and a mark for those before.
+        // Phones show only the last two names, after an ellipsis.
         const far = index < names.length - 2;
         return (
           <li key={to} className={far ? 'hidden min-w-0 items-center sm:flex' : 'flex min-w-0 items-center'}>
@@ -146,7 +146,7 @@ function PathForm({ path, onGo, onDone }: CrumbsProps & { readonly onDone: () =>
   );
 }
 
-/** A trailing slash or blanks before the first are plainly not meant; a name may end in a blank. */
+/** Removes leading spaces and trailing slashes. Trailing spaces stay, because a name may end in one. */
 function normalised(text: string): string {
   const path = text.trimStart();
   return path.length > 1 && path.endsWith('/') ? path.replace(/\/+$/, '') || '/' : path;

@@ -10,15 +10,15 @@ import { useMoment } from '@/lib/queries/moment';
 
 export interface ProvenanceLineProps {
   readonly node: NodeResponse | undefined;
-  /** Whether an answer is still to come; there is none of a znode that is not there. */
+  /** Whether the read is still pending. A missing znode leaves `node` undefined too. */
   readonly pending: boolean;
   readonly sync: boolean;
   readonly onSync: (sync: boolean) => void;
-  /** More about it, behind where it was read. */
+  /** Further details, shown after the member and the time. */
   readonly children?: ReactNode;
 }
 
-/** Which member answered, and when: a ZooKeeper read may be stale, so it says how old it is. */
+/** Shows which member answered and when, because a ZooKeeper read may be stale. */
 export function ProvenanceLine({ node, pending, sync, onSync, children }: ProvenanceLineProps) {
   const t = useTranslations('node');
   const zxid = node?.provenance.zxid ?? '0x0';

@@ -25,7 +25,7 @@ const fields: readonly StatField[] = [
   'numChildren',
 ];
 
-/** Stat in full, each field under ZooKeeper's name with what it means. */
+/** Shows all Stat fields under their ZooKeeper names, with explanations. */
 export function StatTab({ stat }: { readonly stat: StatView }) {
   const t = useTranslations('node.stat');
   const text = fields.map((field) => `${field} = ${String(stat[field])}`).join('\n');
@@ -60,12 +60,12 @@ export function StatTab({ stat }: { readonly stat: StatView }) {
 interface LineProps {
   readonly name: ReactNode;
   readonly help: ReactNode;
-  /** The name is a word of the console's, not a field of ZooKeeper's. */
+  /** Whether the name is a label of the console instead of a ZooKeeper field. */
   readonly plain?: boolean;
   readonly children: ReactNode;
 }
 
-/** Name, value, meaning: in one line where there is room, else the meaning below. */
+/** The help text moves below the value if the line is too narrow. */
 function Line({ name, help, plain = false, children }: LineProps) {
   return (
     <div className="flex min-h-8 flex-wrap items-center gap-x-3 border-b border-line px-3 py-1 hover:bg-hover">
@@ -112,7 +112,7 @@ function FieldValue({ field, stat }: { readonly field: StatField; readonly stat:
   }
 }
 
-/** Logs of other tools name sessions in decimal, so both stand here. */
+/** Also shows the session id in decimal, because other tools log it that way. */
 function Owner({ owner }: { readonly owner: string }) {
   const t = useTranslations('node.stat');
   if (owner === '0x0') return <span className="font-mono text-xs text-ink-2">0x0</span>;

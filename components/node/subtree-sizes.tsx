@@ -10,7 +10,7 @@ import type { SizesView } from '@/lib/api/sizes';
 import { formatBytes, formatNumber } from '@/lib/base/format';
 import type { useSizes } from '@/lib/queries/sizes';
 
-/** Has all below the znode counted, says how far that is, and then what there is and how much of it is new. */
+/** Measures the subtree on request. Shows the progress, then the totals and how much of them is new. */
 export function SubtreeSizes({ sizes }: { readonly sizes: ReturnType<typeof useSizes> }) {
   const t = useTranslations('node.children.sizes');
   const { view, start, stop } = sizes;

@@ -12,7 +12,7 @@ export interface BookmarkState {
   readonly toggle: () => void;
 }
 
-/** Whether the znode on screen is bookmarked, changed by its star or by a key; a znode that is there counts as visited. */
+/** Returns the znode's bookmark state and binds the bookmark shortcut. Records an existing znode as visited. */
 export function useBookmark(cluster: string, path: string, isThere: boolean): BookmarkState {
   const t = useTranslations('places');
   const toast = useToast();

@@ -8,7 +8,7 @@ import type { SizesView, SubtreeSize } from '@/lib/api/sizes';
 import { joinPath } from '@/lib/protocol/path';
 import { useRowStats } from '@/lib/queries/live';
 
-/** Sorting by anything but the name reads the Stats of all children, so it ends at so many. */
+/** Sorting by a Stat field reads the Stats of all children, so it is limited to this many. */
 export const sortedMax = 2_000;
 
 const keys: Readonly<Record<string, (stat: StatView) => SortKey>> = {
@@ -24,7 +24,7 @@ const sizeKeys: Readonly<Record<string, keyof SubtreeSize>> = {
   added: 'newZnodes',
 };
 
-/** The children in the order chosen; by name until all that the order needs is read. */
+/** Returns the children in the selected order. They stay sorted by name until all required Stats are loaded. */
 export function useChildOrder(
   path: string,
   names: readonly string[],
@@ -32,7 +32,7 @@ export function useChildOrder(
   sizes: SizesView['children'] | null,
 ): readonly string[] {
   const { rows, revision } = useRowStats();
-  // The store stays the same object; this is another one at each revision.
+  // The store's identity never changes. This wrapper changes with each revision.
   const stats = useMemo(() => ({ rows, revision }), [rows, revision]);
   const { locale } = useDisplay();
   const keyOf = sort === null || names.length > sortedMax ? undefined : keys[sort.column];

@@ -3,7 +3,7 @@
 import { useState } from 'react';
 import type { NodeResponse } from '@/lib/api/znodes';
 
-/** The node as read last; kept on screen when it is gone or cannot be read just now, so that nothing typed is lost. */
+/** Returns the last successful read of the znode. It stays on screen after a deletion or error, so no edit is lost. */
 export function useLastNode(path: string, node: NodeResponse | undefined): NodeResponse | undefined {
   const [last, setLast] = useState(node);
   if (node !== undefined && node !== last) setLast(node);

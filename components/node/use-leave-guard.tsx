@@ -5,18 +5,15 @@ import { useTranslations } from 'use-intl';
 import { AlertDialog } from '@/components/ui/dialog';
 
 export interface LeaveGuard {
-  /** Says whether one kind of edit of a node is unsaved. A hook: call it in a component. */
+  /** A hook that registers whether one kind of edit of a znode is unsaved. */
   readonly useDirty: (what: string, path: string, dirty: boolean) => void;
-  /** Runs the step at once, or after the person agreed to lose what is unsaved. */
+  /** Runs `step` immediately, or after the user agrees to lose unsaved edits. */
   readonly leave: (step: () => void, stay?: () => void) => void;
   readonly isDirty: () => boolean;
   readonly dialog: ReactNode;
 }
 
-/**
- * Asks before unsaved edits are lost: by another selection, by a link to another page, and (in the browser's own words)
- * by closing the tab.
- */
+/** Asks before unsaved edits are lost by selecting another znode, following a link or closing the tab. */
 export function useLeaveGuard(): LeaveGuard {
   const t = useTranslations('node.leave');
   const dirty = useRef(new Map<string, string>());
@@ -62,7 +59,7 @@ export function useLeaveGuard(): LeaveGuard {
   return { useDirty, leave, isDirty, dialog };
 }
 
-/** Catches links to other pages before the router sees them, and the closing of the tab. */
+/** Intercepts links to other pages before the router handles them, and the closing of the tab. */
 function guardPage(isDirty: () => boolean, leave: (go: () => void) => void): () => void {
   const onClick = (event: globalThis.MouseEvent): void => {
     const link = (event.target as HTMLElement).closest?.('a[href]');

@@ -23,10 +23,10 @@ import type { Refusal } from './use-refusal';
 
 export interface NodeActionsInput {
   readonly path: string;
-  /** Undefined where it is not read, or gone. */
+  /** Undefined if the znode is not loaded or was deleted. */
   readonly node: NodeResponse | undefined;
   readonly refusal: Refusal;
-  /** Of the znode only its name is shown. What roles grant below it may still have to be created. */
+  /** The user sees only this znode's name. They may still need to create the granted paths below it. */
   readonly isWay: boolean;
   readonly bookmark: BookmarkState;
   readonly sync: boolean;
@@ -39,18 +39,18 @@ export interface NodeActionsInput {
   readonly onLocks: () => void;
   readonly onWatchers: () => void;
   readonly onSession: (id: string) => void;
-  /** Further ones, about the znode and all below. */
+  /** Additional actions on the whole subtree. */
   readonly more: readonly Action[];
 }
 
 export interface NodeActionGroups {
   readonly create: Action;
   readonly refresh: Action;
-  /** The menu, a line between groups. */
+  /** Groups of menu items, shown with separators. */
   readonly menu: readonly (readonly Action[])[];
 }
 
-/** What can be done with the node on screen, offered to its menu and to the command palette alike. */
+/** Returns the znode's actions for its menu, and registers them with the command palette. */
 export function useNodeActions(input: NodeActionsInput): NodeActionGroups {
   const { path, node, refusal } = input;
   const t = useTranslations('node.actions');

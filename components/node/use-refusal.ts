@@ -11,14 +11,14 @@ type Right = Grant['can'][number];
 const changes: readonly Right[] = ['edit', 'delete', 'acl', 'jobs'];
 
 /**
- * Why somebody cannot use a right with a znode (`at`), with all below it (`below`) or with some child of it (`child`); null where they
- * can. Menus show the reason beside what they do not offer.
+ * Returns why the user cannot use a permission on a znode (`at`), on its subtree (`below`) or on any child (`child`),
+ * or null if they can. Menus show the reason beside the disabled item.
  */
 export type Refusal = (right: Right, place: 'at' | 'below' | 'child', path: string) => string | null;
 
 export function useRefusal(
   { id, refusesChanges }: Pick<ClusterView, 'id' | 'refusesChanges'>,
-  /** Asks for now, though the page shows the past. */
+  /** Checks against the live tree, even if the page shows a point in time. */
   ofNow = false,
 ): Refusal {
   const may = useMay(id);

@@ -12,18 +12,18 @@ import { useChildren } from '@/lib/queries/children';
 import { pagePaths } from '@/lib/queries/paths';
 import { isWay } from '@/lib/queries/znodes';
 
-export interface WayStateProps {
+export interface RestrictedStateProps {
   readonly cluster: string;
   readonly path: string;
   readonly error: unknown;
   readonly onGo: (path: string) => void;
 }
 
-/** More are in the tree. */
+/** The tree shows the remaining children. */
 const namesMax = 12;
 
-/** A znode that roles do not grant: the way to others, or nothing that this person may know of. */
-export function WayState({ cluster, path, error, onGo }: WayStateProps) {
+/** Shown for a znode that the user's roles do not grant. It is either an ancestor of granted znodes, or hidden. */
+export function RestrictedState({ cluster, path, error, onGo }: RestrictedStateProps) {
   const t = useTranslations('node.way');
   const rights = (
     <Link href={pagePaths.rights()} className="text-accent-text underline underline-offset-2">
@@ -48,7 +48,7 @@ export function WayState({ cluster, path, error, onGo }: WayStateProps) {
   );
 }
 
-function Onward({ cluster, path, onGo }: Omit<WayStateProps, 'error'>) {
+function Onward({ cluster, path, onGo }: Omit<RestrictedStateProps, 'error'>) {
   const { data } = useChildren(useQueryClient(), cluster, path, '');
   return data?.names.slice(0, namesMax).map((name) => (
     <Button key={name} onClick={() => onGo(joinPath(path, name))}>

@@ -10,7 +10,7 @@ import type { PlacesProps } from './places-list';
 
 const PlacesList = dynamic(() => import('./places-list').then((module) => module.PlacesList), { ssr: false });
 
-/** Bookmarks and recent paths at hand, whatever the page shows. */
+/** Opens bookmarks and recent paths in a dialog. */
 export function PlacesButton({ cluster, onGo }: PlacesProps) {
   const t = useTranslations('places');
   const [open, setOpen] = useState(false);

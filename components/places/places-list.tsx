@@ -15,7 +15,7 @@ export interface PlacesProps {
   readonly onGo: (path: string) => void;
 }
 
-/** Bookmarks, to go to, rename and remove, and the paths looked at last. */
+/** Lists bookmarks and recently visited paths. */
 export function PlacesList({ cluster, onGo }: PlacesProps) {
   const t = useTranslations('places');
   const store = usePlaces(cluster);

@@ -7,7 +7,7 @@ import { EmptyState } from '@/components/ui/states';
 import { PlacesList } from './places-list';
 import type { PlacesProps } from './places-list';
 
-/** In place of a znode while none is chosen: where one was before. */
+/** Shows bookmarks and recent paths while no znode is selected. */
 export function StartPane({ cluster, onGo }: PlacesProps) {
   const t = useTranslations('places');
   return (

@@ -14,7 +14,6 @@ export interface LimitFieldsProps {
   readonly onChange: (form: QuotaForm) => void;
 }
 
-/** Soft and hard beside each other, first for znodes, then for bytes. */
 export function LimitFields({ first, form, locked, onChange }: LimitFieldsProps) {
   const t = useTranslations('quota');
   return (
@@ -40,7 +39,7 @@ export function LimitFields({ first, form, locked, onChange }: LimitFieldsProps)
   );
 }
 
-/** Bytes also as a person reads them. */
+/** Shows large byte limits in a readable unit. */
 function LimitHelp({ name, text }: { readonly name: LimitName; readonly text: string }) {
   const t = useTranslations('quota');
   const { locale } = useDisplay();

@@ -21,12 +21,12 @@ import { formOf, planOf, type QuotaForm } from './quota-form';
 export interface QuotaDialogProps {
   readonly cluster: ClusterView;
   readonly path: string;
-  /** Why it cannot be changed; null where it can. */
+  /** Why the quota cannot be changed. Null if it can. */
   readonly refused: string | null;
   readonly onClose: () => void;
 }
 
-/** The quota of a path: what is used, the limits, what they do, and what saving them changes. */
+/** Shows a path's usage and limits, and previews what saving changes. */
 export function QuotaDialog(props: QuotaDialogProps) {
   const t = useTranslations('quota');
   const common = useTranslations('common');

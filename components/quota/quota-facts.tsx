@@ -8,7 +8,7 @@ import { Bytes, CopyLine, Num } from '@/components/ui/values';
 import type { QuotaResponse } from '@/lib/api/quotas';
 import { exceeded, isCount, isHard, type LimitName, type QuotaPlan } from './quota-form';
 
-/** What members counted below the path, themselves. */
+/** Shows the usage that the members counted for the path. */
 export function Used({ quota }: { readonly quota: QuotaResponse }) {
   const t = useTranslations('quota');
   if (quota.used === null) return <p className="text-sm text-ink-2">{t('notCounted')}</p>;
@@ -26,7 +26,7 @@ export function Used({ quota }: { readonly quota: QuotaResponse }) {
   );
 }
 
-/** Quotas of the same branch, with which this path can have none. */
+/** Lists quotas above or below the path. Quotas cannot be nested. */
 export function OtherQuotas({ quota }: { readonly quota: QuotaResponse }) {
   const t = useTranslations('quota');
   const paths = quota.above === null ? quota.below : [quota.above];
@@ -44,7 +44,7 @@ export function OtherQuotas({ quota }: { readonly quota: QuotaResponse }) {
   );
 }
 
-/** What hard limits do with these members. */
+/** Shows whether the members enforce hard limits. */
 export function Enforcement({ quota }: { readonly quota: QuotaResponse }) {
   const t = useTranslations('quota');
   const common = useTranslations('common');
@@ -61,7 +61,7 @@ interface QuotaChangesProps {
   readonly quota: QuotaResponse;
 }
 
-/** What saving would change, and which limits are exceeded from the start. */
+/** Lists what saving would change, and the limits that are already exceeded. */
 export function QuotaChanges({ plan, quota }: QuotaChangesProps) {
   const { limits, changes, isEmpty } = plan;
   const t = useTranslations('quota');

@@ -1,12 +1,12 @@
 import type { QuotaLimits, QuotaResponse } from '@/lib/api/quotas';
 
-/** The quota form as data: what is typed, what is wrong with it, and what it would change. Pure. */
+/** The model of the quota form: input, validation and the resulting changes. */
 
 export const limitNames = ['count', 'countHard', 'bytes', 'bytesHard'] as const;
 export type LimitName = (typeof limitNames)[number];
 export type QuotaForm = Readonly<Record<LimitName, string>>;
 
-/** As the contract takes them: counts are 32 bits with older members. */
+/** The API's limits. Older members store counts in 32 bits. */
 const limitMax: Readonly<Record<LimitName, number>> = {
   count: 2_147_483_647,
   countHard: 2_147_483_647,
@@ -22,7 +22,7 @@ export function isCount(name: LimitName): boolean {
   return name.startsWith('count');
 }
 
-/** Empty is "no limit". */
+/** An empty field means no limit. */
 export function formOf(limits: QuotaLimits | null): QuotaForm {
   const text = (name: LimitName) => String(limits?.[name] ?? '');
   return {
@@ -38,7 +38,7 @@ export function isFaulty(name: LimitName, text: string): boolean {
   return trimmed !== '' && !(/^\d+$/.test(trimmed) && Number(trimmed) <= limitMax[name]);
 }
 
-/** Null where something typed is no limit. */
+/** Returns null if a field is not a valid limit. */
 export function limitsOf(form: QuotaForm): QuotaLimits | null {
   if (limitNames.some((name) => isFaulty(name, form[name]))) return null;
   const of = (name: LimitName) => (form[name].trim() === '' ? null : Number(form[name]));
@@ -59,16 +59,15 @@ export function changesOf(from: QuotaLimits | null, to: QuotaLimits): LimitChang
 }
 
 export interface QuotaPlan {
-  /** Null where something typed is no limit. */
+  /** Null if a field is not a valid limit. */
   readonly limits: QuotaLimits | null;
   readonly changes: readonly LimitChange[];
-  /** No limit is left, which is a deletion by another name. */
+  /** No limit is left, which is equivalent to deleting the quota. */
   readonly isEmpty: boolean;
-  /** A quota above or below forbids one here. */
+  /** A quota above or below the path prevents one here. */
   readonly isNested: boolean;
 }
 
-/** What saving the form would do. */
 export function planOf(form: QuotaForm, quota: QuotaResponse): QuotaPlan {
   const limits = limitsOf(form);
   return {
@@ -79,7 +78,7 @@ export function planOf(form: QuotaForm, quota: QuotaResponse): QuotaPlan {
   };
 }
 
-/** Limits that what is there already exceeds. */
+/** Returns the limits that the current usage already exceeds. */
 export function exceeded(limits: QuotaLimits, used: QuotaResponse['used']): LimitName[] {
   if (used === null) return [];
   return limitNames.filter((name) => {

@@ -17,8 +17,8 @@ import { SearchForm, type SearchChoice } from './search-form';
 import { SearchResults } from './search-results';
 
 /**
- * Finds znodes by name, path or value below a path; begins only when asked to. The address has the search too, so that a way back
- * from a result, and a reload, show its results again.
+ * Searches a subtree by name, path or value. The URL holds the search and its run, so that Back and reload show the
+ * results again.
  */
 export function SearchPage({ cluster }: { readonly cluster: string }) {
   const t = useTranslations('search');

@@ -78,7 +78,7 @@ export function SearchResults({ cluster, view }: SearchResultsProps) {
   );
 }
 
-/** The results as a file, made here: they are on the page already. */
+/** Saves the results as CSV. The file is built in the browser, which already has the data. */
 function save(view: SearchView): void {
   const lines = view.results.map(({ path, places, excerpt, bytes }) =>
     csvLine([path, places.join(' '), keptCell(excerpt ?? ''), bytes]),

@@ -1,20 +1,22 @@
 import type { Zippable } from 'fflate';
 import { isJunk, topFolderOf } from '@/lib/base/file-trees';
 
-/** Files that somebody chose or dropped: one to be read, or several, a folder or a zip, which become znodes. */
+/**
+ * The files of an import. The server parses a single file. Several files, a folder or a zip become one znode per file.
+ */
 
 export interface ChosenFile {
-  /** Below the folder that was chosen, with its name: `conf/lang/stopwords.txt`. An empty folder ends with a slash. */
+  /** The relative path, including the selected folder: `conf/lang/stopwords.txt`. An empty folder ends with a slash. */
   readonly name: string;
-  /** None for a folder. */
+  /** Null for a folder. */
   readonly file: File | null;
 }
 
 export interface Chosen {
   readonly files: readonly ChosenFile[];
-  /** Names of the files that become znodes; null for one file that the server reads. */
+  /** The names of the files that become znodes. Null for a single file that the server parses. */
   readonly names: readonly string[] | null;
-  /** The one folder that holds all of them. */
+  /** The single top-level folder, if all files are in one. */
   readonly top: string | null;
 }
 
@@ -32,7 +34,7 @@ async function filesOf(entry: FileSystemEntry, above: string): Promise<ChosenFil
   }
   const reader = (entry as FileSystemDirectoryEntry).createReader();
   const found: ChosenFile[] = [];
-  // A hundred at a time, and none at the end.
+  // `readEntries` returns batches of up to 100, and an empty one at the end.
   for (;;) {
     const some = await new Promise<FileSystemEntry[]>((resolve, reject) =>
       reader.readEntries(resolve, reject),
@@ -43,15 +45,15 @@ async function filesOf(entry: FileSystemEntry, above: string): Promise<ChosenFil
   return found.length === 0 ? [{ name: `${name}/`, file: null }] : found;
 }
 
-/** The browser forgets what was dropped once the event is over, so all entries are taken first. */
+/** Takes all entries before the first `await`, because the browser clears the dropped items after the event. */
 export async function droppedFiles({ items, files }: DataTransfer): Promise<ChosenFile[]> {
   const entries = [...items].map((item) => item.webkitGetAsEntry()).filter((entry) => entry !== null);
-  // What another page or program drops may be files without a place in a folder.
+  // Files dropped from another page or program may have no file system entries.
   if (entries.length === 0) return listedFiles(files);
   return (await Promise.all(entries.map((entry) => filesOf(entry, '')))).flat();
 }
 
-/** Names come as Latin-1 where the zip does not say that they are UTF-8, which many are all the same. */
+/** Names are decoded as Latin-1 unless the zip has the UTF-8 flag, but many zips use UTF-8 without it. */
 function zipName(name: string): string {
   try {
     const bytes = Uint8Array.from(name, (character) => character.charCodeAt(0));
@@ -61,7 +63,7 @@ function zipName(name: string): string {
   }
 }
 
-/** Null for what is no zip, or one that only the server can tell about. */
+/** Returns null if the file is not a zip or cannot be listed here. The server then handles it. */
 async function zipNames(file: File): Promise<string[] | null> {
   const [first, second] = new Uint8Array(await file.slice(0, 2).arrayBuffer());
   if (first !== 0x50 || second !== 0x4b) return null;
@@ -89,7 +91,7 @@ export async function chosenOf(files: readonly ChosenFile[]): Promise<Chosen | n
   return { files, names, top: names && topFolderOf(names) };
 }
 
-/** One file that holds them all. Of what is left out only the names are sent, so that the plan can list them. */
+/** Junk files are included without content, so that the plan can list them as skipped. */
 export async function packed(files: readonly ChosenFile[], name: string): Promise<File> {
   const { zipSync } = await import('fflate');
   const contents: Zippable = {};

@@ -16,10 +16,10 @@ import {
   type FollowedExport,
 } from '@/lib/queries/exports';
 
-/** A whole file needs no further look. */
+/** A complete export is dismissed after this time. */
 const doneShownMs = 8_000;
 
-/** The exports that this tab began, in the corner where toasts show, which stand above it. */
+/** Shows this tab's exports in the same corner as the toasts, which move above the panel. */
 export function ExportsPanel({ exports }: { readonly exports: readonly FollowedExport[] }) {
   const t = useTranslations('transfer.exports');
   const panel = useRef<HTMLElement>(null);

@@ -5,7 +5,7 @@ import { useFollowedExports } from '@/lib/queries/exports';
 
 const panels = onDemand(() => import('./exports-panel'));
 
-/** How the exports go that this tab began, on whichever page it is now. */
+/** Shows the progress of this tab's exports on every page. */
 export function Exports() {
   const exports = useFollowedExports();
   const panel = useOnDemand(panels, exports.length > 0);

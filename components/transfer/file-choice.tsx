@@ -12,19 +12,19 @@ import { droppedFiles, listedFiles, type Chosen } from './chosen-files';
 import { useChosenFiles, type FileToSend } from './use-chosen-files';
 
 export interface FileChoiceProps {
-  /** Where the znodes go. */
+  /** The target path. */
   readonly to: string;
   readonly input: RefObject<HTMLInputElement | null>;
-  /** Called again where a switch changes what is sent; null where nothing is chosen. */
+  /** Also called when a switch changes. The argument is null if nothing is selected. */
   readonly onChoose: (chosen: FileToSend | null) => void;
 }
 
-/** The field names what was chosen, also where it came by another way. */
+/** Makes the file input show files that were dropped or picked as a folder. */
 function nameIn(field: HTMLInputElement | null, files: FileList | null): void {
   if (field !== null) field.files = files;
 }
 
-/** A file, several, or a folder: chosen, or dropped here. Says what becomes of them before they are sent. */
+/** Selects files or a folder, by picker or by drop, and previews the znodes that they become. */
 export function FileChoice({ to, input, onChoose }: FileChoiceProps) {
   const t = useTranslations('transfer');
   const folder = useRef<HTMLInputElement>(null);
@@ -101,7 +101,6 @@ interface BecomesProps {
   readonly asItIs: boolean;
 }
 
-/** Which znodes there will be. */
 function Becomes({ to, chosen, keepTop, asItIs }: BecomesProps) {
   const t = useTranslations('transfer');
   const names = asItIs ? chosen.files.map(({ name }) => name) : chosen.names;

@@ -22,7 +22,7 @@ export interface ImportDialogProps {
   readonly onPlan: (request: JobRequest) => void;
 }
 
-/** A file, where it goes, and what happens to what is there already. Nothing is changed before its plan was seen. */
+/** Asks for a file, its target and how to handle existing znodes. Nothing changes before the user has seen the plan. */
 export function ImportDialog({ cluster, path, onClose, onPlan }: ImportDialogProps) {
   const t = useTranslations('transfer');
   const common = useTranslations('common');
@@ -45,7 +45,7 @@ export function ImportDialog({ cluster, path, onClose, onPlan }: ImportDialogPro
   const send = async (file: File | null): Promise<void> => {
     setTypedFrom(null);
     const origin = (await start(file))?.root ?? null;
-    // From the top of the tree a backup goes back to where it came from.
+    // If the dialog was opened at the root, a backup defaults to its original path.
     if (origin !== null && path === '/') setTo((now) => (now === '/' ? origin : now));
   };
   const choose = (choice: FileToSend | null): void => {

@@ -7,7 +7,7 @@ import { pathFault } from '@/lib/protocol/path';
 import { nestedCopy, subtreeInBackup } from './restore-paths';
 
 export interface RestorePaths {
-  /** The subtree, by the path that it had in the cluster. */
+  /** The subtree's original path in the cluster. */
   readonly from: string;
   readonly to: string;
 }
@@ -21,7 +21,7 @@ export interface PathFieldsProps {
   readonly onChange: (paths: RestorePaths) => void;
 }
 
-/** Which part of a backup is restored, and where to. The target follows the subtree while both are equal. */
+/** Selects the part of a backup to restore, and its target. The target follows the subtree while both are equal. */
 export function PathFields({
   root,
   paths: { from, to },

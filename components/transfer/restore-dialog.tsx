@@ -19,7 +19,7 @@ export interface RestoreDialogProps {
   readonly onPlan: (request: JobRequest) => void;
 }
 
-/** Where a backup goes, and what happens to what is there. Nothing is changed before its plan was seen. */
+/** Asks for a backup's target and how to handle existing znodes. Nothing changes before the user has seen the plan. */
 export function RestoreDialog({ cluster, file, onClose, onPlan }: RestoreDialogProps) {
   const t = useTranslations('backups.restore');
   const transfer = useTranslations('transfer');

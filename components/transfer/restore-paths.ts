@@ -1,6 +1,6 @@
 import { pathFault } from '@/lib/protocol/path';
 
-/** The paths of a restore. People name the subtree as the cluster had it; the API names it below the backup's root. */
+/** Users name a subtree of a backup by its original path. The API names it relative to the backup's root. */
 
 const isBelow = (path: string, above: string): boolean =>
   path !== above && path.startsWith(above === '/' ? '/' : `${above}/`);

@@ -6,7 +6,6 @@ import { ProgressBar } from '@/components/ui/progress-bar';
 import { formatBytes } from '@/lib/base/format';
 import type { Uploading } from '@/lib/queries/uploads';
 
-/** How much of a file is at the console. */
 export function UploadProgress({ uploading: { file, sent, view } }: { readonly uploading: Uploading }) {
   const t = useTranslations('transfer');
   const { locale } = useDisplay();

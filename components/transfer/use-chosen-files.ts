@@ -1,11 +1,10 @@
 import { useEffect, useRef, useState } from 'react';
 import { chosenOf, packed, type Chosen, type ChosenFile } from './chosen-files';
 
-/** What becomes of a file, as its switches say. */
 interface Treatment {
-  /** Whether the one folder that holds all others becomes a znode too. */
+  /** Whether the single top-level folder also becomes a znode. */
   readonly keepTop: boolean;
-  /** Whether the file is stored unread. */
+  /** Whether the file is stored as one value, without parsing it. */
   readonly asItIs: boolean;
 }
 
@@ -15,7 +14,7 @@ export interface FileToSend extends Treatment {
 
 const untouched: Treatment = { keepTop: false, asItIs: false };
 
-/** One file goes as it is; several and a folder go in a zip. */
+/** A single file is sent unchanged. Several files or a folder are zipped. */
 async function fileOf({ files, top }: Chosen): Promise<File | null> {
   const [first] = files;
   if (first === undefined) return null;
@@ -23,14 +22,14 @@ async function fileOf({ files, top }: Chosen): Promise<File | null> {
   return isOne ? first.file : packed(files, top ?? first.name);
 }
 
-/** What was chosen, and as what it is sent. `onChoose` hears of each change; null where nothing can be sent. */
+/** Holds the selected files and their options. Calls `onChoose` on each change, with null if nothing can be sent. */
 export function useChosenFiles(onChoose: (chosen: FileToSend | null) => void) {
   const [chosen, setChosen] = useState<Chosen | null>(null);
   const [file, setFile] = useState<File | null>(null);
   const [treatment, setTreatment] = useState(untouched);
   const [failed, setFailed] = useState(false);
 
-  // Reading and packing take time. Only the last choice is sent, as its switch stands then, and none after the dialog closed.
+  // Reading and zipping are slow. Only the latest selection is sent, with its latest options, and none after unmount.
   const last = useRef<{ treatment: Treatment } | null>(null);
   useEffect(
     () => () => {

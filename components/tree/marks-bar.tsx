@@ -7,12 +7,11 @@ import { IconButton } from '@/components/ui/button';
 
 export interface MarksBarProps {
   readonly count: number;
-  /** What can be done with all of them. */
   readonly actions: readonly Action[];
   readonly onClear: () => void;
 }
 
-/** How many are selected, and what can be done with them; the palette offers it too. */
+/** Shows the number of selected znodes and their bulk actions, and registers these with the command palette. */
 export function MarksBar({ count, actions, onClear }: MarksBarProps) {
   const t = useTranslations('tree.marks');
   const words = t('count', { count });

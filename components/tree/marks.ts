@@ -1,16 +1,16 @@
 import { parentPath } from '@/lib/protocol/path';
 import type { Folder, TreeRow } from './tree-model';
 
-/** Which znodes of the tree are selected, for doing one thing with all of them: pure. */
+/** The paths that are selected in the tree for a bulk action. */
 
 export type Marks = ReadonlySet<string>;
 
-/** As many roots as one job takes (`jobRootsMax`); written again here, where the contract would bring its parser along. */
+/** Equals `jobRootsMax`. It is not imported, because the API module would add its parser to the bundle. */
 export const marksMax = 500;
 
 export const noMarks: Marks = new Set();
 
-/** The first ones up to the bound; the root never, since nothing is done to it together with others. */
+/** Keeps the first `marksMax` paths. The root is excluded from bulk actions. */
 export function marksOf(paths: Iterable<string>): Marks {
   return new Set([...paths].filter((path) => path !== '/').slice(0, marksMax));
 }
@@ -20,14 +20,14 @@ export function toggled(marks: Marks, path: string): Marks {
   return new Set([...marks].filter((other) => other !== path));
 }
 
-/** The znodes from one row to another, both included, in the order of the screen from `from` on. */
+/** Returns the paths of the rows from `from` to `to`, inclusive and in that direction. */
 export function between(rows: readonly TreeRow[], from: number, to: number): string[] {
   const part = rows.slice(Math.min(from, to), Math.max(from, to) + 1);
   const paths = part.flatMap((row) => (row.kind === 'node' ? [row.path] : []));
   return from <= to ? paths : paths.reverse();
 }
 
-/** The row and its siblings on the list. */
+/** Returns the path and its listed siblings. */
 export function siblings(rows: readonly TreeRow[], path: string): string[] {
   const parent = parentPath(path);
   return rows.flatMap((row) =>
@@ -35,7 +35,7 @@ export function siblings(rows: readonly TreeRow[], path: string): string[] {
   );
 }
 
-/** Without those that a whole list of their parent's children does not have; the same set where none is gone. */
+/** Removes paths that are missing from their parent's fully loaded list. Returns the same set if none is missing. */
 export function stillThere(marks: Marks, folders: ReadonlyMap<string, Folder>): Marks {
   const gone = new Set<string>();
   const names = new Map<Folder, ReadonlySet<string>>();

@@ -10,16 +10,16 @@ import { MomentPicker } from './moment-picker';
 export interface MomentBarProps {
   readonly cluster: string;
   readonly at: number;
-  /** The znode on screen, which is what comes back. */
+  /** The selected znode, whose subtree a restore applies to. */
   readonly path: string;
-  /** Null for now. */
+  /** Null returns to the live tree. */
   readonly onMoment: (at: number | null) => void;
-  /** Why nothing can be brought back; null where it can. */
+  /** Why a restore is not allowed. Null if it is. */
   readonly refused: string | null;
   readonly onBringBack: () => void;
 }
 
-/** Says loudly that the tree is the one of another time, with the ways back: of the person to now, and of a subtree to what it was. */
+/** A banner for the tree at a point in time. It offers to return to the live tree, or to restore the subtree. */
 export function MomentBar({ cluster, at, path, onMoment, refused, onBringBack }: MomentBarProps) {
   const t = useTranslations('tree.moment');
   const since = useRecorder(cluster).data?.kept?.since ?? null;
@@ -67,7 +67,7 @@ export interface MomentButtonProps {
   readonly onMoment: (at: number) => void;
 }
 
-/** Leads to the tree of another time, where a recorder knows one. */
+/** Opens the picker for a point in time. Renders nothing if no history is recorded. */
 export function MomentButton({ cluster, onMoment }: MomentButtonProps) {
   const t = useTranslations('tree.moment');
   const since = useRecorder(cluster).data?.kept?.since ?? null;

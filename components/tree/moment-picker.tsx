@@ -15,14 +15,14 @@ type Ago = keyof typeof agos;
 
 export interface MomentPickerProps {
   readonly trigger: ReactElement<object>;
-  /** The moment that is shown; null for now. */
+  /** The point in time that is shown. Null for the live tree. */
   readonly at: number | null;
-  /** The oldest one that is known. */
+  /** The oldest recorded point in time. */
   readonly since: number;
   readonly onChange: (at: number) => void;
 }
 
-/** Chooses when the tree is looked at: some time ago by one click, any other time by its date. */
+/** Selects a point in time, from presets or by date. */
 export function MomentPicker({ trigger, at, since, onChange }: MomentPickerProps) {
   const t = useTranslations('tree.moment');
   return (

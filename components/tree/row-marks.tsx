@@ -14,7 +14,7 @@ export function sequenceOf(name: string): string | null {
   return /(?:^|\D)(\d{10})$/.exec(name)?.[1] ?? null;
 }
 
-/** What a row says of its node besides its name, each by an icon and a word. */
+/** The indicators beside a znode's name in the tree. */
 export function RowMarks({
   path,
   name,
@@ -71,7 +71,7 @@ interface MarkProps {
   readonly icon: LucideIcon;
   readonly word: string;
   readonly hint: string;
-  /** The word is only read out, not shown. */
+  /** Whether the label is for screen readers only. */
   readonly quiet?: boolean;
   readonly className?: string;
 }

@@ -27,7 +27,7 @@ export interface TreeMenuActions {
   readonly refresh: (path: string) => void;
   readonly watch: (path: string) => void;
   readonly create: (path: string) => void;
-  /** Why there is nothing to create below it; null where there is. */
+  /** Returns why no child can be created, or null if one can. */
   readonly notCreated: (path: string) => string | null;
   readonly remove: (path: string) => void;
   readonly notRemoved: (path: string) => string | null;
@@ -44,7 +44,7 @@ export interface TreeMenuProps {
   readonly children: ReactNode;
 }
 
-/** Whose menu is open, and where on the screen it hangs. */
+/** The row whose menu is open, and the menu's screen position. */
 export interface MenuTarget {
   readonly row: NodeRow;
   readonly x: number;
@@ -57,7 +57,6 @@ export interface RowMenuProps extends Omit<TreeMenuProps, 'children'> {
   readonly onOpenChange: (open: boolean) => void;
 }
 
-/** What can be done with one row, hung at a point of the screen. */
 export function RowMenu({ target, open, onOpenChange, actions, marking, ...props }: RowMenuProps) {
   const t = useTranslations('tree.menu');
   const { row, x, y } = target;
@@ -127,7 +126,7 @@ interface ItemProps {
   readonly icon: LucideIcon;
   readonly onSelect: () => void;
   readonly disabled?: boolean;
-  /** Why it is not offered, which disables it too. */
+  /** Why the item is not available. A reason also disables it. */
   readonly refused?: string | null;
   readonly danger?: boolean;
   readonly children: ReactNode;

@@ -1,11 +1,9 @@
 import { shortcutOf, type KeyPress } from '@/components/ui/shortcuts';
 import type { NodeRow, TreeRow } from './tree-model';
 
-/**
- * Keys of the WAI-ARIA treeview pattern as a decision: a key and the rows in, what to do out. The view performs it.
- */
+/** Maps the keys of the WAI-ARIA treeview pattern to commands, which the view performs. */
 
-/** `*` expands at most this many siblings: each costs a list upstream. */
+/** `*` expands at most this many siblings, because each needs a request to ZooKeeper. */
 export const expandSiblingsMax = 50;
 
 export type TreeCommand =
@@ -14,24 +12,24 @@ export type TreeCommand =
   | { readonly kind: 'collapse'; readonly path: string }
   | { readonly kind: 'select'; readonly path: string }
   | { readonly kind: 'mark'; readonly path: string }
-  /** Marks from where marking began up to this row, which takes the focus. */
+  /** Marks the range from the anchor to this row, and focuses this row. */
   | { readonly kind: 'markTo'; readonly index: number }
   | { readonly kind: 'markSiblings'; readonly path: string }
   | { readonly kind: 'unmark' };
 
 export interface KeyContext {
   readonly rows: readonly TreeRow[];
-  /** The row in focus. */
+  /** The focused row. */
   readonly index: number;
   /** Rows per screen, at least 1. */
   readonly pageRows: number;
-  /** Whether the row can have children, as far as known: a node known to have none neither opens nor closes. */
+  /** Whether the znode is known to have no children. A leaf cannot be expanded or collapsed. */
   readonly isLeaf: (row: NodeRow) => boolean;
   /** Whether anything is marked. */
   readonly marked: boolean;
 }
 
-/** What a key does, or null where the tree leaves it alone. */
+/** Returns null if the tree does not handle the key. */
 export function commandFor(press: KeyPress, context: KeyContext): TreeCommand | null {
   const { rows, index, pageRows } = context;
   const row = rows[index];
@@ -71,7 +69,7 @@ export function commandFor(press: KeyPress, context: KeyContext): TreeCommand | 
       return ofNode('markSiblings');
     case 'treeUnmark':
       return context.marked ? { kind: 'unmark' } : null;
-    // The browser asks for the menu by an event of its own, and typing is told by what is no other key.
+    // The menu opens on the browser's `contextmenu` event. Type-ahead gets the keys that have no command.
     case 'treeMenu':
     case 'treeType':
     case null:
@@ -107,7 +105,7 @@ function expandSiblings(context: KeyContext, row: TreeRow): TreeCommand {
   return { kind: 'expand', paths: siblings };
 }
 
-/** The row above that holds this one; null for the first level. */
+/** Returns the index of the parent row, or null for the first level. */
 export function parentIndex(rows: readonly TreeRow[], index: number): number | null {
   const level = rows[index]?.level ?? 1;
   for (let above = index - 1; above >= 0; above -= 1) if ((rows[above]?.level ?? 1) < level) return above;
@@ -115,8 +113,8 @@ export function parentIndex(rows: readonly TreeRow[], index: number): number | n
 }
 
 /**
- * The next node row whose name starts with what was typed, looking onward from the row in focus and round to it again. A
- * repeated single letter steps through the rows that start with it.
+ * Returns the next znode row whose name starts with the typed text, searching from the focused row and wrapping around.
+ * Repeating one letter steps through the rows that start with it.
  */
 export function typeAhead(rows: readonly TreeRow[], index: number, typed: string): number | null {
   const first = typed[0] ?? '';

@@ -6,7 +6,7 @@ import type { MenuTarget, TreeMenuProps } from './row-menu';
 
 const menus = onDemand(() => import('./row-menu'));
 
-/** The menu of a row, by the pointer's other button or by the keyboard's menu key on the row in focus. */
+/** Opens a row's context menu on right-click, or with the menu key on the focused row. */
 export function TreeMenu({ children, ...props }: TreeMenuProps) {
   const { rows, activeIndex } = props;
   const [target, setTarget] = useState<MenuTarget | null>(null);
@@ -31,7 +31,7 @@ export function TreeMenu({ children, ...props }: TreeMenuProps) {
   );
 }
 
-/** At the pointer; for the keyboard, whose event happens on the tree as a whole, at the row's name. */
+/** Returns the pointer's position. A keyboard event targets the whole tree, so it gets the position of the row. */
 function placeOf(
   event: MouseEvent<HTMLElement>,
   pointed: HTMLElement | null,

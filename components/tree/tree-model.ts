@@ -2,10 +2,10 @@ import { nameHas, shortNameMax, utcClock, type Clock } from '@/lib/base/readable
 import { joinPath } from '@/lib/protocol/path';
 
 /**
- * The tree as data: which rows stand on screen, given what is expanded and which children are loaded. Pure, so that the
- * hard parts (filtering, counting, half-loaded lists) are tested without a browser.
+ * Computes the tree's rows from the expanded paths and the loaded children. Pure, so that filtering, counting and
+ * partly loaded lists are tested without a browser.
  *
- * A folder's list may be partial (`names.length < matching`): its rows show, and a note row says how much is missing.
+ * If a folder's list is partial (`names.length < matching`), a note row after its rows shows how much is missing.
  */
 
 export interface FolderFault {
@@ -13,12 +13,12 @@ export interface FolderFault {
   readonly message: string;
 }
 
-/** What is known of one node's children. `names` are those loaded so far, in the server's order. */
+/** The children of one znode. `names` are those loaded so far, in the server's order. */
 export interface Folder {
   readonly names: readonly string[];
-  /** All children of the node; null before the first page. */
+  /** The number of children. Null before the first page. */
   readonly total: number | null;
-  /** Those that match `serverFilter`; equals `total` where that is empty. */
+  /** The number of children that match `serverFilter`. Equals `total` if the filter is empty. */
   readonly matching: number | null;
   /** The filter the server already applied to `names`. */
   readonly serverFilter: string;
@@ -32,7 +32,7 @@ export interface NodeRow {
   readonly name: string;
   /** 1 for the root, as aria-level counts. */
   readonly level: number;
-  /** From 1. */
+  /** 1-based. */
   readonly posInSet: number;
   readonly setSize: number;
   readonly expanded: boolean;
@@ -40,7 +40,7 @@ export interface NodeRow {
 
 export type NoteKind = 'loading' | 'loadingMore' | 'empty' | 'noMatch' | 'fault';
 
-/** A row that says something about its parent's list instead of showing a node. */
+/** A row that shows the status of its parent's list instead of a znode. */
 export interface NoteRow {
   readonly kind: 'note';
   readonly note: NoteKind;
@@ -60,18 +60,18 @@ export interface TreeInput {
   readonly folders: ReadonlyMap<string, Folder>;
   /** Case-insensitive substring of a name; empty shows everything. */
   readonly filter: string;
-  /** How times in names are written. */
+  /** Formats timestamps in names. */
   readonly clock?: Clock;
 }
 
 export interface TreeCounts {
-  /** Node rows on the list, the root included. */
+  /** The number of znode rows, including the root. */
   readonly shown: number;
-  /** Children known to exist below expanded nodes, the root included. */
+  /** The number of children of expanded znodes, plus the root. */
   readonly known: number;
 }
 
-/** The rows in the order of the screen. */
+/** Returns the rows in display order. */
 export function visibleRows(input: TreeInput): TreeRow[] {
   const rows: TreeRow[] = [];
   const expanded = input.expanded.has(input.root);
@@ -81,7 +81,7 @@ export function visibleRows(input: TreeInput): TreeRow[] {
   return rows;
 }
 
-/** Appends the rows below one expanded node and says how many node rows that were. */
+/** Appends the rows below an expanded znode. Returns the number of its children that are shown. */
 function appendChildren(
   rows: TreeRow[],
   input: TreeInput,
@@ -134,7 +134,7 @@ function appendNames(
     const at = rows.length;
     rows.push({ kind: 'node', path, name, level, posInSet: 0, setSize: 0, expanded });
     const below = expanded ? appendChildren(rows, input, path, level + 1, filter) : 0;
-    // A node that does not match stays only as the way to something below it that does.
+    // A znode that does not match is kept only if a descendant matches.
     if (matches || below > 0) kept.add(at);
     else rows.length = at;
   }
@@ -151,7 +151,7 @@ function appendNames(
   return kept.size;
 }
 
-/** How many nodes show and how many are known of: what the line under the tree says. */
+/** Counts the shown and the known znodes, for the status line below the tree. */
 export function countRows(rows: readonly TreeRow[], input: TreeInput): TreeCounts {
   const shown = rows.reduce((count, row) => (row.kind === 'node' ? count + 1 : count), 0);
   let known = 1;
@@ -159,7 +159,7 @@ export function countRows(rows: readonly TreeRow[], input: TreeInput): TreeCount
   return { shown, known };
 }
 
-/** Expanded nodes whose ancestors are all expanded too, so that their children are part of the picture. */
+/** Returns the expanded paths whose ancestors are all expanded too. */
 export function reachable(input: Pick<TreeInput, 'root' | 'expanded'>): string[] {
   return [...input.expanded].filter((path) => {
     for (const above of ancestors(path)) if (!input.expanded.has(above)) return false;
@@ -182,13 +182,13 @@ export function withExpanded(expanded: ReadonlySet<string>, paths: readonly stri
   return new Set([...expanded, ...paths]);
 }
 
-/** Collapsing forgets what was open below, so that expanding again does not load a forest. */
+/** Collapsing also collapses all descendants, so that expanding again does not load many lists. */
 export function withoutSubtree(expanded: ReadonlySet<string>, path: string): ReadonlySet<string> {
   const below = path === '/' ? '/' : `${path}/`;
   return new Set([...expanded].filter((other) => other !== path && !other.startsWith(below)));
 }
 
-/** The nearest ancestor row still on the list, for when the row in focus is gone. */
+/** Returns the row of the path or of its nearest listed ancestor. Used when the focused row disappears. */
 export function nearestRow(rows: readonly TreeRow[], path: string): number {
   const wanted = new Set([path, ...ancestors(path)]);
   let best = 0;
@@ -202,10 +202,10 @@ export function nearestRow(rows: readonly TreeRow[], path: string): number {
   return best;
 }
 
-/** How many rows away a sibling's name still helps to tell a long one apart. */
+/** Siblings within this many rows are compared to find the distinctive part of a long name. */
 const aroundRows = 30;
 
-/** The siblings of a row in sight together with it, by name and with `/` between them; none for a short name. */
+/** Returns the names of the row and its nearby siblings, joined by `/`. Returns an empty string for a short name. */
 export function namesAround(rows: readonly TreeRow[], index: number): string {
   const row = rows[index];
   if (row?.kind !== 'node' || row.name.length <= shortNameMax) return '';

@@ -25,13 +25,12 @@ export interface TreePaneProps {
   readonly onFilter: (filter: string) => void;
   readonly onSelect: (path: string) => void;
   readonly menu: TreeMenuActions;
-  /** What can be done with the selected ones, topmost parts of the tree first to last. */
+  /** Returns the bulk actions for the marked paths. */
   readonly onMarked: (paths: readonly string[]) => readonly Action[];
-  /** Further tools, right of the filter. */
+  /** Additional tools, shown after the filter. */
   readonly tools: ReactNode;
 }
 
-/** The tree with its filter above and its count below. */
 export function TreePane(props: TreePaneProps) {
   const { cluster, expansion, filter } = props;
   const t = useTranslations('tree');

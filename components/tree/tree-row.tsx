@@ -13,7 +13,7 @@ import type { NodeRow, NoteRow } from './tree-model';
 
 export const rowHeightPx = 28;
 const indentPx = 14;
-/** From here on each level stands in by less, and from the second on by nothing: deep names keep room to be read in. */
+/** Indentation shrinks beyond `deepLevel` and stops growing at `deepestLevel`, so that deep names stay readable. */
 const deepLevel = 10;
 const deepestLevel = 26;
 const deepIndentPx = 3;
@@ -24,16 +24,16 @@ function indent(level: number): { paddingLeft: number } {
   return { paddingLeft: 6 + plain * indentPx + deep * deepIndentPx };
 }
 
-/** The row that keys act on, while the tree has the focus. */
+/** Outlines the active row while the tree has the focus. */
 const activeLook =
   'group-focus-visible/tree:outline-2 group-focus-visible/tree:-outline-offset-2 group-focus-visible/tree:outline-accent-text';
 
 export interface NodeRowProps {
   readonly id: string;
   readonly row: NodeRow;
-  /** What people call it, where its name is an id. */
+  /** A readable label for a znode whose name is an id. */
   readonly label: string | undefined;
-  /** The names around it, by `namesAround`. */
+  /** The result of `namesAround`. */
   readonly around: string;
   readonly stat: RowStat | undefined;
   readonly leaf: boolean;
@@ -97,7 +97,7 @@ export const TreeNodeRow = memo(function TreeNodeRow(props: NodeRowProps & { rea
   );
 });
 
-/** The name, with the digits of a sequential one standing back so that its own part reads first. */
+/** Dims the digits of a sequential name, so that its prefix is easier to read. */
 function Name({ name, around }: { readonly name: string; readonly around: string }) {
   const sequence = sequenceOf(name);
   return (
@@ -115,7 +115,7 @@ export interface NoteRowProps {
   readonly index: number;
 }
 
-/** A row of words in place of children: reading, none, hidden by the filter, or why they cannot be read. */
+/** A status row in place of children: loading, empty, no match, or an error. */
 export const TreeNoteRow = memo(function TreeNoteRow({ id, row, active, top, index }: NoteRowProps) {
   const t = useTranslations('tree');
   const words = useNoteWords(row);

@@ -29,7 +29,7 @@ const typedRestMs = 700;
 export interface TreeViewProps {
   readonly rows: readonly TreeRow[];
   readonly folders: ReadonlyMap<string, Folder>;
-  /** What people call znodes whose names are ids, by path. */
+  /** Readable labels for znodes whose names are ids, by path. */
   readonly labels: Readonly<Record<string, string>>;
   readonly selected: string;
   readonly onSelect: (path: string) => void;
@@ -41,8 +41,8 @@ export interface TreeViewProps {
 }
 
 /**
- * The tree on screen: only the rows in sight exist. Focus stays on the tree itself and `aria-activedescendant` names the
- * row, so that a row may leave the screen without taking the focus along.
+ * The virtualized tree. The focus stays on the container and `aria-activedescendant` names the row, so that a row can
+ * scroll out of view without losing the focus.
  */
 export function TreeView(props: TreeViewProps) {
   const { rows, folders, selected, marking } = props;
@@ -116,7 +116,7 @@ export function TreeView(props: TreeViewProps) {
   );
 }
 
-/** What keys and clicks have the tree do. */
+/** Performs the commands from keys and clicks. */
 function useTreeCommands(
   props: TreeViewProps,
   active: string,
@@ -124,7 +124,7 @@ function useTreeCommands(
   scrollToIndex: (index: number) => void,
 ) {
   const { rows, marking } = props;
-  // A range of marks begins at the row that had the focus when the first key or click of it came.
+  // A range selection is anchored at the row that had the focus before its first key press or click.
   const range = useRef({ from: active, to: active });
   const focusRow = (index: number): void => {
     const row = rows[index];
@@ -174,7 +174,7 @@ function useTreeCommands(
   return { perform, toggle, onClick };
 }
 
-/** The row under the pointer, and whether the pointer is on a marked part of it. */
+/** Returns the row under the pointer, and a test for whether the pointer is on its chevron or retry button. */
 function rowOf(
   rows: readonly TreeRow[],
   event: MouseEvent,
@@ -205,7 +205,6 @@ interface RowsProps {
   readonly labels: Readonly<Record<string, string>>;
 }
 
-/** The rows in sight. */
 function Rows({
   base,
   items,
@@ -239,7 +238,7 @@ function Rows({
         leaf={isLeaf(row)}
         loading={row.expanded && folder?.total === null && folder.fault === null}
         shown={row.path === selected}
-        // What is shown is what is selected, until rows are marked.
+        // Without marked rows, the shown znode counts as selected.
         selected={marks.size === 0 ? row.path === selected : marks.has(row.path)}
         marked={marks.has(row.path)}
         {...shared}
@@ -253,7 +252,7 @@ function keyOf(row: TreeRow | undefined, index: number): string | number {
   return row.kind === 'node' ? row.path : `${row.path}\0${row.note}`;
 }
 
-/** Notes can hold the focus too; the zero byte keeps their key apart from any path. */
+/** Note rows can have the focus too. The zero byte keeps their key distinct from any path. */
 function activeKey(row: TreeRow): string {
   return row.kind === 'node' ? row.path : `${row.path}\0note`;
 }
@@ -263,7 +262,7 @@ function indexOf(rows: readonly TreeRow[], active: string): number {
   return index >= 0 ? index : nearestRow(rows, active.split('\0')[0] ?? '/');
 }
 
-/** Brings the selected row into sight once when the selection is new; later changes of the list leave the scroll be. */
+/** Scrolls a newly selected row into view, once. Later changes to the list do not scroll. */
 function useReveal(
   selected: string,
   rows: readonly TreeRow[],
@@ -278,7 +277,7 @@ function useReveal(
     if (index < 0) return;
     revealed.current = selected;
     setActive(selected);
-    // Where it is out of sight it comes with what stands around it.
+    // Centers the row, so that its neighbors are visible too.
     if (!isInSight(scroller.current, index)) scrollToIndex(index, { align: 'center' });
   }, [selected, rows, setActive, scroller, scrollToIndex]);
 }
@@ -304,7 +303,7 @@ function useTreeKeys(
       return reload(row.path);
     }
     const pageRows = Math.max(1, Math.floor((scroller.current?.clientHeight ?? 0) / rowHeightPx) - 1);
-    // A space continues what is being typed; only otherwise does it mark.
+    // During type-ahead, a space is part of the text. Otherwise it marks the row.
     const typing = performance.now() - typed.current.at < typedRestMs && typed.current.text !== '';
     const command = typing && event.key === ' ' ? null : commandFor(event, { ...context, pageRows });
     if (command !== null) {

@@ -12,7 +12,7 @@ export interface Expansion {
   readonly collapseAll: () => void;
 }
 
-/** What is expanded: kept in the address, with the way to the selected path always open when that path is new. `start` is open at first. */
+/** Keeps the expanded paths in the URL. Selecting a path expands its ancestors. `start` is expanded initially. */
 export function useExpanded(path: string, start: string): Expansion {
   const [inAddress, setInAddress] = useQueryState(
     'open',

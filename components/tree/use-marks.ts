@@ -9,12 +9,12 @@ import type { Folder } from './tree-model';
 export interface Marking {
   readonly marks: Marks;
   readonly toggle: (path: string) => void;
-  /** Selects these and no others. */
+  /** Replaces the selection. */
   readonly set: (paths: readonly string[]) => void;
   readonly clear: () => void;
 }
 
-/** What is selected in the tree. It outlasts every refresh, and loses what a refresh says is gone. */
+/** Holds the tree's selection. It survives refreshes, except for znodes that were deleted. */
 export function useMarks(folders: ReadonlyMap<string, Folder>): Marking {
   const t = useTranslations('tree.marks');
   const toast = useToast();

@@ -9,19 +9,19 @@ import { childrenKey, listsKey, useChildLists, type ChildList } from '@/lib/quer
 import { useMoment } from '@/lib/queries/moment';
 import { countRows, reachable, visibleRows, type Folder, type TreeCounts, type TreeRow } from './tree-model';
 
-/** Above this many children a filter is asked of the server too, so that it need not wait for the whole list. */
+/** Above this many children, the server also applies the filter, so that results do not wait for the whole list. */
 const bigFolder = 20_000;
 
 export interface Tree {
   readonly rows: readonly TreeRow[];
   readonly counts: TreeCounts;
   readonly folders: ReadonlyMap<string, Folder>;
-  /** Reads one node's list again; an oversize one only because a person asked. */
+  /** Reloads one znode's children. An oversize list is reloaded only on the user's request. */
   readonly reload: (path: string) => void;
   readonly reloadAll: () => void;
 }
 
-/** The rows of the tree with what is expanded, loading each list when it is first needed. */
+/** Returns the tree's rows, and loads each list of children when it is first needed. */
 export function useTree(cluster: string, root: string, expanded: ReadonlySet<string>, filter: string): Tree {
   const client = useQueryClient();
   const at = useMoment()?.at ?? null;
@@ -72,7 +72,7 @@ function useFolders(
   searched: readonly { readonly path: string; readonly filter: string }[],
   found: readonly Result[],
 ): ReadonlyMap<string, Folder> {
-  // The results are new objects on every render; what they hold is not.
+  // The results are new objects on every render, but their contents are stable.
   const held = [...whole, ...found].flatMap(({ data, error, isFetching }) => [data, error, isFetching]);
   const signature = held.map(identity).join();
   return useMemo(() => {
@@ -80,7 +80,7 @@ function useFolders(
     searched.forEach(({ path, filter }, index) => {
       const result = found[index];
       const own = folders.get(path);
-      // Until the server's answer is there, what is loaded is filtered here.
+      // Until the server's filtered list arrives, the loaded names are filtered locally.
       if (result?.data !== undefined && own !== undefined && own.names.length < (own.total ?? 0)) {
         folders.set(path, folderOf(result, filter));
       }
@@ -93,7 +93,7 @@ function useFolders(
 const identities = new WeakMap<object, number>();
 let nextIdentity = 1;
 
-/** A text that is the same for the same object, as a dependency list of one length needs it. */
+/** Returns a stable id for an object, so that any number of values fit in one entry of a dependency list. */
 function identity(value: unknown): string {
   if (typeof value !== 'object' || value === null) return String(value);
   let known = identities.get(value);

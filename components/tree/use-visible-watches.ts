@@ -6,14 +6,14 @@ import type { RowStats } from '@/lib/queries/row-stats';
 import { useWatches } from '@/lib/queries/live';
 import type { TreeRow } from './tree-model';
 
-/** Scrolling rests this long before its rows are read and watched. */
+/** Rows are read and watched once scrolling has paused for this long. */
 const settleMs = 80;
 const watchedRowsMax = 80;
 const watchedFoldersMax = 60;
 
 /**
- * Reads what the rows on screen show, and watches them and the expanded nodes above them, so that the tree keeps itself
- * true. Rows that only fly by are neither read nor watched.
+ * Reads the Stats of the visible rows, and watches these rows and the expanded znodes to keep the tree up to date. Rows
+ * that only scroll past are neither read nor watched.
  */
 export function useVisibleWatches(
   rows: readonly TreeRow[],
@@ -38,7 +38,7 @@ export function useVisibleWatches(
       .slice(0, watchedFoldersMax);
     return [...new Set([...folders, ...onScreen.slice(0, watchedRowsMax)])].join('\0');
   }, [rows, onScreen]);
-  // The same paths are the same list, whatever render they come from.
+  // Keeps the array's identity while the paths are unchanged.
   const targets = useMemo(
     (): readonly WatchTarget[] => key.split('\0').map((path) => ({ path, mode: 'node' })),
     [key],

@@ -11,7 +11,7 @@ export interface AccessQuestion {
   readonly path?: string | undefined;
 }
 
-/** What roles let somebody do, and why. */
+/** Returns the permissions that roles grant to a user, with the reasons. */
 export function useAccess(question: AccessQuestion) {
   const query = { ...question };
   return useQuery({

@@ -9,7 +9,7 @@ export type AuditFilters = Readonly<
 
 const pageLines = 100;
 
-/** The newest lines first, page by page. */
+/** Loads the audit log page by page, newest first. */
 export function useAudit(filters: AuditFilters) {
   return useInfiniteQuery({
     queryKey: ['audit', filters],

@@ -6,14 +6,13 @@ import { request } from './fetcher';
 import { apiPaths } from './paths';
 import { dropUpload } from './uploads';
 
-/** Scheduled backups of a cluster, and what is done with them; each answer is the whole list. */
+/** Queries and mutations for a cluster's scheduled backups. Each mutation returns the whole list. */
 
 const runningPollMs = 1_000;
 const restingPollMs = 10_000;
-/** A large file is copied. */
+/** The server may have to copy a large file. */
 const uploadTimeoutMs = 300_000;
 
-/** A file of a schedule. */
 export interface RestoredFile {
   readonly schedule: string;
   readonly name: string;
@@ -69,7 +68,7 @@ export function backupFileUrl(cluster: string, id: string, file: string): string
   return apiPaths.of(cluster, fileResource(id, file));
 }
 
-/** Copies a backup for an import. The copy is dropped with the component, unless it was taken. */
+/** Copies a backup to an upload for an import. The copy is deleted on unmount, unless `take` was called. */
 export function useBackupUpload(cluster: string) {
   const copy = useRef<{ isWanted: boolean; id?: string }>({ isWanted: true });
   useEffect(() => {
@@ -92,7 +91,7 @@ export function useBackupUpload(cluster: string) {
       return view;
     },
   });
-  /** Leaves the copy to the import. */
+  /** Hands the copy over to the import. */
   const take = (): void => {
     delete copy.current.id;
   };

@@ -3,7 +3,7 @@ import { basePath } from './paths';
 const cookie = 'zoodeck_browser';
 
 /**
- * Gives all tabs of this browser one name until it is closed. By it the console knows how many connections they keep open
+ * Sets a session cookie that identifies all tabs of this browser. The console uses it to count their open connections
  * (`lib/services/tree/live/held-streams.ts`).
  */
 export function nameBrowser(): void {

@@ -1,11 +1,11 @@
 import { basePath } from './paths';
 
 /**
- * What this browser keeps for each cluster: it survives a reload, and other tabs see it at once. What the browser cannot
- * store lives as long as the page.
+ * A value per cluster in localStorage. It survives a reload, and other tabs see changes immediately. If the browser
+ * cannot store it, it lasts as long as the page.
  */
 export interface BrowserStore<Value> {
-  /** The same object for the same text, as rendering needs it. */
+  /** Returns the same object while the stored text is unchanged, as `useSyncExternalStore` requires. */
   readonly read: (cluster: string) => Value;
   readonly write: (cluster: string, text: string) => void;
   readonly subscribe: (listener: () => void) => () => void;
@@ -17,7 +17,7 @@ export function browserStore<Value>(
 ): BrowserStore<Value> {
   const listeners = new Set<() => void>();
   const held = new Map<string, { readonly text: string | null; readonly value: Value }>();
-  /** Texts that the browser did not store. A full storage can still be read, and returns the text before. */
+  /** Texts that the browser failed to store. A full storage can still be read, but returns the previous text. */
   const unsaved = new Map<string, string>();
   const keyOf = (cluster: string): string => `zoodeck.${name}${basePath}:${cluster}`;
   const latest = (key: string): string | null => {

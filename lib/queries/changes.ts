@@ -7,13 +7,13 @@ import { useRefreshChoice } from './refresh';
 import { invalidateNode, type WithReason } from './znodes';
 import { parentPath } from '@/lib/protocol/path';
 
-/** What was changed in a cluster, a page at a time: by this console, and by everybody else as far as it is recorded. */
+/** Queries for a cluster's changes: this console's, and other clients' if they are recorded. */
 
 const pageRows = 50;
 
-/** As the contract's `changesQuery` has them. */
+/** Mirrors the API's `changesQuery`. */
 export interface ChangesFilter {
-  /** Only this console's changes where it is absent, with jobs as one row. */
+  /** If absent, only this console's changes are listed, with one row per job. */
   readonly by?: ChangesQuery['by'];
   readonly path?: string;
   /** Also everything below the path. */
@@ -39,9 +39,9 @@ function readChanges(
   return request<ChangesResponse>(apiPaths.of(cluster, 'changes', query), { signal });
 }
 
-/** The list of all changes follows them; a list that is looked at in passing is read once. */
+/** The poll interval of the Changes page. Other lists are read once. */
 const followMs = 5_000;
-/** Of a recorder, which has every change at once. */
+/** The poll interval with a recorder, which gets every change immediately. */
 const followClosely = 2_000;
 
 export function useChanges(
@@ -63,13 +63,13 @@ export function useChanges(
 }
 
 export interface NewestOptions {
-  /** With another one it is another question. */
+  /** Part of the query key: a different mark causes a new request. */
   readonly mark?: string | null;
-  /** In how many ms to look again after so many looks, or false. */
+  /** Returns the delay in ms before the next refetch, or false to stop. */
   readonly again?: (answer: ChangesResponse, looks: number) => number | false;
 }
 
-/** The newest few that fit, to be shown beside something else. */
+/** Returns the newest few changes that match the filter. */
 export function useNewestChanges(
   cluster: string,
   filter: ChangesFilter | null,
@@ -93,7 +93,7 @@ export function useChange(cluster: string, id: number) {
   });
 }
 
-/** Takes a change back; what the console shows of the znode and of the journal is read again. */
+/** Undoes a change, then refetches the znode, its parent and the journal. */
 export function useUndo(cluster: string) {
   const client = useQueryClient();
   return useMutation({

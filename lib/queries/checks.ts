@@ -3,9 +3,9 @@ import type { Check, CheckResult, ChecksResponse, CheckView } from '@/lib/api/ch
 import { request } from './fetcher';
 import { apiPaths } from './paths';
 
-/** Checks of a cluster. The server writes their findings, so the language is part of each key. */
+/** Queries for a cluster's checks. The server localizes their findings, so the locale is part of each key. */
 
-/** A preview waits until somebody stops typing. */
+/** The debounce delay of a preview. */
 const typingMs = 400;
 
 export function useChecks(cluster: string, locale: string) {
@@ -31,7 +31,7 @@ export function useCheckPreview(cluster: string, check: Check | null, locale: st
   });
 }
 
-/** Without an id it adds the check, and without a check it removes that of the id. */
+/** Adds (no `id`), updates, or removes (no `check`) a check. */
 export function useCheckChange(cluster: string) {
   const client = useQueryClient();
   return useMutation({

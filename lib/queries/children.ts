@@ -6,28 +6,28 @@ import { useMoment } from './moment';
 import { apiPaths } from './paths';
 
 /**
- * Lists of children, whole. The first page shows as soon as it is there; the further pages follow in the background and
- * are put behind it. A list that is read again replaces the old one only when it is complete, so nothing jumps.
+ * Loads complete lists of children. The first page is shown immediately, and further pages are appended in the
+ * background. A reloaded list replaces the old one only when it is complete, so the view does not jump.
  */
 
-/** Names per request, as the server bounds them. Not imported: the contract's module would bring its parser along. */
+/** The server's limit of names per request. Importing it from the API module would add a parser to the bundle. */
 const pageNames = 20_000;
-/** A list that changes while its pages are read is read anew this often; then live events bring the rest. */
+/** How often loading restarts if the list changes between pages. After that, live events correct it. */
 const restartsMax = 2;
 
 export interface ChildList {
   readonly names: readonly string[];
   readonly total: number;
   readonly matching: number;
-  /** The parent's Stat with the first page; null where only its name is shown. */
+  /** The parent's Stat from the first page. Null if the user may see only the parent's name. */
   readonly stat: StatView | null;
 }
 
-/** Key of all lists as they are now, or were at a moment. */
+/** The key prefix of all lists, either live or at a point in time. */
 export const listsKey = (cluster: string, at: number | null): readonly unknown[] =>
   at === null ? ['children', cluster] : ['childrenAt', cluster, at];
 
-/** Key of one list; the filter comes last so that a prefix addresses all lists of a node. */
+/** The key of one list. The filter comes last, so that a prefix matches all lists of a znode. */
 export function childrenKey(
   cluster: string,
   path: string,
@@ -37,7 +37,6 @@ export function childrenKey(
   return [...listsKey(cluster, at), path, ...(filter === undefined ? [] : [filter])];
 }
 
-/** Which list is read, and as of when. */
 interface Wanted {
   readonly cluster: string;
   readonly path: string;
@@ -70,7 +69,7 @@ export function childrenQuery(
     queryFn: async ({ signal }): Promise<ChildList> => {
       const show = (list: ChildList): void => {
         const held = client.getQueryData<ChildList>(queryKey);
-        // Only a list that is itself still growing may be replaced by a longer start of the same list.
+        // A partial list may only replace another partial list, never a complete one.
         const growing = held === undefined || held.names.length < held.matching;
         if (growing && !signal.aborted) client.setQueryData(queryKey, list);
       };
@@ -81,7 +80,7 @@ export function childrenQuery(
     },
     staleTime: Number.POSITIVE_INFINITY,
     gcTime: 60_000,
-    // An oversize list must never be asked for again by itself: that has brought servers down.
+    // Never retry automatically: repeated requests for an oversize list have brought servers down.
     retry: false,
     retryOnMount: false,
     refetchOnWindowFocus: false,
@@ -90,7 +89,7 @@ export function childrenQuery(
   });
 }
 
-/** Null where the list changed under the reading and may be read anew. */
+/** Returns null if the list changed between pages, unless `acceptTorn` is set. */
 async function readWhole(
   wanted: Wanted,
   signal: AbortSignal,
@@ -116,7 +115,7 @@ export function useChildren(client: QueryClient, cluster: string, path: string, 
   return useQuery(childrenQuery(client, cluster, path, filter, at));
 }
 
-/** The lists of several nodes at once: what a tree with these expanded needs. */
+/** Loads the children of several znodes. */
 export function useChildLists(
   client: QueryClient,
   cluster: string,

@@ -4,14 +4,14 @@ import { ConsoleUnreachableError } from './fetcher';
 
 const retriesMax = 2;
 
-/** Only what a second try can mend is tried again; a refusal is an answer. */
+/** Retries only timeouts and network failures. Other errors would not change on a retry. */
 function mayRetry(failures: number, error: Error): boolean {
   if (failures >= retriesMax) return false;
   if (error instanceof ApiError) return error.code === 'TIMEOUT';
   return error instanceof ConsoleUnreachableError;
 }
 
-/** Data stays on screen while it is renewed; hidden tabs ask for nothing; a return to the tab renews what is old. */
+/** Data stays on screen during a refetch. Hidden tabs do not poll, and refetch stale data when they become visible. */
 export function newQueryClient(): QueryClient {
   return new QueryClient({
     defaultOptions: {

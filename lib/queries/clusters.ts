@@ -16,25 +16,25 @@ export function useClusters() {
   return useQuery(clustersQuery);
 }
 
-/** One cluster; undefined while it loads or where no such cluster is configured. */
+/** Returns undefined while loading, or if no such cluster is configured. */
 export function useCluster(cluster: string): ClusterView | undefined {
   return useQuery({ ...clustersQuery, select: ({ clusters }) => clusters.find(({ id }) => id === cluster) })
     .data;
 }
 
-/** Whether the cluster takes changes only with a reason. */
+/** Whether changes to the cluster require a reason. */
 export function useReasonRequired(cluster: string): boolean {
   return useCluster(cluster)?.requireReason ?? false;
 }
 
-/** A zxid that arrived with an event is the newest seen until a newer one comes; none moves it back. */
+/** Advances the cached session's zxid to that of an event. It never moves backwards. */
 export function writeZxid(client: QueryClient, cluster: string, zxid: string): void {
   const held = client.getQueryData(clustersQuery.queryKey)?.clusters.find(({ id }) => id === cluster);
   if (held === undefined || BigInt(held.session.zxid) >= BigInt(zxid)) return;
   writeSession(client, cluster, { ...held.session, zxid });
 }
 
-/** Puts a session state that arrived live where every reader of the clusters sees it. */
+/** Writes a session state from the live stream to the cached clusters. */
 export function writeSession(client: QueryClient, cluster: string, session: SessionView): void {
   client.setQueryData(clustersQuery.queryKey, (previous) =>
     previous === undefined

@@ -1,12 +1,12 @@
 /**
- * Runs a piece of work again and again on demand, never twice at once, and never more often than its own cost allows:
- * demands that come while it runs or rests become one run after. A list that takes a second to read is thus read at most
- * every few seconds however fast it changes, and a quick one at once.
+ * Runs work on demand, at most once at a time per key, with a pause that is proportional to its duration. Demands
+ * during a run or a pause are merged into one further run. So a list that takes a second to read is read at most every
+ * few seconds, however fast it changes, and a fast one is read immediately.
  */
 export class Coalescer {
   private readonly busy = new Map<string, { again: boolean }>();
 
-  /** `restFactor`: how many times its own duration a key rests after a run. */
+  /** `restFactor`: the pause after a run, as a multiple of the run's duration. */
   constructor(
     private readonly restFactor = 2,
     private readonly now: () => number = () => performance.now(),
@@ -27,7 +27,7 @@ export class Coalescer {
     try {
       await work();
     } catch {
-      // The work's own query keeps its fault and shows it.
+      // The query that failed stores and shows its own error.
     }
     const restMs = (this.now() - started) * this.restFactor;
     setTimeout(() => {

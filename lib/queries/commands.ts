@@ -5,8 +5,8 @@ import type { WithReason } from './znodes';
 import { apiPaths } from './paths';
 
 /**
- * The answer of one four-letter word on one member. It is kept as long as the tab and never read again by itself; with
- * `auto` it is run once when first looked at, otherwise only by `refetch`.
+ * Runs a four-letter command on a member. The result is cached for the life of the tab and never refetched
+ * automatically. With `auto` it runs on first use, otherwise only on `refetch`.
  */
 export function useCommand(cluster: string, { reason, ...body }: CommandRequest & WithReason, auto: boolean) {
   return useQuery({

@@ -12,8 +12,6 @@ import { request } from './fetcher';
 import { soonThenEvery } from './follow';
 import { apiPaths } from './paths';
 
-/** Comparisons on the server: begun, followed, listed, saved. */
-
 const pollMaxMs = 500;
 const restingPollMs = 15_000;
 const savedPollMs = 1_000;
@@ -67,10 +65,10 @@ export interface DifferencesWish {
   readonly after: number;
 }
 
-/** Lines shown at a time. */
+/** Rows per page. */
 export const differencesPage = 100;
 
-/** `view` is what was compared: other rules have other lines. */
+/** The rules of `view` are part of the key, because other rules give other differences. */
 export function useDifferences(cluster: string, view: ComparisonView, { is, text, after }: DifferencesWish) {
   const query = { is, text: text === '' ? undefined : text, after, limit: differencesPage };
   return useQuery({

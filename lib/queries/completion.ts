@@ -4,7 +4,7 @@ import { request } from './fetcher';
 import { apiPaths } from './paths';
 
 const shownMax = 10;
-/** The filter matches anywhere in a name; what starts with the text is picked out of this many. */
+/** The server's filter matches anywhere in a name. The prefix matches are picked from this many results. */
 const readMax = 200;
 
 /** Paths under `parent` whose name starts with `prefix`, for completing a path as it is typed. */

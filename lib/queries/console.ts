@@ -6,7 +6,7 @@ import { apiPaths } from './paths';
 
 export const consolePollMs = 5_000;
 
-/** What the console costs the clusters and itself. */
+/** Returns the console's load on the clusters and its own resource usage. */
 export function useConsoleReport(refresh: RefreshChoice) {
   return useQuery({
     queryKey: ['console'],

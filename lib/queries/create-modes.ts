@@ -2,7 +2,7 @@ import type { CreateMode } from '@/lib/api/znodes';
 
 export type { CreateMode } from '@/lib/api/znodes';
 
-/** All modes in the order they are offered. The record makes a mode that is missing here a fault of compilation. */
+/** All modes in display order. The Record type makes a missing mode a compile error. */
 const order: Readonly<Record<CreateMode, number>> = {
   persistent: 0,
   persistentSequential: 1,

@@ -7,9 +7,9 @@ import { request } from './fetcher';
 const checkMs = 300_000;
 
 export interface Downloads {
-  /** Why the last one was refused. */
+  /** The error of the last download's check. */
   readonly error: Error | null;
-  /** The properties of a link to a route that takes `downloadQuery`. */
+  /** Returns the props of a link to a route that accepts `downloadQuery`. */
   readonly linkTo: (href: string) => {
     readonly href: string;
     readonly download: true;
@@ -17,7 +17,7 @@ export interface Downloads {
   };
 }
 
-/** For links to files that the console may refuse. */
+/** Checks a download before starting it, so that the page can show the error if the console rejects it. */
 export function useDownloads(): Downloads {
   const { error, mutate, isPending, variables } = useMutation({
     mutationFn: (href: string) => request(`${href}?check=1`, { timeoutMs: checkMs }),

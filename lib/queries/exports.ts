@@ -6,7 +6,7 @@ import { request } from './fetcher';
 import { soonThenEvery } from './follow';
 import { apiPaths } from './paths';
 
-/** Exports that this tab started. A browser shows neither their progress nor why one failed. */
+/** Tracks this tab's exports, because a browser shows neither their progress nor why one failed. */
 
 export interface ExportWish {
   readonly cluster: string;
@@ -28,7 +28,7 @@ function kept(): readonly FollowedExport[] {
   try {
     return JSON.parse(sessionStorage.getItem(storageKey) ?? '[]') as readonly FollowedExport[];
   } catch {
-    // Storage is off, or holds something else: only this page knows them then.
+    // Storage is disabled or holds invalid data.
     return none;
   }
 }
@@ -40,7 +40,7 @@ function set(next: readonly FollowedExport[]): void {
   try {
     sessionStorage.setItem(storageKey, JSON.stringify(next));
   } catch {
-    // As above.
+    // Storage is disabled or full. The list then lasts only as long as the page.
   }
   for (const listener of listeners) listener();
 }
@@ -58,7 +58,7 @@ export function forgetExport(id: string): void {
   set(current().filter((one) => one.id !== id));
 }
 
-/** The answer is a file, so the page stays. */
+/** The response is a file, so the browser does not leave the page. */
 function download(url: string): void {
   const link = document.createElement('a');
   link.href = url;
@@ -66,7 +66,7 @@ function download(url: string): void {
   link.click();
 }
 
-/** Refusals come before the browser saves anything. */
+/** Registers the export first, so that errors appear before the browser saves anything. */
 export function useStartExport() {
   return useMutation({
     mutationFn: async ({ cluster, paths, format }: ExportWish) => {
@@ -75,7 +75,7 @@ export function useStartExport() {
         body: { paths },
       });
       set([...current(), { cluster, paths, format, id }]);
-      // Without the paths: many are too long for an address that passes proxies.
+      // The URL omits the paths, because a long list would exceed the URL limit of proxies.
       download(apiPaths.of(cluster, 'export', { format, id }));
     },
   });
@@ -89,7 +89,7 @@ export function useExport(one: FollowedExport) {
     queryFn: ({ signal }) => request<ExportView>(exportPath(one), { signal }),
     staleTime: 0,
     refetchInterval: ({ state }) => {
-      // A console that was started again knows no earlier exports.
+      // A restarted console does not know earlier exports.
       if (isApiError(state.error, 'UNKNOWN_JOB')) return false;
       if (state.error !== null) return pollMaxMs;
       return (

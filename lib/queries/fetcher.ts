@@ -3,11 +3,11 @@ import { reasonHeader } from '@/lib/api/reason';
 import { noteConsoleTime } from '@/lib/base/console-clock';
 import { loginGate } from './login-gate';
 
-/** The one door to the console's HTTP resources. What fails comes out as an ApiError with the body's code. */
+/** The browser's client for the console's HTTP API. Error responses become an ApiError with the body's code. */
 
 export const requestTimeoutMs = 20_000;
 
-/** The console itself did not answer a read: it is down, or the network to it is. */
+/** The console did not answer a read, because it or the network is down. */
 export class ConsoleUnreachableError extends Error {
   override readonly name = 'ConsoleUnreachableError';
 }
@@ -16,15 +16,15 @@ export interface RequestOptions {
   readonly method?: 'GET' | 'POST' | 'PUT' | 'DELETE';
   /** Sent as JSON. */
   readonly body?: unknown;
-  /** Sent as it is, instead. */
+  /** Sent unchanged, instead of `body`. */
   readonly bytes?: Blob;
-  /** Why a change is made, for the journal. */
+  /** The reason for a change, for the journal. */
   readonly reason?: string;
   readonly signal?: AbortSignal;
   readonly timeoutMs?: number;
 }
 
-/** Sends one request and returns its JSON. If the login has ended, nothing was done: it waits until somebody logs in again. */
+/** Sends a request and returns its JSON. If the login has expired, waits for a new login and sends it again. */
 export async function request<Result>(url: string, options: RequestOptions = {}): Promise<Result> {
   try {
     return await send<Result>(url, options);
@@ -37,8 +37,8 @@ export async function request<Result>(url: string, options: RequestOptions = {})
 }
 
 /**
- * Throws ApiError; ConsoleUnreachableError when a read met no console; and for a change whose answer was lost, ApiError
- * OUTCOME_UNKNOWN, because it may have happened.
+ * Throws ApiError, or ConsoleUnreachableError if a read does not reach the console. A change whose response was lost
+ * throws OUTCOME_UNKNOWN, because it may have been applied.
  */
 async function send<Result>(url: string, options: RequestOptions): Promise<Result> {
   const { method = 'GET', body, bytes, reason = '', signal, timeoutMs = requestTimeoutMs } = options;
@@ -68,12 +68,12 @@ async function send<Result>(url: string, options: RequestOptions): Promise<Resul
   }
   if (response.ok) return (text === '' ? undefined : JSON.parse(text)) as Result;
   const error = errorOf(response.status, text);
-  // An open page waits for a console that is starting as it does for one that is down.
+  // An open page treats a console that is starting like one that is down, and waits for it.
   if (method === 'GET' && error.code === 'STARTING') throw new ConsoleUnreachableError(error.message);
   throw error;
 }
 
-/** A signal that aborts with the caller's or after the time. `AbortSignal.any` is missing in supported browsers. */
+/** Combines the caller's signal with a timeout. Some supported browsers lack `AbortSignal.any`. */
 function endingWith(signal: AbortSignal | undefined, timeoutMs: number) {
   const controller = new AbortController();
   const end = (): void => controller.abort(signal?.reason);
@@ -90,19 +90,19 @@ function endingWith(signal: AbortSignal | undefined, timeoutMs: number) {
 }
 
 function lostAnswer(method: string, timedOut: boolean, timeoutMs: number, cause: unknown): Error {
-  const why = timedOut ? `No answer within ${timeoutMs} ms.` : 'The connection to the console broke.';
+  const why = timedOut ? `No answer within ${timeoutMs} ms.` : 'The connection to the console was lost.';
   if (method !== 'GET') return new ApiError('OUTCOME_UNKNOWN', why, {}, { cause });
   if (timedOut) return new ApiError('TIMEOUT', why, {}, { cause });
   return new ConsoleUnreachableError(why, { cause });
 }
 
-/** The error a failed response carries; a body that is not ours (a proxy's page) becomes INTERNAL with the status. */
+/** Parses an error response. A foreign body, such as a proxy's page, becomes DISCONNECTED (503) or INTERNAL. */
 export function errorOf(status: number, text: string): ApiError {
   try {
     const { error } = JSON.parse(text) as ApiErrorBody;
     if (Object.hasOwn(errorStatus, error.code)) return new ApiError(error.code, error.message, error.details);
   } catch {
-    // Not our body; the status is all there is.
+    // The body is not from the console, so only the status is known.
   }
   const code: ApiErrorCode = status === 503 ? 'DISCONNECTED' : 'INTERNAL';
   return new ApiError(code, `HTTP status ${status}.`, { status });

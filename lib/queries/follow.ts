@@ -1,10 +1,8 @@
-/** When to ask again for what goes on at the server: a job, a search. */
-
 const firstMs = 50;
 
 /**
- * Most are done at once, and nobody should wait for a clock then; the longer one takes, the less an answer tells.
- * @param atMostMs the pace it comes to
+ * Returns the next poll interval for a job or search. Most finish almost immediately, so the interval starts short and
+ * doubles up to `atMostMs`.
  */
 export function soonThenEvery(atMostMs: number, { dataUpdateCount }: { readonly dataUpdateCount: number }) {
   return Math.min(firstMs * 2 ** Math.max(0, dataUpdateCount - 1), atMostMs);

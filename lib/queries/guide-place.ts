@@ -2,13 +2,13 @@ import { useCallback, useSyncExternalStore } from 'react';
 import { basePath } from './paths';
 
 /**
- * Where this tab is in the guide: `null` where it is closed, `''` in the list of scenes, else the scene. It survives a
- * reload, and another tab knows nothing of it.
+ * This tab's position in the guide: `null` if closed, `''` for the list of scenes, otherwise the scene. It survives a
+ * reload and is not shared with other tabs.
  */
 export type GuidePlace = string | null;
 
 const listeners = new Set<() => void>();
-/** Where the browser stores nothing, it lives as long as the page. */
+/** The fallback if sessionStorage is not available. */
 const held = new Map<string, GuidePlace>();
 const keyOf = (cluster: string): string => `zoodeck.guide${basePath}:${cluster}`;
 

@@ -5,11 +5,11 @@ import { request } from './fetcher';
 import { apiPaths } from './paths';
 
 const playingPollMs = 500;
-/** Which scenes there are depends on the living sample. */
+/** The available scenes depend on the state of the sample. */
 const restingPollMs = 5_000;
 const keyOf = (cluster: string) => ['guide', cluster] as const;
 
-/** The scenes of the cluster and how the one under way goes. */
+/** Returns the cluster's scenes and the progress of the running one. */
 export function useGuide(cluster: string) {
   return useQuery({
     queryKey: keyOf(cluster),
@@ -20,7 +20,7 @@ export function useGuide(cluster: string) {
 
 const methods = { play: 'POST', cue: 'PUT', end: 'DELETE' } as const;
 
-/** Plays a scene; lets the one under way go on where it waits for the person; or ends it. */
+/** Plays a scene, continues one that waits for the user (`cue`), or ends it. */
 export function usePlay(cluster: string) {
   const client = useQueryClient();
   return useMutation({

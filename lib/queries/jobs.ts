@@ -16,7 +16,7 @@ import { soonThenEvery } from './follow';
 import { apiPaths } from './paths';
 import type { WithReason } from './znodes';
 
-/** Changes of many znodes: planned, run, followed, stopped. */
+/** Queries and mutations for jobs, which change many znodes. */
 
 const pollMaxMs = 400;
 const listPollMs = 2_000;
@@ -42,7 +42,7 @@ export function useJobs(cluster: string) {
   });
 }
 
-/** Follows a job while it is planned or runs. */
+/** Polls a job while it is being planned or is running. */
 export function useJob(cluster: string, id: string | undefined) {
   return useQuery({
     queryKey: ['job', cluster, id],
@@ -53,16 +53,15 @@ export function useJob(cluster: string, id: string | undefined) {
   });
 }
 
-/** Items shown at a time. */
+/** Items per page. */
 export const jobItemsPage = 100;
 
 export interface JobItemsFilter {
   readonly op: JobOp | undefined;
-  /** The last item of the page before. */
+  /** The `seq` of the previous page's last item. */
   readonly after: number | undefined;
 }
 
-/** A page of what a job does. */
 export function useJobItems(cluster: string, id: string, filter: JobItemsFilter) {
   return useQuery({
     queryKey: ['jobItems', cluster, id, filter],
@@ -75,7 +74,7 @@ export function useJobItems(cluster: string, id: string, filter: JobItemsFilter)
   });
 }
 
-/** One of it in full, as its znode is now. */
+/** Returns one item with its details, based on the znode's current state. */
 export function useJobItem(cluster: string, id: string, seq: number) {
   return useQuery({
     queryKey: ['jobItem', cluster, id, seq],
@@ -85,7 +84,7 @@ export function useJobItem(cluster: string, id: string, seq: number) {
   });
 }
 
-/** The plan as commands of zkCli. */
+/** Returns the plan as zkCli commands. */
 export function useJobCommands(cluster: string, id: string) {
   return useQuery({
     queryKey: ['jobCommands', cluster, id],
@@ -115,7 +114,7 @@ export function useJobStep(cluster: string) {
   });
 }
 
-/** Approves or refuses a plan that somebody else made. */
+/** Approves or rejects another user's plan. */
 export function useDecision(cluster: string, id: string) {
   const client = useQueryClient();
   return useMutation({
@@ -128,7 +127,7 @@ export function useDecision(cluster: string, id: string) {
   });
 }
 
-/** Whom a plan reaches; members are asked when this is called. */
+/** Queries the members for the watches and sessions that a plan affects. */
 export function useJobEffects(cluster: string, id: string) {
   return useMutation({
     mutationFn: () =>
@@ -136,7 +135,7 @@ export function useJobEffects(cluster: string, id: string) {
   });
 }
 
-/** After a job all of the tree may be another one. */
+/** A job may have changed any part of the tree. */
 export function useInvalidateTree(cluster: string): () => void {
   const client = useQueryClient();
   return () => {

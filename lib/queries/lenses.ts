@@ -4,7 +4,7 @@ import { request } from './fetcher';
 import { apiPaths } from './paths';
 
 const pollMs = 10_000;
-/** Names change when a system gets a new server or table. */
+/** Names change only when a system gets a new server or table. */
 const namesMs = 60_000;
 
 export function useLenses(cluster: string) {
@@ -24,7 +24,7 @@ export function useLensReport(cluster: string, system: string, path: string) {
   });
 }
 
-/** By path; nothing until they are read. */
+/** Returns readable labels by path. Empty while loading. */
 export function useLensNames(cluster: string): LensNames['names'] {
   const { data } = useQuery({
     queryKey: ['lensNames', cluster],
@@ -41,7 +41,7 @@ export function useLensWarnings(cluster: string, path: string) {
     queryKey: ['lensWarnings', cluster, path],
     queryFn: ({ signal }) =>
       request<LensWarnings>(apiPaths.of(cluster, 'lenses/warnings', { path }), { signal }),
-    // Who is alive decides what a deletion does.
+    // The effect of a deletion depends on which clients are alive right now.
     staleTime: 0,
   });
 }

@@ -10,19 +10,19 @@ import type {
 import { watchesPerStreamMax } from '@/lib/api/limits';
 
 /**
- * The browser's end of the live stream: one EventSource a tab and cluster. Where many tabs are open the console ends each
- * answer soon, and the browser asks again, which leaves connections for pages. What it watches is the union of what the
- * screens ask for, set as a whole by PUT whenever that union changes.
+ * The browser side of the live stream: one EventSource per tab and cluster. If many tabs are open, the console ends
+ * each response early and the browser reconnects, which leaves connections free for pages. The stream watches the union
+ * of all components' targets, which is sent by PUT whenever it changes.
  *
- * The state is one value moved by `stepLive`; `LiveClient` does the talking. Three things can hide a change from a
- * screen: a stream that could not be resumed, events the server had to drop, and the moment between reading a node and
- * its watch standing. The first two arrive as `resync`, the third as `armed`; both tell screens to read again.
+ * `stepLive` is the state's reducer, and `LiveClient` does the I/O. A component can miss a change in three ways: the
+ * stream could not be resumed, the server dropped events, or the znode changed between the read and the start of its
+ * watch. The first two emit `resync` and the third `armed`. Both make components read again.
  */
 
 const settleMs = 20;
 const retryFirstMs = 500;
 const retryMaxMs = 15_000;
-/** A hidden tab gives its connection back after this long: browsers allow six to one host, all tabs together. */
+/** A hidden tab closes its stream after this time, because all tabs share a limit of six connections per host. */
 const hiddenMs = 120_000;
 
 export type LiveConnection = 'connecting' | 'open' | 'lost' | 'asleep';
@@ -31,7 +31,7 @@ export interface WatchStatus {
   readonly path: string;
   readonly mode: WatchMode;
   readonly active: boolean;
-  /** Why it does not stand; null while it does or is not yet known. */
+  /** Why the watch is inactive. Null if it is active or the reason is not known yet. */
   readonly reason: string | null;
 }
 
@@ -41,7 +41,7 @@ export interface LiveState {
   readonly session: SessionView | null;
   /** By `watchKey`. */
   readonly watches: ReadonlyMap<string, WatchStatus>;
-  /** Targets asked for beyond the bound, so not set. */
+  /** The number of targets that were not set because of the limit. */
   readonly refused: number;
 }
 
@@ -71,7 +71,7 @@ export function stepLive(state: LiveState, step: LiveStep): LiveState {
         connection: 'open',
         stream: step.hello.stream,
         session: step.hello.session,
-        // A stream that starts anew watches nothing yet, whatever the one before it did.
+        // A stream that was not resumed starts without watches.
         watches: step.hello.resumed ? state.watches : new Map(),
       };
     case 'session':
@@ -92,7 +92,7 @@ export function watchKey(target: WatchTarget): string {
   return `${target.mode}:${target.path}`;
 }
 
-/** The union in order of asking, each once, cut at the bound. Earlier askers (the selected node) come first. */
+/** Returns the distinct targets in request order, up to the limit. Early ones, like the selected znode, take priority. */
 export function unionOf(asked: Iterable<readonly WatchTarget[]>): { set: WatchTarget[]; refused: number } {
   const union = new Map<string, WatchTarget>();
   for (const targets of asked) for (const target of targets) union.set(watchKey(target), target);
@@ -105,13 +105,13 @@ export type LiveMessage =
   | { readonly kind: 'dropped'; readonly event: DroppedEvent }
   | { readonly kind: 'overview' }
   | { readonly kind: 'session'; readonly session: SessionView }
-  /** Changes may have been missed: everything on screen is to be read again. */
+  /** Changes may have been missed, so everything on screen must be read again. */
   | { readonly kind: 'resync' }
-  /** These watches stand from now on; what was read before they did may be old. */
+  /** These watches just became active. Data that was read earlier may be stale. */
   | { readonly kind: 'armed'; readonly targets: readonly WatchTarget[] };
 
 export interface LiveTransport {
-  /** The address of the stream; `lastEventId` resumes. */
+  /** Returns the stream's URL. `lastEventId` resumes the stream. */
   readonly eventsUrl: (lastEventId: string | null) => string;
   readonly setWatches: (stream: string, watches: readonly WatchTarget[]) => Promise<WatchesResponse>;
   readonly open: (url: string) => EventSource;
@@ -122,7 +122,7 @@ export class LiveClient {
   private source: EventSource | null = null;
   private lastEventId: string | null = null;
   private greeted = false;
-  /** The console will end the stream in a moment, and the browser asks for the next part by itself. */
+  /** The console will end the response shortly, and the browser will reconnect by itself. */
   private isBrief = false;
   private retryMs = retryFirstMs;
   private retryTimer: ReturnType<typeof setTimeout> | undefined;
@@ -147,7 +147,7 @@ export class LiveClient {
     return () => this.listeners.delete(listener);
   }
 
-  /** Asks for watches until the returned function is called; asking again replaces nothing of others'. */
+  /** Requests watches until the returned function is called. Each call is independent of the others. */
   watch(targets: readonly WatchTarget[]): () => void {
     const asker = Symbol('watch');
     this.asked.set(asker, targets);
@@ -171,18 +171,18 @@ export class LiveClient {
     on('hello', (hello: HelloEvent) => this.hello(hello));
     on('session', (session: SessionView) => {
       this.step({ kind: 'session', session });
-      this.tell({ kind: 'session', session });
+      this.emit({ kind: 'session', session });
     });
-    on('znode', (event: ZnodeEvent) => this.tell({ kind: 'znode', event }));
+    on('znode', (event: ZnodeEvent) => this.emit({ kind: 'znode', event }));
     on('dropped', (event: DroppedEvent) => {
-      this.tell({ kind: 'dropped', event });
-      this.tell({ kind: 'resync' });
+      this.emit({ kind: 'dropped', event });
+      this.emit({ kind: 'resync' });
     });
     on('watches', (answer: WatchesResponse) => {
       const { refused } = this.state;
       this.step({ kind: 'watches', answer, refused });
     });
-    on('overview', () => this.tell({ kind: 'overview' }));
+    on('overview', () => this.emit({ kind: 'overview' }));
     source.onerror = () => this.failed(source);
   }
 
@@ -195,14 +195,14 @@ export class LiveClient {
     this.step({ kind: 'lost' });
   }
 
-  /** Asks again at once, after what kept the stream away has gone. */
+  /** Reconnects immediately, for example after a new login. */
   readonly retry = (): void => {
     if (this.state.connection !== 'lost') return;
     clearTimeout(this.retryTimer);
     this.start();
   };
 
-  /** Told when the tab is hidden or shown. */
+  /** Called when the tab is hidden or shown. */
   visible(shown: boolean): void {
     clearTimeout(this.sleepTimer);
     if (shown) {
@@ -219,13 +219,13 @@ export class LiveClient {
     this.retryMs = retryFirstMs;
     this.isBrief = hello.brief;
     this.step({ kind: 'hello', hello });
-    this.tell({ kind: 'session', session: hello.session });
-    if (this.greeted && !hello.resumed) this.tell({ kind: 'resync' });
+    this.emit({ kind: 'session', session: hello.session });
+    if (this.greeted && !hello.resumed) this.emit({ kind: 'resync' });
     this.greeted = true;
     this.settle();
   }
 
-  /** The browser reconnects by itself while the stream is only cut; a refused one it gives up, and we start anew. */
+  /** The browser reconnects an interrupted stream by itself. It gives up on a rejected one, so we retry with backoff. */
   private failed(source: EventSource): void {
     if (source !== this.source) return;
     if (source.readyState !== source.CLOSED) {
@@ -259,9 +259,9 @@ export class LiveClient {
       const armed = answer.watches.filter(
         (watch) => watch.active && before.get(watchKey(watch))?.active !== true,
       );
-      if (armed.length > 0) this.tell({ kind: 'armed', targets: armed });
+      if (armed.length > 0) this.emit({ kind: 'armed', targets: armed });
     } catch {
-      // The stream may be gone on the server: a new one asks for the same watches again.
+      // The server may have lost the stream. A new stream requests the same watches again.
       if (this.state.stream === stream) this.reopen();
     } finally {
       this.putting = false;
@@ -285,7 +285,7 @@ export class LiveClient {
     for (const listener of this.stateListeners) listener();
   }
 
-  private tell(message: LiveMessage): void {
+  private emit(message: LiveMessage): void {
     for (const listener of this.listeners) listener(message);
   }
 }

@@ -2,8 +2,8 @@ import type { DroppedEvent, WatchTarget, ZnodeEvent } from '@/lib/api/live';
 import type { StatView } from '@/lib/api/common';
 
 /**
- * The feed as data: the newest events first, bounded, with what was dropped counted where it happened. Pinned rows stay
- * until unpinned; everything else gives way to newer rows.
+ * The feed's state: a bounded list of events, newest first, with gap rows for dropped events. New rows evict the oldest
+ * ones. Pinned rows stay until they are unpinned.
  */
 
 export const feedRowsMax = 2_000;
@@ -13,11 +13,11 @@ export interface EventRow {
   readonly kind: 'event';
   readonly key: number;
   readonly event: ZnodeEvent;
-  /** The Stat that the last event of this path showed, so that the row can say what changed. */
+  /** The Stat of the previous event for this path, so that the row can show what changed. */
   readonly before: StatView | null;
 }
 
-/** A mark in the feed: here the server could not keep or send some events. */
+/** Marks where the server dropped events. */
 export interface GapRow {
   readonly kind: 'gap';
   readonly key: number;
@@ -31,9 +31,9 @@ export interface FeedState {
   /** Newest first. */
   readonly rows: readonly FeedRow[];
   readonly pinned: readonly FeedRow[];
-  /** Rows that gave way because the feed was full. */
+  /** The number of rows evicted because the feed was full. */
   readonly displaced: number;
-  /** While paused, the key of the newest row on screen; rows beyond it wait. */
+  /** While paused, the key of the newest row on screen. Newer rows are held back. */
   readonly pausedAt: number | null;
   readonly nextKey: number;
 }
@@ -87,7 +87,7 @@ function statBefore(feed: FeedState, path: string): StatView | null {
   return null;
 }
 
-/** What stands on screen: not what came in after the pause, and only what the filter keeps. Gaps always show. */
+/** Returns the rows that arrived before a pause and match the filter. Gaps pass every filter. */
 export function shownRows(feed: FeedState, filter: string): { rows: FeedRow[]; waiting: number } {
   const upTo = feed.pausedAt;
   const present = upTo === null ? feed.rows : feed.rows.filter((row) => row.key <= upTo);
@@ -98,7 +98,7 @@ export function shownRows(feed: FeedState, filter: string): { rows: FeedRow[]; w
   return { rows, waiting: feed.rows.length - present.length };
 }
 
-/** Whether an event belongs to what a watch asks for. A node's watch also tells of its children coming and going. */
+/** Whether one of the targets covers the path. Events about a znode's list of children have that znode's path. */
 export function coveredBy(targets: readonly WatchTarget[], path: string): boolean {
   return targets.some((target) => {
     if (target.path === path) return true;
@@ -107,10 +107,10 @@ export function coveredBy(targets: readonly WatchTarget[], path: string): boolea
   });
 }
 
-/** What comes within this time is shown together: a screen of hundreds of events a second would draw for each of them. */
+/** Events within this time are rendered as one batch, because there can be hundreds per second. */
 const togetherMs = 100;
 
-/** Holds one feed and tells its readers; the events come from whoever owns it. */
+/** Holds one feed and notifies its subscribers. Its owner dispatches the events. */
 export class FeedStore {
   private feed: FeedState = emptyFeed;
   private coming: FeedStep[] = [];
@@ -126,10 +126,10 @@ export class FeedStore {
     return () => this.listeners.delete(listener);
   };
 
-  /** What comes by itself waits for a moment; what a person does is done at once, after all that came before it. */
+  /** Events and gaps are batched. A user action flushes the batch and is applied immediately. */
   readonly dispatch = (step: FeedStep): void => {
     this.coming.push(step);
-    // A tab that nobody sees, whose timers hardly run, must not pile them up.
+    // Browsers throttle the timers of hidden tabs, so the queue needs a limit.
     const full = this.coming.length >= this.rowsMax;
     if ((step.kind === 'event' || step.kind === 'gap') && !full) {
       this.timer ??= setTimeout(() => this.settle(), togetherMs);

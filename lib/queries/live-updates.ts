@@ -14,11 +14,11 @@ import { childrenDiffer, nodeDiffers, noOlder } from './stat-compare';
 import { nodeKey } from './znodes';
 
 /**
- * Keeps what is on screen true. Every Stat that arrives, by an event or by a row, is compared with what the node's and
- * its children's queries hold; only what differs is read again, and no list more often than its size allows.
+ * Keeps the cached queries up to date. Each Stat from an event or a row is compared with the cached znode and its
+ * children. Only stale data is refetched, and lists are throttled by how long they take to read.
  */
 export class LiveUpdates {
-  /** A node is one small reading, and the server already folds its events. So is the overview. */
+  /** Znodes and the overview need no pause: they are small, and the server already merges their events. */
   private readonly nodes = new Coalescer(0);
   private readonly lists = new Coalescer();
 
@@ -37,7 +37,7 @@ export class LiveUpdates {
       case 'resync':
         return this.resync();
       case 'overview':
-        // Who chose another pace than the page's own is not hurried by a new reading, and a hidden tab reads when it is seen.
+        // Refetches only in `auto` refresh mode and in a visible tab. Otherwise the overview is only marked as stale.
         return this.nodes.demand('overview', () =>
           this.client.invalidateQueries({
             queryKey: ['overview', this.cluster],
@@ -49,7 +49,7 @@ export class LiveUpdates {
     }
   }
 
-  /** Compares a Stat with what the queries of its node hold, and has them read again where they are behind. */
+  /** Compares a Stat with the znode's cached queries, and refetches those that are stale. */
   readonly reconcile = (path: string, stat: StatView | null): void => {
     if (stat === null) {
       const shown = this.client.getQueriesData({ queryKey: nodeKey(this.cluster, path) });
@@ -92,7 +92,7 @@ export class LiveUpdates {
     this.readNode(path);
   }
 
-  /** What was read before a watch stood may be old. Rows are compared by their Stat, which costs one small request. */
+  /** Data read before the watch became active may be stale. Comparing Stats costs only one small request. */
   private armed(targets: readonly WatchTarget[]): void {
     const paths = targets.map((target) => target.path);
     this.rows().expire(paths.filter((path) => path !== '/'));
@@ -128,7 +128,7 @@ export class LiveUpdates {
   }
 }
 
-/** A list that was too large stays unread until a person asks again: asking for it at every change brings servers down. */
+/** A list that was too large is read again only on request. Requesting it on every change brings servers down. */
 function mayReadAgain(query: Query): boolean {
   return !isApiError(query.state.error, 'TOO_LARGE');
 }

@@ -27,21 +27,21 @@ import { ReadAgain } from './read-again';
 import { useRefreshChoice } from './refresh';
 import { RowStats } from './row-stats';
 
-/** The live stream of a cluster for everything below `LiveProvider`. */
+/** The context that `LiveProvider` provides. */
 interface Live {
   readonly client: LiveClient;
   readonly rows: RowStats;
-  /** The Live page's feed and what it watches: they outlive the page, so a look at the tree loses nothing. */
+  /** The Changes page's feed and watches. They outlive the page, so that a visit to the tree loses no events. */
   readonly feed: FeedStore;
   watched: readonly WatchTarget[];
   readonly setWatched: (targets: readonly WatchTarget[]) => void;
-  /** Compares what is shown of a znode with its Stat, and reads it again where they differ. */
+  /** Reads a znode's Stat, and refetches the znode if the cached one is stale. */
   readonly look: (path: string) => void;
 }
 
 const LiveContext = createContext<Live | null>(null);
 
-/** Opens the cluster's stream for as long as it stands, and keeps queries, rows and the session on screen true. */
+/** Keeps the cluster's stream open while mounted, and uses it to update queries, rows and the session state. */
 export function LiveProvider({
   cluster,
   children,
@@ -113,7 +113,7 @@ function newLive(cluster: string, rows: RowStats, updates: LiveUpdates): Live {
   return live;
 }
 
-/** Puts what a feed covers into it; gaps go to every feed. */
+/** Adds the events that the targets cover to a feed. Gaps go to every feed that has targets. */
 function feedFrom(feed: FeedStore, message: LiveMessage, targets: readonly WatchTarget[]): void {
   if (message.kind === 'znode' && coveredBy(targets, message.event.path)) {
     feed.dispatch({ kind: 'event', event: message.event });
@@ -125,17 +125,17 @@ function feedFrom(feed: FeedStore, message: LiveMessage, targets: readonly Watch
 
 export function useLive(): Live {
   const live = useContext(LiveContext);
-  if (live === null) throw new Error('useLive stands outside LiveProvider.');
+  if (live === null) throw new Error('useLive must be used inside LiveProvider.');
   return live;
 }
 
-/** How the stream stands; usable by the frame. */
+/** Returns the state of the stream and its watches. */
 export function useLiveState(): LiveState {
   const { client } = useLive();
   return useSyncExternalStore(client.onState, client.getState, () => liveStart);
 }
 
-/** Watches these for as long as the caller stands, unless it shows the past. Pass a stable list. */
+/** Watches the targets while mounted, unless the page shows a point in time. Pass a stable array. */
 export function useWatches(targets: readonly WatchTarget[]): void {
   const { client } = useLive();
   const isNow = useMoment() === null;
@@ -145,10 +145,10 @@ export function useWatches(targets: readonly WatchTarget[]): void {
   );
 }
 
-/** How often a znode on screen is looked at while no watch tells of its changes. */
+/** The poll interval for a znode on screen that has no active watch. */
 const lookEveryMs = 5_000;
 
-/** Watches the znode. Where that cannot be (the console's watches are used up, the stream is cut), looks at it again and again. */
+/** Watches the znode. Falls back to polling if the console's watch limit is reached or the stream is down. */
 export function useLiveNode(path: string): void {
   useWatches(useMemo((): readonly WatchTarget[] => [{ path, mode: 'node' }], [path]));
   const { look } = useLive();
@@ -166,7 +166,7 @@ export function useLiveNode(path: string): void {
   }, [isWatched, everyMs, look, path]);
 }
 
-/** A feed of its own for the given targets, emptied when they change; it does not itself set watches. */
+/** Returns a separate feed for the targets, which is reset when they change. It does not set watches. */
 export function useFeed(targets: readonly WatchTarget[], rowsMax: number): FeedStore {
   const { client } = useLive();
   // eslint-disable-next-line react-hooks/exhaustive-deps -- a new list of targets is a new feed
@@ -179,7 +179,7 @@ export function useFeedState(feed: FeedStore) {
   return useSyncExternalStore(feed.subscribe, feed.get, feed.get);
 }
 
-/** The rows' store, and a number that moves whenever one of them does. */
+/** Returns the store of row Stats, and a revision that increases with every change. */
 export function useRowStats(): { rows: RowStats; revision: number } {
   const live = useLive();
   const { rows } = useMoment() ?? live;

@@ -7,7 +7,7 @@ import { apiPaths } from './paths';
 const pollMs = 1_000;
 const keyOf = (cluster: string) => ['living', cluster] as const;
 
-/** What the clients of the sample do. The console knows it, so that no member is asked. */
+/** Returns the activity of the sample's clients. The console tracks it, so no member is queried. */
 export function useLiving(cluster: string, refresh: RefreshChoice) {
   return useQuery({
     queryKey: keyOf(cluster),
@@ -16,7 +16,7 @@ export function useLiving(cluster: string, refresh: RefreshChoice) {
   });
 }
 
-/** Loads the sample and starts its clients, whatever of it is there already. */
+/** Loads the sample and starts its clients. Parts of it may exist already. */
 export function useStartLiving(cluster: string) {
   const client = useQueryClient();
   return useMutation({

@@ -6,7 +6,7 @@ import { apiPaths } from './paths';
 
 const scanPollMaxMs = 1_000;
 
-/** All locks as of the last reading of sessions, which `useReadSessions` makes anew. */
+/** Returns all locks from the last read of the sessions, which `useReadSessions` refreshes. */
 export function useLockList(cluster: string, enabled: boolean) {
   return useQuery({
     queryKey: ['locks', cluster],
@@ -16,7 +16,7 @@ export function useLockList(cluster: string, enabled: boolean) {
   });
 }
 
-/** Holder and queue below one znode; read when first looked at, and again on request. */
+/** Returns the holder and the queue below one znode. It is not polled. */
 export function useLocks(cluster: string, path: string | null) {
   return useQuery({
     queryKey: ['locks', cluster, path],
@@ -30,7 +30,7 @@ export function useLocks(cluster: string, path: string | null) {
 const scanPath = (cluster: string, id: string) =>
   apiPaths.of(cluster, `lock-scans/${encodeURIComponent(id)}`);
 
-/** A search for locks, followed until it ends. */
+/** Polls a lock scan until it ends. */
 export function useLockScan(cluster: string, id: string | null) {
   return useQuery({
     queryKey: ['lockScan', cluster, id],

@@ -1,6 +1,6 @@
 /**
- * Where requests wait whose login has ended, so that nothing typed is lost: a dialog over the page logs in again, and they go on.
- * Somebody may close the dialog to copy what they typed. Then reads fail, and the next change opens it again.
+ * Holds requests after the login has expired, so that no input is lost. They continue after the user logs in again in a
+ * dialog. If the user dismisses the dialog (to copy their input), reads fail and the next change reopens it.
  */
 export type GateState = 'open' | 'asking' | 'dismissed';
 
@@ -17,13 +17,13 @@ export class LoginGate {
     return () => this.listeners.delete(listener);
   };
 
-  /** Calls back whenever somebody logged in again. */
+  /** Registers a listener for each new login. */
   readonly onReturn = (listener: () => void): (() => void) => {
     this.returns.add(listener);
     return () => this.returns.delete(listener);
   };
 
-  /** True when the request may be sent again; false when nobody logs in for it. */
+  /** Resolves to true if the request may be sent again, and to false if the login dialog was dismissed. */
   wait(isChange: boolean): Promise<boolean> {
     if (this.state === 'dismissed' && !isChange) return Promise.resolve(false);
     this.step('asking');

@@ -2,7 +2,7 @@ import type { LogoutResponse, Me } from '@/lib/api/login';
 import { request } from './fetcher';
 import { apiPaths } from './paths';
 
-/** The password was right, and the browser did not send the cookie back. */
+/** The password was correct, but the browser did not send the session cookie back. */
 export class CookieLostError extends Error {
   override readonly name = 'CookieLostError';
 }

@@ -4,7 +4,7 @@ import type { MembersResponse, RestartResponse } from '@/lib/api/members';
 import { request } from './fetcher';
 import { apiPaths } from './paths';
 
-/** Members side by side as they were last asked. Nothing here asks a member but `useReadMembers`. */
+/** The last result of reading the members. Only `useReadMembers` queries the members themselves. */
 
 const membersQuery = (cluster: string) =>
   queryOptions({
@@ -25,7 +25,7 @@ export function useReadMembers(cluster: string) {
   });
 }
 
-/** The console logs in anew at each member. */
+/** Tests Kerberos with a new login at each member. */
 export function useKerberosTest(cluster: string) {
   return useMutation({
     mutationFn: () =>
@@ -35,7 +35,7 @@ export function useKerberosTest(cluster: string) {
 
 const restartPollMs = 3_000;
 
-/** The order to restart in, judged anew as the probes go; `since` is when the person began. */
+/** Polls the restart order, which follows the latest probes. `since` is when the user began restarting. */
 export function useRestartOrder(cluster: string, since: number | null) {
   return useQuery({
     queryKey: ['restart', cluster, since],

@@ -6,12 +6,12 @@ import { apiPaths } from './paths';
 
 export interface MetricsOptions {
   readonly range: MetricRange;
-  /** End of the range; null follows the clock. */
+  /** The end of the range. Null means now. */
   readonly to: number | null;
   readonly refresh: RefreshChoice;
 }
 
-/** A longer range moves slower, so it is read less often. */
+/** A longer range changes more slowly, so it is polled less often. */
 export const metricsPollMs: Readonly<Record<MetricRange, number>> = {
   '5m': 5_000,
   '15m': 7_500,

@@ -3,7 +3,7 @@
 import { createContext, createElement, useContext, useMemo, type ReactNode } from 'react';
 import { RowStats } from './row-stats';
 
-/** The moment at which the tree is shown, for everything below `MomentProvider`. Nothing there changes, so nothing is watched. */
+/** The point in time at which the tree is shown. Past data never changes, so nothing is watched. */
 export interface Moment {
   readonly at: number;
   readonly rows: RowStats;
@@ -11,12 +11,12 @@ export interface Moment {
 
 const MomentContext = createContext<Moment | null>(null);
 
-/** Null where the tree is shown as it is now. */
+/** Returns null for the live tree. */
 export const useMoment = (): Moment | null => useContext(MomentContext);
 
 export interface MomentProviderProps {
   readonly cluster: string;
-  /** Null for now. */
+  /** Null for the live tree. */
   readonly at: number | null;
   readonly children?: ReactNode;
 }

@@ -21,7 +21,7 @@ export function useOverview(cluster: string, refresh: RefreshChoice) {
   return useQuery(overviewQuery(cluster, refresh));
 }
 
-/** Removes the sample tree, and on the bundled ensemble its clients; the whole cluster's data is read again after. */
+/** Removes the sample tree, and on the bundled ensemble also its clients. Then refetches all queries. */
 export function useRemoveSample(cluster: string, bundled: boolean) {
   const client = useQueryClient();
   return useMutation({
@@ -34,7 +34,7 @@ export function useRemoveSample(cluster: string, bundled: boolean) {
   });
 }
 
-/** Sends no alerts of a problem for a while; the overview says so at once. */
+/** Silences a problem's alerts for a while, and refetches the overview. */
 export function useSilence(cluster: string) {
   const client = useQueryClient();
   return useMutation({

@@ -2,7 +2,7 @@ import type { samplePath } from '@/lib/api/znodes';
 import type { MetricRange } from '@/lib/api/metrics';
 import type { FourLetterWord } from '@/lib/api/words';
 
-/** Every address of the console, of pages and of its HTTP resources, is built here. */
+/** Builds all URLs of the console's pages and HTTP API. */
 
 const encode = encodeURIComponent;
 
@@ -16,12 +16,12 @@ export interface ChangesLink {
 }
 
 /**
- * The sub-path this page was served under, empty for none: the console's server puts it in place of the built one
- * (lib/launch/rewrite.ts). Links and the router know it by themselves, and get addresses without it.
+ * The sub-path that the page is served under, or empty. The server substitutes it for the build-time value
+ * (lib/launch/rewrite.ts). Links and the router add it themselves, so page paths do not include it.
  */
 export const basePath = process.env.ZOODECK_BUILT_BASE_PATH ?? '';
 
-/** No lists: an address that grows with them does not pass proxies. */
+/** Lists are not allowed, because proxies reject long URLs. */
 type Query = Readonly<Record<string, string | number | undefined>>;
 
 function withQuery(path: string, query: Query): string {
@@ -37,21 +37,21 @@ const page = (cluster: string, name: string) => `/c/${encode(cluster)}/${name}`;
 
 export const pagePaths = {
   home: () => '/',
-  /** `next` is where to go on; `fault` an id of lib/services/entry/login/faults.ts. */
+  /** `next` is the page to open after the login. `fault` is the id of a login error. */
   logIn: (next?: string, fault?: string) => withQuery('/login', { next, fault }),
-  /** Does not log in again. */
+  /** This page does not start a new login. */
   loggedOut: () => '/logged-out',
-  /** Why somebody may or may not do something; `path` may end with `/**`. */
+  /** Explains why a user has or lacks a permission. `path` may end with `/**`. */
   rights: (question: { cluster?: string; right?: string; path?: string } = {}) =>
     withQuery('/account/rights', question),
   tokens: () => '/account/tokens',
   overview: (cluster: string) => page(cluster, 'overview'),
   members: (cluster: string) => page(cluster, 'members'),
   checks: (cluster: string) => page(cluster, 'checks'),
-  /** What other systems keep in the cluster; one of them by its name and root. */
+  /** The data of other systems in the cluster. `system` and `root` select one of them. */
   systems: (cluster: string, options: { system?: string; root?: string } = {}) =>
     withQuery(page(cluster, 'systems'), options),
-  /** `at` shows the tree as it was at that moment. */
+  /** `at` shows the tree at that point in time. */
   tree: (cluster: string, path?: string, at?: number) => withQuery(page(cluster, 'tree'), { path, at }),
   metrics: (
     cluster: string,
@@ -73,24 +73,24 @@ export const pagePaths = {
   search: (cluster: string, path?: string, text?: string) =>
     withQuery(page(cluster, 'tree/search'), { path, text: text === '' ? undefined : text }),
   console: (cluster: string) => page(cluster, 'console'),
-  /** `path` begins a schedule of that subtree. */
+  /** `path` opens the form for a new schedule of that subtree. */
   backups: (cluster: string, path?: string) => withQuery(page(cluster, 'backups'), { path }),
-  /** Sides as the page writes them (components/compare/side-text.ts). */
+  /** `left` and `right` use the format of components/compare/side-text.ts. */
   compare: (cluster: string, options: { left?: string; right?: string } = {}) =>
     withQuery(page(cluster, 'compare'), options),
   jobs: (cluster: string, opened?: string) => withQuery(page(cluster, 'changes'), { view: 'jobs', opened }),
-  /** One change, with what was there before and after. */
+  /** Opens the details of one change. */
   change: (cluster: string, id: number) => withQuery(page(cluster, 'changes'), { change: id }),
   audit: (cluster: string) => page(cluster, 'audit'),
   api: () => '/api-docs',
-  /** With a path, only what changed there and below; `filter` says of whom, of what kind and when. */
+  /** `path` limits the list to a subtree, and `filter` by author, kind and time. */
   changes: (cluster: string, path?: string, filter: ChangesLink = {}) =>
     withQuery(page(cluster, 'changes'), { path, ...filter }),
 } as const;
 
 const resource = (cluster: string, name: string) => `${basePath}/api/clusters/${encode(cluster)}/${name}`;
 
-/** Where the sample tree stands. Written again here: the contract’s module would bring its parser along. */
+/** Equals `samplePath`. It is not imported, because the API module would add its parser to the bundle. */
 export const sampleTreePath: typeof samplePath = '/zoodeck-sample';
 
 export const apiPaths = {
@@ -99,7 +99,7 @@ export const apiPaths = {
   me: () => `${basePath}/api/me`,
   access: (query: Query) => withQuery(`${basePath}/api/access`, query),
   logIn: () => `${basePath}/api/login`,
-  /** A page of the browser's, not a resource: the provider asks who it is, and leads back to `next`. */
+  /** The browser navigates here. The provider authenticates the user and redirects back to `next`. */
   logInBy: (provider: string, next: string) =>
     withQuery(`${basePath}/api/login/${encode(provider)}`, { next }),
   logOut: () => `${basePath}/api/logout`,

@@ -11,7 +11,7 @@ import {
 } from '@/lib/base/places';
 import { browserStore } from './browser-store';
 
-/** Recent paths and bookmarks of a cluster, in this browser. */
+/** A cluster's recent paths and bookmarks, stored in the browser. */
 const { read, write: writeText, subscribe } = browserStore('places', parsePlaces);
 
 function write(cluster: string, places: Places): void {
@@ -23,7 +23,7 @@ export interface PlacesStore {
   readonly visit: (path: string) => void;
   readonly forget: () => void;
   readonly has: (path: string) => boolean;
-  /** Bookmarks the path, or takes the bookmark off; false where there are as many as are kept. */
+  /** Adds or removes a bookmark. Returns false if the limit of bookmarks is reached. */
   readonly toggle: (path: string) => boolean;
   readonly rename: (path: string, name: string) => void;
 }

@@ -2,7 +2,7 @@ import { useEffect, useRef } from 'react';
 import type { JobRequest, JobView } from '@/lib/api/jobs';
 import { useInvalidateTree, useJob, useJobStep, usePlanJob } from './jobs';
 
-/** Reads the tree again when a job that was followed ends. `onDone` is called only where all of it was done. */
+/** Refetches the tree when a tracked job ends. Calls `onDone` only if the job completed. */
 export function useJobEnd(cluster: string, view: JobView | undefined, onDone: (view: JobView) => void): void {
   const invalidate = useInvalidateTree(cluster);
   const before = useRef<JobView['state']>(undefined);
@@ -16,7 +16,7 @@ export function useJobEnd(cluster: string, view: JobView | undefined, onDone: (v
   }, [view, invalidate, onDone]);
 }
 
-/** Plans a job once and follows it to its end. It changes nothing until `step` runs it. */
+/** Plans a job once and tracks it to its end. Nothing changes until `step` runs it. */
 export function usePlannedJob(cluster: string, request: JobRequest, onDone: (view: JobView) => void) {
   const planning = usePlanJob(cluster);
   const step = useJobStep(cluster);
@@ -34,9 +34,9 @@ export function usePlannedJob(cluster: string, request: JobRequest, onDone: (vie
     view,
     step,
     error: planning.error,
-    /** Plans anew, also something else than was asked first. */
+    /** Plans again, possibly with another request. */
     plan: mutate,
-    /** A plan that nobody wants to run is not kept. */
+    /** Cancels a plan that was not run. */
     drop: () => {
       if (view?.state === 'planned' || view?.state === 'planning') step.mutate({ id: view.id, step: 'stop' });
     },

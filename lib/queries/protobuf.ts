@@ -3,7 +3,7 @@ import type { AddProtobufFiles, ProtobufResponse, SetProtobufPath } from '@/lib/
 import { request } from './fetcher';
 import { apiPaths } from './paths';
 
-/** The messages by which protobuf is read: read when somebody sets them up, and changed for all people. */
+/** A cluster's protobuf definitions and path rules, which all users share. */
 
 const keyOf = (cluster: string) => ['protobuf', cluster] as const;
 
@@ -32,7 +32,7 @@ export function useChangeProtobuf(cluster: string) {
     },
     onSuccess: async (now) => {
       client.setQueryData(keyOf(cluster), now);
-      // Each znode's answer says what its value is.
+      // Each znode's response names the message of its value.
       await client.invalidateQueries({ queryKey: ['node', cluster] });
     },
   });

@@ -4,7 +4,7 @@ import { request } from './fetcher';
 import { apiPaths } from './paths';
 import type { WithReason } from './znodes';
 
-/** The quota of one path, read when its form is opened. */
+/** Reads a path's quota when its form opens. */
 
 export function useQuota(cluster: string, path: string) {
   return useQuery({
@@ -12,7 +12,7 @@ export function useQuota(cluster: string, path: string) {
     queryFn: ({ signal }) => request<QuotaResponse>(apiPaths.of(cluster, 'quota', { path }), { signal }),
     staleTime: 0,
     gcTime: 0,
-    // What somebody typed is compared with what was read when the form opened.
+    // The user's input is compared with the quota as it was when the form opened.
     refetchOnWindowFocus: false,
   });
 }

@@ -2,12 +2,12 @@ import { focusManager, type Query, type QueryClient } from '@tanstack/react-quer
 import type { SessionView } from '@/lib/api/clusters';
 import { isApiError } from '@/lib/api/errors';
 
-/** Between two readings, longer each time as long as they follow each other sooner than `calmMs`. */
+/** The pause between refetches doubles as long as they are less than `calmMs` apart. */
 const pauseFirstMs = 500;
 const pauseMaxMs = 30_000;
 const calmMs = 60_000;
 
-/** Reads again what failed because the console had no session with the cluster, once it has one: pages come back by themselves. */
+/** Refetches the queries that failed with DISCONNECTED once the session is back, so that pages recover by themselves. */
 export class ReadAgain {
   private hasSession = false;
   private timer: ReturnType<typeof setTimeout> | undefined;
@@ -19,10 +19,10 @@ export class ReadAgain {
     private readonly cluster: string,
   ) {}
 
-  /** Until the returned function is called. */
+  /** Runs until the returned function is called. */
   start(): () => void {
     const ends = [
-      // An answer may come later than the news that the session is back.
+      // An error response may arrive after the event that the session is back.
       this.client.getQueryCache().subscribe((event) => {
         if (event.type === 'updated' && event.action.type === 'error') this.plan();
       }),
@@ -55,7 +55,7 @@ export class ReadAgain {
     const now = Date.now();
     this.pauseMs = now - this.readAt > calmMs ? pauseFirstMs : Math.min(pauseMaxMs, this.pauseMs * 2);
     this.readAt = now;
-    // Some are not read again when a page opens that wants them.
+    // Inactive queries are removed, because some would not be retried on mount.
     this.client.removeQueries({ type: 'inactive', predicate: this.hasFailed });
     void this.client.refetchQueries({ type: 'active', predicate: this.hasFailed });
   }

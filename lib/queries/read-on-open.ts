@@ -14,9 +14,10 @@ interface Read {
 }
 
 /**
- * Reads when a page opens, where that costs the members little. The console answers with its last reading where that is only seconds
- * old; then it reads once more as soon as it may, so that the page shows what happened before it was opened. `bytes` is what members
- * would write out: undefined until known, null where it cannot be known. Returns whether the page has to ask first.
+ * Queries the members when a page opens, if that is cheap. The console returns its last result if that is only seconds
+ * old. The hook then queries once more as soon as allowed, so that the page includes everything up to its opening.
+ * `bytes` is the estimated size of the members' output: undefined while loading, null if unknown. Returns whether the
+ * user has to confirm the query first.
  */
 export function useReadOnOpen(read: Read, cluster: string, bytes: number | null | undefined): boolean {
   const opened = useRef<string | null>(null);
@@ -38,14 +39,14 @@ export function useReadOnOpen(read: Read, cluster: string, bytes: number | null 
   return bytes !== undefined && !isSmall;
 }
 
-/** What a reading of all sessions costs, from the figures of the probes. */
+/** Estimates the bytes that reading all sessions costs, from the probes' figures. */
 export function useSessionsBytes(cluster: string): number | null | undefined {
   const { data, error } = useOverview(cluster, 'off');
   if (data !== undefined) return sessionsBytes(data.members);
   return error === null ? undefined : null;
 }
 
-/** What a reading of all watches costs at most: each of them on a path of its own. */
+/** Estimates the bytes that reading all watches costs at most, assuming that each is on a different path. */
 export function useWatchesBytes(cluster: string): number | null | undefined {
   const { data, error } = useOverview(cluster, 'off');
   if (data === undefined) return error === null ? undefined : null;

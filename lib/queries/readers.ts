@@ -7,7 +7,7 @@ import { apiPaths } from './paths';
 import { useWatchesBytes } from './read-on-open';
 import { useMay } from './rights';
 
-/** Which sessions have read a znode again since a change; members are asked for their watches when this is called. */
+/** Queries the members' watches to find the sessions that have read a znode again since a change. */
 export function useReaders(cluster: string) {
   return useMutation({
     mutationFn: (query: { readonly path: string; readonly at?: number }) =>
@@ -16,8 +16,8 @@ export function useReaders(cluster: string) {
 }
 
 /**
- * Has the watches read when somebody begins to edit a value, where that costs members little. Only so can be told later who was notified of
- * the change.
+ * Reads the watches when the user starts to edit a value, if that is cheap. This baseline is needed to report later
+ * which sessions were notified of the change.
  */
 export function useReadersBefore(cluster: string, path: string): void {
   const { mutate } = useReaders(cluster);

@@ -4,7 +4,7 @@ import { request } from './fetcher';
 import { apiPaths } from './paths';
 import type { WithReason } from './znodes';
 
-/** The members of the ensemble's configuration, read when their form is opened. */
+/** Reads the members of the ensemble's configuration when the form opens. */
 
 export function useReconfig(cluster: string) {
   return useQuery({
@@ -12,7 +12,7 @@ export function useReconfig(cluster: string) {
     queryFn: ({ signal }) => request<ReconfigResponse>(apiPaths.of(cluster, 'reconfig'), { signal }),
     staleTime: 0,
     gcTime: 0,
-    // What is being changed is changed over what was read.
+    // The user's edits are based on the configuration as it was when the form opened.
     refetchOnWindowFocus: false,
   });
 }
@@ -22,7 +22,7 @@ export function useChangeMembers(cluster: string) {
   return useMutation({
     mutationFn: ({ reason, ...body }: ReconfigRequest & WithReason) =>
       request<ReconfigDone>(apiPaths.of(cluster, 'reconfig'), { method: 'POST', body, reason }),
-    // The form is closed then, or shows what went wrong; opened again, it reads the members anew.
+    // The reconfig query needs no invalidation, because the form reads it again each time it opens.
     onSettled: () =>
       Promise.all(
         ['changes', 'restart'].map((key) => client.invalidateQueries({ queryKey: [key, cluster] })),

@@ -3,7 +3,7 @@ import type { RecorderRequest, RecorderState, RecorderView } from '@/lib/api/rec
 import { request } from './fetcher';
 import { apiPaths } from './paths';
 
-/** Whether everybody's changes of a cluster are recorded, and how that is started and ended. */
+/** Queries and mutations for the recorder, which records all clients' changes. */
 
 const movingMs = 1_000;
 const restingMs = 15_000;
@@ -33,6 +33,6 @@ export function useSetRecorder(cluster: string) {
   });
 }
 
-/** Others' changes come by the recorder, so that the page needs no watches for them. */
+/** Whether the recorder supplies other clients' changes, so that the page needs no watches for them. */
 export const records = ({ state, fault }: RecorderView): boolean =>
   state !== 'off' && state !== 'failed' && !(state === 'waiting' && fault !== null);

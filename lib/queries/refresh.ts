@@ -3,8 +3,8 @@ import { refreshChoices, type RefreshChoice } from '@/lib/base/refresh';
 import { basePath } from './paths';
 
 /**
- * The refreshing this person chose, for all pages and in a cookie. A hidden tab asks for nothing whatever is chosen, and
- * no page asks again while an answer is awaited (`client.ts`).
+ * The user's refresh interval for all pages, stored in a cookie. With any interval, hidden tabs do not poll, and no
+ * request is repeated while its response is pending (`client.ts`).
  */
 
 const cookie = 'zoodeck_refresh';
@@ -28,7 +28,7 @@ export function setRefreshChoice(next: RefreshChoice): void {
   for (const notify of listeners) notify();
 }
 
-/** Where nothing renders; in the browser only. */
+/** For use outside of rendering, in the browser only. */
 export function refreshChoice(): RefreshChoice {
   return (choice ??= kept());
 }

@@ -3,7 +3,7 @@ import type { RestartOptions, RestartPreview, RestartsResponse } from '@/lib/api
 import { request } from './fetcher';
 import { apiPaths } from './paths';
 
-/** Rolling restarts. The server writes their texts, so the language is part of each key. */
+/** The server localizes the texts of rolling restarts, so the locale is part of each key. */
 
 export function useNewestRestart(cluster: string, locale: string) {
   return useQuery({
@@ -23,7 +23,7 @@ export function useRestartPreview(cluster: string, locale: string) {
 }
 
 type RestartAct =
-  /** With an id, that plan continues. */
+  /** An `id` resumes that plan. */
   | {
       readonly act: 'run';
       readonly id: string | null;

@@ -23,15 +23,15 @@ function reachOfGrants(grants: readonly Grant[]): Reach {
 }
 
 /**
- * What whoever reads the page may do with the cluster: `useMay(cluster).at('edit', path)`. Pages offer what it allows; the server decides
- * again. Everything, until the clusters are loaded.
+ * Returns the user's permissions in the cluster: `usePermissions(cluster).at('edit', path)`. They only decide what
+ * pages offer; the server checks again. Allows everything until the clusters are loaded.
  */
 export function useMay(cluster: string): Reach {
   const grants = useCluster(cluster)?.grants ?? null;
   return grants === null ? everything : reachOfGrants(grants);
 }
 
-/** Where the tree begins for somebody who sees one part of it; null for the root. */
+/** Returns the start path for a user who sees only one subtree, or null for the root. */
 export function useHome(cluster: string): string | null {
   return homeOf(sightOf(useMay(cluster)));
 }

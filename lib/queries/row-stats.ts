@@ -5,21 +5,18 @@ import { request } from './fetcher';
 import { apiPaths } from './paths';
 import { statsPageMax } from '@/lib/api/limits';
 
-/**
- * What rows on screen show of their nodes, read only for rows that are on screen, many in one request. Bounded: what was
- * looked at longest ago gives way.
- */
+/** Caches the Stats of visible rows, and reads them in batches. When full, it evicts the least recently updated row. */
 
 const rowsMax = 20_000;
 
 export interface RowStat {
   readonly stat: StatView | null;
   readonly fault: ChildSummary['fault'];
-  /** One of the members' own. */
+  /** Whether this is one of the members' internal znodes. */
   readonly system: boolean;
-  /** Of a row at a moment. */
+  /** Only set at a point in time. */
   readonly certainty?: ChildSummary['certainty'];
-  /** Counts the changes seen while the row was known: a new number makes the row glow once. */
+  /** Counts the changes seen while the row was cached. Each increment highlights the row once. */
   readonly changes: number;
 }
 
@@ -34,9 +31,9 @@ export class RowStats {
 
   constructor(
     private readonly cluster: string,
-    /** Told of every Stat that arrives (null: there is none any more), so that other views can compare it with theirs. */
+    /** Receives every Stat that is read (null if there is none), so that other views can compare it with theirs. */
     private readonly seen: (path: string, stat: StatView | null) => void,
-    /** The moment whose Stats are read; null for now. */
+    /** The point in time to read. Null for the live tree. */
     private readonly at: number | null = null,
   ) {}
 
@@ -51,7 +48,7 @@ export class RowStats {
     return () => this.listeners.delete(listener);
   };
 
-  /** Reads what is not known, or known to be old, of these nodes. */
+  /** Loads the Stats of the paths that are missing or stale. */
   async want(paths: readonly string[]): Promise<void> {
     const byParent = new Map<string, string[]>();
     for (const path of paths) {
@@ -63,7 +60,7 @@ export class RowStats {
     await Promise.all([...byParent].map(([parent, names]) => this.read(parent, names)));
   }
 
-  /** A Stat that came by another way: an event, a reading of the node itself. */
+  /** Stores a Stat from another source, such as an event. */
   put(path: string, stat: StatView): void {
     this.set(path, stat, null);
     this.stale.delete(path);
@@ -74,7 +71,7 @@ export class RowStats {
     if (this.rows.delete(path)) this.changed();
   }
 
-  /** These rows are to be read again when they are next wanted; without paths, all. */
+  /** Marks rows as stale, by default all of them. */
   expire(paths: Iterable<string> = this.rows.keys()): void {
     for (const path of paths) this.stale.add(path);
     this.changed();
@@ -100,7 +97,7 @@ export class RowStats {
         }
         this.changed();
       } catch {
-        // The rows stay without details; they are asked for again when next looked at.
+        // The rows stay without details and are requested again when they are next visible.
       } finally {
         for (const path of paths) this.inFlight.delete(path);
       }

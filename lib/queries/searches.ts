@@ -4,8 +4,6 @@ import { request } from './fetcher';
 import { soonThenEvery } from './follow';
 import { apiPaths } from './paths';
 
-/** A search on the server: begun, followed, stopped. */
-
 const pollMaxMs = 500;
 
 export function useStartSearch(cluster: string) {

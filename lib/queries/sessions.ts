@@ -3,7 +3,7 @@ import type { SessionResponse, SessionsResponse } from '@/lib/api/sessions';
 import { request } from './fetcher';
 import { apiPaths } from './paths';
 
-/** Sessions as members were last asked about them. Nothing here asks a member but `useReadSessions`. */
+/** The last result of reading the sessions. Only `useReadSessions` queries the members themselves. */
 
 const sessionsQuery = (cluster: string) =>
   queryOptions({
@@ -24,7 +24,7 @@ export function useSession(cluster: string, id: string | null) {
   });
 }
 
-/** Has the members asked; what is shown of single sessions, locks and watches is then told anew from it. */
+/** Queries the members, then refetches the views that derive from the result: sessions, locks and watches. */
 export function useReadSessions(cluster: string) {
   const client = useQueryClient();
   return useMutation({

@@ -4,7 +4,7 @@ import { request } from './fetcher';
 import { soonThenEvery } from './follow';
 import { apiPaths } from './paths';
 
-/** The sizes of subtrees, added up on the server when somebody asks. The last ones of a path stay while the page is open. */
+/** The server measures subtree sizes on request. The last result for a path is cached while the page is open. */
 
 const pollMaxMs = 500;
 

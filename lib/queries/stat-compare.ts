@@ -1,6 +1,6 @@
 import type { StatView } from '@/lib/api/common';
 
-/** Whether the node's own record (data, ACL, identity) differs between two Stats. */
+/** Whether the znode itself (data, ACL, identity) differs between two Stats. */
 export function nodeDiffers(before: StatView, after: StatView): boolean {
   return (
     before.czxid !== after.czxid ||
@@ -20,7 +20,7 @@ export function childrenDiffer(before: StatView, after: StatView): boolean {
   );
 }
 
-/** Whether `candidate` was read no earlier than `held`, as far as the two can tell. */
+/** Whether `candidate` is at least as new as `held`, judging by their zxids. */
 export function noOlder(candidate: StatView, held: StatView): boolean {
   return newest(candidate) >= newest(held);
 }

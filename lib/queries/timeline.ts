@@ -5,7 +5,7 @@ import { request } from './fetcher';
 import { metricsPollMs, type MetricsOptions } from './metrics';
 import { apiPaths } from './paths';
 
-/** What happened to a cluster, over the same ranges as its charts, and the notes of operators. */
+/** A cluster's events and operator notes, over the same ranges as its charts. */
 
 const pollLeastMs = 10_000;
 

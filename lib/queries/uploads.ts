@@ -5,23 +5,19 @@ import type { UploadView } from '@/lib/api/transfer';
 import { request } from './fetcher';
 import { apiPaths } from './paths';
 
-/**
- * Files of any size for an import, sent in parts. A part is small enough for the limits of proxies, and is sent again when the
- * connection broke.
- */
+/** Uploads import files of any size in parts. A part is small enough for proxies, and is retried on network errors. */
 
 const firstBytes = 524_288;
 const largestBytes = 8 * 1_048_576;
 const smallestBytes = 65_536;
-/** Parts grow while they take less, so that progress shows about each second. */
+/** Parts grow while they are faster than this, so that the progress updates about once per second. */
 const quickMs = 700;
-/** Parts shrink when they take longer: some proxies end a request after 30 s. */
+/** Parts shrink if they are slower than this, because some proxies abort a request after 30 s. */
 const slowMs = 5_000;
 const partTimeoutMs = 120_000;
 const triesMax = 5;
 const retryMs = 1_000;
 
-/** Of the next part, after one that took so long. */
 export function nextPartBytes(size: number, tookMs: number, largest = largestBytes): number {
   if (tookMs < quickMs) return Math.min(size * 2, largest);
   return tookMs > slowMs ? Math.max(size / 2, smallestBytes) : size;
@@ -30,7 +26,7 @@ export function nextPartBytes(size: number, tookMs: number, largest = largestByt
 const pathOf = (cluster: string, id?: string, at?: number): string =>
   apiPaths.of(cluster, id === undefined ? 'uploads' : `uploads/${id}`, { at });
 
-/** The status of an answer that came from a proxy in front of the console. */
+/** Returns the HTTP status if the error came from a proxy in front of the console. */
 const proxyStatus = (error: unknown): unknown => (isApiError(error) ? error.details['status'] : undefined);
 
 function isPassing(error: unknown): boolean {
@@ -75,11 +71,11 @@ async function upload(
 }
 
 export function dropUpload(cluster: string, id: string): void {
-  // It goes by itself in an hour.
+  // Errors are ignored, because an upload expires after an hour anyway.
   void request(pathOf(cluster, id), { method: 'DELETE' }).catch(() => undefined);
 }
 
-/** Drops the file of an import whose plan is closed: the plan holds all that the file has. */
+/** Deletes an import's upload once its plan is closed. The plan contains all of the file's data. */
 export function dropUploadOf(cluster: string, request: JobRequest): void {
   if (request.kind === 'import' && request.upload !== undefined) dropUpload(cluster, request.upload);
 }
@@ -87,12 +83,12 @@ export function dropUploadOf(cluster: string, request: JobRequest): void {
 export interface Uploading {
   readonly file: File;
   readonly sent: number;
-  /** Once all is there. */
+  /** Null until the upload is complete. */
   readonly view: UploadView | null;
   readonly error: Error | null;
 }
 
-/** One file on its way. It is dropped with the component, unless it was taken. */
+/** Uploads one file. The upload is deleted on unmount, unless `take` was called. */
 export function useUpload(cluster: string) {
   const [uploading, setUploading] = useState<Uploading | null>(null);
   const current = useRef<{ readonly abort: AbortController; id?: string } | null>(null);
@@ -127,7 +123,7 @@ export function useUpload(cluster: string) {
       return null;
     }
   };
-  /** Leaves the file to the import. */
+  /** Hands the upload over to the import. */
   const take = (): void => {
     current.current = null;
   };

@@ -5,17 +5,17 @@ import type { Schema } from '@/lib/data/values/reading';
 import { request } from './fetcher';
 import { apiPaths } from './paths';
 
-/** Zstandard, unpacked by the console's server, which keeps to the same bound as the page. */
+/** Decompresses Zstandard on the console's server, which applies the same size limit as the page. */
 export async function unpackOnServer(bytes: Uint8Array): Promise<Uint8Array> {
   const body = { data: toBase64(bytes) };
   const { data } = await request<ZstdResponse>(apiPaths.zstd(), { method: 'POST', body });
   return fromBase64(data);
 }
 
-/** The messages of a cluster, by their revision: read once for all values. */
+/** Caches the schemas of one cluster and revision for all values. */
 const held = new Map<string, Promise<(message: string) => Schema | null>>();
 
-/** How values of a message are read; null where no file defines it, or the console does not answer. */
+/** Returns a message's schema, or null if no file defines it or the request fails. */
 export async function schemaFor(cluster: string, hint: ProtobufHint): Promise<Schema | null> {
   if (hint.fault !== null) return null;
   const key = `${cluster} ${hint.revision}`;

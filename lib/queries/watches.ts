@@ -3,7 +3,7 @@ import type { WatchersResponse, WatchListResponse } from '@/lib/api/watches';
 import { request } from './fetcher';
 import { apiPaths } from './paths';
 
-/** The numbers of watches, and all of them as last read. */
+/** Returns the watch counts, and the watches as they were last read. */
 export function useWatchReading(cluster: string, filter: string) {
   return useQuery({
     queryKey: ['watches', cluster, filter],
@@ -13,7 +13,7 @@ export function useWatchReading(cluster: string, filter: string) {
   });
 }
 
-/** Has all members tell their watches. */
+/** Queries all members for their watches. */
 export function useReadWatches(cluster: string) {
   const client = useQueryClient();
   return useMutation({

@@ -29,18 +29,18 @@ import { request } from './fetcher';
 import { useMoment } from './moment';
 import { apiPaths } from './paths';
 
-/** Why a change is made; the journal keeps it. */
+/** The reason for a change, which the journal stores. */
 export interface WithReason {
   readonly reason?: string;
 }
 
-/** Reading and changing one node. Children lists are in `children.ts`, what rows show in `row-stats.ts`. */
+/** The query key of one znode. Lists of children are in `children.ts`, and row Stats in `row-stats.ts`. */
 
 export function nodeKey(cluster: string, path: string) {
   return ['node', cluster, path] as const;
 }
 
-/** One that only leads on has nothing that could be shown or changed, and is an error to all who want it. */
+/** Whether the read failed because the znode is only an ancestor of the paths that the user may see. */
 export const isWay = (error: unknown): boolean =>
   isApiError(error, 'FORBIDDEN') && error.details['isWay'] === true;
 
@@ -57,18 +57,18 @@ async function readNode(
   return node;
 }
 
-/** `full` also brings values that are too large to come unasked, `reveal` those that are masked. */
+/** `full` also loads values that are omitted by default for their size. `reveal` also loads masked values. */
 export function nodeQuery(cluster: string, path: string, full = false, sync = false, reveal = false) {
   return queryOptions({
     queryKey: [...nodeKey(cluster, path), { full, sync, reveal }] as const,
     queryFn: ({ signal }) => readNode(cluster, path, { full, sync, reveal }, signal),
     staleTime: Number.POSITIVE_INFINITY,
-    // What is not readable or not there is an answer; live events ask again when it changes.
+    // Errors such as NO_AUTH and NO_NODE are final. Live events trigger a refetch when the znode changes.
     retry: (failures, error) => failures < 2 && isApiError(error, 'TIMEOUT'),
   });
 }
 
-/** The same as it was at a moment. It stays so, and no event renews it. */
+/** A znode at a point in time never changes, so it is never refetched. */
 function pastNodeQuery(cluster: string, path: string, at: number, full: boolean, reveal: boolean) {
   return queryOptions({
     queryKey: ['nodeAt', cluster, at, path, { full, reveal }] as const,
@@ -92,7 +92,7 @@ export function useNode(
   return at === null ? now : past;
 }
 
-/** Marks everything that a change of this node can alter as old. */
+/** Invalidates a znode and its list of children. */
 export function invalidateNode(client: QueryClient, cluster: string, path: string): Promise<unknown> {
   return Promise.all([
     client.invalidateQueries({ queryKey: nodeKey(cluster, path) }),
@@ -100,13 +100,12 @@ export function invalidateNode(client: QueryClient, cluster: string, path: strin
   ]);
 }
 
-/** Has a node and its list read again. */
 export function useInvalidateNode(cluster: string): (path: string) => void {
   const client = useQueryClient();
   return useCallback((path) => void invalidateNode(client, cluster, path), [client, cluster]);
 }
 
-/** A change that needs a second person is refused. The error then has it as a plan, which can wait for one. */
+/** If a change needs approval, adds it to the error as a plan that can be submitted for approval. */
 async function orPlanned<T>(answer: Promise<T>, change: PlannedChange | null): Promise<T> {
   try {
     return await answer;
@@ -143,7 +142,7 @@ export function useSetAcl(cluster: string) {
   });
 }
 
-/** The id that the digest scheme stores for a user and password; neither is kept. */
+/** Computes the digest id for a user and password. Neither is cached. */
 export function useDigest(cluster: string) {
   return useMutation({
     mutationFn: (body: { user: string; password: string }) =>
@@ -162,7 +161,7 @@ export function useCreateModes(cluster: string, path: string, enabled: boolean) 
   });
 }
 
-/** Which znodes above the path do not exist; nothing is asked where there is no path to ask for. */
+/** Returns the ancestors of the path that do not exist. Disabled while `path` is null. */
 export function useMissingParents(cluster: string, path: string | null) {
   return useQuery({
     queryKey: ['missingParents', cluster, path],
@@ -185,7 +184,7 @@ export function useCreateNode(cluster: string) {
         body.mode === 'persistent' ? { op: 'create', path: body.path, data: body.data, acl: body.acl } : null,
       ),
     onSettled: (_answer, _error, { path, parents }) => {
-      // Made with its parents, the topmost of them is news to a znode further above.
+      // The topmost new parent changes the children of a znode further up, so all lists are invalidated.
       if (parents === true) return client.invalidateQueries({ queryKey: ['children', cluster] });
       return invalidateNode(client, cluster, parentPath(path));
     },

@@ -44,13 +44,13 @@ import {
 export interface CreateDialogProps {
   readonly cluster: ClusterView;
   readonly parent: string;
-  /** A name to begin with, where a missing node is to be created. */
+  /** The initial name, when a missing znode is being created. */
   readonly name?: string;
   readonly onClose: () => void;
   readonly onCreated: (path: string) => void;
 }
 
-/** The form of a new znode; it is made anew each time it opens. */
+/** The form for a new znode. It is remounted each time it opens. */
 export function CreateDialog({ cluster, parent, name, onClose, onCreated }: CreateDialogProps) {
   const t = useTranslations('node.create');
   const common = useTranslations('common');
@@ -82,7 +82,7 @@ export function CreateDialog({ cluster, parent, name, onClose, onCreated }: Crea
       {
         onSuccess: ({ path }) => end(path),
         onError: (error) => {
-          // Its answer was lost, and the console found the znode.
+          // The response was lost, but the console may have found the znode afterwards.
           const check = lostCheck(error);
           if (check?.found === 'applied' && check.path !== null) end(check.path);
         },
@@ -138,7 +138,7 @@ export function CreateDialog({ cluster, parent, name, onClose, onCreated }: Crea
   );
 }
 
-/** The parents that the znode would lack; none while its path is not one yet. */
+/** Returns the missing parents of the new znode, or none while its path is invalid. */
 function useLacking(cluster: string, parent: string, form: CreateForm): readonly string[] {
   const path = useDeferredValue(targetPath(parent, form));
   const isPath = form.name !== '' && pathFault(path) === null;
@@ -152,7 +152,7 @@ interface LackingParentsProps {
   readonly onChange: (checked: boolean) => void;
 }
 
-/** Which znodes would be made on the way, and how; nothing is made unless it is agreed to. */
+/** Lists the missing parents. They are created only if the user agrees. */
 function LackingParents({ paths, preset, checked, onChange }: LackingParentsProps) {
   const t = useTranslations('node.create');
   return (
@@ -247,7 +247,7 @@ function ModeField(
   );
 }
 
-/** How long it lives: a whole number of a unit, with the most that the protocol can say of it. */
+/** The TTL as a whole number and a unit, limited to the protocol's maximum. */
 function TtlField({ form, set, fault }: PartProps & { readonly fault: boolean }) {
   const t = useTranslations('node.create');
   const units = useTranslations('node.create.ttlUnits');

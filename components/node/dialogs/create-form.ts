@@ -4,12 +4,11 @@ import { joinPath, pathFault } from '@/lib/protocol/path';
 import { encodeText, noBytes, parseBase64, parseHex, toBase64, type Parsed } from '@/lib/data/values/bytes';
 import { ttlMsMax } from '@/lib/api/limits';
 
-/** The create form as data: what is wrong with it, what it would send, and the name it would give. */
+/** The model of the create form: validation, the target path and the request. */
 
 export const dataNotations = ['null', 'text', 'hex', 'base64'] as const;
 export type DataNotation = (typeof dataNotations)[number];
 
-/** Milliseconds of each. */
 const unitMs = {
   milliseconds: 1,
   seconds: 1_000,
@@ -40,7 +39,7 @@ export const emptyForm: CreateForm = {
   preset: 'open',
 };
 
-/** The largest whole number of a unit that is a TTL. */
+/** Returns the largest valid TTL as a whole number of `unit`. */
 export function ttlMax(unit: TtlUnit): number {
   return Math.floor(ttlMsMax / unitMs[unit]);
 }
@@ -57,7 +56,7 @@ export function hasTtl(mode: CreateMode): boolean {
   return mode.endsWith('Ttl');
 }
 
-/** Where the node would stand; a sequential one may have an empty name of its own. */
+/** A sequential znode may have an empty name. */
 export function targetPath(parent: string, form: CreateForm): string {
   return joinPath(parent, form.name);
 }
@@ -70,7 +69,7 @@ export interface CreateFaults {
 
 export function createFaults(parent: string, form: CreateForm): CreateFaults {
   const sequential = isSequential(form.mode);
-  // Ten digits complete a sequential name, so the path is checked as it will be.
+  // ZooKeeper appends ten digits to a sequential name, so validate the path with them.
   const path = `${targetPath(parent, form)}${sequential ? '0000000000' : ''}`;
   const ttl = Number(form.ttl);
   const parsed = dataOf(form);
@@ -88,7 +87,7 @@ export function isValid(faults: CreateFaults): boolean {
   return faults.name === null && !faults.ttl && faults.data === null;
 }
 
-/** Null is ZooKeeper's null. */
+/** Returns null for ZooKeeper's null data. */
 function dataOf(form: CreateForm): Parsed | null {
   switch (form.notation) {
     case 'null':
@@ -102,7 +101,7 @@ function dataOf(form: CreateForm): Parsed | null {
   }
 }
 
-/** What is sent for a valid form. */
+/** The form must be valid. */
 export function requestOf(parent: string, form: CreateForm, parents: boolean): CreateNodeRequest {
   const parsed = dataOf(form);
   const bytes = parsed === null ? null : 'bytes' in parsed ? parsed.bytes : noBytes;

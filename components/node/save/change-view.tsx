@@ -16,13 +16,13 @@ export interface ChangeViewProps {
   readonly after: Uint8Array | null;
   readonly beforeLabel: string;
   readonly afterLabel: string;
-  /** Null for that of the values themselves. */
+  /** Null derives the shape from the values. */
   readonly shape: Shape | null;
-  /** How both are read, unless by what they look like. */
+  /** How to decode both values. By default the format is detected. */
   readonly how?: HowToOpen;
 }
 
-/** What a change does to a value: a diff where both sides are text, else the span of bytes that differs. */
+/** Shows a diff if both values are text, otherwise the range of bytes that differs. */
 export function ChangeView({
   before,
   after,
@@ -71,7 +71,7 @@ export function ChangeView({
           afterLabel={afterLabel}
         />
       )}
-      {/* Numbers of the whole, so that a folded diff cannot hide how much changes. */}
+      {/* Totals for the whole value, so that a truncated view cannot hide how much changes. */}
       {texts === null && before !== null && after !== null && !sameBytes(before, after) && (
         <p className="tnum text-xs text-ink-3">
           {t(
@@ -84,7 +84,7 @@ export function ChangeView({
   );
 }
 
-/** Hex where one of them is no text. */
+/** Returns hex if either value is not text. */
 function shapeOf({ before, after }: { before: OpenValue; after: OpenValue }): Shape {
   if (before.shape === 'hex' || after.shape === 'hex') return 'hex';
   return after.inner.length > 0 ? after.shape : before.shape;
@@ -96,7 +96,7 @@ function textsOf(
 ): { before: string; after: string } | null {
   const { before, after } = opened;
   if (shape === 'hex' || shape === 'base64' || before.text === null || after.text === null) return null;
-  // Only like is compared with like: unpacked text against packed bytes would say nothing.
+  // A text diff is meaningless if the values have different layers, such as one compressed and one not.
   if (before.layers.join() !== after.layers.join() && before.inner.length > 0 && after.inner.length > 0)
     return null;
   return { before: before.text, after: after.text };
@@ -118,7 +118,7 @@ function ByteChange(props: {
   afterLabel: string;
 }) {
   const { prefix, suffix } = differingSpan(props.before, props.after);
-  // From the start of the line of 16 in which they part, so that both columns stand alike.
+  // Starts at the 16-byte row with the first difference, so that both columns are aligned.
   const from = prefix - (prefix % 16);
   const part = (bytes: Uint8Array): string =>
     hexText(bytes.subarray(from, Math.min(bytes.length - suffix + 16, from + spanShownBytes)));

@@ -16,7 +16,7 @@ export interface ConflictViewProps {
   readonly details: ConflictDetails;
 }
 
-/** Base, theirs and yours beside each other (on a phone below each other), each side's changes marked. */
+/** Shows base, theirs and yours side by side (stacked on a phone), with each side's changes highlighted. */
 export function ConflictView({ draft, mine, details }: ConflictViewProps) {
   const t = useTranslations('node.conflict');
   const version = String(details.stat?.version ?? draft.version);
@@ -55,7 +55,7 @@ export function ConflictView({ draft, mine, details }: ConflictViewProps) {
   );
 }
 
-/** The bytes as the draft shows them: unwrapped text where they are text, else hex. Null until opened. */
+/** Decodes bytes like the draft does: to text if possible, otherwise to hex. Returns null while decoding. */
 function useReadable(bytes: Uint8Array | null, { path, raw, shape, open: shown }: Draft): string | null {
   const { form, protobuf } = shown;
   const [text, setText] = useState<string | null>(null);
@@ -99,14 +99,14 @@ function Side({ label, text, base, isNull, shape }: SideProps) {
 export interface ConflictChoicesProps {
   readonly details: ConflictDetails;
   readonly primary: RefObject<HTMLButtonElement | null>;
-  /** A reason is asked for and none is given yet. */
+  /** Whether a required reason is missing. */
   readonly unexplained: boolean;
   readonly onKeep: () => void;
   readonly onOverwrite: () => void;
   readonly onDiscard: () => void;
 }
 
-/** The three ways on; where the node is gone there is nothing to overwrite. */
+/** Offers to discard, overwrite or keep editing. If the znode was deleted, only discarding is left. */
 export function ConflictChoices(props: ConflictChoicesProps) {
   const { details, primary, unexplained, onKeep, onOverwrite, onDiscard } = props;
   const t = useTranslations('node.conflict');

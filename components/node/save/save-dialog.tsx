@@ -23,14 +23,13 @@ export interface SaveDialogProps {
   readonly cluster: ClusterView;
   readonly draft: Draft;
   readonly save: Save;
-  /** Takes theirs as the new base and goes on editing. */
+  /** Makes their value the new base and continues editing. */
   readonly onKeep: (stored: Uint8Array | null, version: number) => void;
   readonly onDiscard: () => void;
-  /** Creates the node again with these bytes. */
   readonly onRecreate: (stored: Uint8Array | null) => void;
 }
 
-/** One dialog through the whole of a save: review, conflict, unknown outcome. */
+/** One dialog for all steps of a save: review, conflict and unknown outcome. */
 export function SaveDialog(props: SaveDialogProps) {
   const { cluster, draft, save } = props;
   const { step } = save;
@@ -115,7 +114,7 @@ function SaveError({ error, path }: { readonly error: unknown; readonly path: st
   return <ErrorNote error={error} subject={path} />;
 }
 
-/** A value that is no longer valid in its format is saved all the same, but not without saying so. */
+/** Warns if the value is no longer valid in its format. It can still be saved. */
 function InvalidNote({ draft }: { readonly draft: Draft }) {
   const t = useTranslations('node');
   const [fault, setFault] = useState<TextFault | null>(null);
@@ -141,7 +140,7 @@ function InvalidNote({ draft }: { readonly draft: Draft }) {
 }
 
 interface FooterProps extends SaveDialogProps {
-  /** The way on that loses nothing; focus starts there. */
+  /** The button that loses no data. It has the initial focus. */
   readonly primary: RefObject<HTMLButtonElement | null>;
 }
 

@@ -20,12 +20,12 @@ export interface SaveFlowProps {
   readonly node: NodeResponse;
   readonly draft: Draft;
   readonly value: ValueDraft;
-  /** A review is asked for, perhaps since before this was loaded. */
+  /** Whether a review was requested, possibly before this component was loaded. */
   readonly asked: boolean;
   readonly onTaken: () => void;
 }
 
-/** Joins a draft to its save: opens the review when asked, and settles the draft by what came of it. */
+/** Opens the review of a draft on request, and updates the draft with the outcome of the save. */
 export function SaveFlow({ cluster, node, draft, value, asked, onTaken }: SaveFlowProps) {
   const t = useTranslations('node.save');
   const toast = useToast();
@@ -38,7 +38,7 @@ export function SaveFlow({ cluster, node, draft, value, asked, onTaken }: SaveFl
     if (!asked) return;
     onTaken();
     if (!value.dirty) return;
-    // A save from an overtaken version would only be refused, so what stands there is shown at once.
+    // A save based on an outdated version would fail, so show the conflict immediately.
     void (value.behind === null ? save.review() : save.compare(node));
   }, [asked, onTaken, save, value.dirty, value.behind, node]);
   const discard = (): void => {
@@ -63,7 +63,7 @@ export function SaveFlow({ cluster, node, draft, value, asked, onTaken }: SaveFl
             path: draft.path,
             data: stored === null ? null : toBase64(stored),
             mode: 'persistent',
-            // The old node's own ACL, so that creating it again opens nothing that was closed.
+            // Reuses the old znode's ACL, so that recreating it grants no extra access.
             acl: node.acl,
             reason: save.reason.text,
           },

@@ -14,13 +14,13 @@ export type SaveStep =
   | { readonly kind: 'review'; readonly stored: Uint8Array | null; readonly error: unknown }
   | { readonly kind: 'saving'; readonly stored: Uint8Array | null }
   | { readonly kind: 'conflict'; readonly stored: Uint8Array | null; readonly details: ConflictDetails }
-  /** The answer was lost, and nothing tells whether it was saved. */
+  /** The response was lost, and it is unknown whether the value was saved. */
   | { readonly kind: 'unknown'; readonly stored: Uint8Array | null; readonly error: unknown };
 
 export type Saved = Pick<SetDataResponse, 'path' | 'stat'>;
 
 export interface Save {
-  /** Why, where the cluster asks. */
+  /** The reason for the change. Some clusters require one. */
   readonly reason: {
     readonly required: boolean;
     readonly text: string;
@@ -28,17 +28,14 @@ export interface Save {
   };
   readonly step: SaveStep;
   readonly review: () => Promise<void>;
-  /** Shows base, theirs and yours, sending nothing. */
+  /** Shows base, theirs and yours without sending anything. */
   readonly compare: (theirs: NodeResponse) => Promise<void>;
-  /** Sends the bytes, checked against `version`. */
+  /** Sends the bytes with `version` as the expected version. */
   readonly send: (version: number) => Promise<void>;
   readonly close: () => void;
 }
 
-/**
- * The way of a save: reviewed, sent, and then one of saved, refused, overtaken by somebody else, or lost from sight. In
- * no branch is anything sent again by itself.
- */
+/** Tracks a save from the review to success, an error, a conflict or an unknown outcome. Never retries by itself. */
 export function useSave(
   cluster: string,
   draft: Draft,
@@ -80,7 +77,7 @@ export function useSave(
   return { reason: { required, text: reason, set: setReason }, step, review, compare, send, close };
 }
 
-/** Of a save whose answer was lost: what the console found, where it was made. */
+/** Returns the result if the response was lost but the console verified that the save was applied. */
 export function savedAfterAll(error: unknown, path: string): Saved | null {
   const check = lostCheck(error);
   return check?.found === 'applied' && check.stat !== null ? { path, stat: check.stat } : null;

@@ -3,12 +3,12 @@ import { browserStore } from '@/lib/queries/browser-store';
 import type { Form } from '@/lib/data/values/reading';
 import type { Shape } from './open-value';
 
-/** How a person wants to see the value at a path, kept in this browser until it is chosen otherwise. */
+/** The user's display preferences for the value at a path. They are stored in the browser. */
 export interface Choice {
   readonly raw?: boolean;
   readonly form?: Form;
   readonly shape?: Shape;
-  /** Without the indentation made for reading. */
+  /** Turns pretty-printing off. */
   readonly asStored?: boolean;
 }
 
@@ -21,7 +21,7 @@ function parse(text: string | null): Map<string, Choice> {
     const entries = JSON.parse(text ?? '[]') as unknown;
     return new Map(Array.isArray(entries) ? (entries as [string, Choice][]) : []);
   } catch {
-    // Someone else wrote there.
+    // The stored text is not in our format.
     return new Map();
   }
 }

@@ -14,17 +14,17 @@ export interface CodeEditorProps {
   readonly readOnly: boolean;
   readonly wrapLines: boolean;
   readonly label: string;
-  /** Where the cursor stands first; null at the start. */
+  /** The initial cursor position. Null means the start of the text. */
   readonly spot: Spot | null;
   readonly onChange: (text: string) => void;
   /** Ctrl+S or ⌘S. */
   readonly onSave: () => void;
-  /** The focus is to come here; it says when it did. */
+  /** Requests the focus. The editor calls `onFocused` once it has it. */
   readonly takeFocus: boolean;
   readonly onFocused: () => void;
 }
 
-/** The text editor. `text` from outside replaces only what differs, so that cursor and scroll stay where they were. */
+/** The text editor. A new `text` prop replaces only the part that differs, which preserves cursor and scroll position. */
 export function CodeEditor(props: CodeEditorProps) {
   const { text, shape, readOnly, wrapLines, label } = props;
   const host = useRef<HTMLDivElement>(null);
@@ -80,7 +80,7 @@ export function CodeEditor(props: CodeEditorProps) {
   return <div ref={host} className="h-full min-h-0 overflow-hidden" />;
 }
 
-/** The state with its cursor at the spot, and the line of the spot where it stood on screen. */
+/** Puts the cursor at `spot`, and scrolls so that its line keeps its position on screen. */
 function startingAt(spot: Spot | null, config: EditorStateConfig): EditorViewConfig {
   const state = EditorState.create(config);
   if (spot === null) return { state };
@@ -101,7 +101,7 @@ function replaceText(view: EditorView | null, text: string): void {
   let end = 0;
   const most = Math.min(now.length, text.length) - start;
   while (end < most && now[now.length - 1 - end] === text[text.length - 1 - end]) end += 1;
-  // Offsets in the text count a two-character line ending as two, the document counts it as one.
+  // String offsets count CRLF as two characters, but CodeMirror counts it as one.
   const from = positionOf(view.state, start);
   const to = positionOf(view.state, now.length - end);
   if (view.state.lineBreak.length > 1 || from > to) {

@@ -9,13 +9,13 @@ import type { Shape } from './open-value';
 
 export interface CompareEditorProps {
   readonly text: string;
-  /** What the text came from; its lost lines stand where they were. Null shows the text alone. */
+  /** The original text, whose deleted lines are shown inline. Null shows no diff. */
   readonly base: string | null;
   readonly shape: Shape;
   readonly label: string;
 }
 
-/** A text to be read, with what it changed of its base marked in it. */
+/** A read-only editor that highlights the differences from `base`. */
 export default function CompareEditor({ text, base, shape, label }: CompareEditorProps) {
   const host = useRef<HTMLDivElement>(null);
   useEffect(() => {

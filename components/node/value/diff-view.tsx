@@ -13,7 +13,7 @@ export interface DiffViewProps {
   readonly shape: Shape;
 }
 
-/** Two texts side by side with what differs marked; unchanged stretches are folded away. */
+/** A side-by-side diff with unchanged lines collapsed. */
 export default function DiffView({ before, after, beforeLabel, afterLabel, shape }: DiffViewProps) {
   const host = useRef<HTMLDivElement>(null);
   useEffect(() => {

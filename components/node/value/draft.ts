@@ -10,28 +10,28 @@ import {
 import { shapeOf, type OpenValue, type Shape } from './open-value';
 
 /**
- * A value being edited: the bytes it started from, how they are shown, and the text in the editor. What is saved is
- * always computed from these, never from what a screen happens to show.
+ * A value being edited: the original bytes, their display format and the editor's text. The saved bytes are always
+ * computed from these fields, never from the screen.
  */
 export interface Draft {
   readonly path: string;
-  /** The version and creation of the node the editing started from; a save is checked against the version. */
+  /** The znode's version and czxid when editing began. A save expects this version. */
   readonly version: number;
   readonly czxid: string;
   /** The stored bytes; null is ZooKeeper's null. */
   readonly stored: Uint8Array | null;
   readonly open: OpenValue;
-  /** Shows the stored bytes although they could be unwrapped. */
+  /** Shows the stored bytes without unpacking or decoding them. */
   readonly raw: boolean;
   readonly shape: Shape;
-  /** Whether a byte order mark is before the text. It is no part of the text, so that nothing can be typed before it. */
+  /** Whether the value has a byte order mark. It is kept out of `text`, so that nothing can be typed before it. */
   readonly marked: boolean;
   readonly text: string;
   /** The text before any edit, in the same notation. */
   readonly baseText: string;
-  /** Asked to become null. */
+  /** The user asked to set the value to null. */
   readonly toNull: boolean;
-  /** A null value has been given content, be it empty: null and empty are different values. */
+  /** The user gave a null value content, even if empty. Null and empty are different values. */
   readonly started: boolean;
 }
 
@@ -42,7 +42,7 @@ function split(text: string): Pick<Draft, 'marked' | 'text'> {
   return { marked, text: marked ? text.slice(1) : text };
 }
 
-/** The content in a shape's notation, without a byte order mark. */
+/** Returns the content in the notation of `shape`, without a byte order mark. */
 export function notation(open: OpenValue, shape: Shape): string {
   if (shape === 'hex') return hexText(open.inner);
   if (shape === 'base64') return base64Lines(open.inner);
@@ -73,20 +73,20 @@ export function newDraft(
   };
 }
 
-/** Text shapes need text; bytes that are none fall back to hex. */
+/** Falls back to hex if the bytes are not text, unless base64 was selected. */
 export function usableShape(open: OpenValue, shape: Shape): Shape {
   return open.text === null && shape !== 'base64' ? 'hex' : shape;
 }
 
-/** Why the text in the editor has no bytes, and at which character. */
+/** Why the editor's text cannot be encoded, and at which character. */
 export interface DraftFault {
   readonly kind: 'hex' | 'base64' | 'form';
   readonly at: number;
-  /** What the form says about it. */
+  /** The encoder's explanation. */
   readonly reason?: string;
 }
 
-/** Why a value is only read as it is shown: `packing` or `form` would not give its own bytes again. */
+/** Returns why the decoded value is read-only: its `packing` or `form` does not reproduce the original bytes. */
 export function fixedBy({ open, shape }: Draft): 'packing' | 'form' | null {
   if (open.pack === null) return 'packing';
   return open.encode === null && !isBytes(shape) ? 'form' : null;
@@ -96,7 +96,7 @@ function isBytes(shape: Shape): boolean {
   return shape === 'hex' || shape === 'base64';
 }
 
-/** The inner bytes that the editor's text stands for. */
+/** Encodes the editor's text to the inner (unpacked) bytes. */
 export function innerOf(draft: Draft): { readonly bytes: Uint8Array } | { readonly fault: DraftFault } {
   const { open, text } = draft;
   if (!isBytes(draft.shape)) {
@@ -118,7 +118,7 @@ function reasonOf(open: OpenValue, text: string): { readonly reason?: string } {
   return reason === null ? {} : { reason };
 }
 
-/** The first character that the form cannot say. */
+/** Returns the index of the first character that the form cannot encode. */
 function faultAt(open: OpenValue, text: string): number {
   let at = 0;
   for (const character of text) {
@@ -131,19 +131,19 @@ function faultAt(open: OpenValue, text: string): number {
 export function isDirty(draft: Draft): boolean {
   if (draft.toNull) return draft.stored !== null;
   if (draft.stored === null) return draft.started;
-  // Comparing text first spares decoding on every keystroke: equal notation is equal bytes.
+  // Comparing the text first avoids encoding on every keystroke: equal text means equal bytes.
   const hasBase = isBytes(draft.shape) || draft.open.text !== null;
   if (hasBase && draft.text === draft.baseText && draft.marked === draft.open.bom) return false;
   const inner = innerOf(draft);
   return 'fault' in inner || !sameBytes(inner.bytes, draft.open.inner);
 }
 
-/** The bytes a save would store; null stores null. Throws nothing: a draft with a fault has none. */
+/** Returns the bytes to save, null for a null value, or a DraftError if the text cannot be encoded. */
 export async function storedOf(draft: Draft): Promise<Uint8Array | null | DraftFault> {
   if (draft.toNull) return null;
   const inner = innerOf(draft);
   if ('fault' in inner) return inner.fault;
-  // Unchanged content keeps its own packing: packing the same bytes again may give other ones.
+  // Unchanged content keeps its stored bytes, because packing it again may produce different ones.
   if (sameBytes(inner.bytes, draft.open.inner)) return draft.stored ?? noBytes;
   return draft.open.pack?.(inner.bytes) ?? { kind: 'form', at: 0 };
 }
@@ -152,7 +152,7 @@ export function isDraftFault(value: Uint8Array | null | DraftFault): value is Dr
   return value !== null && 'kind' in value;
 }
 
-/** The same text, shown in another notation; null where the text cannot be read in the one it stands in. */
+/** Converts the draft to another notation. Returns null if its text is invalid or cannot be converted. */
 export function inShape(draft: Draft, shape: Shape): Draft | null {
   const inner = innerOf(draft);
   if ('fault' in inner) return null;
@@ -163,7 +163,7 @@ export function inShape(draft: Draft, shape: Shape): Draft | null {
   return text === null ? null : { ...next, ...split(text) };
 }
 
-/** Other bytes in place of the whole value, as a file brings them. `raw` is the stored value, opened as it is. */
+/** Replaces the whole value, for example with a file's bytes. `raw` is the stored value, opened without decoding. */
 export function withBytes(draft: Draft, raw: OpenValue, bytes: Uint8Array): Draft {
   const text = decodeText(bytes);
   const shape = shapeOf(text);

@@ -11,13 +11,12 @@ import type { Shape } from './open-value';
 import { tokenColors, tokensOf, type Token, type TokenKind } from './reader/tokens';
 
 /**
- * The colours of the editor are the reader's, of what is in sight. A text is read from the last place before it where
- * reading may begin; such places are kept, so that typing at the end of a long text does not read all of it again.
+ * Syntax highlighting for the editor's visible range, with the same tokens as the reader. Tokenizing starts at the
+ * nearest cached checkpoint, so that typing at the end of a long text does not tokenize all of it again.
  */
 
-/** Characters between the places that are kept. */
 const stretch = 4_096;
-/** What is read beyond the sight, so that a part that ends behind it has its colour. */
+/** Tokenizing continues past the visible range, so that a token that ends there is still colored. */
 const beyond = 1_024;
 
 const marks = Object.fromEntries(
@@ -26,7 +25,7 @@ const marks = Object.fromEntries(
 
 class Colors {
   decorations: DecorationSet;
-  /** Where reading may begin, in rising order. */
+  /** The checkpoints: offsets at which tokenizing can start, in ascending order. */
   private starts: number[] = [0];
 
   constructor(
@@ -65,7 +64,7 @@ class Colors {
     return builder.finish();
   }
 
-  /** In a text of lines a line is read by itself; in the others a place after a token is where reading may begin. */
+  /** YAML is tokenized line by line. Other shapes start at the last checkpoint. */
   private startBefore(lineStart: number, from: number): number {
     if (this.shape === 'yaml') return lineStart;
     return this.starts.findLast((at) => at <= from) ?? 0;
@@ -82,7 +81,7 @@ class Colors {
   }
 }
 
-/** Gives an editor the colours of a shape. */
+/** Returns the syntax highlighting extension for a shape. */
 export function colorsOf(shape: Shape): Extension {
   return ViewPlugin.define((view) => new Colors(view, shape), {
     decorations: (plugin) => plugin.decorations,

@@ -13,7 +13,7 @@ class AsciiMarker extends GutterMarker {
   }
 }
 
-/** What a line of hex spells: printable ASCII, a dot for the rest. */
+/** Returns the printable ASCII of a line of hex, with a dot for other bytes. */
 function asciiOf(hexLine: string): string {
   return (hexLine.match(/[0-9a-f]{2}/gi) ?? [])
     .map((pair) => Number.parseInt(pair, 16))
@@ -21,7 +21,7 @@ function asciiOf(hexLine: string): string {
     .join('');
 }
 
-/** Offsets before lines of hex, and what they spell behind them. */
+/** Shows offsets to the left of hex lines and ASCII to the right. */
 export const hexGutters: Extension = [
   lineNumbers({ formatNumber: (line) => ((line - 1) * 16).toString(16).padStart(6, '0') }),
   gutter({

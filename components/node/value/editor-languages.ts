@@ -15,15 +15,13 @@ import type { Shape } from './open-value';
 import { hasFolds } from './reader/spot';
 
 /**
- * What the editor knows of a shape: colours, folds, the partner of a bracket or a tag, indentation, the end of an XML
- * element. By the same few patterns as the reader and no parser, which together with its kind would be a sixth of what
- * an editor loads.
+ * Language support for the editor: highlighting, folding, bracket and tag matching, indentation and closing XML tags.
+ * It uses the reader's regular expressions, because parsers would make up a sixth of the editor's bundle.
  */
 
-/** How much of a text is looked through for the other end of a part. */
+/** The number of characters to scan for a matching bracket or tag. */
 const reachMax = 262_144;
 
-/** The extensions for a shape. */
 export function languageOf(shape: Shape): Extension {
   if (shape === 'text' || shape === 'hex' || shape === 'base64') return [];
   if (!hasFolds(shape)) return colorsOf(shape);
@@ -55,7 +53,7 @@ function folding(shape: Shape): Extension {
 const paired = Decoration.mark({ class: 'cm-paired' });
 const unpaired = Decoration.mark({ class: 'cm-unpaired' });
 
-/** Marks a bracket or a tag at the cursor together with its partner. */
+/** Highlights the bracket or tag at the cursor and its match. */
 function pairs(shape: Shape): Extension {
   return ViewPlugin.define(
     ({ state }) => ({
@@ -77,7 +75,7 @@ function pairMarks(state: EditorState, shape: Shape): DecorationSet {
   const pair = pairAt(state.sliceDoc(start, end), head - start, shape);
   if (pair === null) return Decoration.none;
   const whole = start === 0 && end === state.doc.length;
-  // Of a longer text the partner may lie where nobody looked.
+  // In a long text, the match may be outside the scanned range.
   if (pair.partner === null && !whole) return Decoration.none;
   const mark = pair.partner === null ? unpaired : paired;
   const edges = pair.partner === null ? [pair.edge] : [pair.edge, pair.partner];
@@ -87,7 +85,7 @@ function pairMarks(state: EditorState, shape: Shape): DecorationSet {
   );
 }
 
-/** A typed `>` that ends a tag brings the closing tag, and a `/` after `<` the rest of it. */
+/** Inserts the closing tag after a typed `>`, and completes it after a typed `</`. */
 const closingTags = EditorView.inputHandler.of((view, from, to, typed, insert) => {
   if (view.composing || view.state.readOnly || from !== to || (typed !== '>' && typed !== '/')) return false;
   const before = view.state.sliceDoc(Math.max(0, from - reachMax / 2), from);

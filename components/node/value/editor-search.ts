@@ -2,7 +2,7 @@ import { highlightSelectionMatches, openSearchPanel, searchKeymap } from '@codem
 import { StateEffect } from '@codemirror/state';
 import { keymap, type EditorView } from '@codemirror/view';
 
-/** Gives an editor its search, which is loaded when it is first asked for, and opens it. */
+/** Adds search to an editor and opens the panel. This module is loaded on first use. */
 export function openSearch(view: EditorView): void {
   view.dispatch({
     effects: StateEffect.appendConfig.of([keymap.of(searchKeymap), highlightSelectionMatches()]),

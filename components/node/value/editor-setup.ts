@@ -14,14 +14,14 @@ import { languageOf } from './editor-languages';
 import { lineSeparatorOf } from './line-separator';
 import type { Shape } from './open-value';
 
-/** What every CodeMirror of the console shares. This module is only ever loaded together with an editor. */
+/** The configuration that all CodeMirror instances share. This module is loaded only together with an editor. */
 
-/** The nonce of this page, so that the editor's own style sheet passes the content security policy. */
+/** The editor's style sheet needs the page's nonce to pass the content security policy. */
 function pageNonce(): string {
   return document.querySelector<HTMLElement>('script[nonce]')?.nonce ?? '';
 }
 
-const look = EditorView.theme({
+const editorTheme = EditorView.theme({
   '&': { height: '100%', fontSize: '12px', backgroundColor: 'var(--surface)', color: 'var(--ink)' },
   '&.cm-focused': { outline: '2px solid var(--accent-text)', outlineOffset: '-2px' },
   '.cm-scroller': { fontFamily: 'var(--font-code)', lineHeight: '18px' },
@@ -29,7 +29,7 @@ const look = EditorView.theme({
   '.cm-gutters': { backgroundColor: 'var(--sunken)', color: 'var(--ink-3)', border: 'none' },
   '.cm-gutters-before': { borderRight: '1px solid var(--line)' },
   '.cm-gutters-after': { borderLeft: '1px solid var(--line)' },
-  // Of one width, so that the reader (reader/value-reader.tsx) can leave the same room.
+  // A fixed width, so that the reader (reader/value-reader.tsx) can reserve the same space.
   '.cm-foldGutter': { width: '14px' },
   '.cm-lineNumbers .cm-gutterElement': { padding: '0 8px', fontVariantNumeric: 'tabular-nums' },
   '.cm-activeLine': { backgroundColor: 'color-mix(in srgb, var(--hover) 60%, transparent)' },
@@ -38,11 +38,11 @@ const look = EditorView.theme({
     backgroundColor: 'var(--selected)',
   },
   '.cm-specialChar': { color: 'var(--warn-text)' },
-  // As the reader marks them.
+  // Matches the reader.
   '.cm-trailingSpace': { backgroundColor: 'var(--warn-soft)' },
   '.cm-searchMatch': { backgroundColor: 'var(--warn-soft)' },
   '.cm-panels': { backgroundColor: 'var(--sunken)', color: 'var(--ink)', borderColor: 'var(--line)' },
-  // The spelled-out bytes stand right beside the hex, however wide the pane.
+  // Keeps the ASCII column next to the hex, however wide the pane is.
   '&:has(.cm-ascii) .cm-content': { flexGrow: '0 !important' },
   '&:has(.cm-ascii) .cm-scroller': { backgroundColor: 'var(--surface)' },
   '.cm-ascii': { padding: '0 10px', color: 'var(--ink-2)', whiteSpace: 'pre' },
@@ -54,7 +54,7 @@ const look = EditorView.theme({
     background: 'color-mix(in srgb, var(--good) 28%, transparent)',
   },
   '&.cm-merge-a .cm-changedText': { background: 'color-mix(in srgb, var(--danger) 28%, transparent)' },
-  // The library's ornament is a character that few fonts hold.
+  // Few fonts have the character that CodeMirror uses here.
   '.cm-collapsedLines:before, .cm-collapsedLines:after': { content: '"⋯" !important' },
   '.cm-collapsedLines': {
     background: 'var(--sunken)',
@@ -64,7 +64,7 @@ const look = EditorView.theme({
   },
 });
 
-/** Search is a part of its own; until it is loaded, and where that fails, the key does nothing. */
+/** Loads search on demand. The key does nothing until it has loaded, or if loading fails. */
 function search(view: EditorView): boolean {
   import('./editor-search').then(
     ({ openSearch }) => openSearch(view),
@@ -73,7 +73,6 @@ function search(view: EditorView): boolean {
   return true;
 }
 
-/** An extension set for one text: its shape's language, its line ending, and whether it may be changed. */
 export function editorExtensions(options: {
   readonly text: string;
   readonly shape: Shape;
@@ -84,7 +83,7 @@ export function editorExtensions(options: {
   return [
     EditorView.cspNonce.of(pageNonce()),
     EditorState.lineSeparator.of(lineSeparatorOf(options.text)),
-    // Pasted line breaks take the document's own ending, so that a CRLF value stays one.
+    // Pasted line breaks are converted to the document's line ending, so that a CRLF value stays CRLF.
     EditorView.clipboardInputFilter.of((pasted, state) => pasted.replace(/\r\n|\r|\n/g, state.lineBreak)),
     EditorView.contentAttributes.of({ 'aria-label': options.label, spellcheck: 'false', tabindex: '0' }),
     EditorState.tabSize.of(4),
@@ -95,7 +94,7 @@ export function editorExtensions(options: {
     highlightTrailingWhitespace(),
     drawSelection(),
     languageOf(options.shape),
-    look,
+    editorTheme,
     keymap.of([{ key: 'Mod-f', run: search }, ...historyKeymap, ...standardKeymap]),
   ];
 }

@@ -15,11 +15,11 @@ import type { Draft } from './draft';
 
 export interface FileButtonsProps {
   readonly draft: Draft;
-  /** Null where the value cannot be replaced. */
+  /** Null if the value cannot be replaced. */
   readonly onFile: ((bytes: Uint8Array) => Promise<void>) | null;
 }
 
-/** The value as a file, and a file as the value. */
+/** Downloads the value as a file, or replaces it with an uploaded file. */
 export function FileButtons({ draft, onFile }: FileButtonsProps) {
   const t = useTranslations('node.value.file');
   const name = nodeName(draft.path);
@@ -41,7 +41,7 @@ export function FileButtons({ draft, onFile }: FileButtonsProps) {
   );
 }
 
-/** Takes a file in place of the value; nothing is saved by it. */
+/** Replaces the draft's value with a file. It does not save. */
 export function FileInput({ onFile }: { readonly onFile: (bytes: Uint8Array) => Promise<void> }) {
   const t = useTranslations('node.value.file');
   const { locale } = useDisplay();

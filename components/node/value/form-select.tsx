@@ -12,20 +12,20 @@ const ProtobufDialog = dynamic(() => import('./protobuf/protobuf-dialog'), { ssr
 export interface FormSelectProps {
   readonly cluster: string;
   readonly draft: Draft;
-  /** Null where the form is guessed. */
+  /** Null if the form is detected automatically. */
   readonly chosenForm: Form | null;
-  /** Unsaved edits, which another form would drop. */
+  /** Whether there are unsaved edits, which changing the form would discard. */
   readonly dirty: boolean;
   readonly onForm: (form: Form | null) => void;
 }
 
-/** What the bytes are read as: the guess, any encoding, the binary forms that fit, or a message that users add. */
+/** Selects how to decode the bytes: automatically, with an encoding, as a binary form, or as a protobuf message. */
 export function FormSelect({ cluster, draft, chosenForm: chosen, dirty, onForm }: FormSelectProps) {
   const { open, path } = draft;
   const t = useTranslations('node.value');
   const protobuf = useTranslations('protobuf');
   const [asking, setAsking] = useState(false);
-  // A message is known by its own name, without those of its packages.
+  // Shows the message name without its package.
   const message = open.protobuf?.hint.message.split('.').at(-1);
   const nameOf = (form: Form): string =>
     form === 'schema' && message !== undefined ? message : t(`forms.${form}`);

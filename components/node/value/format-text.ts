@@ -1,14 +1,9 @@
 import { layOutJson } from '@/lib/data/values/layout';
 import { isJson, type Shape } from './open-value';
 
-/**
- * Tidying and checking text. Loaded when asked for. JSON is formatted by moving white space only, so that a number of 20
- * digits keeps all of them.
- */
-
 export interface TextFault {
   readonly message: string;
-  /** From 1; null where the parser does not say. */
+  /** 1-based. Null if the parser does not report a line. */
   readonly line: number | null;
 }
 
@@ -16,6 +11,7 @@ export function canFormat(shape: Shape): boolean {
   return shape === 'json' || shape === 'xml';
 }
 
+/** JSON is formatted by changing only white space, so that a 20-digit number keeps all its digits. */
 export async function formatText(shape: Shape, text: string, lineSeparator: string): Promise<string> {
   const bom = text.startsWith('\uFEFF') ? '\uFEFF' : '';
   const body = text.slice(bom.length);
@@ -35,7 +31,7 @@ export async function formatText(shape: Shape, text: string, lineSeparator: stri
   return text;
 }
 
-/** What is wrong with the text as the shape it is shown as; null where nothing is, or the shape has no grammar. */
+/** Returns the first syntax error, or null if there is none. Only JSON and YAML are checked. */
 export async function checkText(shape: Shape, text: string): Promise<TextFault | null> {
   const body = text.replace(/^\uFEFF/, '');
   if (body.trim() === '') return null;

@@ -6,7 +6,7 @@ import { onDemand, type OnDemand } from '@/components/ui/on-demand';
 import { Skeleton } from '@/components/ui/panel';
 import type { CodeEditorProps } from './code-editor';
 
-// What only some visits need: CodeMirror, which is large, comes when something is edited or compared.
+// CodeMirror is large, so it is loaded only when a value is edited or compared.
 
 export function EditorSkeleton() {
   return (
@@ -25,7 +25,6 @@ export const LazyCompareEditor = dynamic(() => import('./compare-editor'), {
   loading: EditorSkeleton,
 });
 
-/** The text editor. */
 export const codeEditor: OnDemand<{ readonly CodeEditor: ComponentType<CodeEditorProps> }> = onDemand(
   () => import('./code-editor'),
 );

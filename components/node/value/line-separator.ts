@@ -1,6 +1,6 @@
 /**
- * Which line separator an editor must be given so that it returns the text byte for byte. CodeMirror, left alone, reads
- * CRLF, CR and LF alike and writes LF back; told one separator, it keeps every other character as it is.
+ * The separator with which an editor returns the text byte for byte. By default, CodeMirror converts CRLF and CR to LF.
+ * With an explicit separator, it leaves all other characters unchanged.
  */
 export type LineSeparator = '\n' | '\r\n' | '\r';
 export type LineEndings = 'lf' | 'crlf' | 'cr' | 'mixed';
@@ -13,7 +13,7 @@ export function lineEndings(text: string): LineEndings {
   return first === '\n' ? 'lf' : first === '\r\n' ? 'crlf' : 'cr';
 }
 
-/** Mixed endings split at LF; the CRs then show as characters of their own. */
+/** Mixed line endings are split at LF, and the CRs appear as separate characters. */
 export function lineSeparatorOf(text: string): LineSeparator {
   const endings = lineEndings(text);
   return endings === 'crlf' ? '\r\n' : endings === 'cr' ? '\r' : '\n';

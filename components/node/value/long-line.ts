@@ -1,5 +1,5 @@
 /**
- * A longer line has no colours, folds or distant brackets in the editor: it draws thousands of its characters at once, and would
- * make an element of each part with every key.
+ * Longer lines get no highlighting, folds or distant bracket matching. The editor renders thousands of their characters
+ * at once, and would create an element for each token on every keystroke.
  */
 export const longLineCharacters = 10_000;

@@ -1,9 +1,9 @@
 import type { Shape } from './open-value';
 import { xmlTags } from './reader/tokens';
 
-/** How the parts of a JSON or XML text lie in each other, told from its brackets or tags alone. */
+/** Finds the nesting of a JSON or XML text from its brackets or tags, without a parser. */
 
-/** A bracket or a tag that opens a part or closes one. */
+/** An opening or closing bracket or tag. */
 export interface Edge {
   readonly from: number;
   readonly to: number;
@@ -12,7 +12,7 @@ export interface Edge {
 
 const jsonEdge = /"(?:[^"\\\n]|\\.)*"?|[{}[\]]/g;
 
-/** Brackets that stand in no string, or tags but for those that are whole by themselves; other shapes have none. */
+/** Yields JSON brackets outside strings, or XML tags that are not self-closing. Other shapes have no edges. */
 export function* edgesOf(text: string, shape: Shape): Generator<Edge> {
   if (shape === 'json') {
     for (const { 0: found, index: from } of text.matchAll(jsonEdge))
@@ -23,7 +23,7 @@ export function* edgesOf(text: string, shape: Shape): Generator<Edge> {
   }
 }
 
-/** What can be folded of a text at its first line: the outermost part that begins on it and ends below. */
+/** Returns the foldable range of the first line: the outermost block that starts on it and ends on a later line. */
 export function foldOf(
   text: string,
   lineLength: number,
@@ -43,7 +43,7 @@ export function foldOf(
   return null;
 }
 
-/** The edge at a place, rather the one that ends there, and its partner; null where the text has none for it. */
+/** Returns the edge at an offset (preferring the one that ends there) and its match, or null if there is no edge. */
 export function pairAt(
   text: string,
   at: number,
@@ -68,7 +68,7 @@ export function pairAt(
   return best;
 }
 
-/** By how many steps a line is indented over the one before it, cut where it begins: by what that one leaves open. */
+/** Returns the change in indentation level for a new line. `before` and `after` are the texts around the line break. */
 export function stepsAfter(before: string, after: string, shape: Shape): number {
   let open = 0;
   for (const { opens } of edgesOf(before, shape)) open = opens ? open + 1 : Math.max(0, open - 1);
@@ -76,7 +76,7 @@ export function stepsAfter(before: string, after: string, shape: Shape): number 
   return Math.min(open, 1) - (closes ? 1 : 0);
 }
 
-/** The name of the XML element that is open between two texts, where the second does not close it. */
+/** Returns the XML element that is open at the end of `before`, unless `after` closes it. */
 export function unclosedAt(before: string, after: string): string | null {
   const open: string[] = [];
   for (const edge of edgesOf(before, 'xml')) {

@@ -2,29 +2,31 @@ import { encoderOf, faultOf, formsOf, readValue, textAs, type ReadOptions } from
 import type { Packing, Form } from '@/lib/data/values/reading';
 import { packerOf } from '@/lib/data/values/unpack';
 
-/** A value in the form that people read. */
+/** A value unpacked and decoded for display. */
 export interface OpenReading {
   /** Outermost first. */
   readonly layers: readonly Packing[];
-  /** The bytes inside of them; the stored bytes themselves where there are none. */
+  /** The unpacked bytes, or the stored bytes if there are no layers. */
   readonly inner: Uint8Array;
-  /** Null where nothing is known that the bytes could be; then only hex and base64 are honest. */
+  /** Null if the bytes match no known form. They can then be shown only as hex or base64. */
   readonly form: Form | null;
   readonly text: string | null;
-  /** What the bytes are packed in by their mark, though they do not unpack. */
+  /** The packing that the magic bytes indicate, if unpacking failed. */
   readonly stuck: Packing | null;
   /** The binary forms that could be chosen instead. */
   readonly otherForms: readonly Form[];
-  /** Other content packed in the same way; null where packing would not give the value's own bytes again. */
+  /** Packs other content in the same way. Null if packing does not reproduce the original bytes. */
   readonly pack: ((content: Uint8Array) => Uint8Array) | null;
-  /** A text as bytes of the form, null where it has none; null itself where the value's own text would give other ones. */
+  /**
+   * Encodes a text, or returns null if it cannot. The field is null if encoding does not reproduce the original bytes.
+   */
   readonly encode: ((text: string) => Uint8Array | null) | null;
   readonly decode: (content: Uint8Array) => string | null;
-  /** Why a text has no bytes, where the form knows more than the place. */
+  /** Returns why a text cannot be encoded, if the form reports more than a position. */
   readonly explain: (text: string) => string | null;
 }
 
-/** Opens what is no plain text. Loaded when such a value is first met. */
+/** Decodes a value that is not plain text. This module is loaded on first use. */
 export async function openReading(stored: Uint8Array, options: ReadOptions): Promise<OpenReading> {
   const { path = '', schema = null } = options;
   const reading = await readValue(stored, options);
@@ -46,7 +48,7 @@ export async function openReading(stored: Uint8Array, options: ReadOptions): Pro
   };
 }
 
-/** Why something fails; null where it works. */
+/** Returns the message of the error that `attempt` throws, or null if it succeeds. */
 function reasonOf(attempt: () => unknown): string | null {
   try {
     attempt();

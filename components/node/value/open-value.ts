@@ -7,8 +7,8 @@ import type { OpenReading } from './open-reading';
 import { looksLikeProperties } from './properties';
 
 /**
- * A value opened for a page: what it is packed in, the text inside, and the way back to bytes. Only what would return the
- * value's own bytes is offered for editing.
+ * Opens a value for display: unpacks it, decodes its text and provides the reverse steps. A decoded value is editable
+ * only if these steps reproduce the original bytes.
  */
 
 export const shapes = ['text', 'json', 'xml', 'yaml', 'properties', 'hex', 'base64'] as const;
@@ -17,17 +17,17 @@ export type Shape = (typeof shapes)[number];
 export interface OpenValue extends OpenReading {
   readonly shape: Shape;
   readonly bom: boolean;
-  /** What it was opened with, to open other values in the same way. */
+  /** The protobuf option that was used, so that other values can be opened in the same way. */
   readonly protobuf: HowToOpen['protobuf'];
 }
 
 export interface HowToOpen {
-  /** Shows the stored bytes, whatever they could be read as. */
+  /** Shows the stored bytes without unpacking or decoding them. */
   readonly raw?: boolean;
-  /** The form that a person chose. */
+  /** The form that the user selected. */
   readonly form?: Form | null;
   readonly path?: string;
-  /** The message that the value is by its path. */
+  /** The protobuf message that is assigned to the value's path. */
   readonly protobuf?: { readonly cluster: string; readonly hint: ProtobufHint } | null;
 }
 
@@ -38,7 +38,7 @@ export async function openValue(stored: Uint8Array, how: HowToOpen = {}): Promis
   const isMessage = protobuf !== null && form === null && stored.length > 0;
   if (raw || ((form === null || form === 'utf-8') && isPlainText && !isMessage))
     return plainValue(stored, text);
-  // Most values are plain text and never need the readers of all other forms.
+  // Most values are plain text and do not need the decoders, so these are loaded on demand.
   const { openReading } = await import('./open-reading');
   const schema = protobuf === null ? null : await schemaFor(protobuf.cluster, protobuf.hint);
   const opened = await openReading(stored, { form, path, schema, zstd: unpackOnServer });
@@ -68,7 +68,7 @@ function plainValue(stored: Uint8Array, text: string | null): OpenValue {
   };
 }
 
-/** The shape of a text by its look; null (not UTF-8) and what is not readable are hex. */
+/** Detects the shape of a text. Returns hex for null (not UTF-8) and for unreadable text. */
 export function shapeOf(text: string | null): Shape {
   if (text === null || !isReadable(text)) return 'hex';
   const body = text.replace(/^\uFEFF/, '').trim();
@@ -88,7 +88,7 @@ export function isJson(text: string): boolean {
   }
 }
 
-/** Every line is a mapping, a list item, a comment, or indented below one; one `key: value` alone is rather a sentence. */
+/** Every line must be a mapping, a list item, a comment or indented. A single `key: value` is more likely a sentence. */
 function looksLikeYaml(text: string): boolean {
   if (/^---(\s|$)/.test(text)) return true;
   const said = text.split(/\r\n|\r|\n/).filter((line) => line.trim() !== '' && !/^\s*#/.test(line));

@@ -1,11 +1,11 @@
 /**
- * Java `.properties` as java.util.Properties reads them: `key=value`, `key: value`, `key value`; `#` and `!` comments; a
- * backslash continues the line or escapes a character. Used to recognise the format and to name the keys of a value.
+ * Parses Java `.properties` like java.util.Properties: `key=value`, `key: value`, `key value`, comments with `#` or
+ * `!`, and a backslash that continues the line or escapes a character.
  */
 export interface Property {
   readonly key: string;
   readonly value: string;
-  /** From 1. */
+  /** 1-based. */
   readonly line: number;
 }
 
@@ -25,7 +25,7 @@ export function parseProperties(text: string): Property[] {
   return properties;
 }
 
-/** An odd number of backslashes at the end. */
+/** A line continues if it ends with an odd number of backslashes. */
 function continues(line: string): boolean {
   return ((/\\+$/.exec(line)?.[0].length ?? 0) & 1) === 1;
 }
@@ -44,7 +44,7 @@ function unescape(text: string): string {
   );
 }
 
-/** Whether the text is plausibly a properties file: every line that says something has a name, and most an `=`. */
+/** Whether all lines except blanks and comments look like `name=…`. With four or more lines, 80% are enough. */
 export function looksLikeProperties(text: string): boolean {
   const said = text.split(/\r\n|\r|\n/).filter((line) => line.trim() !== '' && !/^\s*[#!]/.test(line));
   if (said.length === 0) return false;

@@ -5,8 +5,8 @@ import { xmlTags } from './reader/tokens';
 const lengthMax = 1_048_576;
 
 /**
- * A text as it is best read, where that is not how it is stored: JSON and XML of one line get more of them, and letters
- * that were written as codes are letters again. Null where nothing would change.
+ * Pretty-prints a text for reading: indents single-line JSON and XML, and shows escaped letters as letters. Returns
+ * null if nothing would change.
  */
 export function readingText(shape: Shape, text: string): string | null {
   if (text.length > lengthMax) return null;

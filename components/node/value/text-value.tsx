@@ -9,24 +9,24 @@ import type { Spot } from './reader/spot';
 import { ValueReader } from './reader/value-reader';
 
 export interface TextValueProps extends Omit<CodeEditorProps, 'spot'> {
-  /** Whether it is being edited. */
+  /** Whether editing has begun. */
   readonly begun: boolean;
-  /** The text laid out for reading, until it is edited; null where it reads well as it is. */
+  /** The pretty-printed text, shown until editing begins. Null if the stored text is shown. */
   readonly reading: string | null;
-  /** Editing begins, and the focus goes there. */
+  /** Starts editing and moves the focus to the editor. */
   readonly onBegin: () => void;
 }
 
 /**
- * A text as it is read, and from the moment it is edited in its editor. Most visits only look, and the editor is large: it
- * is fetched when the pointer or the focus comes near, and takes the reader's place once it is there.
+ * Shows a text in the reader, and in the editor once editing begins. Most visits only read and the editor is large, so
+ * it is loaded on hover or focus, and replaces the reader when it is ready.
  */
 export function TextValue({ begun, reading, onBegin, ...editor }: TextValueProps) {
   const { shape, readOnly } = editor;
   const text = reading ?? editor.text;
   const [near, setNear] = useState(false);
   const [spot, setSpot] = useState<Spot | null>(null);
-  // What does not show as it is stays in the editor even when it is edited into something that would.
+  // A text that the reader cannot show stays in the editor, even if it later becomes plain.
   const [plain, setPlain] = useState(true);
   if (plain && !begun && !isPlain(text)) setPlain(false);
   const inEditor = begun || !plain;
@@ -48,9 +48,9 @@ export function TextValue({ begun, reading, onBegin, ...editor }: TextValueProps
         readOnly
           ? null
           : (clicked) => {
-              // A place in what was laid out is none in what is stored.
+              // Positions in the pretty-printed text do not apply to the stored text.
               setSpot(reading === null ? clicked : null);
-              // A fetch that failed is tried again.
+              // Retries if loading the editor failed.
               codeEditor.request();
               onBegin();
             }

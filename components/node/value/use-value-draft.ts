@@ -11,33 +11,33 @@ import { openValue, type HowToOpen, type Shape } from './open-value';
 
 export interface ValueDraft {
   readonly cluster: string;
-  /** Null until the value is read, and where it was not. */
+  /** Null until the value is loaded, or if it was omitted. */
   readonly draft: Draft | null;
   readonly dirty: boolean;
-  /** The node's version where it is another than the edited one started from. */
+  /** The znode's current version, if it differs from the version that the edit is based on. */
   readonly behind: number | null;
   readonly setText: (text: string) => void;
-  /** False where the text cannot be shown so. */
+  /** Returns false if the text cannot be shown in that shape. */
   readonly setShape: (shape: Shape) => boolean;
   readonly setRaw: (raw: boolean) => void;
-  /** Reads the value in a form; null for the one that is guessed. */
+  /** Decodes the value with a form. Null detects the form. */
   readonly setForm: (form: Form | null) => void;
   readonly choice: Choice;
   readonly choose: (change: Choice) => void;
-  /** Puts the bytes of a file in place of the value. */
+  /** Replaces the value with a file's bytes. */
   readonly setBytes: (bytes: Uint8Array) => Promise<void>;
   readonly setToNull: () => void;
-  /** Starts editing where the value is null. */
+  /** Starts editing a null value. */
   readonly startFromNull: () => void;
-  /** Drops the edits and shows what stands there now. */
+  /** Discards the edits and shows the current value. */
   readonly discard: () => void;
-  /** Keeps the text but bases it on another stored value, whose version the next save is checked against. */
+  /** Keeps the text but bases it on another stored value, whose version the next save expects. */
   readonly rebase: (stored: Uint8Array | null, version: number) => Promise<void>;
-  /** After a save: these bytes stand there now, so nothing is unsaved. */
+  /** Makes the saved bytes the new base, so that the draft is clean. */
   readonly settle: (stored: Uint8Array | null, stat: StatView) => void;
 }
 
-/** The draft of the node on screen. It follows the node until it is edited; from then on only its person changes it. */
+/** Holds the draft of the current znode. It follows the znode's value until the user edits it. */
 export function useValueDraft(cluster: string, node: NodeResponse | undefined): ValueDraft {
   const [draft, setDraft] = useState<Draft | null>(null);
   const [takes, setTakes] = useState(0);
@@ -66,14 +66,14 @@ export function useValueDraft(cluster: string, node: NodeResponse | undefined): 
     (text: string) => setDraft((held) => held && { ...held, text, toNull: false }),
     [],
   );
-  /** Shows the stored value anew in another way; edits are dropped with the old one. */
+  /** Opens the stored value again with other preferences. This discards the edits. */
   const reopen = (change: Choice): void => {
     setDraft((held) => held && { ...held, text: held.baseText, toNull: false, started: false });
     choose({ raw: undefined, form: undefined, shape: undefined, ...change });
   };
   return {
     cluster,
-    // A value that can no longer be read leaves nothing to show but what was typed.
+    // If the value can no longer be read, only a draft with unsaved edits is shown.
     draft: draft?.path === path && (dataOmitted === null || dirty) ? draft : null,
     dirty,
     behind: draft !== null && dirty && path === draft.path && version !== draft.version ? version : null,
@@ -118,7 +118,7 @@ export function useValueDraft(cluster: string, node: NodeResponse | undefined): 
   };
 }
 
-/** The same object while it says the same. */
+/** Keeps the object's identity while its fields are unchanged. */
 function useProtobufHint(cluster: string, node: NodeResponse | undefined): HowToOpen['protobuf'] {
   const { message = null, revision = '', fault = null } = node?.protobuf ?? {};
   return useMemo(
@@ -127,7 +127,7 @@ function useProtobufHint(cluster: string, node: NodeResponse | undefined): HowTo
   );
 }
 
-/** The edited text over another stored value. */
+/** Returns the edited text on top of another stored value. */
 async function rebased(
   draft: Draft,
   stored: Uint8Array | null,
@@ -137,13 +137,13 @@ async function rebased(
   const theirs = stored ?? new Uint8Array(0);
   const open = await openValue(theirs, how);
   if (open.pack === null || open.encode === null) {
-    // What stands there now can only be read; mine goes on as the bytes that it would store.
+    // Their value cannot be edited in decoded form, so continue with the bytes that my draft would store.
     const mine = await storedOf(draft);
     const bare = await openValue(theirs, { raw: true });
     if (mine !== null && !isDraftFault(mine)) return withBytes({ ...draft, stored, version }, bare, mine);
   }
   const based = newDraft({ ...draft, version }, stored, open, { raw: how.raw === true, shape: draft.shape });
-  // Where theirs is no text, mine goes on as the bytes it stands for.
+  // If their value is not text, convert my draft to the same byte notation.
   const { text, marked } = (based.shape === draft.shape ? null : inShape(draft, based.shape)) ?? draft;
   return { ...based, text, marked, toNull: draft.toNull, started: true };
 }

@@ -21,19 +21,19 @@ import type { NodeResponse } from '@/lib/api/znodes';
 export interface ValueTabProps {
   readonly node: NodeResponse;
   readonly value: ValueDraft;
-  /** Why nothing may be changed; null where it may. */
+  /** Why the value is read-only. Null if it can be changed. */
   readonly readOnly: string | null;
-  /** Editing was asked for: the editor takes the focus, and says so. */
+  /** The user asked to edit. The editor takes the focus and calls `onEditing`. */
   readonly editing: boolean;
   readonly onEditing: () => void;
   readonly onLoadFull: () => void;
-  /** Asks for a value that is masked; null for those who may not. */
+  /** Requests a masked value. Null if the user lacks the permission. */
   readonly onReveal: (() => void) | null;
   readonly loadingFull: boolean;
   readonly onSave: () => void;
 }
 
-/** The value under its toolbar: as it is stored, or as what it was recognised as. */
+/** Shows the toolbar and the value, raw or decoded. */
 export function ValueEditor(props: ValueTabProps) {
   const { draft } = props.value;
   return draft && <DraftEditor {...props} value={{ ...props.value, draft }} />;
@@ -50,7 +50,7 @@ function DraftEditor({ node, value, readOnly, editing, onEditing, onSave }: Draf
   const [focusing, setFocusing] = useState(false);
   const { draft } = value;
   const format = useFormat(value, draft);
-  // Whichever of these changes, it is another text, with another editor.
+  // A change to any of these means a different text, which needs a new editor.
   const textKey = `${draft.path}@${draft.czxid}${lineSeparatorOf(draft.baseText)}${String(draft.raw)}`;
   const begun = begunIn === textKey || editing || draft.started;
   const fixed = fixedBy(draft);
@@ -133,7 +133,7 @@ function DraftEditor({ node, value, readOnly, editing, onEditing, onSave }: Draf
   );
 }
 
-/** The text laid out for reading, until it is edited, and what switches that off and on. */
+/** Returns the pretty-printed text (until editing begins) and its toggle. */
 function useLayout(value: ValueDraft, { shape, text }: Draft, begun: boolean) {
   const { choice, choose, dirty } = value;
   const canLayOut = !begun && !dirty;
@@ -158,7 +158,7 @@ function useFormat(value: ValueDraft, { shape, text }: Draft): () => Promise<voi
   };
 }
 
-/** What saving does to the packing, or why there is no saving. */
+/** Explains that saving packs the value again, or why the decoded value is read-only. */
 function PackingNote({ draft, fixed }: { readonly draft: Draft; readonly fixed: 'packing' | 'form' | null }) {
   const t = useTranslations('node.value');
   const { layers, form } = draft.open;
@@ -175,7 +175,7 @@ function PackingNote({ draft, fixed }: { readonly draft: Draft; readonly fixed: 
   );
 }
 
-/** Why a value is not shown as the message that its path is to have. */
+/** Explains why a value is not shown as the protobuf message that is assigned to its path. */
 function MismatchNote({ hint }: { readonly hint: ProtobufHint | null }) {
   const t = useTranslations('protobuf');
   if (hint === null) return null;

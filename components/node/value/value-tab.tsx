@@ -11,7 +11,7 @@ import { Skeleton } from '@/components/ui/panel';
 import { EmptyState } from '@/components/ui/states';
 import type { ValueTabProps } from './value-editor';
 
-// The toolbar and the editor come when there is a value to show.
+// The toolbar and the editor are loaded only when there is a value to show.
 const ValueEditor = dynamic(() => import('./value-editor').then((module) => module.ValueEditor), {
   ssr: false,
   loading: ValueSkeleton,
@@ -19,7 +19,7 @@ const ValueEditor = dynamic(() => import('./value-editor').then((module) => modu
 
 const FileInput = dynamic(() => import('./file-buttons').then((module) => module.FileInput), { ssr: false });
 
-/** The value in its detected format, editable where that is honest, with what is missing explained. */
+/** Shows the value in its detected format, or explains why there is nothing to show. */
 export function ValueTab(props: ValueTabProps) {
   const { node, value, readOnly } = props;
   const t = useTranslations('node.value');
@@ -51,7 +51,7 @@ export function ValueTab(props: ValueTabProps) {
   return <ValueEditor {...props} />;
 }
 
-/** Asked to edit what holds nothing yet, it is given content. */
+/** Starts a draft if the user asks to edit a null or empty value. */
 function useStart({ value, editing }: ValueTabProps): void {
   const { draft, startFromNull } = value;
   useEffect(() => {

@@ -24,28 +24,27 @@ export interface ValueToolbarProps {
   readonly onRaw: (raw: boolean) => void;
   readonly onForm: (form: Form | null) => void;
   readonly chosenForm: Form | null;
-  /** Null where the value cannot be replaced. */
+  /** Null if the value cannot be replaced. */
   readonly onFile: ((bytes: Uint8Array) => Promise<void>) | null;
-  /** The text laid out for reading; null where it reads well as it is stored. */
+  /** The toggle for pretty-printing. Null if it would change nothing. */
   readonly layout: { readonly isOn: boolean; readonly toggle: () => void } | null;
-  /** Unsaved edits: the wrapping cannot be taken off or put on under them. */
+  /** Switching between raw and decoded is disabled while there are unsaved edits. */
   readonly dirty: boolean;
   readonly wrapLines: boolean;
   readonly onWrapLines: (wrap: boolean) => void;
-  /** Null where the value cannot be edited. */
+  /** Null if the value cannot be edited. */
   readonly edit: {
-    /** It can be replaced, but not edited as it is shown. */
+    /** The value can be replaced, but not edited in its decoded form. */
     readonly isFixed: boolean;
     readonly format: () => void;
     readonly setToNull: () => void;
-    /** Null where it is being edited already, or needs no beginning. */
+    /** Null if editing has already begun or needs no explicit start. */
     readonly begin: (() => void) | null;
-    /** The pointer or the focus has come to what begins it. */
+    /** Called on hover or focus of the Edit button, to preload the editor. */
     readonly near: () => void;
   } | null;
 }
 
-/** What the value is and how it is shown. */
 export function ValueToolbar(props: ValueToolbarProps) {
   const { draft, onShape, onRaw, dirty, wrapLines, onWrapLines, edit, layout } = props;
   const t = useTranslations('node.value');
@@ -68,7 +67,7 @@ export function ValueToolbar(props: ValueToolbarProps) {
       <ValueBadges draft={draft} />
       <div className="ml-auto flex items-center gap-1">
         {edit !== null && !edit.isFixed && shape !== 'hex' && (
-          // It keeps its room once editing began, so that the text below does not move.
+          // The button keeps its space while editing, so that the text below does not move.
           <Button
             tone="quiet"
             icon={PencilLine}
@@ -130,7 +129,7 @@ export function ValueToolbar(props: ValueToolbarProps) {
   );
 }
 
-/** One click to the stored bytes as hex, one click back to what they were recognised as. */
+/** Switches between the stored bytes as hex and the decoded value. */
 function toggleRaw(draft: Draft, onShape: (shape: Shape) => void, onRaw: (raw: boolean) => void): void {
   if (draft.raw) {
     onRaw(false);
@@ -141,7 +140,7 @@ function toggleRaw(draft: Draft, onShape: (shape: Shape) => void, onRaw: (raw: b
   }
 }
 
-/** Whether what is shown is something else than the stored bytes as UTF-8. */
+/** Whether the shown text is anything other than the stored bytes as UTF-8. */
 function isDecoded({ layers, form }: OpenValue): boolean {
   return layers.length > 0 || (form !== null && form !== 'utf-8');
 }

@@ -38,15 +38,12 @@ export interface HexEditorProps {
   readonly label: string;
   readonly onChange: (bytes: Uint8Array) => void;
   readonly onSave: () => void;
-  /** The focus is to come here; it says when it did. */
+  /** Requests the focus. The editor calls `onFocused` once it has it. */
   readonly takeFocus: boolean;
   readonly onFocused: () => void;
 }
 
-/**
- * Bytes as offset, hex and text. The focus stays on the grid and `aria-activedescendant` names the byte under the cursor;
- * only the rows in sight exist.
- */
+/** A virtualized hex editor. The focus stays on the grid, and `aria-activedescendant` names the byte at the cursor. */
 export default function HexEditor(props: HexEditorProps) {
   const { readOnly, label, takeFocus, onFocused } = props;
   const t = useTranslations('node.value.hex');
@@ -133,7 +130,7 @@ export default function HexEditor(props: HexEditorProps) {
   );
 }
 
-/** As many bytes as the grid has room for, measured before it is first painted and whenever its width changes. */
+/** Returns how many bytes fit in a row. Measures before the first paint and on every resize. */
 function useBytesPerRow(grid: RefObject<HTMLDivElement | null>): number {
   const [perRow, setPerRow] = useState(16);
   useLayoutEffect(() => {
@@ -154,7 +151,7 @@ interface StatusLineProps {
   readonly readOnly: boolean;
 }
 
-/** Where the cursor stands, what is selected, and what typing does. */
+/** Shows the cursor's offset, the selection and the input mode. */
 function StatusLine({ state, selection, readOnly }: StatusLineProps) {
   const t = useTranslations('node.value.hex');
   const { cursor, bytes, pane } = state;
@@ -171,7 +168,7 @@ function StatusLine({ state, selection, readOnly }: StatusLineProps) {
   );
 }
 
-/** Copies the selection as hex, or as text from the column of text; pastes the same way. */
+/** Copies and pastes as hex in the hex pane, and as text in the text pane. */
 function useClipboard(state: HexState, readOnly: boolean, take: (step: HexStep) => void) {
   const t = useTranslations('node.value');
   const toast = useToast();

@@ -5,13 +5,13 @@ const utf8 = new TextEncoder();
 
 export type HexStep = { readonly state: HexState } | { readonly tooMany: true };
 
-/** How the bytes lie on screen: bytes in a row, rows in sight. */
+/** The bytes per row and the number of visible rows. */
 export interface HexLayout {
   readonly perRow: number;
   readonly pageRows: number;
 }
 
-/** What a key does to the bytes; null where it is none of the editor's. */
+/** Applies a key press. Returns null if the editor does not handle the key. */
 export function stepFor(
   press: KeyPress,
   state: HexState,
@@ -38,7 +38,7 @@ export function stepFor(
   }
 }
 
-/** What moves the cursor or selects; it changes no byte. */
+/** Handles the keys that move the cursor or select. */
 function moveFor(
   shortcut: ReturnType<typeof shortcutOf<'hex'>>,
   press: KeyPress,

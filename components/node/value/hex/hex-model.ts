@@ -1,43 +1,43 @@
 /**
- * Editing bytes as a decision: the state and a step in, the next state out. Pure, so that what a key does to the bytes is
- * tested without a browser. Offsets are those of bytes; the cursor may stand one past the last byte, where typing adds.
+ * The hex editor's state transitions, as pure functions that are tested without a browser. Offsets are in bytes. The
+ * cursor may be one past the last byte, where typing appends.
  */
 
-/** Bytes that can be edited; beyond this a value is exchanged as a file. */
+/** Larger values can only be downloaded and uploaded as files. */
 export const hexBytesMax = 65_536;
 const undoMax = 1_000;
 
 export type HexPane = 'hex' | 'text';
 
-/** Pixels: a byte stands 24 wide as hex and 8 as text, each eight bytes 8 apart; offset, gaps and padding take the rest. */
+/** In pixels: a byte takes 24 as hex and 8 as text, and groups of eight are 8 apart. Offset and padding take 104. */
 const byteWidth = 32;
 const eightsGap = 8;
 const besideBytes = 104;
 
-/** How many bytes stand in a row of that many pixels without scrolling sideways; four at least. */
+/** Returns how many bytes fit in a row of `width` pixels: 16, 8 or at least 4. */
 export function bytesPerRow(width: number): number {
   const fits = (bytes: number): boolean =>
     besideBytes + bytes * byteWidth + (Math.ceil(bytes / 8) - 1) * eightsGap <= width;
   return [16, 8].find(fits) ?? 4;
 }
 
-/** `removed` at an offset gave way to `added`; the other way round takes it back. */
+/** `added` replaced `removed` at an offset. Undo does the reverse. */
 interface Edit {
   readonly at: number;
   readonly removed: Uint8Array;
   readonly added: Uint8Array;
-  /** Where the cursor stood before. */
+  /** The cursor before the edit. */
   readonly cursor: number;
 }
 
 export interface HexState {
   readonly bytes: Uint8Array;
   readonly cursor: number;
-  /** The other end of the selection; null where nothing is selected. */
+  /** The other end of the selection. Null if nothing is selected. */
   readonly anchor: number | null;
-  /** Whether the first digit of the byte under the cursor is typed already. */
+  /** Whether the first digit of the byte at the cursor has been typed. */
   readonly halfTyped: boolean;
-  /** Typing moves what follows along, instead of going over it. */
+  /** Whether typing inserts instead of overwriting. */
   readonly insert: boolean;
   readonly pane: HexPane;
   readonly done: readonly Edit[];
@@ -57,7 +57,7 @@ export function hexState(bytes: Uint8Array): HexState {
   };
 }
 
-/** The selected bytes, end exclusive; null where none are. */
+/** Returns the selected range (`to` is exclusive), or null if it is empty. */
 export function selectionOf({ cursor, anchor, bytes }: HexState): { from: number; to: number } | null {
   if (anchor === null) return null;
   const to = Math.min(Math.max(cursor, anchor) + 1, bytes.length);
@@ -65,7 +65,7 @@ export function selectionOf({ cursor, anchor, bytes }: HexState): { from: number
   return from < to ? { from, to } : null;
 }
 
-/** Moves the cursor within the bytes and one past them. */
+/** Moves the cursor, at most to one past the last byte. */
 export function moved(state: HexState, to: number, extend: boolean): HexState {
   const cursor = Math.max(0, Math.min(state.bytes.length, to));
   return { ...state, cursor, anchor: extend ? (state.anchor ?? state.cursor) : null, halfTyped: false };
@@ -83,7 +83,7 @@ function spliced(bytes: Uint8Array, at: number, removed: number, added: Uint8Arr
   return next;
 }
 
-/** Null where the bytes would become more than can be edited. */
+/** Returns null if the result would exceed `hexBytesMax`. */
 function replaced(state: HexState, at: number, count: number, added: Uint8Array): HexState | null {
   if (state.bytes.length - count + added.length > hexBytesMax) return null;
   const edit = { at, removed: state.bytes.slice(at, at + count), added, cursor: state.cursor };
@@ -97,7 +97,7 @@ function replaced(state: HexState, at: number, count: number, added: Uint8Array)
   };
 }
 
-/** Takes the selection out, or the byte under the cursor (`back`: the one before it). */
+/** Deletes the selection, or else the byte at the cursor (with `back`, the one before it). */
 export function removed(state: HexState, back: boolean): HexState {
   const { from, to } = selectionOf(state) ?? {
     from: back ? state.cursor - 1 : state.cursor,
@@ -108,7 +108,7 @@ export function removed(state: HexState, back: boolean): HexState {
   return { ...next, cursor: from };
 }
 
-/** Puts bytes in place of the selection, over what stands at the cursor, or between, by the mode; null where too many. */
+/** Replaces the selection, or else inserts or overwrites at the cursor. Returns null above `hexBytesMax`. */
 export function put(state: HexState, added: Uint8Array): HexState | null {
   const selection = selectionOf(state);
   const at = selection?.from ?? state.cursor;
@@ -118,7 +118,7 @@ export function put(state: HexState, added: Uint8Array): HexState | null {
   return next === null ? null : { ...next, cursor: at + added.length };
 }
 
-/** One hex digit: the first makes the high half of a byte, the second its low half. Null where too many. */
+/** The first digit sets the high nibble of a byte, the second the low one. Returns null above `hexBytesMax`. */
 export function typedDigit(state: HexState, digit: number): HexState | null {
   const at = selectionOf(state)?.from ?? state.cursor;
   if (state.halfTyped) {

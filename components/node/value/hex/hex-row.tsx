@@ -10,7 +10,7 @@ export interface HexRowProps {
   readonly id: string;
   readonly index: number;
   readonly top: number;
-  /** How many bytes a row holds; the last one may have fewer. */
+  /** The last row may have fewer bytes. */
   readonly perRow: number;
   readonly bytes: Uint8Array;
   readonly cursor: number;
@@ -18,7 +18,7 @@ export interface HexRowProps {
   readonly selection: { readonly from: number; readonly to: number } | null;
 }
 
-/** One row: where it begins, its bytes, and what of them is printable ASCII. One cell past the last byte takes more. */
+/** One row with offset, hex and ASCII. The cell after the last byte is for appending. */
 export const HexRow = memo(function HexRow(props: HexRowProps) {
   const { id, index, top, perRow, bytes, cursor, pane, selection } = props;
   const first = index * perRow;

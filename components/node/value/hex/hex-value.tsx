@@ -14,7 +14,7 @@ export interface HexValueProps extends Omit<HexEditorProps, 'bytes' | 'onChange'
   readonly onText: (text: string) => void;
 }
 
-/** The bytes in their editor; of more than can be edited the beginning shows, to be read only. */
+/** The hex editor for a draft. A value above `hexBytesMax` is truncated and read-only. */
 export default function HexValue({ text, onText, ...props }: HexValueProps) {
   const t = useTranslations('node.value.hex');
   const { locale } = useDisplay();

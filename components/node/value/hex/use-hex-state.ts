@@ -4,7 +4,7 @@ import { useState } from 'react';
 import { sameBytes } from '@/lib/data/values/bytes';
 import { hexState, type HexState } from './hex-model';
 
-/** The editor's state over the draft's bytes: other bytes from outside begin it anew, where the cursor was. */
+/** Holds the editor's state. Different bytes from outside reset it, but keep the cursor. */
 export function useHexState(
   bytes: Uint8Array,
   onChange: (bytes: Uint8Array) => void,

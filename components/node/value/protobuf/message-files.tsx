@@ -18,7 +18,7 @@ export interface MessageFilesProps {
   readonly change: ReturnType<typeof useChangeProtobuf>;
 }
 
-/** The files that define messages, each with what is wrong with it, and the button that adds more. */
+/** Lists the protobuf definition files with their errors, and lets the user add more. */
 export function MessageFiles({ files, change }: MessageFilesProps) {
   const t = useTranslations('protobuf');
   const { locale } = useDisplay();
@@ -110,7 +110,7 @@ function FileRow({
   );
 }
 
-/** A broken file says where; anything else is an error as others are. */
+/** Shows the parse errors of an invalid file. Other errors are shown as usual. */
 function ChangeFailure({ error }: { readonly error: Error }) {
   const t = useTranslations('protobuf');
   const faults = isApiError(error, 'BAD_REQUEST') ? error.details.faults : undefined;

@@ -19,14 +19,14 @@ import { MessageFiles } from './message-files';
 export interface ProtobufDialogProps {
   readonly cluster: string;
   readonly path: string;
-  /** The bytes that the message has, out of what packs them. */
+  /** The value's unpacked bytes. */
   readonly bytes: Uint8Array;
   readonly onClose: () => void;
-  /** The value is shown by the message from now on. */
+  /** Called after the message of a path was set or removed. */
   readonly onSaved: () => void;
 }
 
-/** Which message the values below a path are, and the files that define messages. */
+/** Assigns a protobuf message to the values below a path, and manages the definition files. */
 export default function ProtobufDialog(props: ProtobufDialogProps) {
   const t = useTranslations('protobuf');
   const common = useTranslations('common');
@@ -164,14 +164,14 @@ function Choice({ messages, message, onMessage, places, place, onPlace }: Choice
   );
 }
 
-/** The path and those above it, the nearest first. There are two at least. */
+/** Returns the path and its ancestors, nearest first. The result has at least two items. */
 function placesOf(path: string): string[] {
   const names = path.split('/').filter((name) => name !== '');
   const places = names.map((_, index) => `/${names.slice(0, names.length - index).join('/')}`);
   return [...places, '/', ...(places.length === 0 ? ['/'] : [])];
 }
 
-/** The value on screen as the message, before anything is saved. */
+/** Previews the current value as the selected message, before anything is saved. */
 function Preview({ set, message, bytes }: { set: string; message: string; bytes: Uint8Array }) {
   const t = useTranslations('protobuf');
   const registry = useMemo(() => openSchemas(fromBase64(set)), [set]);

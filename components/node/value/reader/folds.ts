@@ -1,7 +1,7 @@
 import { edgesOf } from '../nesting';
 import type { Shape } from '../open-value';
 
-/** Which lines of a text can be folded, each with the line on which its part ends; both from 0. */
+/** Maps each foldable line to the line on which its block ends. Both are 0-based. */
 export function foldsOf(text: string, shape: Shape): ReadonlyMap<number, number> {
   const folds = new Map<number, number>();
   const open: number[] = [];
@@ -12,7 +12,7 @@ export function foldsOf(text: string, shape: Shape): ReadonlyMap<number, number>
     if (edge.opens) open.push(line);
     else {
       const from = open.pop();
-      // The outermost part that begins on a line ends last.
+      // The outermost block that starts on a line closes last, so it wins.
       if (from !== undefined && line > from + 1) folds.set(from, line);
     }
   }

@@ -12,17 +12,16 @@ import { piecesOf, type Piece } from './marks';
 import { tokenColors, type Run } from './tokens';
 
 export interface LineProps {
-  /** From 0. */
+  /** 0-based. */
   readonly index: number;
   readonly runs: readonly Run[];
   readonly wrapLines: boolean;
-  /** How many lines are folded away above it. */
+  /** The number of folded lines directly above this one. */
   readonly skipped: number;
-  /** Null where nothing on it can be folded. */
+  /** Null if the line cannot be folded. */
   readonly fold: { readonly isFolded: boolean; readonly toggle: () => void } | null;
 }
 
-/** One line of the reader, with its number and what folds it. */
 export function Line({ index, runs, wrapLines, skipped, fold }: LineProps) {
   const pieces = useMemo(() => piecesOf(runs), [runs]);
   return (

@@ -1,14 +1,14 @@
 import { meaningsIn, type Meaning } from '@/lib/data/values/meanings';
 import type { Run } from './tokens';
 
-/** What a line shows besides its text: blanks that nobody would see, and words that have a meaning. */
+/** An annotation in a line: invisible white space, or a recognized time, size or address. */
 export interface Mark {
   readonly from: number;
   readonly to: number;
   readonly what: 'blank' | Meaning;
 }
 
-/** Blanks at the end, and those that look like an ordinary one. */
+/** Trailing white space, and Unicode spaces that look like an ordinary one. */
 const hiddenBlank = /[ \t]+$|(?! )\p{Zs}+/gu;
 
 export function marksOf(line: string): Mark[] {
@@ -25,7 +25,7 @@ export interface Piece extends Run {
   readonly mark: Mark | null;
 }
 
-/** The runs of a line, cut where a mark begins or ends. */
+/** Splits the runs of a line at the boundaries of its marks. */
 export function piecesOf(runs: readonly Run[]): Piece[] {
   const marks = marksOf(runs.map(({ text }) => text).join(''));
   if (marks.length === 0) return runs.map((run) => ({ ...run, mark: null }));

@@ -1,16 +1,16 @@
 import type { Shape } from '../open-value';
 
-/** A place in a text, and where on screen its line stands: editing begins there, and the line stays where it is. */
+/** A position in a text and the screen offset of its line. Editing starts there without moving the line. */
 export interface Spot {
-  /** From 1. */
+  /** 1-based. */
   readonly line: number;
-  /** Characters before it in the line. */
+  /** 0-based. */
   readonly column: number;
-  /** Pixels from the top of the view to the characters of the line. */
+  /** Pixels from the top of the view to the line's text. */
   readonly top: number;
 }
 
-/** Shapes whose parts the editor folds, in a gutter that the reader leaves free. */
+/** Whether the editor has a fold gutter for the shape. The reader reserves the same space. */
 export function hasFolds(shape: Shape): boolean {
   return shape === 'json' || shape === 'xml';
 }

@@ -2,9 +2,9 @@ import { lineSeparatorOf } from '../line-separator';
 import type { Shape } from '../open-value';
 
 /**
- * What parts of a text are, by its shape: enough to colour a value, looked at or edited. A reading by a few patterns and no
- * parser, so what is no well-formed text of its shape gets some colours, never a fault. Each pattern takes time in
- * proportion to the text: what is not closed goes to its end.
+ * Tokenizes values for syntax highlighting in the reader and the editor. It uses regular expressions instead of a
+ * parser, so malformed text never causes an error. Each pattern runs in linear time: an unclosed token extends to the
+ * end.
  */
 export type TokenKind = 'name' | 'string' | 'literal' | 'tag' | 'comment' | 'mark';
 
@@ -17,7 +17,7 @@ export const tokenColors: Readonly<Record<TokenKind, string>> = {
   mark: 'text-ink-2',
 };
 
-/** A stretch of one line in one colour; null is the text's own. */
+/** A part of a line in one color. A null kind means the default color. */
 export interface Run {
   readonly text: string;
   readonly kind: TokenKind | null;
@@ -29,7 +29,7 @@ export interface Token {
   readonly kind: TokenKind;
 }
 
-/** The text line by line; the runs joined, with the line separator between lines, are the text again. */
+/** Splits a text into lines of runs. Joining them with the line separator reproduces the text. */
 export function linesOf(text: string, shape: Shape): Run[][] {
   const lines: Run[][] = [[]];
   const separator = lineSeparatorOf(text);
@@ -49,7 +49,7 @@ export function linesOf(text: string, shape: Shape): Run[][] {
   return lines;
 }
 
-/** The parts that have a colour, in their order. */
+/** Returns the colored tokens in text order. */
 export function tokensOf(text: string, shape: Shape): Iterable<Token> {
   switch (shape) {
     case 'json':
@@ -65,7 +65,7 @@ export function tokensOf(text: string, shape: Shape): Iterable<Token> {
   }
 }
 
-/** Each match of a pattern, as the kind that its group is named by. */
+/** Yields a token for each match. The name of the matching group is its kind. */
 function* matches(text: string, pattern: RegExp, offset = 0): Generator<Token> {
   for (const match of text.matchAll(pattern)) {
     const from = offset + match.index;
@@ -82,7 +82,7 @@ const xmlPart =
 const xmlInTag =
   /(?<mark><\/?|\/?>|=)|(?<tag>(?<=^<\/?)[\w:.-]+)|(?<string>"[^"]*"|'[^']*')|(?<name>[^\s=<>"'/]+)/g;
 
-/** The tags of an XML text as wholes, of which comments and character data hold none. */
+/** Yields whole XML tags, skipping comments and CDATA. */
 export function* xmlTags(text: string): Generator<Token> {
   for (const token of matches(text, xmlPart)) if (token.kind === 'tag') yield token;
 }
@@ -94,13 +94,13 @@ function* xmlTokens(text: string): Generator<Token> {
   }
 }
 
-/** Lines with where they begin, whatever ends them. */
+/** Yields non-empty lines with their offsets, for any line ending. */
 function* linesAt(text: string): Generator<{ readonly line: string; readonly from: number }> {
   for (const match of text.matchAll(/[^\r\n]+/g)) yield { line: match[0], from: match.index };
 }
 
 const yamlLead = /^(?:\s*- +)*\s*/;
-/** Blanks before the colon are in it. */
+/** Includes the spaces before the colon. */
 const yamlKey =
   /^(?:"(?:[^"\\]|\\.)*"\s*|'(?:[^']|'')*'\s*|[^\s#"'[\]{},&*!|>%@`:-][^:#]*|-[^\s:#][^:#]*)(?=:(?:\s|$))/;
 const yamlRest =

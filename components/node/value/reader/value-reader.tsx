@@ -13,16 +13,16 @@ export interface ValueReaderProps {
   readonly shape: Shape;
   readonly wrapLines: boolean;
   readonly label: string;
-  /** The editor is on its way. */
+  /** Whether the editor is loading. */
   readonly busy: boolean;
-  /** Somebody is about to edit, perhaps; null where it cannot be edited. */
+  /** Called on hover or focus, to preload the editor. Null if the text is read-only. */
   readonly onNear: (() => void) | null;
-  /** Editing begins, where was clicked, or at the start; null where it cannot be edited. */
+  /** Starts editing at the clicked position, or at the start for null. The prop is null if the text is read-only. */
   readonly onEdit: ((spot: Spot | null) => void) | null;
   readonly onSave: () => void;
 }
 
-/** A text to be read, selected and searched by the browser's own means. It lies as in the editor, so that nothing moves. */
+/** A read-only view with the browser's own selection and search. Its layout matches the editor's, so nothing shifts. */
 export function ValueReader(props: ValueReaderProps) {
   const { text, shape, wrapLines, label, busy, onNear, onEdit } = props;
   const host = useRef<HTMLDivElement>(null);
@@ -86,7 +86,7 @@ function toggled(lines: ReadonlySet<number>, line: number): ReadonlySet<number> 
   return next;
 }
 
-/** The lines in sight, each with how many are folded away above it. */
+/** Returns the lines that are not folded away, each with the number of folded lines directly above it. */
 function shownLines(
   count: number,
   folds: ReadonlyMap<number, number>,
@@ -102,7 +102,7 @@ function shownLines(
   return shown;
 }
 
-/** Where the caret stands in the lines; null where it is in none of them. */
+/** Returns the caret's position, or null if it is outside the lines. */
 function spotOf(host: HTMLElement, selection: Selection | null): Spot | null {
   const node = selection?.focusNode ?? null;
   const element = node instanceof Element ? node : (node?.parentElement ?? null);
