@@ -1,8 +1,8 @@
-# The console, and a ZooKeeper member in the manner of the official image (docs/containers.md):
+# The console, and a ZooKeeper member that works like the official image (docs/containers.md):
 #   docker build -t zoodeck .
 ARG BASE=node:24-bookworm-slim
 
-# Both steps before the last run on the builder's own processor: no other one has to be emulated.
+# The first two stages run on the builder's own architecture, so they need no emulation.
 FROM --platform=$BUILDPLATFORM ${BASE} AS package
 WORKDIR /source
 COPY package.json package-lock.json ./
@@ -17,11 +17,11 @@ RUN --mount=type=secret,id=npmrc,target=/root/.npmrc \
     case "$TARGETARCH" in amd64) cpu=x64 ;; *) cpu=${TARGETARCH:-$(node -p process.arch)} ;; esac \
     && npm install --global --prefix /image/opt/zoodeck --os linux --cpu "$cpu" \
       --omit dev --no-audit --no-fund /zoodeck.tgz
-# The names that scripts made for the official image call.
+# Scripts written for the official image call these commands by name.
 RUN cd /image/opt/zoodeck/bin && ln -s ../lib/node_modules/zoodeck/server/bin/*.sh .
 COPY server/deploy/zkProbe /image/opt/zoodeck/bin/
 COPY server/deploy/docker-entrypoint.sh server/deploy/healthcheck.sh /image/
-# Group 0 may write too: OpenShift runs containers as a user of its own in that group.
+# Group 0 can write too, because OpenShift runs containers as an arbitrary user in that group.
 RUN cd /image && mkdir conf data datalog logs && chown 1000:0 conf data datalog logs && chmod 775 conf data datalog logs
 
 FROM ${BASE}
@@ -34,7 +34,7 @@ ENV PATH=/opt/zoodeck/bin:$PATH \
     ZOO_DATA_LOG_DIR=/datalog \
     ZOO_LOG_DIR=/logs
 COPY --from=install /image /
-# The official image's data belongs to this user as well.
+# The same user that owns the data in the official image.
 USER 1000:1000
 # As in the official image, `docker exec NAME bin/zkCli.sh` works.
 WORKDIR /opt/zoodeck

@@ -21,7 +21,7 @@ const nodeGlobals = [
   'performance',
 ];
 
-// The folders whose code must give the same answer for the same input: no socket, file, timer, clock or chance in them.
+// The code in these folders must be deterministic: no sockets, files, timers, clocks or randomness.
 const pureFolders = [
   'lib/base',
   'lib/jute',
@@ -96,20 +96,20 @@ export default defineConfig(
       'no-restricted-globals': ['error', ...impureGlobals],
       'no-restricted-properties': [
         'error',
-        { object: 'Date', property: 'now', message: 'Time arrives from the shell.' },
-        { object: 'Math', property: 'random', message: 'Chance arrives from the shell.' },
+        { object: 'Date', property: 'now', message: 'Take the time as a parameter.' },
+        { object: 'Math', property: 'random', message: 'Take random values as a parameter.' },
       ],
       'no-restricted-syntax': [
         'error',
         spreadLiterals,
         {
           selector: 'NewExpression[callee.name="Date"][arguments.length=0]',
-          message: 'Time arrives from the shell.',
+          message: 'Take the time as a parameter.',
         },
       ],
       'no-restricted-imports': [
         'error',
-        // Hashing is a function of its input; everything else of Node touches the world.
+        // Hashing and compression are deterministic. All other Node modules are banned.
         {
           patterns: [
             { regex: '^node:(?!(crypto|zlib)$)', message: 'This folder is pure (ARCHITECTURE.md).' },
@@ -135,7 +135,7 @@ export default defineConfig(
     },
   },
   {
-    // Code that browsers run, against the versions in package.json's "browserslist" (docs/browsers.md).
+    // Checks browser code against the versions in package.json's "browserslist" (docs/browsers.md).
     files: browserFolders.map((folder) => `${folder}/**/*.{ts,tsx}`),
     ignores: ['app/api/**'],
     plugins: { browsers },

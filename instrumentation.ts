@@ -1,4 +1,4 @@
-/** Next calls this once when the console's process starts, before it answers anybody. */
+/** Next calls this once when the console's process starts, before it serves any request. */
 export async function register(): Promise<void> {
   if (process.env.NEXT_RUNTIME !== 'nodejs') return;
   const { consoleHost } = await import('@/lib/config/host');

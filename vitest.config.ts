@@ -6,7 +6,7 @@ import { projects, steps, type Project } from './tests/tiers.mjs';
 const root = fileURLToPath(new URL('.', import.meta.url));
 const alias = { '@': root.replace(/\/$/, ''), 'server-only': `${root}tests/support/server-only.ts` };
 
-/** Files run side by side, because they share nothing but the machine (tests/support/ports.ts keeps their ports apart). */
+/** Test files run in parallel. They share only the machine, and tests/support/ports.ts gives them separate ports. */
 function project({ step, timeoutMs, ...own }: Project) {
   return {
     resolve: { alias },
@@ -15,19 +15,19 @@ function project({ step, timeoutMs, ...own }: Project) {
       testTimeout: timeoutMs,
       hookTimeout: timeoutMs,
       maxWorkers: steps[step]!.workers,
-      // Where one vitest command names projects of several steps, these run one after the other.
+      // If one vitest command names projects from several steps, the steps run one after another.
       sequence: { groupOrder: Object.keys(steps).indexOf(step) },
       setupFiles: [`${root}tests/support/property-sizes.ts`],
       environment: 'node' as const,
-      // Only ends what never comes: on a busy machine, a second is soon over.
+      // Generous, because a busy machine is slow. It only limits how long a failing poll takes.
       expect: { poll: { timeout: 60_000, interval: 100 } },
     },
   };
 }
 
 /**
- * Files that take long for their size, by which vitest orders them. They begin before all others: one that began last would
- * run alone while the other worker has nothing left to do.
+ * Test files that are slow for their size, which is what vitest sorts by. They start first: if one started last, it
+ * would run alone while the other worker is idle.
  */
 const longest = [
   'install/image',

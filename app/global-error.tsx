@@ -2,7 +2,7 @@
 
 import './globals.css';
 
-/** The last resort, when even the root layout failed: no providers stand here, so it says its two sentences in both languages. */
+/** Shown when even the root layout fails. No providers are available here, so the text is in both languages. */
 export default function GlobalError({ reset }: { readonly reset: () => void }) {
   return (
     <html lang="en">

@@ -43,7 +43,7 @@ export default async function RootLayout({ children }: { readonly children: Reac
   );
 }
 
-/** The nonce of this response's policy, which the console's server also puts on the request. */
+/** Extracts the nonce from this response's Content Security Policy. The console's server also sets it on the request. */
 function nonceOf(policy: string | null): string | undefined {
   return /'nonce-([^']+)'/.exec(policy ?? '')?.[1];
 }

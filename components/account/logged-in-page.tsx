@@ -6,7 +6,7 @@ import { useTranslations } from 'use-intl';
 import { EmptyState } from '@/components/ui/states';
 import { tellLogin } from './login-channel';
 
-/** The end of a login in a window of its own: the page that opened it goes on. */
+/** The last page of a login in a popup window. It notifies the page that opened it, then closes. */
 export function LoggedInPage() {
   const t = useTranslations('account.loggedIn');
   useEffect(() => {

@@ -15,7 +15,7 @@ export function LoggedOutPage() {
         icon={LogOut}
         title={t('title')}
         actions={
-          // Not by the router: the next page begins without anything of this one.
+          // A full page load instead of the router, so that no state from this page survives.
           <a href={`${basePath}${pagePaths.logIn()}`} className={buttonClass('primary')}>
             {t('again')}
           </a>

@@ -6,7 +6,7 @@ import { loginGate } from '@/lib/queries/login-gate';
 
 const LoginDialog = dynamic(() => import('./login-dialog').then((module) => module.LoginDialog));
 
-/** Stands once, at the root: when the login ends while somebody works, they log in again over the page. */
+/** Mounted once, at the root. If the login expires while the user is working, it opens a login dialog over the page. */
 export function LoginAgain() {
   const state = useSyncExternalStore(loginGate.subscribe, loginGate.get, () => 'open' as const);
   const [wanted, setWanted] = useState(false);

@@ -1,6 +1,6 @@
 import { basePath } from '@/lib/queries/paths';
 
-/** Tabs of one browser share their login: what one begins, all go on with. */
+/** The tabs of a browser share their login, so a login in one tab lets all of them continue. */
 const nameOfChannel = () => `zoodeck-login${basePath}`;
 
 export function tellLogin(): void {

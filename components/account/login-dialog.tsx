@@ -13,7 +13,7 @@ import { LoginForm } from './login-form';
 import { useTopmost } from './use-topmost';
 import { useVisitor } from './visitor';
 
-/** What is on the page is of whoever it was made for. Somebody else gets a new one. */
+/** Resumes after a login. Reloads if a different user logged in, because the page holds the previous user's data. */
 function goOn(before: string | undefined, { person }: Me): void {
   if (person === null) return;
   if (before !== undefined && person.name !== before) return void window.location.reload();
@@ -28,7 +28,7 @@ export function LoginDialog({ open }: { readonly open: boolean }) {
   const turn = useTopmost(open, '[data-login]');
   useEffect(() => {
     if (!open) return;
-    // Another tab, a window of the provider or the proxy may have logged in.
+    // The user may have logged in through another tab, the provider's popup or the proxy.
     const look = () =>
       void readMe().then(
         (me) => goOn(name, me),

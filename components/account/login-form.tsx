@@ -12,18 +12,18 @@ import { useLogIn } from './use-log-in';
 const nothingChanges = () => () => undefined;
 
 export interface LoginFormProps {
-  /** Filled in already. */
+  /** Prefills the user name. */
   readonly name?: string;
   readonly onDone: (me: Me) => void;
 }
 
-/** Password managers know it by its names, and by the page that goes on after it. */
+/** Password managers recognize the form by its field names, and by the navigation that follows it. */
 export function LoginForm({ name, onDone }: LoginFormProps) {
   const t = useTranslations('account.login');
   const { state, submit } = useLogIn(onDone);
   const password = useRef<HTMLInputElement>(null);
   const [capsLock, setCapsLock] = useState(false);
-  // Before the code of the page has loaded, the browser would send the form by itself.
+  // Before hydration, the browser would submit the form natively.
   const isReady = useSyncExternalStore(
     nothingChanges,
     () => true,

@@ -7,9 +7,9 @@ import { Fault, LoginForm } from './login-form';
 import { useVisitor } from './visitor';
 
 export interface LoginPageProps {
-  /** Where to go on: an address of this console, without the sub-path. */
+  /** The page to open after the login: a path in this console, without the base path. */
   readonly next: string;
-  /** Why a provider sent somebody back without a login. */
+  /** Why the login at an identity provider failed. */
   readonly fault: string | null;
 }
 
@@ -23,7 +23,7 @@ export function LoginPage({ next, fault }: LoginPageProps) {
       {fault !== null && <Fault title={t('failed')} next={fault} />}
       {isProxyAlone && <Fault title={t('noWay')} next={t('noWayNext')} />}
       {ways.password && (
-        // A new page knows nothing of the one before it, and browsers offer to keep the password.
+        // A full page load clears all previous state, and makes browsers offer to save the password.
         <LoginForm onDone={() => window.location.replace(`${basePath}${next}`)} />
       )}
       {ways.password && ways.providers.length > 0 && (

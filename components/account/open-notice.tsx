@@ -5,7 +5,7 @@ import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { useVisitor } from './visitor';
 
-/** Without a login, on an address that others reach. It comes back with the next page load. */
+/** Warns that others can reach the console without a login. If dismissed, it reappears on the next page load. */
 export function OpenNotice() {
   const t = useTranslations('account.open');
   const { isOpenToAll } = useVisitor();

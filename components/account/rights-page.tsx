@@ -14,7 +14,7 @@ import { RoleList } from './role-list';
 import { useAccessAddress } from './use-access-address';
 import { useVisitor } from './visitor';
 
-/** Why somebody may or may not do something: what arrived with the login, and which roles apply. */
+/** Explains why a user has or lacks a permission: the details from the login, and the roles that apply. */
 export function RightsPage() {
   const t = useTranslations('account.rights');
   if (useVisitor().needsLogin) return <Rights />;
@@ -102,7 +102,7 @@ function Arrived({ person }: { readonly person: AccessResponse['person'] }) {
   );
 }
 
-/** Why a login at a provider brought no groups: without them, most people see an empty console. */
+/** Explains why the identity provider sent no groups. Without groups, most users see an empty console. */
 function GroupsNote({ facts }: Pick<AccessResponse['person'], 'facts'>) {
   const t = useTranslations('account.rights');
   const { groupsFrom, groupsClaim = '' } = facts;

@@ -7,7 +7,7 @@ import type { AccessRole } from '@/lib/api/access';
 
 const order = ['grants', 'path', 'right', 'cluster', 'who', null] as const;
 
-/** The roles that come nearest to the answer are first. */
+/** Lists roles, starting with those that come closest to granting the permission. */
 export function RoleList({ roles }: { readonly roles: readonly AccessRole[] }) {
   const sorted = [...roles].sort(
     (left, right) =>

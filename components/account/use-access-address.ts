@@ -13,7 +13,7 @@ const fields = {
 
 const orNull = (text: string | undefined): string | null => text || null;
 
-/** The question is in the address, so that a refusal can link to it and somebody can send it on. */
+/** Keeps the query in the URL, so that a permission error can link to it and users can share it. */
 export function useAccessAddress() {
   const [query, setQuery] = useQueryStates(fields, { history: 'push' });
   const { user, groups, cluster, right, path } = query;
@@ -26,7 +26,7 @@ export function useAccessAddress() {
   };
   return {
     question,
-    /** Changes with the question. */
+    /** Changes whenever the query changes. */
     key: JSON.stringify(query),
     ask: (next: AccessQuestion) =>
       void setQuery({

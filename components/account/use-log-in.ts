@@ -9,7 +9,7 @@ import { logIn } from '@/lib/queries/login';
 export interface LogInState {
   readonly busy: boolean;
   readonly error: unknown;
-  /** When the next try is taken; null where nothing waits. */
+  /** When the next attempt is allowed, or null if there is no wait. */
   readonly waitsUntil: number | null;
 }
 
@@ -21,7 +21,7 @@ function failed(error: unknown): LogInState {
   return { ...idle, waitsUntil: consoleTime(Date.now()) + waitMs };
 }
 
-/** Tries a name and a password; `onDone` follows a login, and the form stays busy until the page has gone on. */
+/** Logs in with a name and password. On success it calls `onDone`, and the form stays busy until the page moves on. */
 export function useLogIn(onDone: (me: Me) => void) {
   const [state, setState] = useState(idle);
   const submit = async (name: string, password: string): Promise<boolean> => {

@@ -4,7 +4,7 @@ import { useEffect, useState } from 'react';
 
 const dialogs = '[role=dialog], [role=alertdialog]';
 
-/** Whether a dialog came to the page that is not the one with this mark. */
+/** Whether the nodes include a dialog that does not contain the selector `mark`. */
 function hasOther(nodes: NodeList, mark: string): boolean {
   return [...nodes].some(
     (node) =>
@@ -15,8 +15,8 @@ function hasOther(nodes: NodeList, mark: string): boolean {
 }
 
 /**
- * A key for a dialog that must stay above all others: it changes when another one opens over it, so that it opens anew on top. The code
- * of that one may have been loading when the request failed.
+ * Returns a React key for a dialog that must stay on top. The key changes when another dialog opens over it, which
+ * remounts it. The other dialog's code may still have been loading when the request failed.
  */
 export function useTopmost(open: boolean, mark: string): number {
   const [turn, setTurn] = useState(0);

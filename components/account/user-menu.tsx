@@ -14,7 +14,7 @@ async function leave(): Promise<void> {
   window.location.assign(next ?? `${basePath}${pagePaths.loggedOut()}`);
 }
 
-/** Who is logged in; nothing where nobody has to be. */
+/** The menu of the logged-in user. Renders nothing if no user is logged in. */
 export function UserMenu() {
   const t = useTranslations('account.menu');
   const router = useRouter();

@@ -6,9 +6,9 @@ import type { Visitor } from '@/lib/api/login';
 const VisitorContext = createContext<Visitor | null>(null);
 export const VisitorProvider = VisitorContext.Provider;
 
-/** Who reads this page, as the server found it when it sent the page. */
+/** Returns the page's visitor, as the server determined it when it rendered the page. */
 export function useVisitor(): Visitor {
   const visitor = useContext(VisitorContext);
-  if (visitor === null) throw new Error('useVisitor stands outside Providers.');
+  if (visitor === null) throw new Error('useVisitor must be used inside Providers.');
   return visitor;
 }

@@ -29,7 +29,7 @@ function callsOf({ paths }: ApiDescription): Call[] {
 
 const isOfCluster = ({ path }: Call): boolean => path.includes('{cluster}');
 
-/** Every route with examples that work when they are pasted. */
+/** Lists every API route, with examples that are ready to paste. */
 export function ApiPage() {
   const t = useTranslations('apiDocs');
   const { data, error, refetch } = useDescription();

@@ -1,6 +1,6 @@
 import type { OperationText, SchemaText } from '@/lib/api/description';
 
-/** Examples of a request as people paste them, and types as they read them. Pure. */
+/** Pure functions that format example requests and readable types for the API page. */
 
 export interface Call {
   readonly method: string;
@@ -10,12 +10,12 @@ export interface Call {
 }
 
 export interface Place {
-  /** The address in front of `/api`. */
+  /** The part of the URL before `/api`. */
   readonly origin: string;
   readonly cluster: string | undefined;
 }
 
-/** Stands for what only an earlier answer tells. */
+/** A placeholder for an ID that comes from an earlier response. */
 const unknownId = 'ID';
 
 function addressOf({ path, operation }: Call, { origin, cluster }: Place): string {
@@ -60,7 +60,7 @@ export function typescriptOf(call: Call, place: Place): string {
   return `const response = await fetch(${request});\nconsole.log(await response.${isJson ? 'json' : 'text'}());`;
 }
 
-/** A schema as a TypeScript type. */
+/** Formats a JSON schema as a TypeScript type. */
 export function typeOf(schema: SchemaText, indent = ''): string {
   if (schema.const !== undefined) return JSON.stringify(schema.const);
   if (schema.enum !== undefined) return schema.enum.map((value) => JSON.stringify(value)).join(' | ');

@@ -11,7 +11,7 @@ export interface RouteDetailsProps {
   readonly place: Place;
 }
 
-/** One route: closed a line, open with its examples. */
+/** One route: a single line that expands to show examples. */
 export function RouteDetails({ call, place }: RouteDetailsProps) {
   const t = useTranslations('apiDocs');
   const [isOpen, setOpen] = useState(false);

@@ -2,7 +2,7 @@
 
 import { useTranslations } from 'use-intl';
 
-/** Actions in the order in which the filter lists them. */
+/** The actions of the audit log, in the order in which the filter lists them. */
 export const actNames = [
   ...['login', 'logout', 'request', 'reveal', 'download', 'settings', 'tokenAdd', 'tokenRemove'],
   ...['create', 'createPath', 'set', 'acl', 'delete', 'quota', 'change', 'propose'],
@@ -13,7 +13,7 @@ export const actNames = [
 ] as const;
 export type ActName = (typeof actNames)[number];
 
-/** The name of an action; of one that the page does not know, its own word. */
+/** Returns a function that translates an action's name. An unknown action is shown as it is. */
 export function useActName(): (act: string) => string {
   const t = useTranslations('audit.acts');
   return (act) => {

@@ -12,7 +12,7 @@ import type { AuditAddress } from './use-audit-address';
 const results = ['done', 'started', 'refused', 'failed', 'unknown'] as const;
 const all = '*';
 
-/** What the page shows: each filter is in the address too. */
+/** The audit log's filters. Each one is also stored in the URL. */
 export function AuditFilter({ query, isFiltered, set, clear }: AuditAddress) {
   const t = useTranslations('audit');
   const nameOf = useActName();

@@ -19,7 +19,7 @@ import { DetailsCell, ResultCell, WhereCell, WhoCell } from './line-cells';
 import { beginningOf } from './periods';
 import { useAuditAddress, type AuditAddress } from './use-audit-address';
 
-/** An empty filter is none; a path that is being typed begins with a slash only later. */
+/** Ignores empty filters, and removes trailing slashes from the path. */
 function filtersOf({ query }: AuditAddress, now: number): AuditFilters {
   const { q, who, act, result, cluster, path, since } = query;
   const given = (text: string | null) => (text === null || text.trim() === '' ? undefined : text.trim());
@@ -34,7 +34,7 @@ function filtersOf({ query }: AuditAddress, now: number): AuditFilters {
   };
 }
 
-/** Who did what with the console, the newest first. */
+/** The audit log, newest entries first. */
 export function AuditPage() {
   const t = useTranslations('audit');
   const address = useAuditAddress();
@@ -87,7 +87,7 @@ interface LineTableProps {
   readonly onWho: (who: string) => void;
 }
 
-/** The page looks at the clock every second, and the lines stay the same. */
+/** Memoized, because the page renders every second as the clock ticks. */
 const LineTable = memo(function LineTable({ lines, onWho }: LineTableProps) {
   const t = useTranslations('audit');
   const nameOf = useActName();
@@ -114,7 +114,7 @@ const LineTable = memo(function LineTable({ lines, onWho }: LineTableProps) {
   return <Table stacks label={t('title')} columns={columns} rows={lines} rowKey={({ id }) => id} />;
 });
 
-/** Everything that fits the filters, not only the lines on the page. */
+/** Downloads all entries that match the filters, not only those on the page. */
 function DownloadMenu({ filters }: { readonly filters: AuditFilters }) {
   const t = useTranslations('audit');
   const save = (format: 'jsonl' | 'csv') =>

@@ -7,8 +7,6 @@ import { VisibleText } from '@/components/ui/visible-text';
 import type { AuditLineView } from '@/lib/api/audit';
 import { pagePaths } from '@/lib/queries/paths';
 
-/** The cells of one line. */
-
 const tones: Record<AuditLineView['result'], Tone> = {
   done: 'neutral',
   started: 'accent',
@@ -21,7 +19,7 @@ export interface LineCellProps {
   readonly line: AuditLineView;
 }
 
-/** What of a line is a text or a number, and nothing else: lines may come from later versions. */
+/** Returns a detail only if it has the expected type, because a later version may have written the entry. */
 const textOf = (line: AuditLineView, name: string): string | null => {
   const value = line.details?.[name];
   return typeof value === 'string' && value !== '' ? value : null;
@@ -81,7 +79,7 @@ export function ResultCell({ line }: LineCellProps) {
   return <Badge tone={tones[line.result]}>{t(line.result)}</Badge>;
 }
 
-/** Why, and what helps to understand the line. */
+/** The reason for the action, and other details of the entry. */
 export function DetailsCell({ line }: LineCellProps) {
   const t = useTranslations('audit');
   const [change, items, times] = ['change', 'items', 'times'].map((name) => numberOf(line, name));

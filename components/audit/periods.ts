@@ -1,10 +1,9 @@
-/** How far back the page looks. */
 export const auditPeriods = ['all', 'hour', 'day', 'week', 'month'] as const;
 export type AuditPeriod = (typeof auditPeriods)[number];
 
 const hourMs = 3_600_000;
 const lengths = { hour: hourMs, day: 24 * hourMs, week: 7 * 24 * hourMs, month: 30 * 24 * hourMs } as const;
-/** Times within one minute ask the same question. */
+/** Start times are rounded to the minute, so that the query does not change every second. */
 const stepMs = 60_000;
 
 export function beginningOf(period: AuditPeriod, now: number): string | undefined {

@@ -7,7 +7,7 @@ import { auditPeriods } from './periods';
 const results = ['done', 'started', 'refused', 'failed', 'unknown'] as const;
 const noFilter = { q: null, who: null, act: null, result: null, cluster: null, path: null, since: null };
 
-/** The filters, as a link to the page has them. */
+/** The filters of the audit log, stored in the URL. */
 export function useAuditAddress() {
   const [query, setQuery] = useQueryStates(
     {

@@ -18,15 +18,14 @@ const ScheduleDialog = dynamic(() => import('./schedule-dialog').then((module) =
 
 export interface BackupsPageProps {
   readonly cluster: string;
-  /** Null where nothing may be changed. */
+  /** Null if the cluster does not allow changes. */
   readonly onRestore: ((file: RestoredFile) => void) | null;
 }
 
-/** The scheduled backups of a cluster with their files. */
 export function BackupsPage({ cluster, onRestore }: BackupsPageProps) {
   const t = useTranslations('backups');
   const { data, error, refetch } = useBackups(cluster);
-  // From the tree: a schedule of this subtree.
+  // Set by a link from the tree, to create a schedule for that subtree.
   const [path, setPath] = useQueryState('path', parseAsString);
   const [edited, setEdited] = useState<BackupSchedule | 'new' | null>(null);
   const open = edited ?? (path === null ? null : 'new');

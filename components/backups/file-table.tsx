@@ -25,7 +25,7 @@ export interface FileTableProps {
   readonly onRestore: ((file: RestoredFile) => void) | null;
 }
 
-/** The files of a schedule, newest first. */
+/** The backup files of a schedule, newest first. */
 export function FileTable({ cluster, schedule, onRestore }: FileTableProps) {
   const t = useTranslations('backups.files');
   const [showsAll, setShowsAll] = useState(false);

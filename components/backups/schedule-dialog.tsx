@@ -16,15 +16,15 @@ import { TimesFields } from './times-fields';
 
 export interface ScheduleDialogProps {
   readonly cluster: string;
-  /** Null for a new one. */
+  /** Null when creating a schedule. */
   readonly schedule: BackupSchedule | null;
-  /** What a new one begins with. */
+  /** The initial path of a new schedule. */
   readonly path: string;
   readonly offered: BackupsResponse;
   readonly onClose: () => void;
 }
 
-/** Makes a schedule, or changes one. */
+/** Creates or edits a backup schedule. */
 export function ScheduleDialog({ cluster, schedule, path, offered, onClose }: ScheduleDialogProps) {
   const t = useTranslations('backups.form');
   const common = useTranslations('common');

@@ -10,11 +10,11 @@ import type { BackupSettings, BackupsResponse } from '@/lib/api/backups';
 import { backupKeepMax, backupPathsMax } from '@/lib/api/limits';
 import { pathFault } from '@/lib/protocol/path';
 
-/** What the form of a schedule holds, as text that may still be wrong. */
+/** The values of the schedule form, as text that may still be invalid. */
 
 export interface ScheduleForm {
   readonly name: string;
-  /** One a line. */
+  /** One path per line. */
   readonly paths: string;
   readonly kind: BackupTimes['kind'];
   readonly every: HourStep;
@@ -70,13 +70,13 @@ function timesOf({ kind, every, at, day, line }: ScheduleForm): BackupTimes {
   }
 }
 
-/** Of the console's machine, which may well be UTC. */
+/** Also accepts `UTC`: the default is the time zone of the console's machine, which is often UTC. */
 function isTimeZone(name: string): boolean {
   return isZone(name.toUpperCase() === 'UTC' ? 'utc' : name);
 }
 
 export interface FormFaults {
-  /** The first path that is none. */
+  /** The first invalid path. */
   readonly path: string | null;
   readonly tooManyPaths: boolean;
   readonly keep: boolean;

@@ -23,7 +23,7 @@ export interface SchedulePanelProps {
   readonly onRestore: FileTableProps['onRestore'];
 }
 
-/** One schedule: how it stands, what can be done, and its files. */
+/** One schedule, with its status, actions and files. */
 export function SchedulePanel({ cluster, schedule, onEdit, onRestore }: SchedulePanelProps) {
   const t = useTranslations('backups');
   const step = useBackupStep(cluster);
@@ -85,7 +85,7 @@ function Changes({ cluster, schedule, onEdit }: Omit<SchedulePanelProps, 'onRest
   const { id, name, paths, when, timeZone, folder, keep } = schedule;
   const settings = { name, paths, when, timeZone, folder, keep };
   const failed = (error: Error): void => toast({ tone: 'danger', title: name, detail: error.message });
-  // The panel is gone by then, and with it what `mutate` would call.
+  // Uses `mutateAsync`, because the panel has unmounted by then and the callbacks of `mutate` would not run.
   const undo = (): void => void step.mutateAsync({ step: 'add', settings }).catch(failed);
   const remove = (): void =>
     step.mutate(

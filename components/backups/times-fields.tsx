@@ -14,7 +14,7 @@ export interface TimesFieldsProps {
   readonly onForm: (change: Partial<ScheduleForm>) => void;
 }
 
-/** How often, and then what that still needs. */
+/** The backup frequency, and the extra fields that it needs. */
 export function TimesFields({ form, onForm }: TimesFieldsProps) {
   const t = useTranslations('backups.form');
   const dayName = useWeekdayNames();

@@ -2,7 +2,7 @@ import { useTranslations } from 'use-intl';
 import { useDisplay } from '@/components/ui/display';
 import { parseBackupTimes, weekdays, type BackupTimes, type Weekday } from '@/lib/base/backup-times';
 
-/** The first of February 2026 is a Sunday. */
+/** 1 February 2026 is a Sunday. */
 const sunday = Date.UTC(2026, 1, 1);
 const dayMs = 86_400_000;
 
@@ -12,7 +12,7 @@ export function useWeekdayNames(): (day: Weekday) => string {
   return (day) => names.format(sunday + weekdays.indexOf(day) * dayMs);
 }
 
-/** When backups are made, in the reader's language. */
+/** Returns a function that describes a schedule's times in the user's language. */
 export function useTimesWords(): (when: string, timeZone: string) => string {
   const t = useTranslations('backups.times');
   const dayName = useWeekdayNames();

@@ -18,12 +18,12 @@ import { Result } from './result';
 
 interface CheckDialogProps {
   readonly cluster: string;
-  /** Null for a new one. */
+  /** Null when creating a check. */
   readonly edited: CheckView | null;
   readonly onClose: () => void;
 }
 
-/** Adds or changes a check, and shows what it would find now. */
+/** Creates or edits a check, and previews its current result. */
 export function CheckDialog({ cluster, edited, onClose }: CheckDialogProps) {
   const t = useTranslations('checks.form');
   const common = useTranslations('common');

@@ -1,7 +1,7 @@
 import type { Check } from '@/lib/api/checks';
 import { checkPathFault, parseAge, parseCount, parseJsonPath, parseSameAs } from '@/lib/api/check-grammar';
 
-/** A check as the form holds it. An empty field expects nothing. */
+/** The text fields of the check form. An empty field sets no expectation. */
 
 export type TextField =
   'name' | 'path' | 'children' | 'ageBelow' | 'json' | 'is' | 'isNot' | 'contains' | 'sameAs';
@@ -11,7 +11,7 @@ export interface CheckForm extends Readonly<Record<TextField, string>> {
   readonly severity: Check['severity'];
 }
 
-/** How the form writes an empty value. */
+/** The text that represents an empty string in the form. */
 const empty = '""';
 const typed = (value: unknown): string => (value === undefined ? '' : String(value) || empty);
 
@@ -34,7 +34,7 @@ export function formOf(check: Check | null): CheckForm {
   };
 }
 
-/** What the form leaves as it was keeps its meaning from `before`: a number stays one. */
+/** Converts the form to a check. An unchanged field keeps its type from `before`, so a number stays a number. */
 export function checkOf(form: CheckForm, before: Check | null): Check {
   const head = { name: form.name.trim(), path: form.path.trim(), severity: form.severity };
   if (!form.exists) return { ...head, expect: { exists: false } };
@@ -60,7 +60,6 @@ export function checkOf(form: CheckForm, before: Check | null): Check {
   return { ...head, expect: { exists: staysOpen ? undefined : true, ...more } };
 }
 
-/** The fields whose text cannot be read. */
 export function faultsOf({ path, expect: { children, ageBelow, value, sameAs } }: Check): TextField[] {
   const wrong = {
     path: path !== '' && checkPathFault(path) !== null,

@@ -14,7 +14,7 @@ interface ResultProps {
 
 const previewed = 5;
 
-/** How many znodes are wrong, and the first of them. */
+/** Shows how many znodes fail the check, and lists the first ones. */
 export function Result({ cluster, result, isPreview = false }: ResultProps) {
   const t = useTranslations('checks.result');
   const { state, total, wrong, unread } = result;

@@ -6,7 +6,7 @@ import { formatBytes, formatNumber, formatRelative } from '@/lib/base/format';
 import { useNow } from '@/components/ui/now';
 import type { CommandResponse } from '@/lib/api/commands';
 
-/** How large the answer was, how long it took and how old it is. */
+/** Shows the size, duration and age of a response. */
 export function AnswerNote({ answer }: { readonly answer: CommandResponse }) {
   const t = useTranslations('commands');
   const { locale } = useDisplay();

@@ -15,7 +15,7 @@ import { cellKey, isNumeric, rowsShownMax, type AnswerTable as Answer } from './
 
 export interface AnswerTableProps {
   readonly table: Answer;
-  /** Those that match the filter. */
+  /** The rows that match the filter. */
   readonly rows: Answer['rows'];
   readonly filter: string;
   readonly onClear: () => void;
@@ -67,7 +67,7 @@ export function AnswerTable({ table, rows, filter, onClear }: AnswerTableProps) 
   );
 }
 
-/** Columns that the console made, and named; others are fields of the server's. */
+/** Columns that the console defines and translates. All others are field names from the server. */
 const ownColumns = ['name', 'value', 'kind', 'detail', 'session', 'path', 'address', 'digest'] as const;
 
 function useAnswerColumns(table: Answer): readonly Column<string[]>[] {
@@ -81,7 +81,7 @@ function useAnswerColumns(table: Answer): readonly Column<string[]>[] {
           key: name,
           head: own === undefined ? <span className="font-mono">{name}</span> : t(own),
           numeric,
-          // Two columns stand beside each other on a phone, too; more of them scroll.
+          // Two columns fit side by side even on a phone. More columns scroll.
           className: cx(
             'text-xs',
             index === 0 && 'font-mono',

@@ -14,7 +14,7 @@ import { AnswerTable } from './answer-table';
 
 const views = ['parsed', 'raw'] as const;
 
-/** An answer, parsed where the word has structure, else as it came; copied as either. */
+/** Shows a response as a table if the command's output has a structure, or else as raw text. Both can be copied. */
 export function AnswerView({ answer }: { readonly answer: CommandResponse }) {
   const t = useTranslations('commands');
   const common = useTranslations('common');

@@ -24,7 +24,7 @@ export interface CommandRunnerProps {
   readonly word: FourLetterWord;
 }
 
-/** Runs one word on one member. Cheap ones run when chosen; the rest wait for the button, and mutations for a yes. */
+/** Runs a four-letter word. Cheap ones run when selected, expensive ones on a click, mutating ones after confirmation. */
 export function CommandRunner({ cluster, member, word }: CommandRunnerProps) {
   const t = useTranslations('commands');
   const cost = costOf(word);

@@ -18,7 +18,7 @@ export interface WordListProps {
 const icons = { plain: Terminal, expensive: CircleGauge, mutating: PencilLine } as const;
 const costs = ['plain', 'expensive', 'mutating'] as const;
 
-/** All words with what each does, grouped by what it costs; a select on phones. */
+/** Lists the four-letter words with their descriptions, grouped by cost. Phones get a select instead. */
 export function WordList({ word, refusal, isKeeper, onChange }: WordListProps) {
   const t = useTranslations('commands');
   const offered = offeredWords.filter((item) => isWordOf(isKeeper, item));

@@ -8,7 +8,7 @@ import { Bytes, Duration, Num } from '@/components/ui/values';
 import type { ConsoleResponse } from '@/lib/api/console';
 import { Facts } from './facts';
 
-/** What the console never exceeds on a cluster, and how long it keeps what it remembers. */
+/** Shows the limits on the console's load on a cluster, and how long the console retains data. */
 export function BoundsPanel({ report }: { readonly report: ConsoleResponse }) {
   const t = useTranslations('console');
   const { locale } = useDisplay();

@@ -13,11 +13,11 @@ type Cost = ConsoleResponse['clusters'][number];
 
 export interface ClusterCostsProps {
   readonly report: ConsoleResponse;
-  /** The cluster whose pages these are. */
+  /** The ID of the selected cluster. */
   readonly current: string;
 }
 
-/** What each cluster carries for the console, beside the most it may have to. */
+/** Shows the load that the console puts on each cluster, next to its limits. */
 export function ClusterCosts({ report, current }: ClusterCostsProps) {
   const t = useTranslations('console');
   const session = useTranslations('frame.session');

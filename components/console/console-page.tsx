@@ -15,7 +15,7 @@ import { ClusterCosts } from './cluster-costs';
 import { ProcessPanel } from './process-panel';
 import { PurposeTable } from './purpose-table';
 
-/** What the console itself costs: the clusters, and the machine it runs on. */
+/** Shows the console's own load on the clusters and on its machine. */
 export function ConsolePage({ cluster }: { readonly cluster: string }) {
   const t = useTranslations('console');
   const choice = useRefreshChoice();

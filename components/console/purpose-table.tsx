@@ -9,11 +9,11 @@ import type { ConsoleResponse, Purpose } from '@/lib/api/console';
 
 interface PurposeRow {
   readonly purpose: Purpose;
-  /** One for each cluster, in the report's order. */
+  /** One entry per cluster, in the report's order. */
   readonly costs: readonly { readonly perSecond: number; readonly total: number }[];
 }
 
-/** Requests a second over the last minute, and in all, by what they were made for. */
+/** Shows requests by purpose: the rate per second over the last minute, and the total. */
 export function PurposeTable({ report }: { readonly report: ConsoleResponse }) {
   const t = useTranslations('console');
   const { clusters } = report;
@@ -68,7 +68,7 @@ function columnsOfOne(t: Words): Column<PurposeRow>[] {
   ];
 }
 
-/** One of several clusters has one column, so that they stand beside each other. */
+/** With several clusters, each gets a single column so that they fit side by side. */
 function columnOfMany({ id, label }: ConsoleResponse['clusters'][number], index: number): Column<PurposeRow> {
   return {
     key: id,

@@ -21,7 +21,7 @@ export interface GuidePanelProps {
   readonly place: NonNullable<GuidePlace>;
 }
 
-/** A column beside the page; on a phone a sheet below it. The page keeps the rest of the room and all of its uses. */
+/** A column next to the page, or a sheet below it on a phone. The page stays fully usable. */
 export function GuidePanel({ cluster, place }: GuidePanelProps) {
   const locale = useLocale();
   const { data: texts } = useQuery({
@@ -57,7 +57,7 @@ function Loaded({ cluster, place, texts, guide }: LoadedProps) {
   const router = useRouter();
   const heading = useRef<HTMLHeadingElement>(null);
   const scene = isSceneId(place) && guide.scenes.includes(place) ? place : null;
-  // Whoever opens the guide or a scene begins to read at its head.
+  // Move the focus to the heading when the guide or a scene opens.
   useEffect(() => heading.current?.focus(), [scene]);
   const open = (next: SceneId): void => {
     setGuidePlace(cluster, next);

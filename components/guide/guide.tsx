@@ -9,7 +9,7 @@ import { setGuidePlace, useGuidePlace } from '@/lib/queries/guide-place';
 
 const panels = onDemand(() => import('./guide-panel'));
 
-/** The guided scenes beside the pages of the ensemble that Zoodeck started. Other clusters have none. */
+/** Offers the guided scenes. They exist only for the ensemble that Zoodeck itself started. */
 export function Guide({ cluster }: { readonly cluster: string }) {
   const view = useCluster(cluster);
   const isOffered = view !== undefined && view.bundled && view.refusesChanges === null;

@@ -15,7 +15,7 @@ const looks = {
   later: { icon: CircleDashed, color: '', text: 'text-ink-3' },
 } as const;
 
-/** What the console saw so far, and what it waits for. */
+/** Lists the steps that the console has observed, and those that it is still waiting for. */
 export function SceneStory({ run, texts }: { readonly run: SceneRun; readonly texts: GuideTexts }) {
   const locale = useLocale();
   const words = sceneTexts(texts, run.scene).moments;

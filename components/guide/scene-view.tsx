@@ -23,20 +23,20 @@ export interface SceneViewProps {
   readonly onOpen: (scene: SceneId) => void;
 }
 
-/** One scene: what it is about, the button that causes it, what happened with its facts, and why. */
+/** One scene: its introduction, the button that starts it, the observed steps and the explanation. */
 export function SceneView({ cluster, scene, texts, guide, onOpen }: SceneViewProps) {
   const locale = useLocale();
   const play = usePlay(cluster);
   const story = useRef<HTMLDivElement>(null);
   const words = sceneTexts(texts, scene);
-  // Whoever opens a scene begins anew, whatever was played before.
+  // A newly opened scene ignores any run that has already ended.
   const [before] = useState(guide.run?.state === 'running' ? null : guide.run?.startedAt);
   const run = guide.run?.scene === scene && guide.run.startedAt !== before ? guide.run : null;
   const other = guide.run?.state === 'running' && run === null ? guide.run.scene : null;
   useShownZnode(cluster, run);
   const press = (what: Parameters<typeof play.mutate>[0]): void => {
     play.mutate(what);
-    // The button goes; what it caused is read next.
+    // The button disappears, so move the focus to the results.
     story.current?.focus();
   };
   return (
@@ -119,7 +119,7 @@ function SceneButtons({ scene, texts, guide, run, busy, onPress, onOpen }: Scene
   );
 }
 
-/** Opens the scene's znode once, when it is there. */
+/** Opens the scene's znode once, as soon as it exists. */
 function useShownZnode(cluster: string, run: SceneRun | null): void {
   const router = useRouter();
   const before = useRef(run?.moments.length ?? 0);
@@ -142,7 +142,7 @@ function Explained({ title, children }: { readonly title: string; readonly child
   );
 }
 
-/** Where to look; with the way there for whoever went to another page. */
+/** Says what to watch, with a link to that page if the user has left it. */
 function WhatToWatch({ cluster, scene, texts }: Pick<SceneViewProps, 'cluster' | 'scene' | 'texts'>) {
   const { page } = sceneOf(scene);
   const href = pagePaths[page](cluster);

@@ -2,7 +2,7 @@ import type { SceneId } from '@/lib/base/scenes';
 import type { guide } from '@/lib/i18n/en/guide';
 import type { Translation } from '@/lib/i18n/shape';
 
-/** The guide's words in the reader's language, loaded with it: pages that show no guide do not carry them. */
+/** The guide's texts in the user's language. They load with the guide, so other pages do not include them. */
 export type GuideTexts = Translation<typeof guide>;
 
 export async function loadTexts(locale: string): Promise<GuideTexts> {
@@ -17,7 +17,7 @@ export interface SceneTexts {
   readonly what: string;
   readonly watch: string;
   readonly act: string;
-  /** The button with which the person goes on, where the scene has one. */
+  /** The label of the button that continues the scene, if it has one. */
   readonly cue?: string;
   readonly moments: Readonly<Record<string, { readonly waits: string; readonly done: string }>>;
   readonly why: string;
@@ -28,7 +28,7 @@ export const sceneTexts = (texts: GuideTexts, scene: SceneId): SceneTexts => tex
 
 export type Facts = Readonly<Record<string, string | number>>;
 
-/** Puts the facts into a text. Names that end in `ms` are durations. */
+/** Fills a text's placeholders. Numbers whose name ends in `ms` are formatted as durations. */
 export function fill(text: string, facts: Facts, locale: string): string {
   return text.replace(/\{(\w+)\}/g, (slot, name: string) => {
     const fact = facts[name];
@@ -45,6 +45,6 @@ function durationOf(ms: number, locale: string): string {
     unitDisplay: locale === 'en' && !isShort ? 'long' : 'short',
     maximumFractionDigits: isShort ? 0 : 1,
   }).format(isShort ? ms : ms / 1000);
-  // Chinese texts have a blank between a number and a character.
+  // Our Chinese texts put a space between a digit and a Chinese character.
   return text.replace(/(\d)(?=\p{Script=Han})/u, '$1 ');
 }

@@ -12,7 +12,7 @@ import {
 } from '@/lib/i18n/locale';
 import { setCookie } from './cookies';
 
-/** What this person chose of the display, and the ways to change it. */
+/** The user's display preferences, and their setters. */
 export interface Choices {
   readonly theme: Theme;
   readonly zone: ZoneChoice;
@@ -61,6 +61,6 @@ export function ChoicesProvider({ theme: firstTheme, zone, onZone, children }: C
 
 export function useChoices(): Choices {
   const choices = useContext(ChoicesContext);
-  if (choices === null) throw new Error('useChoices stands outside Providers.');
+  if (choices === null) throw new Error('The preferences are available only inside Providers.');
   return choices;
 }

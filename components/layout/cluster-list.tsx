@@ -14,12 +14,12 @@ import type { ClusterHealth, ClusterView } from '@/lib/api/clusters';
 import { pagePaths } from '@/lib/queries/paths';
 
 export interface ClusterListProps {
-  /** The id asked for, where it is not configured. */
+  /** The requested cluster ID, if no such cluster is configured. */
   readonly unknown?: string;
   readonly clusters: readonly ClusterView[];
 }
 
-/** What the console finds wrong decides, in its own order; a cluster that was not read yet comes before those that are well. */
+/** Returns a cluster's sort rank, worst problem first. Clusters not probed yet rank before healthy ones. */
 export function gravity({ health }: Pick<ClusterView, 'health'>): number {
   const kinds = problemKindNames.length;
   if (health === null) return 2 * kinds;
@@ -28,7 +28,7 @@ export function gravity({ health }: Pick<ClusterView, 'health'>): number {
   return (problem.tone === 'danger' ? 0 : kinds) + problemKindNames.indexOf(problem.kind);
 }
 
-/** Their sentences say who does not answer. */
+/** The texts of these problems already name the unreachable members. */
 const namesSilent: ReadonlySet<ProblemKind> = new Set([
   'noneAnswers',
   'noLeader',
@@ -40,7 +40,7 @@ const isTroubled = ({ health }: ClusterView): boolean => health !== null && heal
 
 const filterFrom = 8;
 
-/** The worst first, each state in the order of the configuration. */
+/** Filters the clusters and sorts them worst first. Equal ones keep the order of the configuration. */
 function sorted(clusters: readonly ClusterView[], filter: string): ClusterView[] {
   const wanted = filter.trim().toLowerCase();
   return clusters
@@ -48,7 +48,7 @@ function sorted(clusters: readonly ClusterView[], filter: string): ClusterView[]
     .sort((left, right) => gravity(left) - gravity(right));
 }
 
-/** The clusters to choose from; with none configured there is the bundled one. */
+/** Lists the clusters. If none is configured, the list contains the bundled one. */
 export function ClusterList({ unknown, clusters }: ClusterListProps) {
   const t = useTranslations('frame.cluster');
   const [filter, setFilter] = useState('');
@@ -83,7 +83,7 @@ export function ClusterList({ unknown, clusters }: ClusterListProps) {
   );
 }
 
-/** How its members stand, and which are down, before one goes in. */
+/** Shows how many of a cluster's members are up, and which ones are down. */
 function Health({ health }: { readonly health: ClusterHealth | null }) {
   const t = useTranslations('frame.health');
   const { is } = useProblemText();

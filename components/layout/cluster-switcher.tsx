@@ -17,7 +17,7 @@ export interface ClusterSwitcherProps {
   readonly clusters: readonly ClusterView[];
 }
 
-/** Which cluster this is: its colour, its name, and loudly whether it is production or read-only. */
+/** Shows the current cluster's colour and name, with prominent badges for production and read-only. */
 export function ClusterSwitcher({ cluster, clusters }: ClusterSwitcherProps) {
   const t = useTranslations('frame.cluster');
   return (
@@ -41,7 +41,7 @@ export function ClusterSwitcher({ cluster, clusters }: ClusterSwitcherProps) {
   );
 }
 
-/** The same marks on phones, as a strip over the bar: there is no room beside the name. */
+/** Shows the same badges on phones, as a strip above the bar, because there is no room next to the name. */
 export function MarkStrip({ cluster }: { readonly cluster: ClusterView }) {
   const t = useTranslations('frame.cluster');
   if (!cluster.production && cluster.refusesChanges === null) return null;

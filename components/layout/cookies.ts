@@ -1,6 +1,6 @@
 import { basePath } from '@/lib/queries/paths';
 
-/** Display choices live in cookies, so that the server renders the page as chosen and nothing flashes. */
+/** Display preferences are stored in cookies, so that the server renders the page with them and nothing flickers. */
 
 const yearSeconds = 365 * 24 * 3600;
 

@@ -5,7 +5,7 @@ import { EmptyState } from '@/components/ui/states';
 import { Button } from '@/components/ui/button';
 import { CircleAlert, RotateCw } from 'lucide-react';
 
-/** What an error boundary shows: the page failed, the frame did not. */
+/** The fallback of a page's error boundary. The surrounding frame still works. */
 export function Crash({
   error,
   onRetry,

@@ -10,7 +10,7 @@ import { useChoices } from './choices';
 
 const ZoneDialog = dynamic(() => import('./zone-dialog').then((module) => module.ZoneDialog));
 
-/** Theme, zone of absolute times and language. */
+/** The menu for theme, time zone and language. */
 export function DisplayMenu() {
   const t = useTranslations('frame.display');
   const { theme, zone, setTheme, setZone, setLocale } = useChoices();
@@ -61,7 +61,7 @@ export function DisplayMenu() {
           zone={zone}
           onOpenChange={setChoosing}
           onZone={setZone}
-          // The item that opened it has gone with its menu.
+          // The menu item that opened the dialog no longer exists.
           returnTo={button}
         />
       )}
@@ -69,7 +69,7 @@ export function DisplayMenu() {
   );
 }
 
-/** One press to the other language, named in that language. */
+/** A button that switches to the other language, labelled in that language. */
 export function LanguageSwitch() {
   const t = useTranslations('frame.display');
   const { setLocale } = useChoices();

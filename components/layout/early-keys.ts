@@ -1,12 +1,12 @@
 /**
- * What is typed between a call for the palette and the focus of its input, which at the first call is as long as its code
- * takes to load.
+ * Buffers the keys typed between opening the palette and its input getting the focus. The first time, that lasts until
+ * the palette's code has loaded.
  */
 const waitsMs = 30_000;
 
 let end: (() => string) | null = null;
 
-/** Keeps what is typed from now on, until it is taken, given up by Escape or a click, or nothing came to take it. */
+/** Starts buffering keys. It stops when the palette takes them, on Escape or a click, or after a timeout. */
 export function keepTyped(): void {
   if (end !== null || isOpen()) return;
   let text = '';
@@ -19,7 +19,7 @@ export function keepTyped(): void {
     event.preventDefault();
     event.stopPropagation();
   };
-  // Before the shortcuts of single letters, which listen at the document.
+  // Capture on the window, to run before the single-letter shortcuts that listen on the document.
   window.addEventListener('keydown', onKey, true);
   const giveUp = (): void => void end?.();
   window.addEventListener('pointerdown', giveUp, true);

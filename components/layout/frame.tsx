@@ -21,7 +21,7 @@ export interface FrameProps {
   readonly children: ReactNode;
 }
 
-/** Top bar, rail and the page; the page scrolls, the frame stays. */
+/** The top bar, the navigation rail and the page. Only the page scrolls. */
 export function Frame({ cluster: clusterId, railCollapsed, children }: FrameProps) {
   const t = useTranslations('frame');
   const [collapsed, setCollapsed] = useState(railCollapsed);

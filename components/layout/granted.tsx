@@ -12,7 +12,7 @@ export interface GrantedProps {
   readonly children: ReactNode;
 }
 
-/** The page, or one answer to somebody who has no use for it. A link may lead to a page that the rail does not offer. */
+/** Renders the page, or one error if the user lacks its permission. Links can lead to pages that the rail hides. */
 export function Granted({ cluster, children }: GrantedProps) {
   const path = usePathname();
   const may = useMay(cluster);

@@ -8,7 +8,7 @@ import { pagePaths } from '@/lib/queries/paths';
 import { DisplayMenu, LanguageSwitch } from './display-menu';
 import { Logo } from './logo';
 
-/** The bar over pages that belong to no cluster. */
+/** The top bar of pages that do not belong to a cluster. */
 export function HomeBar() {
   const t = useTranslations('frame');
   return (

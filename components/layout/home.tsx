@@ -9,7 +9,7 @@ import { pagePaths } from '@/lib/queries/paths';
 import { ClusterList } from './cluster-list';
 import { HomeBar } from './home-bar';
 
-/** The way in: straight to the one cluster there is, else the choice. */
+/** The start page. Redirects to the cluster if there is only one, or else lists the clusters. */
 export function Home() {
   const router = useRouter();
   const { data, error, refetch } = useClusters();

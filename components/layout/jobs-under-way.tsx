@@ -8,7 +8,7 @@ import { Link } from '@/components/ui/link';
 import type { ClusterView } from '@/lib/api/clusters';
 import { pagePaths } from '@/lib/queries/paths';
 
-/** The way back to jobs that run, or that the console's end interrupted; nothing while there are none. */
+/** Links to the jobs that are running, waiting, or were interrupted by a console shutdown. Hidden if there are none. */
 export function JobsUnderWay({ cluster }: { readonly cluster: ClusterView }) {
   const t = useTranslations('jobs.list');
   const { running, interrupted, waiting } = cluster.jobs;

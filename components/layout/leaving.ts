@@ -1,10 +1,10 @@
 /**
- * While a person goes to another page, the one they leave may still write into the address: what is open in the tree, say, or a choice
- * made just before, which waited for its turn. The router takes any such write for a newer wish and gives up the way to the other page.
- * So until that page has come, the history gets these writes, for those who come back, and the router does not hear of them.
+ * During a navigation, the old page may still update the URL, for example with the tree's expanded znodes or a
+ * throttled filter. The router treats such an update as a newer navigation and cancels the pending one. So until the
+ * new page arrives, these updates go to the browser history (for the back button) but are hidden from the router.
  */
 
-/** What the router writes for a page, it marks; what has its mark, it does not listen to. */
+/** Next's router marks its own history entries with `__NA`, and ignores writes that have this mark. */
 interface RouterState {
   readonly __NA?: boolean;
 }
@@ -12,7 +12,7 @@ interface RouterState {
 interface Way {
   readonly from: string;
   readonly to: string;
-  /** The person did something since: what is chosen now counts. */
+  /** The user has interacted since the navigation started, so a new `pushState` takes priority. */
   isOld: boolean;
 }
 
@@ -20,14 +20,14 @@ export class Leaving {
   private way: Way | null = null;
   private listens = false;
 
-  /** `addressOf` gives what a link or the router says of a page the same form, for comparison. */
+  /** `addressOf` normalizes the URLs from links and from the router, so that they can be compared. */
   constructor(
     private readonly history: Pick<History, 'pushState' | 'replaceState' | 'state'>,
     private readonly here: () => string,
     private readonly addressOf: (url: string) => string,
   ) {}
 
-  /** The router sets out. It listens to the history itself by then. */
+  /** Called when a navigation starts. The router has already patched the history by then. */
   start(to: string): void {
     this.way = { from: this.addressOf(this.here()), to: this.addressOf(to), isOld: false };
     if (this.listens) return;
@@ -46,12 +46,12 @@ export class Leaving {
     };
   }
 
-  /** The person clicked, or pressed a key. */
+  /** Called when the user clicks or presses a key. */
   acted(): void {
     if (this.way !== null) this.way.isOld = true;
   }
 
-  /** The router also writes late what the page that is left had in its address before. */
+  /** Whether the navigation has arrived. A late write of the old page's earlier URL does not count. */
   private hasCome({ from, to }: Way, url: string | URL | null | undefined): boolean {
     const address = this.addressOf(String(url ?? this.here()));
     return address === to || pageOf(address) !== pageOf(from);

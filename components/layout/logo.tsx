@@ -1,4 +1,4 @@
-/** Two decks, one over the other; the same drawing as app/icon.svg. */
+/** The same drawing as app/icon.svg. */
 export function Logo() {
   return (
     <svg aria-hidden width={20} height={20} viewBox="0 0 32 32">

@@ -39,20 +39,20 @@ export type PageName =
 export interface PageEntry {
   readonly name: PageName;
   readonly icon: LucideIcon;
-  /** Follows `g` on the keyboard. */
+  /** The shortcut letter, pressed after `g`. */
   readonly key: string;
-  /** Leads here too: that of a page that this one replaced. */
+  /** A second shortcut letter, inherited from a page that this one replaced. */
   readonly otherKey?: string;
-  /** Part of this page, whose entry in the rail stands for both. */
+  /** The parent page, whose entry in the rail also covers this one. */
   readonly within?: PageName;
-  /** Whoever has it nowhere in the cluster finds nothing there, and is not shown the way. */
+  /** The page is hidden from users who do not have this permission anywhere in the cluster. */
   readonly right?: Grant['can'][number];
   readonly href: (cluster: string) => string;
 }
 
 export type PageGroupName = 'cluster' | 'data' | 'clients' | 'tools';
 
-/** The pages of a cluster as the rail shows them. */
+/** A cluster's pages, grouped as in the rail. */
 export const pageGroups: readonly { readonly name: PageGroupName; readonly pages: readonly PageEntry[] }[] = [
   {
     name: 'cluster',

@@ -3,7 +3,6 @@ import type { Places } from '@/lib/base/places';
 import { formatSessionId, parseSessionId } from '@/lib/protocol/session-id';
 import type { PageName } from './pages';
 
-/** What the palette offers for a text: pure. */
 export type PaletteEntry =
   | { readonly kind: 'path'; readonly path: string }
   | { readonly kind: 'bookmark'; readonly path: string; readonly name: string }
@@ -17,18 +16,18 @@ export type PaletteEntry =
 export interface PalettePage {
   readonly page: PageName;
   readonly title: string;
-  /** Names of pages that this one replaced, by which people look for it. */
+  /** The names of pages that this one replaced, so that a search for them still finds it. */
   readonly once?: string;
 }
 
-/** What there is to go to and to do, beside paths and sessions. */
+/** The destinations and actions that the palette offers in addition to paths and sessions. */
 export interface PalettePlaces {
   readonly pages: readonly PalettePage[];
-  /** What the page does with what is selected in it. */
+  /** The current page's actions for its selection. */
   readonly offers: readonly Offer[];
   /** Bookmarks and recent paths of the cluster. */
   readonly kept: Places;
-  /** What can be done on every page. */
+  /** The actions that are available on every page. */
   readonly everywhere: Offer;
   /** Names of the cluster's members, `host:port`. */
   readonly members: readonly string[];
@@ -37,22 +36,23 @@ export interface PalettePlaces {
 }
 
 const entriesMax = 40;
-/** Bookmarks, and recent paths, that an empty text offers. */
+/** The most bookmarks, and the most recent paths, that are offered for an empty text. */
 const keptMax = 5;
 
 /**
- * Text that begins with a slash is a path: itself first (a trailing slash dropped), without blanks at its end where it has
- * such, then bookmarks and recent paths that hold it, and the paths known to start with it. Else actions, bookmarks, recent
- * paths, pages, members and clusters whose name holds the text, those that begin with it first, then the session of that id
- * in hex or decimal, and last the path it makes with a leading slash. An empty text offers all that can be done, the first
- * of what is kept, the pages and the other clusters.
+ * Returns the palette's entries for a text, in this order:
+ * - For a path (it starts with a slash): the path without a trailing slash, the path without trailing spaces, bookmarks
+ *   and recent paths that contain it, then known paths that start with it.
+ * - For other text: matching actions, bookmarks, recent paths, pages, members and clusters (prefix matches first), then
+ *   the session with that hex or decimal ID, then the text as a path.
+ * - For an empty text: all actions, the first bookmarks and recent paths, the pages and the other clusters.
  */
 export function paletteEntries(
   text: string,
   places: PalettePlaces,
   known: readonly string[],
 ): PaletteEntry[] {
-  // A znode's name may end in a blank; before the first slash there is nothing to mean.
+  // A znode's name may end in a space, so a path is trimmed only at the start.
   const isPath = text.trimStart().startsWith('/');
   const typed = isPath ? text.trimStart() : text.trim();
   const path = { kind: 'path' as const, path: normalPath(typed) };
@@ -81,13 +81,13 @@ export function paletteEntries(
     ...(session === null ? [] : [{ kind: 'session' as const, id: formatSessionId(session) }]),
     path,
   ];
-  // However many names match, the session and the path stay in reach.
+  // The session and the path are always listed, however many names match.
   return [...matching(named, typed).slice(0, entriesMax - last.length), ...last];
 }
 
 type Kept = Extract<PaletteEntry, { readonly kind: 'bookmark' | 'recent' }>;
 
-/** Each path once: as a bookmark rather than as a recent one. */
+/** Lists each path once. A bookmark takes priority over a recent path. */
 function keptEntries({ bookmarks, recent }: Places): Kept[] {
   const marked = new Set(bookmarks.map(({ path }) => path));
   return [
@@ -132,7 +132,6 @@ function namesOf(entry: PaletteEntry): string[] {
   return names.map((name) => name.toLowerCase());
 }
 
-/** What an entry is called on screen. */
 export function nameOf(entry: PaletteEntry): string {
   switch (entry.kind) {
     case 'action':
@@ -158,7 +157,7 @@ export function normalPath(text: string): string {
   return rooted.length > 1 ? rooted.replace(/\/+$/, '') || '/' : rooted;
 }
 
-/** Where to look for completions: the parent whose children are listed and the beginning of the name. */
+/** Splits a typed path for completion into the parent znode and the prefix of a child's name. */
 export function completionOf(typed: string): { readonly parent: string; readonly prefix: string } | null {
   const text = typed.trimStart();
   if (!text.startsWith('/')) return null;

@@ -33,11 +33,11 @@ import { useEverywhere } from './use-everywhere';
 export interface PaletteProps extends SheetProps {
   readonly cluster: string;
   readonly onSheet: () => void;
-  /** What had the focus when it was called. */
+  /** The element that had the focus when the palette opened. */
   readonly returnTo: RefObject<HTMLElement | null>;
 }
 
-/** Goes anywhere and does what the page at hand offers, by keyboard. */
+/** The command palette: navigates and runs the current page's actions from the keyboard. */
 export function Palette({ cluster, open, onOpenChange, onSheet, returnTo }: PaletteProps) {
   const t = useTranslations('frame.palette');
   const router = useRouter();
@@ -46,8 +46,8 @@ export function Palette({ cluster, open, onOpenChange, onSheet, returnTo }: Pale
   useEffect(() => {
     if (open) chosen.current = null;
   }, [open]);
-  // Having gone somewhere, one stands at the head of its content. An action may open a dialog of its own or move the
-  // focus, so the page has it back before that.
+  // After a navigation, focus the page's content. An action may open a dialog or move the focus itself, so restore the
+  // previous focus before running it.
   const onClosed = (): void => {
     const entry = chosen.current;
     if (entry === null) return;
@@ -87,7 +87,7 @@ interface PaletteBoxProps {
   readonly onChoose: (entry: PaletteEntry) => void;
 }
 
-/** A combobox over paths (completed from the cluster as one types), actions, pages, sessions, members and clusters. */
+/** A combobox for paths (completed from the cluster while typing), actions, pages, sessions, members and clusters. */
 function PaletteBox({ cluster, input, onSheet, onChoose }: PaletteBoxProps) {
   const t = useTranslations('frame.palette');
   const id = useId();

@@ -62,7 +62,7 @@ export function Providers(props: ProvidersProps) {
 const nothingChanges = () => () => undefined;
 let sentByLink: string | null = null;
 
-/** The zone that the link to this tab's first page was sent with, empty for none: it holds for the tab and is not kept. */
+/** Returns the time zone from the tab's first URL, or an empty string. It applies to this tab only and is not stored. */
 function sentZone(): string {
   const sent = (sentByLink ??= new URLSearchParams(location.search).get('zone') ?? '');
   return isZone(sent) ? sent : '';

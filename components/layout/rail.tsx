@@ -20,7 +20,7 @@ const item =
   'flex h-8 w-full items-center gap-2.5 rounded-base px-2 text-left text-sm text-ink-2 hover:bg-hover hover:text-ink';
 const tool = cx(item, '!text-xs whitespace-nowrap !text-ink-3 hover:!text-ink');
 
-/** The pages in groups, each with its heading; of a collapsed rail's headings a line is left. */
+/** The page links, in groups with headings. A collapsed rail shows dividers instead of the headings. */
 export function RailLinks({ cluster, collapsed = false, onFollow }: RailLinksProps) {
   const t = useTranslations('frame');
   const id = useId();

@@ -31,11 +31,11 @@ const looks: Record<SessionState | 'offline', { readonly icon: LucideIcon; reado
 
 export interface SessionStatusProps {
   readonly cluster: ClusterView;
-  /** The console itself does not answer; what is known of the session is old. */
+  /** The console itself is not responding, so the session state is stale. */
   readonly offline: boolean;
 }
 
-/** The console's own session, always in words; a press tells the rest. */
+/** Shows the state of the console's own session, always with a text label. A click opens the details. */
 export function SessionStatus({ cluster, offline }: SessionStatusProps) {
   const t = useTranslations('frame.session');
   const { session } = cluster;
@@ -121,7 +121,7 @@ function SessionFacts({
   );
 }
 
-/** `sasl (bob)`: a user name is no secret, other schemes are named alone. */
+/** Adds the user name for SASL, as in `sasl (bob)`, because it is not secret. Other schemes show only their name. */
 function schemeText(scheme: string, saslUser: string | null): string {
   return scheme === 'sasl' && saslUser !== null ? `${scheme} (${saslUser})` : scheme;
 }

@@ -16,7 +16,7 @@ export interface SheetProps {
   readonly onOpenChange: (open: boolean) => void;
 }
 
-/** All shortcuts, as their table has them. */
+/** Lists all keyboard shortcuts. */
 export function ShortcutSheet({ open, onOpenChange }: SheetProps) {
   const t = useTranslations('frame');
   const list = useRef<HTMLDivElement>(null);
@@ -44,7 +44,7 @@ export function ShortcutSheet({ open, onOpenChange }: SheetProps) {
         </Button>
       }
     >
-      {/* It has the focus, so that arrows scroll what is longer than the screen. */}
+      {/* Focused, so that the arrow keys scroll a long list. */}
       <div
         ref={list}
         role="group"

@@ -33,12 +33,12 @@ export function TopBar({ clusterId, cluster, clusters, offline, onPalette }: Top
     >
       <OpenNotice />
       {cluster !== undefined && <MarkStrip cluster={cluster} />}
-      {/* Sides of one width keep the middle where it is, whatever the session's state has to say. */}
+      {/* Both sides have the same width, so the middle does not move when the session state changes. */}
       <div className="flex h-11 items-center gap-1.5 px-2 md:grid md:grid-cols-[minmax(0,1fr)_minmax(0,22rem)_minmax(max-content,1fr)] md:px-3">
         <span className="flex min-w-0 items-center gap-1.5">
           <RailSheet cluster={clusterId} />
           {cluster === undefined ? (
-            // Once the clusters are known, this one is none of them.
+            // If the clusters have loaded, this ID is not one of them.
             clusters.length === 0 ? (
               <Skeleton className="h-5 w-32" />
             ) : (

@@ -7,7 +7,7 @@ import type { Offer } from '@/components/ui/actions';
 import { setRefreshChoice, useRefreshChoice } from '@/lib/queries/refresh';
 import { useChoices } from './choices';
 
-/** What can be done on every page: how it looks, in which language, and whether pages read again by themselves. */
+/** Returns the palette actions that every page has: theme, time zone, language, auto-refresh and help. */
 export function useEverywhere(openSheet: () => void): Offer {
   const t = useTranslations('frame.palette');
   const display = useTranslations('frame.display');

@@ -12,7 +12,7 @@ export interface ShortcutActions {
   readonly openSheet: () => void;
 }
 
-/** Keys that work everywhere; letters only outside of text fields and dialogs, and none of them changes anything. */
+/** Installs the global shortcuts. Letters work only outside text fields and dialogs, and no shortcut changes data. */
 export function useShortcuts({ cluster, openPalette, openSheet }: ShortcutActions): void {
   const router = useRouter();
   const chord = useRef(new PageChord());
@@ -25,7 +25,7 @@ export function useShortcuts({ cluster, openPalette, openSheet }: ShortcutAction
       }
       if (event.metaKey || event.ctrlKey || event.altKey || takesText(event.target)) return;
       if (shortcut === 'sheet') return openSheet();
-      // Letters jump to names there.
+      // In a tree, letters jump to names.
       if (isWithin(event.target, '[role="tree"]')) return;
       const letter = chord.current.press(event.key, event.timeStamp);
       const page =

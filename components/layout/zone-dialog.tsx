@@ -14,11 +14,11 @@ export interface ZoneDialogProps {
   readonly open: boolean;
   readonly onOpenChange: (open: boolean) => void;
   readonly onZone: (zone: string) => void;
-  /** What has the focus afterwards. */
+  /** The element to focus after closing. */
   readonly returnTo: RefObject<HTMLElement | null>;
 }
 
-/** Any zone the browser knows by its IANA name, with the time there now. */
+/** Lets the user pick any IANA time zone that the browser knows, and shows the current time there. */
 export function ZoneDialog({ zone, open, onOpenChange, onZone, returnTo }: ZoneDialogProps) {
   const t = useTranslations('frame.zone');
   const common = useTranslations('common');

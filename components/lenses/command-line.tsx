@@ -5,7 +5,7 @@ import { useTranslations } from 'use-intl';
 import { CopyLine } from '@/components/ui/values';
 import type { SuggestedCommand } from '@/lib/api/lenses';
 
-/** A command to copy, below the warning about the data that it can destroy. */
+/** A command to copy, with a warning above it if it can destroy data. */
 export function CommandLine({ command, dataLoss }: SuggestedCommand) {
   const t = useTranslations('lenses');
   if (command === null) return null;

@@ -40,7 +40,7 @@ interface FindingListProps {
   readonly findings: readonly (LensView['findings'][number] & { readonly path?: string })[];
 }
 
-/** What is wrong with a system, since when, and the command that helps. */
+/** Lists a system's problems, each with its start time and a suggested command. */
 export function FindingList({ cluster, findings }: FindingListProps) {
   const t = useTranslations('lenses');
   return (

@@ -18,7 +18,7 @@ interface SystemListProps {
   readonly onChoose: (lens: LensView) => void;
 }
 
-/** All systems, to choose one. ClickHouse alone can have hundreds, one for each table. */
+/** Lists all systems for selection. ClickHouse alone can have hundreds, one per table. */
 export function SystemList({ lenses, chosen, onChoose }: SystemListProps) {
   const t = useTranslations('lenses');
   const [filter, setFilter] = useState('');

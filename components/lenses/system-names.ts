@@ -1,7 +1,7 @@
 import type { System } from '@/lib/base/systems';
 import type { LensView } from '@/lib/api/lenses';
 
-/** As their makers write them. */
+/** The official spellings. */
 const names: Readonly<Record<System, string>> = {
   clickhouse: 'ClickHouse',
   kafka: 'Kafka',
@@ -24,7 +24,7 @@ export const systemName = (system: string): string => names[system as System] ??
 const ranks = { danger: 0, warn: 1, note: 2 } as const;
 export type State = 'danger' | 'warn' | 'unread' | 'good';
 
-/** Notes are no problem. Only a system that could not be read has no facts. */
+/** Notes do not count as problems. A system without facts could not be read. */
 export function stateOf({ findings, facts }: LensView): State {
   if (facts.length === 0) return 'unread';
   const [worst] = findings.map(({ tone }) => tone).sort((left, right) => ranks[left] - ranks[right]);
@@ -41,7 +41,7 @@ export function labelOf({ system, facts }: LensView): string {
   return table === undefined ? systemName(system) : `${systemName(system)} ${table.value}`;
 }
 
-/** What is wrong, without what to do. */
+/** The first sentence of a finding states the problem. The rest is advice. */
 export const firstSentence = (text: string): string => /^.*?(?:。|\.(?= ))/.exec(text)?.[0] ?? text;
 
 export const keyOf = ({ system, root }: Pick<LensView, 'system' | 'root'>): string => `${system} ${root}`;

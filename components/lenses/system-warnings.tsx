@@ -6,7 +6,7 @@ import { cx } from '@/components/ui/cx';
 import { useLensWarnings } from '@/lib/queries/lenses';
 import { CommandLine } from './command-line';
 
-/** What a deletion or change of a znode does to the system that it belongs to; nothing where it belongs to none. */
+/** Warns how deleting or changing a znode affects the system that owns it. Hidden if no system owns it. */
 export function SystemWarnings({ cluster, path }: { readonly cluster: string; readonly path: string }) {
   const t = useTranslations('lenses');
   const { data } = useLensWarnings(cluster, path);

@@ -13,7 +13,7 @@ import { firstSentence, keyOf, stateOf, systemName, worstFirst } from './system-
 
 const shownMax = 8;
 
-/** On the overview: which systems use the cluster, and how each of them is. Nothing where none was recognised. */
+/** The overview card that lists the systems on the cluster with their health. Hidden if none was detected. */
 export function SystemsCard({ cluster }: { readonly cluster: string }) {
   const t = useTranslations('lenses');
   const { data } = useLenses(cluster);

@@ -11,7 +11,7 @@ import { SystemList } from './system-list';
 import { SystemReport } from './system-report';
 import { keyOf, labelOf, stateOf, systemNames, worstFirst } from './system-names';
 
-/** What lives in ZooKeeper: all systems of the cluster, the worst first, and all that is known of one. */
+/** Lists the systems that use the cluster, worst first, with the report on the selected one. */
 export function SystemsPage({ cluster }: { readonly cluster: string }) {
   const t = useTranslations('lenses');
   const [{ system, root }, choose] = useQueryStates({ system: parseAsString, root: parseAsString });

@@ -4,7 +4,7 @@ import { TriangleAlert } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import type { WaitCircle } from '@/lib/api/locks';
 
-/** Sessions that wait for each other. */
+/** Shows a cycle of sessions that wait for each other. */
 export function Deadlock({ circle }: { readonly circle: WaitCircle }) {
   const t = useTranslations('locks');
   const name = (index: number) => {

@@ -24,11 +24,11 @@ export interface LockListProps {
   readonly cluster: string;
   readonly list: LockListResponse;
   readonly onOpen: (path: string) => void;
-  /** Null where the cluster takes no changes. */
+  /** Null if the cluster does not allow changes. */
   readonly onRelease: ((release: Release) => void) | null;
 }
 
-/** All locks and elections, and apart from them the groups, where nobody waits. */
+/** Lists all locks and elections. Groups have no waiters, and get a separate table. */
 export function LockList({ cluster, list, onOpen, onRelease }: LockListProps) {
   const t = useTranslations('locks');
   const { locale } = useDisplay();
@@ -96,7 +96,7 @@ function usePathColumn(onOpen: (path: string) => void): Column<LockRow> {
             onClick={() => onOpen(path)}
             className="block max-w-full text-accent-text hover:underline"
           >
-            {/* An election without a queue is the one znode itself. */}
+            {/* An election without a queue consists of a single znode. */}
             <NodeName name={kind === 'leader' ? joinPath(path, holder.name) : path} />
           </button>
           <span className="block text-xs text-ink-3">

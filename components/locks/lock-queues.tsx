@@ -27,15 +27,15 @@ import type { Release } from './release';
 export interface LockQueuesProps {
   readonly cluster: string;
   readonly locks: LocksResponse;
-  /** A search stands above: there is no need to advise one. */
+  /** Search results are already shown above, so do not suggest a search. */
   readonly searched: boolean;
   readonly onRefresh: () => void;
   readonly onBack: () => void;
-  /** Null where the cluster takes no changes. */
+  /** Null if the cluster does not allow changes. */
   readonly onRelease: ((release: Release) => void) | null;
 }
 
-/** Holders and queue below one znode. */
+/** Shows the holders and waiters under one znode. */
 export function LockQueues(props: LockQueuesProps) {
   const { cluster, locks, searched, onRefresh, onBack, onRelease } = props;
   const t = useTranslations('locks');
@@ -124,7 +124,7 @@ function QueuePanel(props: QueueProps) {
   const holders = queue.entries.filter(({ holds }) => holds);
   const columns = useColumns(props);
   const counts = { holders: holders.length, waiting: queue.entries.length - holders.length };
-  // While others hold it too, nobody follows one that leaves.
+  // If there are other holders, no waiter takes over when one holder leaves.
   const told = holders.filter(({ next }) => next.length > 0 || counts.waiting === 0);
   return (
     <Panel
@@ -252,7 +252,7 @@ function useColumns({ cluster, path, queue, onRelease }: QueueProps): readonly C
   }, [cluster, path, queue, onRelease, t]);
 }
 
-/** Whether the session was seen to watch what it waits for. */
+/** Shows whether the session has a watch on the znode that it waits for. */
 function WatchCell({ entry }: { readonly entry: LockEntry }) {
   const t = useTranslations('locks');
   if (entry.waitsFor === null) return null;

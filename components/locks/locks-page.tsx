@@ -38,7 +38,7 @@ const ScanPanel = dynamic(() => import('./scan-panel').then((module) => module.S
   loading,
 });
 
-/** Who holds a lock or leads, who waits, and how to release one that is stuck. */
+/** Shows the holders, leaders and waiters of locks and elections, and can release a stuck lock. */
 export function LocksPage({ cluster }: { readonly cluster: string }) {
   const t = useTranslations('locks');
   const words = useTranslations('sessions');
@@ -120,7 +120,7 @@ export function LocksPage({ cluster }: { readonly cluster: string }) {
   );
 }
 
-/** What the page says before it reads much. */
+/** Returns the prompt that the page shows before an expensive read. */
 function useQuestion(bytes: number | null | undefined): { icon: typeof Lock; title: string; next: string } {
   const t = useTranslations('locks');
   const words = useTranslations('sessions');
@@ -159,7 +159,7 @@ function OneLock(props: {
   readonly cluster: string;
   readonly path: string;
   readonly searched: boolean;
-  /** Reads its owners again. */
+  /** Reloads the sessions that own the lock's znodes. */
   readonly onRefresh: () => void;
   readonly onBack: () => void;
   readonly onRelease: ((release: Release) => void) | null;

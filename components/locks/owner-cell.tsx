@@ -14,12 +14,12 @@ import { pagePaths } from '@/lib/queries/paths';
 interface OwnerCellProps {
   readonly cluster: string;
   readonly owner: LockOwner;
-  /** What the owner wrote into its znode, by custom its name. */
+  /** The znode's value, which by convention is the owner's name. */
   readonly value: string | null;
   readonly hidden?: boolean;
 }
 
-/** Who owns a znode: its host and the name it gave itself, its session, and whether that client may be dead. */
+/** Shows a znode's owner: its host, self-reported name and session, and whether the client may be dead. */
 export function OwnerCell({ cluster, owner, value, hidden = false }: OwnerCellProps) {
   const t = useTranslations('locks');
   const common = useTranslations('common');
@@ -58,7 +58,7 @@ export function OwnerCell({ cluster, owner, value, hidden = false }: OwnerCellPr
   );
 }
 
-/** A warning where the client of a session is gone or silent; else nothing. */
+/** Warns if the session's client has disconnected or stopped sending heartbeats. */
 function ClientState({ owner }: { readonly owner: LockOwner }) {
   const t = useTranslations('locks');
   const { locale } = useDisplay();
@@ -82,7 +82,7 @@ function ClientState({ owner }: { readonly owner: LockOwner }) {
   );
 }
 
-/** When the session of a holder ends, and with it what it holds. */
+/** Shows when a holder's session expires, which releases its lock. */
 export function SessionEnd({ owner }: { readonly owner: LockOwner }) {
   const t = useTranslations('locks');
   const { locale } = useDisplay();

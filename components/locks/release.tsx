@@ -20,14 +20,14 @@ import { usePlannedJob } from '@/lib/queries/planned-job';
 import { SameCommand } from '@/components/ui/same-command';
 import { deleteCommands } from '@/lib/shell/changes';
 
-/** A holder that is to lose its lock. */
+/** A request to take a lock away from its holder. */
 export interface Release {
-  /** The lock: the parent of its queue. */
+  /** The lock's path, which is the parent of its queue. */
   readonly path: string;
   readonly holder: LockOwner & { readonly name: string; readonly value: string | null };
-  /** Who gets in then, by client where that is known. */
+  /** The waiters that get the lock next, by client address if known. */
   readonly next: readonly string[];
-  /** How many wait. With several holders, nobody gets in until the last one has left. */
+  /** The number of waiters. With several holders, none gets the lock until the last holder has left. */
   readonly waiting: number;
 }
 
@@ -38,7 +38,7 @@ interface ReleaseDialogProps {
   readonly onDone: () => void;
 }
 
-/** Deletes the znode of a holder by the same plan, check and record as any deletion, and says whom that reaches. */
+/** Deletes a holder's znode with the same plan, checks and audit entry as any deletion, and shows who is affected. */
 export function ReleaseDialog({ cluster, release, onClose, onDone }: ReleaseDialogProps) {
   const t = useTranslations('locks.release');
   const common = useTranslations('common');
@@ -122,12 +122,12 @@ export function ReleaseDialog({ cluster, release, onClose, onDone }: ReleaseDial
   );
 }
 
-/** A plan that failed for another reason, or left the znode out, does not say that it is gone. */
+/** Whether the znode is gone. A plan that failed for another reason, or skipped the znode, does not prove that. */
 function foundNothing({ state, items, leftCount, error }: JobView): boolean {
   return error === null ? state === 'planned' && items + leftCount === 0 : error.code === 'NO_NODE';
 }
 
-/** Why the lock cannot be released, or was not. */
+/** Shows why the lock cannot be released, or why releasing it failed. */
 function Problems(props: { readonly errors: readonly (Error | null)[]; readonly view: JobView | undefined }) {
   const jobs = useTranslations('jobs');
   const { error = null, faults = [], left = [] } = props.view ?? {};

@@ -18,7 +18,7 @@ import { Deadlock } from './deadlock';
 export interface ScanPanelProps {
   readonly cluster: string;
   readonly id: string;
-  /** The parent on show below. */
+  /** The path of the lock that is shown below. */
   readonly shown: string | null;
   readonly onOpen: (path: string) => void;
   readonly onClose: () => void;
@@ -31,7 +31,7 @@ const titles = {
   failed: 'scanFailed',
 } as const;
 
-/** A search as it goes on: how far it is, what it found, who is deadlocked. */
+/** Shows a lock search with its progress, results and deadlocks. */
 export function ScanPanel({ cluster, id, shown, onOpen, onClose }: ScanPanelProps) {
   const t = useTranslations('locks');
   const common = useTranslations('common');

@@ -2,7 +2,7 @@
 
 import { parseAsString, useQueryStates } from 'nuqs';
 
-/** All that a link to the page says: the parent on show, and a search under way or done. */
+/** The page's state in the URL: the path of the selected lock, and the ID of a running or finished search. */
 export function useLocksAddress() {
   const [query, setQuery] = useQueryStates({ path: parseAsString, scan: parseAsString });
   return {

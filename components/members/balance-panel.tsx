@@ -14,7 +14,7 @@ import { pagePaths } from '@/lib/queries/paths';
 type MemberRow = BalanceView['members'][number];
 type HostRow = NonNullable<BalanceView['hosts']>['rows'][number];
 
-/** How clients are spread over members, and which address is near to its limit. */
+/** Shows how clients are distributed over the members, and which hosts are close to their connection limit. */
 export function BalancePanel({
   cluster,
   balance,
@@ -83,7 +83,7 @@ export function BalancePanel({
   );
 }
 
-/** What all connections are; of members that do not tell theirs nothing is claimed. */
+/** Summarizes the connections. It makes no claim about members that do not report theirs. */
 function useSum({ members, total, skew }: BalanceView): string {
   const t = useTranslations('members.balance');
   const { locale } = useDisplay();

@@ -13,7 +13,7 @@ const looks = {
   unknown: { icon: CircleQuestionMark, color: 'text-ink-3' },
 } as const;
 
-/** Whether the members' trees were the same at the same zxid. */
+/** Shows whether the members had identical trees at the same zxid. */
 export function DigestPanel({ digests }: { readonly digests: DigestView }) {
   const t = useTranslations('members.digests');
   const common = useTranslations('common');

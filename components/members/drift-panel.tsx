@@ -13,7 +13,7 @@ import type { DriftRow, MembersView } from '@/lib/api/members';
 import { termOfSetting } from '@/lib/i18n/terms/terms';
 import type { useMembersAddress } from './use-members-address';
 
-/** Settings, version and process of all members side by side; what must be equal and is not stands out. */
+/** Compares the settings, version and process of all members, and highlights values that should be equal but differ. */
 export function DriftPanel(props: {
   readonly members: MembersView['members'];
   readonly rows: readonly DriftRow[];
@@ -76,13 +76,13 @@ export function DriftPanel(props: {
   );
 }
 
-/** A setting of zoo.cfg explains itself; what members tell beside that has a plain name. */
+/** A zoo.cfg setting links to its glossary entry. Other names are plain text. */
 function Name({ name }: { readonly name: string }) {
   const term = termOfSetting(name);
   return term === null ? name : <Term id={term}>{name}</Term>;
 }
 
-/** One that is in the minority is set apart from what most say. */
+/** Emphasizes a value that differs from the majority. */
 function Value({ row, index }: { readonly row: DriftRow; readonly index: number }) {
   const t = useTranslations('members.drift');
   const value = row.values[index] ?? null;

@@ -8,12 +8,12 @@ import type { MemberFinding } from '@/lib/api/members';
 
 interface FindingListProps {
   readonly findings: readonly MemberFinding[];
-  /** Members of which nothing can be found, and how many there are in all. */
+  /** The members that could not be checked. `members` is the total number. */
   readonly unjudged: readonly string[];
   readonly members: number;
 }
 
-/** The connection string and the members' numbers against the ensemble as it is. */
+/** Lists mismatches between the actual ensemble and the connection string or the server IDs. */
 export function FindingList({ findings, unjudged, members }: FindingListProps) {
   const t = useTranslations('members.findings');
   const judged = unjudged.length < members;

@@ -10,7 +10,7 @@ import { RelativeTime } from '@/components/ui/values';
 import type { KerberosStep } from '@/lib/api/kerberos';
 import { useKerberosTest } from '@/lib/queries/members';
 
-/** Where the console's login by Kerberos stops, and why. */
+/** Tests the console's Kerberos login, and shows which step fails and why. */
 export function KerberosPanel({ cluster }: { readonly cluster: string }) {
   const t = useTranslations('members.kerberos');
   const { mutate, isPending, data, error } = useKerberosTest(cluster);

@@ -28,7 +28,7 @@ const MembersDialog = dynamic(
   { ssr: false },
 );
 
-/** Do the members fit together, is one slow, and in which order may they be restarted? */
+/** Shows whether the members are consistent, whether one is slow, and a safe restart order. */
 export function MembersPage({ cluster }: { readonly cluster: string }) {
   const t = useTranslations('members');
   const reconfig = useTranslations('reconfig');
@@ -37,7 +37,7 @@ export function MembersPage({ cluster }: { readonly cluster: string }) {
   const read = useReadMembers(cluster);
   const reading = query.data?.reading ?? null;
   const usesKerberos = useCluster(cluster)?.usesKerberos ?? false;
-  // A few lines of each member, however large the ensemble's tree is.
+  // The response is a few lines per member, regardless of the size of the tree.
   useReadOnOpen(read, cluster, query.isPending ? undefined : 0);
   return (
     <Page>

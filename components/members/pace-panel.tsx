@@ -21,7 +21,7 @@ const figures = [
   'behindMs',
 ] as const;
 
-/** Who is slow, by disk or by link, with the figures it is judged by. */
+/** Shows which member has a slow disk or network link, with the supporting metrics. */
 export function PacePanel({ pace }: { readonly pace: PaceView }) {
   const t = useTranslations('members.pace');
   const { locale } = useDisplay();

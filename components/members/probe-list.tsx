@@ -10,7 +10,7 @@ import { useOverview } from '@/lib/queries/overview';
 import { pagePaths } from '@/lib/queries/paths';
 import { useRefreshChoice } from '@/lib/queries/refresh';
 
-/** By what each member is read now, and the line that would let it tell more. */
+/** Shows how each member is probed, and the configuration line that would make it report more. */
 export function ProbeList({ cluster }: { readonly cluster: string }) {
   const t = useTranslations('members.probes');
   const { data } = useOverview(cluster, useRefreshChoice());

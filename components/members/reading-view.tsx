@@ -9,7 +9,7 @@ import { FindingList } from './finding-list';
 import { PacePanel } from './pace-panel';
 import type { useMembersAddress } from './use-members-address';
 
-/** What the members told, loudest first. */
+/** Shows the members' reports, most important first. */
 export function ReadingView(props: {
   readonly cluster: string;
   readonly reading: MembersView;

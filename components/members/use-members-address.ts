@@ -2,7 +2,7 @@
 
 import { parseAsBoolean, parseAsInteger, useQueryStates } from 'nuqs';
 
-/** All that a link to the ensemble page says. */
+/** The Members page's state in the URL. */
 export function useMembersAddress() {
   const [query, setQuery] = useQueryStates({
     all: parseAsBoolean.withDefault(false),
@@ -10,13 +10,13 @@ export function useMembersAddress() {
     members: parseAsBoolean.withDefault(false),
   });
   return {
-    /** Settings on which members agree are shown too. */
+    /** Whether to also show the settings on which all members agree. */
     all: query.all,
     setAll: (all: boolean) => void setQuery({ all }),
-    /** Whether the form of the ensemble's members is open. */
+    /** Whether the membership dialog is open. */
     members: query.members,
     setMembers: (members: boolean) => void setQuery({ members }, { history: 'push' }),
-    /** When a restart of all members was begun, epoch ms. */
+    /** When a restart of all members began, in epoch ms. */
     since: query.since,
     setSince: (since: number | null) => void setQuery({ since }, { history: 'push' }),
   };

@@ -14,7 +14,7 @@ import type { MetricsState } from './use-metrics-state';
 import { chartSpecs, hasData, sinceResetSpecs, type ChartSpec, type MemberLook } from './shape';
 
 interface GridProps {
-  /** With the members to show only. */
+  /** Contains only the selected members. */
   readonly metrics: MetricsResponse;
   readonly looks: readonly MemberLook[];
   readonly held: number | null;
@@ -26,7 +26,7 @@ export interface ChartGridProps extends GridProps {
   readonly state: MetricsState;
 }
 
-/** Small multiples over one time axis; what no member tells is named below instead of drawn empty. */
+/** A grid of charts with a shared time axis. Charts without data are listed by name instead of drawn empty. */
 export function ChartGrid({ cluster, state, ...props }: ChartGridProps) {
   const t = useTranslations('metrics');
   const { locale } = useDisplay();
@@ -70,7 +70,7 @@ function Charts({ specs, ...props }: ChartsProps & { readonly specs: readonly Ch
   );
 }
 
-/** Drawn on demand: these lines say little about an incident. */
+/** Collapsed by default, because these metrics say little about an incident. */
 function SinceReset(props: ChartsProps) {
   const t = useTranslations('metrics.sinceReset');
   const [isOpen, setIsOpen] = useState(false);

@@ -6,17 +6,17 @@ import { useCursor, type CursorStore } from './cursor';
 import { lineKey, lonePoints, nearestIndex, type ChartRow, type MemberLook } from './shape';
 
 /**
- * What stands on a chart besides its axes and lines, drawn over recharts' scales: its own grid, reference lines and tooltip
- * are an eighth of what the page would load, and its tooltip knows of other charts only by drawing each of them again.
+ * Chart decorations, drawn with recharts' scales. Its own grid, reference lines and tooltip would be an eighth of the
+ * page's code, and its tooltip can sync with other charts only by redrawing each of them.
  */
 
 export interface ChartBackdropProps {
-  /** Times of marks within the range. */
+  /** The times of the marks within the range. */
   readonly marks: readonly number[];
   readonly held: number | null;
 }
 
-/** Behind the lines: a rule at each value of the axis, the marks on the time axis, the moment held. */
+/** Drawn behind the lines: the horizontal grid, the marks on the time axis and the pinned time. */
 export function ChartBackdrop({ marks, held }: ChartBackdropProps) {
   const area = usePlotArea();
   const xOf = useXAxisScale();
@@ -45,12 +45,12 @@ export function ChartBackdrop({ marks, held }: ChartBackdropProps) {
 export interface ChartCursorProps {
   readonly cursor: CursorStore;
   readonly rows: readonly ChartRow[];
-  /** How many series each member has. */
+  /** The number of series per member. */
   readonly lines: number;
   readonly looks: readonly MemberLook[];
 }
 
-/** The time under the cursor, on whichever chart it is, and the points there; their values stand in the headings. */
+/** Draws the cursor, which all charts share, and the points under it. Their values appear in the chart headings. */
 export function ChartCursor({ cursor, rows, lines, looks }: ChartCursorProps) {
   const at = useCursor(cursor);
   const xOf = useXAxisScale();
@@ -76,7 +76,7 @@ export function ChartCursor({ cursor, rows, lines, looks }: ChartCursorProps) {
 
 export type LonePointsProps = Omit<ChartCursorProps, 'cursor'>;
 
-/** An idle member has requests in few intervals only. Each is shown, also where no line leads to it. */
+/** Draws the points that no line connects. An idle member has requests in only a few intervals. */
 export function LonePoints({ rows, lines, looks }: LonePointsProps) {
   const xOf = useXAxisScale();
   const yOf = useYAxisScale();
@@ -100,7 +100,7 @@ export function LonePoints({ rows, lines, looks }: LonePointsProps) {
 }
 
 interface TimeLineProps {
-  /** Undefined outside of the axis. */
+  /** Undefined if the time is outside the axis. */
   readonly x: number | undefined;
   readonly stroke: string;
   readonly dash?: string;

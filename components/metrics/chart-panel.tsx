@@ -17,7 +17,7 @@ export interface ChartPanelProps {
   readonly onHold: (at: number) => void;
 }
 
-/** One chart with its name, its unit and the values under the cursor, or the latest. */
+/** One chart with its name, its unit, and the values under the cursor or else the latest values. */
 export const ChartPanel = memo(function ChartPanel(props: ChartPanelProps) {
   const { spec, metrics, looks, cursor, held, onHold } = props;
   const t = useTranslations('metrics');

@@ -16,13 +16,13 @@ export interface ChartValuesProps {
   readonly cursor: CursorStore;
 }
 
-/** Per member the value under the cursor, or the latest; a dash in a gap. */
+/** Shows each member's value under the cursor, or else its latest value. A gap is shown as a dash. */
 export function ChartValues({ spec, metrics, looks, cursor }: ChartValuesProps) {
   const words = useValueWords();
   const { locale, zone } = useDisplay();
   const at = useCursor(cursor);
   const alone = looks.length === 1;
-  // Many values share one line: there the unit stands once, in the heading.
+  // If several values share the line, the unit appears only once, in the heading.
   const form = alone ? 'full' : 'bare';
   const read = (series: SeriesName, member: MetricsResponse['members'][number]) => {
     const values = member.series[series];

@@ -2,7 +2,7 @@
 
 import { useSyncExternalStore } from 'react';
 
-/** The time under the pointer, shared by all charts' headings without re-drawing any chart. */
+/** Holds the time under the pointer. All chart headings share it, and no chart is redrawn when it changes. */
 export class CursorStore {
   private at: number | null = null;
   private readonly listeners = new Set<() => void>();

@@ -13,11 +13,11 @@ export interface MemberFilterProps {
   readonly metrics: MetricsResponse;
   readonly looks: readonly MemberLook[];
   readonly shown: readonly string[];
-  /** Null for all. */
+  /** Null means all members. */
   readonly onChange: (members: string[] | null) => void;
 }
 
-/** The legend of all charts, and the filter of members. */
+/** The legend for all charts, which also filters the members. */
 export function MemberFilter({ metrics, looks, shown, onChange }: MemberFilterProps) {
   const t = useTranslations('metrics');
   const { locale } = useDisplay();

@@ -116,7 +116,7 @@ export function MetricChart(props: MetricChartProps) {
   );
 }
 
-/** Tells the headings where the cursor stands, whether pointer, touch, keyboard or another chart put it there. */
+/** Publishes the cursor position to the headings, whether it was set by pointer, touch, keyboard or another chart. */
 function CursorReport({ cursor }: { readonly cursor: CursorStore }) {
   const label = useActiveTooltipLabel();
   useEffect(() => cursor.set(label === undefined ? null : Number(label)), [cursor, label]);

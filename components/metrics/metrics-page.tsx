@@ -19,7 +19,7 @@ import { memberLooks, shownMembers } from './shape';
 import { useMetricsState, views, type MetricsState } from './use-metrics-state';
 import { ValueTable } from './value-table';
 
-// The charting library is loaded by this page alone, after the page itself.
+// Only this page needs the charting library, and it loads after the page itself.
 const ChartGrid = dynamic(() => import('./chart-grid').then((module) => module.ChartGrid), {
   ssr: false,
   loading: () => <ChartsSkeleton />,
@@ -68,7 +68,7 @@ export function MetricsPage({ cluster }: { readonly cluster: string }) {
   );
 }
 
-/** Apart from the page, which would draw all its charts again whenever a reading begins or ends. */
+/** A separate component, so that the page does not redraw all charts whenever a request starts or ends. */
 function MetricsRefresh({ cluster, state }: { readonly cluster: string; readonly state: MetricsState }) {
   const refresh = useRefreshChoice();
   const { isFetching, dataUpdatedAt, refetch } = useMetrics(cluster, { ...state, refresh });
@@ -134,7 +134,7 @@ function MetricsBody({
   );
 }
 
-/** Where the values come from, when that is not the console's own samples, or why they are all there is. */
+/** Says that the values come from Prometheus, or why only the console's own samples are available. */
 function SourceNote({ metrics }: { readonly metrics: MetricsResponse }) {
   const t = useTranslations('metrics');
   if (metrics.sourceFault !== null) {
@@ -163,7 +163,7 @@ function SourceNote({ metrics }: { readonly metrics: MetricsResponse }) {
   );
 }
 
-/** Nothing to draw: either the console has only just begun, or the range lies before its first sample. */
+/** The empty state: the console has only just started sampling, or the range ends before its first sample. */
 function NoSamples({ metrics }: { readonly metrics: MetricsResponse }) {
   const t = useTranslations('metrics');
   const { locale, zone } = useDisplay();

@@ -11,9 +11,9 @@ import { ranges, type MetricsState } from './use-metrics-state';
 
 export interface MetricsToolbarProps {
   readonly state: MetricsState;
-  /** Whether more is kept than the week of the console's own samples. */
+  /** Whether there is more history than the one week of the console's own samples. */
   readonly longHistory: boolean;
-  /** Reads again, now and by itself, while the range follows the clock. */
+  /** The refresh control. It is shown only while the range ends at the current time. */
   readonly children: ReactNode;
 }
 

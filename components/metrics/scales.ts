@@ -1,9 +1,9 @@
 /**
- * The scales that recharts gets in place of d3-scale's (next.config.js). The axes of the charts are numbers, and their ticks
- * come from elsewhere; d3's scales for them would bring along those of calendars and colours, a fifth of what the page loads.
+ * Minimal scales that replace d3-scale for recharts (see next.config.js). Our axes are numeric and get their ticks
+ * elsewhere. d3-scale would also pull in its time and colour scales, a fifth of the page's code.
  */
 export interface Scale {
-  /** Where on screen a value stands; undefined where it stands nowhere. */
+  /** Returns a value's position on screen, or undefined if it has none. */
   (value: unknown): number | undefined;
   domain(): readonly unknown[];
   domain(values: Iterable<unknown>): Scale;
@@ -12,10 +12,10 @@ export interface Scale {
   copy(): Scale;
 }
 
-/** How far into the domain a value is: 0 at its start, 1 at its end. */
+/** Returns a value's relative position in the domain: 0 at the start, 1 at the end. */
 type PartOf = (value: unknown, domain: readonly unknown[]) => number | undefined;
 
-/** Numbers; where the domain is one number, it stands in the middle. */
+/** A numeric scale. If the domain is a single number, it maps to the middle. */
 export function scaleLinear(): Scale {
   return scaleOf((value, domain) => {
     const [from, to, at] = [Number(domain[0]), Number(domain.at(-1)), Number(value)];
@@ -24,7 +24,7 @@ export function scaleLinear(): Scale {
   });
 }
 
-/** Categories, evenly apart: what an axis is to recharts until it has told that it is one of numbers. */
+/** Evenly spaced categories. recharts uses this for an axis until the axis has registered itself as numeric. */
 export function scalePoint(): Scale {
   return scaleOf((value, domain) => {
     const index = domain.indexOf(value);

@@ -1,7 +1,7 @@
 import { findings, gauges, type SeriesName } from '@/lib/api/measures';
 import type { MetricsResponse } from '@/lib/api/metrics';
 
-/** What the charts draw, computed from what the console kept. Pure; a gap (null) stays a gap all the way. */
+/** Pure functions that turn stored metrics into chart data. A gap (null) always stays a gap. */
 
 export type Unit = 'ms' | 'perSecond' | 'count' | 'bytes';
 
@@ -30,14 +30,14 @@ export type ChartId =
 export interface ChartSpec {
   readonly id: ChartId;
   readonly unit: Unit;
-  /** The first is the chart's value; a second one is drawn dotted. */
+  /** The first is the main series. A second one is drawn dotted. */
   readonly lines: readonly SeriesName[];
   readonly band?: readonly [low: SeriesName, high: SeriesName];
-  /** A note on how to read it. */
+  /** A note on how to read the chart. */
   readonly note?: 'spread' | 'probes' | 'percentiles' | 'latencyRange';
 }
 
-/** In the order of a diagnosis: is it slow, is it busy, what does it hold. */
+/** In the order of a typical diagnosis: latency, load, then stored data. */
 export const chartSpecs: readonly ChartSpec[] = [
   {
     id: 'updates',
@@ -74,7 +74,7 @@ export const chartSpecs: readonly ChartSpec[] = [
   { id: 'files', unit: 'count', lines: ['openFiles'] },
 ];
 
-/** What members tell of all the time since their statistics were reset. An incident hardly moves these lines. */
+/** Metrics that cover the whole time since a member's statistics were reset. An incident hardly changes them. */
 export const sinceResetSpecs: readonly ChartSpec[] = [
   {
     id: 'updatesAll',
@@ -99,9 +99,9 @@ type MemberSeries = MetricsResponse['members'][number];
 
 export interface MemberLook {
   readonly name: string;
-  /** A CSS colour; the same for this member on every chart, whichever others are shown. */
+  /** A CSS colour. A member has the same colour on every chart, regardless of the filter. */
   readonly color: string;
-  /** SVG dash pattern; sets a seventh member apart from the first. */
+  /** An SVG dash pattern, which distinguishes members once the six colours repeat. */
   readonly dash: string | undefined;
 }
 
@@ -116,7 +116,7 @@ export function memberLooks(names: readonly string[]): MemberLook[] {
   }));
 }
 
-/** A point of a chart: `t`, per member `l<line>m<index>`, and its band as a pair under `b<index>`. */
+/** A chart point: the time `t`, each member's values as `l<line>m<index>`, and its band as a pair in `b<index>`. */
 export type ChartRow = { readonly t: number } & Readonly<Record<string, number | null | [number, number]>>;
 
 export function lineKey(line: number, member: number): string {
@@ -146,7 +146,7 @@ export function chartRows(
   });
 }
 
-/** Points with a gap on both sides, which no line shows. */
+/** Returns the points with a gap on both sides, which a line cannot show. */
 export function lonePoints(
   rows: readonly ChartRow[],
   key: string,
@@ -167,12 +167,12 @@ export function hasData(members: readonly MemberSeries[], spec: ChartSpec): bool
 
 const latestPointsMax = 3;
 
-/** The newest value, if it is among the last few points; older ones are history, not "now". */
+/** Returns the newest value if it is among the last few points. Older values do not count as current. */
 export function latestValue(values: readonly (number | null)[] | undefined): number | null {
   return values?.slice(-latestPointsMax).findLast((value) => value !== null) ?? null;
 }
 
-/** The value at a time, to the nearest point; null in a gap. */
+/** Returns the value of the point nearest to a time, or null in a gap. */
 export function valueAt(
   times: readonly number[],
   values: readonly (number | null)[] | undefined,
@@ -182,7 +182,7 @@ export function valueAt(
   return index === null ? null : (values?.[index] ?? null);
 }
 
-/** The point nearest to a time, by bisection; null of none. */
+/** Finds the index of the point nearest to a time by binary search. Returns null if there are no points. */
 export function nearestIndex(times: readonly number[], at: number): number | null {
   if (times.length === 0) return null;
   let low = 0;
@@ -196,12 +196,12 @@ export function nearestIndex(times: readonly number[], at: number): number | nul
   return before !== undefined && at - before <= times[low]! - at ? low - 1 : low;
 }
 
-/** A chart is some 300 px wide: marks nearer than one of these parts of the range would touch. */
+/** A chart is about 300 px wide, so marks that are closer than 1/150 of the range would touch. */
 const marksApart = 150;
 const minuteMs = 60_000;
 const tickSteps = [1, 2, 5, 10, 15, 30, 60, 120, 180, 360].map((minutes) => minutes * minuteMs);
 
-/** Round times for the axis, at most `ticksMax` of them, aligned to the zone's own hours. */
+/** Returns at most `ticksMax` round times for the axis, aligned to the time zone's hours. */
 export function timeTicks(from: number, to: number, ticksMax: number, zoneOffsetMs: number): number[] {
   const step = tickSteps.find((size) => (to - from) / size <= ticksMax) ?? tickSteps.at(-1)!;
   const ticks: number[] = [];
@@ -210,7 +210,7 @@ export function timeTicks(from: number, to: number, ticksMax: number, zoneOffset
   return ticks;
 }
 
-/** Times at which a mark is drawn: those too close to be told apart are one line. */
+/** Returns the times at which to draw marks. Marks that are too close to distinguish become one line. */
 export function markTimes(marks: readonly { readonly at: number }[], from: number, to: number): number[] {
   const apartMs = (to - from) / marksApart;
   return marks
@@ -219,7 +219,7 @@ export function markTimes(marks: readonly { readonly at: number }[], from: numbe
     .reduce<number[]>((kept, at) => (at - (kept.at(-1) ?? -Infinity) < apartMs ? kept : [...kept, at]), []);
 }
 
-/** Which members the URL asks for: all where it names none; names that are not configured are left out. */
+/** Returns the members that the URL selects, or all if it has no selection. Unknown names are ignored. */
 export function shownMembers(all: readonly string[], asked: readonly string[] | null): string[] {
   return asked === null ? [...all] : all.filter((name) => asked.includes(name));
 }

@@ -1,6 +1,6 @@
 import type { MemberLook } from './shape';
 
-/** A member's line as it is drawn in the charts. */
+/** A sample of a member's line, as the charts draw it. */
 export function Swatch({ look }: { readonly look: MemberLook }) {
   return (
     <svg aria-hidden width={14} height={4} className="shrink-0">

@@ -3,7 +3,7 @@
 import { parseAsArrayOf, parseAsInteger, parseAsString, parseAsStringLiteral, useQueryStates } from 'nuqs';
 import type { MetricRange } from '@/lib/api/metrics';
 
-// The contract's values, ordered; its module would bring its parser along.
+// A copy of the API's ranges, in order. Importing them would add the schema parser to the bundle.
 export const ranges = ['5m', '15m', '1h', '6h', '24h', '7d', '30d'] as const satisfies readonly MetricRange[];
 
 export const views = ['charts', 'timeline'] as const;
@@ -11,14 +11,14 @@ export type MetricsView = (typeof views)[number];
 
 export interface MetricsState {
   readonly view: MetricsView;
-  /** Kinds of entries in the timeline; null shows all. */
+  /** The kinds of timeline entries to show, or null for all. */
   readonly kinds: string[] | null;
   readonly range: MetricRange;
-  /** End of the range; null follows the clock. */
+  /** The end of the range, or null to follow the current time. */
   readonly to: number | null;
-  /** Null shows all. */
+  /** The members to show, or null for all. */
   readonly members: string[] | null;
-  /** The moment held in the table of values; null shows the latest. */
+  /** The time pinned in the table of values, or null for the latest values. */
   readonly at: number | null;
   readonly setRange: (range: MetricRange) => void;
   readonly follow: () => void;
@@ -26,11 +26,11 @@ export interface MetricsState {
   readonly setAt: (at: number | null) => void;
   readonly setView: (view: MetricsView) => void;
   readonly setKinds: (kinds: string[] | null) => void;
-  /** The charts, with their values at a moment. */
+  /** Switches to the charts and pins a time. */
   readonly showCharts: (at: number) => void;
 }
 
-/** All that a link to the metrics page says. */
+/** The Metrics page's state in the URL. */
 export function useMetricsState(): MetricsState {
   const [query, setQuery] = useQueryStates({
     view: parseAsStringLiteral(views).withDefault('charts'),

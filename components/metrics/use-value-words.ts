@@ -5,7 +5,7 @@ import { useDisplay } from '@/components/ui/display';
 import { formatBytes, formatCompact, formatMeasure } from '@/lib/base/format';
 import type { Unit } from './shape';
 
-/** A value with its unit, for headings and tables; `bare` leaves out one that a heading names, `axis` is the short form. */
+/** Formats a value with its unit. `bare` omits a unit that the heading shows, and `axis` is the short form. */
 export function useValueWords(): (value: number, unit: Unit, form?: 'full' | 'bare' | 'axis') => string {
   const { locale } = useDisplay();
   const t = useTranslations('metrics.units');

@@ -17,16 +17,16 @@ import { seriesNames, type SeriesName, type SpanName } from '@/lib/api/measures'
 export interface ValueTableProps {
   readonly metrics: MetricsResponse;
   readonly looks: readonly MemberLook[];
-  /** The moment held; null shows the latest. */
+  /** The pinned time, or null for the latest values. */
   readonly at: number | null;
   readonly onRelease: () => void;
 }
 
 type TableSeries = Exclude<SeriesName, `${SpanName}Median`>;
-/** The middle interval is the lower edge of a band, and no figure that people look up. */
+/** The medians only serve as the lower edge of a band, so the table omits them. */
 const tableSeries = seriesNames.filter((name): name is TableSeries => !name.endsWith('Median'));
 
-/** The charts as a table: a row a metric, a column a member. */
+/** The charts as a table, with a row per metric and a column per member. */
 export function ValueTable({ metrics, looks, at, onRelease }: ValueTableProps) {
   const t = useTranslations('metrics');
   const { locale, zone } = useDisplay();

@@ -13,7 +13,7 @@ export interface BackupNotesProps {
   readonly problems: readonly BackupProblem[];
 }
 
-/** Backups that an operator relies on and does not have. */
+/** Warns about scheduled backups that have a problem. */
 export function BackupNotes({ cluster, problems }: BackupNotesProps) {
   const t = useTranslations('backups.problems');
   return problems.map(({ schedule, name, kind, message, lastGoodAt }) => (

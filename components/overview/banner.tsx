@@ -7,11 +7,11 @@ export interface BannerProps {
   readonly title: string;
   readonly text: string;
   readonly error?: unknown;
-  /** Buttons. */
+  /** The buttons. */
   readonly children: ReactNode;
 }
 
-/** An offer, or a note with things to do. */
+/** A banner with a suggestion or a note, and action buttons. */
 export function Banner({ icon: Icon, title, text, error = null, children }: BannerProps) {
   return (
     <section

@@ -8,7 +8,7 @@ import { CopyLine } from '@/components/ui/values';
 import type { MemberView, OverviewResponse } from '@/lib/api/overview';
 import { blindGroups, ensembleBlindGroups } from './verdict';
 
-/** What the console cannot read of which members, and the line of configuration that would change it. */
+/** Lists the data that the console cannot read from each member, with the configuration line that enables it. */
 export function BlindSpots({
   members,
   quorum,

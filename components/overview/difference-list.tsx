@@ -7,7 +7,7 @@ import { AbsoluteTime } from '@/components/ui/values';
 import type { Difference } from '@/lib/api/problems';
 import { formatBytes, formatNumber } from '@/lib/base/format';
 
-/** One line for each figure that is far from what it was an hour or a day ago. */
+/** Lists each metric that differs greatly from its value an hour or a day ago. */
 export function DifferenceList({ differences }: { readonly differences: readonly Difference[] }) {
   const t = useTranslations('problems.differences');
   const { locale } = useDisplay();

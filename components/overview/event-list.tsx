@@ -37,7 +37,7 @@ export interface EventListProps {
   readonly events: readonly ClusterEvent[];
 }
 
-/** What happened to members and to the console's session, newest first. */
+/** Lists the events of the members and of the console's session, newest first. */
 export function EventList({ cluster, events }: EventListProps) {
   const t = useTranslations('overview.events');
   return (
@@ -73,7 +73,7 @@ export function EventList({ cluster, events }: EventListProps) {
   );
 }
 
-/** How long after an event its part of the charts ends: the event stands inside the range, with what came after. */
+/** The linked chart range ends this long after the event, so that it also shows what followed. */
 const afterMs = 5 * 60_000;
 
 function EventRow({ cluster, event }: { readonly cluster: string; readonly event: ClusterEvent }) {

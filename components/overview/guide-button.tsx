@@ -5,7 +5,7 @@ import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { setGuidePlace, useGuidePlace } from '@/lib/queries/guide-place';
 
-/** Opens the guided scenes (components/guide). It stands with the sample; to others only the command palette offers them. */
+/** Opens the guided scenes (components/guide). It appears with the sample; otherwise only the palette offers them. */
 export function GuideButton({ cluster }: { readonly cluster: string }) {
   const t = useTranslations('overview.guide');
   const isOpen = useGuidePlace(cluster) !== null;

@@ -10,13 +10,13 @@ import { useRefreshChoice } from '@/lib/queries/refresh';
 
 const trendPointsMax = 60;
 
-/** Each member's latency over the last 15 minutes, thinned to what a sparkline can show. */
+/** Returns each member's latency over the last 15 minutes, downsampled for a sparkline. */
 export function useLatencyTrend(cluster: string): ReadonlyMap<string, readonly (number | null)[]> {
   const { data } = useMetrics(cluster, { range: '15m', to: null, refresh: useRefreshChoice() });
   return new Map(data?.members.map(({ name, series }) => [name, thin(latencyOf(series), trendPointsMax)]));
 }
 
-/** Of each interval, the slower of reads and writes. A member without mntr tells only its average since reset. */
+/** The higher of read and write latency per interval. Without `mntr`, only the average since the last reset is known. */
 function latencyOf({
   readMean,
   updateMean,
@@ -30,7 +30,7 @@ function latencyOf({
   });
 }
 
-/** Keeps the largest of each bucket, so that a spike stays a spike; a bucket of gaps stays a gap. */
+/** Keeps the maximum of each bucket, so that spikes stay visible. A bucket with only gaps stays a gap. */
 export function thin(values: readonly (number | null)[], pointsMax: number): (number | null)[] {
   if (values.length <= pointsMax) return [...values];
   const size = values.length / pointsMax;

@@ -4,7 +4,7 @@ import { useState } from 'react';
 import { RoleBadge } from '@/components/ui/role-badge';
 import type { MemberView } from '@/lib/api/overview';
 
-/** The role, glowing once when it changes before one's eyes. */
+/** Shows a member's role, and highlights it briefly when it changes. */
 export function MemberRoleCell({ member }: { readonly member: MemberView }) {
   const [seen, setSeen] = useState(member.role);
   const [changes, setChanges] = useState(0);

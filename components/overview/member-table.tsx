@@ -23,7 +23,7 @@ export interface MemberTableProps {
   readonly members: readonly MemberView[];
 }
 
-/** One row per member; the sort stands in the URL. */
+/** One row per member. The sort order is stored in the URL. */
 export function MemberTable({ cluster, members }: MemberTableProps) {
   const t = useTranslations('overview.members');
   const columns = useColumns(cluster, members);
@@ -51,7 +51,7 @@ export function MemberTable({ cluster, members }: MemberTableProps) {
 type Words = ReturnType<typeof useTranslations<'overview.members'>>;
 type MemberColumn = Column<MemberView>;
 
-/** Cells of two short lines instead of two cells: so that all columns stand in 1280 pixels. */
+/** For cells with two short lines instead of two columns, so that the table fits in 1280 pixels. */
 const two = '!py-1.5';
 
 function useColumns(cluster: string, members: readonly MemberView[]): readonly MemberColumn[] {
@@ -93,7 +93,7 @@ function useColumns(cluster: string, members: readonly MemberView[]): readonly M
   }, [cluster, members, t, trend]);
 }
 
-/** Which member, what it is, and how long it has been up or down. */
+/** The member's name, ID and role, and how long it has been up or down. */
 function identityColumns(t: Words, cluster: string, members: readonly MemberView[]): MemberColumn[] {
   const id: MemberColumn = {
     key: 'id',
@@ -117,7 +117,7 @@ function identityColumns(t: Words, cluster: string, members: readonly MemberView
         </Link>
       ),
     },
-    // Where no member's number is known the column would say nothing.
+    // Hide the column if no member's ID is known.
     ...(members.some(({ serverId }) => serverId !== null) ? [id] : []),
     {
       key: 'role',
@@ -138,7 +138,6 @@ function identityColumns(t: Words, cluster: string, members: readonly MemberView
   ];
 }
 
-/** What it holds and serves. */
 function countColumns(t: Words): MemberColumn[] {
   return [
     ...(['connections', 'outstanding', 'znodes', 'watches'] as const).map((key) => ({
@@ -158,7 +157,7 @@ function countColumns(t: Words): MemberColumn[] {
   ];
 }
 
-/** What runs there, and how the console knows. */
+/** The product and version, and how the console probed the member. */
 function originColumn(t: Words): MemberColumn {
   return {
     key: 'version',

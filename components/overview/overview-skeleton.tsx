@@ -1,6 +1,6 @@
 import { Skeleton } from '@/components/ui/panel';
 
-/** The size of what comes: verdict, members, two columns. */
+/** Has the same layout as the page: the verdict, the members and two columns. */
 export function OverviewSkeleton() {
   return (
     <div role="status" aria-busy className="flex flex-col gap-3">

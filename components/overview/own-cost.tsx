@@ -12,7 +12,7 @@ export interface OwnCostProps {
   readonly cost: OverviewResponse['cost'];
 }
 
-/** What the console itself asks of the cluster, so that nobody has to wonder. */
+/** Shows the load that the console itself puts on the cluster. */
 export function OwnCost({ cluster, cost }: OwnCostProps) {
   const t = useTranslations('overview.cost');
   const facts = [

@@ -16,11 +16,11 @@ const looks = {
 export interface ProblemListProps {
   readonly cluster: string;
   readonly problems: readonly Problem[];
-  /** Null where no alerts are sent. */
+  /** Null if alerts are not configured. */
   readonly silences: readonly Silence[] | null;
 }
 
-/** What else is wrong now, since when, and what to do; nothing where nothing is. */
+/** Lists the remaining current problems, with their start time and advice. Hidden if there are none. */
 export function ProblemList({ cluster, problems, silences }: ProblemListProps) {
   const t = useTranslations('problems');
   if (problems.length === 0) return null;

@@ -16,7 +16,7 @@ import { pagePaths } from '@/lib/queries/paths';
 import { useRecorder } from '@/lib/queries/recorder';
 import { SilenceButton } from './silence-button';
 
-/** One problem in words: what is wrong, since when, who causes it, and what to do. */
+/** The page to open for each kind of problem. */
 
 const pages = {
   metrics: (cluster: string, { member }: Problem) =>
@@ -33,7 +33,7 @@ const pages = {
   tree: (cluster: string, { origin }: Problem) => pagePaths.tree(cluster, origin?.place?.path),
 } as const;
 
-/** Problems that changes of znodes cause, and of which kind these are; null for any. */
+/** The problems that znode changes cause, with the kind of change. Null means any kind. */
 const madeWith: Partial<Record<ProblemKind, 'create' | 'set' | null>> = {
   moreZnodes: 'create',
   newZnodes: 'create',
@@ -42,7 +42,7 @@ const madeWith: Partial<Record<ProblemKind, 'create' | 'set' | null>> = {
   watchStorm: 'set',
 };
 
-/** Who made them, since when. */
+/** Returns the link to the changes that caused a problem, from the time it began. */
 function makersPage(cluster: string, { kind, origin, since }: Problem): string {
   return pagePaths.changes(cluster, origin?.place?.path, {
     kinds: madeWith[kind] ?? undefined,
@@ -53,7 +53,7 @@ function makersPage(cluster: string, { kind, origin, since }: Problem): string {
 export interface ProblemWordsProps {
   readonly cluster: string;
   readonly problem: Problem;
-  /** It is the first line of the page. */
+  /** Whether this is the page's headline. */
   readonly isFirst?: boolean;
 }
 
@@ -83,7 +83,7 @@ export function ProblemWords({ cluster, problem, isFirst = false }: ProblemWords
 export interface ProblemButtonsProps {
   readonly cluster: string;
   readonly problem: Problem;
-  /** Null where no alerts are sent. */
+  /** Null if alerts are not configured. */
   readonly silences: readonly Silence[] | null;
 }
 
@@ -107,7 +107,7 @@ export function ProblemButtons({ cluster, problem, silences }: ProblemButtonsPro
   );
 }
 
-/** Where it comes from and who causes it, each with a link to it. */
+/** Shows where a problem comes from and who causes it, with links. */
 function Origin({ cluster, problem }: { readonly cluster: string; readonly problem: Problem }) {
   const t = useTranslations('problems.origin');
   const { locale } = useDisplay();

@@ -6,7 +6,7 @@ import { CopyId } from '@/components/ui/values';
 import type { OverviewResponse } from '@/lib/api/overview';
 import { recoveryOf } from './recovery';
 
-/** What to start first when the quorum is lost. */
+/** Shows which members to start first when the quorum is lost. */
 export function RecoveryPanel({ overview }: { readonly overview: OverviewResponse }) {
   const t = useTranslations('overview.recovery');
   const common = useTranslations('common');

@@ -1,20 +1,20 @@
 import type { OverviewResponse } from '@/lib/api/overview';
 
-/** With the quorum lost, or no leader for long: which members to start, in which order, and how many are enough. Pure. */
+/** Which members to start, in which order and how many, after the quorum is lost or there has long been no leader. */
 
 export interface Recovery {
   /** Voters that are down, the one with the newest data first. */
   readonly start: readonly { readonly member: string; readonly zxid: string | null }[];
-  /** Voters missing for a majority; null where votes are weighed. */
+  /** How many more voters a majority needs. Null if votes are weighted. */
   readonly missing: number | null;
 }
 
-/** An election takes less. Without a leader for longer, a member that runs is of no use, for instance with a full disk. */
+/** Longer than an election. If there is still no leader, a running member is unusable, for example with a full disk. */
 const electionMs = 20_000;
 
 type Health = Pick<OverviewResponse, 'members' | 'quorum' | 'problems' | 'refreshedAt'>;
 
-/** Whether members must be started: never because of what the console alone does not reach. */
+/** Whether members must be started. It is never true only because the console cannot reach them. */
 function needsStart({ problems, refreshedAt }: Health): boolean {
   return problems.some(
     ({ kind, since, words }) =>

@@ -21,12 +21,12 @@ export interface SampleOfferProps {
 }
 
 /**
- * Offers the sample to a bundled ensemble that is empty. To one in use only the command palette offers it. While the sample is
- * there, this says what happens in it and removes it.
+ * Offers the sample on an empty bundled ensemble. If the ensemble has data, only the command palette offers it. While
+ * the sample is loaded, this shows its activity and a button to remove it.
  */
 export function SampleOffer({ cluster, overview }: SampleOfferProps) {
   const view = useCluster(cluster);
-  // What the overview says of the tree is a few seconds old: until it agrees, what was just done holds.
+  // The overview lags by a few seconds, so the user's last action overrides it until both agree.
   const [done, setDone] = useState<boolean | null>(null);
   if (done !== null && overview.sampleLoaded === done) setDone(null);
   const isOffered = view !== undefined && view.refusesChanges === null;

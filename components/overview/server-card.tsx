@@ -22,7 +22,7 @@ export interface ServerCardProps {
   readonly member: MemberView;
 }
 
-/** The one server of a cluster of one: everything a table's row would hold, laid out to be read. */
+/** Shows the server of a single-member cluster, with all the data of a table row in a more readable layout. */
 export function ServerCard({ cluster, member }: ServerCardProps) {
   const t = useTranslations('overview');
   return (

@@ -5,7 +5,7 @@ import { useTranslations } from 'use-intl';
 import { RelativeTime } from '@/components/ui/values';
 import type { SetBack } from '@/lib/api/overview';
 
-/** Says that the cluster is another one than before; null where it is not. */
+/** Warns that the cluster has been replaced or reset to older data. Hidden if `setBack` is null. */
 export function SetBackNote({ setBack }: { readonly setBack: SetBack | null }) {
   const t = useTranslations('overview.setBack');
   if (setBack === null) return null;

@@ -16,7 +16,7 @@ export interface SilenceButtonProps {
   readonly silences: readonly Silence[];
 }
 
-/** Sends no alerts of a problem for some hours, for everyone; the same button ends that. */
+/** Silences a problem's alerts for all users for a few hours. The same button ends the silence. */
 export function SilenceButton({ cluster, problem, silences }: SilenceButtonProps) {
   const t = useTranslations('problems');
   const [kind, member] = [problem.kind, subjectOf(problem)];

@@ -18,11 +18,11 @@ export interface TermListProps {
   readonly members: readonly MemberView[];
 }
 
-/** Who led from when to when, newest first, with the time without a leader between them. */
+/** Lists the leader terms, newest first, with the leaderless time between them. */
 export function TermList({ terms, members }: TermListProps) {
   const t = useTranslations('overview.terms');
   const [newest] = terms;
-  // One that a probe missed once is not told as gone while it still answers as the leader.
+  // The newest term is current only if it is still open and its member still reports the leader role.
   const leads = newest !== undefined && newest.to === null && members.some(isLeader(newest));
   return (
     <Panel
@@ -68,7 +68,7 @@ function Leaderless({ since }: { readonly since: number | null }) {
 
 interface TermRowProps {
   readonly term: LeaderTerm;
-  /** Who led before. */
+  /** The previous leader. */
   readonly before: string | null;
   readonly current: boolean;
 }
@@ -107,7 +107,7 @@ function TermRow({ term, before, current }: TermRowProps) {
   );
 }
 
-/** Why the leader before stopped leading, and how long no write was acknowledged. */
+/** Shows why the previous leader stopped leading, and for how long no write was acknowledged. */
 function Departure({
   departure,
   before,

@@ -23,7 +23,7 @@ export interface VerdictPanelProps {
   readonly overview: OverviewResponse;
 }
 
-/** Health in one glance: the worst problem in words or that there is none, what the ensemble can lose, and the facts. */
+/** The health summary: the worst problem if there is one, how many failures the ensemble tolerates, and key facts. */
 export function VerdictPanel({ cluster, overview }: VerdictPanelProps) {
   const t = useTranslations('overview.verdict');
   const facts = useTranslations('overview.facts');
@@ -33,10 +33,10 @@ export function VerdictPanel({ cluster, overview }: VerdictPanelProps) {
   const tone = problem === undefined ? (calm.has(kind) ? 'calm' : 'warn') : problem.tone;
   const { icon: Icon, box, mark } = looks[tone === 'note' ? 'calm' : tone];
   const figures = { down: standing.voters - standing.votersUp, canLose: standing.canLose ?? 0 };
-  // Behind a jump host that fails, the members may well work.
+  // If the jump host fails, the members behind it may still be healthy.
   const isBlind = problem?.kind === 'tunnel';
   const isTold = !isBlind && kind !== 'stopped' && kind !== 'reading';
-  // Beside a problem, that it is the only server is no news.
+  // Next to a problem, omit the note that this is the only server.
   const detail = problem !== undefined && kind === 'standaloneUp' ? kind : (`${kind}Detail` as const);
   return (
     <section

@@ -1,12 +1,9 @@
 import type { MemberView, OverviewResponse } from '@/lib/api/overview';
 
-/**
- * How the ensemble stands where nothing is wrong, and how many voters it can lose. What is wrong stands in the list of problems,
- * which the console makes once for all pages and alerts. Pure.
- */
+/** The ensemble's overall state, apart from its problems. The server computes those once, for all pages and alerts. */
 
 export type StandingKind =
-  /** Some members were not read yet. */
+  /** Some members have not been probed yet. */
   | 'reading'
   | 'standaloneUp'
   | 'noSpare'
@@ -14,17 +11,17 @@ export type StandingKind =
   | 'partly'
   | 'safe'
   | 'unknown'
-  /** It takes no writes; a problem says why. */
+  /** The ensemble accepts no writes. A problem explains why. */
   | 'stopped';
 
 export interface Standing {
   readonly kind: StandingKind;
-  /** The name of the leader, which the console need not reach. */
+  /** The leader's name. The console may be unable to reach it. */
   readonly leader: string | null;
   readonly zxid: string | null;
   readonly voters: number;
   readonly votersUp: number;
-  /** Null where voters are out of the console's sight. */
+  /** Null if the console cannot see some of the voters. */
   readonly canLose: number | null;
 }
 
@@ -49,7 +46,7 @@ export function standingOf(health: Health): Standing {
   const voters = quorum.voters ?? members.filter(({ role }) => role !== 'observer').length;
   const votersUp = quorum.votersUp ?? members.filter(({ role, up }) => up && role !== 'observer').length;
   const leader = members.find(({ role }) => role === 'leader') ?? null;
-  // Where the members follow one that is out of reach, it is the one that the problem names.
+  // If the members follow a leader that the console cannot reach, the problem names that leader.
   const hidden = problems.find(({ kind }) => kind === 'outOfReach')?.member ?? null;
   const kind = kindOf(health, votersUp, voters);
   return {
@@ -70,22 +67,22 @@ export type Lag =
   | { readonly kind: 'behind'; readonly by: bigint }
   | { readonly kind: 'otherEpoch' };
 
-/** How far a member's last zxid is behind the newest; counters compare within one epoch only. Null when not known. */
+/** Returns how far a zxid is behind the newest, or null if unknown. Counters are comparable only within one epoch. */
 export function lagOf(zxid: string | null, newest: string | null): Lag | null {
   if (zxid === null || newest === null) return null;
   const own = BigInt(zxid);
   const top = BigInt(newest);
   if (own >= top) return { kind: 'inStep' };
-  // A new leader's zxid begins its epoch before anything is written in it; a follower it synced still shows the last write.
+  // A new leader reports its new epoch before the first write, while a synced follower still reports the last write.
   if ((top & counterMask) === 0n) return { kind: 'inStep' };
   if (own >> epochShift !== top >> epochShift) return { kind: 'otherEpoch' };
   return { kind: 'behind', by: top - own };
 }
 
-/** Members are asked one after the other: one that was at the newest zxid less than this before is as good as in step. */
+/** Members are probed at different times, so a lag below this still counts as in sync. */
 const momentMs = 1_000;
 
-/** How far a member is behind, judged by when it was asked. */
+/** Returns a member's lag, allowing for the time at which it was probed. */
 export function lagOfMember(
   { zxid, lag }: Pick<MemberView, 'zxid' | 'lag'>,
   newest: string | null,
@@ -95,7 +92,7 @@ export function lagOfMember(
   return distance?.kind === 'behind' && isMoment ? { kind: 'inStep' } : distance;
 }
 
-/** The newest of some zxids in hex, or null of none. */
+/** Returns the highest of the hex zxids, or null if there are none. */
 export function newestZxid(zxids: readonly (string | null)[]): string | null {
   return zxids.reduce<string | null>((best, zxid) => {
     if (zxid === null) return best;
@@ -103,32 +100,29 @@ export function newestZxid(zxids: readonly (string | null)[]): string | null {
   }, null);
 }
 
-/** The epoch in a zxid, as text; null where the zxid is not known. */
+/** Returns a zxid's epoch as text, or null if the zxid is unknown. */
 export function epochOf(zxid: string | null): string | null {
   return zxid === null ? null : String(BigInt(zxid) >> epochShift);
 }
 
-/**
- * The epoch a member is in: its last transaction's, and where it holds all that a newer epoch has, which may have nothing
- * yet, that one.
- */
+/** Returns a member's epoch: the newest epoch if it is in sync (even with no writes yet), or else that of its zxid. */
 export function epochIn(zxid: string | null, newest: string | null): string | null {
   return epochOf(lagOf(zxid, newest)?.kind === 'inStep' ? newest : zxid);
 }
 
-/** How much of the lag bar is filled, 0 to 1: each tenfold of transactions is another quarter. */
+/** Returns the fill of the lag bar, from 0 to 1. Each factor of ten in transactions adds a quarter. */
 export function lagFill(lag: Lag): number {
   if (lag.kind === 'inStep') return 0;
   if (lag.kind === 'otherEpoch') return 1;
   return Math.min(1, Math.log10(1 + Number(lag.by)) / 4);
 }
 
-/** Members of one reason that the console is blind, with the line that would change it. */
+/** The members that share a reason for missing data, with the configuration line that fixes it. */
 export interface BlindGroup {
   readonly what: MemberView['blindSpots'][number]['what'] | 'cannotJoin' | 'unlisted' | 'noConfig' | 'noIds';
   readonly enableWith: string | null;
   readonly members: readonly string[];
-  /** What happened at each member where no line of configuration changes it, in the server's words. */
+  /** The original error messages, if no configuration line fixes the problem. */
   readonly details: readonly string[];
 }
 
@@ -137,7 +131,7 @@ export function blindGroups(members: readonly MemberView[]): BlindGroup[] {
   const othersServe = members.some(({ role }) => followed.has(role));
   for (const { name, blindSpots, lastSeen } of members) {
     for (const { what: spot, enableWith, message } of blindSpots) {
-      // Only one that serves tells a zxid. It did so at this very port, so neither TLS nor a limit is the likely cause.
+      // Only a serving member reports a zxid. This one did so on the same port, so TLS or a limit is an unlikely cause.
       const what = spot === 'closes' && othersServe && lastSeen.zxid !== null ? 'cannotJoin' : spot;
       const key = `${what} ${enableWith ?? ''}`;
       const group = groups.get(key);
@@ -149,7 +143,7 @@ export function blindGroups(members: readonly MemberView[]): BlindGroup[] {
   return [...groups.values()];
 }
 
-/** What is hidden of the ensemble as a whole. */
+/** Returns the blind spots that concern the ensemble as a whole. */
 export function ensembleBlindGroups(
   members: readonly MemberView[],
   { mode, unlisted, configVersion }: OverviewResponse['quorum'],

@@ -12,7 +12,7 @@ export interface ZxidLagProps {
   readonly newest: string | null;
 }
 
-/** A member's last zxid and how far it is behind the newest, in transactions, in time and as a bar. */
+/** Shows a member's last zxid and its lag behind the newest: in transactions, in time and as a bar. */
 export function ZxidLag({ member, newest }: ZxidLagProps) {
   const common = useTranslations('common');
   const lag = lagOfMember(member, newest);
@@ -47,7 +47,7 @@ function LagWords({ lag, time }: { readonly lag: Lag; readonly time: MemberView[
   );
 }
 
-/** Probes are seconds apart: what lies below one is not told more finely. */
+/** Probes are seconds apart, so a lag below one second is not shown precisely. */
 function TimeBehind({ time }: { readonly time: NonNullable<MemberView['lag']> }) {
   const t = useTranslations('overview.members');
   const { locale } = useDisplay();

@@ -13,7 +13,7 @@ export interface HostTableProps {
   readonly rows: readonly SessionRow[];
   readonly sort: Sort | null;
   readonly onSort: (sort: Sort | null) => void;
-  /** Null for the sessions that are connected nowhere. */
+  /** The host is null for disconnected sessions. */
   readonly onOpen: (host: string | null) => void;
 }
 
@@ -28,7 +28,7 @@ const counts = [
   ['sent', '92px'],
 ] as const satisfies readonly (readonly [keyof HostRow, string])[];
 
-/** One row for each host that clients come from; opening one shows its sessions. */
+/** One row per client host. Opening a row shows its sessions. */
 export function HostTable({ rows, sort, onSort, onOpen }: HostTableProps) {
   const t = useTranslations('sessions');
   const { locale } = useDisplay();

@@ -24,7 +24,7 @@ const ReadingNotes = dynamic(
   },
 );
 
-/** Whose an ephemeral is: the session at once, its client and member from the last reading, asked for by a button. */
+/** Shows the session that owns an ephemeral znode. Its client and member come from the last read, started by a button. */
 export function OwnerPanel({ cluster, stat }: { readonly cluster: string; readonly stat: StatView }) {
   const t = useTranslations('sessions.owner');
   const words = useTranslations('sessions');
@@ -87,7 +87,7 @@ export function OwnerPanel({ cluster, stat }: { readonly cluster: string; readon
   );
 }
 
-/** The answer in one line. */
+/** The owner in one line. */
 function Holder({ found }: { readonly found: SessionResponse }) {
   const t = useTranslations('sessions.owner');
   const ago = useAgo();

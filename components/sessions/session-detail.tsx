@@ -17,15 +17,15 @@ export interface SessionDetailProps {
   readonly onClose: () => void;
 }
 
-/** The open session, beside the table or, on narrow screens, above it. Escape closes it. */
+/** Shows the selected session next to the table, or above it on narrow screens. Escape closes it. */
 export function SessionDetail({ cluster, id, onClose }: SessionDetailProps) {
   const t = useTranslations('sessions.detail');
   const { data, error, refetch } = useSession(cluster, id);
   const ago = useAgo();
   const section = useRef<HTMLElement>(null);
-  // On narrow screens it stands above what was clicked, perhaps out of sight.
+  // On narrow screens the panel is above the clicked row, and may be off screen.
   useEffect(() => {
-    // Chromium returns a promise here, which React would take for the effect's end.
+    // Chromium returns a promise here, which React would mistake for a cleanup function.
     void section.current?.scrollIntoView({ block: 'nearest' });
   }, [id]);
   return (

@@ -22,7 +22,7 @@ import { pagePaths } from '@/lib/queries/paths';
 import { useReadWatches } from '@/lib/queries/watches';
 import { ReadAgo } from '@/components/ui/reading-notes';
 
-/** Everything known of one session, and what it holds. */
+/** Shows all details of a session, with its ephemeral znodes and watches. */
 export function SessionFacts({
   cluster,
   found,
@@ -100,7 +100,7 @@ function RowFacts({ session, readAt }: RowFactsProps) {
       )}
       {session.expiresAt !== null && (
         <Fact name={t('expires')}>
-          {/* The time left counts from the reading: a client that lives has pushed it on since. */}
+          {/* The remaining time is as of the read. A live client has extended it since. */}
           {readAt !== null && session.expiresAt > readAt ? (
             <span title={formatAbsolute(session.expiresAt, locale, zone)}>
               {t('expiresIn', { time: formatDuration(session.expiresAt - readAt, locale) })}
@@ -167,14 +167,14 @@ function UnreadWatches({ cluster }: { readonly cluster: string }) {
 interface HeldProps {
   readonly cluster: string;
   readonly title: ReactNode;
-  /** Null where it is not known; the children say so. */
+  /** Null if unknown. `children` is shown instead. */
   readonly paths: SomePaths | null;
   readonly empty: string;
   readonly note?: ReactNode;
   readonly children: ReactNode;
 }
 
-/** Paths of a session, each a way into the tree. */
+/** Lists a session's paths as links into the tree. */
 function Held({ cluster, title, paths, empty, note, children }: HeldProps) {
   const t = useTranslations('sessions.detail');
   const { locale } = useDisplay();

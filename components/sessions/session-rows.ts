@@ -1,11 +1,9 @@
 import type { SessionRow } from '@/lib/api/sessions';
 import { formatSessionId, parseSessionId } from '@/lib/protocol/session-id';
 
-/** What the session explorer makes of its rows: pure. */
-
 /**
- * Rows that a text means: a whole id, `0x…` or decimal as other programs log it, means that session alone; anything
- * else is looked for in ids, clients and members.
+ * Filters sessions by a text. A complete ID, in hex (`0x…`) or in decimal as other programs log it, matches only that
+ * session. Any other text is searched in IDs, client addresses and members.
  */
 export function matchingSessions(rows: readonly SessionRow[], text: string): readonly SessionRow[] {
   const wanted = text.trim().toLowerCase();
@@ -23,10 +21,10 @@ export function matchingSessions(rows: readonly SessionRow[], text: string): rea
 }
 
 export interface HostRow {
-  /** Null for sessions that are connected nowhere. */
+  /** Null for disconnected sessions. */
   readonly host: string | null;
   readonly sessions: number;
-  /** Members its sessions are on. */
+  /** The number of members that the host's sessions are connected to. */
   readonly members: number;
   readonly queued: number;
   readonly received: number;
@@ -36,7 +34,7 @@ export interface HostRow {
   readonly watches: number | null;
 }
 
-/** One row for each host that clients come from. Counts add up; of latencies the worst stands. */
+/** Groups sessions by client host. Counts are summed, and the latency is the maximum. */
 export function byHost(rows: readonly SessionRow[]): HostRow[] {
   const hosts = new Map<string | null, { row: HostRow; members: Set<string> }>();
   for (const session of rows) {

@@ -17,7 +17,6 @@ export interface SessionTableProps {
   readonly onOpen: (id: string) => void;
 }
 
-/** One row a session. */
 export function SessionTable({ rows, sort, onSort, openId, onOpen }: SessionTableProps) {
   const t = useTranslations('sessions');
   const { locale } = useDisplay();
@@ -38,7 +37,7 @@ export function SessionTable({ rows, sort, onSort, openId, onOpen }: SessionTabl
       onSort={onSort}
       openKey={openId}
       onOpen={({ id }) => onOpen(id)}
-      // The tracks, their gaps and the padding of a row: narrower, the last column would stand at the very edge.
+      // The sum of the columns, gaps and row padding. Any narrower, and the last column would touch the edge.
       minWidthPx={1012}
       className="max-h-[max(320px,calc(100dvh-232px))]"
     />

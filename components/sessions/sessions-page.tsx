@@ -45,7 +45,7 @@ const WatchesView = dynamic(() => import('./watches-view').then((module) => modu
   loading,
 });
 
-/** Who is connected to the ensemble, what they hold and what they watch. */
+/** Shows the ensemble's clients, with their ephemeral znodes and watches. */
 export function SessionsPage({ cluster }: { readonly cluster: string }) {
   const t = useTranslations('sessions');
   const address = useSessionsAddress();
@@ -168,7 +168,7 @@ function NoSessions(props: {
   readonly total: number;
   /** Whether any member answered. */
   readonly told: boolean;
-  /** Only clients of some znodes are shown. */
+  /** Whether the user may see only the clients of some znodes. */
   readonly isPart: boolean;
   readonly onClear: () => void;
 }) {

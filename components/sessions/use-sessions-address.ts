@@ -10,7 +10,7 @@ export type WatchSide = (typeof watchSides)[number];
 
 const typed = { history: 'replace', throttleMs: 200 } as const;
 
-/** All that a link to the sessions page says. */
+/** The Sessions page's state in the URL. */
 export function useSessionsAddress() {
   const [query, setQuery] = useQueryStates({
     view: parseAsStringLiteral(sessionViews).withDefault('clients'),
@@ -24,10 +24,10 @@ export function useSessionsAddress() {
     view: query.view,
     q: query.q,
     sort: sortFromText(query.sort),
-    /** The open session. */
+    /** The selected session. */
     id: query.id,
     by: query.by,
-    /** The open path among the watched ones. */
+    /** The selected watched path. */
     watched: query.watched,
     setView: (view: SessionView) =>
       void setQuery({ view, sort: null, q: null, id: null, watched: null }, { history: 'push' }),

@@ -25,7 +25,7 @@ import { ReadAgo, ReadingNotes, useAgo } from '@/components/ui/reading-notes';
 import { SessionDetail } from './session-detail';
 import { watchSides, type SessionsAddress, type WatchSide } from './use-sessions-address';
 
-/** Who watches what: counted when looked at, and listed too where that is little to read. */
+/** Shows which sessions watch which paths. Opening it counts the watches, and also lists them if the list is small. */
 export function WatchesView(props: { readonly cluster: string; readonly address: SessionsAddress }) {
   const { cluster, address } = props;
   const t = useTranslations('sessions.watches');
@@ -83,7 +83,7 @@ function Counts(props: { readonly counts: WatchCounts; readonly reading: Watches
   const ago = useAgo();
   const number = (value: number) => formatNumber(value, locale);
   if (reading !== null) {
-    // Members' own counts name a path once for each member that has a watch on it.
+    // The members' own counts include a path once for each member that has a watch on it.
     const { watches, sessions, paths } = reading;
     return (
       <span className="tnum text-sm">
@@ -275,7 +275,7 @@ function WatcherTable({ reading, address }: TableProps) {
   );
 }
 
-/** As the server gave them, the most first, unless a column is sorted by. */
+/** Sorts by the selected column, or else keeps the server's order (highest count first). */
 function useOrdered<Row>(
   rows: readonly Row[],
   columns: readonly WideColumn<Row>[],

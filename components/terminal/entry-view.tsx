@@ -16,7 +16,6 @@ export type JobBrief = ComponentType<{ readonly view: JobView }>;
 
 const mono = 'font-mono whitespace-pre-wrap wrap-anywhere';
 
-/** A list may have a thousand, so none is fetched ahead. */
 function Away({ href, text }: { readonly href: string; readonly text: string }) {
   return (
     <Link href={href} className="text-accent-text underline">
@@ -78,7 +77,7 @@ function OutputView({ output, jobBrief: Job }: { readonly output: Output; readon
   return <ErrorNote error={output.failure} className="my-1 max-w-3xl" />;
 }
 
-/** One line and what it printed. */
+/** One command line and its output. */
 export const EntryView = memo(function EntryView(props: {
   readonly entry: Entry;
   readonly jobBrief: JobBrief;

@@ -16,7 +16,7 @@ import { useTerminal } from './use-terminal';
 const choicesShownMax = 40;
 const rowsMax = 8;
 
-/** zkCli's language on the console's session. */
+/** A terminal that runs zkCli commands on the console's session. */
 export function TerminalPanel({
   cluster,
   jobBrief,
@@ -104,7 +104,7 @@ export function TerminalPanel({
   );
 }
 
-/** Scrolls to the newest output. An event of a watch does not disturb somebody who reads further up. */
+/** Scrolls to the newest output. A watch event does not scroll if the user has scrolled up. */
 function useFollowedLog(entries: readonly Entry[]): RefObject<HTMLDivElement | null> {
   const log = useRef<HTMLDivElement>(null);
   const height = useRef(0);

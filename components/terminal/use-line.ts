@@ -16,7 +16,7 @@ export interface Line {
   readonly onKeyDown: (event: Key) => void;
 }
 
-/** The line that is being typed, and its keys. What was typed ahead never becomes the answer to a question. */
+/** Manages the input line and its keys. Text that was typed ahead never becomes the answer to a prompt. */
 export function useLine(
   cluster: ClusterView,
   terminal: Terminal,
@@ -69,14 +69,14 @@ export function useLine(
     if (key === 'Enter') return enter;
     if (key === 'Escape' || (ctrlKey && key === 'c' && from === to)) return cancel;
     if (ctrlKey || question !== null) return null;
-    // On an empty line, Tab moves the focus on.
+    // On an empty line, Tab moves the focus as usual.
     if (key === 'Tab' && text !== '') return () => completeAt(field);
     if (key === 'ArrowUp' && !text.slice(0, from).includes('\n')) return () => recall(1);
     if (key === 'ArrowDown' && !text.slice(to).includes('\n')) return () => recall(-1);
     return null;
   };
   const onKeyDown = (event: Key): void => {
-    // These keys belong to an input method while it composes. Safari says so only by the code.
+    // During IME composition, keys belong to the input method. Safari signals this only by key code 229.
     const action = event.nativeEvent.isComposing || event.keyCode === 229 ? null : actionOf(event);
     if (action === null) return;
     event.preventDefault();

@@ -15,7 +15,7 @@ import { Terminal, type TerminalState } from './commands/terminal';
 
 const histories = browserStore('terminal', parseHistory);
 
-/** A terminal lives as long as its cluster's event stream, so its output is still there after a link was followed. */
+/** A terminal lives as long as its cluster's event stream, so its output survives navigation. */
 const terminals = new WeakMap<LiveClient, Terminal>();
 
 export function useTerminal(cluster: string): readonly [Terminal, TerminalState] {

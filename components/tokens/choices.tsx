@@ -2,15 +2,15 @@
 
 export interface ChoicesProps {
   readonly label: string;
-  /** The name of the choice that has all. */
+  /** The label of the "all" checkbox. */
   readonly all: string;
   readonly options: readonly { readonly value: string; readonly label: string }[];
-  /** Null for all. */
+  /** Null means all. */
   readonly chosen: readonly string[] | null;
   readonly onChosen: (chosen: readonly string[] | null) => void;
 }
 
-/** All, or those that are ticked. */
+/** A checkbox for "all", or else one checkbox per option. */
 export function Choices({ label, all, options, chosen, onChosen }: ChoicesProps) {
   const tick = (value: string, isOn: boolean): void => {
     const others = (chosen ?? []).filter((one) => one !== value);

@@ -12,7 +12,7 @@ export interface MadeDialogProps {
   readonly onClose: () => void;
 }
 
-/** The one time that a token can be read. */
+/** Shows a new token. This is the only time that it can be read. */
 export function MadeDialog({ made: { text, token }, onClose }: MadeDialogProps) {
   const t = useTranslations('tokens.made');
   const command = `curl -H 'Authorization: Bearer ${text}' '${window.location.origin}${apiPaths.clusters()}'`;

@@ -32,14 +32,14 @@ const linesOf = (text: string): string[] =>
     .map((line) => line.trim())
     .filter((line) => line !== '');
 
-/** Asks what a new token is for, and how much of its owner's rights it has. */
+/** Asks for a new token's name and lifetime, and which of its owner's permissions it gets. */
 export function NewTokenDialog({ offered, onClose, onMade }: NewTokenDialogProps) {
   const t = useTranslations('tokens.form');
   const common = useTranslations('common');
   const making = useNewToken();
   const [name, setName] = useState('');
   const [length, setLength] = useState<Length>('days90');
-  /** Null for all. */
+  /** Null means all. */
   const [can, setCan] = useState<readonly string[] | null>(null);
   const [clusters, setClusters] = useState<readonly string[] | null>(null);
   const [paths, setPaths] = useState('');

@@ -14,7 +14,7 @@ import { MadeDialog } from './made-dialog';
 import { NewTokenDialog } from './new-token-dialog';
 import { TokenTable } from './token-table';
 
-/** A person's tokens; everybody's for who may do everything. */
+/** Lists the user's tokens. A user with all permissions sees everyone's. */
 export function TokensPage() {
   const t = useTranslations('tokens');
   const { data, error, refetch } = useTokens();

@@ -15,7 +15,7 @@ export interface AclChangeProps {
   readonly after: NodeImage | null;
 }
 
-/** Entries that go and entries that come; those that stay are between them. */
+/** Shows an ACL diff: removed, unchanged, then added entries. */
 export function AclChange({ before, after }: AclChangeProps) {
   const t = useTranslations('jobs.items');
   const [old, now] = [linesOf(before), linesOf(after)];

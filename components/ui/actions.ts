@@ -3,10 +3,7 @@
 import { useEffect, useRef, useSyncExternalStore } from 'react';
 import type { LucideIcon } from 'lucide-react';
 
-/**
- * What a page can do right now, as data: its menus are drawn from it, and the command palette offers the same, so that
- * neither knows something that the other does not.
- */
+/** An action that a page currently offers. Its menus and the command palette use the same list, so they always agree. */
 export interface Action {
   readonly id: string;
   readonly label: string;
@@ -19,7 +16,7 @@ export interface Action {
 }
 
 export interface Offer {
-  /** What the actions are about: a znode's path, say. */
+  /** The target of the actions, such as a znode's path. */
   readonly subject: string;
   readonly actions: readonly Action[];
 }
@@ -40,7 +37,7 @@ function subscribe(listener: () => void): () => void {
   return () => listeners.delete(listener);
 }
 
-/** Offers these to the palette for as long as the component stands. */
+/** Adds the actions to the command palette while the component is mounted. */
 export function useOffer(offer: Offer): void {
   const key = useRef({});
   useEffect(() => put(key.current, offer));
@@ -52,7 +49,7 @@ export function useOffer(offer: Offer): void {
 
 const none: readonly Offer[] = [];
 
-/** All that is offered, in the order of their components. */
+/** Returns all registered actions, in the order of their components. */
 export function useOffers(): readonly Offer[] {
   return useSyncExternalStore(
     subscribe,

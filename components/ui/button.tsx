@@ -15,7 +15,7 @@ const tones: Record<ButtonTone, string> = {
   danger: 'bg-danger text-accent-ink border-transparent not-disabled:hover:brightness-95',
 };
 
-/** The shape of buttons, also for links that look like one. */
+/** The classes of a button, also for links that look like one. */
 export function buttonClass(tone: ButtonTone = 'default', className?: string): string {
   return cx(
     'inline-flex h-7 shrink-0 items-center justify-center gap-1.5 rounded-base border px-2.5 text-sm font-medium whitespace-nowrap select-none',
@@ -28,7 +28,7 @@ export function buttonClass(tone: ButtonTone = 'default', className?: string): s
 export interface ButtonProps extends ComponentProps<'button'> {
   readonly tone?: ButtonTone;
   readonly icon?: LucideIcon;
-  /** Shows a turning mark and refuses clicks; the words stay, so nothing moves. */
+  /** Shows a spinner and disables the button. The label stays, so the layout does not shift. */
   readonly busy?: boolean;
 }
 
@@ -61,7 +61,7 @@ export function Button({
 
 export interface IconButtonProps extends Omit<ComponentProps<'button'>, 'children'> {
   readonly icon: LucideIcon;
-  /** What it does: its accessible name and its tooltip. */
+  /** The accessible name and the default tooltip. */
   readonly label: string;
   readonly hint?: ReactNode;
   readonly tone?: ButtonTone;

@@ -11,7 +11,7 @@ export interface CertaintyProps {
   readonly className?: string;
 }
 
-/** Why an answer about the past may be wrong or incomplete. Nothing for an exact one. */
+/** Explains why historical data may be wrong or incomplete. Hidden if the data is exact. */
 export function CertaintyNote({
   certainty,
   className,
@@ -36,7 +36,7 @@ export function CertaintyNote({
   );
 }
 
-/** The same as an icon, for a row. */
+/** The same note as an icon, for a table row. */
 export function CertaintyMark({ certainty, className }: CertaintyProps) {
   const t = useTranslations('recorder.certainty');
   if (certainty === undefined || certainty.level === 'exact') return null;

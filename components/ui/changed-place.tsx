@@ -9,7 +9,7 @@ export interface ChangedPlaceProps {
   readonly path: string;
 }
 
-/** Where a change is made, in sight until it is made: the cluster in its colour, production loudly, and the whole path. */
+/** Shows the target of a pending change: the cluster with its colour and production badge, and the full path. */
 export function ChangedPlace({ cluster, path }: ChangedPlaceProps) {
   return (
     <p

@@ -13,7 +13,7 @@ export interface ClockAgeProps {
   readonly ageClassName?: string;
 }
 
-/** The time of day, to be compared with logs, and how long ago it was; the day where it was another one. */
+/** Shows the time of day, for comparison with logs, and the age. Times over a day old also get the date. */
 export function ClockAge({ at, className, ageClassName }: ClockAgeProps) {
   const { locale, zone } = useDisplay();
   const now = useNow();

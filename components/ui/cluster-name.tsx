@@ -13,7 +13,7 @@ export interface ClusterNameProps {
   readonly cluster: Pick<ClusterView, 'label' | 'color' | 'production' | 'refusesChanges'>;
 }
 
-/** A cluster by its colour and name, and whether it is production or read-only. */
+/** Shows a cluster's colour and name, and whether it is production or read-only. */
 export function ClusterName({ cluster }: ClusterNameProps) {
   const t = useTranslations('frame.cluster');
   return (

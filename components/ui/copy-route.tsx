@@ -9,12 +9,12 @@ import { VisibleText } from './visible-text';
 
 export interface CopyRouteProps {
   readonly copy: CopyPlaces;
-  /** The cluster that it goes to. */
+  /** The destination cluster. */
   readonly target: string;
   readonly clusters: readonly ClusterView[];
 }
 
-/** From where to where a copy or a move goes, each with its cluster. */
+/** Shows the source and destination of a copy or move, each with its cluster. */
 export function CopyRoute({ copy, target, clusters }: CopyRouteProps) {
   const t = useTranslations('common');
   return (
@@ -36,12 +36,11 @@ interface NamedPlaceProps {
   readonly clusters: readonly ClusterView[];
 }
 
-/** A path with the cluster that it is in. */
 export function NamedPlace({ cluster, path, clusters }: NamedPlaceProps) {
   const view = clusters.find(({ id }) => id === cluster);
   return (
     <span className="inline-flex flex-wrap items-center gap-x-2">
-      {/* One that is not configured any more has no colour. */}
+      {/* A cluster that is no longer configured has no colour. */}
       {view === undefined ? <span>{cluster}</span> : <ClusterName cluster={view} />}
       <span className="font-mono text-xs wrap-anywhere">
         <VisibleText text={path} />

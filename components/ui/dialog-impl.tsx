@@ -14,12 +14,12 @@ export interface DialogProps {
   readonly title: ReactNode;
   readonly description?: ReactNode;
   readonly size?: 'small' | 'medium' | 'large' | 'wide';
-  /** The row of buttons at the foot, primary last. */
+  /** The buttons at the bottom, with the primary one last. */
   readonly footer?: ReactNode;
   readonly initialFocus?: RefObject<HTMLElement | null>;
-  /** Where focus goes on closing; null or absent: back to where it was; false: nowhere. */
+  /** The element to focus on closing. Null or absent restores the previous focus; false does not move it. */
   readonly finalFocus?: () => HTMLElement | null | false;
-  /** When it has gone from the screen. */
+  /** Called after the closing animation. */
   readonly onClosed?: () => void;
   readonly children?: ReactNode;
 }
@@ -28,13 +28,13 @@ export interface AlertDialogProps {
   readonly open: boolean;
   readonly onOpenChange: (open: boolean) => void;
   readonly title: ReactNode;
-  /** What will happen, in full. */
+  /** A full description of what will happen. */
   readonly children?: ReactNode;
   readonly confirm: string;
   readonly onConfirm: () => void;
   readonly danger?: boolean;
   readonly busy?: boolean;
-  /** The confirming button stays off until this holds (a typed name, say). */
+  /** The confirm button is disabled while this is false, for example until a name has been typed. */
   readonly ready?: boolean;
 }
 
@@ -49,7 +49,7 @@ const widths = {
   wide: 'max-w-[1280px]',
 };
 
-/** What takes the focus where a dialog names nothing: its first control, not the cross above it. */
+/** Without `initialFocus`, the first control in the body gets the focus, not the close button above it. */
 const controls = 'a[href], button:enabled, input:enabled, select:enabled, textarea:enabled, [tabindex="0"]';
 
 export function Dialog(props: DialogProps) {

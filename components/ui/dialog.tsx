@@ -12,13 +12,13 @@ export function Dialog(props: DialogProps) {
   return impl && <impl.Dialog {...props} />;
 }
 
-/** A question before a consequence. Escape and Cancel mean no; a click outside means nothing. */
+/** A confirmation dialog. Escape and Cancel decline, and a click outside does nothing. */
 export function AlertDialog(props: AlertDialogProps) {
   const impl = useDialogs(props.open);
   return impl && <impl.AlertDialog {...props} />;
 }
 
-/** Null until this dialog was first opened; it then stays, so that it can also close in its own time. */
+/** Returns null until the dialog first opens. It then stays mounted, so that its closing animation can run. */
 function useDialogs(open: boolean) {
   const [wanted, setWanted] = useState(open);
   if (open && !wanted) setWanted(true);

@@ -4,7 +4,7 @@ import { createContext, useContext } from 'react';
 import { useLocale } from 'use-intl';
 import type { Zone } from '../../lib/base/format';
 
-/** How this person reads the console: locale and the zone of absolute times. */
+/** The user's display settings: the time zone for absolute times. */
 export interface Display {
   readonly zone: Zone;
 }

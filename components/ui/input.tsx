@@ -9,7 +9,7 @@ const box =
 
 export interface InputProps extends ComponentProps<'input'> {
   readonly icon?: LucideIcon;
-  /** Paths, ids and bytes. */
+  /** Uses a monospace font, for paths, IDs and bytes. */
   readonly mono?: boolean;
 }
 
@@ -37,7 +37,7 @@ export function Input({ icon: Icon, mono = false, className, ...rest }: InputPro
   );
 }
 
-/** A filter box: its label is read out, not shown. */
+/** A search field. Its label serves as the accessible name and the placeholder. */
 export function SearchInput({ label, ...rest }: InputProps & { readonly label: string }) {
   return <Input type="search" icon={Search} aria-label={label} placeholder={label} {...rest} />;
 }
@@ -58,15 +58,15 @@ export function Textarea({
 
 export interface FieldProps {
   readonly label: ReactNode;
-  /** One sentence under the control. */
+  /** One sentence below the control. */
   readonly help?: ReactNode;
   readonly error?: ReactNode;
   readonly className?: string;
-  /** The control; it is given `id`, `aria-describedby` and `aria-invalid`. */
+  /** The control. It receives `id`, `aria-describedby` and `aria-invalid`. */
   readonly children: ReactElement<{ id?: string; 'aria-describedby'?: string; 'aria-invalid'?: boolean }>;
 }
 
-/** A control with its label, help and error tied to it. */
+/** Links a control to its label, help text and error. */
 export function Field({ label, help, error, className, children }: FieldProps) {
   const id = useId();
   const wrong = error !== undefined && error !== null && error !== '';

@@ -6,7 +6,7 @@ import { cx } from './cx';
 import type { ReactElement, ReactNode } from 'react';
 
 export interface MenuProps {
-  /** A button; it is given what makes it open the menu. */
+  /** The button that opens the menu. It receives the necessary handlers. */
   readonly trigger: ReactElement<TriggerProps>;
   readonly align?: 'start' | 'center' | 'end';
   readonly children: ReactNode;
@@ -42,7 +42,7 @@ export interface MenuChoiceProps<Value extends string> {
 const row =
   'flex min-h-7 cursor-default items-center gap-2 rounded-base px-2 text-sm outline-none select-none data-disabled:text-ink-3 data-highlighted:bg-hover';
 
-/** Stands from the first press on, so it opens at once. */
+/** Mounted on the first click, so it starts open. */
 export function Menu({ trigger, align = 'start', children }: MenuProps) {
   return (
     <Base.Root defaultOpen>
@@ -72,7 +72,7 @@ export function MenuItem({ icon: Icon, onSelect, disabled, danger, hint, childre
   );
 }
 
-/** A labelled group of which exactly one is on. */
+/** A labelled radio group. */
 export function MenuChoice<Value extends string>({
   label,
   value,

@@ -1,20 +1,20 @@
 import type { Difference } from '@/lib/base/readable-names';
 import { VisibleText } from './visible-text';
 
-/** So many characters stay at the end: a sequence number and what tells siblings apart. */
+/** The number of trailing characters that stay visible: enough for a sequence number and a distinguishing suffix. */
 const tailLength = 12;
 
 export interface NodeNameProps {
   readonly name: string;
-  /** From here on the characters stand back: the digits of a sequential name. */
+  /** Characters from this index on are dimmed: the digits of a sequential name. */
   readonly quietFrom?: number;
-  /** What shows on hover; the name itself unless said. */
+  /** The tooltip. Defaults to the name. */
   readonly title?: string;
-  /** Where it parts from the names around it; these places stay in sight. */
+  /** The positions at which the name differs from its neighbours. They stay visible. */
   readonly difference?: Difference | null;
 }
 
-/** A znode's name that is cut where it does not fit, but not where it differs from its siblings. */
+/** A znode's name, truncated to fit without hiding the part that differs from its siblings. */
 export function NodeName({ name, quietFrom = name.length, title = name, difference = null }: NodeNameProps) {
   const places = cutsOf(name, difference);
   const part = (from: number, to: number) => <Part name={name} from={from} to={to} quietFrom={quietFrom} />;
@@ -28,7 +28,7 @@ export function NodeName({ name, quietFrom = name.length, title = name, differen
   const last = places.length - 1;
   return (
     <span className="flex min-w-0 font-mono text-xs whitespace-pre" title={title}>
-      {/* Several boxes read as several words, so that the name is read from where it stands whole. */}
+      {/* Screen readers would read the segments as separate words, so they get the whole name here. */}
       <span className="sr-only select-none">{name}</span>
       {[0, ...places].map((from, index) => (
         <span key={index} aria-hidden className={look(index, last, difference !== null)}>
@@ -39,7 +39,7 @@ export function NodeName({ name, quietFrom = name.length, title = name, differen
   );
 }
 
-/** The places at which a new box begins. */
+/** Returns the indexes at which a new segment begins. */
 function cutsOf(name: string, difference: Difference | null): number[] {
   if (name.length <= tailLength * 2) return [];
   if (difference === null) return [name.length - tailLength];
@@ -48,7 +48,7 @@ function cutsOf(name: string, difference: Difference | null): number[] {
   return last - first > 16 ? [...cuts, last] : cuts;
 }
 
-/** Boxes give way one after the other: what all share first, what differs last. */
+/** Segments shrink in turn: the common prefix first, and the differing part last. */
 function look(index: number, last: number, differs: boolean): string {
   if (!differs) return index === 0 ? 'truncate' : 'shrink-0';
   if (index === 0) return 'min-w-[5ch] shrink-[100000] truncate';

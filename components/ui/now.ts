@@ -3,7 +3,7 @@
 import { useSyncExternalStore } from 'react';
 import { consoleTime } from '@/lib/base/console-clock';
 
-// One timer for all relative times on screen; it runs only while something shows one.
+// One timer for all relative times on screen. It runs only while one is shown.
 const tickMs = 1_000;
 const listeners = new Set<() => void>();
 let timer: ReturnType<typeof setInterval> | null = null;
@@ -26,7 +26,7 @@ function subscribe(listener: () => void): () => void {
   };
 }
 
-/** The time now by the console's clock, in epoch milliseconds, renewed every second while the tab is seen. */
+/** Returns the current time on the console's clock, in epoch ms. It updates every second while the tab is visible. */
 export function useNow(): number {
   return useSyncExternalStore(
     subscribe,

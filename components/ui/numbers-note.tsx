@@ -8,12 +8,12 @@ import { cx } from './cx';
 import { useDisplay } from './display';
 
 export interface NumbersNoteProps {
-  /** How many numbers the znode gave to sequential children. */
+  /** How many sequence numbers the znode has assigned to its children. */
   readonly used: number;
   readonly className?: string;
 }
 
-/** Warns when a znode comes to the end of its numbers for sequential children. */
+/** Warns when a znode is about to run out of sequence numbers. */
 export function NumbersNote({ used, className }: NumbersNoteProps) {
   const t = useTranslations('problems');
   const { locale } = useDisplay();

@@ -3,13 +3,13 @@
 import { useEffect, useSyncExternalStore } from 'react';
 
 /**
- * Code that most visits never need (menus, dialogs, toasts) is fetched when it is first wanted. The wrappers in this
- * folder keep the shape of the real components, so that callers need not know.
+ * Loads code that most visits never need (menus, dialogs, toasts) on first use. The wrappers in this folder have the
+ * same props as the real components, so callers do not notice.
  */
 export interface OnDemand<Module> {
   readonly get: () => Module | null;
   readonly subscribe: (listener: () => void) => () => void;
-  /** Begins to fetch, once; a failed fetch is tried again at the next call. */
+  /** Starts loading, once. After a failure, the next call retries. */
   readonly request: () => void;
 }
 
@@ -39,7 +39,7 @@ export function onDemand<Module>(load: () => Promise<Module>): OnDemand<Module> 
   };
 }
 
-/** The module once it is there; `wanted` asks for it. */
+/** Returns the module once it has loaded. Loading starts when `wanted` is true. */
 export function useOnDemand<Module>(source: OnDemand<Module>, wanted: boolean): Module | null {
   useEffect(() => {
     if (wanted) source.request();

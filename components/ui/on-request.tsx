@@ -6,7 +6,7 @@ import { Button } from '@/components/ui/button';
 import { Skeleton } from '@/components/ui/panel';
 import { EmptyState, ErrorNote, ErrorState } from '@/components/ui/states';
 
-/** What costs members something: the button that reads it again, and the place of what was read. */
+/** A read that puts load on the members, and so may need the user's request. */
 
 interface Read {
   readonly isPending: boolean;
@@ -14,12 +14,12 @@ interface Read {
   mutate(): void;
 }
 
-/** The words of the page it stands on. */
+/** The translation function of the surrounding page. */
 type Words = (key: 'read' | 'readAgain' | 'cost') => string;
 
 export function ReadButton(props: {
   readonly read: Read;
-  /** Whether there is a reading already. */
+  /** Whether the data has been read before. */
   readonly again: boolean;
   readonly text: Words;
 }) {
@@ -37,11 +37,11 @@ export function ReadButton(props: {
   );
 }
 
-/** Its children once there is a reading, and `false` for them until then. */
+/** Renders its children once the data has been read. Until then, pass `false` as the children. */
 export function OnRequest(props: {
   readonly query: { readonly isPending: boolean; readonly error: Error | null; refetch(): unknown };
   readonly read: Read;
-  /** What is said where the page does not read by itself; null where it does. */
+  /** The prompt to show if the page waits for the user. Null if it reads automatically. */
   readonly asks: { readonly icon: LucideIcon; readonly title: string; readonly next: string } | null;
   readonly children: ReactNode | false;
 }) {

@@ -3,10 +3,10 @@ import { cx } from './cx';
 
 export interface PanelProps {
   readonly title?: ReactNode;
-  /** A count or a short note beside the title. */
+  /** A count or a short note next to the title. */
   readonly note?: ReactNode;
   readonly actions?: ReactNode;
-  /** Content up to the edges: tables, lists. */
+  /** Removes the padding, for tables and lists. */
   readonly flush?: boolean;
   readonly className?: string;
   readonly children: ReactNode;
@@ -28,7 +28,7 @@ export function Panel({ title, note, actions, flush = false, className, children
   );
 }
 
-/** A page's one title with its toolbar; content follows in the page's own column. */
+/** A page's title and toolbar. */
 export function PageHeader(props: {
   readonly title: ReactNode;
   readonly note?: ReactNode;
@@ -45,7 +45,7 @@ export function PageHeader(props: {
   );
 }
 
-/** The padding and width of a page that is not one full-height tool. */
+/** The padding and width of a normal page, unlike a full-height tool. */
 export function Page({ children }: { readonly children: ReactNode }) {
   return <div className="mx-auto w-full max-w-[1440px] px-3 py-4 sm:px-5">{children}</div>;
 }

@@ -6,10 +6,10 @@ import { isApiError } from '@/lib/api/errors';
 import type { JobRequest } from '@/lib/api/jobs';
 import { Button } from './button';
 
-/** Opens the plan of a change that a second person must approve. The page provides it where it can show plans. */
+/** Opens the plan for a change that needs approval. Pages that can show plans provide it. */
 export const PlanContext = createContext<((request: JobRequest) => void) | null>(null);
 
-/** The way on from a change that was refused because it needs approval. */
+/** A button that creates a plan after a change was refused because it needs approval. */
 export function PlanOffer({ error }: { readonly error: unknown }) {
   const t = useTranslations('common');
   const open = useContext(PlanContext);

@@ -4,7 +4,7 @@ import { Popover as Base } from '@base-ui/react/popover';
 import type { ReactElement, ReactNode } from 'react';
 
 export interface PopoverProps {
-  /** A button; it is given what makes it open the panel. */
+  /** The button that opens the panel. It receives the necessary handlers. */
   readonly trigger: ReactElement<{
     onClick?: () => void;
     onPointerEnter?: () => void;
@@ -16,7 +16,7 @@ export interface PopoverProps {
   readonly children: ReactNode;
 }
 
-/** Stands from the first press on, so it opens at once. */
+/** Mounted on the first click, so it starts open. */
 export function Popover({ trigger, title, align = 'start', children }: PopoverProps) {
   return (
     <Base.Root defaultOpen>

@@ -6,7 +6,7 @@ import type { PopoverProps } from './popover-impl';
 
 const popovers = onDemand(() => import('./popover-impl'));
 
-/** A small panel anchored to its trigger; Escape or a click outside closes it and focus goes back. */
+/** A small panel anchored to its trigger. Escape or a click outside closes it and restores the focus. */
 export function Popover(props: PopoverProps) {
   const [wanted, setWanted] = useState(false);
   const impl = useOnDemand(popovers, wanted);

@@ -3,10 +3,10 @@ import { problemFigures } from '@/lib/api/problem-figures';
 import type { Problem } from '@/lib/api/problems';
 import { useDisplay } from './display';
 
-/** The sentences take different values for each kind, which are the figures and words of the problem. */
+/** Untyped, because each kind of problem has different placeholder values. */
 type Say = (key: string, values: Readonly<Record<string, string>>) => string;
 
-/** What is wrong, and what to do, in the reader's language. */
+/** Returns translators for a problem's description (`is`) and its advice (`next`). */
 export function useProblemText(): Readonly<Record<'is' | 'next', (problem: Problem) => string>> {
   const t = useTranslations('problems') as unknown as Say;
   const { locale } = useDisplay();

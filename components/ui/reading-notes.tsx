@@ -8,7 +8,7 @@ import { useNow } from '@/components/ui/now';
 import { CopyLine } from '@/components/ui/values';
 import type { ReadingSource } from '@/lib/api/reading';
 
-/** When something was read, counting on. */
+/** Shows how long ago the data was read, and keeps updating. */
 export function ReadAgo({ at }: { readonly at: number }) {
   const t = useTranslations('sessions');
   const ago = useAgo();
@@ -21,14 +21,14 @@ export function useAgo(): (at: number) => string {
   return (at) => formatRelative(Math.min(at, now), now, locale);
 }
 
-/** What is missing from a reading and why, with the line of configuration that would change it. */
+/** Explains which data is missing and why, with the configuration line that enables it. */
 export function ReadingNotes({ sources }: { readonly sources: readonly ReadingSource[] }) {
   const t = useTranslations('sessions.sources');
   const common = useTranslations('common');
   const failed = sources.filter(({ fault }) => fault !== null);
   const cut = sources.filter(({ truncated }) => truncated);
   if (failed.length + cut.length === 0) return null;
-  // A member that is away fails every question in the same words.
+  // An unreachable member fails every query with the same message.
   const faults = [...new Set(failed.map(({ fault }) => fault))];
   const silent = new Set(failed.map(({ member }) => member)).size;
   const lines = [...new Set(failed.flatMap(({ enableWith }) => (enableWith === null ? [] : [enableWith])))];

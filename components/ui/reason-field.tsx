@@ -5,13 +5,13 @@ import { reasonLengthMax } from '@/lib/api/reason';
 import { Field, Input } from './input';
 
 export interface ReasonFieldProps {
-  /** Whether the cluster asks for one; without that nothing is shown. */
+  /** Whether the cluster requires a reason. If not, the field is hidden. */
   readonly required: boolean;
   readonly value: string;
   readonly onChange: (reason: string) => void;
 }
 
-/** Why a change is made, where the cluster asks. */
+/** The input for the reason of a change. */
 export function ReasonField({ required, value, onChange }: ReasonFieldProps) {
   const t = useTranslations('common');
   if (!required) return null;

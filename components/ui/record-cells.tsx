@@ -1,17 +1,17 @@
 import { Unknown } from './values';
 import { VisibleText } from './visible-text';
 
-/** Cells of the tables that tell who did what to which znode, and why: a journal's and a list of jobs'. */
+/** Cells shared by the journal table and the job list, which show who did what to which znode, and why. */
 
 export interface OpenCellProps {
-  /** What was done. */
+  /** The name of the action. */
   readonly children: string;
-  /** The same with what tells it from the other rows. */
+  /** The accessible name, which also distinguishes this row from the others. */
   readonly label: string;
   readonly onOpen: () => void;
 }
 
-/** What was done, and the way to all that is known of it. */
+/** Shows the action as a button that opens its details. */
 export function OpenCell({ children, label, onOpen }: OpenCellProps) {
   return (
     <button
@@ -38,7 +38,7 @@ export interface WhoCellProps {
   readonly address: string | null;
 }
 
-/** A name where a proxy gave one, with the address it came from. */
+/** Shows the user's name if known, with the IP address on hover, or else only the address. */
 export function WhoCell({ name, address }: WhoCellProps) {
   if (name !== null) return <span title={address ?? undefined}>{name}</span>;
   return address === null ? <Unknown /> : <span className="font-mono text-xs">{address}</span>;

@@ -10,17 +10,17 @@ import { Menu, MenuChoice } from './menu';
 import { useNow } from './now';
 
 export interface RefreshControlProps {
-  /** Epoch milliseconds of the newest answer; 0 or undefined before the first. */
+  /** The time of the newest response in epoch ms. 0 or undefined before the first. */
   readonly at: number | undefined;
   readonly busy: boolean;
-  /** The page's own pace, in milliseconds. */
+  /** The page's default refresh interval. */
   readonly everyMs: number;
   readonly onRefresh: () => void;
   readonly choice: RefreshChoice;
   readonly onChoice: (choice: RefreshChoice) => void;
 }
 
-/** When this was last read, a press to read it now, and how often it is read again by itself. */
+/** Shows the time of the last refresh, a refresh button and the auto-refresh interval. */
 export function RefreshControl(props: RefreshControlProps) {
   const { at, busy, everyMs, onRefresh, choice, onChoice } = props;
   const t = useTranslations('common.refreshing');

@@ -26,7 +26,7 @@ const looks: Record<MemberRole, { readonly icon: LucideIcon; readonly color: str
   down: { icon: CircleX, color: 'text-role-down' },
 };
 
-/** A member's role: icon, word and colour, the same on all pages. */
+/** Shows a member's role with the same icon, label and colour on all pages. */
 export function RoleBadge({ role, className }: { readonly role: MemberRole; readonly className?: string }) {
   const t = useTranslations('roles');
   const { icon: Icon, color } = looks[role];

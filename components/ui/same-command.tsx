@@ -7,7 +7,7 @@ import { planCommandsMax } from '@/lib/api/limits';
 import { terminalLines, zkCliLines, type Connection } from '@/lib/shell/lines';
 import { CopyButton } from './values';
 
-/** Its content is made only while it is open: a value can be large, and a plan has to be read. */
+/** Renders its content only while open, because a value can be large and a plan must be fetched. */
 export function CommandDetails({ children }: { readonly children: () => ReactNode }) {
   const t = useTranslations('terminal.same');
   const [isOpen, setOpen] = useState(false);
@@ -55,11 +55,11 @@ export function CommandLines({
 
 export interface SameCommandProps {
   readonly cluster: Connection | undefined;
-  /** Null while the form is not complete. */
+  /** Returns null while the form is incomplete. */
   readonly commands: () => CommandList | null;
 }
 
-/** What a dialog would do, as lines for the terminal and for zkCli.sh. */
+/** Shows a dialog's action as commands for the terminal and for zkCli.sh. */
 export function SameCommand({ cluster, commands }: SameCommandProps) {
   return (
     cluster && <CommandDetails>{() => <CommandLines cluster={cluster} list={commands()} />}</CommandDetails>

@@ -1,4 +1,4 @@
-/** Gives the browser a file that was made in the page. */
+/** Downloads a text that was generated in the browser as a file. */
 export function saveText(name: string, type: string, text: string): void {
   const url = URL.createObjectURL(new Blob([text], { type }));
   const link = document.createElement('a');

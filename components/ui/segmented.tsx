@@ -13,7 +13,7 @@ export interface SegmentedProps<Value extends string> {
   readonly className?: string;
 }
 
-/** One choice out of few, all in sight: ranges, views. */
+/** A choice between a few options that are all visible, such as ranges or views. */
 export function Segmented<Value extends string>({
   label,
   value,
@@ -36,7 +36,7 @@ export function Segmented<Value extends string>({
           key={option.value}
           value={option.value}
           aria-label={option.name}
-          // The chosen one is where Tab comes to; the group asks its items for this mark when they appear.
+          // Makes Tab land on the selected item. The group reads this attribute when its items mount.
           data-composite-item-active={option.value === value ? '' : undefined}
           className="flex h-full items-center gap-1 rounded-[4px] px-2 text-xs font-medium text-ink-2 hover:text-ink data-pressed:bg-surface data-pressed:text-ink data-pressed:ring-1 data-pressed:ring-line-strong"
         >

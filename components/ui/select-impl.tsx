@@ -28,7 +28,7 @@ export interface SelectProps<Value extends string> {
   readonly 'aria-invalid'?: boolean;
 }
 
-/** Stands from the first press on, so it opens at once. */
+/** Mounted on the first click, so it starts open. */
 export function Select<Value extends string>(props: SelectProps<Value>) {
   const { value, onChange, options, label, placeholder, mono = false, className, ...rest } = props;
   const items = options.map(({ value: item, label: text }) => ({ value: item, label: text }));

@@ -9,7 +9,7 @@ import type { SelectProps } from './select-impl';
 
 const selects = onDemand(() => import('./select-impl'));
 
-/** One of several; the list itself is fetched when it is first wanted. */
+/** A dropdown. The code for its list is loaded on first use. */
 export function Select<Value extends string>(props: SelectProps<Value>) {
   const { value, options, label, placeholder, disabled = false, mono = false } = props;
   const [wanted, setWanted] = useState(false);

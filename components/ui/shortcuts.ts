@@ -1,9 +1,9 @@
 /**
- * Every key of the console that is not the browser's own, as one table: handlers ask it what a key means, and the sheet
- * of shortcuts is drawn from it, so that it shows what is so.
+ * All keyboard shortcuts of the console. Both the key handlers and the shortcut sheet use this table, so they always
+ * agree.
  *
- * A chord is a `KeyboardEvent.key`, with `mod+` (⌘ on a Mac, Ctrl elsewhere) and `Shift+` before it. A letter stands for
- * its key with or without Shift where no `Shift+` is named; `a–z` stands for the letters that are no chord of their own.
+ * A chord is a `KeyboardEvent.key`, optionally after `mod+` (⌘ on a Mac, Ctrl elsewhere) and `Shift+`. A letter without
+ * a modifier matches with or without Shift. `a–z` means all letters that have no shortcut of their own.
  */
 export const shortcutTable = {
   everywhere: {
@@ -68,7 +68,7 @@ export type ShortcutGroup = keyof typeof shortcutTable;
 export type ShortcutOf<Group extends ShortcutGroup> = keyof (typeof shortcutTable)[Group];
 export type ShortcutId = { [Group in ShortcutGroup]: ShortcutOf<Group> }[ShortcutGroup];
 
-/** What of a keyboard event tells its chord. */
+/** The fields of a keyboard event that determine its chord. */
 export interface KeyPress {
   readonly key: string;
   readonly ctrlKey?: boolean;
@@ -77,7 +77,7 @@ export interface KeyPress {
   readonly altKey?: boolean;
 }
 
-/** What a key means in that place, or null where it means nothing there. */
+/** Returns the group's shortcut for a key press, or null if there is none. */
 export function shortcutOf<Group extends ShortcutGroup>(
   press: KeyPress,
   group: Group,
@@ -90,7 +90,7 @@ export function shortcutOf<Group extends ShortcutGroup>(
 function fits(press: KeyPress, chord: string): boolean {
   const { key, isMod, isShift } = partsOf(chord);
   const mod = press.ctrlKey === true || press.metaKey === true;
-  // Which characters need Shift is the keyboard's own: `?` and `*` do on some. What names a key by its word does not.
+  // Shift counts for named keys, but not for plain characters: some layouts need it for `?` or `*`.
   const shiftCounts = key.length > 1 || key === ' ' || isMod;
   return (
     press.key.toLowerCase() === key.toLowerCase() &&
@@ -120,7 +120,7 @@ const shown: Readonly<Record<string, string>> = {
   PageDown: 'PgDn',
 };
 
-/** A chord as it stands on keys, for `KeyHint`; the space bar has its name from the catalogue. */
+/** Returns a chord's key labels for `KeyHint`. `space` is the translated name of the space bar. */
 export function keysOf(chord: string, space: string): string[] {
   return chord.split('+').map((name) => {
     if (name === ' ') return space;
@@ -129,7 +129,7 @@ export function keysOf(chord: string, space: string): string[] {
   });
 }
 
-/** The same chord as CodeMirror writes it. */
+/** Converts a chord to CodeMirror's notation. */
 export function editorKey(chord: string): string {
   return chord.replace('mod+', 'Mod-').replace('Shift+', 'Shift-');
 }

@@ -5,25 +5,25 @@ import { useDisplay } from './display';
 import { clockOf } from '@/lib/base/format';
 import { NodeName } from './node-name';
 
-/** How far around a name others are looked at: about what a screen shows. */
+/** The number of neighbours to compare on each side: about one screen. */
 const reach = 30;
 
-/** The names that stand around one in a list, as a text: the same text means the same look. */
+/** Joins a name's neighbours into one string, so that an unchanged string means an unchanged rendering. */
 export function namesAround(names: readonly string[], index: number): string {
   if ((names[index]?.length ?? 0) <= shortNameMax) return '';
   return names.slice(Math.max(0, index - reach), index + reach + 1).join('/');
 }
 
-/** A child's name as people read it, cut so that it differs from those around it. Its stored name shows on hover. */
+/** A child's readable name, truncated so that it still differs from its neighbours. The stored name shows on hover. */
 export function SiblingName({
   name,
   around,
   quiet = 0,
 }: {
   readonly name: string;
-  /** By `namesAround`. */
+  /** The result of `namesAround`. */
   readonly around: string;
-  /** So many characters at the end stand back. */
+  /** The number of trailing characters to dim. */
   readonly quiet?: number;
 }) {
   const { zone } = useDisplay();

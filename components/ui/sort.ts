@@ -1,4 +1,4 @@
-/** Sorting of table rows: pure, stable, and unknown values last whichever way the column goes. */
+/** Stable sorting of table rows. Unknown values come last in both directions. */
 
 export type SortKey = string | number | bigint | null;
 export interface Sort<Column extends string = string> {
@@ -26,7 +26,7 @@ export function sortRows<Row>(
   });
 }
 
-/** What a click on a column's head makes of the sort: ascending, descending, then none. */
+/** Returns the sort order after a click on a column header: ascending, descending, then none. */
 export function nextSort(current: Sort | null, column: string): Sort | null {
   if (current === null || current.column !== column) return { column, descending: false };
   return current.descending ? null : { column, descending: true };

@@ -1,4 +1,4 @@
-/** The unbroken runs of a series as `points` attributes, scaled from zero to the largest value. */
+/** Returns a `points` attribute for each unbroken run of a series, scaled from zero to the largest value. */
 export function sparkSegments(values: readonly (number | null)[], width: number, height: number): string[] {
   const known = values.filter((value) => value !== null);
   if (known.length === 0) return [];
@@ -7,7 +7,7 @@ export function sparkSegments(values: readonly (number | null)[], width: number,
   const segments: string[] = [];
   let run: string[] = [];
   const close = () => {
-    // A lone sample still shows, as a dot's worth of line.
+    // Draw a single sample as a very short line, so that it is visible.
     if (run.length === 1) run.push(run[0]!.replace(/^[\d.]+/, (x) => String(Number(x) + 0.5)));
     if (run.length > 0) segments.push(run.join(' '));
     run = [];

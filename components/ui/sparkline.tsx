@@ -1,7 +1,7 @@
 import { sparkSegments } from './spark';
 
 export interface SparklineProps {
-  /** One value a step; null is a gap and is drawn as one. */
+  /** One value per step. Null is drawn as a gap. */
   readonly values: readonly (number | null)[];
   readonly label: string;
   readonly width?: number;
@@ -10,7 +10,7 @@ export interface SparklineProps {
   readonly color?: string;
 }
 
-/** A line small enough for a table's cell, from zero, with gaps left open. */
+/** A line chart that fits in a table cell. Its scale starts at zero. */
 export function Sparkline({
   values,
   label,

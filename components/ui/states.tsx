@@ -17,12 +17,12 @@ import { CopyLine } from './values';
 
 export interface EmptyStateProps {
   readonly icon?: LucideIcon;
-  /** Why there is nothing. */
+  /** Explains why there is no content. */
   readonly title: ReactNode;
-  /** What to do about it. */
+  /** The suggested next step. */
   readonly children?: ReactNode;
   readonly actions?: ReactNode;
-  /** `h1` where the state is the whole page. */
+  /** Use `h1` if the state fills the whole page. */
   readonly heading?: 'p' | 'h1';
   readonly className?: string;
 }
@@ -41,7 +41,7 @@ export function EmptyState(props: EmptyStateProps) {
   );
 }
 
-/** An empty panel among others: one quiet line of why, one of what will stand there. */
+/** A compact empty state for a panel: one line with the reason, and one about what will appear there. */
 export function Nothing({ icon: Icon = Inbox, title, children }: EmptyStateProps) {
   return (
     <div className="flex gap-2.5 px-3 py-2.5">
@@ -56,15 +56,15 @@ export function Nothing({ icon: Icon = Inbox, title, children }: EmptyStateProps
 
 export interface ErrorStateProps {
   readonly error: unknown;
-  /** To what it happened: a path, a member; shown as it is. */
+  /** The affected path or member, shown unchanged. */
   readonly subject?: string;
   readonly onRetry?: () => void;
-  /** Further next steps, as buttons. */
+  /** Buttons for further next steps. */
   readonly actions?: ReactNode;
   readonly className?: string;
 }
 
-/** What happened, to what, why, and what to do next, in the reader's language; the server's own words as detail. */
+/** Shows an error, its subject and the next step in the user's language, with the server's message as a detail. */
 export function ErrorState({ error, subject, onRetry, actions, className }: ErrorStateProps) {
   const words = useErrorWords(error);
   const t = useTranslations('common');
@@ -91,7 +91,7 @@ export function ErrorState({ error, subject, onRetry, actions, className }: Erro
   );
 }
 
-/** A refusal leads to the page that says which role is missing. */
+/** Links a permission error to the page that explains which role is missing. */
 function WhyLink({ error }: { readonly error: unknown }) {
   const t = useTranslations('account.rights');
   if (!(error instanceof ApiError) || error.code !== 'FORBIDDEN') return null;
@@ -103,11 +103,11 @@ function WhyLink({ error }: { readonly error: unknown }) {
   );
 }
 
-/** The same words in one line, for a form or over content that stays on screen. */
+/** A compact `ErrorState`, for a form or above content that stays on screen. */
 export function ErrorNote({ error, subject, onRetry, actions, className }: ErrorStateProps) {
   const words = useErrorWords(error);
   const t = useTranslations('common');
-  // Only its answer was lost.
+  // The change was applied, and only the response was lost.
   const isMade = lostCheck(error)?.found === 'applied';
   const Icon = isMade ? CircleCheck : CircleAlert;
   const tone = isMade ? 'text-good-text' : 'text-danger-text';
@@ -145,13 +145,13 @@ export function ErrorNote({ error, subject, onRetry, actions, className }: Error
 export interface ErrorWords {
   readonly title: string;
   readonly next: string;
-  /** The server's sentence, in English. */
+  /** The server's message, in English. */
   readonly detail: string | null;
-  /** A line of configuration that would allow what was refused. */
+  /** A configuration line that would allow the refused request. */
   readonly enableWith: string | null;
 }
 
-/** Every ApiErrorCode has words of its own; a missing one does not compile. */
+/** Translates an error. Every `ApiErrorCode` needs its own text, or this does not compile. */
 export function useErrorWords(error: unknown): ErrorWords {
   const t = useTranslations('errors');
   const past = useTranslations('recorder.certainty');
@@ -183,7 +183,7 @@ export function useErrorWords(error: unknown): ErrorWords {
     return {
       title: t(`${error.code}.title`),
       next: t(`${error.code}.next`),
-      // The line to add says it all; the sentence around it would only repeat it.
+      // The message would only repeat the configuration line.
       detail: error.message === '' || typeof line === 'string' ? null : error.message,
       enableWith: typeof line === 'string' ? line : null,
     };

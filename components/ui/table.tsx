@@ -9,9 +9,9 @@ import { nextSort, sortRows, type Sort, type SortKey } from './sort';
 export interface Column<Row> {
   readonly key: string;
   readonly head: ReactNode;
-  /** Stands behind the head, outside the button that sorts. */
+  /** Shown after the header, outside the sort button. */
   readonly aside?: ReactNode;
-  /** Numbers stand at the right, in tabular figures. */
+  /** Aligns the column to the right and uses tabular digits. */
   readonly numeric?: boolean;
   readonly cell: (row: Row) => ReactNode;
   /** Makes the column sortable. */
@@ -20,7 +20,7 @@ export interface Column<Row> {
 }
 
 export interface TableProps<Row> {
-  /** Names the table for those who hear it. */
+  /** The accessible name. */
   readonly label: string;
   readonly columns: readonly Column<Row>[];
   readonly rows: readonly Row[];
@@ -28,13 +28,13 @@ export interface TableProps<Row> {
   readonly sort?: Sort | null;
   readonly onSort?: (sort: Sort | null) => void;
   readonly rowClassName?: (row: Row) => string | undefined;
-  /** Height at which the body scrolls under its head. */
+  /** Can set a height, beyond which the body scrolls below the header. */
   readonly className?: string;
-  /** On a phone the cells of a row stand below each other, each behind its head, and nothing is scrolled sideways. */
+  /** On a phone, stacks each row's cells vertically with their headers, instead of scrolling sideways. */
   readonly stacks?: boolean;
 }
 
-/** What a phone changes in a table that stacks. Elements that are no longer drawn as a table keep their roles by name. */
+/** The phone classes of a stacked table. Its elements lose their table display, so they need explicit ARIA roles. */
 const stacked = {
   block: 'max-sm:block',
   head: 'max-sm:sr-only',
@@ -42,7 +42,7 @@ const stacked = {
   cell: 'max-sm:flex max-sm:h-auto max-sm:max-w-none max-sm:items-baseline max-sm:gap-2 max-sm:border-b-0 max-sm:px-0 max-sm:py-0.5 max-sm:text-left max-sm:first:pl-0 max-sm:last:pr-0',
 } as const;
 
-/** A dense table: sticky head, sortable columns, scrolling sideways (also by keyboard) rather than squeezing. */
+/** A dense table with a sticky header and sortable columns. If too wide, it scrolls sideways, also by keyboard. */
 export function Table<Row>(props: TableProps<Row>) {
   const { label, columns, rows, rowKey, sort = null, onSort, rowClassName, className } = props;
   const { stacks = false } = props;
@@ -108,7 +108,7 @@ export function Table<Row>(props: TableProps<Row>) {
   );
 }
 
-/** A cell that repeats its head on a phone, where that one is not seen. */
+/** A cell that repeats its header on a phone, where the header row is hidden. */
 function Stacked({ head, children }: { readonly head: ReactNode; readonly children: ReactNode }) {
   if (children === null || children === false) return null;
   return (

@@ -15,7 +15,7 @@ export interface TabsProps<Value extends string> {
   readonly value: Value;
   readonly onChange: (value: Value) => void;
   readonly items: readonly TabItem<Value>[];
-  /** Stands at the right end of the row of tabs. */
+  /** Shown at the right end of the tab bar. */
   readonly aside?: ReactNode;
   readonly className?: string;
   readonly panelClassName?: string;

@@ -7,20 +7,20 @@ import { Field, Input } from './input';
 
 export interface TimeFieldProps {
   readonly label: string;
-  /** Null: empty. */
+  /** Null shows an empty field. */
   readonly value: number | null;
-  /** Null also of a text that is no time. */
+  /** Receives null if the text is empty or not a valid time. */
   readonly onChange: (at: number | null) => void;
   readonly min?: number;
   readonly max?: number;
 }
 
-/** Date and time in the zone that the console shows. */
+/** A date and time input in the selected time zone. */
 export function TimeField({ label, value, onChange, min, max }: TimeFieldProps) {
   const { zone } = useDisplay();
   const textOf = (at: number | null | undefined) => (typeof at === 'number' ? fieldText(at, zone) : '');
   const [typed, setTyped] = useState({ text: textOf(value), value });
-  // Another value than what was typed comes from outside.
+  // The value was changed from outside, so replace the typed text.
   if (typed.value !== value) setTyped({ text: textOf(value), value });
   return (
     <Field label={label}>

@@ -34,7 +34,7 @@ export function show({ tone = 'info', title, detail, action }: ToastOptions): vo
   });
 }
 
-/** `first` are the toasts that waited for this code. */
+/** `first` holds the toasts that were queued while this code was loading. */
 export function Toaster({ first }: { readonly first: readonly ToastOptions[] }) {
   const shown = useRef(false);
   useEffect(() => {

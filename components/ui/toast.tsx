@@ -6,7 +6,7 @@ import type { ToastOptions } from './toast-impl';
 
 const toasters = onDemand(() => import('./toast-impl'));
 
-// The first toast may come before the code that shows it; what waits is handed over once.
+// The first toasts may arrive before their code has loaded. They are queued here and handed over once.
 let waiting: readonly ToastOptions[] = [];
 const listeners = new Set<() => void>();
 
@@ -22,12 +22,12 @@ function subscribe(listener: () => void): () => void {
   return () => listeners.delete(listener);
 }
 
-/** Says what came of an action. Failures stay until dismissed; a toast is never the only place an error shows. */
+/** Shows an action's result. Error toasts stay until dismissed, and must not be the only place that shows an error. */
 export function useToast(): (options: ToastOptions) => void {
   return add;
 }
 
-/** Where toasts show; stands once, at the root. */
+/** Renders the toasts. Mounted once, at the root. */
 export function Toaster() {
   const first = useSyncExternalStore(
     subscribe,

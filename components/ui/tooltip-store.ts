@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react';
 
-/** Which tooltip is shown, and where it goes. */
+/** The state and position of the current tooltip. */
 
 export type TooltipSide = 'top' | 'bottom' | 'left' | 'right';
 
 export interface ShownTooltip {
-  /** Who shows it; only its owner takes it away. */
+  /** The ID of the component that shows it. Only the owner can hide it. */
   readonly owner: string;
   readonly anchor: HTMLElement;
   readonly content: ReactNode;
@@ -13,7 +13,7 @@ export interface ShownTooltip {
 }
 
 const openDelayMs = 350;
-/** Within this after one tooltip, the next needs no pause: the eye is already reading them. */
+/** Within this time after leaving a tooltip, the next one opens without delay. */
 const closeDelayMs = 120;
 
 export class TooltipStore {
@@ -73,7 +73,7 @@ const gapPx = 6;
 const edgePx = 4;
 const opposite = { top: 'bottom', bottom: 'top', left: 'right', right: 'left' } as const;
 
-/** Beside the anchor on the side asked for, on the opposite one where there is no room, and always inside the window. */
+/** Places a tooltip on the requested side of its anchor, or opposite if it does not fit, and always inside the window. */
 export function placeTooltip(
   anchor: Box,
   box: Size,

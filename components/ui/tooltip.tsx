@@ -15,8 +15,8 @@ import {
 import { TooltipStore, placeTooltip, type TooltipSide } from './tooltip-store';
 
 /**
- * Tooltips: one layer for the whole page, shown after a pause on hover and at once on keyboard focus. It can be hovered
- * itself, and Escape puts it away.
+ * The whole page shares one tooltip layer. A tooltip opens after a delay on hover, and immediately on keyboard focus.
+ * It can itself be hovered, and Escape closes it.
  */
 const store = new TooltipStore();
 
@@ -31,14 +31,14 @@ interface TriggerProps {
 export interface TooltipProps {
   readonly content: ReactNode;
   readonly side?: TooltipSide;
-  /** One element; the tooltip only adds to what its own name already says. */
+  /** A single element with its own accessible name. The tooltip only adds to that. */
   readonly children: ReactElement;
 }
 
 export function Tooltip({ content, side = 'top', children }: TooltipProps) {
   const owner = useId();
   const child = children as ReactElement<TriggerProps>;
-  // What is said may change while it is shown (“Copied”).
+  // The content may change while it is shown, for example to "Copied".
   useEffect(() => store.renew(owner, content), [owner, content]);
   useEffect(() => () => store.hide(owner), [owner]);
   return cloneElement(child, {
@@ -67,7 +67,7 @@ export function Tooltip({ content, side = 'top', children }: TooltipProps) {
   });
 }
 
-/** Where the tooltip shows; stands once, at the root. */
+/** Renders the current tooltip. Mounted once, at the root. */
 export function TooltipLayer() {
   const shown = useSyncExternalStore(store.subscribe, store.get, () => null);
   const box = useRef<HTMLDivElement>(null);

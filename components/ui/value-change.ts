@@ -1,4 +1,4 @@
-/** Shows what differs between two values; null has no bytes. The page brings it, as it has the editors. */
+/** The props of a value diff. Null means no data. The page supplies the component, because it can import the editors. */
 export interface ValueChangeProps {
   readonly before: Uint8Array | null;
   readonly after: Uint8Array | null;

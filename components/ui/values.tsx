@@ -18,7 +18,7 @@ import {
 import { useNow } from './now';
 import { Tooltip } from './tooltip';
 
-/** Relative time; the absolute one, in the chosen zone, on hover and focus. */
+/** A relative time. The tooltip shows the absolute time in the selected zone. */
 export function RelativeTime({ at, className }: { readonly at: number; readonly className?: string }) {
   const { locale, zone } = useDisplay();
   const now = useNow();
@@ -37,7 +37,7 @@ export function RelativeTime({ at, className }: { readonly at: number; readonly 
 
 export interface AbsoluteTimeProps {
   readonly at: number;
-  /** Leaves out milliseconds, where what happened took longer. */
+  /** Omits the milliseconds, for events that took longer than that. */
   readonly toSecond?: boolean;
   readonly className?: string;
 }
@@ -60,7 +60,7 @@ export function AbsoluteTime({ at, toSecond = false, className }: AbsoluteTimePr
   );
 }
 
-/** How long something has lasted, counting on. */
+/** Shows the time elapsed since `at`, and keeps updating. */
 export function Since({ at, className }: { readonly at: number; readonly className?: string }) {
   const { locale, zone } = useDisplay();
   const now = useNow();
@@ -76,7 +76,7 @@ export function Duration({ ms, className }: { readonly ms: number; readonly clas
   return <span className={cx('tnum whitespace-nowrap', className)}>{formatDuration(ms, locale)}</span>;
 }
 
-/** A size with its exact count on hover. */
+/** A size, with the exact number of bytes on hover. */
 export function Bytes({ value, className }: { readonly value: number; readonly className?: string }) {
   const { locale } = useDisplay();
   const t = useTranslations('common');
@@ -90,7 +90,7 @@ export function Bytes({ value, className }: { readonly value: number; readonly c
   );
 }
 
-/** A count, grouped by the locale; nothing known shows as a dash that says so. */
+/** A number formatted for the locale, or a dash if it is unknown. */
 export function Num({
   value,
   measure = false,
@@ -103,7 +103,7 @@ export function Num({
   return <span className="tnum">{measure ? formatMeasure(value, locale) : formatNumber(value, locale)}</span>;
 }
 
-/** What the console could not read: a dash for the eye, a word for the ear. */
+/** A value that the console could not read: a dash on screen, and a word for screen readers. */
 export function Unknown() {
   const t = useTranslations('common');
   return (
@@ -118,12 +118,12 @@ const copiedMs = 1_500;
 
 export interface CopyProps {
   readonly text: string;
-  /** What is copied, for its accessible name: `zxid`, `session id`. */
+  /** Names the text in the button's accessible name, such as `zxid` or `session id`. */
   readonly what: string;
   readonly className?: string;
 }
 
-/** Puts text on the clipboard and says for a moment that it did. */
+/** Copies a text to the clipboard and briefly confirms it. */
 export function CopyButton({ text, what, className }: CopyProps) {
   const t = useTranslations('common');
   const [copied, setCopied] = useState(false);
@@ -152,7 +152,7 @@ export function CopyButton({ text, what, className }: CopyProps) {
   );
 }
 
-/** Copies; false where the browser refuses (no permission, plain http on another host). */
+/** Copies a text. Falls back if the clipboard API is unavailable (no permission, plain HTTP). False on failure. */
 export async function copyText(text: string): Promise<boolean> {
   try {
     await navigator.clipboard.writeText(text);
@@ -169,7 +169,7 @@ export async function copyText(text: string): Promise<boolean> {
   }
 }
 
-/** An id as ZooKeeper's logs write it, `0x…`, with a button that copies it. */
+/** An ID in the format of ZooKeeper's logs (`0x…`), with a copy button. */
 export function CopyId({
   id,
   what,
@@ -187,7 +187,7 @@ export function CopyId({
   );
 }
 
-/** A line of configuration or a command, to be copied whole. */
+/** A configuration line or a command, with a copy button. */
 export function CopyLine({ line, what }: { readonly line: string; readonly what: string }) {
   return (
     <span className="inline-flex max-w-full items-center gap-1 rounded-base bg-sunken py-0.5 pr-0.5 pl-2 ring-1 ring-line ring-inset">
@@ -197,7 +197,7 @@ export function CopyLine({ line, what }: { readonly line: string; readonly what:
   );
 }
 
-/** Keys as they stand on the keyboard; `mod` is ⌘ on a Mac and Ctrl elsewhere. */
+/** Shows keyboard keys. `mod` is ⌘ on a Mac and Ctrl elsewhere. */
 export function KeyHint({ keys }: { readonly keys: readonly string[] }) {
   return (
     <span className="inline-flex items-center gap-0.5">

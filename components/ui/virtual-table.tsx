@@ -18,26 +18,25 @@ export interface WideColumn<Row> extends Column<Row> {
 export interface VirtualTableProps<Row> {
   readonly label: string;
   readonly columns: readonly WideColumn<Row>[];
-  /** In the order they are shown. */
+  /** Already sorted. */
   readonly rows: readonly Row[];
   readonly rowKey: (row: Row) => string;
   readonly sort: Sort | null;
   readonly onSort: (sort: Sort | null) => void;
-  /** A click on a row, or Enter on the one the arrow keys have come to. */
+  /** Called on a click on a row, or on Enter for the active row. */
   readonly onOpen: (row: Row) => void;
-  /** The open row. */
   readonly openKey?: string | null;
-  /** A row that has just come in, which glows once. */
+  /** The key of a new row, which is highlighted briefly. */
   readonly glowKey?: string | null;
-  /** What stands across all columns of a row; null for a row with cells. */
+  /** Returns content that spans all columns, or null for a normal row. */
   readonly across?: (row: Row) => ReactNode;
   readonly minWidthPx: number;
   readonly className?: string;
 }
 
 /**
- * A table of any length: only rows in sight are in the page. It is one stop for the Tab key; arrows, Page Up and Down,
- * Home and End move through the rows, Enter opens one.
+ * A table of any length that renders only the visible rows. It is a single tab stop. The arrow keys, Page Up, Page
+ * Down, Home and End move through the rows, and Enter opens one.
  */
 export function VirtualTable<Row>(props: VirtualTableProps<Row>) {
   const { label, columns, rows, rowKey, onOpen, openKey = null, glowKey = null } = props;
@@ -85,7 +84,7 @@ export function VirtualTable<Row>(props: VirtualTableProps<Row>) {
             const row = rows[index] as Row;
             const key = rowKey(row);
             return (
-              // The grid itself takes the keys; this click is the pointer's way to do what Enter does.
+              // The grid handles the keyboard. This click is the pointer's equivalent of Enter.
               <div
                 key={key}
                 id={`${id}-${String(index)}`}
@@ -139,12 +138,12 @@ function Cells<Row>({ columns, row, across }: CellsProps<Row>) {
   ));
 }
 
-/** The row that keys act on shows the focus; without one, the grid does. */
+/** The active row shows the focus ring. Without an active row, the grid does. */
 function focusLook(current: number | null): string {
   return current === null ? 'focus-visible:-outline-offset-2' : 'focus-visible:outline-none';
 }
 
-/** Where a key leads from a row; null for a key that leads nowhere. */
+/** Returns the row that a key moves to, or null if it is not a navigation key. */
 function rowAfter(key: string, from: number | null, count: number): number | null {
   if (count === 0) return null;
   const steps: Record<string, number> = { ArrowDown: 1, ArrowUp: -1, PageDown: pageRows, PageUp: -pageRows };

@@ -2,12 +2,12 @@ import { hiddenCharacters, hiddenCode } from '@/lib/base/visible-name';
 
 export interface VisibleTextProps {
   readonly text: string;
-  /** Shows only the part between these places. */
+  /** Shows only the part between these indexes. */
   readonly from?: number;
   readonly to?: number;
 }
 
-/** A znode's name or path with each such character shown by its code. */
+/** Shows a znode's name or path with invisible characters replaced by their codes. */
 export function VisibleText({ text, from = 0, to = text.length }: VisibleTextProps) {
   const marks = [...text.matchAll(hiddenCharacters)].filter(({ index }) => index >= from && index < to);
   if (marks.length === 0) return text.slice(from, to);

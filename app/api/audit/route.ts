@@ -15,7 +15,7 @@ const types = {
   csv: 'text/csv; charset=utf-8',
 } as const;
 
-/** Lines of the audit; everything that is kept comes as a file. */
+/** Returns audit log entries. With `limit=all`, the CSV and JSON Lines formats are streamed as a download. */
 export const GET = rawRoute(
   'people',
   async (request) => {

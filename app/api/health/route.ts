@@ -5,5 +5,5 @@ import { health } from '@/lib/services/health/self-monitoring/health';
 
 export const dynamic = 'force-dynamic';
 
-/** Says that the console answers, and how it is. */
+/** Liveness probe. Returns the health of the console. */
 export const GET = route({ door: 'everybody', reply: healthResponse }, () => health(clock.now()));

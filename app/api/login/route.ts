@@ -6,12 +6,11 @@ import { meOf, visitorOf } from '@/lib/services/entry/login/me';
 
 export const dynamic = 'force-dynamic';
 
-/** Logs in with a name and a password. */
 export const POST = route(
   { door: 'everybody', body: loginRequest, reply: meResponse },
   async ({ body, request, headers }) => {
     if (!visitorOf(null).ways.password)
-      throw new ApiError('BAD_REQUEST', 'This console has no login with a name and a password.');
+      throw new ApiError('BAD_REQUEST', 'Password login is not enabled on this console.');
     const { known, cookie } = await loginByPassword(request, body.name, body.password);
     headers.set('set-cookie', cookie);
     const { name, groups, way, facts } = known;

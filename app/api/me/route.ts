@@ -5,7 +5,7 @@ import { meOf } from '@/lib/services/entry/login/me';
 
 export const dynamic = 'force-dynamic';
 
-/** Who asks, and how people log in here. */
+/** Returns the current user and the available login methods. */
 export const GET = route({ door: 'everybody', reply: meResponse }, () => {
   const { person } = currentActor();
   return meOf(person === 'console' ? null : person);

@@ -12,15 +12,13 @@ import { consoleReport } from '@/lib/services/health/self-monitoring/report';
 
 export const dynamic = 'force-dynamic';
 
-/** The console's own figures for Prometheus, of clusters that whoever asks may read as a whole: they count what all people do. */
+/** Prometheus metrics. They count all users' activity, so they cover only clusters that the caller may fully read. */
 export const GET = rawRoute('people', () => {
   const clusters = knownClusters().filter(({ id }) => currentReach(id).hasAll('read'));
   if (needsLogin() && clusters.length === 0)
-    throw new ApiError(
-      'FORBIDDEN',
-      'No role of yours has the right "read" for a whole cluster, which figures need.',
-      { right: 'read' },
-    );
+    throw new ApiError('FORBIDDEN', 'Metrics require the "read" permission for a whole cluster.', {
+      right: 'read',
+    });
   const backups = clusters.flatMap(backupFigures);
   const problems = clusters.flatMap((cluster) => conditionsOf(cluster, currentViewer(cluster.id)));
   const text = prometheusText(consoleReport(clusters), meter(), backups, problems);

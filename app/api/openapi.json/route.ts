@@ -11,14 +11,14 @@ export const dynamic = 'force-dynamic';
 
 const methods = ['GET', 'POST', 'PUT', 'PATCH', 'DELETE'];
 
-/** What a bundler makes of a folder: all modules that fit, so that a new route is among them. */
+/** The result of the bundler's `require.context`: all matching modules, so new routes are included automatically. */
 interface Modules {
   keys(): string[];
   (name: string): Readonly<Record<string, RouteHandler | undefined>>;
 }
 type Bundler = { context(folder: string, isDeep: boolean, names: RegExp): Modules };
 
-/** Loading a route takes some milliseconds, and there are many. */
+/** Yields to the event loop between routes: there are many, and each takes a few milliseconds to load. */
 async function allRoutes(): Promise<DescribedRoute[]> {
   const modules = (require as unknown as Bundler).context('..', true, /route\.ts$/);
   const routes: DescribedRoute[] = [];
@@ -34,7 +34,6 @@ async function allRoutes(): Promise<DescribedRoute[]> {
   return routes;
 }
 
-/** This API, described. */
 export const GET = route({ door: 'people', reply: z.record(z.string(), z.unknown()) }, async () => {
   const { settings, version } = consoleHost();
   return {

@@ -14,6 +14,6 @@ export const POST = route({ door: 'people', body: zstdRequest, reply: zstdRespon
   if (data !== null) return { data };
   throw new ApiError(
     'BAD_REQUEST',
-    `This is not Zstandard, or unpacks to more than ${unpackedBytesMax} bytes.`,
+    `The value is not valid Zstandard data, or it decompresses to more than ${unpackedBytesMax} bytes.`,
   );
 });

@@ -8,7 +8,7 @@ const ChangeView = dynamic(
   { ssr: false },
 );
 
-/** What a job changes of a value, as the editor shows it before it saves. */
+/** Shows a job's change to a value with the same diff that the editor shows before saving. */
 export function ValueChange(props: ValueChangeProps) {
   return <ChangeView {...props} shape={null} />;
 }

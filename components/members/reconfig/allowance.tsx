@@ -5,7 +5,7 @@ import { CopyLine } from '@/components/ui/values';
 import type { ChangeRefusal } from '@/lib/api/clusters';
 import type { ReconfigResponse } from '@/lib/api/reconfig';
 
-/** Why members cannot be changed here, with the line that would let them. */
+/** Explains why members cannot be changed, with the configuration line that would allow it. */
 export function Allowance({
   config,
   refusal,

@@ -17,7 +17,7 @@ export interface MemberLinesProps {
   readonly onChange: (edits: Edits) => void;
 }
 
-/** One line a member: its number, its part, how it stands, its addresses, and leaving. */
+/** One row per member, with its ID, role, state, addresses and a remove button. */
 export function MemberLines({ config, edits, locked, onChange }: MemberLinesProps) {
   const t = useTranslations('reconfig');
   return (

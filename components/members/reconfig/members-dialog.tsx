@@ -25,7 +25,7 @@ export interface MembersDialogProps {
   readonly onClose: () => void;
 }
 
-/** The members as the ensemble's own configuration has them: seen, and changed while it serves. */
+/** Shows the ensemble's dynamic configuration, and changes its members without downtime. */
 export function MembersDialog({ cluster, onClose }: MembersDialogProps) {
   const t = useTranslations('reconfig');
   const common = useTranslations('common');
@@ -33,7 +33,7 @@ export function MembersDialog({ cluster, onClose }: MembersDialogProps) {
   const close = useRef<HTMLButtonElement>(null);
   const { data } = query;
   if (data !== undefined && data.version !== null) {
-    // Another version is another list: what was chosen of the old one is not carried over.
+    // A new version has a new member list, so the key discards the edits to the old one.
     return <Editor key={data.version} cluster={cluster} config={data} onClose={onClose} />;
   }
   return (

@@ -15,13 +15,13 @@ export interface NewcomerFieldsProps {
 
 const ports = ['quorumPort', 'electionPort', 'clientPort'] as const;
 
-/** A member that joins: its number, its part and where it listens. */
+/** The fields for a new member: its ID, role, host and ports. */
 export function NewcomerFields({ members, edits, onChange }: NewcomerFieldsProps) {
   const t = useTranslations('reconfig');
   const newcomer = edits.newcomer ?? emptyNewcomer;
   const fault = newcomerFault(newcomer, members);
   const set = (change: Partial<Newcomer>) => onChange({ ...edits, newcomer: { ...newcomer, ...change } });
-  // Whoever has typed nothing yet need not be told that it is missing.
+  // Show no validation error until the ID and the host have been entered.
   const isBegun = newcomer.id !== '' && newcomer.host !== '';
   return (
     <fieldset className="rounded-base border border-line p-3">

@@ -8,7 +8,7 @@ import { CopyLine } from '@/components/ui/values';
 import type { ReconfigRequest, ReconfigResponse } from '@/lib/api/reconfig';
 import { commandOf, planOf, type Votes } from './plan';
 
-/** What the change does to the quorum, whether one would remain, and the same as a command. */
+/** Shows how the change affects the quorum, whether a quorum would remain, and the equivalent command. */
 export function PlanView(props: { readonly config: ReconfigResponse; readonly request: ReconfigRequest }) {
   const { config, request } = props;
   const t = useTranslations('reconfig');

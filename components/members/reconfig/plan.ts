@@ -1,8 +1,8 @@
 import type { ConfigMember, ConfigRole, ReconfigRequest, ReconfigResponse } from '@/lib/api/reconfig';
 
-/** What a change of members would do, told before it is asked for. Pure. */
+/** Pure functions that predict the effect of a membership change before it is requested. */
 
-/** A member that is to join, as typed. */
+/** A new member, as typed into the form. */
 export interface Newcomer {
   readonly id: string;
   readonly role: ConfigRole;
@@ -22,7 +22,7 @@ export const emptyNewcomer: Newcomer = {
 };
 
 export interface Edits {
-  /** Roles that differ from the configuration's, by id. */
+  /** The roles that differ from the configuration, by server ID. */
   readonly roles: Readonly<Record<string, ConfigRole>>;
   readonly leaving: readonly string[];
   readonly newcomer: Newcomer | null;
@@ -38,12 +38,12 @@ function isPort(text: string): boolean {
   return /^\d{1,5}$/.test(text) && Number(text) >= 1 && Number(text) <= 65_535;
 }
 
-/** IPv6 goes into brackets. */
+/** Puts an IPv6 address in brackets. */
 function shownHost(host: string): string {
   return host.includes(':') ? `[${host}]` : host;
 }
 
-/** What is wrong with a newcomer, field by field of what the leader looks at. */
+/** Returns the first validation error of a new member. It checks the same fields as the leader does. */
 export function newcomerFault(newcomer: Newcomer, members: readonly ConfigMember[]): NewcomerFault | null {
   const { id, host, quorumPort, electionPort, clientPort } = newcomer;
   if (!/^\d{1,3}$/.test(id) || Number(id) > 255) return 'id';
@@ -68,7 +68,7 @@ function joinerOf({ id, role, host, quorumPort, electionPort, clientPort }: Newc
   return { id: String(Number(id)), role, peers, client: `${at}:${Number(clientPort)}` };
 }
 
-/** The request for the edits; null where they are none, or not yet right. */
+/** Returns the request for the edits, or null if there are no edits or they are invalid. */
 export function requestOf({ version, members }: ReconfigResponse, edits: Edits): ReconfigRequest | null {
   const { newcomer } = edits;
   if (newcomer !== null && newcomerFault(newcomer, members) !== null) return null;
@@ -82,7 +82,7 @@ export function requestOf({ version, members }: ReconfigResponse, edits: Edits):
   return version === null || joining.length + leaving.length === 0 ? null : { joining, leaving, version };
 }
 
-/** The same, as a line for zkCli. */
+/** Formats the request as a zkCli command. */
 export function commandOf({ joining, leaving, version }: ReconfigRequest): string {
   const lines = joining.map(({ id, role, peers, client }) => `${id}=${peers}:${role};${client}`);
   return [
@@ -106,17 +106,17 @@ function votesOf(roles: readonly ConfigRole[]): Votes {
 export interface ReconfigPlan {
   readonly before: Votes;
   readonly after: Votes;
-  /** Voters of the new configuration that are up, down, and out of the console's sight. */
+  /** The voters of the new configuration that are up, down, or not visible to the console. */
   readonly up: readonly string[];
   readonly down: readonly string[];
   readonly unseen: readonly string[];
-  /** Whether what is up is a quorum of the new configuration; null where it depends on what is out of sight. */
+  /** Whether the voters that are up form a quorum of the new configuration. Null if that depends on the unseen ones. */
   readonly holds: boolean | null;
-  /** Fewer than two voters are refused unless members were started for it. */
+  /** ZooKeeper refuses fewer than two voters, unless the members were started with a setting that allows it. */
   readonly tooFew: boolean;
-  /** One more voter that lets nobody more be lost. */
+  /** An even number of voters tolerates no more failures than one voter fewer. */
   readonly evenVoters: boolean;
-  /** The leader leaves or stops voting, so that another one has to be elected. */
+  /** The leader leaves or stops voting, so a new one must be elected. */
   readonly leaderGoes: boolean;
 }
 

@@ -13,7 +13,7 @@ const looks = {
   refused: { icon: ShieldAlert, color: 'text-danger-text' },
 } as const;
 
-/** In which order to restart members, and whether the next one may restart now. */
+/** Shows the order in which to restart the members, and whether the next one can restart now. */
 export function Advice({ advice }: { readonly advice: RestartResponse }) {
   const t = useTranslations('members.restart');
   const { icon: Icon, color } = looks[advice.state];
@@ -39,7 +39,7 @@ export function Advice({ advice }: { readonly advice: RestartResponse }) {
             <StepRow
               key={step.member}
               step={step}
-              // Nobody is next while none may be restarted.
+              // No member is next while restarting is unsafe.
               state={advice.state === 'refused' && step.state === 'next' ? 'waiting' : step.state}
             />
           ))}

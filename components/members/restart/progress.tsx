@@ -6,7 +6,7 @@ import { cx } from '@/components/ui/cx';
 import type { RestartView } from '@/lib/api/restarts';
 import { StepRow } from './step-row';
 
-/** A rolling restart that runs or stopped: what it waits for or why it stopped, then its steps. */
+/** Shows a running or stopped rolling restart: what it is waiting for or why it stopped, then its steps. */
 export function Progress({ plan }: { readonly plan: RestartView }) {
   const t = useTranslations('members.restart');
   const isStopped = plan.state === 'stopped';

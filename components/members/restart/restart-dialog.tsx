@@ -19,7 +19,7 @@ import { useRestartAct, useRestartPreview } from '@/lib/queries/restarts';
 
 interface RestartDialogProps {
   readonly cluster: ClusterView;
-  /** The plan to continue; null for a new one. */
+  /** The plan to continue, or null to start a new one. */
   readonly stopped: RestartView | null;
   readonly onClose: () => void;
 }
@@ -31,7 +31,7 @@ export function RestartDialog({ cluster, onClose, ...props }: RestartDialogProps
   const [stopped] = useState(props.stopped);
   const { data: preview, error } = useRestartPreview(cluster.id, useDisplay().locale);
   const act = useRestartAct(cluster.id);
-  // A second press of Enter must not restart anything.
+  // Cancel gets the initial focus, so that pressing Enter twice does not restart anything.
   const cancel = useRef<HTMLButtonElement>(null);
   const [version, setVersion] = useState(stopped?.options.version ?? '');
   const [newSettings, setNewSettings] = useState(stopped?.options.newSettings ?? false);

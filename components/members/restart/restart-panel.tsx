@@ -25,7 +25,7 @@ interface RestartPanelProps {
   readonly address: ReturnType<typeof useMembersAddress>;
 }
 
-/** The rolling restart that is under way, else the order for one. On a read-only cluster it checks off what people restart. */
+/** Shows the current rolling restart, or else the recommended order. On a read-only cluster it tracks manual restarts. */
 export function RestartPanel({ cluster, address }: RestartPanelProps) {
   const t = useTranslations('members.restart');
   const view = useCluster(cluster);
@@ -72,7 +72,7 @@ export function RestartPanel({ cluster, address }: RestartPanelProps) {
               {t(begun === null ? 'track' : 'end')}
             </Button>
           )}
-          {/* One button for all three, so that it keeps the focus. */}
+          {/* One button starts, stops and continues, so that it keeps the focus. */}
           {!isReadOnly && (plan !== null || hasOrder) && (
             <Button icon={isRunning ? Square : ListRestart} onClick={press}>
               {t(isRunning ? 'stop' : plan === null ? 'begin' : 'continue')}

@@ -11,11 +11,11 @@ export interface EventStripProps {
   readonly cluster: string;
   readonly state: MetricsState;
   readonly cursor: CursorStore;
-  /** Of the charts below. */
+  /** The time range of the charts below. */
   readonly range: { readonly from: number; readonly to: number };
 }
 
-/** What happened, above the charts and under their cursor. Without events there is nothing to show. */
+/** Shows events above the charts and shares their cursor. Hidden if there are no events. */
 export function EventStrip({ cluster, state, cursor, range: { from, to } }: EventStripProps) {
   const { data } = useTimeline(cluster, { ...state, refresh: useRefreshChoice() });
   if (data === undefined) return null;

@@ -8,12 +8,12 @@ import { kindLooks, kindOrder } from './kinds';
 
 export interface KindFilterProps {
   readonly entries: readonly TimelineEntry[];
-  /** Null for all. */
+  /** Null means all kinds. */
   readonly shown: readonly string[] | null;
   readonly onChange: (kinds: string[] | null) => void;
 }
 
-/** Which kinds of entries are shown, with how many there are of each. */
+/** Filters the timeline by kind of entry, and shows the count for each kind. */
 export function KindFilter({ entries, shown, onChange }: KindFilterProps) {
   const t = useTranslations('timeline');
   const isShown = (kind: TimelineKind) => shown === null || shown.includes(kind);

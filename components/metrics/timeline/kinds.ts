@@ -10,7 +10,7 @@ import {
 } from 'lucide-react';
 import type { TimelineKind } from '@/lib/api/timeline';
 
-/** How each kind of entry looks, in the order of the lanes. */
+/** The icon and colours for each kind of entry, in lane order. */
 export const kindLooks: Readonly<
   Record<TimelineKind, { readonly icon: LucideIcon; readonly text: string; readonly fill: string }>
 > = {

@@ -1,13 +1,13 @@
 import type { TimelineEntry } from '@/lib/api/timeline';
 
-/** Where entries stand on a time axis, in percent of its width. Pure. */
+/** An entry's position on the time axis, in percent of the axis width. */
 
 export interface Span {
   readonly left: number;
   readonly width: number;
 }
 
-/** What lasts goes on to the end of the range; what began before it, or ends after, is cut there. */
+/** An ongoing entry extends to the end of the range. Every entry is clipped to the range. */
 export function spanOf({ at, until, lasts }: TimelineEntry, from: number, to: number): Span {
   const place = (time: number) => (Math.min(Math.max(time, from), to) - from) / Math.max(1, to - from);
   const left = place(at) * 100;

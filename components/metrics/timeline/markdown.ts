@@ -1,14 +1,14 @@
-/** A timeline as a Markdown table, for a postmortem. Pure. */
+/** Formats a timeline as a Markdown table, for a postmortem. */
 
-/** Controls, and what turns the direction of the text after it. */
+/** Control characters, and characters that change the text direction. */
 const unseen = /[\p{Cc}\u202a-\u202e\u2066-\u2069]/gu;
 
-/** Whatever stands in it stays text: no mark-up, link, mention or further column comes of it. */
+/** Escapes text so that it cannot produce markup, a link, a mention or an extra column. */
 export function escaped(text: string): string {
   return (
     text
       .replace(/[\\`*_[\]<>&~|$@#!]/g, '\\$&')
-      // Of an address or an emoji; a time of day stays readable.
+      // Only the colon of a URL or an emoji code, so that a time of day stays readable.
       .replace(/:(?=\/\/|[a-z+-][\w+-]*:)/gi, '\\:')
       .replace(/www\./gi, (found) => found.replace('.', '\\.'))
       .replace(/\s*\r?\n\s*/g, '<br>')
@@ -21,7 +21,7 @@ export function markdownTable(heads: readonly string[], rows: readonly (readonly
   return [line(heads), `|${' --- |'.repeat(heads.length)}`, ...rows.map(line)].join('\n');
 }
 
-/** `url` is one of the console's own, encoded already but for brackets, which would end the link. */
+/** `url` is a console URL that is already encoded, except for parentheses, which would end the link. */
 export function markdownLink(label: string, url: string): string {
   return `[${escaped(label)}](${url.replaceAll('(', '%28').replaceAll(')', '%29')})`;
 }

@@ -15,7 +15,7 @@ import { fieldText, fieldTime } from '@/lib/base/field-time';
 
 export interface NoteDialogProps {
   readonly cluster: string;
-  /** One that is there already, or the time of a new one. */
+  /** An existing note, or the time of a new one. */
   readonly note: Note | { readonly at: number };
   readonly onClose: () => void;
 }
@@ -32,7 +32,7 @@ export function NoteDialog({ cluster, note, onClose }: NoteDialogProps) {
   const isReady = at !== null && text.trim() !== '';
   const save = (): void => {
     if (!isReady || change.isPending) return;
-    // The field has no milliseconds: a time that was not touched stays as it is.
+    // The field has no milliseconds, so keep the original time if the user did not edit it.
     const input = { at: when === fieldText(note.at, zone) ? Math.round(note.at) : at, text: text.trim() };
     change.mutate(known === null ? { does: 'add', input } : { does: 'change', id: known.id, input }, {
       onSuccess: onClose,

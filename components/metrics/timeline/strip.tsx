@@ -22,8 +22,8 @@ const ticksMax = 8;
 const dayMs = 86_400_000;
 
 /**
- * The entries on one time axis, a lane a kind, under the cursor of the charts. For the pointer only: the list has the same in
- * words.
+ * Shows the entries on a time axis, one lane per kind, and shares the charts' cursor. It is for pointer users only: the
+ * list has the same information as text.
  */
 export function Strip({ timeline, cursor, held, onChoose }: StripProps) {
   const t = useTranslations('timeline');
@@ -107,7 +107,7 @@ function Lane({ entries, range, onChoose }: LaneProps) {
   );
 }
 
-/** The time under the pointer, on whichever chart it is. */
+/** Marks the time under the pointer, which all charts share. */
 function Cursor({
   cursor,
   from,

@@ -28,7 +28,7 @@ export interface TimelineViewProps {
   readonly state: MetricsState;
 }
 
-/** What happened, on one time axis and in words, over the range that the charts have. */
+/** Shows the events in the charts' time range, on a time axis and as a list. */
 export function TimelineView({ cluster, state }: TimelineViewProps) {
   const { data, error, refetch } = useTimeline(cluster, { ...state, refresh: useRefreshChoice() });
   if (data === undefined) {
@@ -132,7 +132,7 @@ function Empty({ isFiltered, onShowAll }: { readonly isFiltered: boolean; readon
   );
 }
 
-/** Removes at once, and offers to bring it back. */
+/** Deletes a note immediately, and offers to undo that. */
 function useRemoveNote(cluster: string): (note: Note) => void {
   const t = useTranslations('timeline.note');
   const toast = useToast();

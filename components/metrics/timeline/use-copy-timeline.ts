@@ -9,7 +9,7 @@ import { formatAbsolute, formatDuration } from '@/lib/base/format';
 import { markdownLink, markdownTable } from './markdown';
 import { useEntryWords } from './use-entry-words';
 
-/** Copies what is shown, the oldest first, with a link that opens the same range. */
+/** Copies the shown entries as Markdown, oldest first, with a link to the same range. */
 export function useCopyTimeline(
   cluster: string,
   { from, to, entries }: Pick<TimelineResponse, 'from' | 'to' | 'entries'>,
@@ -27,7 +27,7 @@ export function useCopyTimeline(
       return [clock(at), lasted, detail === null ? what : `${what} (${detail})`, who ?? ''];
     });
     const heads = [t('from'), t('lasted'), t('what'), t('who')];
-    // The range as it is now, also where the page follows the clock.
+    // Pin the end of the range, even if the page follows the current time.
     const link = new URL(window.location.href);
     link.searchParams.set('to', String(Math.round(to)));
     const title = `**${markdownLink(`${cluster}: ${clock(from)} – ${clock(to)}`, link.href)}**`;

@@ -9,7 +9,7 @@ import type { TimelineEntry } from '@/lib/api/timeline';
 
 export interface EntryWords {
   readonly what: string;
-  /** Why, or what came of it. */
+  /** The cause or the result. */
   readonly detail: string | null;
   readonly who: string | null;
 }
@@ -17,7 +17,7 @@ export interface EntryWords {
 type Change = Extract<TimelineEntry, { kind: 'change' }>['change'];
 type MemberEntry = Extract<TimelineEntry, { kind: 'member' }>;
 
-/** What an entry says, for the list and for Markdown. */
+/** Returns a function that describes a timeline entry, for the list and for Markdown. */
 export function useEntryWords(): (entry: TimelineEntry) => EntryWords {
   const t = useTranslations('timeline');
   const { is } = useProblemText();
@@ -49,7 +49,7 @@ export function useEntryWords(): (entry: TimelineEntry) => EntryWords {
   };
 }
 
-/** Why there was an election, and how long no write was acknowledged. */
+/** Describes why there was an election, and for how long no write was acknowledged. */
 function useDepartureWords(): (term: LeaderTerm, before: string | null) => string | null {
   const { locale } = useDisplay();
   const t = useTranslations('overview.terms');

@@ -15,12 +15,12 @@ export interface ClientListProps {
   readonly cluster: string;
   readonly texts: SampleTexts;
   readonly actors: readonly LivingActor[];
-  /** Further buttons. */
+  /** Additional buttons. */
   readonly children: ReactNode;
 }
 
 type Place = 'locks' | 'tree' | 'change' | 'metrics';
-/** In which order they are shown, and where one sees them. */
+/** The roles in display order, each with the page that shows its activity. */
 const places: Readonly<Record<LivingRole, Place>> = {
   worker: 'locks',
   candidate: 'locks',
@@ -30,7 +30,7 @@ const places: Readonly<Record<LivingRole, Place>> = {
   visitor: 'metrics',
 };
 
-/** A line for each thing that ZooKeeper is for: what happens now, where one sees it, and the program that does it. */
+/** One row per ZooKeeper use case: its current activity, the page that shows it, and the program behind it. */
 export function ClientList({ cluster, texts, actors, children }: ClientListProps) {
   const [program, setProgram] = useState<LivingRole | null>(null);
   const roles = (Object.keys(places) as LivingRole[]).filter((role) =>

@@ -1,7 +1,7 @@
 import type { LivingActivity, LivingActor, LivingRole } from '@/lib/api/living';
 import { fill, type SampleTexts } from './texts';
 
-/** What the clients of one role do at this moment, in a sentence or two. */
+/** Describes the current activity of one role's clients in a sentence or two. */
 export function nowOf(role: LivingRole, actors: readonly LivingActor[], texts: SampleTexts): string {
   const { now, and } = texts;
   const all = actors.filter((actor) => actor.role === role);
@@ -25,7 +25,7 @@ export function nowOf(role: LivingRole, actors: readonly LivingActor[], texts: S
     .join(texts.gap);
 }
 
-/** One sentence a version: while a change is on its way, there are two. */
+/** Returns one sentence per version. There are two while a change is propagating. */
 function versions(all: readonly LivingActor[], { now, and }: SampleTexts): string[] {
   const byVersion = new Map<string, string[]>();
   for (const { name, doing, detail } of all) {

@@ -15,12 +15,12 @@ export interface ProgramDialogProps {
   readonly cluster: string;
   readonly texts: SampleTexts;
   readonly role: LivingRole;
-  /** The clients that run it. */
+  /** The clients that run the program. */
   readonly names: readonly string[];
   readonly onClose: () => void;
 }
 
-/** The program of one role, from the installation, so that it can also be read without a network. */
+/** Shows the source code of one role. It comes from the installation, so it needs no internet access. */
 export function ProgramDialog({ cluster, texts, role, names, onClose }: ProgramDialogProps) {
   const toast = useToast();
   const source = useLivingSource(cluster, role);

@@ -23,12 +23,12 @@ import { fill, loadTexts, type SampleTexts } from './texts';
 
 export interface SamplePanelProps {
   readonly cluster: string;
-  /** Only there it has clients. */
+  /** Only on the bundled ensemble does the sample have running clients. */
   readonly bundled: boolean;
   readonly onRemoved: () => void;
 }
 
-/** The sample that is loaded: what its clients do, and how it is removed. */
+/** Shows the loaded sample: the activity of its clients, and a button to remove it. */
 export function SamplePanel(props: SamplePanelProps) {
   const locale = useLocale();
   const { data: texts } = useQuery({
@@ -56,7 +56,7 @@ export function SamplePanel(props: SamplePanelProps) {
 interface ClientsProps {
   readonly cluster: string;
   readonly texts: SampleTexts;
-  /** Further buttons. */
+  /** Additional buttons. */
   readonly children: ReactNode;
 }
 
@@ -120,7 +120,7 @@ function RemoveButton({
         confirm={texts.remove}
         danger
         busy={sample.isPending}
-        // The dialog shows what went wrong.
+        // The dialog shows the error.
         onConfirm={() => void remove().catch(() => undefined)}
       >
         {fill(texts.removeBody, { path: sampleTreePath })}

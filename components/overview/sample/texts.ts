@@ -1,7 +1,7 @@
 import type { sample } from '@/lib/i18n/en/sample';
 import type { Translation } from '@/lib/i18n/shape';
 
-/** The sample's words in the reader's language. Pages that show no sample do not load them. */
+/** The sample's texts in the user's language. Pages that do not show the sample do not load them. */
 export type SampleTexts = Translation<typeof sample>;
 
 export async function loadTexts(locale: string): Promise<SampleTexts> {
@@ -10,7 +10,7 @@ export async function loadTexts(locale: string): Promise<SampleTexts> {
     : (await import('@/lib/i18n/en/sample')).sample;
 }
 
-/** Puts values in the places of their names in braces. */
+/** Replaces each `{name}` placeholder with its value. */
 export function fill(text: string, values: Readonly<Record<string, string>>): string {
   return text.replace(/\{(\w+)\}/g, (slot, name: string) => values[name] ?? slot);
 }

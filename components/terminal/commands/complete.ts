@@ -6,17 +6,17 @@ import { wordsIn } from '@/lib/shell/words';
 import type { Send } from './context';
 import { usages } from './help';
 
-/** What Tab makes of the text before the cursor. */
+/** The result of tab completion for the text before the cursor. */
 
 export interface Completion {
   readonly text: string;
-  /** Empty unless there are several. */
+  /** Empty unless there are several candidates. */
   readonly choices: readonly string[];
 }
 
 const namesReadMax = 5_000;
 
-/** The last word may lack its closing quote, or go on behind it: `'/a b'/c`. */
+/** The last word may lack its closing quote, or continue after it: `'/a b'/c`. */
 function lastWord(text: string): { readonly word: string; readonly from: number } {
   let last = { word: '', from: 0, to: 0 };
   try {
@@ -44,7 +44,7 @@ async function pathsFor(send: Send, word: string): Promise<Completion> {
     query: { path, filter, limit: namesReadMax },
   });
   const choices = names.filter((name) => name.startsWith(filter));
-  // Names that were not read may begin otherwise.
+  // Names beyond the limit were not read, and may have a different prefix.
   if (choices.length === 0 || matching > names.length) return { text: word, choices };
   if (choices.length > 1 || choices[0] !== filter)
     return { text: joinPath(path, commonStart(choices)), choices };

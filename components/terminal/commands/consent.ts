@@ -4,18 +4,18 @@ import { pagePaths } from '@/lib/queries/paths';
 import { follow, Refusal, type Context, type Note } from './context';
 import { requireNoFault } from './output';
 
-/** What the terminal asks before a change, and how it runs a plan. The server checks everything again. */
+/** The terminal's confirmations before a change, and how it runs a plan. The server checks everything again. */
 
 export async function confirm({ ask, cluster }: Context, note: Note['note'], word = 'yes'): Promise<void> {
   const answer = await ask({ note, values: { cluster: cluster.label, word } });
   if (answer.trim() !== word.trim()) throw new Refusal({ note: 'declined' });
 }
 
-/** Before a change without a plan. Returns its reason. */
+/** Confirms a change that has no plan, and returns the reason that the user gave. */
 export async function consent(context: Context, isGrave = false): Promise<string> {
   const { refusesChanges, production, requireReason } = context.cluster;
   context.signal.throwIfAborted();
-  // The server will refuse it, and say why.
+  // The server will refuse the change and explain why.
   if (refusesChanges !== null) return '';
   if (production || isGrave) await confirm(context, production ? 'askProduction' : 'askChange');
   return requireReason ? context.reason() : '';
@@ -30,7 +30,7 @@ async function consentToPlan(context: Context, plan: JobView): Promise<string> {
   return requireReason || plan.needsApproval ? context.reason() : '';
 }
 
-/** Prints a plan, asks, and follows it to its end. Throws unless all was done, so that later lines do not build on it. */
+/** Prints a plan, confirms it and waits for the job. Throws unless it fully succeeds, so that later lines do not run. */
 export async function runPlan(
   context: Context,
   request: JobRequest,
@@ -40,7 +40,7 @@ export async function runPlan(
   const begun = await send<JobView>('jobs', { method: 'POST', body: request });
   const resource = `jobs/${begun.id}`;
   const href = pagePaths.jobs(cluster.id, begun.id);
-  // False if somebody has started it on its page meanwhile.
+  // Discards the plan. Returns false if somebody has started it from its page in the meantime.
   const drop = async (): Promise<boolean> => {
     const { state, done } = await send<JobView>(resource);
     if (state === 'planned') await send(resource, { method: 'DELETE' });

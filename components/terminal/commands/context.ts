@@ -4,9 +4,9 @@ import type { terminal } from '@/lib/i18n/en/terminal';
 import type { RequestOptions } from '@/lib/queries/fetcher';
 import type { Arguments } from '@/lib/shell/words';
 
-/** What a command of the terminal works with. It has only the routes that pages use, so it can do nothing that a click could not. */
+/** The context of a terminal command. It uses only the pages' own routes, so it can do nothing that a page cannot. */
 
-/** A sentence of the console, in the reader's language. What zkCli prints stays in English. */
+/** A translated message from the console. Output that mirrors zkCli stays in English. */
 export interface Note {
   readonly note: keyof typeof terminal.notes;
   readonly values?: Readonly<Record<string, string | number>>;
@@ -22,7 +22,7 @@ export type Output =
   | { readonly help: readonly string[] }
   | { readonly job: JobView };
 
-/** The terminal does not do this, and says why. */
+/** Thrown if the terminal does not run a command. The note explains why. */
 export class Refusal extends Error {
   constructor(readonly said: Note) {
     super(said.note);
@@ -45,13 +45,13 @@ export interface Context {
     add(path: string, kind: WatchKind, signal: AbortSignal): Promise<() => void>;
     remove(path: string, kind: WatchKind | 'any'): boolean;
   };
-  /** The person wants to stop. A request under way still ends, so that its outcome is known. */
+  /** Aborted when the user cancels. A request in flight still completes, so that its outcome is known. */
   readonly signal: AbortSignal;
-  /** A job replaces the view of it that was printed just before. */
+  /** A job's status replaces the job status that was printed directly before it. */
   print(output: Output): void;
-  /** Waits for a typed answer. Throws if the person stops instead. */
+  /** Waits for a typed answer. Throws if the user cancels. */
   ask(question: Note): Promise<string>;
-  /** Asks once for all lines that were entered together. */
+  /** Asks for a reason, once for all lines that were entered together. */
   reason(): Promise<string>;
 }
 
@@ -59,7 +59,7 @@ export type Run = (context: Context, given: Arguments) => Promise<void>;
 
 const pauseMaxMs = 400;
 
-/** Follows work in the background to its end, and stops it if the person wants that. */
+/** Polls a background task until it ends, and stops it if the user cancels. */
 export async function follow<View extends { readonly id: string; readonly state: string }>(
   { send, signal }: Context,
   resource: string,

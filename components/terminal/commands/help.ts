@@ -1,9 +1,9 @@
 import { commands } from '@/lib/shell/grammar';
 
-/** They would change the session that all people share. */
+/** Unsupported commands: they would change the session that all users share. */
 export const sessionCommands: readonly string[] = ['addauth', 'connect', 'close', 'quit'];
 
-/** What the terminal takes, by name. */
+/** The usage line of each supported command, by name. */
 export const usages: ReadonlyMap<string, string> = new Map([
   ...[...commands]
     .filter(([name]) => !sessionCommands.includes(name))

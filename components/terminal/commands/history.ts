@@ -1,12 +1,12 @@
 import { commands } from '@/lib/shell/grammar';
 
-/** The lines that were entered. The browser stores only those that cannot contain a value or a password. */
+/** The maximum number of lines in the history. */
 
 export const historyMax = 200;
 
 const hasValue = /^(create|set|setAcl|addauth)$/;
 
-/** A mistyped name may be followed by anything. */
+/** Serializes only the lines that cannot contain a value or password. A mistyped command may contain anything. */
 export function storedHistory(lines: readonly string[]): string {
   const isStored = (line: string): boolean => {
     const [name = ''] = line.split(/\s/, 1);

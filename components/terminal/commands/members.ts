@@ -9,7 +9,7 @@ import { Refusal, type Context, type Run } from './context';
 import { printLong, printStat } from './output';
 import { nodeAt, reads } from './reads';
 
-/** The commands about members: their list, and four-letter words. */
+/** The commands for members: their configuration, and the four-letter words. */
 
 const configPath = '/zookeeper/config';
 

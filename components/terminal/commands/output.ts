@@ -8,7 +8,7 @@ import { failureText, statText } from '@/lib/shell/text';
 import { CommandError } from '@/lib/shell/words';
 import type { Context, Span } from './context';
 
-/** Answers of the API as zkCli prints them, with links. */
+/** Formats API responses as zkCli prints them, with links. */
 
 export const namesShownMax = 1_000;
 const charactersShownMax = 65_536;
@@ -20,7 +20,7 @@ export function linkTo(cluster: string, path: string, text = path): Span {
 export const between = (spans: readonly Span[], gap: string): Span[] =>
   spans.flatMap((span) => [gap, span]).slice(1);
 
-/** `href` leads to all of it. */
+/** Prints a text and truncates it if it is too long. `href` links to the full text. */
 export function printLong({ print }: Context, text: string, href: string): void {
   print({ text: [text.slice(0, charactersShownMax)] });
   if (text.length > charactersShownMax)
@@ -64,7 +64,7 @@ const keeperCodes: Readonly<Partial<Record<ApiErrorCode, ErrorName>>> = {
   VERSION_CONFLICT: 'BADVERSION',
 };
 
-/** ZooKeeper's usual refusals in zkCli's words. */
+/** Converts ZooKeeper's common errors to zkCli's wording. */
 export function shownFailure(error: unknown): unknown {
   if (!isApiError(error)) return error;
   const [code, path] = [keeperCodes[error.code], error.details['path']];

@@ -7,8 +7,6 @@ import { consent } from './consent';
 import type { Context, Run } from './context';
 import { printChanged } from './writes';
 
-/** The commands about quotas. */
-
 const none: QuotaLimits = { count: null, bytes: null, countHard: null, bytesHard: null };
 
 const quotaOf = ({ send }: Context, given: Arguments): Promise<QuotaResponse> =>

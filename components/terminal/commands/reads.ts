@@ -28,7 +28,7 @@ export async function nodeAt({ send }: Context, path: string, sync = 0): Promise
   return node;
 }
 
-/** Sets the watch before the read, so that no change falls between them. */
+/** Sets the watch before the read, so that no change is missed in between. */
 async function watched<Read>(
   { watches, signal }: Context,
   given: Arguments,
@@ -43,7 +43,7 @@ async function watched<Read>(
   });
 }
 
-/** A search that every path matches: it keeps the cluster's pace, and ends when it has found enough. */
+/** Lists a subtree with a search that matches every path. The search is rate-limited and stops at its result limit. */
 async function listBelow(context: Context, path: string): Promise<void> {
   const { cluster, send, print } = context;
   const body = { path, text: '/', places: ['path'] };
@@ -96,7 +96,7 @@ export const reads = {
   get,
   async stat(context, given) {
     const path = pathOf(given);
-    // As in zkCli, this watch also waits for a znode that is missing.
+    // As in zkCli, this watch also fires when a missing znode is created.
     if (given.flags.has('w') || given.operands.length > 1)
       await context.watches.add(path, 'data', context.signal);
     printStat(context, (await nodeAt(context, path)).stat);

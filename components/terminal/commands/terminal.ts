@@ -14,13 +14,13 @@ import { reads } from './reads';
 import { Watches } from './watches';
 import { writes } from './writes';
 
-/** One terminal: runs lines one after another, and keeps what they printed. */
+/** A command line and its output. */
 
 export interface Entry {
   readonly id: number;
-  /** Null for events of watches. */
+  /** Null for watch events. */
   readonly line: string | null;
-  /** The same for a system's shell, if it can be run there. */
+  /** The equivalent command for a system shell, if there is one. */
   readonly copy: string | null;
   readonly outputs: readonly Output[];
 }
@@ -38,7 +38,7 @@ export interface TerminalOptions {
   readonly send: Send;
   readonly live: LiveClient;
   readonly history: readonly string[];
-  /** The lines that were entered have ended. */
+  /** Called when all entered lines have finished. */
   readonly onIdle?: (history: readonly string[]) => void;
 }
 
@@ -75,7 +75,7 @@ export class Terminal {
     return () => this.listeners.delete(listener);
   };
 
-  /** Runs the lines of a text until one fails. No line of it answers a question, so a paste cannot confirm itself. */
+  /** Runs the lines of a text until one fails. A line never answers a prompt, so pasted text cannot confirm itself. */
   async run(cluster: ClusterView, text: string): Promise<void> {
     if (this.state.isBusy) return;
     this.running = new AbortController();
@@ -141,7 +141,7 @@ export class Terminal {
     else if (command.name !== 'addauth') await runs[command.name](context, command.given);
   }
 
-  /** False unless the command is about the terminal itself. */
+  /** Runs a command that concerns the terminal itself. Returns false for any other command. */
   private runOwn({ print }: Context, name: string, operand: string | undefined): boolean {
     if (sessionCommands.includes(name)) throw new Refusal({ note: 'shared' });
     if (name === 'clear') this.clear();
@@ -195,7 +195,7 @@ export class Terminal {
     });
   }
 
-  /** Events in a row share an entry, so that they push no command out. */
+  /** Consecutive events share one entry, so that they do not evict commands. */
   private printEvent(output: Output): void {
     const last = this.state.entries.at(-1);
     this.print(last?.line === null ? last.id : this.open(null), output);
@@ -221,7 +221,7 @@ function shownLine(line: string): string {
   return line.length > shownLengthMax ? `${line.slice(0, shownLengthMax)}…` : line;
 }
 
-/** A text that cannot be split stays one line, which then fails as a whole. */
+/** A text that cannot be split is treated as one line, which then fails as a whole. */
 function linesOf(text: string): readonly string[] {
   try {
     return text.length > inputLengthMax ? [text] : splitLines(text);

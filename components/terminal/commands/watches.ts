@@ -4,7 +4,7 @@ import { coveredBy } from '@/lib/queries/live-feed';
 import { Refusal, type Output, type WatchKind } from './context';
 import { linkTo } from './output';
 
-/** The terminal's watches. They use the tab's event stream, so members get one watch per path for all people. */
+/** The events of each watch kind. Watches use the tab's event stream, so all users share one watch per path. */
 
 const reported = {
   data: ['created', 'deleted', 'dataChanged'],
@@ -38,7 +38,7 @@ export class Watches {
     });
   }
 
-  /** Resolves when the watch is set, with what ends it. */
+  /** Resolves when the watch is set, with a function that removes it. */
   async add(path: string, kind: WatchKind, signal: AbortSignal): Promise<() => void> {
     const key = `${kind} ${path}`;
     if (this.all.has(key)) return () => undefined;
@@ -58,7 +58,7 @@ export class Watches {
     return end;
   }
 
-  /** False if there was none. */
+  /** Returns false if there was no such watch. */
   remove(path: string, wanted: WatchKind | 'any'): boolean {
     const found = [...this.all.values()].filter(
       ({ kind, target }) => target.path === path && (wanted === 'any' || kind === wanted),

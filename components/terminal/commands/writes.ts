@@ -14,8 +14,6 @@ import { Refusal, type Context, type Run } from './context';
 import { keeperFailure, linkTo, printStat } from './output';
 import { nodeAt } from './reads';
 
-/** The commands that change znodes. */
-
 type Saved = { readonly path: string; readonly stat: StatView };
 
 export function printChanged({ cluster, print }: Context, path?: string): void {
@@ -27,7 +25,7 @@ function printSaved(context: Context, given: Arguments, { path, stat }: Saved): 
   printChanged(context, path);
 }
 
-/** A change that needs a second person becomes a plan. */
+/** Tries the write, and falls back to a plan if the change needs approval. */
 async function orPlanned(
   context: Context,
   change: PlannedChange | null,
@@ -94,7 +92,7 @@ const remove: Run = async (context, given) => {
     if (stat.numChildren > 0 || planned > 1) throw keeperFailure('NOTEMPTY', path);
   };
   await requireAsTyped(0);
-  // The plan takes whatever is there when it is made, which may be more or newer.
+  // The plan covers whatever exists when it is created, which may be more or newer, so check again.
   await runPlan(context, { kind: 'deleteTree', paths: [path] }, ({ read }) => requireAsTyped(read));
 };
 

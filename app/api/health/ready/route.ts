@@ -5,7 +5,7 @@ import { health } from '@/lib/services/health/self-monitoring/health';
 
 export const dynamic = 'force-dynamic';
 
-/** Whether requests may be sent here: 200, or 503 with the same body. */
+/** Readiness probe. Returns 200 if the console can serve requests, or else 503 with the same body. */
 export const GET = rawRoute('everybody', () => {
   const body = healthResponse.parse(health(clock.now()));
   return Response.json(body, { status: body.ready ? 200 : 503, headers: { 'cache-control': 'no-store' } });

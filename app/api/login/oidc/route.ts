@@ -3,5 +3,5 @@ import { startOidc } from '@/lib/services/entry/login/oidc';
 
 export const dynamic = 'force-dynamic';
 
-/** Sends the browser to the provider. Lists of applications at providers lead here. */
+/** Redirects the browser to the identity provider. The provider's application portal can link here. */
 export const GET = visitRoute(startOidc);

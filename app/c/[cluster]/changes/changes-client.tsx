@@ -24,7 +24,7 @@ const OpenedJob = dynamic(() => import('@/components/jobs/opened-job').then((mod
 
 const views = ['changes', 'jobs'] as const;
 
-/** Changes: one by one, or jobs of many with all that can still be done about them. */
+/** The Changes page. It lists either single changes, or bulk jobs with their remaining actions. */
 export function ChangesWithJobs({ cluster }: { readonly cluster: string }) {
   const t = useTranslations('jobs.list');
   const changes = useTranslations('changes');

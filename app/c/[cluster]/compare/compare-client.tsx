@@ -17,7 +17,7 @@ interface Asking {
   readonly again: () => void;
 }
 
-/** The comparison, and the plan that brings something over. */
+/** The Compare page, with the job dialog that syncs differences. */
 export function CompareWithJobs({ cluster }: { readonly cluster: string }) {
   const clusters = useClusters().data?.clusters ?? [];
   const [asking, setAsking] = useState<Asking | null>(null);

@@ -50,7 +50,7 @@ const QuotaDialog = dynamic(
   { ssr: false },
 );
 
-/** What is being asked about a znode and all below it. */
+/** The open dialog for an action on one or more subtrees. */
 export type Asking =
   | { readonly kind: 'job'; readonly cluster: string; readonly request: JobRequest }
   | { readonly kind: 'copy'; readonly paths: readonly string[] }
@@ -64,14 +64,14 @@ export function deletionOf(cluster: string, paths: readonly string[]): Asking {
 
 export interface TreeJobsProps {
   readonly cluster: ClusterView;
-  /** The znode on screen. */
+  /** The znode that the page shows. */
   readonly path: string;
   readonly asking: Asking | null;
   readonly onAsk: (asking: Asking | null) => void;
   readonly onDone: (request: JobRequest, view: JobView) => void;
 }
 
-/** The dialogs of jobs that start in the tree. */
+/** Renders the dialogs for jobs that are started from the tree. */
 export function TreeJobs({ cluster, path, asking, onAsk, onDone }: TreeJobsProps) {
   const clusters = useClusters().data?.clusters ?? [];
   const refusal = useRefusal(cluster);
@@ -114,7 +114,7 @@ export function TreeJobs({ cluster, path, asking, onAsk, onDone }: TreeJobsProps
     );
   }
   if (asking.kind === 'quota') {
-    // As the server: who may not edit the znode above could lift what others set.
+    // Same rule as on the server: without `edit` on the parent, a user could remove a quota that others set.
     const refused = refusal('edit', 'at', parentPath(asking.path));
     return (
       <QuotaDialog key={asking.path} cluster={cluster} path={asking.path} refused={refused} onClose={close} />
@@ -137,7 +137,7 @@ export function TreeJobs({ cluster, path, asking, onAsk, onDone }: TreeJobsProps
   );
 }
 
-/** Begins an export, or says why it cannot begin. */
+/** Returns a function that starts an export and shows a toast if it cannot start. */
 function useExportTo(cluster: string): (paths: readonly string[], format: ExportWish['format']) => void {
   const t = useTranslations('transfer.exports');
   const toast = useToast();
@@ -149,7 +149,7 @@ function useExportTo(cluster: string): (paths: readonly string[], format: Export
     );
 }
 
-/** Ways to other pages that read the subtree. */
+/** Returns the menu actions that search or compare the subtree on another page. */
 function useReadingActions(cluster: string, path: string): readonly Action[] {
   const search = useTranslations('search');
   const compare = useTranslations('compare');
@@ -170,7 +170,7 @@ function useReadingActions(cluster: string, path: string): readonly Action[] {
   ];
 }
 
-/** What can be done with a znode and all below it. */
+/** Returns the menu actions for a znode's whole subtree. */
 export function useJobActions(
   cluster: ClusterView,
   path: string,
@@ -257,7 +257,7 @@ export function useJobActions(
   };
 }
 
-/** What can be done with all znodes that are selected in the tree. */
+/** Returns the menu actions for the znodes that are selected in the tree. */
 export function useMarkedActions(
   cluster: ClusterView,
   onAsk: (asking: Asking) => void,

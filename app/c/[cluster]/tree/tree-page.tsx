@@ -32,7 +32,7 @@ import { ValueChange } from '../value-change';
 import { useShownPath } from './use-shown-path';
 import type { TreeMenuActions } from '../../../../components/tree/row-menu';
 
-/** Tree, node and feed, as they are or were; on a phone the tree and the node are two views. */
+/** Shows the tree, the znode and the live feed, now or at a past time. On a phone, tree and znode are separate views. */
 export function TreePage({ clusterId }: { readonly clusterId: string }) {
   const cluster = useCluster(clusterId);
   const [at] = useTreeMoment();
@@ -44,10 +44,10 @@ export function TreePage({ clusterId }: { readonly clusterId: string }) {
   );
 }
 
-/** The moment at which the tree is shown; null for now. */
+/** The point in time at which the tree is shown, or null for the present. */
 const useTreeMoment = () => useQueryState('at', parseAsInteger.withOptions({ history: 'push' }));
 
-// What not every visit needs comes when it is first opened.
+// Loaded on first use, because many visits do not need these.
 const AclTab = dynamic(() => import('@/components/acl/acl-tab').then((module) => module.AclTab), {
   ssr: false,
   loading: () => <Skeleton className="m-3 h-8" />,
@@ -87,7 +87,7 @@ function Panes({ cluster }: { readonly cluster: ClusterView }) {
   const start = useHome(cluster.id) ?? '/';
   const path = useShownPath(address.path ?? start, guard, (back) => void address.setPath(back));
   const isNew = useFirstVisit(cluster.id, start);
-  // Unsaved edits hold their znode on screen.
+  // A znode with unsaved edits stays on screen.
   const starting = address.path === null && moment === null && path === start && !isNew && !guard.isDirty();
   const expansion = useExpanded(path, start);
   const [creating, setCreating] = useState<Creating | null>(null);
@@ -168,7 +168,7 @@ function Panes({ cluster }: { readonly cluster: ClusterView }) {
   );
 }
 
-/** Of the past there is only to look at. */
+/** A past tree is read-only. */
 const nothingToDo = () => [];
 
 interface PastBarProps {
@@ -195,7 +195,7 @@ function PastBar({ cluster, path, onAsk }: PastBarProps) {
   );
 }
 
-/** Then there is no place to offer yet, and the znode at the start shows its children. */
+/** On a first visit there are no bookmarks or recent paths to offer, so the page shows the start znode instead. */
 function useFirstVisit(cluster: string, start: string): boolean {
   const { places } = usePlaces(cluster);
   const [isFirst] = useState(
@@ -212,7 +212,7 @@ interface TreeToolsProps {
   readonly onGo: (path: string) => void;
 }
 
-/** Other ways to a znode than the rows of the tree. */
+/** The toolbar above the tree: search, point in time and bookmarks. */
 function TreeTools({ cluster, path, filter, onGo }: TreeToolsProps) {
   const [moment, setMoment] = useTreeMoment();
   const t = useTranslations('search');
@@ -241,7 +241,7 @@ interface ChosenNodeProps {
   readonly onAsk: (asking: Asking) => void;
 }
 
-/** The znode on screen, with the ways from it to other pages and the tabs that other features bring. */
+/** The selected znode, with links to other pages and the tabs that other features provide. */
 function ChosenNode({ cluster, path, address, guard, onGo, onCreate, onDelete, onAsk }: ChosenNodeProps) {
   const router = useRouter();
   const refusal = useRefusal(cluster);
@@ -291,7 +291,7 @@ interface NodeDialogsProps {
   readonly onExpand: (paths: readonly string[]) => void;
 }
 
-/** Creating and jobs, and where one stands afterwards: at what was made, or at the parent of what went. */
+/** The create and job dialogs. Afterwards the page moves to the new znode, or to the parent of the deleted one. */
 function NodeDialogs(props: NodeDialogsProps) {
   const { cluster, path, creating, asking, onCreating, onAsk, onGo } = props;
   const [, setMoment] = useTreeMoment();
@@ -319,7 +319,7 @@ function NodeDialogs(props: NodeDialogsProps) {
             props.onExpand([request.into ? request.to : parentPath(request.to)]);
             if (asking?.kind === 'job' && asking.cluster === cluster.id) onGo(request.to);
           }
-          // What was brought back is there now.
+          // Return to the present, where the restored znodes now exist.
           if (request.kind === 'undoChanges') void setMoment(null);
           if (request.kind !== 'deleteTree') return;
           const gone = request.paths.find((one) => path === one || path.startsWith(`${one}/`));
@@ -354,7 +354,7 @@ function useTreeMenu(
   );
 }
 
-/** What the address holds of this page; a link with it shows the same. */
+/** The page's state in the URL, so that a link opens the same view. */
 function useTreeAddress() {
   const [address, setAddress] = useQueryState('path', parseAsString.withOptions({ history: 'push' }));
   const [tab, setTab] = useQueryState('tab', parseAsStringLiteral(nodeTabs).withOptions({ history: 'push' }));

@@ -4,8 +4,8 @@ import { useEffect, useState } from 'react';
 import type { LeaveGuard } from '@/components/node/use-leave-guard';
 
 /**
- * The path on screen. It follows the address, however that changes (a row, a crumb, the back button), except that unsaved
- * edits hold it until their person agrees to lose them; refusing puts the address back.
+ * Returns the path to show. It follows the URL, however that changes (a row, a breadcrumb, the back button). With
+ * unsaved edits, it waits until the user agrees to discard them, and restores the URL if the user declines.
  */
 export function useShownPath(address: string, guard: LeaveGuard, restore: (path: string) => void): string {
   const [shown, setShown] = useState(address);
@@ -18,7 +18,7 @@ export function useShownPath(address: string, guard: LeaveGuard, restore: (path:
     );
     // eslint-disable-next-line react-hooks/exhaustive-deps -- asks once per new address, not per render
   }, [address]);
-  // Without edits there is nothing to ask, and the old path need not be shown for one more frame.
+  // Without edits no confirmation is needed, so switch now instead of rendering the old path for another frame.
   if (address !== shown && !isDirty()) setShown(address);
   return shown;
 }

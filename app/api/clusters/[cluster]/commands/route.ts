@@ -7,7 +7,7 @@ export const dynamic = 'force-dynamic';
 
 export const POST = clusterRoute(
   {
-    // Expensive ones tell of clients: their sessions, watches or connections.
+    // The expensive commands report on clients: their sessions, watches or connections.
     right: ({ body }) =>
       (({ plain: 'read', expensive: 'clients', mutating: 'members' }) as const)[costOf(body.word)],
     where: ({ body }) => (costOf(body.word) === 'plain' ? 'somewhere' : 'everywhere'),

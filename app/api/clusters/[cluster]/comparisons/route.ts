@@ -5,7 +5,7 @@ import { startComparison } from '@/lib/services/bulk/compare/comparisons';
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';
 
-/** Reads only, so read-only clusters are compared too. Each side is checked with the rights of whoever asks. */
+/** Changes nothing, so read-only clusters allow it. The caller's permissions are checked on both sides. */
 export const POST = clusterRoute(
   { right: 'read', where: 'somewhere', act: 'read', body: comparisonRequest, reply: comparisonView },
   (cluster, { body }) => startComparison(cluster, body),

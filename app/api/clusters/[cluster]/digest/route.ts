@@ -5,7 +5,7 @@ import { digestId } from '@/lib/services/core/acls/digest';
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';
 
-/** A computation: nothing reaches the cluster, so a read-only one offers it too. */
+/** Only computes a hash and sends nothing to the cluster, so read-only clusters allow it. */
 export const POST = clusterRoute(
   { right: 'acl', where: 'somewhere', act: 'read', body: digestRequest, reply: digestResponse },
   (_cluster, { body }) => ({

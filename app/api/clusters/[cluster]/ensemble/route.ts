@@ -11,7 +11,7 @@ export const GET = clusterGet(
   }),
 );
 
-/** Reads and changes nothing, so that it is allowed on a read-only cluster too. */
+/** Changes nothing, so read-only clusters allow it. */
 export const POST = clusterRoute(
   { right: 'members', where: 'everywhere', act: 'read', reply: membersResponse },
   async (cluster) => ({

@@ -21,7 +21,7 @@ const files = {
   zip: { type: 'application/zip', extension: '.zip' },
 } as const;
 
-/** What was there when it was announced may be gone. */
+/** Returns a registered export. Checks its root znodes again, because they may have been deleted since. */
 async function announced(cluster: ClusterSettings, id: string): Promise<ExportRun> {
   const run = findExport(cluster, id);
   await seenRoots(cluster, run.seen.paths);
@@ -35,7 +35,7 @@ const needs = {
   type: 'application/octet-stream',
 } as const;
 
-/** Subtrees as a file. */
+/** Downloads subtrees as a file. */
 export const GET = rawClusterRoute(needs, async (cluster, request) => {
   const { searchParams } = new URL(request.url);
   const asked = { ...Object.fromEntries(searchParams), path: searchParams.getAll('path') };
@@ -51,7 +51,7 @@ export const GET = rawClusterRoute(needs, async (cluster, request) => {
       .replace(/[^A-Za-z0-9._-]+/g, '-')
       .replace(/^[-.]+|-+$/g, '') || 'root';
   const { type, extension } = files[format];
-  // A file of many minutes ends with the login, like all that is under way.
+  // A download can take many minutes. Like all running work, it stops when the login ends.
   const mayRead = stillAsks(request);
   return downloadOf(
     (emit, gone) =>

@@ -4,7 +4,7 @@ import { kerberosTest } from '@/lib/services/ensemble/members/kerberos';
 
 export const dynamic = 'force-dynamic';
 
-/** Opens a session at each member and changes nothing, so that it is allowed on a read-only cluster too. */
+/** Opens a session on each member but changes nothing, so read-only clusters allow it. */
 export const POST = clusterRoute(
   { right: 'members', where: 'everywhere', act: 'read', reply: kerberosResponse },
   (cluster) => kerberosTest(cluster).run(),

@@ -4,7 +4,7 @@ import { startLockScan } from '@/lib/services/ensemble/locks/lock-scans';
 
 export const dynamic = 'force-dynamic';
 
-/** Reads and changes nothing, so that it is allowed on a read-only cluster too. */
+/** Changes nothing, so read-only clusters allow it. */
 export const POST = clusterRoute(
   {
     right: 'clients',

@@ -11,7 +11,7 @@ export const GET = clusterGet(
   (cluster, { query }) => readersOf(cluster, query),
 );
 
-/** Reads and changes nothing, so that it is allowed on a read-only cluster too. */
+/** Changes nothing, so read-only clusters allow it. */
 export const POST = clusterRoute(
   { right: 'clients', where: ofPath, act: 'read', query: readersQuery, reply: readersResponse },
   (cluster, { query }) => readReaders(cluster, query),

@@ -5,7 +5,7 @@ import { startSearch } from '@/lib/services/tree/search/searches';
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';
 
-/** Reads only, so a read-only cluster is searched too. */
+/** Changes nothing, so read-only clusters allow it. */
 export const POST = clusterRoute(
   { right: 'read', where: 'somewhere', act: 'read', body: searchRequest, reply: searchView },
   (cluster, { body }) => startSearch(cluster, body.path, body),

@@ -13,5 +13,5 @@ const options = {
 
 export const GET = clusterGet(options, lastSessions);
 
-/** Reads and changes nothing, so that it is allowed on a read-only cluster too. */
+/** Changes nothing, so read-only clusters allow it. */
 export const POST = clusterRoute({ ...options, act: 'read' }, readSessions);

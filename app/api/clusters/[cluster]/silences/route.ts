@@ -5,7 +5,7 @@ import { silence as silenceProblem } from '@/lib/services/health/alerts/alerts';
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';
 
-/** Changes nothing at the cluster, so a read-only one allows it. */
+/** Changes nothing in the cluster, so read-only clusters allow it. */
 export const POST = clusterRoute(
   { right: 'members', where: 'everywhere', act: 'arrange', body: silence, reply: silencesResponse },
   (cluster, { body }) => ({

@@ -5,7 +5,7 @@ import { startMeasure } from '@/lib/services/bulk/jobs/subtree-sizes';
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';
 
-/** Reads only, so a read-only cluster is measured too. */
+/** Changes nothing, so read-only clusters allow it. */
 export const POST = clusterRoute(
   { right: 'read', where: 'somewhere', act: 'read', body: sizesRequest, reply: sizesView },
   (cluster, { body }) => startMeasure(cluster, body.path),

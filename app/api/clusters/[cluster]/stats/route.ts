@@ -6,7 +6,7 @@ import { statsAt } from '@/lib/services/history/changes/past';
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';
 
-/** A read whose list of names is too long for an address. */
+/** Only reads. It uses POST because the list of names is too long for a URL. */
 export const POST = clusterRoute(
   { right: 'read', where: 'somewhere', act: 'read', body: statsRequest, reply: statsResponse },
   (cluster, { body: { path, names, at } }) =>

@@ -9,7 +9,7 @@ export const GET = clusterGet(
   (cluster, { query }) => lastWatches(cluster, query.q),
 );
 
-/** Reads and changes nothing, so that it is allowed on a read-only cluster too. */
+/** Changes nothing, so read-only clusters allow it. */
 export const POST = clusterRoute(
   { right: 'clients', where: 'somewhere', act: 'read', query: watchesQuery, reply: watchListResponse },
   (cluster, { query }) => readWatches(cluster, query.q),

@@ -3,5 +3,5 @@ import { backFromOidc } from '@/lib/services/entry/login/oidc';
 
 export const dynamic = 'force-dynamic';
 
-/** The address that the provider must know (`redirect_uri`). */
+/** The callback URL that must be registered with the identity provider (`redirect_uri`). */
 export const GET = visitRoute(backFromOidc);

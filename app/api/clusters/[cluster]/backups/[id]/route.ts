@@ -16,7 +16,7 @@ export const PUT = clusterRoute(
   },
 );
 
-/** Backs up now, or once the backup that is being made of this cluster is done. */
+/** Starts a backup now, or after the cluster's running backup has finished. */
 export const POST = clusterRoute(
   { right: 'backups', where: 'somewhere', act: 'arrange', body: z.strictObject({}), reply: backupsResponse },
   (cluster, { params }) => {

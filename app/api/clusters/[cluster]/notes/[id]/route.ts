@@ -13,7 +13,7 @@ export const DELETE = clusterRoute(
   { right: 'edit', where: 'everywhere', act: 'arrange', reply: noteReply },
   (cluster, { params }) => removeNote(cluster, params['id']),
 );
-/** Brings back one that was removed. */
+/** Restores a deleted note. */
 export const POST = clusterRoute(
   { right: 'edit', where: 'everywhere', act: 'arrange', reply: noteReply },
   (cluster, { params }) => restoreNote(cluster, params['id']),

@@ -5,7 +5,7 @@ import { decideJob } from '@/lib/services/bulk/jobs/jobs';
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';
 
-/** The reason for the change was given by the one who asked. */
+/** Needs no reason: the requester has already given one for the change. */
 export const POST = clusterRoute(
   { right: 'approve', where: 'somewhere', act: 'prepare', body: approvalRequest, reply: jobView },
   (cluster, { params, body }) => decideJob(cluster, params.id ?? '', body),

@@ -5,7 +5,7 @@ import { readEffects } from '@/lib/services/bulk/jobs/effects';
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';
 
-/** Reads watches and sessions from the members, which is why it is asked for; it changes nothing. */
+/** Changes nothing. It queries the members for watches and sessions, so it runs only on request. */
 export const POST = clusterRoute(
   { right: 'clients', where: 'somewhere', act: 'read', reply: jobEffects },
   (cluster, { params }) => readEffects(cluster, params.id ?? ''),

@@ -6,7 +6,7 @@ import { planText } from '@/lib/services/bulk/jobs/plan-file';
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';
 
-/** A plan that has not run, as a file that can be imported. */
+/** Downloads a plan that has not run yet, as a file that can be imported. */
 export const GET = rawClusterRoute(
   { right: 'read', where: 'somewhere', query: downloadQuery },
   async (cluster, request, { id = '' }) => {

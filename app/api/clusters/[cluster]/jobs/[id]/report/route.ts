@@ -6,7 +6,7 @@ import { reportOf } from '@/lib/services/bulk/jobs/read-jobs';
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';
 
-/** Each znode of a job and what became of it, as CSV. */
+/** Downloads the result for each znode of a job, as CSV. */
 export const GET = rawClusterRoute(
   { right: 'read', where: 'somewhere' },
   (cluster, _request, { id = '' }) => {

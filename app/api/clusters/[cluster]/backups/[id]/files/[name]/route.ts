@@ -22,7 +22,7 @@ export const GET = rawClusterRoute(
   },
 );
 
-/** Takes the file for an import, as if it had been uploaded: a copy, since its schedule may drop it meanwhile. */
+/** Makes the file available for import, like an upload. It is copied, because its schedule may delete the original. */
 export const POST = clusterRoute(
   { right: 'backups', where: 'somewhere', act: 'prepare', body: z.strictObject({}), reply: uploadView },
   async (cluster, { params }) => {
