@@ -11,8 +11,9 @@ import { stopOnSignals } from './runtime/stop-signals';
 import { StagedFaults } from './node/staged-faults';
 
 /**
- * The server process: `main.js [-Dname=value …] zoo.cfg`. Exit codes: 0 after SIGTERM or SIGINT, and as Apache's 1 for a disk
- * or port that fails, 2 for a faulty configuration, 3 for a data folder that cannot be used, 10 for a snapshot that cannot be written.
+ * The server process: `main.js [-Dname=value …] zoo.cfg`. It exits with 0 after SIGTERM or SIGINT. The other exit codes
+ * are Apache's: 1 for a disk or port failure, 2 for an invalid configuration, 3 for an unusable data folder, and 10 for
+ * a snapshot that cannot be written.
  */
 const exitUnexpected = 1;
 const exitConfiguration = 2;
@@ -39,11 +40,11 @@ function stagedFaults(log: Log): StagedFaults | undefined {
   return faults;
 }
 
-/** What the system says of a name that stands for no address, also where it has nobody to ask. */
+/** Whether a name lookup failed, including when no name server is reachable. */
 const isHostUnknown = (systemCode: string | undefined): boolean =>
   systemCode === 'ENOTFOUND' || systemCode === 'EAI_AGAIN';
 
-/** One sentence for what an operator can mend, the whole story for what is our own mistake. */
+/** Prints one sentence for an error that an operator can fix, and a stack trace for a bug. */
 function end(error: unknown): never {
   const known =
     error instanceof ConfigError || error instanceof StorageError || error instanceof ServerFailure;
@@ -59,7 +60,7 @@ function end(error: unknown): never {
 function sentence(text: string, systemCode: string | undefined): string {
   if (systemCode === 'EADDRINUSE') return `The client port is taken by another program (${text}).`;
   if (systemCode === 'EACCES') return `The client port may not be opened by this user (${text}).`;
-  if (systemCode === 'EADDRNOTAVAIL') return `clientPortAddress is no address of this machine (${text}).`;
+  if (systemCode === 'EADDRNOTAVAIL') return `clientPortAddress is not an address of this machine (${text}).`;
   if (isHostUnknown(systemCode)) return `clientPortAddress names a host that is not found (${text}).`;
   return text;
 }

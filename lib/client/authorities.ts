@@ -2,8 +2,8 @@ import fs from 'node:fs';
 import tls from 'node:tls';
 
 /**
- * The authorities that this system trusts, beside those that Node brings along. Node 20 does not read them itself
- * (`--use-system-ca` came later), so they are taken from where Linux distributions and macOS keep them as one file.
+ * The system's CA bundles, trusted in addition to Node's own. Node 20 does not read them (`--use-system-ca` came
+ * later), so they are read from the paths that Linux distributions and macOS use.
  */
 
 const bundles = [
@@ -25,16 +25,16 @@ function read(files: readonly string[]): string[] {
     try {
       return fs.readFileSync(file, 'latin1').match(certificate) ?? [];
     } catch {
-      // The next place.
+      // Try the next file.
     }
   }
   return [];
 }
 
-/** PEM texts, each once; read once a process. */
+/** Returns the trusted CA certificates as PEM texts, without duplicates. They are read once per process. */
 export function systemAuthorities(): readonly string[] {
   if (known === null) {
-    // Node adds the extra ones only where a connection names no authorities.
+    // Node adds NODE_EXTRA_CA_CERTS only if a connection has no `ca` option.
     const extra = read([process.env.NODE_EXTRA_CA_CERTS ?? '']);
     const all = [...tls.rootCertificates, ...extra, ...read(bundles)];
     known = [...new Set(all.map((text) => text.replace(/\r/g, '').trim()))];

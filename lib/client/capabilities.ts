@@ -1,24 +1,24 @@
 import { opName, ops, type KeeperFlag, type Op, type Release } from '@/lib/protocol/ops';
 
 /**
- * Which operations a member has. A member ends the connection on an operation that it does not know, and other requests are
- * lost with it, so such an operation is not sent there. What a member has follows from its version where that is known,
- * from znodes of its own where not (member-kind.ts), and from what it did with the operation before.
+ * Tracks which operations a member supports. An unknown operation makes a member close the connection, which fails
+ * other requests too, so it is not sent. Support follows from the member's version, otherwise from its system znodes
+ * (member-kind.ts), and from its earlier responses to the operation.
  */
 
 export type MemberKind =
-  /** `release` is the oldest that it can be; a newer one where it is not `exact`. */
+  /** Unless `isExact`, `release` is only a lower bound. */
   | { readonly product: 'zookeeper'; readonly release: Release; readonly isExact: boolean }
-  /** `flags` is the content of /keeper/feature_flags; null where the release says it all. */
+  /** `flags` is the content of /keeper/feature_flags, or null if the release is known. */
   | { readonly product: 'keeper'; readonly release: Release | null; readonly flags: Buffer | null };
 
 export type Knowledge = 'has' | 'lacks' | 'unknown';
 
-/** Bits of ClickHouse Keeper's feature flags, and the release that has both. */
+/** Bit positions in ClickHouse Keeper's feature flags, and the first release that has both. */
 const keeperFlags: Readonly<Record<KeeperFlag, number>> = { persistentWatches: 7, createWithStats: 8 };
 const keeperFlagsSince: Release = [25, 12, 0];
 
-/** Whether some members lack it. */
+/** Whether some members do not support the operation. */
 export function isOptional(code: number): boolean {
   const op = opOf(code);
   return op !== null && (op.since !== null || op.keeper !== 'always');
@@ -37,7 +37,7 @@ function isAtLeast(release: Release, since: Release): boolean {
 /** Keeper numbers its releases by the year; ZooKeeper's are 3.x. */
 const firstKeeperMajor = 18;
 
-/** The kind of member that calls its version `3.8.4-…` or `v25.8.3.66-lts…`; null where the text has no release. */
+/** Parses a version such as `3.8.4-…` or `v25.8.3.66-lts…`. Returns null if the text has no release number. */
 export function kindOfVersion(version: string | null): MemberKind | null {
   const match = /^v?(\d+)\.(\d+)\.(\d+)/.exec(version ?? '');
   if (match === null) return null;
@@ -63,13 +63,13 @@ function knowledgeOfKeeper({ release, flags }: MemberKind & { product: 'keeper' 
   return ((flags[flag >> 3] ?? 0) & (0x80 >> (flag & 7))) === 0 ? 'lacks' : 'has';
 }
 
-/** Whether the server of this version has the operation; false where the version says nothing. */
+/** Whether a server of this version supports the operation. False if the version is unknown. */
 export function hasOperation(version: string | null, { code }: Op): boolean {
   const kind = kindOfVersion(version);
   return kind !== null && knowledgeOf(kind, code) === 'has';
 }
 
-/** The version of a member (`host:port`) as its words report it, or null where that is not known. */
+/** Returns the version that a member (`host:port`) reports in four-letter words, or null if it is unknown. */
 export type VersionOf = (member: string) => string | null;
 
 interface Experience {
@@ -77,19 +77,19 @@ interface Experience {
   readonly has: Map<number, boolean>;
 }
 
-/** What one client knows of its members. */
+/** One client's knowledge of the operations that its members support. */
 export class Capabilities {
   private readonly kinds = new Map<string, MemberKind>();
   private readonly experiences = new Map<string, Experience>();
 
   constructor(private readonly versionOf: VersionOf) {}
 
-  /** The version says all there is to know, so the member's znodes need not be read. */
+  /** Whether the member's version is known, so that its system znodes need not be read. */
   isTold(member: string): boolean {
     return kindOfVersion(this.versionOf(member)) !== null;
   }
 
-  /** What the member's own znodes said. */
+  /** Stores the kind that was read from the member's system znodes. */
   identify(member: string, kind: MemberKind): void {
     this.kinds.set(member, kind);
   }
@@ -121,7 +121,7 @@ export class Capabilities {
     experience.has.set(code, has);
   }
 
-  /** The member may have restarted as another release. */
+  /** Discards the observed results, because the member may have restarted with another release. */
   forget(member: string): void {
     this.experiences.delete(member);
   }

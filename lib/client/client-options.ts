@@ -6,33 +6,32 @@ import type { VersionOf } from './capabilities';
 import type { FaultReport } from './listeners';
 import type { Dialling } from './ways';
 
-/** What a client is made with. */
 export interface ClientOptions extends Dialling {
   readonly connection: ConnectionString;
   readonly sessionTimeoutMs: number;
   readonly connectTimeoutMs?: number;
-  /** For each operation, from the call to its answer, waiting for a connection included. */
+  /** The timeout of each operation, from the call to the reply, including the wait for a connection. */
   readonly requestTimeoutMs?: number;
-  /** The members' jute.maxbuffer: a request above it would end the connection, so it is refused here. */
+  /** The members' jute.maxbuffer. A larger request would close the connection, so the client rejects it. */
   readonly requestBytesMax?: number;
   readonly replyBytesMax?: number;
-  /** As whom to authenticate by SASL, with a password or by Kerberos, before anything else. */
+  /** The SASL login (password or Kerberos), which runs before any request. */
   readonly sasl?: Login | KerberosClient | null;
   readonly credentials?: readonly { readonly scheme: string; readonly auth: Buffer }[];
   readonly random?: () => number;
-  /** Takes a member without a quorum, which serves old data and no writes, where none has one. */
+  /** Allows a read-only member, which may serve stale data, if no member has a quorum. */
   readonly readOnly?: boolean;
-  /** Told of errors in listeners and watchers; they disturb nothing else. */
+  /** Receives the errors of listeners and watchers. These errors have no other effect. */
   readonly onListenerFault?: FaultReport;
   /**
-   * The version of a member (`host:port`) where the caller knows it, as `3.8.4` or `v25.8.3.66-lts`: it says which operations
-   * the member has. Otherwise the client reads a znode of the member's own on each connection.
+   * Returns the version of a member (`host:port`), such as `3.8.4` or `v25.8.3.66-lts`, which determines the supported
+   * operations. If the version is unknown, the client reads the member's system znodes on each connection.
    */
   readonly versionOf?: VersionOf;
-  /** Called as each request is made, in the caller's own context. */
+  /** Called for each request, in the caller's async context. */
   readonly onRequest?: () => void;
-  /** Told of each Stat that is read; `listBytes` is the size of the list of children that came with it, or null. */
+  /** Called with each Stat that is read. `listBytes` is the size of the child list in the same reply, or null. */
   readonly onStat?: (path: string, stat: Stat, listBytes: number | null) => void;
-  /** Told of each znode that a member does not let this client read. */
+  /** Called for each znode that this client has no permission to read. */
   readonly onRefused?: (path: string) => void;
 }

@@ -13,12 +13,12 @@ type Call = (...given: unknown[]) => void;
 
 const noNode = ExceptionClass.NO_NODE;
 
-/** A call of node-zookeeper-client ends with a callback. */
+/** Calls in the style of node-zookeeper-client end with a callback. */
 const endsWithCallback = (given: readonly unknown[]): boolean => typeof given.at(-1) === 'function';
 
 /**
- * The project's one ZooKeeper client: node-zookeeper-client's, extended. Its operations are promises. A call that ends with a
- * callback is the package's own, with the package's arguments, results and errors, over the same session.
+ * A ZooKeeper client that extends the one of node-zookeeper-client. Its operations return promises. A call that ends
+ * with a callback uses node-zookeeper-client's arguments, results and errors, on the same session.
  */
 export class ZooKeeperClient extends OperationsClient {
   override create(path: string, callback: Callback<[path: string]>): void;
@@ -111,7 +111,7 @@ export class ZooKeeperClient extends OperationsClient {
     return super.setACL(path, ...(given as [Acl[], number]));
   }
 
-  /** The package's own goes no deeper than the children, and `removeRecursive` with it. */
+  /** Lists the whole subtree. node-zookeeper-client's version, which `removeRecursive` uses, stops at the children. */
   override listSubTreeBFS(path: string, callback: Callback<[paths: string[]]>): void {
     this.pathsFrom(path).then(
       (paths) => callSafely(callback, [null, paths], this.report),

@@ -19,51 +19,51 @@ import { saslTarget } from './sasl-login';
 import type { ConnectionOptions, SessionStatus, WatchNotification } from './session-status';
 
 /**
- * The package's connection manager, extended where it falls short. What stays the package's: its states, its packet
- * queue with back-pressure, the queue of requests in flight, xids, the session's id and password, closing. What is
- * replaced, and why:
+ * Extends the connection manager of node-zookeeper-client ("the package"). The package still provides the states, the
+ * packet queue with back-pressure, the queue of requests in flight, xids, the session's id and password, and closing.
+ * These parts are replaced:
  *
- * - framing: the package copies everything it holds for every chunk, and recurses once a frame;
- * - dialling: it retries without growing pauses, waits a share of the session timeout for a hung member, and knows
- *   neither TLS nor IPv6;
- * - liveness: it pings but never notices that nothing comes back;
- * - the session: an expired one ended the client; here a new one is opened, and nothing asked in the old one is sent there;
- * - answers and events: a program could hear of an event before the answer that came ahead of it;
- * - zxids: it kept the zxid of error replies (-1) as the last one seen.
+ * - framing: the package copies its whole buffer for every chunk, and recurses once per frame;
+ * - dialling: it retries without backoff, waits a share of the session timeout for a hung member, and supports neither
+ *   TLS nor IPv6;
+ * - liveness: it sends pings, but never notices missing replies;
+ * - sessions: it closes the client on expiry. This class opens a new session, and sends no old request in it;
+ * - order: it can deliver an event before a reply that arrived earlier;
+ * - zxids: it stores the zxid of an error reply (-1) as the last one seen.
  */
 
 const { STATES } = ConnectionManager;
-/** A connection that lived shorter than this counts as a failed attempt, so that a member that drops us is not hammered. */
+/** A shorter connection counts as a failed attempt, so that the client backs off from a member that drops it. */
 const steadyAfterMs = 5_000;
-/** How long a session on a read-only member lasts before a member that takes writes is looked for again. */
+/** How long the client stays on a read-only member before it looks for a writable one again. */
 const readOnlySpellMs = 60_000;
 const closeWaitMs = 1_000;
 
 export class Connection extends PackageConnection {
   lastZxid = 0n;
   status: SessionStatus;
-  /** Grows when a session ends, so that what was asked in it can be told from what belongs to the next. */
+  /** Incremented when a session ends, to distinguish its requests from those of the next session. */
   sessionNumber = 0;
-  /** Until when the members certainly keep the session. */
+  /** The time for which the session is guaranteed to stay alive. */
   readonly lease = new Lease();
   private incoming: Incoming;
   private readonly rounds: Rounds;
   private link: Link | null = null;
   private helloAt: Moment = presentMoment();
-  /** It took the connection and has said nothing yet. */
+  /** The member accepted the connection, but has sent nothing yet. */
   private isSilent = false;
   private connectedAt: number | null = null;
   private lostAt: number | null = null;
   private newSession = true;
   private authRefused = false;
   private takesNoWrites = false;
-  /** This side ended the connection. */
+  /** The client closed the connection. */
   private isDropped = false;
   private readonly pulse = new Pulse(
     (frame) => this.socket?.write(frame),
     (silentMs) => this.drop(`${this.member} was silent for ${silentMs} ms`),
   );
-  /** Each calls off one that was set. */
+  /** Functions that cancel the pending timers. */
   private readonly timers: (() => void)[] = [];
 
   constructor(
@@ -77,7 +77,7 @@ export class Connection extends PackageConnection {
       settings.capabilities,
       settings.report,
     );
-    // The package's own reading of the text splits IPv6 addresses at their colons.
+    // The package's parser splits IPv6 addresses at their colons.
     this.servers = settings.connection.members.map((member) => ({ ...member }));
     this.rounds = new Rounds(settings.connection.members, settings.random);
     this.incoming = this.newIncoming();
@@ -92,7 +92,7 @@ export class Connection extends PackageConnection {
     };
   }
 
-  /** For how long there has been no session, where there was one; null before the first, or while one stands. */
+  /** The time since the connection was lost. Null while connected, and before the first connection. */
   get lostForMs(): number | null {
     return this.lostAt === null ? null : Date.now() - this.lostAt;
   }
@@ -114,7 +114,7 @@ export class Connection extends PackageConnection {
 
   // --- dialling ---------------------------------------------------------------------------------------------------
 
-  /** Dials the next member, after a pause where every member was tried and none took us. */
+  /** Dials the next member. Waits first if a whole round over the members has failed. */
   override connect(): void {
     this.setState(STATES.CONNECTING);
     const { rounds, authRefused } = this;
@@ -151,9 +151,9 @@ export class Connection extends PackageConnection {
   }
 
   /**
-   * A member refuses clients that saw more than it has, without a word. Where all members stay silent for longer than a
-   * session lasts, their data may have been replaced. They are then asked with a zxid of 0, and either do not know the
-   * session or show how far they are (`prove`).
+   * A member silently refuses a client that has seen a newer zxid than its own. If all members stay silent for longer
+   * than the session timeout, their data may have been replaced. The client then connects with zxid 0: the member
+   * either does not know the session, or reveals its own zxid (`prove`).
    */
   private get mayBeReplaced(): boolean {
     return (this.lostForMs ?? 0) >= this.sessionTimeout * 1.5 && this.rounds.allAreSilent;
@@ -170,7 +170,7 @@ export class Connection extends PackageConnection {
     if (this.status.sessionId !== null) this.setStatus({ sessionId: null });
   }
 
-  /** Ends the connection, with the sentence that says why; what was in flight fails and the next member is dialled. */
+  /** Closes the connection and records the reason. Requests in flight fail, and the next member is dialled. */
   drop(fault: string): void {
     this.setStatus({ fault });
     this.isSilent = false;
@@ -191,7 +191,7 @@ export class Connection extends PackageConnection {
         password: this.sessionPassword,
         timeoutMs: this.sessionTimeout,
         lastZxid: this.lastZxid,
-        // A member without a quorum is taken only when a whole round found none that has one.
+        // Accept a read-only member only after a whole round found no member with a quorum.
         readOnly: settings.readOnly && rounds.isPastFirstRound,
         isDoubted: this.mayBeReplaced,
         isKnown: capabilities.isTold(member),
@@ -231,7 +231,7 @@ export class Connection extends PackageConnection {
     }
     const isReplaced = end.kind === 'behind' || end.isDoubted;
     this.forgetSession();
-    // All members are like this one: the ensemble was set back, and this session with it.
+    // The ensemble's data was rolled back or replaced, so the last zxid no longer applies.
     if (isReplaced) this.lastZxid = 0n;
     this.drop(
       end.kind === 'expired'
@@ -252,9 +252,9 @@ export class Connection extends PackageConnection {
     this.connectedAt = Date.now();
     this.lostAt = null;
     this.pulse.begin(this.pingTimeout);
-    if (takesNoWrites) this.after(readOnlySpellMs, () => this.drop('looking for a member that takes writes'));
+    if (takesNoWrites) this.after(readOnlySpellMs, () => this.drop('looking for a writable member'));
     else this.lease.begin(this.helloAt, timeoutMs);
-    // What a read-only member calls a session means nothing to the others.
+    // A session on a read-only member is not valid on other members.
     this.newSession = takesNoWrites;
     this.setState(takesNoWrites ? STATES.CONNECTED_READ_ONLY : STATES.CONNECTED);
     this.setStatus({
@@ -269,17 +269,17 @@ export class Connection extends PackageConnection {
     this.onPacketQueueReadable();
   }
 
-  /** Called when a request got no answer in its time: where nothing at all came since it was sent, the member hangs. */
+  /** Called when a request times out. If nothing has arrived since it was sent, the member is considered hung. */
   suspect(sentAt: number): void {
     if (this.attached && this.pulse.heardAt < sentAt) {
       this.drop(`${this.member} has not answered for ${Date.now() - this.pulse.heardAt} ms`);
     }
   }
 
-  // --- what comes in ----------------------------------------------------------------------------------------------
+  // --- incoming data ----------------------------------------------------------------------------------------------
 
   override onSocketData(chunk: Buffer): void {
-    // A process that was frozen learns it here before it hears what members said meanwhile.
+    // A process that was paused must learn that its lease ran out before it handles the buffered messages.
     if (this.attached && this.lease.leftMs === 0) this.emit('overdue');
     this.pulse.heardAt = Date.now();
     if (this.isSilent) this.rounds.hasSpoken();
@@ -316,7 +316,7 @@ export class Connection extends PackageConnection {
     this.emit('notification', { type: event.type, path: event.path, zxid } satisfies WatchNotification);
   }
 
-  /** The answer to whatever was asked first, even a ping: the connection ends, and none of it was done. */
+  /** Handles the SASL error in reply to the first request, even a ping. No pending request was executed. */
   private requiresLogin(): void {
     const reason = `${this.member} ${loginRequired}`;
     for (const { request, callback } of this.pendingQueue.splice(0))
@@ -334,18 +334,16 @@ export class Connection extends PackageConnection {
     if (header.err === errorCodes.UNIMPLEMENTED) this.moveRefusedFirst(header);
     const packet = this.pendingQueue[0];
     if (packet === undefined || packet.request.header?.xid !== header.xid) {
-      return this.drop(
-        `${this.member} answered request ${header.xid}, which was not the next to be answered`,
-      );
+      return this.drop(`${this.member} answered request ${header.xid}, but the reply was out of order`);
     }
-    // Error replies of unknown operations carry -1, and a member behind a fail-over an older zxid: neither counts back.
+    // Never go back: replies to unknown operations carry -1, and a lagging member sends an older zxid.
     if (header.zxid > this.lastZxid) this.lastZxid = header.zxid;
     if (!(packet.request instanceof ProtocolRequest)) return this.answerPackage(header, frame);
     this.pendingQueue.shift();
     if (packet.request.sentAt !== null) this.lease.renew(packet.request.sentAt);
     if (frame.oversizeBytes > 0) {
       const { replyBytesMax } = this.settings;
-      const message = `the reply has ${frame.oversizeBytes} bytes, the console takes at most ${replyBytesMax}`;
+      const message = `the reply has ${frame.oversizeBytes} bytes, the client accepts at most ${replyBytesMax}`;
       const fault = new ConnectionFault('tooLarge', message, frame.oversizeBytes, replyBytesMax);
       this.trials.answered(packet, header.err, () => packet.callback(fault));
     } else {
@@ -379,7 +377,7 @@ export class Connection extends PackageConnection {
     else {
       this.rounds.stay();
       this.withdraw(trial);
-      this.setStatus({ fault: `${this.member} ends connections on an operation that it does not know` });
+      this.setStatus({ fault: `${this.member} closes the connection for an unsupported operation` });
     }
     if (this.status.fault === null) {
       const fault = wasAttached
@@ -387,9 +385,9 @@ export class Connection extends PackageConnection {
         : 'closed the connection without opening a session: it may expect TLS, be at maxClientCnxns, or be behind what this session has seen';
       this.setStatus({ fault: `${this.member} ${fault}` });
     }
-    // After a trial the same session goes on in a moment, and what waited for the end of the trial with it.
+    // After a trial the same session resumes at once, so the requests that waited for the trial stay queued.
     const unsent = trial === null ? this.takeUnsent() : [];
-    // From these two states the package would close for good; here the next attempt opens a new session.
+    // In these two states the package would close permanently. Here the next attempt opens a new session.
     if (this.state === STATES.SESSION_EXPIRED || this.state === STATES.AUTHENTICATION_FAILED) {
       this.setState(STATES.DISCONNECTED);
     }
@@ -415,8 +413,8 @@ export class Connection extends PackageConnection {
   }
 
   /**
-   * Closes the session where there is one (ephemerals go at once), and stops dialling. Its status is `closed` at once; this resolves
-   * when the members have ended the session, or cannot be asked.
+   * Closes the session, which deletes its ephemeral znodes, and stops reconnecting. The status becomes `closed` at
+   * once. The promise resolves when the members have ended the session or cannot be reached.
    */
   override close(): Promise<void> {
     if (this.state === STATES.CLOSED) return Promise.resolve();
@@ -425,7 +423,7 @@ export class Connection extends PackageConnection {
     const { link } = this;
     if (this.attached) {
       super.close();
-      // The members end the session as soon as they hear of it: nothing may rely on it from now on, nor ask for more.
+      // The session ends as soon as the request arrives, so nothing may use or rely on it from now on.
       this.lease.end();
       this.setStatus({ state: 'closed', nextAttemptAt: null });
       setTimeout(() => link?.end(), closeWaitMs).unref();

@@ -3,20 +3,20 @@ import { parseConnectionString } from '@/lib/base/connection-string';
 import { ZooKeeperClient } from './client';
 import type { ClientOptions } from './client-options';
 
-/** What node-zookeeper-client exports, over this client: a program that uses it changes the import and nothing else. */
+/** The exports of node-zookeeper-client, so that a program that uses that package only has to change its import. */
 
 export const { ACL, CreateMode, Event, Exception, Id, Permission, State } = zookeeper;
 
 export interface CreateOptions extends Omit<Partial<ClientOptions>, 'connection' | 'sessionTimeoutMs'> {
-  /** In milliseconds; 30,000 where it is left out. */
+  /** In milliseconds. The default is 30,000. */
   readonly sessionTimeout?: number;
-  /** How often calls with a callback are repeated after a connection was lost. `retry` does this for promises. */
+  /** How often calls with a callback are retried after a connection loss. For promises, use `retry`. */
   readonly retries?: number;
-  /** Of no effect: the pauses between attempts to connect grow by themselves. */
+  /** Has no effect: the client uses exponential backoff between connection attempts. */
   readonly spinDelay?: number;
 }
 
-/** Makes a client for `host:port,host:port/chroot`. It dials nothing before `connect()`. */
+/** Creates a client for `host:port,host:port/chroot`. Call `connect()` to open the connection. */
 export function createClient(
   connectionString: string,
   { sessionTimeout = 30_000, retries = 0, ...options }: CreateOptions = {},

@@ -1,10 +1,10 @@
 /**
- * What failed: finding the host name's address, connecting to it, TLS, or the certificate of the other side, which this side does
- * not trust. `hop` is a jump host or proxy on the way.
+ * The step that failed: reaching a jump host or proxy (`hop`), resolving the host name, connecting, the TLS handshake,
+ * or verifying the peer's certificate.
  */
 export type DialStep = 'hop' | 'name' | 'connection' | 'tls' | 'certificate';
 
-/** A host name that leads elsewhere than when a connection last succeeded. */
+/** A host name whose address has changed since the last successful connection. */
 export interface MovedName {
   readonly from: string;
   readonly to: string;
@@ -19,9 +19,9 @@ export class DialFault extends Error {
   constructor(
     message: string,
     readonly step: DialStep,
-    /** As Node names it: `ECONNREFUSED`, `ENOTFOUND`, `ETIMEDOUT`, `CERT_HAS_EXPIRED`. */
+    /** Node's error code, such as `ECONNREFUSED`, `ENOTFOUND`, `ETIMEDOUT` or `CERT_HAS_EXPIRED`. */
     readonly code: string,
-    /** The address that was tried; several are separated by commas. Null where the name has none, or the way does not know it. */
+    /** The addresses tried, comma-separated. Null if the name has none, or the transport does not know them. */
     readonly address: string | null,
     readonly moved: MovedName | null,
     options: ErrorOptions,
@@ -30,7 +30,7 @@ export class DialFault extends Error {
   }
 }
 
-/** By name, not by class: one process may hold this module twice, and errors cross between the copies. */
+/** Compares the name, not the class, because a process may load this module twice. */
 export const isDialFault = (error: unknown): error is DialFault =>
   error instanceof Error && error.name === 'DialFault';
 
@@ -40,7 +40,7 @@ export function dialFault(
   { address = null, moved = null }: Partial<Pick<DialFault, 'address' | 'moved'>> = {},
 ): DialFault {
   const { code = '', message, syscall } = error as NodeJS.ErrnoException;
-  // One about several addresses has no text of its own.
+  // The AggregateError for several addresses has no message.
   const text = message || (error instanceof AggregateError ? (error.errors[0] as Error).message : code);
   const failed = syscall === 'getaddrinfo' ? 'name' : step;
   return new DialFault(text, failed, code, address, moved, { cause: error });

@@ -5,40 +5,39 @@ import { runAfter } from './run-after';
 import { type ConnectionTls, secured } from './tls';
 
 /**
- * How connections are opened. Whoever needs one asks a `Dialer` and knows neither the way to the member nor the TLS settings.
- * A `Way` carries bytes to an address, directly or through something else; `dialerOver` adds all that is the same for each way:
- * TLS, the limit of time, and one kind of error.
+ * Callers open connections through a `Dialer`, and need to know neither the transport nor the TLS settings. A `Way` is
+ * a transport to an address, direct or tunnelled. `dialerOver` adds TLS, the timeout and a common error type to it.
  */
 
 export interface Connecting {
-  /** Whether to speak TLS. Where it is absent, as the client ports of the members do. */
+  /** Whether to use TLS. Defaults to the setting for the members' client ports. */
   readonly tls?: boolean;
-  /** For the host name, the connection and TLS together. */
+  /** The timeout for name resolution, connecting and the TLS handshake together. */
   readonly withinMs: number;
-  /** Ends the attempt. */
+  /** Aborts the attempt. */
   readonly signal?: AbortSignal;
   /**
-   * For a name with several addresses: with this, an attempt tries one of them, and the next attempt the next one. It receives
-   * their number. Without it, an attempt tries all.
+   * Receives the number of addresses that the host name has. If this is set, each attempt tries one address, in
+   * rotation. Otherwise an attempt tries all of them.
    */
   readonly onAddresses?: (count: number) => void;
 }
 
 export interface Dialer {
-  /** Resolves with a stream that is open, with TLS where that is spoken. Rejects with a `DialFault`. */
+  /** Resolves with an open stream, after the TLS handshake if there is one. Rejects with a `DialFault`. */
   connect(target: Member, how: Connecting): Promise<Duplex>;
 }
 
-/** Opens a stream to an address. It must reject as soon as `signal` is aborted, and leave nothing open then. */
+/** Opens a stream to an address. When `signal` is aborted, it must reject at once and leave nothing open. */
 export type Way = (
   target: Member,
   how: Pick<Connecting, 'withinMs' | 'onAddresses'> & { readonly signal: AbortSignal },
 ) => Promise<Duplex>;
 
 export interface DialerOptions {
-  /** For the client ports of the members, and for all else that speaks TLS. Null where the client ports do not. */
+  /** The settings for all TLS connections. Null if the members' client ports do not use TLS. */
   readonly tls: ConnectionTls | null;
-  /** Whether a stream of the way speaks TLS to the member already. */
+  /** Whether the transport's stream already uses TLS to the member. */
   readonly isSecured?: (stream: Duplex) => boolean;
   /** Receives each connection when it is open. */
   readonly onOpen?: (target: Member, stream: Duplex) => void;

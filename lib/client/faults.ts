@@ -2,33 +2,30 @@ import { KeeperError } from '@/lib/protocol/errors';
 import type { MultiOp, MultiResult } from '@/lib/protocol/multi';
 import { failureOf } from '@/lib/protocol/multi';
 
-/**
- * What can go wrong between the console and a member, apart from the member's own answers (KeeperError). The kinds are
- * told apart because they ask for different next steps.
- */
+/** Failures between the client and a member. Errors that a member returns are KeeperErrors instead. */
 export type ConnectionFaultKind =
-  /** Nothing was sent: trying again is safe. */
+  /** Nothing was sent, so a retry is safe. */
   | 'disconnected'
-  /** The session ended before the write was sent. It was not sent: what it was decided on may have changed with the session. */
+  /** The session ended before the write was sent. It was dropped, because it may have depended on that session. */
   | 'sessionEnded'
-  /** A write was sent and its answer was not seen: it may or may not have happened. */
+  /** A write was sent, but no reply arrived. It may or may not have been applied. */
   | 'outcomeUnknown'
   /** A read was sent and not answered in time. */
   | 'timeout'
   /** The connection ended before a read was answered. */
   | 'lost'
-  /** The members refuse this console's credentials. */
+  /** The members reject the client's credentials. */
   | 'authFailed'
-  /** A request or reply is above a limit, which `limit` and `size` give in bytes. */
+  /** A request or reply is too large. `size` and `limit` are in bytes. */
   | 'tooLarge'
-  /** Too many requests are under way already; nothing was sent. */
+  /** Too many requests are pending. Nothing was sent. */
   | 'busy'
   /** The client was closed. */
   | 'closed';
 
-/** What a member does that closes the connection of whom it does not know; its name stands before. */
+/** The message, after the member's name, for a member that disconnects unauthenticated clients. */
 export const loginRequired =
-  'serves only clients that authenticate as it asks (sessionRequireClientSASLAuth, enforce.auth.schemes)';
+  'requires clients to authenticate (sessionRequireClientSASLAuth, enforce.auth.schemes)';
 
 export class ConnectionFault extends Error {
   override readonly name = 'ConnectionFault';
@@ -43,7 +40,7 @@ export class ConnectionFault extends Error {
   }
 }
 
-/** By name, not by class: one process may hold this module twice, and errors cross between the copies. */
+/** Compares the name, not the class, because a process may load this module twice. */
 export function isConnectionFault(error: unknown, kind?: ConnectionFaultKind): error is ConnectionFault {
   if (!(error instanceof Error) || error.name !== 'ConnectionFault') return false;
   return kind === undefined || (error as ConnectionFault).kind === kind;
@@ -57,19 +54,19 @@ const passingKinds: ReadonlySet<ConnectionFaultKind> = new Set([
   'busy',
 ]);
 
-/** Faults of reads, and of what was never sent: asking again does no harm. */
+/** Whether the error is transient and a retry is safe: a read failed, or the request was never sent. */
 export function isPassing(error: unknown): boolean {
   return isConnectionFault(error) && passingKinds.has(error.kind);
 }
 
-/** A `multi` of which nothing was done, because one operation failed: the code and the path are those of that one. */
+/** A `multi` was rolled back because one operation failed. The code and the path belong to that operation. */
 export class MultiError extends KeeperError {
-  /** Of which operation the error is. */
+  /** The index of the failed operation. */
   readonly index: number;
 
   constructor(
     operations: readonly MultiOp[],
-    /** One for each operation: 0 before the failed one, −2 behind it. */
+    /** One result per operation: 0 before the failed one, and −2 after it. */
     readonly results: readonly MultiResult[],
   ) {
     const { index, name } = failureOf(results) ?? { index: 0, name: 'SYSTEMERROR' };

@@ -3,14 +3,14 @@ import { isReadable } from '@/lib/base/readable';
 import { errorCodes } from '@/lib/protocol/errors';
 import { replyHeaderBytes } from '@/lib/protocol/proto';
 
-/** Content types of the TLS records that a server may begin with (an alert, a handshake), and their version's first byte. */
+/** The TLS record types that a server may send first (alert, handshake), and the first byte of their version. */
 const tlsTypes: readonly (number | undefined)[] = [21, 22];
 const tlsVersion = 3;
 const sampledBytes = 1_000;
-/** A character of UTF-8 that the end of the sample cuts has at most so many bytes in it. */
+/** The most bytes of a truncated UTF-8 character that can remain at the end of the sample. */
 const cutBytesMax = 3;
 
-/** What answers where a member should, told by the first bytes it sent, and what to do; null where nothing gives it away. */
+/** Recognises another protocol by its first bytes. Returns a message with advice, or null if none is recognised. */
 export function foreignProtocol(first: Uint8Array): string | null {
   const text = Buffer.from(first.subarray(0, 16)).toString('latin1');
   if (text.startsWith('HTTP/'))
@@ -22,18 +22,18 @@ export function foreignProtocol(first: Uint8Array): string | null {
 }
 
 /**
- * A member without a quorum answers who asks it for a session with the header of an error, in place of a session: only
- * local sessions need no quorum. Null for any other answer.
+ * Recognises the error header that a member without a quorum sends instead of a connect response (only local sessions
+ * work without a quorum). Returns null for any other reply.
  */
 export function refusedSession(first: Uint8Array): string | null {
   const frame = Buffer.from(first.buffer, first.byteOffset, first.length);
   if (frame.length !== 4 + replyHeaderBytes || frame.readInt32BE(0) !== replyHeaderBytes) return null;
   return frame.readInt32BE(frame.length - 4) === errorCodes.NOTREADONLY
-    ? 'has no quorum, and opens no session even for reads: that takes localSessionsEnabled=true there'
+    ? 'has no quorum, and needs localSessionsEnabled=true to open a read-only session'
     : null;
 }
 
-/** As `foreignProtocol` for the answer to a four-letter word, which is text. */
+/** Like `foreignProtocol`, for the reply to a four-letter word, which must be text. */
 export function foreignAnswer(answer: Uint8Array): string | null {
   const known = foreignProtocol(answer);
   if (known !== null) return known;

@@ -1,13 +1,13 @@
 /**
- * Cuts a byte stream into ZooKeeper's frames: `int length | bytes`. Chunks are kept as they came and joined once a
- * frame is whole, so a reply of many megabytes costs one copy and a chunk with many frames costs none.
+ * Splits a byte stream into ZooKeeper's frames: `int length | bytes`. Chunks are joined only when a frame is complete,
+ * so a large reply is copied once, and a chunk with many frames is not copied.
  *
- * A frame above the limit is not kept: its first bytes (the reply header) are handed over with `oversize` set and the
- * rest is dropped as it arrives, so that one reply that is too large fails alone and the connection lives on.
+ * An oversize frame is not buffered. Its first bytes (the reply header) are delivered with `oversizeBytes` set, and the
+ * rest is discarded. So only that request fails, and the connection stays open.
  */
 export interface Frame {
   readonly bytes: Buffer;
-  /** The length the frame declared, where that is above the limit; 0 otherwise. */
+  /** The declared length of the frame if it exceeds the limit, otherwise 0. */
   readonly oversizeBytes: number;
 }
 
@@ -22,11 +22,11 @@ export class FrameReader {
 
   constructor(
     private readonly frameBytesMax: number,
-    /** How much of an oversize frame is handed over. */
+    /** How many bytes of an oversize frame are delivered. */
     private readonly headBytes: number,
   ) {}
 
-  /** Takes one chunk and calls `onFrame` for each frame it completes. Throws FrameError on a length that cannot be. */
+  /** Calls `onFrame` for each frame that the chunk completes. Throws a FrameError for a negative length. */
   push(chunk: Buffer, onFrame: (frame: Frame) => void): void {
     let rest = chunk;
     if (this.skipping > 0) {

@@ -8,16 +8,16 @@ import { frameOf } from './protocol-request';
 import { saslLogin, type SaslLogin, type SaslTarget } from './sasl-login';
 import type { ConnectionOptions } from './session-status';
 
-/** The session that a client has or asks for (then its id is 0), and what it has seen. */
+/** The session to resume (id 0 requests a new one), and the last zxid that the client has seen. */
 export interface SessionOffer {
   readonly sessionId: bigint;
   readonly password: Buffer;
   readonly timeoutMs: number;
   readonly lastZxid: bigint;
   readonly readOnly: boolean;
-  /** Ask with a zxid of 0, and compare what the member has before the session is used. */
+  /** Connect with zxid 0, and check the member's zxid before the session is used. */
   readonly isDoubted: boolean;
-  /** The member's version is known: nothing needs to be read to learn which operations it has. */
+  /** The member's version is known, so its system znodes need not be read. */
   readonly isKnown: boolean;
   readonly credentials: readonly { readonly scheme: string; readonly auth: Buffer }[];
 }
@@ -29,10 +29,10 @@ export interface OpenSession {
   readonly takesNoWrites: boolean;
 }
 
-/** The protocol version with which ClickHouse Keeper opens no session, because it has no leader. */
+/** ClickHouse Keeper sends this protocol version to refuse a session when it has no leader. */
 const keeperRejects = 42;
 
-/** A fault is to stand behind the member's name. */
+/** `fault` is a message that follows the member's name. */
 export type HandshakeEnd =
   | { readonly kind: 'open'; readonly session: OpenSession }
   | { readonly kind: 'expired'; readonly isDoubted: boolean }
@@ -41,8 +41,8 @@ export type HandshakeEnd =
   | { readonly kind: 'refused'; readonly fault: string };
 
 /**
- * Opens a session on a new connection. The order is what members need: the session, the login by SASL, credentials, what the
- * member is, and watches. A member handles them in the order they come, before any request.
+ * Opens a session on a new connection, in the order that members require: connect request, SASL login, credentials,
+ * identification of the member, watches. The member handles them in this order, before any other request.
  */
 export class Handshake {
   private phase: 'hello' | 'sasl' | 'auth' | 'proof' | 'done' = 'hello';
@@ -56,7 +56,6 @@ export class Handshake {
   constructor(
     private readonly offer: SessionOffer,
     private readonly options: Pick<ConnectionOptions, 'sasl'> & {
-      /** Where the connection leads. */
       readonly target: () => SaslTarget;
       readonly watchFrames: (lastZxid: bigint) => Buffer[];
       readonly onKind: (kind: MemberKind) => void;
@@ -68,7 +67,7 @@ export class Handshake {
     this.isIdentified = offer.isKnown;
   }
 
-  /** The member has not answered yet, and what it sends may be another protocol's. */
+  /** The member has not replied yet, and may turn out to use another protocol. */
   get isFirst(): boolean {
     return this.phase === 'hello';
   }
@@ -97,7 +96,7 @@ export class Handshake {
     this.send(writer.copy());
   }
 
-  /** The first answer, which has a form of its own. */
+  /** Handles the connect response, which has no reply header. */
   greeted(bytes: Buffer): void {
     const reader = new JuteReader(bytes);
     const response = proto.connectResponse.read(reader);
@@ -118,12 +117,12 @@ export class Handshake {
     else this.onSaslMove(first);
   }
 
-  /** The connection ended: what is still to come, such as a ticket, has nobody to go to. */
+  /** Ignores pending results, such as a Kerberos ticket, after the connection has closed. */
   abandon(): void {
     this.isAbandoned = true;
   }
 
-  /** False where an answer has nothing to do with the handshake. */
+  /** Handles a reply. Returns false if it is not part of the handshake. */
   heard(header: proto.ReplyHeader, body: JuteReader): boolean {
     if (this.phase === 'sasl') this.onSaslMove(this.sasl!.heard(header.err, body));
     else if (header.xid === proto.xids.auth) this.onAuthReply(header.err);
@@ -167,7 +166,7 @@ export class Handshake {
     if (this.authRepliesDue === 0 && this.isIdentified && this.phase === 'auth') this.settle();
   }
 
-  /** The session is open, every credential was taken, and it is known which operations the member has. */
+  /** Restores the watches, once the session is open, all credentials are accepted and the member is identified. */
   private settle(): void {
     for (const frame of this.options.watchFrames(this.offer.lastZxid)) this.send(frame);
     if (!this.offer.isDoubted) return this.finish();

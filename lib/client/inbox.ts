@@ -1,9 +1,8 @@
 import type { Frame } from './framing';
 
 /**
- * Frames of one connection, handled in the order they came. An answer settles a promise, and its caller sees it only after all
- * promises have run. So an event that came behind an answer waits for the next turn of the event loop, and so does everything
- * behind that event.
+ * Handles the frames of one connection in order. A reply settles a promise, whose caller runs only in a later
+ * microtask. So an event that follows a reply waits for the next turn of the event loop, as do all frames after it.
  */
 export class Inbox {
   private frames: Frame[] = [];
@@ -13,7 +12,7 @@ export class Inbox {
 
   constructor(
     private readonly isEvent: (frame: Frame) => boolean,
-    /** Handles a frame; true if that answered a request. */
+    /** Handles a frame. Returns true if it was the reply to a request. */
     private readonly handle: (frame: Frame) => boolean,
   ) {}
 
@@ -21,7 +20,7 @@ export class Inbox {
     this.frames.push(frame);
   }
 
-  /** Handles what has been added, as far as that can happen now. */
+  /** Handles the queued frames, up to the first one that has to wait. */
   run(): void {
     if (this.isWaiting) return;
     for (let index = 0; index < this.frames.length; index += 1) {
@@ -45,7 +44,7 @@ export class Inbox {
     else this.whenEmpty = listener;
   }
 
-  /** The connection was given up: what it still said counts no more. */
+  /** Discards the remaining frames of a dropped connection. */
   clear(): void {
     this.frames = [];
   }

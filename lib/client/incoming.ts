@@ -5,21 +5,21 @@ import { FrameReader, type Frame } from './framing';
 import type { Handshake } from './handshake';
 import { Inbox } from './inbox';
 
-/** An answer or an event, after the handshake took what belongs to it. True if it answered a request. */
+/** Handles a reply or an event after the connect response. Returns true if it was the reply to a request. */
 export type OnMessage = (header: proto.ReplyHeader, body: JuteReader, frame: Frame) => boolean;
 
-/** What a member says on one connection: bytes, then frames, then messages in their order. */
+/** Decodes the incoming bytes of one connection into frames, and then into messages in order. */
 export class Incoming {
   private readonly frames: FrameReader;
   private readonly inbox: Inbox;
-  /** What a foreign server answered the handshake with. */
+  /** Kept to recognise a server that uses another protocol. */
   private firstChunk: Buffer = Buffer.alloc(0);
 
   constructor(
     replyBytesMax: number,
     readonly handshake: Handshake,
     private readonly onMessage: OnMessage,
-    /** The fault is to stand behind the member's name. */
+    /** Called for invalid data, with a message that follows the member's name. */
     private readonly onNonsense: (fault: string) => void,
   ) {
     this.frames = new FrameReader(replyBytesMax, proto.replyHeaderBytes);
@@ -44,7 +44,7 @@ export class Incoming {
     this.inbox.afterAll(listener);
   }
 
-  /** The connection was given up: what it still said counts no more. */
+  /** Discards the remaining frames of a dropped connection. */
   clear(): void {
     this.inbox.clear();
   }

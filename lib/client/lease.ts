@@ -1,4 +1,4 @@
-/** A moment on both clocks of this machine. */
+/** A point in time on both the monotonic clock and the wall clock. */
 export interface Moment {
   readonly steadyMs: number;
   readonly wallMs: number;
@@ -6,13 +6,13 @@ export interface Moment {
 
 export const presentMoment = (): Moment => ({ steadyMs: performance.now(), wallMs: Date.now() });
 
-/** The steady clock stops while a machine sleeps, and the other one may be set back: the larger difference counts. */
+/** Uses the larger difference: the monotonic clock stops during suspend, and the wall clock may be set back. */
 export const elapsedMs = (since: Moment): number =>
   Math.max(performance.now() - since.steadyMs, Date.now() - since.wallMs);
 
 /**
- * How long the members certainly keep a session. They count its timeout from the last message they received. The client knows
- * that they received each message they answered, and that none arrived before it was sent.
+ * The time for which a session is guaranteed to stay alive. Members count the session timeout from the last message
+ * that they received, which is no earlier than the time at which the client sent the last answered message.
  */
 export class Lease {
   private provenAt: Moment | null = null;
@@ -23,7 +23,7 @@ export class Lease {
     this.timeoutMs = timeoutMs;
   }
 
-  /** A message that was sent then was answered. */
+  /** Extends the lease after a reply to a message that was sent at `sentAt`. */
   renew(sentAt: Moment): void {
     if (this.provenAt !== null && sentAt.steadyMs > this.provenAt.steadyMs) this.provenAt = sentAt;
   }
@@ -32,7 +32,7 @@ export class Lease {
     this.provenAt = null;
   }
 
-  /** 0 where there is no session, or where it may be over. */
+  /** 0 if there is no session, or if it may have expired. */
   get leftMs(): number {
     return this.provenAt === null ? 0 : Math.max(0, this.timeoutMs - elapsedMs(this.provenAt));
   }

@@ -5,11 +5,11 @@ export interface LinkListeners {
   readonly data: (chunk: Buffer) => void;
   readonly drain: () => void;
   readonly error: (error: Error) => void;
-  /** Comes once, last, and also where the connection was never open. */
+  /** Called exactly once and last, even if the connection never opened. */
   readonly close: (hadError: boolean) => void;
 }
 
-/** One connection from the attempt to open it to its end. */
+/** One connection, from the attempt to open it until it closes. */
 export class Link {
   private readonly ending = new AbortController();
   private stream: Duplex | null = null;
@@ -54,14 +54,14 @@ export class Link {
     this.listeners.close(hadError);
   }
 
-  /** Ends it; `close` follows. */
+  /** Closes the connection. The `close` listener is called afterwards. */
   end(): void {
     if (this.stream !== null) return void this.stream.destroy();
     queueMicrotask(() => this.closed(false));
     this.ending.abort();
   }
 
-  /** Ends it without telling anybody. */
+  /** Closes the connection without calling any listener. */
   leave(): void {
     this.isOver = true;
     this.stream?.destroy();

@@ -1,7 +1,7 @@
-/** Tells somebody of an error in code that is not this library's. */
+/** Reports an error that a caller's listener threw. */
 export type FaultReport = (error: unknown) => void;
 
-/** Without anybody to tell, an error goes where Node's own warnings go. */
+/** The default reporter, which emits a process warning. */
 export const warnOf: FaultReport = (error) => {
   const shown = error instanceof Error ? error : new Error(String(error));
   process.emitWarning(`A listener of the ZooKeeper client failed: ${shown.message}`, {
@@ -9,7 +9,7 @@ export const warnOf: FaultReport = (error) => {
   });
 };
 
-/** Calls code that is not ours: neither what it throws nor what it rejects gets any further than `report`. */
+/** Calls a listener, and passes any exception or rejection to `report`. */
 export function callSafely<Arguments extends readonly unknown[]>(
   listener: (...given: Arguments) => unknown,
   given: Arguments,
@@ -23,7 +23,7 @@ export function callSafely<Arguments extends readonly unknown[]>(
   }
 }
 
-/** Makes functions safe to call, each into the same one every time: who compares them still finds equals. */
+/** Wraps listeners in `callSafely`. A listener always gets the same wrapper, so comparisons by identity still work. */
 export function safelyBy<Arguments extends readonly unknown[]>(
   report: FaultReport,
 ): (listener: (...given: Arguments) => unknown) => (...given: Arguments) => void {

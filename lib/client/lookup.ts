@@ -3,9 +3,9 @@ import type { LookupFunction } from 'node:net';
 import type { MovedName } from './dial-fault';
 
 /**
- * Names are resolved on four threads that all of Node shares, and a resolution cannot be called off. A name server that
- * does not answer would, with one more resolution for every attempt to dial, soon hold all four for minutes and take the
- * members that do resolve down with it. So there is one resolution a name at a time, and who asks meanwhile shares it.
+ * Allows one lookup per name at a time; concurrent callers share its result. Node resolves names on a shared pool of
+ * four threads, and a lookup cannot be cancelled. With an unresponsive name server, one lookup per connection attempt
+ * would block all four for minutes, and with them the lookups of healthy members.
  */
 export function sharedLookup(resolve: LookupFunction): LookupFunction {
   const underWay = new Map<string, Parameters<LookupFunction>[2][]>();
@@ -28,14 +28,14 @@ export function sharedLookup(resolve: LookupFunction): LookupFunction {
   };
 }
 
-// Named at each call, because a program may replace it.
+// `dns.lookup` is read at each call, because a program may replace it.
 export const lookup: LookupFunction = sharedLookup((hostname, options, callback) =>
   (dns.lookup as LookupFunction)(hostname, options, callback),
 );
 
 /**
- * For a name with several addresses, the one that was reached last comes first: others may lead nowhere, and each of them
- * would cost its share of the time for every connection. A name that leads elsewhere since then has moved.
+ * Puts the last reached address of a name first, because each unreachable address would delay every connection. Also
+ * records when a name no longer resolves to that address.
  */
 export class ReachedAddresses {
   private readonly reached = new Map<string, string>();
@@ -46,14 +46,14 @@ export class ReachedAddresses {
     private readonly now: () => number = Date.now,
   ) {}
 
-  /** To be called with the address of each connection that was opened. */
+  /** Records the address of a successful connection. */
   note(hostname: string, address: string | undefined): void {
     if (address === undefined) return;
     this.reached.set(hostname, address);
     this.moved.delete(hostname);
   }
 
-  /** Null while the name leads to the address that was reached last. */
+  /** Returns null while the name still resolves to the last reached address. */
   movedOf(hostname: string): MovedName | null {
     return this.moved.get(hostname) ?? null;
   }
@@ -77,15 +77,15 @@ export class ReachedAddresses {
 }
 
 /**
- * Resolves a name to one address after the other. Node would dial all addresses of a name in one attempt and give each a
- * quarter of a second, which distant members do not keep.
+ * Resolves a name to one of its addresses, in rotation. Node would try all addresses in one attempt with 250 ms for
+ * each, which is too short for distant members.
  */
 export class AddressTurns {
   private readonly turns = new Map<string, number>();
 
   constructor(private readonly resolve: LookupFunction = lookup) {}
 
-  /** `onCount` is told how many addresses the name has. */
+  /** `onCount` receives the number of addresses that the name has. */
   lookup(onCount: (count: number) => void): LookupFunction {
     return (hostname, options, callback) => {
       this.resolve(hostname, { ...options, all: true }, (error, answer) => {

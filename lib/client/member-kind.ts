@@ -6,11 +6,11 @@ import type { MemberKind } from './capabilities';
 import { frameOf } from './protocol-request';
 
 /**
- * Finds out what a member is by the znodes that every server has of itself: ZooKeeper has /zookeeper/config since 3.5, and
- * ClickHouse Keeper has /keeper. All members know these reads, and they change nothing.
+ * Identifies a member by its system znodes: ZooKeeper has /zookeeper/config since 3.5, and ClickHouse Keeper has
+ * /keeper. Every member supports these reads.
  */
 
-/** No request has this one: they begin with 1. */
+/** The xids of ordinary requests start at 1. */
 const questionXid = 0;
 
 interface Question {
@@ -44,7 +44,7 @@ export class KindQuestions {
     return xid === questionXid;
   }
 
-  /** The member's kind, or null where another answer is needed. */
+  /** Handles a reply. Returns the member's kind, or null if another read is needed. */
   heard({ err }: proto.ReplyHeader, body: JuteReader): MemberKind | null {
     const isThere = err !== errorCodes.NONODE;
     if (this.asked === 'config') {
@@ -53,7 +53,7 @@ export class KindQuestions {
     if (this.asked === 'flags' && !isThere) return this.ask('keeper');
     if (!isThere) return { product: 'zookeeper', release: [3, 4, 0], isExact: false };
     const flags = this.asked === 'flags' && err === 0 ? proto.getDataResponse.read(body).data : null;
-    // Releases without flags are older than all that the flags are for.
+    // A release without feature flags predates all the features that they describe.
     if (this.asked === 'keeper') return { product: 'keeper', release: [22, 0, 0], flags: null };
     return { product: 'keeper', release: null, flags };
   }

@@ -1,4 +1,4 @@
-/** The parts of node-zookeeper-client that this project builds on; the package itself has no types. */
+/** Types for the parts of node-zookeeper-client that this project uses. The package has none of its own. */
 
 declare module 'node-zookeeper-client' {
   import type { EventEmitter } from 'node:events';
@@ -6,13 +6,13 @@ declare module 'node-zookeeper-client' {
   import type { Exception } from 'node-zookeeper-client/lib/Exception.js';
   import type ConnectionManager from 'node-zookeeper-client/lib/ConnectionManager.js';
 
-  /** How calls with a callback end; the results are those of the package's manual. */
+  /** The results are those described in the package's manual. */
   type Callback<Results extends unknown[] = unknown[]> = (
     error: Exception | null | undefined,
     ...results: Results
   ) => void;
 
-  /** A znode's Stat as the package has it: numbers of 64 bits are buffers of 8 bytes. */
+  /** The package's form of a Stat: 64-bit numbers are 8-byte buffers. */
   export interface PackageStat {
     readonly czxid: Buffer;
     readonly mzxid: Buffer;
@@ -69,7 +69,7 @@ declare module 'node-zookeeper-client' {
     removeRecursive(path: string, callback: Callback<[]>): void;
     removeRecursive(path: string, version: number, callback: Callback<[]>): void;
     listSubTreeBFS(path: string, callback: Callback<[paths: string[]]>): void;
-    /** In any order behind the path: data, ACLs, a mode; the callback last. */
+    /** After the path come data, ACLs and a mode in any order, then the callback. */
     mkdirp(path: string, ...dataAclsModeCallback: unknown[]): void;
     transaction(): Transaction;
     options: { retries: number };
@@ -80,7 +80,7 @@ declare module 'node-zookeeper-client' {
     onConnectionManagerState(state: number): void;
   }
 
-  /** Makes a client; it dials nothing before `connect()`. */
+  /** Creates a client. Call `connect()` to open the connection. */
   export function createClient(connectionString: string, options?: object): PackageClient;
   export const ACL: {
     new (permission: number, id: Id): ACL;
@@ -119,7 +119,7 @@ declare module 'node-zookeeper-client/lib/ConnectionManager.js' {
   import type { Duplex } from 'node:stream';
   import type { PackageEvent } from 'node-zookeeper-client';
 
-  /** What goes out: `header` is null for the connect request alone; `toBuffer` gives the whole frame. */
+  /** `header` is null only for the connect request. `toBuffer` returns the whole frame. */
   export interface OutgoingRequest {
     readonly header: { xid: number; readonly type: number } | null;
     readonly payload: { setChrootPath(path: string): void } | null;
@@ -134,7 +134,7 @@ declare module 'node-zookeeper-client/lib/ConnectionManager.js' {
   export type Watcher = (event: PackageEvent) => void;
 
   interface WatcherManager {
-    /** Calls the watchers that were given with a call, each once. */
+    /** Calls each registered watcher for the event once. */
     emit(event: { readonly type: number; readonly path: string }): void;
   }
 
@@ -174,7 +174,7 @@ declare module 'node-zookeeper-client/lib/ConnectionManager.js' {
     pendingQueue: Packet[];
     socket: Duplex | undefined;
     updateTimeout(sessionTimeoutMs: number): void;
-    /** Called as the answer arrives to a call that was given a watcher. */
+    /** Called when the reply to a call with a watcher arrives. */
     registerDataWatcher(path: string, watcher: Watcher): void;
     registerChildWatcher(path: string, watcher: Watcher): void;
     registerExistenceWatcher(path: string, watcher: Watcher): void;

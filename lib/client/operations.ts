@@ -12,11 +12,11 @@ import { SessionClient, type Answered } from './session-client';
 
 const configPath = '/zookeeper/config';
 
-/** ZooKeeper's operations as promises, over the records of lib/protocol. Paths are those below the chroot. */
+/** ZooKeeper's operations as promises. Paths are relative to the chroot. */
 export class OperationsClient extends SessionClient {
   // --- reading ----------------------------------------------------------------------------------------------------
 
-  /** `watch` sets a one-time watch, where there is such a node. */
+  /** Reads a znode's data and Stat. `watch` sets a one-time watch if the znode exists. */
   async getData(
     path: string,
     watch: Watching = false,
@@ -33,7 +33,7 @@ export class OperationsClient extends SessionClient {
     });
   }
 
-  /** The ensemble's configuration, which stands at its own path whatever the chroot. `watch` sets a one-time watch. */
+  /** Reads the ensemble's configuration, ignoring the chroot. `watch` sets a one-time watch. */
   async getConfig(watch: Watching = false): Promise<Answered<{ data: Buffer | null; stat: Stat }>> {
     return this.watching(configPath, watch, {
       op: ops.getData,
@@ -46,7 +46,7 @@ export class OperationsClient extends SessionClient {
     });
   }
 
-  /** Null where there is no such node. `watch` sets a one-time watch, also on a node that is not there. */
+  /** Returns the Stat, or null if the znode does not exist. `watch` sets a one-time watch in both cases. */
   async exists(path: string, watch: Watching = false): Promise<Answered<Stat | null>> {
     const wire = this.toWire(path);
     const onAnswer = (err: number) => {
@@ -97,7 +97,7 @@ export class OperationsClient extends SessionClient {
     return watch === false ? asked : this.watches.whileAsked(wire, asked);
   }
 
-  /** ClickHouse Keeper answers an empty list for the open ACL, which no member would take for a new znode. */
+  /** Reads a znode's ACL. ClickHouse Keeper's empty list is returned as the open ACL, which is valid for `create`. */
   async getACL(path: string): Promise<Answered<{ acl: Acl[]; stat: Stat }>> {
     return this.call(ops.getACL, proto.getAclRequest, { path }, (body) => {
       const { acl, stat } = proto.getAclResponse.read(body);
@@ -106,12 +106,12 @@ export class OperationsClient extends SessionClient {
     });
   }
 
-  /** Waits until this member has what the leader had when asked. */
+  /** Waits until this member has caught up with the leader's state at the time of the call. */
   async sync(path: string): Promise<Answered<void>> {
     return this.call(ops.sync, proto.syncRequest, { path }, () => undefined);
   }
 
-  /** The identities the member sees this session under (3.7+). */
+  /** Returns the identities under which this session is authenticated (3.7+). */
   async whoAmI(): Promise<Answered<{ scheme: string; id: string }[]>> {
     return this.request({
       op: ops.whoAmI,
@@ -124,13 +124,13 @@ export class OperationsClient extends SessionClient {
     });
   }
 
-  /** Ephemerals of this session below a prefix (3.6+). */
+  /** Returns this session's ephemeral znodes whose paths start with the prefix (3.6+). */
   async getEphemerals(prefix: string): Promise<Answered<string[]>> {
     return this.call(
       ops.getEphemerals,
       proto.getEphemeralsRequest,
       { prefixPath: this.toWire(prefix) },
-      // A prefix of text: that of the chroot /app also fits /application.
+      // The server matches a text prefix, so the chroot /app also matches /application.
       (body) =>
         proto.getEphemeralsResponse
           .read(body)
@@ -139,7 +139,7 @@ export class OperationsClient extends SessionClient {
     );
   }
 
-  /** How many descendants a node has (3.6+). */
+  /** Returns the number of a znode's descendants (3.6+). */
   async getAllChildrenNumber(path: string): Promise<Answered<number>> {
     return this.call(
       ops.getAllChildrenNumber,
@@ -152,8 +152,8 @@ export class OperationsClient extends SessionClient {
   // --- writing ----------------------------------------------------------------------------------------------------
 
   /**
-   * Creates a node; `stat` comes with it. `ttlMs` counts only for the modes with a TTL. A member without `create2` is asked for
-   * the Stat afterwards.
+   * Creates a znode, and returns its path and Stat. `ttlMs` applies only to the TTL modes. If the member does not
+   * support `create2`, the Stat is read with a second request.
    */
   async create(
     path: string,
@@ -197,7 +197,7 @@ export class OperationsClient extends SessionClient {
     return { ...created, value: { path: value.path, stat } };
   }
 
-  /** The Stat of a node that a transaction made just now, whatever became of it since. */
+  /** Returns the Stat of a znode that was just created, even if it has been deleted or recreated since. */
   private async statOfNew(
     path: string,
     zxid: bigint,
@@ -240,8 +240,8 @@ export class OperationsClient extends SessionClient {
   }
 
   /**
-   * Changes the members of the ensemble: some join (`server.N=…` lines with commas between) and leave (ids), or `members`
-   * replaces all. `version` is the config's that this is meant for, −1 for any. The answer is the new config.
+   * Changes the ensemble's members, and returns the new config. Pass either `joining` (comma-separated `server.N=…`
+   * lines) and `leaving` (ids), or `members` to replace all. `version` is the expected config version, or −1 for any.
    */
   async reconfig(change: {
     readonly joining?: string;
@@ -264,7 +264,7 @@ export class OperationsClient extends SessionClient {
     });
   }
 
-  /** All or nothing. Rejects with a MultiError, which has the result of each operation, where one of them failed. */
+  /** Runs the operations atomically. If one fails, rejects with a MultiError that holds the result of each operation. */
   async multi(operations: readonly MultiOp[]): Promise<Answered<MultiResult[]>> {
     const answered = await this.tryMulti(operations);
     if (answered.value.some(({ op }) => op === 'error')) throw new MultiError(operations, answered.value);
@@ -272,8 +272,8 @@ export class OperationsClient extends SessionClient {
   }
 
   /**
-   * As `multi`, and resolves also where an operation failed. The results are errors then: 0 before the one at fault, its code,
-   * and -2 behind it.
+   * Like `multi`, but also resolves if an operation fails. All results are then errors: 0 before the failed operation,
+   * its own code, and -2 after it.
    */
   async tryMulti(operations: readonly MultiOp[]): Promise<Answered<MultiResult[]>> {
     const encode = (asked: readonly MultiOp[]): Uint8Array => {
@@ -327,7 +327,7 @@ export class OperationsClient extends SessionClient {
     });
   }
 
-  /** Ends every watch of this session on the path. A member that cannot do that keeps them until they fire. */
+  /** Removes all of this session's watches on the path. A member that cannot remove them keeps them until they fire. */
   async removeWatches(path: string): Promise<void> {
     const wire = this.toWire(path);
     this.watches.removeAll(wire);
@@ -339,8 +339,8 @@ export class OperationsClient extends SessionClient {
   }
 
   /**
-   * Ends this session's watches of a kind on the path and returns what they were; NOWATCHER where there are none. With
-   * `locally` they end here even where the member cannot be asked.
+   * Removes this session's watches of one kind on the path, and returns their kinds. Rejects with NOWATCHER if there
+   * are none. With `locally`, the client removes them even if the request fails.
    */
   async removeWatchesOf(
     path: string,
@@ -361,7 +361,7 @@ export class OperationsClient extends SessionClient {
   }
 }
 
-/** The operations of a transaction as a member takes them that may lack some: `create` does what `create2` does. */
+/** Adapts a transaction to the member: replaces `create2` with `create`, and throws for other unsupported operations. */
 function suitedTo(operations: readonly MultiOp[], knows: Knows): readonly MultiOp[] {
   const lacking = operations.find(({ op }) => op !== 'create2' && knows(ops[op]) === 'lacks');
   if (lacking !== undefined) throw new KeeperError('UNIMPLEMENTED', { path: lacking.path });

@@ -11,15 +11,15 @@ import { callSafely, safelyBy, type FaultReport } from './listeners';
 import { ProtocolRequest } from './protocol-request';
 import { type TrialEnd, Trials } from './trials';
 
-/** The package throws at error codes that it does not know. */
+/** The error codes that the package knows. It throws for any other. */
 const packageCodes: ReadonlySet<unknown> = new Set([0, ...Object.values(Exception)]);
-/** In a whole frame, behind its length, the xid and the zxid. */
+/** The offset of the error code in a frame, after the length, the xid and the zxid. */
 const errorAt = 16;
 
-/** The package's connection manager with its own requests, whose callbacks and watchers may throw without harm. */
+/** The package's connection manager, protected against callbacks and watchers that throw. */
 export abstract class PackageConnection extends ConnectionManager {
   private readonly safely: (watcher: Watcher) => Watcher;
-  /** `host:port` of the one that is dialled, or was last. */
+  /** `host:port` of the current or last dialled member. */
   protected member: string | null = null;
   protected readonly trials = new Trials({
     knows: (code) => this.knowledgeOf(code),
@@ -45,12 +45,12 @@ export abstract class PackageConnection extends ConnectionManager {
     return this.capabilities.isKeeper(this.member ?? '');
   }
 
-  /** Whether the present member has the operation of this code. */
+  /** Whether the current member supports the operation with this code. */
   knowledgeOf(code: number): Knowledge {
     return this.capabilities.of(this.member ?? '', code);
   }
 
-  /** The package sends what is queued; of that, what has to wait is kept back. */
+  /** Lets the package send the queued packets, except those that must wait for a trial. */
   override onPacketQueueReadable(): void {
     const { queue } = this.packetQueue;
     if (!this.attached) return super.onPacketQueueReadable();
@@ -63,13 +63,13 @@ export abstract class PackageConnection extends ConnectionManager {
     if (this.trials.mayGoOn) this.onPacketQueueReadable();
   }
 
-  /** Members before 3.6 refuse an operation that they do not know ahead of answers that are due earlier. */
+  /** Members before 3.6 reject an unknown operation out of order, before the replies to earlier requests. */
   protected moveRefusedFirst({ xid }: ReplyHeader): void {
     const at = this.pendingQueue.findIndex(({ request }) => request.header?.xid === xid);
     if (at > 0) this.pendingQueue.unshift(...this.pendingQueue.splice(at, 1));
   }
 
-  /** What a member ended the connection for is no longer under way. */
+  /** Removes the request that made the member close the connection from the requests in flight. */
   protected withdraw({ withdrawn }: TrialEnd): void {
     this.pendingQueue = this.pendingQueue.filter((packet) => packet !== withdrawn);
   }
@@ -94,7 +94,7 @@ export abstract class PackageConnection extends ConnectionManager {
     this.emit('watched', 'child', path);
   }
 
-  /** Hands an answer to the package, which reads it from a whole frame. */
+  /** Passes a reply to the package, which expects a complete frame. */
   protected answerPackage({ err }: ReplyHeader, { bytes }: Frame): void {
     const whole = Buffer.alloc(4 + bytes.length);
     whole.writeInt32BE(bytes.length, 0);
@@ -104,8 +104,8 @@ export abstract class PackageConnection extends ConnectionManager {
   }
 
   /**
-   * What was queued and not sent fails now: nothing waits in a queue for a member that may never come back. The package's own
-   * requests wait for the next connection, as its users expect, unless their session ended.
+   * Removes and returns our unsent requests, which must fail now, because the member may never come back. The package's
+   * own requests wait for the next connection, as its users expect, unless their session has ended.
    */
   protected takeUnsent(): Packet[] {
     const { STATES } = ConnectionManager;

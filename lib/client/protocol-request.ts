@@ -3,7 +3,7 @@ import type { ReplyHeader } from '@/lib/protocol/proto';
 import type { OutgoingRequest } from 'node-zookeeper-client/lib/ConnectionManager.js';
 import { presentMoment, type Moment } from './lease';
 
-/** A reply as it came, before its body is read. */
+/** A reply whose body is not decoded yet. */
 export interface RawReply {
   readonly header: ReplyHeader;
   readonly body: JuteReader;
@@ -14,12 +14,12 @@ export interface RawReply {
 const headerBytes = 8;
 
 /**
- * A request whose body is encoded by lib/protocol. It goes through the package's packet queue like the package's own
- * requests: `toBuffer` is called once, when the frame is handed to the socket, which is what `sent` records.
+ * A request whose body is encoded by lib/protocol, sent through the package's packet queue. `toBuffer` is called once,
+ * when the frame is written to the socket, and sets `sentAt`.
  */
 export class ProtocolRequest implements OutgoingRequest {
   readonly header: { xid: number; readonly type: number };
-  /** The package would prefix the chroot to a payload; the bodies here are complete. */
+  /** Null, because the package would add the chroot to a payload, and the body already includes it. */
   readonly payload = null;
   sentAt: Moment | null = null;
 

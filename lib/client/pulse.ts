@@ -3,9 +3,9 @@ import { xids } from '@/lib/protocol/proto';
 import { presentMoment, type Moment } from './lease';
 import { frameOf } from './protocol-request';
 
-/** Pings after a third of the session timeout without traffic, and gives a member up after two thirds of silence. */
+/** Pings after a third of the session timeout without traffic, and drops a member that is silent for two thirds. */
 export class Pulse {
-  /** When the member last said anything, by the wall clock. */
+  /** The wall-clock time of the last data from the member. */
   heardAt = 0;
   private sentAt = 0;
   private pingsSentAt: Moment[] = [];
@@ -28,19 +28,19 @@ export class Pulse {
     this.timer = null;
   }
 
-  /** Pings now, whatever was heard. */
+  /** Sends a ping now. */
   ask(): void {
     this.sentAt = Date.now();
     this.pingsSentAt.push(presentMoment());
     this.send(frameOf(xids.ping, ops.ping.code, null));
   }
 
-  /** Every ping was answered. */
+  /** Whether every ping has been answered. */
   get isLevel(): boolean {
     return this.pingsSentAt.length === 0;
   }
 
-  /** When the ping was sent that is answered now. */
+  /** Records a ping reply, and returns the time at which that ping was sent. */
   answered(): Moment | null {
     return this.pingsSentAt.shift() ?? null;
   }

@@ -2,7 +2,7 @@ import type { JuteReader } from '@/lib/jute/reader';
 import type { Op } from '@/lib/protocol/ops';
 import type { Knowledge } from './capabilities';
 
-/** What to send instead to a member that may lack an operation. */
+/** A fallback request for a member that may not support an operation. */
 export interface Replacement<T> {
   readonly op: Op;
   readonly body: Uint8Array | null;
@@ -16,8 +16,8 @@ export interface RequestShape<T> {
   readonly path: string;
   readonly body: Uint8Array | null;
   readonly read: (body: JuteReader) => T;
-  /** Null where the request can be sent as it is. It may throw UNIMPLEMENTED. */
+  /** Returns a fallback, or null to send the request unchanged. May throw UNIMPLEMENTED. */
   readonly replace?: (knows: Knows) => Replacement<T> | null;
-  /** Called in the moment the member's answer arrives, before any later event of the connection. */
+  /** Called synchronously when the reply arrives, before any later event of the connection. */
   readonly onAnswer?: (err: number) => void;
 }

@@ -1,37 +1,37 @@
 import { runAfter } from './run-after';
 import { isConnectionFault, isPassing } from './faults';
 
-/** Doing something again after a connection failed, by a policy that says how often and after what pause. */
+/** The failed attempts so far, which a retry policy uses to decide on the next one. */
 
 export interface Failed {
-  /** Attempts that failed, the last one included. */
+  /** The number of failed attempts, including the last one. */
   readonly attempts: number;
-  /** Since the first attempt began. */
+  /** The time since the first attempt began. */
   readonly elapsedMs: number;
 }
 
-/** The pause before the next attempt; null gives up. */
+/** Returns the delay in milliseconds before the next attempt, or null to give up. */
 export type RetryPolicy = (failed: Failed) => number | null;
 
-/** At most `times` more attempts, with the same pause before each. */
+/** Retries at most `times` times, with a fixed delay. */
 export function retryTimes(times: number, pauseMs = 1_000): RetryPolicy {
   return ({ attempts }) => (attempts > times ? null : pauseMs);
 }
 
-/** For this long after the first attempt began, with the same pause before each further one. */
+/** Retries with a fixed delay, until `forMs` have passed since the first attempt began. */
 export function retryFor(forMs: number, pauseMs = 1_000): RetryPolicy {
   return ({ elapsedMs }) => (elapsedMs + pauseMs > forMs ? null : pauseMs);
 }
 
 export interface BackoffOptions {
-  /** How many more attempts; without a limit where it is left out. */
+  /** The maximum number of retries. Unlimited by default. */
   readonly times?: number;
   readonly firstMs?: number;
   readonly maxMs?: number;
   readonly random?: () => number;
 }
 
-/** Pauses that double, each between half of its length and all of it, so that many clients do not come back at once. */
+/** Retries with exponential backoff. Each delay is randomised to 50–100 %, so that clients do not retry together. */
 export function retryWithBackoff({
   times = Number.POSITIVE_INFINITY,
   firstMs = 100,
@@ -48,15 +48,15 @@ export function retryWithBackoff({
 export interface RetryOptions {
   readonly policy?: RetryPolicy;
   /**
-   * It does no harm to do this twice, so it is repeated also where a write may have happened. Without this only reads, and
-   * writes that were never sent, are repeated.
+   * Marks the work as idempotent, so it is retried even if a write may have been applied. By default, only reads and
+   * writes that were never sent are retried.
    */
   readonly isRepeatable?: boolean;
-  /** Ends the pauses; the call then rejects with the signal's reason. */
+  /** Stops retrying. The call then rejects with the signal's reason. */
   readonly signal?: AbortSignal;
 }
 
-/** Calls `work` until it succeeds, fails for another reason than the connection, or the policy gives up. */
+/** Calls `work` until it succeeds, fails with an error that cannot be retried, or the policy gives up. */
 export async function retry<Result>(
   work: (attempt: number) => Promise<Result>,
   { policy = retryWithBackoff({ times: 5 }), isRepeatable = false, signal }: RetryOptions = {},

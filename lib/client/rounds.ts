@@ -1,12 +1,12 @@
 import { memberName, type Member } from '@/lib/base/connection-string';
 import { backoffMaxMs, backoffMs, shuffled } from './backoff';
 
-/** Which member to dial next, and after what pause: each once a round, with a pause between rounds. */
+/** Chooses the next member to dial. Each member is tried once per round, with a delay between rounds. */
 export class Rounds {
   private members: Member[];
   private next = 0;
   private attempts = 0;
-  /** Members in a row that closed the connection without a word. */
+  /** The number of consecutive members that closed the connection without sending anything. */
   private silent = 0;
 
   constructor(
@@ -16,24 +16,24 @@ export class Rounds {
     this.members = shuffled(members, random);
   }
 
-  /** Every member was tried since one last served us. */
+  /** Whether every member has been tried since the last stable connection. */
   get isFailing(): boolean {
     return this.attempts >= this.members.length;
   }
 
-  /** Every member was tried in this round or the last, and none has a quorum. */
+  /** Whether a whole round has failed and the next one has begun. */
   get isPastFirstRound(): boolean {
     return this.attempts > this.members.length;
   }
 
-  /** As members do that lack a quorum, and those whose data is behind what the client has seen. */
+  /** Members close silently if they have no quorum, or if their data is older than the client's last zxid. */
   get allAreSilent(): boolean {
     return this.silent >= this.members.length;
   }
 
   /**
-   * Before the next attempt. A session that the members may still keep ends with its timeout after they return, so the pauses
-   * stay below a quarter of that.
+   * Returns the delay before the next attempt. When the members return, a surviving session expires after its timeout,
+   * so the delay is at most a quarter of that.
    */
   pauseMs(sessionTimeoutMs: number | null): number {
     if (this.attempts === 0 || this.attempts % this.members.length !== 0) return 0;
@@ -48,7 +48,7 @@ export class Rounds {
     return member;
   }
 
-  /** A name with several addresses is several members. */
+  /** Counts a name with several addresses as several members. */
   countAddresses(member: Member, count: number): void {
     const isSame = (other: Member): boolean => memberName(other) === memberName(member);
     const known = this.members.filter(isSame).length;
@@ -57,7 +57,7 @@ export class Rounds {
       this.members.splice(this.members.findLastIndex(isSame), 1);
   }
 
-  /** The same member again, as for a new session after the last one expired. */
+  /** Dials the same member again, for example to open a new session after an expiry. */
   stay(): void {
     this.attempts = 0;
     this.next += this.members.length - 1;
@@ -71,7 +71,7 @@ export class Rounds {
     this.silent = 0;
   }
 
-  /** A connection lived long enough to count as one. */
+  /** Resets the backoff after a stable connection. */
   hasServed(): void {
     this.attempts = 0;
   }

@@ -1,7 +1,7 @@
-/** Node runs a timer at once whose time is longer than this: 24.8 days. */
+/** The longest delay that Node's timers support (24.8 days). A timer with a longer one fires at once. */
 export const timerMsMax = 2 ** 31 - 1;
 
-/** Runs `work` after any time, also one without an end (Infinity). Returns what calls it off. */
+/** Runs `work` after a delay of any length, including Infinity. Returns a function that cancels it. */
 export function runAfter(forMs: number, work: () => void): () => void {
   let timer: ReturnType<typeof setTimeout>;
   const wait = (leftMs: number): void => {

@@ -10,31 +10,31 @@ import type { GssapiClient } from '@/lib/sasl/gssapi';
 import { KerberosClient } from '@/lib/sasl/kerberos-client';
 import { frameOf } from './protocol-request';
 
-/** Requests of a session begin with 1, so that nothing else is answered with it. */
+/** The xids of ordinary requests start at 1. */
 const saslXid = 0;
 
 const tokenFrame = (token: Buffer): Buffer => frameOf(saslXid, ops.sasl.code, saslRequest.encode({ token }));
 
-/** Where a connection leads. */
+/** The peer of a connection. */
 export interface SaslTarget {
   readonly host: string;
-  /** null where it leads through something else. */
+  /** Null if the connection goes through a tunnel. */
   readonly address: string | null;
 }
 
-/** `member`: `host:port`, as it was dialled. */
+/** `member` is the dialled `host:port`. */
 export function saslTarget(member: string, stream: Duplex | undefined): SaslTarget {
   const parsed = parseMember(member);
   const address = stream instanceof Socket ? (stream.remoteAddress ?? null) : null;
   return { host: typeof parsed === 'string' ? member : parsed.host, address };
 }
 
-/** A fault is to stand behind the member's name. */
+/** `fault` is a message that follows the member's name. */
 type Move = 'passed' | { readonly send: Buffer } | { readonly fault: string };
 
-/** One connection's SASL exchange, before anything else is asked on it. */
+/** The SASL exchange of one connection, which runs before any other request. */
 export interface SaslLogin {
-  /** The first frame, which may need a ticket first. */
+  /** Returns the first frame. It may have to fetch a ticket first. */
   start(target: SaslTarget): Move | Promise<Move>;
   heard(err: number, body: JuteReader): Move;
 }
@@ -42,7 +42,7 @@ export interface SaslLogin {
 export const saslLogin = (login: Login | KerberosClient): SaslLogin =>
   login instanceof KerberosClient ? new TicketLogin(login) : new PasswordLogin(login);
 
-/** An empty token, the response to the member's challenge, the member's proof. */
+/** DIGEST-MD5: sends an empty token, answers the member's challenge, and verifies the member's proof. */
 class PasswordLogin implements SaslLogin {
   private readonly client: DigestClient;
   private hasResponded = false;
@@ -72,7 +72,7 @@ const refusal = (error: unknown): Move => {
   return { fault: `cannot be logged in to by Kerberos: ${error.message}` };
 };
 
-/** The ticket, the member's proof, and its offer of layers, of which none is taken. */
+/** GSSAPI: sends the ticket, verifies the member's proof, and declines the security layers that it offers. */
 class TicketLogin implements SaslLogin {
   private exchange: GssapiClient | null = null;
 
@@ -90,7 +90,7 @@ class TicketLogin implements SaslLogin {
   heard(err: number, body: JuteReader): Move {
     const exchange = this.exchange!;
     if (err !== 0) {
-      // The service may have a new key, which only a new ticket fits.
+      // The service may have a new key, which requires a new ticket.
       this.client.tickets.forget(exchange.credential.service);
       return { fault: `refused the ticket for ${exchange.serviceName}; its log has the reason` };
     }

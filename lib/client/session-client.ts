@@ -20,11 +20,11 @@ import { watchByReading } from './watch-reads';
 import { WatchRegistry, type WatchOwner } from './watch-registry';
 
 /**
- * The package's client with one way out: every request is a promise with a timeout, and none waits in a queue for a
- * member that may never come back. What the requests are is `client.ts`.
+ * The base of the client: every request is a promise with a timeout, so none waits forever for a member that may never
+ * come back. The operations are in operations.ts.
  */
 
-/** What an operation gave, with the member that answered and the newest zxid it had then. */
+/** An operation's result, with the member that replied and its latest zxid at that time. */
 export interface Answered<T> {
   readonly value: T;
   readonly member: string;
@@ -43,16 +43,16 @@ export const jutemaxbufferDefault = 1_048_575;
 const replyBytesMaxDefault = 67_108_864;
 const connectTimeoutMsDefault = 3_000;
 const requestTimeoutMsDefault = 5_000;
-/** Requests under way at once, over everyone this console serves: a bound on memory, far above ordinary use. */
+/** The limit on a client's pending requests. It bounds memory, and is far above ordinary use. */
 export const requestsMax = 5_000;
-/** A session that broke a moment ago is usually back at once on another member: requests wait for that, no longer. */
+/** How long requests wait for a reconnection. A session usually resumes on another member at once. */
 const reattachWaitMs = 3_000;
 
 const eventNames = new Map<number, proto.EventName>(
   Object.entries(proto.eventTypes).map(([name, type]) => [type, name as proto.EventName]),
 );
 
-// The package exports a function that makes clients, not their class.
+// The package exports a factory function, but not the client's class.
 type PackageClient = ReturnType<typeof createClient>;
 export const PackageClientClass = Object.getPrototypeOf(createClient('localhost:1')).constructor as new (
   connectionString: string,
@@ -64,23 +64,23 @@ export class SessionClient extends PackageClientClass {
   private underWay = 0;
   private readonly requestTimeoutMs: number;
   private readonly requestBytesMax: number;
-  /** Empty where there is none. */
+  /** Empty if there is no chroot. */
   readonly chroot: string;
   private readonly onRequest: () => void;
   protected readonly onStat: NonNullable<ClientOptions['onStat']>;
   private readonly onRefused: NonNullable<ClientOptions['onRefused']>;
-  /** Told of errors in code that is the user's. */
+  /** Receives the errors that listeners and watchers throw. */
   readonly report: FaultReport;
   private readonly capabilities: Capabilities;
-  /** The newest zxid that was seen when watches were last set again by reading; null where all are set. */
+  /** The last zxid seen before the watches were lost, while they wait to be restored by reading. Otherwise null. */
   private unwatchedSince: bigint | null = null;
   private hasLostWatches = false;
-  /** Listeners do not know of the new session yet. */
+  /** Listeners have not been notified of the new session yet. */
   private isNewSession = false;
 
   constructor(options: ClientOptions) {
     super('localhost:1');
-    // One listener for each request that waits for the session; their number is bounded by their timeout.
+    // Each request that waits for the session adds a listener. The request timeout bounds their number.
     this.setMaxListeners(0);
     this.chroot = options.connection.chroot;
     this.onRequest = options.onRequest ?? (() => undefined);
@@ -93,7 +93,7 @@ export class SessionClient extends PackageClientClass {
     const connection = new Connection(
       {
         connection: options.connection,
-        // The protocol has 32 bits for it; members shorten it further.
+        // The protocol's field has 32 bits. Members reduce the timeout further.
         sessionTimeoutMs: Math.min(options.sessionTimeoutMs, timerMsMax),
         connectTimeoutMs: options.connectTimeoutMs ?? connectTimeoutMsDefault,
         replyBytesMax: options.replyBytesMax ?? replyBytesMaxDefault,
@@ -116,7 +116,7 @@ export class SessionClient extends PackageClientClass {
       this.watches.add(kind, this.toWire(path)),
     );
     connection.on('notification', (event: WatchNotification) => this.onNotification(event));
-    // Only a member older than 3.6 refuses; persistent watches are over then, and asking again would end the connection.
+    // Only members before 3.6 refuse. Drop the persistent watches, because a retry would close the connection.
     connection.on('watchesRefused', (member: string) => {
       for (const { code } of [ops.setWatches2, ops.addWatch]) this.capabilities.learn(member, code, false);
       this.watches.clearPersistent();
@@ -126,12 +126,12 @@ export class SessionClient extends PackageClientClass {
 
   // --- members that lack operations -------------------------------------------------------------------------------
 
-  /** Whether the member of this session is known to lack an operation: a call would reject with UNIMPLEMENTED. */
+  /** Whether the current member is known not to support an operation, so that a call would reject with UNIMPLEMENTED. */
   lacks(op: OpName): boolean {
     return this.knowledgeOf(ops[op]) === 'lacks';
   }
 
-  /** Whether the members keep this znode themselves: they let nobody delete it, and no copy of a tree has it. */
+  /** Whether this is a system znode, which members manage themselves. It cannot be deleted, and copies omit it. */
   isSystem(path: string): boolean {
     const wire = this.toWire(path);
     return isSystem(wire) || (isSystemOfKeeper(wire) && this.connectionManager.isKeeper);
@@ -141,7 +141,7 @@ export class SessionClient extends PackageClientClass {
     return this.connectionManager.knowledgeOf(code);
   }
 
-  /** The watches of this session for a new connection, as far as the member takes them. */
+  /** Returns the frames that restore this session's watches on a new connection, as far as the member supports them. */
   private watchFrames(member: string, lastZxid: bigint): Buffer[] {
     const knows = ({ code }: Op) => this.capabilities.of(member, code);
     const hasSetWatches = knows(ops.setWatches) === 'has';
@@ -164,7 +164,7 @@ export class SessionClient extends PackageClientClass {
       try {
         await this.watchByReading(this.unwatchedSince);
       } catch {
-        // The connection ended again. The next one comes back here.
+        // The connection was lost again. The next one will retry.
         return;
       }
       this.unwatchedSince = null;
@@ -185,14 +185,14 @@ export class SessionClient extends PackageClientClass {
     );
   }
 
-  /** Whoever listens is not ours: an error of one keeps nothing from the others. */
+  /** Isolates the listeners: if one throws, the others still get the event. */
   override emit(event: string | symbol, ...given: unknown[]): boolean {
     const listeners = this.rawListeners(event) as ((...given: unknown[]) => unknown)[];
     for (const listener of listeners) callSafely(listener.bind(this), given, this.report);
     return listeners.length > 0;
   }
 
-  /** Ends the session, and its ephemerals with it. Resolves once that is done, or cannot be. */
+  /** Closes the session, which deletes its ephemeral znodes. Resolves when it is closed or no member can be reached. */
   override close(): Promise<void> {
     return this.connectionManager.close();
   }
@@ -202,8 +202,8 @@ export class SessionClient extends PackageClientClass {
   }
 
   /**
-   * For how long the members certainly keep this session, if nothing more is heard from them: 0 where it may be over. What
-   * depends on the session, such as a lock, depends on this.
+   * How long this session is guaranteed to stay alive without further replies, or 0 if it may have expired. Anything
+   * that depends on the session, such as a lock, is only safe for this long.
    */
   get certainForMs(): number {
     return this.connectionManager.lease.leftMs;
@@ -213,12 +213,12 @@ export class SessionClient extends PackageClientClass {
     return this.connectionManager.lastZxid;
   }
 
-  /** Watches standing upstream for this session. */
+  /** The number of watches that this session has on the server. */
   get watchCount(): number {
     return this.watches.size;
   }
 
-  /** The address members see this console at, unless something translates it on the way. */
+  /** The local address of the connection. Members see the same address, unless NAT or a proxy changes it. */
   get localAddress(): string | null {
     const { socket } = this.connectionManager;
     return (socket as Partial<Socket> | undefined)?.localAddress ?? null;
@@ -229,13 +229,13 @@ export class SessionClient extends PackageClientClass {
     return () => this.off('status', listener);
   }
 
-  /** The session may have ended while this process was frozen; called before anything that members said meanwhile. */
+  /** Reports that the session may have expired while this process was paused, before buffered messages are handled. */
   onOverdue(listener: () => void): () => void {
     this.on('overdue', listener);
     return () => this.off('overdue', listener);
   }
 
-  /** After every (re)connection, once watches were set again. `newSession`: ephemerals of the last one are gone. */
+  /** Reports each (re)connection, after watches are restored. With `newSession`, the old ephemeral znodes are gone. */
   onAttached(listener: (how: { newSession: boolean }) => void): () => void {
     this.on('attached', listener);
     return () => this.off('attached', listener);
@@ -246,7 +246,7 @@ export class SessionClient extends PackageClientClass {
     return () => this.off('watch', listener);
   }
 
-  /** Persistent watches could not be set again on this member and are gone. */
+  /** Reports that the persistent watches were lost, because this member could not restore them. */
   onWatchesLost(listener: () => void): () => void {
     this.on('watchesLost', listener);
     return () => this.off('watchesLost', listener);
@@ -262,8 +262,8 @@ export class SessionClient extends PackageClientClass {
   }
 
   /**
-   * Nobody waits for `owner` any more, who set one-time watches on the paths: those that only it had are taken off. An owner
-   * does this once. Resolves when it is done, or cannot be.
+   * Releases the one-time watches of `owner` on the paths, and removes those that have no other owner. Call it once per
+   * owner. Resolves when the removal has succeeded or failed.
    */
   async releaseWatches(owner: WatchOwner, paths: readonly string[]): Promise<void> {
     const requests = paths.flatMap((path) => {
@@ -277,21 +277,21 @@ export class SessionClient extends PackageClientClass {
 
   private async removeWatch(path: string, type: 'children' | 'data'): Promise<void> {
     const fields = { path, type: proto.watcherTypes[type] };
-    // Where it fails, the watch stays until it fires.
+    // If this fails, the watch stays until it fires.
     await this.call(ops.removeWatches, proto.removeWatchesRequest, fields, () => undefined).catch(() => null);
   }
 
-  // --- the one way out --------------------------------------------------------------------------------------------
+  // --- sending requests -------------------------------------------------------------------------------------------
 
   protected toWire(path: string): string {
     if (this.chroot === '') return path;
-    // Behind the chroot /app it would be /appPATH, which lies outside.
+    // With the chroot /app, a relative path would become /appPATH, which is outside the chroot.
     if (!path.startsWith('/'))
       throw new KeeperError('BADARGUMENTS', { path, reason: 'the path does not start with /' });
     return path === '/' ? this.chroot : this.chroot + path;
   }
 
-  /** Members also report paths outside of the chroot, such as that of their configuration: these stay as they are. */
+  /** Removes the chroot. Paths outside it, such as that of the ensemble's configuration, are returned unchanged. */
   protected fromWire(path: string): string {
     if (path === this.chroot) return '/';
     return this.isBelowChroot(path) ? path.slice(this.chroot.length) : path;
@@ -305,7 +305,7 @@ export class SessionClient extends PackageClientClass {
     return { value, member, zxid: zxid > 0n ? zxid : this.lastZxid, at: Date.now() };
   }
 
-  /** An operation whose request is one record with a path. */
+  /** Sends an operation whose request is one record with a path. */
   protected call<
     Fields extends { path: string } | { path: string | null } | { prefixPath: string | null },
     T,
@@ -331,7 +331,7 @@ export class SessionClient extends PackageClientClass {
       );
     }
     if (this.underWay >= requestsMax) {
-      throw new ConnectionFault('busy', `${requestsMax} requests are under way`);
+      throw new ConnectionFault('busy', `${requestsMax} requests are already pending`);
     }
     const deadline = Date.now() + this.requestTimeoutMs;
     const { sessionNumber } = this.connectionManager;
@@ -339,7 +339,7 @@ export class SessionClient extends PackageClientClass {
     this.onRequest();
     try {
       if (!this.connectionManager.attached) await this.waitForSession(deadline);
-      // What was decided in one session may be wrong in the next: its locks are gone.
+      // A write may depend on locks of the old session, so it must not be sent in a new one.
       if (asked.op.write && sessionNumber !== this.connectionManager.sessionNumber)
         throw new ConnectionFault('sessionEnded', 'the session ended while the request waited to be sent');
       return await this.send(this.suited(asked), Math.max(1, deadline - Date.now()));
@@ -348,7 +348,7 @@ export class SessionClient extends PackageClientClass {
     }
   }
 
-  /** The request as this member takes it. An operation that it lacks would end the connection, so it is refused here. */
+  /** Adapts a request to the member. Throws for an unsupported operation, which would close the connection. */
   private suited<T>(asked: RequestShape<T>): RequestShape<T> {
     const replacement = asked.replace?.((op) => this.knowledgeOf(op)) ?? null;
     const shape = replacement === null ? asked : { ...asked, ...replacement };
@@ -381,7 +381,7 @@ export class SessionClient extends PackageClientClass {
     });
   }
 
-  /** A write whose answer was not seen may have happened; a read only failed; what was never sent is neither. */
+  /** Returns the error for a request without a reply: never sent, a failed read, or a write with an unknown outcome. */
   private unanswered<T>(
     request: ProtocolRequest,
     shape: RequestShape<T>,
@@ -406,7 +406,7 @@ export class SessionClient extends PackageClientClass {
       : new ConnectionFault('disconnected', why);
   }
 
-  /** Waits while a session is about to stand; refuses at once where none has stood for longer than that takes. */
+  /** Waits while the client connects or reconnects. Fails at once if the outage is longer than `reattachWaitMs`. */
   private async waitForSession(deadline: number): Promise<void> {
     while (!this.connectionManager.attached) {
       const refusal = this.refusal();

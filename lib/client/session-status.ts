@@ -5,31 +5,28 @@ import type { Capabilities } from './capabilities';
 import type { Dialer } from './dialer';
 import type { FaultReport } from './listeners';
 
-/** What a connection is told and what it tells. */
-
 export interface ConnectionOptions {
   readonly connection: ConnectionString;
   readonly sessionTimeoutMs: number;
-  /** For dialling, TLS and the session's handshake together, per member. */
+  /** The timeout per member for connecting, TLS and the session handshake together. */
   readonly connectTimeoutMs: number;
-  /** Replies above this are not kept: the request fails with `tooLarge` and the connection lives on. */
+  /** A larger reply is discarded: the request fails with `tooLarge`, and the connection stays open. */
   readonly replyBytesMax: number;
-  /** Takes a member without a quorum where none has one. */
+  /** Allows a read-only member if no member has a quorum. */
   readonly readOnly: boolean;
   readonly dialer: Dialer;
   readonly sasl: Login | KerberosClient | null;
   readonly random: () => number;
-  /** Told of errors in callbacks and watchers. */
+  /** Receives the errors of callbacks and watchers. */
   readonly report: FaultReport;
-  /** Which operations the members have. */
   readonly capabilities: Capabilities;
-  /** Frames that set the watches again on a new connection to a member, given the newest zxid seen. */
+  /** Returns the frames that restore the watches on a new connection, given the last zxid seen. */
   readonly watchFrames: (member: string, lastZxid: bigint) => Buffer[];
 }
 
 export type SessionState = 'connecting' | 'connected' | 'readOnly' | 'disconnected' | 'authFailed' | 'closed';
 
-/** The session as the console shows it. Times are epoch milliseconds. */
+/** The current state of the session. Times are epoch milliseconds. */
 export interface SessionStatus {
   readonly state: SessionState;
   readonly sessionId: bigint | null;
@@ -42,8 +39,8 @@ export interface SessionStatus {
 
 export interface WatchNotification {
   readonly type: number;
-  /** As the member wrote it, chroot included. */
+  /** The path as the member sent it, including the chroot. */
   readonly path: string;
-  /** From 3.9 on the zxid of the change; null before. */
+  /** The zxid of the change, or null for members before 3.9. */
   readonly zxid: bigint | null;
 }

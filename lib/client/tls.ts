@@ -5,7 +5,7 @@ import { systemAuthorities } from './authorities';
 import { dialFault } from './dial-fault';
 import { untilOpen } from './until-open';
 
-/** PEM texts; null where the system's authorities, or no client certificate, are meant. */
+/** PEM texts. A null `ca` means the system's CAs. A null `cert` and `key` mean no client certificate. */
 export interface ConnectionTls {
   readonly ca: string | null;
   readonly cert: string | null;
@@ -15,7 +15,7 @@ export interface ConnectionTls {
 
 const contextsMax = 100;
 
-/** By their texts: with hundreds of authorities, making one takes as long as many connections. */
+/** Cached by their PEM texts: creating a context with hundreds of CAs costs as much as many connections. */
 const contexts = new Map<string, tls.SecureContext>();
 
 function contextOf({ ca, cert, key }: Pick<ConnectionTls, 'ca' | 'cert' | 'key'>): tls.SecureContext {
@@ -31,8 +31,8 @@ function contextOf({ ca, cert, key }: Pick<ConnectionTls, 'ca' | 'cert' | 'key'>
 }
 
 /**
- * Speaks TLS on a stream that is open, whatever carries it. The other side must have a certificate for `host`, or for the name
- * in the settings. Without settings the system's authorities count.
+ * Starts TLS on any open stream. The peer's certificate must match the `servername` setting, or else `host`. Without
+ * settings, the system's CAs are trusted.
  */
 export async function secured(
   stream: Duplex,
@@ -41,7 +41,7 @@ export async function secured(
   signal: AbortSignal,
 ): Promise<tls.TLSSocket> {
   const { ca = null, cert = null, key = null, servername = null } = settings ?? {};
-  // A socket that was closed has none any more.
+  // Read it now, because a closed socket has no address.
   const address = (stream instanceof net.Socket && stream.remoteAddress) || null;
   let socket: tls.TLSSocket | null = null;
   try {
@@ -53,7 +53,7 @@ export async function secured(
     });
     return await untilOpen(socket, 'secureConnect', signal);
   } catch (error) {
-    // Node says so only of a certificate that it examined, and otherwise leaves it empty, against its types.
+    // Node sets this only after it has checked a certificate. Otherwise it is empty, despite its type.
     const isUntrusted = Boolean(socket?.authorizationError);
     throw dialFault(error, isUntrusted ? 'certificate' : 'tls', { address });
   }

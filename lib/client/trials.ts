@@ -6,23 +6,22 @@ import { isOptional, type Knowledge } from './capabilities';
 import { ProtocolRequest, type RawReply } from './protocol-request';
 
 /**
- * Operations that a member may not know, on one connection. A member that does not know one ends the connection, some with an
- * answer and some without, and everything else under way is lost. So such an operation is sent alone, and after a refusal
- * nothing is sent until it is clear whether the connection goes on.
+ * Tries operations that a member may not support. Such a member closes the connection, with or without a reply, which
+ * fails all other requests in flight. So a trial is sent alone, and after a refusal nothing is sent until it is clear
+ * whether the connection survived.
  */
 
 export interface TrialPorts {
   readonly knows: (code: number) => Knowledge;
   readonly learn: (code: number, has: boolean) => void;
-  /** Asks the member for a sign of life. */
   readonly ping: () => void;
 }
 
-/** A connection that a member ended for an operation that it does not know. */
+/** The outcome when a member closes the connection because of an unknown operation. */
 export interface TrialEnd {
-  /** The operation, where it is certain that the member did not do it; its callback is called by `deliver`. */
+  /** The request, if the member certainly did not execute it. `deliver` calls its callback. */
   readonly withdrawn: Packet | null;
-  /** To be called once the next connection is being made. */
+  /** Call this after the next connection attempt has started. */
   readonly deliver: () => void;
 }
 
@@ -30,7 +29,7 @@ const codeOf = ({ request }: Packet): number => request.header?.type ?? 0;
 
 export class Trials {
   private trial: Packet | null = null;
-  /** Give callers their refusals. Requests that were sent together may all be refused. */
+  /** Callbacks that deliver pending refusals. Several requests that were sent together may all be refused. */
   private refusals: (() => void)[] = [];
   private isHolding = false;
 
@@ -54,12 +53,12 @@ export class Trials {
     return 1;
   }
 
-  /** True where packets wait that may be sent now. */
+  /** Whether held packets may be sent now. */
   get mayGoOn(): boolean {
     return this.isHolding && this.trial === null && this.refusals.length === 0;
   }
 
-  /** An answer came; `deliver` is called at once, or when it is known what follows a refusal. */
+  /** Handles a reply. Calls `deliver` at once or, for a refusal, when it is known whether the connection survived. */
   answered(packet: Packet, err: number, deliver: () => void): void {
     const code = codeOf(packet);
     const isTrial = this.trial === packet;
@@ -74,12 +73,12 @@ export class Trials {
     deliver();
   }
 
-  /** The member answers pings: a refusal did not end the connection. */
+  /** Delivers the refusals after a ping reply has shown that the connection survived. */
   goesOn(): void {
     for (const deliver of this.refusals.splice(0)) deliver();
   }
 
-  /** The connection ended; null where that was for another reason. */
+  /** Handles the end of the connection. Returns null if no trial or refusal caused it. */
   ended(byMember: boolean, member: string): TrialEnd | null {
     const { trial } = this;
     this.trial = null;
@@ -89,7 +88,7 @@ export class Trials {
     if (trial === null || !byMember) return null;
     const code = codeOf(trial);
     this.ports.learn(code, false);
-    // A write may have been done before the connection ended for another reason.
+    // The connection may have closed for another reason, after the write was applied.
     if (isWrite(code)) return { withdrawn: null, deliver: () => undefined };
     const header = { xid: trial.request.header?.xid ?? 0, zxid: 0n, err: errorCodes.UNIMPLEMENTED };
     const reply: RawReply = { header, body: new JuteReader(Buffer.alloc(0)), member };

@@ -20,7 +20,7 @@ export function untilOpen<Stream extends Duplex>(
     const closed = (): void =>
       settle(() => reject(Object.assign(new Error('the connection was closed'), { code: 'ECONNRESET' })));
     stream.once(event, open).once('close', closed);
-    // It stays: an error that comes before somebody else listens must not end the process.
+    // This listener stays, so that an error before the caller adds its own does not crash the process.
     stream.on('error', (error) => settle(() => reject(error)));
     if (signal.aborted) abort();
     else signal.addEventListener('abort', abort);

@@ -5,9 +5,9 @@ import { ops, type Op } from '@/lib/protocol/ops';
 import * as proto from '@/lib/protocol/proto';
 
 /**
- * Sets one-time watches again on a member that has no setWatches, as older releases of ClickHouse Keeper: each by a read that
- * watches. What changed while there was no connection is found by the zxids of the answer, as a member with setWatches does.
- * A watch whose event is made up here stands at the member once more: one event too many does no harm, a missed one would.
+ * Restores one-time watches by reading, for members without setWatches (older ClickHouse Keeper releases). Missed
+ * changes are detected by the zxids in the reply, as setWatches does. A watch whose event is synthesised here remains
+ * set on the member: an extra event is harmless, but a missed one is not.
  */
 
 export type OneTimeKind = 'data' | 'exist' | 'child';
@@ -31,7 +31,7 @@ export function readOf({ kind, path }: OneTimeWatch): WatchRead {
     : { op: ops.exists, path, body, read: (reply) => proto.existsResponse.read(reply).stat };
 }
 
-/** The event that was missed since the zxid; null where there was none. `stat` is null where there is no such znode. */
+/** Returns the event that was missed since the zxid, or null. `stat` is null if the znode does not exist. */
 export function missedEvent(kind: OneTimeKind, stat: Stat | null, since: bigint): proto.EventName | null {
   if (stat === null) return kind === 'exist' ? null : 'NodeDeleted';
   if (kind === 'exist') return 'NodeCreated';
@@ -39,10 +39,10 @@ export function missedEvent(kind: OneTimeKind, stat: Stat | null, since: bigint)
   return stat.mzxid > since ? 'NodeDataChanged' : null;
 }
 
-/** Reads under way at once. */
+/** The number of concurrent reads. */
 const sideBySide = 100;
 
-/** Calls `onMissed` for each event that was missed. Rejects where the connection ends meanwhile. */
+/** Calls `onMissed` for each missed event. Rejects if the connection is lost meanwhile. */
 export async function watchByReading(
   watches: readonly OneTimeWatch[],
   since: bigint,

@@ -5,22 +5,22 @@ import { frameOf } from './protocol-request';
 import type { OneTimeWatch } from './watch-reads';
 
 /**
- * What this session watches, so that a new connection can be told again. One-time watches leave when they fire; the
- * member makes up for what they missed by comparing zxids. Persistent watches stay, and nothing makes up for them: who
- * uses them reads again after a new connection. Paths here include the chroot, as on the wire.
+ * Tracks a session's watches, to restore them on a new connection. One-time watches are removed when they fire, and the
+ * member detects their missed events by zxid. Persistent watches stay, but their missed events are lost, so their users
+ * must read again after a reconnection. Paths include the chroot, as on the wire.
  */
 export type WatchKind = 'data' | 'exist' | 'child' | 'persistent' | 'persistentRecursive';
 
 /**
- * Whom a one-time watch is for, where that matters: when nobody waits for it any more, it can be taken off the member. An object
- * of the caller's own; `true` in its place is for everybody.
+ * Any object that identifies the owner of a one-time watch, so that the watch can be removed when no owner needs it.
+ * Passing `true` instead sets a watch that stays until it fires.
  */
 export type WatchOwner = object;
 export type Watching = boolean | WatchOwner;
 
 const everybody: WatchOwner = {};
 
-/** Frames stay well below jute.maxbuffer; the reference client cuts at the same size. */
+/** Keeps frames well below jute.maxbuffer. Apache's client splits at the same size. */
 const setWatchesBytesMax = 131_072;
 
 type WatchLists = Record<WatchKind, string[]>;
@@ -32,11 +32,11 @@ function emptyLists(): WatchLists {
 const forEverybody: Set<WatchOwner> = new Set([everybody]);
 
 export class WatchRegistry {
-  /** By path: how many watches were asked for and not answered yet. */
+  /** The number of watch requests in flight, by path. */
   private readonly coming = new Map<string, number>();
-  /** Answers that come late set nothing for them. */
+  /** A late reply registers no watch for these owners. */
   private readonly released = new WeakSet<WatchOwner>();
-  /** By path: whom the watch is for. */
+  /** The owners of each watch, by kind and path. */
   private readonly paths: Record<WatchKind, Map<string, Set<WatchOwner>>> = {
     data: new Map(),
     exist: new Map(),
@@ -50,7 +50,7 @@ export class WatchRegistry {
     const owner = watching === true ? everybody : watching;
     if (this.released.has(owner)) return;
     const owners = this.paths[kind].get(path);
-    // Nearly all watches are for everybody: they share one set.
+    // Most watches have no specific owner, and share one set.
     if (owners === undefined)
       this.paths[kind].set(path, owner === everybody ? forEverybody : new Set([owner]));
     else if (!owners.has(owner)) this.paths[kind].set(path, new Set([...owners, owner]));
@@ -60,7 +60,6 @@ export class WatchRegistry {
     for (const kind of Object.keys(this.paths) as WatchKind[]) this.paths[kind].delete(path);
   }
 
-  /** Of what kinds the watches on a path are. */
   kindsOn(path: string): WatchKind[] {
     return (Object.keys(this.paths) as WatchKind[]).filter((kind) => this.paths[kind].has(path));
   }
@@ -69,7 +68,7 @@ export class WatchRegistry {
     for (const kind of kinds) this.paths[kind].delete(path);
   }
 
-  /** A watch is asked for; until `asked` is over, a request to take watches off the path could take off this one. */
+  /** Tracks a watch request in flight. Until it completes, removing the path's watches could remove this one too. */
   async whileAsked<Answer>(path: string, asked: Promise<Answer>): Promise<Answer> {
     this.coming.set(path, (this.coming.get(path) ?? 0) + 1);
     try {
@@ -82,8 +81,8 @@ export class WatchRegistry {
   }
 
   /**
-   * An owner waits no longer. Returns the kinds of watches on the path that nobody waits for now, and forgets them; none while
-   * another watch on it is asked for, or a persistent one stands.
+   * Releases an owner, and forgets the watches on the path that have no owner left. Returns their kinds for removal
+   * from the member, or none if the path has a persistent watch or a watch request in flight.
    */
   release(owner: WatchOwner, path: string): WatchKind[] {
     this.released.add(owner);
@@ -92,7 +91,7 @@ export class WatchRegistry {
       return owners.has(owner) && owners.delete(owner) && owners.size === 0;
     });
     for (const kind of free) this.paths[kind].delete(path);
-    // Older members take persistent watches off with the others.
+    // Older members remove persistent watches together with the others.
     const hasPersistent = this.kindsOn(path).some((kind) => kind.startsWith('persistent'));
     return this.coming.has(path) || hasPersistent ? [] : free;
   }
@@ -116,7 +115,7 @@ export class WatchRegistry {
     return Object.values(this.paths).reduce((sum, set) => sum + set.size, 0);
   }
 
-  /** One-time watches that an event of this type consumes. */
+  /** Removes the one-time watches that an event of this type consumes. */
   fired(type: number, path: string): void {
     const { data, exist, child } = this.paths;
     if (type === proto.eventTypes.NodeChildrenChanged) {
@@ -128,7 +127,7 @@ export class WatchRegistry {
     if (type === proto.eventTypes.NodeDeleted) child.delete(path);
   }
 
-  /** The setWatches frames for a new connection; setWatches2 only where there is something that needs it. */
+  /** Returns the setWatches frames for a new connection. Uses setWatches2 only for persistent watches. */
   frames(relativeZxid: bigint): Buffer[] {
     const frames: Buffer[] = [];
     let lists = emptyLists();

@@ -8,14 +8,14 @@ import { AddressTurns, lookup, ReachedAddresses } from './lookup';
 import type { ConnectionTls } from './tls';
 import { untilOpen } from './until-open';
 
-/** Ways to a member that need nothing in between. */
+/** The transports that need no jump host or proxy. */
 
-/** Begins a connection to a member, in place of a socket: through a tunnel, say. It emits `connect` when it is open. */
+/** Returns a custom socket to a member, for example through a tunnel. It must emit `connect` when it is open. */
 export type Dial = (member: Member) => net.Socket;
 
 /**
- * Connects from this machine. Where all addresses of a name are tried, each but the last has half of the time. Node's default is
- * a quarter of a second, which distant members do not keep.
+ * Connects directly. If all addresses of a name are tried, each but the last gets half of the timeout. Node's default
+ * of 250 ms is too short for distant members.
  */
 export function directly(resolve: LookupFunction = lookup): Way {
   const reached = new ReachedAddresses(resolve);
@@ -54,7 +54,7 @@ export function directly(resolve: LookupFunction = lookup): Way {
 const addressesOf = (answer: string | readonly LookupAddress[]): string =>
   typeof answer === 'string' ? answer : answer.map(({ address }) => address).join(', ');
 
-/** Takes the sockets that a program opens itself. */
+/** Uses the sockets that the caller's `dial` function opens. */
 export const through =
   (dial: Dial): Way =>
   (member, { signal }) =>
@@ -62,13 +62,12 @@ export const through =
 
 export interface Dialling {
   readonly tls?: ConnectionTls | null;
-  /** Begins the connections. With `tls`, TLS is spoken on them, unless its sockets do that already. */
+  /** Opens the sockets. With `tls`, the client starts TLS on them, unless they are TLS sockets already. */
   readonly dial?: Dial;
-  /** Opens the connections, in place of `dial` and `tls`. */
+  /** Opens the connections, instead of `dial` and `tls`. */
   readonly dialer?: Dialer;
 }
 
-/** How a client with these options connects. */
 export function dialerOf({ dialer, dial, tls = null }: Dialling): Dialer {
   if (dialer !== undefined) return dialer;
   if (dial === undefined) return dialerOver(directly(), { tls });

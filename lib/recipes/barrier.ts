@@ -19,9 +19,9 @@ import {
 } from './waiting';
 import { znodeOfId } from './znode-id';
 
-/** Barriers: nobody goes on before somebody says so, or before all are there. */
+/** Barriers block clients until one opens the barrier, or until all participants have arrived. */
 
-/** A gate: closed while its node is there. */
+/** A barrier that is closed while its znode exists. */
 export class Barrier {
   constructor(
     private readonly client: ZooKeeperClient,
@@ -37,7 +37,7 @@ export class Barrier {
     return ensureGone(this.client, this.path);
   }
 
-  /** Resolves when the gate is open. */
+  /** Resolves when the barrier is open. */
   async wait(options: WaitOptions = {}): Promise<void> {
     const { client, path } = this;
     await waitFor(
@@ -49,7 +49,7 @@ export class Barrier {
   }
 }
 
-/** The transaction that made a znode, null where there is none. Sets a watch only where there is something to wait for. */
+/** Returns a znode's czxid, or null if it does not exist. Sets a watch only if it exists. */
 async function madeBy(client: ZooKeeperClient, path: string, owner: WatchOwner): Promise<bigint | null> {
   try {
     return (await client.getData(path, owner)).value.stat.czxid;
@@ -59,7 +59,7 @@ async function madeBy(client: ZooKeeperClient, path: string, owner: WatchOwner):
   }
 }
 
-/** Says by its last change when the present round began. */
+/** The marker znode. Its mzxid is the start of the current round. */
 const ready = 'ready';
 
 interface Participant {
@@ -69,12 +69,12 @@ interface Participant {
 }
 
 /**
- * All begin together and all end together. Each participant is an ephemeral node: one whose session ends counts as having
- * left, so the others are not kept for ever. One that comes late, into a round that has begun, changes its node in the same
- * transaction in which it checks that the round goes on: the others see by that that it does not wait for the next one.
+ * Lets participants start together and finish together. Each participant is an ephemeral znode, so one whose session
+ * ends counts as having left. A latecomer updates its znode in the same transaction that checks that the round is still
+ * running. This shows the others that it is not waiting for the next round.
  */
 export class DoubleBarrier {
-  /** The transaction that began the round this participant is in. */
+  /** The zxid that started this participant's round. */
   private began: bigint | null = null;
   /** The session in which this participant last created its znode. */
   private stoodIn: bigint | null = null;
@@ -82,16 +82,16 @@ export class DoubleBarrier {
   constructor(
     private readonly client: ZooKeeperClient,
     private readonly path: string,
-    /** Differs between participants. */
+    /** Must be unique among the participants. */
     private readonly id: string,
     private readonly count: number,
     private readonly options: ZnodeOptions = {},
   ) {}
 
   /**
-   * Resolves when as many have entered as were agreed on; for one that comes later, while the others are still inside, at once.
-   * Given up before, it leaves again. Rejects with a RangeError where the id cannot be a name, and with IdTaken where another
-   * participant has it.
+   * Resolves when `count` participants have entered, or at once for a latecomer while the others are still inside. If
+   * the wait is cancelled, the participant leaves again. Rejects with a RangeError if the id is not a valid znode name,
+   * and with IdTaken if another participant uses it.
    */
   async enter(options: WaitOptions = {}): Promise<void> {
     const { client } = this;
@@ -107,20 +107,20 @@ export class DoubleBarrier {
       this.began = await waitFor(client, [this.mark, own], look, options);
     } catch (error) {
       if (error instanceof IdTaken) throw error;
-      // It may be standing up just now.
+      // The znode's creation may still be in flight.
       const leave = () => ensureEphemeralGone(client, own);
       looking.then(leave, leave).catch(client.report);
       throw error;
     }
   }
 
-  /** Resolves when all have left. */
+  /** Leaves the barrier, and resolves when all participants have left. */
   async leave(options: WaitOptions = {}): Promise<void> {
     const { client, began } = this;
     await ensureEphemeralGone(client, this.own, options);
     for (let other = await this.insider(began, options); other !== null;) {
       const { path, czxid } = other;
-      // It may have left already, and wait for the next round by the same name.
+      // It may already have left, and be waiting for the next round under the same name.
       const look = async (owner: WatchOwner) =>
         (await madeBy(client, path, owner)) === czxid ? undefined : true;
       await waitFor(client, path, look, options);
@@ -137,28 +137,28 @@ export class DoubleBarrier {
     return joinPath(this.path, ready);
   }
 
-  /** The transaction that began the round, when it has begun. */
+  /** Returns the zxid that started the round, or undefined if it has not started. */
   private async lookIn(owner: WatchOwner): Promise<bigint | undefined> {
     const { client, path, count } = this;
-    // Made again where a new session begins before all are there.
+    // Recreates the znode if the session changed before all participants arrived.
     const stood = await this.stand(owner);
     const mark = (await client.exists(this.mark, owner)).value;
-    // It joined late, and was not told so.
+    // An earlier late join succeeded, but its reply was lost.
     if (stood.version > 0) return mark?.mzxid ?? stood.mzxid;
     if (mark !== null && stood.czxid < mark.mzxid) return mark.mzxid;
-    // A mark from before this one came is of its round only while somebody is inside: it may have been left behind.
+    // An older marker belongs to a running round only while a participant is inside. Otherwise it is a leftover.
     if (mark !== null && (await this.insider(mark.mzxid)) !== null)
       return (await this.joinLate(mark)) ? mark.mzxid : this.lookIn(owner);
     const { children } = (await client.getChildren(path)).value;
     if (children.filter((child) => child !== ready).length < count) return undefined;
     const waiting = (await this.others()).filter(({ isLate }) => !isLate);
     if (waiting.length + 1 < count) return undefined;
-    // Whether an unanswered write happened or not, and whoever was faster: the mark tells.
+    // The marker shows the outcome, even if the reply was lost or another participant was faster.
     await this.begin(mark, waiting);
     return this.lookIn(owner);
   }
 
-  /** Begins the round if all still wait for it. `mark` is what an earlier round left. */
+  /** Starts the round if all participants are still waiting. `mark` is the marker left by an earlier round. */
   private async begin(mark: Stat | null, waiting: readonly Participant[]): Promise<void> {
     const { options } = this;
     const path = this.mark;
@@ -171,7 +171,7 @@ export class DoubleBarrier {
     ]);
   }
 
-  /** False where the round has ended meanwhile, or where that is not known. */
+  /** Returns false if the round has ended meanwhile, or if the outcome is unknown. */
   private joinLate(mark: Stat): Promise<boolean> {
     return this.tryAll([
       checkOf(this.mark, mark.version),
@@ -189,7 +189,7 @@ export class DoubleBarrier {
     }
   }
 
-  /** Somebody who is in the round and has not left; null where there is none. */
+  /** Returns a participant that is still in the round, or null. */
   private async insider(began: bigint | null, options: WaitOptions = {}): Promise<Participant | null> {
     const others = await this.others(options);
     return others.find(({ czxid, isLate }) => isLate || began === null || czxid < began) ?? null;
@@ -208,14 +208,14 @@ export class DoubleBarrier {
     const found = await readInTurn(names, async (name) => {
       const path = joinPath(parent, name);
       const { value } = await readWhenPossible(client, () => client.exists(path), options);
-      // What no session owns is no participant.
+      // Only ephemeral znodes are participants.
       if (value === null || value.ephemeralOwner === 0n) return null;
       return { path, czxid: value.czxid, isLate: value.version > 0 };
     });
     return found.filter((other) => other !== null);
   }
 
-  /** Removes the mark, unless the next round has begun. */
+  /** Deletes the marker, unless the next round has started. */
   private async endRound(began: bigint | null, options: WaitOptions): Promise<void> {
     const { client, mark } = this;
     const { value } = await readWhenPossible(client, () => client.exists(mark), options);
@@ -223,12 +223,12 @@ export class DoubleBarrier {
     try {
       await client.delete(mark, value.version);
     } catch (error) {
-      // Left behind, it does no harm.
+      // A leftover marker is harmless.
       if (!isConnectionFault(error) && !isKeeperError(error)) throw error;
     }
   }
 
-  /** This participant's znode, which is watched: another participant by the same id would replace it. */
+  /** Creates and watches this participant's znode. Another participant with the same id would replace it. */
   private async stand(owner: WatchOwner): Promise<Stat> {
     const { client, own, options } = this;
     for (;;) {
@@ -240,15 +240,15 @@ export class DoubleBarrier {
         if (watched !== null && watched.czxid === there.czxid) return watched;
         continue;
       }
-      // A znode of an earlier session would go with that session. One that replaced that of the present session is another's.
+      // A znode of an earlier session may be replaced. One that replaced this session's belongs to another participant.
       if (there !== null && (there.ephemeralOwner === 0n || this.stoodIn === sessionId))
-        throw new IdTaken(`${own} is not this participant's: each participant needs an id of its own`);
+        throw new IdTaken(`${own} belongs to another participant: each participant needs a unique id`);
       try {
         if (there !== null) await ensureGone(client, own);
         await client.create(own, null, options.acl ?? openAcl, 'ephemeral');
       } catch (error) {
         if (isKeeperError(error, 'NONODE')) await ensurePath(client, this.path, options);
-        // The member that is read from may not know it yet.
+        // The connected member may not have seen the znode yet.
         else if (isKeeperError(error, 'NODEEXISTS')) await client.sync(own);
         else if (!isConnectionFault(error, 'outcomeUnknown')) throw error;
       }

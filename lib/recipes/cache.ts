@@ -8,7 +8,7 @@ import { isKeeperError } from '@/lib/protocol/errors';
 import { joinPath, nodeName, parentPath } from '@/lib/protocol/path';
 import { readWhenPossible } from './wait-for';
 
-/** A copy of a znode and of what is below it, kept up to date by one-time watches, which every member knows. */
+/** A copy of a subtree, kept up to date with one-time watches, which every server version supports. */
 
 export interface CachedNode {
   readonly path: string;
@@ -16,22 +16,22 @@ export interface CachedNode {
   readonly stat: Stat;
 }
 
-/** `node` is what it is now; what it was last, where it was removed. */
+/** `node` is the new state or, for `removed`, the last state. */
 export interface CacheChange {
   readonly kind: 'added' | 'changed' | 'removed';
   readonly node: CachedNode;
 }
 
 export interface CacheOptions {
-  /** How many levels below the path are kept: 0 for the znode alone, 1 for its children too; all where it is left out. */
+  /** How many levels below the path are cached: 0 for only the znode, 1 to include its children. Default: all. */
   readonly depth?: number;
-  /** Hears of znodes that cannot be read; the others are kept. */
+  /** Called for znodes that cannot be read. The others are still cached. */
   readonly onFault?: (error: unknown) => void;
 }
 
-/** Reads of one cache at a time, so that a large tree is no burden to its members. */
+/** The limit on concurrent reads per cache, so that a large tree does not overload the members. */
 const readsMax = 32;
-/** Watches of one cache that are taken off at a time. */
+/** The number of watches that are removed per batch. */
 const releasesMax = 100;
 
 type Part = 'data' | 'children';
@@ -43,7 +43,7 @@ export class Cache {
   private readonly ending = new AbortController();
   private readonly changeListeners = new Set<(change: CacheChange) => void>();
   private readonly settledListeners = new Set<() => void>();
-  /** `data:/path` and `children:/path` that are to be read. */
+  /** The pending reads, as `data:/path` and `children:/path`. */
   private readonly wanted = new Set<string>();
   private readonly reading = new Set<string>();
   private readonly depth: number;
@@ -55,14 +55,14 @@ export class Cache {
     readonly path: string,
     { depth = Number.POSITIVE_INFINITY, onFault = () => undefined }: CacheOptions = {},
   ) {
-    // Node warns of more than ten.
+    // Node warns above ten listeners.
     setMaxListeners(2 * readsMax, this.ending.signal);
     this.depth = depth;
     this.onFault = onFault;
     this.offs = [
       client.onWatch((event) => this.onEvent(event)),
       client.onAttached(({ newSession }) => {
-        // Members that were set back tell of no change.
+        // Read everything again, because members whose data was rolled back send no events.
         if (newSession) for (const known of this.nodes.keys()) this.want(known);
       }),
     ];
@@ -73,7 +73,7 @@ export class Cache {
     return this.nodes.get(path) ?? null;
   }
 
-  /** By name. */
+  /** Returns the cached children, sorted by name. */
   childrenOf(path: string): CachedNode[] {
     const found = [...(this.names.get(path) ?? [])].sort().map((name) => this.get(joinPath(path, name)));
     return found.filter((node) => node !== null);
@@ -83,12 +83,12 @@ export class Cache {
     return this.nodes.size;
   }
 
-  /** Nothing is being read: this is how the members have it, as far as they told. */
+  /** Whether no reads are pending, so that the cache reflects all events received so far. */
   get isSettled(): boolean {
     return this.wanted.size === 0 && this.reading.size === 0;
   }
 
-  /** Resolves when everything was read that was there. */
+  /** Resolves when no reads are pending. */
   async settled(): Promise<void> {
     while (!this.isSettled && !this.ending.signal.aborted)
       await new Promise<void>((resolve) => {
@@ -104,7 +104,7 @@ export class Cache {
     return () => this.changeListeners.delete(listener);
   }
 
-  /** Called after one or more changes, when everything they brought was read. */
+  /** Calls the listener each time the last pending read completes. Returns a function that unsubscribes. */
   onSettled(listener: () => void): () => void {
     this.settledListeners.add(listener);
     return () => this.settledListeners.delete(listener);
@@ -148,7 +148,7 @@ export class Cache {
   private run(): void {
     for (const task of this.wanted) {
       if (this.reading.size >= readsMax) return;
-      // A change that came while the znode was read is read after that.
+      // If the znode is being read, a new change waits for that read to finish.
       if (this.reading.has(task)) continue;
       this.wanted.delete(task);
       this.reading.add(task);
@@ -194,7 +194,7 @@ export class Cache {
     for (const name of names) if (!before.has(name)) this.want(joinPath(path, name));
   }
 
-  /** Its parent's children tell when it comes back; of the topmost znode its own watch does. */
+  /** Handles a missing znode. The parent's child watch reports its return; the root needs a watch of its own. */
   private async missing(path: string): Promise<void> {
     this.forget(path);
     if (path !== this.path) return;
@@ -204,7 +204,7 @@ export class Cache {
     if (found !== null && found.value !== null) this.want(path);
   }
 
-  // --- what is known ----------------------------------------------------------------------------------------------
+  // --- cached state -----------------------------------------------------------------------------------------------
 
   private depthOf(path: string): number {
     if (path === this.path) return 0;
@@ -216,13 +216,13 @@ export class Cache {
     return this.names.get(parentPath(path));
   }
 
-  /** The znode and all below it. */
+  /** Evicts the znode and its descendants. */
   private forget(path: string): void {
     for (const name of this.names.get(path) ?? []) this.forget(joinPath(path, name));
     this.names.delete(path);
     const node = this.nodes.get(path);
     this.nodes.delete(path);
-    // It counts as new where it is made again before its parent is read.
+    // So it counts as new if it is recreated before its parent is read.
     if (path !== this.path) this.siblingsOf(path)?.delete(nodeName(path));
     if (node !== undefined) this.tell('removed', node);
   }

@@ -11,13 +11,13 @@ import { untilWorthRepeating, waitFor } from './wait-for';
 import { getIfThere, readWhenPossible } from './waiting';
 
 /**
- * One worker's claim to an item of a queue: an ephemeral znode with the item's name. Its value is a token, because another worker
- * can have a claim of the same name later.
+ * A worker's claim on a queue item: an ephemeral znode with the item's name. Its value is a unique token, because
+ * another worker may later create a claim with the same name.
  */
 export class Claim {
   private readonly token = Buffer.from(randomUUID());
   readonly guard: SessionGuard;
-  /** How it ended: true where the item was done. The first call decides. */
+  /** The outcome: true if the item was completed. The first call decides. */
   private ending: Promise<boolean> | null = null;
 
   constructor(
@@ -28,7 +28,9 @@ export class Claim {
     this.guard = new SessionGuard(client);
   }
 
-  /** The item's data; null where another has it, or where the session ended. Rejects with NONODE where the parent is missing. */
+  /**
+   * Returns the item's data, or null if it is taken or the session ended. Rejects with NONODE if the parent is missing.
+   */
   async take(acl: readonly Acl[]): Promise<Buffer | null> {
     try {
       const found = (await this.mark(acl)) ? await valueOf(this.client, this.item) : null;
@@ -39,7 +41,7 @@ export class Claim {
       await this.giveBack();
       return null;
     } catch (error) {
-      // Nobody knows of this claim: it must not keep the item from others.
+      // The caller never receives this claim, so it must not block the item.
       this.giveBack().catch((fault: unknown) => {
         if (!isPassing(fault)) this.client.report(fault);
       });
@@ -47,7 +49,7 @@ export class Claim {
     }
   }
 
-  /** False where another has it. */
+  /** Creates the claim. Returns false if another worker has taken the item. */
   private async mark(acl: readonly Acl[]): Promise<boolean> {
     const { client, item, path, token } = this;
     try {
@@ -66,7 +68,7 @@ export class Claim {
     }
   }
 
-  /** If somebody removes the claim, another worker can have the item. */
+  /** Watches the claim: if it is deleted, another worker can take the item. */
   private watch(): void {
     const { client, guard, path, token } = this;
     const over = new AbortController();
@@ -83,7 +85,7 @@ export class Claim {
     });
   }
 
-  /** Removes the item. False where the claim was lost or given back, so that another may do it again. */
+  /** Deletes the item. Returns false if the claim was lost or released, so that another worker may process it again. */
   done(): Promise<boolean> {
     return this.end(() => this.finish());
   }
@@ -95,7 +97,7 @@ export class Claim {
   private end(work: () => Promise<boolean>): Promise<boolean> {
     if (this.ending === null) {
       this.ending = work();
-      // What failed can be tried again.
+      // Allow a retry after a failure.
       this.ending.catch(() => (this.ending = null));
     }
     return this.ending;
@@ -116,7 +118,7 @@ export class Claim {
         if (isPassing(error))
           await untilWorthRepeating(client, { signal: guard.lost }).catch(() => undefined);
         else if (!isConnectionFault(error, 'outcomeUnknown')) throw error;
-        // Items are never taken away but by whoever has the claim.
+        // Only the claim's holder deletes an item, so the delete succeeded.
         else if ((await valueOf(client, item)) === null && !guard.isOver) {
           guard.end();
           return true;
@@ -126,7 +128,7 @@ export class Claim {
     return this.release();
   }
 
-  /** Removes the claim, unless it is another's by now: after a lost session, or after an answer that was lost. */
+  /** Deletes the claim, unless it now belongs to another worker (after a lost session or a lost reply). */
   private async release(): Promise<false> {
     const { client, path, token } = this;
     this.guard.end();
@@ -149,7 +151,7 @@ export class Claim {
   }
 }
 
-/** As of now at the leader; null where there is no such node. */
+/** Reads the znode after a `sync`. Returns null if it does not exist. */
 async function valueOf(client: ZooKeeperClient, path: string): ReturnType<typeof getIfThere> {
   const { found } = await readWhenPossible(client, async () => {
     await client.sync(path);

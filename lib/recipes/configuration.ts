@@ -5,12 +5,12 @@ import { parentPath } from '@/lib/protocol/path';
 import { follow, type Subscription } from './subscription';
 import { ensurePath, getIfThere, type ZnodeOptions } from './waiting';
 
-/** Configuration that many read and few write: a node's value, published with a check of what it replaces. */
+/** Configuration with many readers and few writers: a znode's value, published with a version check. */
 
 export interface Published {
   readonly data: Buffer;
   readonly version: number;
-  /** The transaction that created the znode. A znode that was created anew begins with version 0 again. */
+  /** The transaction that created the znode. A recreated znode starts at version 0 again. */
   readonly czxid?: bigint;
 }
 
@@ -21,7 +21,7 @@ export class Configuration {
     private readonly options: ZnodeOptions = {},
   ) {}
 
-  /** Null where nothing was published. */
+  /** Returns the current value, or null if nothing was published. */
   async read(): Promise<Published | null> {
     const found = await getIfThere(this.client, this.path);
     if (found === null) return null;
@@ -30,8 +30,9 @@ export class Configuration {
   }
 
   /**
-   * Replaces what `read` gave (null: nothing was there); the new version. Rejects with BADVERSION, NONODE or NODEEXISTS where
-   * somebody else was faster, and with a ConnectionFault `outcomeUnknown` where the answer was lost: read again.
+   * Replaces the value that `read` returned (null if there was none), and returns the new version. Rejects with
+   * BADVERSION, NONODE or NODEEXISTS if another client was faster. Rejects with a ConnectionFault of kind
+   * `outcomeUnknown` if the reply was lost: read again in that case.
    */
   async publish(data: Uint8Array, before: Published | null): Promise<number> {
     const { client, path, options } = this;
@@ -44,25 +45,23 @@ export class Configuration {
   }
 
   /**
-   * Members compare versions only, so this is asked before. `sync` lets a member that is behind learn of a new znode first. What
-   * is deleted and created anew between this answer and the write, within milliseconds, is replaced.
+   * Checks that the znode was not recreated, because members compare only versions. `sync` lets a lagging member catch
+   * up first. A znode that is recreated in the milliseconds between this check and the write is still overwritten.
    */
   private async checkSame(czxid: bigint): Promise<void> {
     const { client, path } = this;
     const [, { value }] = await Promise.all([client.sync(path), client.exists(path)]);
     if (value !== null && value.czxid !== czxid)
-      throw new KeeperError('BADVERSION', { path, reason: 'it was deleted and created anew' });
+      throw new KeeperError('BADVERSION', { path, reason: 'it was deleted and recreated' });
   }
 
-  /**
-   * Tells the value at once and whenever somebody writes it; null where there is none. Values in quick succession may be skipped.
-   */
+  /** Calls the listener with the current value (null if none), and after each write. Rapid updates may be skipped. */
   subscribe(
     listener: (published: Published | null) => void,
     onFault?: (error: unknown) => void,
   ): Subscription {
     const { client, path } = this;
-    // A new connection reads it again, too.
+    // A reconnection also reads the value, so duplicates must be suppressed.
     let told: string | null = null;
     return follow(
       client,

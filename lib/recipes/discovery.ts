@@ -3,13 +3,13 @@ import { Group, type GroupMember, type Joined } from './membership';
 import type { Subscription } from './subscription';
 import { reasonOf, type WaitOptions } from './wait-for';
 
-/** Services that say where they are, and callers that spread their work over those that are there. */
+/** Service discovery: instances register their addresses, and callers balance their work across them. */
 
 export interface Instance {
   readonly id: string;
-  /** `host:port`, or whatever callers understand. */
+  /** `host:port`, or any other format that callers understand. */
   readonly address: string;
-  /** Its share of the work compared with the others'; above 0. */
+  /** The instance's relative share of the work. Must be above 0. */
   readonly weight: number;
 }
 
@@ -22,10 +22,10 @@ export function registerInstance(
   return new Group(client, path).join(id, Buffer.from(JSON.stringify({ address, weight })), onFault);
 }
 
-/** The instances of one service as they come and go, and whose turn it is. */
+/** Tracks the instances of one service, and selects among them by weight. */
 export class Balancer {
   private instances: readonly Instance[] = [];
-  /** How much each is owed, by id: smooth weighted round-robin. */
+  /** Each instance's credit for smooth weighted round-robin, by id. */
   private credits = new Map<string, number>();
   private readonly subscription: Subscription;
   private readonly waiting = new Set<() => void>();
@@ -43,7 +43,7 @@ export class Balancer {
     return this.instances;
   }
 
-  /** Whose turn it is, by weight and evenly spread; null where nobody is there. */
+  /** Returns the next instance by weighted round-robin, or null if there is none. */
   next(): Instance | null {
     let best: Instance | null = null;
     let sum = 0;
@@ -57,7 +57,9 @@ export class Balancer {
     return best;
   }
 
-  /** Resolves with the next list in which as many are there. Rejects when the balancer is ended or the client closed. */
+  /**
+   * Resolves when at least `count` instances are registered. Rejects if the balancer is ended or the client is closed.
+   */
   async atLeast(count: number, { signal }: WaitOptions = {}): Promise<readonly Instance[]> {
     const ends = AbortSignal.any([this.ending.signal, ...(signal === undefined ? [] : [signal])]);
     while (this.instances.length < count) await this.nextList(ends);
@@ -92,7 +94,7 @@ export class Balancer {
   }
 }
 
-/** What others wrote is not to be trusted: an entry that says nothing sensible is no instance. */
+/** Validates an entry, which other clients wrote. Returns null if it is invalid. */
 function instanceOf({ id, data }: GroupMember): Instance | null {
   try {
     const { address, weight } = JSON.parse(data.toString()) as Partial<Instance>;

@@ -8,26 +8,29 @@ import type { Hold } from './session-guard';
 import type { WatchOwner } from '@/lib/client/watch-registry';
 import { waitFor } from './wait-for';
 
-/** A lock, or another place among holders, that is held. */
+/** A lock or a semaphore lease that is held. */
 export interface Held {
-  /** The node that stands for it. */
+  /** The holder's znode. */
   readonly path: string;
-  /** Greater than of everybody who held it before: hand it to what the lock protects, which refuses a smaller one. */
+  /** A fencing token, greater than that of every earlier holder. The protected resource should reject smaller ones. */
   readonly fence: bigint;
-  /** Aborted when the lock is lost with its session, or may be: stop what it protects. */
+  /** Aborted when the lock is lost, or may be lost. Stop the protected work then. */
   readonly lost: AbortSignal;
   readonly hold: Hold;
-  /** For how long nobody else can have it; 0 where it may be lost or was released. A process that was frozen can rely on this at once. */
+  /**
+   * How long the lock is guaranteed to be held, or 0 if it may be lost or was released. Correct even immediately after
+   * the process was paused.
+   */
   readonly certainForMs: number;
-  /** Tells when the connection is gone (`suspended`) and back (`certain`), and when the lock is lost. */
+  /** Reports when the connection is lost (`suspended`) or restored (`certain`), and when the lock is lost. */
   onHold(listener: (hold: Hold) => void): () => void;
-  /** Somebody asks for the lock (`Lock.revoke`). Whether and when to release it is the holder's choice. */
+  /** Reports a request to release the lock (`Lock.revoke`). The holder decides whether and when to do so. */
   onRevoke(listener: () => void): () => void;
-  /** Lets the next one in, also where the lock was given up for lost and the session came back. */
+  /** Releases the lock. Call it after `lost` too, because the session may have survived. */
   release(): Promise<void>;
 }
 
-/** What Curator writes into the znode of a holder that it asks to let go. */
+/** The value that Curator writes to a holder's znode to request a release. */
 const revokeText = '__REVOKE__';
 
 export async function askToRelease(client: ZooKeeperClient, path: string): Promise<void> {
@@ -76,7 +79,7 @@ export function hold(client: ZooKeeperClient, place: Place): Held {
   };
 }
 
-/** Whoever removes the znode of a holder lets the next one in: the holder is told. */
+/** Watches the holder's znode for revoke requests, and for deletion, which passes the lock on. */
 function watchOwn(
   client: ZooKeeperClient,
   { path, guard }: Place,

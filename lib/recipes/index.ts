@@ -1,4 +1,4 @@
-/** `import … from 'zoodeck/recipes'`: what ZooKeeper is used for, over a client of `zoodeck/client`. */
+/** `import … from 'zoodeck/recipes'`: locks, elections, queues and other recipes, built on `zoodeck/client`. */
 
 export { Barrier, DoubleBarrier } from './barrier';
 export { Cache, type CacheChange, type CachedNode, type CacheOptions } from './cache';

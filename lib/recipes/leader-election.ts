@@ -11,18 +11,18 @@ import { readInTurn } from './read-in-turn';
 import { SessionLost } from './session-guard';
 import { getIfThere, readWhenPossible, type WaitOptions, type ZnodeOptions } from './waiting';
 
-/** One leads, the others stand by, and one of them takes over when it goes: a lock whose holder does the leader's work. */
+/** Leader election: a lock whose holder is the leader. The other candidates wait to take over. */
 
-/** The leader's work. It must stop when its signal is aborted: another may lead then. */
+/** The leader's work. It must stop when the signal is aborted, because another candidate may then lead. */
 export type Lead = (signal: AbortSignal, fence: bigint, held: Held) => Promise<void>;
 
 export interface Candidacy {
-  /** Resolves once the candidate stands for election no longer, and its place is given up. */
+  /** Withdraws the candidate. Resolves when it has left the election. */
   end(): Promise<void>;
 }
 
 export interface StandOptions {
-  /** Hears of errors of the leader's work and of refused requests; the candidate stands again. A warning where it is left out. */
+  /** Receives errors of the leader's work and of rejected requests, before a retry. Defaults to a warning. */
   readonly onFault?: (error: unknown) => void;
 }
 
@@ -30,14 +30,15 @@ export class LeaderElection {
   constructor(
     private readonly client: ZooKeeperClient,
     private readonly path: string,
-    /** How this candidate is known to those who ask who leads. */
+    /** The id that `leader()` and `candidates()` report for this candidate. */
     private readonly id: string,
     private readonly options: ZnodeOptions = {},
   ) {}
 
   /**
-   * Stands for election until it is ended or the client is closed. `lead` runs while this candidate leads. Whoever returns from it
-   * gives up the office and stands again, and so does one whose session was lost. `fence` grows with every leader.
+   * Takes part in the election until the candidacy is ended or the client is closed. `lead` runs while this candidate
+   * is the leader. When it returns, or the session is lost, the candidate rejoins the election. `fence` increases with
+   * each leader.
    */
   stand(lead: Lead, { onFault = this.client.report }: StandOptions = {}): Candidacy {
     const ending = new AbortController();
@@ -61,7 +62,7 @@ export class LeaderElection {
         faults = 0;
       } catch (error) {
         if (ended.aborted || isConnectionFault(error, 'closed')) return;
-        // A new session stands again at once; what fails for another reason would fail again at once.
+        // Rejoin at once with a new session. Other errors need a backoff, because they would recur.
         if (error instanceof SessionLost) continue;
         tell(error);
         faults += 1;
@@ -70,16 +71,16 @@ export class LeaderElection {
     }
   }
 
-  /** The leader's id; null where nobody leads. */
+  /** Returns the leader's id, or null if there is no leader. */
   async leader(options: WaitOptions = {}): Promise<string | null> {
     const [first] = await this.names(options);
     const found = first === undefined ? null : await getIfThere(this.client, joinPath(this.path, first));
     if (found !== null) return found.data.toString();
-    // It went between the two reads.
+    // The leader left between the two reads.
     return first === undefined ? null : this.leader(options);
   }
 
-  /** Ids of all candidates: the leader, then who follows it in what order. */
+  /** Returns the ids of all candidates: first the leader, then its successors in order. */
   async candidates(options: WaitOptions = {}): Promise<string[]> {
     const names = await this.names(options);
     const found = await readInTurn(names, (name) => getIfThere(this.client, joinPath(this.path, name)));
@@ -97,7 +98,7 @@ export class LeaderElection {
   }
 }
 
-/** One term of office. Work that ends by its signal has done what it should. */
+/** Runs one term as the leader. An abort by the signal is not an error. */
 async function serveTerm(lead: Lead, held: Held, ended: AbortSignal): Promise<void> {
   const signal = AbortSignal.any([held.lost, ended]);
   try {

@@ -3,19 +3,16 @@ import type { Lock, LockOptions } from './lock';
 
 /** Several locks that are held together. */
 export interface HeldTogether {
-  /** In the order of their paths, each with its own fence. */
+  /** Sorted by path. Each has its own fencing token. */
   readonly held: readonly Held[];
   /** Aborted as soon as one of them is lost. */
   readonly lost: AbortSignal;
-  /** For how long nobody else can have any of them. */
+  /** How long all of the locks are guaranteed to be held. */
   readonly certainForMs: number;
   release(): Promise<void>;
 }
 
-/**
- * Takes all locks or none. They are taken in the order of their paths, so that two who want some of the same locks cannot wait
- * for each other.
- */
+/** Acquires all locks or none. They are acquired in path order, which prevents deadlocks between overlapping sets. */
 export class LockOfSeveral {
   private readonly locks: readonly Lock[];
 
@@ -49,7 +46,7 @@ export class LockOfSeveral {
     };
   }
 
-  /** Does the work while it holds all of them. The work must stop when one is lost. */
+  /** Runs the work while holding all locks. The work must stop if one is lost. */
   async run<Result>(
     work: (held: HeldTogether) => Promise<Result>,
     options: LockOptions = {},
@@ -63,7 +60,7 @@ export class LockOfSeveral {
   }
 }
 
-/** The last one first, so that whoever wants all of them does not come to a lock that is still held. */
+/** Releases in reverse order, so that the next client does not run into a lock that is still held. */
 async function releaseAll(held: readonly Held[]): Promise<void> {
   for (const each of held.toReversed()) await each.release();
 }

@@ -12,30 +12,30 @@ export type { Held } from './held';
 export { blockerOf, type LockMode, type LockNames } from './lock-names';
 
 /**
- * Locks, exclusive and shared: ZooKeeper's recipe of a queue of ephemeral sequential nodes, each of which watches only the
- * one it waits for, so that a release wakes one waiter and not all.
+ * Exclusive and shared locks, by ZooKeeper's recipe: a queue of ephemeral sequential znodes. Each waiter watches only
+ * the znode that blocks it, so a release does not wake all waiters.
  */
 
 export interface LockOptions extends WaitOptions {
   readonly mode?: LockMode;
-  /** Told to whoever looks at the queue: who waits, and what for. */
+  /** The value of the queued znode, for example who is waiting and why. */
   readonly data?: Uint8Array | null;
 }
 
 export interface TryOptions extends LockOptions {
-  /** How long to wait for the turn; not at all where it is left out. */
+  /** How long to wait for the lock. The default is 0. */
   readonly withinMs?: number;
 }
 
 export class Lock {
   constructor(
     private readonly client: ZooKeeperClient,
-    /** Its parent node, made where it is missing. */
+    /** The lock's parent znode. It is created if it does not exist. */
     readonly path: string,
     private readonly options: ZnodeOptions & { readonly names?: LockNames } = {},
   ) {}
 
-  /** Waits for its turn. Rejects with the signal's reason, or with SessionLost where the session ends while waiting. */
+  /** Waits for the lock. Rejects with the signal's reason, or with SessionLost if the session ends meanwhile. */
   async acquire({ mode = 'exclusive', data = null, signal }: LockOptions = {}): Promise<Held> {
     for (;;) {
       const place = (await this.stand(mode, data, signal, true))!;
@@ -47,12 +47,12 @@ export class Lock {
         )
       )
         return hold(this.client, place);
-      // Somebody removed its znode, and who comes behind it does not wait for it: it queues again.
+      // The znode was deleted, so later waiters no longer wait for it. Queue again.
       place.guard.end();
     }
   }
 
-  /** Null where it is not its turn in time. */
+  /** Returns null if the lock is not acquired within `withinMs`. */
   async tryAcquire({ withinMs = 0, ...options }: TryOptions = {}): Promise<Held | null> {
     if (withinMs > 0) return within(withinMs, options, (given) => this.acquire(given));
     const { mode = 'exclusive', data = null, signal } = options;
@@ -65,7 +65,7 @@ export class Lock {
     return null;
   }
 
-  /** Does the work while it holds the lock. The work must stop when the lock is lost. */
+  /** Runs the work while holding the lock. The work must stop if the lock is lost. */
   async run<Result>(work: (held: Held) => Promise<Result>, options: LockOptions = {}): Promise<Result> {
     const held = await this.acquire(options);
     try {
@@ -75,13 +75,13 @@ export class Lock {
     }
   }
 
-  /** Asks those who hold the lock now to let it go; they need not (`Held.onRevoke`). */
+  /** Asks the current holders to release the lock. They may ignore the request (`Held.onRevoke`). */
   async revoke(options: WaitOptions = {}): Promise<void> {
     for (const name of holdersOf(await this.queue(options.signal)))
       await askToRelease(this.client, joinPath(this.path, name));
   }
 
-  /** Null where it would have to wait before it can stand in line, and is not patient. */
+  /** Joins the queue. Returns null if that requires waiting for new sequence numbers, and `isPatient` is false. */
   private stand(
     mode: LockMode,
     data: Uint8Array | null,
@@ -98,7 +98,7 @@ export class Lock {
     });
   }
 
-  /** Nobody must wait for one who has gone. */
+  /** Leaves the queue if the work fails, so that the znode does not block others. */
   private async orLeave<Result>(place: Place, work: Promise<Result>): Promise<Result> {
     try {
       return await work;
@@ -108,7 +108,7 @@ export class Lock {
     }
   }
 
-  /** True when it is this one's turn, false where its own znode is gone. */
+  /** Waits for the lock. Returns false if the waiter's own znode was deleted. */
   private async turnOf({ name }: Place, signal: AbortSignal): Promise<boolean> {
     for (;;) {
       const children = await this.queue(signal);
@@ -120,7 +120,7 @@ export class Lock {
     }
   }
 
-  /** Empty also where the parent is missing. */
+  /** Returns the children, or none if the parent does not exist. */
   private async queue(signal?: AbortSignal): Promise<string[]> {
     const { client, path } = this;
     try {
@@ -131,7 +131,7 @@ export class Lock {
     }
   }
 
-  /** A read sets no watch where there is nothing to read, as `exists` would. */
+  /** Uses `getData`, because `exists` would leave a watch on a znode that is already gone. */
   private async untilGone(name: string, signal: AbortSignal): Promise<void> {
     const { client, path } = this;
     const blocker = joinPath(path, name);
@@ -139,7 +139,7 @@ export class Lock {
       await waitFor(client, blocker, (owner) => isGone(client.getData(blocker, owner)), { signal });
     } catch (error) {
       if (!isKeeperError(error, 'NOAUTH')) throw error;
-      // It may not be read, but its parent tells when it goes.
+      // The znode is not readable, so watch the parent's children instead.
       await waitFor(
         client,
         path,

@@ -18,7 +18,7 @@ import {
 } from './waiting';
 import { znodeOfId } from './znode-id';
 
-/** Who is there: an ephemeral node a member, kept alive by its session's heartbeat and made anew where it is gone. */
+/** Group membership: each member is an ephemeral znode, which is recreated if it disappears. */
 
 export interface GroupMember {
   readonly id: string;
@@ -26,18 +26,18 @@ export interface GroupMember {
 }
 
 export interface Joined {
-  /** Replaces what the others see of this member. */
+  /** Replaces this member's data. */
   update(data: Uint8Array): Promise<void>;
   /** Leaves at once, without waiting for the session to expire. */
   leave(): Promise<void>;
 }
 
-/** Another process is in the group by the same id. */
+/** Another process already uses this id. */
 export class IdTaken extends Error {
   override readonly name = 'IdTaken';
 }
 
-/** Of its session timeout: how long a member waits for whoever has its id, which may be its process before a crash. */
+/** How many session timeouts a member waits for its id, which its own process may have held before a crash. */
 const patienceShare = 1.5;
 
 export class Group {
@@ -48,9 +48,9 @@ export class Group {
   ) {}
 
   /**
-   * Joins as `id`, and again whenever the node is gone. Rejects with a RangeError where the id cannot be a name, and with IdTaken
-   * where another has it; one whose process died counts as there until its session ends, and is waited for. `onFault` hears of what keeps the member out later; it comes back
-   * when that has passed.
+   * Joins as `id`, and rejoins whenever the znode disappears. Rejects with a RangeError if the id is not a valid znode
+   * name, and with IdTaken if another process uses it. It first waits for that process's session to expire, in case it
+   * has crashed. `onFault` receives later errors that keep the member out. The member rejoins when the id is free.
    */
   async join(
     id: string,
@@ -66,8 +66,8 @@ export class Group {
   }
 
   /**
-   * Tells who is there, at once and after every change, by id. Creates the group where it is missing. `onFault` hears of what
-   * cannot be read or created; the group is followed all the same.
+   * Calls the listener with the members, sorted by id, at once and after each change. Creates the group if it does not
+   * exist. `onFault` receives read and create errors, which do not end the subscription.
    */
   follow(
     listener: (members: readonly GroupMember[]) => void,
@@ -81,13 +81,13 @@ export class Group {
       onFault(error);
     };
     const cache = new Cache(client, path, { depth: 1, onFault: hear });
-    // A new connection reads everything again, which is no change.
+    // A reconnection reads everything again, which must not count as a change.
     let hasNews = true;
     cache.onChange(({ node }) => (hasNews ||= node.path !== path));
     cache.onSettled(() => {
-      // A fault may have been a member's only.
+      // The error may have concerned only one group member.
       if (cache.get(path) !== null) isUnreadable = false;
-      // A group that may not be read is not an empty one.
+      // Do not report an unreadable group as empty.
       if (!hasNews || isUnreadable) return;
       hasNews = false;
       const members = cache.childrenOf(path).filter((node) => !isSystem(node.path) || client.chroot !== '');
@@ -106,7 +106,7 @@ export class Group {
   }
 }
 
-/** As `ensurePath`, but a group that exists needs no permission to create it. */
+/** Like `ensurePath`, but needs no create permission if the group exists. */
 async function ensureThere(
   client: ZooKeeperClient,
   path: string,
@@ -119,7 +119,7 @@ async function ensureThere(
 class Membership implements Joined {
   private readonly ending = new AbortController();
   private entering: Promise<unknown> = Promise.resolve();
-  /** Sessions of this member: what one of them left behind is its own. */
+  /** This member's sessions. A znode that one of them left behind may be replaced. */
   private readonly sessions = new Set<bigint>();
 
   constructor(
@@ -130,7 +130,7 @@ class Membership implements Joined {
     private readonly options: ZnodeOptions,
   ) {}
 
-  /** Resolves when it is in the group. */
+  /** Resolves when the member has joined. */
   async begin(): Promise<void> {
     const patience = new AbortController();
     const waitMs = (this.client.status.timeoutMs ?? 0) * patienceShare;
@@ -149,7 +149,7 @@ class Membership implements Joined {
     }
   }
 
-  /** Comes back whenever its node is gone, until it leaves. */
+  /** Recreates the znode whenever it disappears, until the member leaves. */
   keep(onFault: (error: unknown) => void): void {
     const look = async (owner: WatchOwner): Promise<undefined> => {
       const stranger = await this.enter(owner);
@@ -165,7 +165,7 @@ class Membership implements Joined {
     try {
       await this.client.setData(this.path, data, -1);
     } catch (error) {
-      // It is made again with the new value.
+      // The znode will be recreated with the new value.
       if (!isKeeperError(error, 'NONODE')) throw error;
     }
   }
@@ -179,12 +179,12 @@ class Membership implements Joined {
   private taken(session: bigint): IdTaken {
     const owner =
       session === 0n
-        ? 'it belongs to no session, so it stays until somebody deletes it'
+        ? 'it is not ephemeral, so it stays until it is deleted'
         : `session 0x${session.toString(16)} has this id`;
     return new IdTaken(`${this.path} is not this member's: ${owner}`);
   }
 
-  /** Its node is there and watched. Otherwise the session of whoever has the id; it is watched, too. */
+  /** Creates and watches the znode. Returns null on success, or the other session that owns it. */
   private enter(owner: WatchOwner): Promise<bigint | null> {
     const entered = this.tryToEnter(owner);
     this.entering = entered;
@@ -214,14 +214,14 @@ class Membership implements Joined {
     }
   }
 
-  /** Where it is not clear whether this worked, the next look tells. */
+  /** If the outcome is unknown, the caller's next read shows it. */
   private async make(): Promise<void> {
     const { client, path, data, options } = this;
     try {
       await client.create(path, data, options.acl ?? openAcl, 'ephemeral');
     } catch (error) {
       if (isKeeperError(error, 'NONODE')) await ensurePath(client, this.parent, options);
-      // The member that is read from may not know it yet.
+      // The connected server may not have seen the znode yet.
       else if (isKeeperError(error, 'NODEEXISTS')) await client.sync(path);
       else if (!isConnectionFault(error, 'outcomeUnknown')) throw error;
     }

@@ -7,19 +7,19 @@ import { makePlace } from './place';
 import { counterOf } from './sequence';
 import { ensurePath, readWhenPossible, type WaitOptions, type ZnodeOptions } from './waiting';
 
-/** Ids that never repeat, in order, and names that are one process's for as long as its session lasts. */
+/** Generates unique, increasing ids. */
 
 export class OrderedIds {
   constructor(
     private readonly client: ZooKeeperClient,
-    /** Holds the next id as text. */
+    /** The znode that stores the next id as text. */
     private readonly path: string,
     private readonly options: ZnodeOptions = {},
   ) {}
 
   /**
-   * The first of `count` ids that are the caller's alone; later calls, whoever makes them, get greater ones. Where an answer
-   * is lost, the ids it may have been about are skipped.
+   * Reserves `count` ids, and returns the first. Later calls from any client get greater ids. If a reply is lost, the
+   * ids that it may have reserved are skipped.
    */
   async take(count = 1): Promise<bigint> {
     if (!Number.isSafeInteger(count) || count < 1)
@@ -35,13 +35,14 @@ export class OrderedIds {
       );
       if (found === null) continue;
       const text = found.value.data?.toString() ?? '';
-      if (!/^\d{1,30}$/.test(text)) throw new Error(`${path} holds "${text.slice(0, 40)}", which is no id`);
+      if (!/^\d{1,30}$/.test(text))
+        throw new Error(`${path} holds "${text.slice(0, 40)}", which is not a valid id`);
       const first = BigInt(text);
       try {
         await client.setData(path, Buffer.from(String(first + BigInt(count))), found.value.stat.version);
         return first;
       } catch (error) {
-        // Somebody else, or our own lost attempt, took these; or nothing was sent.
+        // Another client or our own lost attempt took these ids, or nothing was sent.
         if (isKeeperError(error, 'BADVERSION') || isConnectionFault(error, 'outcomeUnknown')) continue;
         if (!isPassing(error)) throw error;
       }
@@ -61,15 +62,15 @@ export class OrderedIds {
 }
 
 export interface ClaimedName {
-  /** Its place among all that were ever claimed here, from 0. */
+  /** The name's sequence number under its parent, starting at 0. */
   readonly order: number;
   readonly path: string;
-  /** Aborted when the name may be gone with the session. */
+  /** Aborted when the session, and with it the name, may be lost. */
   readonly lost: AbortSignal;
   release(): Promise<void>;
 }
 
-/** Claims the next name below `parent`, as workers of a cluster do that need a number. */
+/** Claims the next name under `parent` for the life of the session, for example to number the workers of a cluster. */
 export async function claimName(
   client: ZooKeeperClient,
   parent: string,

@@ -13,21 +13,21 @@ import { waitFor, type WaitOptions } from './wait-for';
 import type { ZnodeOptions } from './waiting';
 
 /**
- * Who holds and who waits follows from the numbers of sequential znodes, and a parent has only 2147483647 of them. Behind the last
- * one there is no order: several would hold at once, Curator's and kazoo's programs among them. So nobody takes a place when
- * the numbers are nearly used up, and whoever still holds one then loses it in time. An empty parent is made anew, and its
- * numbers begin at 0.
+ * Queue order depends on the sequence numbers of znodes, and a parent has only 2147483647 of them. After the last one
+ * there is no order, so several clients (including Curator and kazoo) would hold a lock at once. Therefore no znode
+ * joins the queue when the numbers are nearly used up, and remaining holders lose their lock in time. An empty parent
+ * is recreated, which resets its numbers to 0.
  */
 
-/** From this number on nobody takes a place. */
+/** No znode may join the queue from this number on. */
 const placesEnd = sequenceMax - 2_000_000;
-/** Whoever has a place must give it up before the parent gets here. */
+/** Holders lose their lock when the parent's counter reaches this number. */
 const holdsEnd = sequenceMax - 1_000_000;
 /** More znodes than an ensemble can create in a millisecond. */
 const createsPerMsMax = 100;
 const lookAgainMs = 1_000;
 
-/** The parent has no numbers left to stand in line by. */
+/** The parent has used up its sequence numbers. */
 export class NumbersUsedUp extends Error {
   override readonly name = 'NumbersUsedUp';
 
@@ -43,12 +43,12 @@ export class NumbersUsedUp extends Error {
   }
 }
 
-/** Whether a place with this number is before or behind each other one for certain. */
+/** Whether this sequence number is low enough to guarantee the order. */
 export const hasOrder = (number: number): boolean => number >= 0 && number < placesEnd;
 
 const warned = new WeakMap<ZooKeeperClient, Set<string>>();
 
-/** Warns once for each parent, while there is time to move. */
+/** Warns once per parent, while there is still time to switch to another path. */
 export function noteNumber(client: ZooKeeperClient, parent: string, number: number): void {
   if (number >= 0 && number < sequenceNearEnd) return;
   const paths = warned.get(client) ?? new Set();
@@ -61,7 +61,7 @@ export function noteNumber(client: ZooKeeperClient, parent: string, number: numb
   );
 }
 
-/** Takes a place away from its holder before the numbers end. Returns what ends the watch. */
+/** Marks a holder's lock as lost before the parent's sequence numbers run out. Stops when the guard ends. */
 export function watchNumbers(
   client: ZooKeeperClient,
   path: string,
@@ -76,7 +76,7 @@ export function watchNumbers(
     callOff = runAfter(Math.max(lookAgainMs, (holdsEnd - next) / createsPerMsMax), () => void look());
   };
   const look = async (): Promise<void> => {
-    // Without an answer the session decides; the next look comes soon.
+    // If the read fails, retry soon. The guard handles a lost session.
     const stat = await client.exists(parent).catch(() => undefined);
     if (guard.isOver || stat?.value === null) return;
     if (stat !== undefined) lookAt(nextSequence(stat.value));
@@ -87,15 +87,15 @@ export function watchNumbers(
 }
 
 export interface RenewOptions extends WaitOptions, ZnodeOptions {
-  /** Who leaves the parent by themselves. */
+  /** Whether a child is a queued znode, which its owner will delete. */
   readonly isInLine: (name: string) => boolean;
-  /** Waits until the parent is empty. */
+  /** Whether to wait until the parent is empty. */
   readonly isPatient: boolean;
 }
 
 /**
- * Makes a parent anew once it is empty, unless that was done since the transaction `since`. False where it is not empty and nobody
- * waits for that. Rejects with NumbersUsedUp where it will not be empty, or may not be deleted.
+ * Recreates a parent once it is empty, unless that was done after the transaction `since`. Returns false if it is not
+ * empty and `isPatient` is false. Rejects with NumbersUsedUp if it will never be empty, or cannot be deleted.
  */
 export async function renewNumbers(
   client: ZooKeeperClient,
@@ -113,13 +113,13 @@ export async function renewNumbers(
   try {
     return await waitFor(client, parent, look, options);
   } catch (error) {
-    // Somebody else deleted it.
+    // Another client deleted it.
     if (isKeeperError(error, 'NONODE')) return true;
     throw isKeeperError(error) ? new NumbersUsedUp(parent, { cause: error }) : error;
   }
 }
 
-/** In one transaction, so that nobody finds it missing. False where somebody came meanwhile. */
+/** Deletes and creates in one transaction, so the parent is never missing. Returns false if it has a new child. */
 async function makeAnew(client: ZooKeeperClient, path: string, { parents }: ZnodeOptions): Promise<boolean> {
   const { data, stat } = (await client.getData(path)).value;
   const { acl } = (await client.getACL(path)).value;
@@ -134,15 +134,15 @@ async function makeAnew(client: ZooKeeperClient, path: string, { parents }: Znod
     const failure = failureOf(value);
     if (failure === null) return true;
     if (failure.name === 'NOTEMPTY') return false;
-    // Others were faster.
+    // Another client was faster.
     if (failure.name === 'BADVERSION' || failure.name === 'NONODE') return true;
     throw new NumbersUsedUp(path, { cause: new Error(failure.name) });
   } catch (error) {
-    // The next number tells.
+    // The next sequence number shows the outcome.
     if (isConnectionFault(error, 'outcomeUnknown')) return true;
     throw error;
   }
 }
 
-/** Members show the hash of a password only to those who may change the ACL. */
+/** Members reveal a password's hash only to clients with the admin permission. */
 const isHidden = ({ scheme, id }: Acl): boolean => scheme === 'digest' && id.endsWith(':x');

@@ -5,14 +5,14 @@ import { SessionGuard } from './session-guard';
 import { untilAttached } from './wait-for';
 import { ensureEphemeralGone } from './waiting';
 
-/** A sequential znode that stands for its maker as long as the session lasts: in a queue, or among holders. */
+/** An ephemeral sequential znode that represents a waiter or a holder. */
 export interface Place extends SequentialNode {
   readonly guard: SessionGuard;
-  /** Removes it, also where the guard gave it up and the session came back. */
+  /** Deletes the znode, also if the guard reported a loss but the session survived. */
   leave(): Promise<void>;
 }
 
-/** Makes a place that is the present session's. Rejects with NumbersUsedUp where the numbers of the parent end. */
+/** Creates a place in the current session. Rejects with NumbersUsedUp if the parent's sequence numbers run out. */
 export async function makePlace(
   client: ZooKeeperClient,
   parent: string,
@@ -27,8 +27,8 @@ export async function makePlace(
 }
 
 /**
- * As `makePlace`, in a line that everybody leaves: where the numbers end, the parent is made anew between two of them. Null where
- * others are still in line and `isPatient` is false.
+ * Like `makePlace`, but if the numbers run out, recreates the parent when the queue is empty. Returns null if the queue
+ * is not empty and `isPatient` is false.
  */
 export async function makePlaceInLine(
   client: ZooKeeperClient,
@@ -47,7 +47,7 @@ export async function makePlaceInLine(
 
 const isNumbered = ({ name }: Place): boolean => hasOrder(counterOf(name));
 
-/** A znode that an earlier session made, because its answer was lost, is no claim to anything: it goes with that session. */
+/** After a lost reply, the znode may belong to an earlier session. It is then deleted, and a new one is created. */
 async function createPlace(
   client: ZooKeeperClient,
   parent: string,
@@ -71,12 +71,12 @@ async function createPlace(
   }
 }
 
-/** Whether the znode belongs to the session that its maker relies on. */
+/** Whether the znode belongs to the guarded session, and that session is not lost. */
 export const isOwn = ({ owner, guard }: Place): boolean => owner === guard.sessionId && !guard.lost.aborted;
 
-/** Resolves when the znode is gone, or when its session may be over, which removes it too. */
+/** Resolves when the znode is deleted, or when its session may have expired, which deletes it too. */
 async function leave(client: ZooKeeperClient, node: SequentialNode, guard: SessionGuard): Promise<void> {
-  // Whoever leaves is not told of a loss any more.
+  // Do not report a loss after leaving.
   guard.end();
   const rest = new SessionGuard(client);
   let isAwaited = true;

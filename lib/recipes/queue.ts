@@ -11,23 +11,23 @@ import { counterOf, createInOrder, inOrder } from './sequence';
 import { ensurePath, readWhenPossible, waitFor, type WaitOptions, type ZnodeOptions } from './waiting';
 
 /**
- * A queue of work, first in, first out. Whoever takes an item claims it with an ephemeral node and removes both when done, so
- * an item whose worker dies goes to another: each is done at least once.
+ * A first-in, first-out work queue with at-least-once delivery. A worker claims an item with an ephemeral znode, and
+ * deletes both when it is done. If the worker dies, another one gets the item.
  */
 
 export interface Item {
   readonly data: Buffer;
-  /** Aborted when the claim may be lost with the session: another may do it now. */
+  /** Aborted when the claim may be lost, so that another worker may take the item. */
   readonly lost: AbortSignal;
-  /** It was done: it leaves the queue. False where the claim was lost or given back, so that another may do it again. */
+  /** Removes the item from the queue. Returns false if the claim was lost or released, so it may be processed again. */
   done(): Promise<boolean>;
-  /** Somebody else may have it. */
+  /** Releases the claim, so that another worker can take the item. */
   giveBack(): Promise<void>;
 }
 
-/** A queue of a few thousand is what ZooKeeper is made for: a list of its children must fit into jute.maxbuffer. */
+/** Suitable for a few thousand items, because the list of their names must fit into jute.maxbuffer. */
 export class Queue {
-  /** When items were put whose numbers do not tell. */
+  /** The czxid of each item, used when sequence numbers no longer give the order. */
   private readonly made = new Map<string, bigint>();
 
   constructor(
@@ -45,8 +45,8 @@ export class Queue {
   }
 
   /**
-   * Resolves when the item is in the queue. It is there twice where the answer was lost and a worker had finished the item before
-   * this could look for it.
+   * Adds an item. It is delivered twice if the reply was lost, and a worker finished the item before the client could
+   * check for it.
    */
   async put(data: Uint8Array, options: WaitOptions = {}): Promise<void> {
     await createInOrder(this.client, this.items, 'item', data, 'persistentSequential', {
@@ -55,16 +55,16 @@ export class Queue {
     });
   }
 
-  /** How many wait or are being done. */
+  /** Returns the number of items, including claimed ones. */
   async size(): Promise<number> {
     const stat = (await readWhenPossible(this.client, () => this.client.exists(this.items))).value;
     return stat?.numChildren ?? 0;
   }
 
-  /** The first item that nobody has; waits for one. */
+  /** Claims the first unclaimed item. Waits if there is none. */
   async take(options: WaitOptions = {}): Promise<Item> {
     const { client, items, claims } = this;
-    // Without the chroot no item can ever come.
+    // Fail if the chroot does not exist, because no item could ever arrive.
     await ensurePath(client, '/', options);
     let looking: Promise<Item | undefined> = Promise.resolve(undefined);
     try {
@@ -75,7 +75,7 @@ export class Queue {
         options,
       );
     } catch (error) {
-      // What is claimed after the wait was ended is for others.
+      // Release an item that is claimed after the wait was cancelled.
       looking.then((item) => item?.giveBack()).catch(this.reportOpen);
       throw error;
     }
@@ -94,7 +94,7 @@ export class Queue {
     return undefined;
   }
 
-  /** None where the parent is missing: the members remove empty containers, and the next item brings them back. */
+  /** Returns none if the parent is missing: members delete empty containers, and the next item recreates them. */
   private async namesIn(path: string, owner: WatchOwner): Promise<string[]> {
     for (;;) {
       try {
@@ -106,7 +106,7 @@ export class Queue {
     }
   }
 
-  /** At the end of the numbers many items have the same one: then the transactions that made them tell the order. */
+  /** When the sequence numbers run out, many items share one. They are then sorted by czxid. */
   private async inOrder(children: readonly string[]): Promise<string[]> {
     const names = inOrder(children);
     const isNumbered = (name: string): boolean => counterOf(name) >= 0 && counterOf(name) < sequenceMax;
@@ -117,12 +117,12 @@ export class Queue {
       const stat = this.made.has(name) ? null : (await this.client.exists(joinPath(this.items, name))).value;
       if (stat !== null) this.made.set(name, stat.czxid);
     });
-    // One that is gone by now has none.
+    // An item that was deleted meanwhile has no czxid.
     const madeAt = (name: string): bigint => this.made.get(name) ?? 0n;
     return names.sort((a, b) => Number(madeAt(a) - madeAt(b)));
   }
 
-  /** Null where somebody was faster, or where the session ended. */
+  /** Returns null if another worker was faster, or if the session ended. */
   private async claim(name: string, options: WaitOptions): Promise<Item | null> {
     const { client, claims } = this;
     const path = joinPath(claims, name);

@@ -1,7 +1,7 @@
-/** Reads of one call that are under way at a time. */
+/** The limit on concurrent reads per call. */
 const readsMax = 32;
 
-/** Reads something for each item, in the order of the items, a few at a time: thousands at once would be refused. */
+/** Maps the items in order, with limited concurrency, because the client would reject thousands of reads at once. */
 export async function readInTurn<Item, Result>(
   items: readonly Item[],
   read: (item: Item) => Promise<Result>,

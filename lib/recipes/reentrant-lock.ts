@@ -11,8 +11,8 @@ interface Use {
 }
 
 /**
- * A lock that work may take again while it has it: also in the functions it calls, and after each `await`. It is released when
- * the last of them has ended.
+ * A lock that the running work may acquire again, also in nested calls and after `await`. It is released when the last
+ * of these uses ends.
  */
 export class ReentrantLock {
   private readonly lock: Lock;
@@ -22,7 +22,7 @@ export class ReentrantLock {
     this.lock = new Lock(client, path, options);
   }
 
-  /** Does the work while it holds the lock. Whoever has it exclusively may take it shared as well, but not the other way. */
+  /** Runs the work while holding the lock. An exclusive holder may also take it shared, but not the reverse. */
   async run<Result>(work: (held: Held) => Promise<Result>, options: LockOptions = {}): Promise<Result> {
     const { mode = 'exclusive' } = options;
     const outer = this.present.getStore();

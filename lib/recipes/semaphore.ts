@@ -11,12 +11,12 @@ import type { ZnodeOptions } from './waiting';
 import { within } from './within';
 
 /**
- * Lets up to so many in at a time. Each has a lease, an ephemeral znode below `leases`; a lock below `locks` has those who wait
- * come in one after the other. Curator's InterProcessSemaphoreV2 has the same layout and can use the same path.
+ * Admits a limited number of holders. Each has a lease, an ephemeral znode under `leases`. A lock under `locks` orders
+ * the waiters. Curator's InterProcessSemaphoreV2 has the same layout, and can share the path.
  */
 
 export interface LeaseOptions extends WaitOptions {
-  /** For those who look at the leases. */
+  /** The value of the lease's znode. */
   readonly data?: Uint8Array | null;
 }
 
@@ -27,7 +27,7 @@ export class Semaphore {
   constructor(
     private readonly client: ZooKeeperClient,
     readonly path: string,
-    /** How many leases there are. All who use the path must agree. */
+    /** The number of leases. All clients of the path must use the same number. */
     private readonly permits: number,
     private readonly options: ZnodeOptions = {},
   ) {
@@ -37,7 +37,7 @@ export class Semaphore {
     this.turn = new Lock(client, joinPath(path, 'locks'), options);
   }
 
-  /** Waits for a lease. Rejects as `Lock.acquire` does. */
+  /** Waits for a lease. Rejects like `Lock.acquire`. */
   async acquire({ data = null, signal }: LeaseOptions = {}): Promise<Held> {
     const turn = await this.turn.acquire({ signal });
     try {
@@ -46,7 +46,7 @@ export class Semaphore {
         const place = (await this.stand(data, ends, true))!;
         const isIn = await orLeave(place, () => this.untilIn(place, ends));
         if (isIn) return hold(this.client, place);
-        // Somebody removed its znode.
+        // The lease's znode was deleted, so try again.
         place.guard.end();
       }
     } finally {
@@ -54,7 +54,7 @@ export class Semaphore {
     }
   }
 
-  /** Null where no lease is free in time; `withinMs` is 0 where it is left out. */
+  /** Returns null if no lease becomes free within `withinMs`, which defaults to 0. */
   async tryAcquire({
     withinMs = 0,
     ...options
@@ -71,7 +71,7 @@ export class Semaphore {
     return null;
   }
 
-  /** Does the work while it has a lease. The work must stop when the lease is lost. */
+  /** Runs the work while holding a lease. The work must stop if the lease is lost. */
   async run<Result>(work: (held: Held) => Promise<Result>, options: LeaseOptions = {}): Promise<Result> {
     const held = await this.acquire(options);
     try {
@@ -81,7 +81,9 @@ export class Semaphore {
     }
   }
 
-  /** Null where it would have to wait before it can have a lease at all, and is not patient. */
+  /**
+   * Creates a lease's znode. Returns null if that requires waiting for new sequence numbers, and `isPatient` is false.
+   */
   private stand(
     data: Uint8Array | null,
     signal: AbortSignal | undefined,
@@ -91,14 +93,14 @@ export class Semaphore {
     return makePlaceInLine(this.client, this.leases, 'lease', data, options);
   }
 
-  /** False where its own znode is gone. */
+  /** Waits for the lease. Returns false if its znode was deleted. */
   private untilIn(place: Place, signal: AbortSignal): Promise<boolean> {
     return waitFor(this.client, this.leases, (owner) => this.look(place, owner), { signal });
   }
 
   /**
-   * Whether this lease is one of the first: later ones do not count, since whoever has one of those gives it up or waits.
-   * Undefined where it is not yet, false where the znode is gone.
+   * Returns true if this lease is among the first `permits`, undefined if not yet, and false if its znode is gone.
+   * Later leases do not count, because their owners wait or give up.
    */
   private async look({ name }: Place, owner?: WatchOwner): Promise<boolean | undefined> {
     try {
@@ -113,10 +115,10 @@ export class Semaphore {
   }
 }
 
-/** Also Curator's. */
+/** Also matches Curator's leases. */
 const isLease = (name: string): boolean => /lease-(?:\d{10}|-\d{9,10})$/.test(name);
 
-/** A lease that nobody knows of must not stay. */
+/** Deletes the lease if the work fails, so that it does not leak. */
 async function orLeave<Result>(place: Place, work: () => Promise<Result>): Promise<Result> {
   try {
     return await work();

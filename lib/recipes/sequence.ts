@@ -16,23 +16,23 @@ import {
 } from './wait-for';
 import { ensureGone, ensurePath, type ZnodeOptions } from './waiting';
 
-/** Nodes in order: sequential children of one parent, each made exactly once though an answer may be lost. */
+/** Creates sequential znodes exactly once, even if a reply is lost. */
 
 const counterDigits = 10;
 
-/** The counter that ends a sequential node's name, NaN where there is none. It is a number of 32 bits, and may be below 0. */
+/** Returns the sequence number at the end of a name, or NaN. It is a signed 32-bit number, so it can be negative. */
 export function counterOf(name: string): number {
   const digits = /[-_](\d{10}|-\d{9,10})$/.exec(name)?.[1];
   return digits === undefined ? Number.NaN : Number(digits);
 }
 
 /**
- * Below 0 where `a` was made before `b`. At the end of the counter, where it goes on below 0 or repeats itself, this says who is
- * behind the others, and nothing more (numbers.ts).
+ * Negative if `a` was created before `b`. Once the counter overflows or repeats, the result only shows that such a
+ * znode comes after the regular ones (numbers.ts).
  */
 export const compareCounters = (a: string, b: string): number => (counterOf(a) - counterOf(b)) | 0;
 
-/** In the order in which they were made; what is no sequential node is left out. */
+/** Sorts sequential znodes by creation order, and omits other names. */
 export function inOrder(names: readonly string[]): string[] {
   return names
     .filter((name) => !Number.isNaN(counterOf(name)))
@@ -42,21 +42,21 @@ export function inOrder(names: readonly string[]): string[] {
 export interface SequentialNode {
   readonly path: string;
   readonly name: string;
-  /** The transaction that made it: greater than that of every node made before, so it can fence off a former holder. */
+  /** The transaction that created it. It is greater than that of every earlier znode, so it serves as a fencing token. */
   readonly czxid: bigint;
-  /** The session that it ends with; 0 where it stays. */
+  /** The owning session, or 0 for a persistent znode. */
   readonly owner: bigint;
 }
 
 export interface SequenceOptions extends ZnodeOptions, WaitOptions {
-  /** What the name is made of, before its counter. The token differs between nodes. */
+  /** Builds the part of the name before the sequence number. The token is unique per znode. */
   readonly prefixOf?: (token: string, kind: string) => string;
 }
 
 /**
- * Makes `parent/TOKEN-kind-0000000042`. Where the answer is lost, the token tells whether the node is there, so that nobody
- * waits for a node that its maker does not know of. Where the caller gives up before that is known, the node is removed as soon
- * as there is a connection.
+ * Creates `parent/TOKEN-kind-0000000042`. If the reply is lost, the znode is found by its token, so that no orphan
+ * blocks other clients. If the caller cancels before the outcome is known, the znode is deleted as soon as there is a
+ * connection.
  */
 export async function createInOrder(
   client: ZooKeeperClient,
@@ -81,7 +81,7 @@ export async function createInOrder(
         throwIfAborted(signal);
       }
       if (isKeeperError(error, 'NONODE')) {
-        // Whoever deletes it again and again must not keep this program and the members busy.
+        // Wait before retrying, to avoid a busy loop if another client keeps deleting the parent.
         if (++lacks > 1) await untilWorthRepeating(client, options);
         await ensurePath(client, parent, options);
       } else if (isConnectionFault(error, 'outcomeUnknown')) {
@@ -93,7 +93,7 @@ export async function createInOrder(
   }
 }
 
-/** As the promise, or rejects with the signal's reason, whichever comes first. */
+/** Settles like the promise, unless the signal is aborted first. */
 function unlessAborted<Value>(promise: Promise<Value>, signal: AbortSignal | undefined): Promise<Value> {
   if (signal === undefined) return promise;
   return new Promise((resolve, reject) => {
@@ -117,7 +117,7 @@ async function findOrRemove(
   }
 }
 
-/** The node behind a prefix, where the members have it. */
+/** Returns the znode whose name has this prefix, or null. */
 async function find(
   client: ZooKeeperClient,
   parent: string,
@@ -127,7 +127,7 @@ async function find(
   const { value } = await readWhenPossible(
     client,
     async () => {
-      // The write may be on its way to this member yet.
+      // The write may not have reached this member yet.
       await client.sync(parent);
       return client.getChildren(parent);
     },
@@ -142,7 +142,7 @@ async function find(
   return stat === null ? null : { path, name, czxid: stat.czxid, owner: stat.ephemeralOwner };
 }
 
-/** In the background; a client that is closed takes its ephemeral nodes with it. */
+/** Deletes the znode in the background. Closing the client also deletes its ephemeral znodes. */
 function removeLater(
   client: ZooKeeperClient,
   parent: string,

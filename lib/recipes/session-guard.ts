@@ -1,26 +1,29 @@
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { callSafely } from '@/lib/client/listeners';
 
-/** What a session held is gone, or may be. */
+/** The session, or a lock or claim that it held, is lost or may be lost. */
 export class SessionLost extends Error {
   override readonly name = 'SessionLost';
 }
 
 /**
- * How sure it is that the session holds what it held. `suspended`: there is no connection, and the members keep the session for
- * now. `lost`: it may be another's; this is the last state.
+ * - `certain`: the session is connected.
+ * - `suspended`: the connection is lost, but the session has not expired yet.
+ * - `lost`: another client may have taken over. This state is final.
  */
 export type Hold = 'certain' | 'suspended' | 'lost';
 
-/** Of the session timeout: how long before its possible end a session counts as lost, so that its user has time to stop. */
+/**
+ * The safety margin as a share of the session timeout. It gives the holder time to stop before the session can expire.
+ */
 const marginShare = 0.1;
 
 /**
- * Tells when a session can no longer be relied on: what it held (locks, names, leadership) may be another's. That is a tenth of
- * the session timeout before the members can end it, counted from the last message that they certainly received.
+ * Reports when a session can no longer be relied on, so that another client may take its locks, names or leadership.
+ * This happens a tenth of the session timeout before the earliest possible expiry, counted from the last message that
+ * the members certainly received.
  */
 export class SessionGuard {
-  /** The session that this is about. */
   readonly sessionId: bigint | null;
   private readonly controller = new AbortController();
   private readonly listeners = new Set<(hold: Hold) => void>();
@@ -53,14 +56,14 @@ export class SessionGuard {
     }
   }
 
-  /** Aborted, with a SessionLost for reason, when the session is gone or may be. */
+  /** Aborted with a SessionLost error when the session is lost, or may be lost. */
   get lost(): AbortSignal {
     return this.controller.signal;
   }
 
-  /** `lost` also after the end: who gave something up does not hold it. */
+  /** The current state. It is also `lost` after `end()`. */
   get hold(): Hold {
-    // A process that was frozen may ask before any timer.
+    // After the process was paused, this may be read before any timer fires.
     if (!this.hasEnded && this.certainForMs <= 0) this.watchTime();
     return this.hasEnded ? 'lost' : this.present;
   }
@@ -70,8 +73,8 @@ export class SessionGuard {
   }
 
   /**
-   * For how long this is certain whatever happens, 0 where it is lost or was given up. A process that was frozen may ask before any timer or
-   * message told it.
+   * How long the hold is guaranteed, or 0 if it is lost or ended. Correct even immediately after the process was
+   * paused, before any timer fires.
    */
   get certainForMs(): number {
     return this.hasEnded ? 0 : Math.max(0, this.client.certainForMs - this.marginMs);
@@ -82,12 +85,12 @@ export class SessionGuard {
     return () => this.listeners.delete(listener);
   }
 
-  /** Calls back when nothing depends on the session any more, also where it is lost. */
+  /** Calls the listener when the guard ends, including by a loss. */
   onEnd(listener: () => void): void {
     this.offs.push(listener);
   }
 
-  /** Nothing depends on the session any more. */
+  /** Stops guarding the session. */
   end(): void {
     this.hasEnded = true;
     if (this.timer !== null) clearTimeout(this.timer);
@@ -95,7 +98,7 @@ export class SessionGuard {
     for (const off of this.offs) off();
   }
 
-  /** Also called where the session lives and what it held was taken away. */
+  /** Reports a loss. Also used if the session is alive, but its lock or claim was taken away. */
   lose(why: string): void {
     if (this.hasEnded) return;
     this.end();
@@ -109,11 +112,11 @@ export class SessionGuard {
     for (const listener of this.listeners) callSafely(listener, [hold], this.client.report);
   }
 
-  /** Answers prolong the time while the timer runs, so it looks again when it ends. */
+  /** Replies extend the lease while the timer runs, so the timer checks again when it fires. */
   private watchTime(): void {
     if (this.timer !== null) clearTimeout(this.timer);
     const leftMs = this.certainForMs;
-    if (leftMs <= 0) return this.lose('no member was heard in time, the session may be over');
+    if (leftMs <= 0) return this.lose('no member replied in time, so the session may have expired');
     this.timer = setTimeout(() => this.watchTime(), Math.ceil(leftMs));
   }
 }

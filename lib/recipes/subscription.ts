@@ -9,9 +9,9 @@ export interface Subscription {
 }
 
 /**
- * Reads now, after every event of `path` and after every new connection, and tells what was read. `read` sets the watch
- * itself, for the owner it is given. A read that fails for good ends the subscription and goes to `onFault`; what fails for want
- * of a connection is repeated.
+ * Calls `read` now, after each event on `path` and after each reconnection, and passes the result to the listener.
+ * `read` must set the watch for the given owner. Transient errors are retried. Any other error ends the subscription,
+ * and goes to `onFault`.
  */
 export function follow<Value>(
   client: ZooKeeperClient,

@@ -3,16 +3,16 @@ import { ConnectionFault, isPassing } from '@/lib/client/faults';
 import type { WatchOwner } from '@/lib/client/watch-registry';
 
 /**
- * What all recipes stand on: waiting for a change without missing one, and going on after a lost connection. Every wait ends
- * with what it waits for, with its signal, or with the client.
+ * The basis of all recipes: waiting for a change without missing one, and resuming after a lost connection. A wait ends
+ * when its condition is met, its signal is aborted, or the client is closed.
  */
 
 export interface WaitOptions {
-  /** Ends the wait; it then rejects with the signal's reason. */
+  /** Cancels the wait, which then rejects with the signal's reason. */
   readonly signal?: AbortSignal;
 }
 
-/** Before a connected client asks again for what failed. */
+/** The delay before a connected client retries. */
 const repeatAfterMs = 100;
 
 export function reasonOf(signal: AbortSignal): Error {
@@ -29,9 +29,9 @@ const isAttached = ({ status }: ZooKeeperClient): boolean =>
   status.state === 'connected' || status.state === 'readOnly';
 
 interface Turn {
-  /** Resolves at the next moment at which looking again may show something else; rejects at the end of the wait. */
+  /** Resolves when the condition may have changed. Rejects if the wait is cancelled or the client is closed. */
   readonly happened: Promise<void>;
-  /** Something failed: it is worth another look soon, if there is a connection. */
+  /** Schedules a retry after a failure, if the client is connected. */
   repeatSoon(): void;
   end(): void;
 }
@@ -64,16 +64,15 @@ function nextTurn(client: ZooKeeperClient, paths: readonly string[], signal: Abo
     if (isAborted(signal)) aborted();
     else if (client.status.state === 'closed') closed();
   });
-  // Whoever looks may be done before, and then nobody waits for it.
+  // Avoids an unhandled rejection if the caller finishes without awaiting it.
   happened.catch(() => undefined);
   return { happened, repeatSoon, end };
 }
 
 /**
- * Calls `look` until it gives something other than undefined: now, after each event of the paths, and after each new
- * connection. `look` sets the watch itself, for the owner it is given (`getData(path, owner)`), so no change falls between
- * looking and waiting; watches that are left are taken off at the end. Reads that fail for want of a connection or of an answer
- * are repeated; any other error is the caller's.
+ * Calls `look` until it returns something other than undefined: now, after each event on the paths, and after each
+ * reconnection. `look` must set the watch for the given owner (`getData(path, owner)`), so that no change is missed.
+ * Remaining watches are removed at the end. Connection losses and timeouts are retried; other errors are thrown.
  */
 export async function waitFor<Found>(
   client: ZooKeeperClient,
@@ -101,7 +100,7 @@ export async function waitFor<Found>(
   }
 }
 
-const fault = Symbol('a fault that passes');
+const fault = Symbol('a transient error');
 
 async function orFault<Found>(look: () => Promise<Found>): Promise<Found | typeof fault> {
   try {
@@ -112,10 +111,10 @@ async function orFault<Found>(look: () => Promise<Found>): Promise<Found | typeo
   }
 }
 
-/** Rejects as the turn does; an event does not cut a look short. */
+/** Rejects if the turn rejects, but never resolves, so that an event does not interrupt `look`. */
 const endOf = (turn: Turn): Promise<never> => turn.happened.then(() => new Promise<never>(() => undefined));
 
-/** Repeats a read until a member answers it. */
+/** Retries a read until a member answers it. */
 export function readWhenPossible<Found extends object>(
   client: ZooKeeperClient,
   read: () => Promise<Found>,
@@ -125,8 +124,8 @@ export function readWhenPossible<Found extends object>(
 }
 
 /**
- * Resolves when it is worth repeating what failed in passing: after a pause where there is a connection, otherwise with the next
- * one. Without the pause a program could be busy with nothing else.
+ * Waits before the retry of a transient failure: for a short delay if connected, otherwise for the next connection. The
+ * delay prevents a busy loop.
  */
 export async function untilWorthRepeating(
   client: ZooKeeperClient,
@@ -141,7 +140,7 @@ export async function untilWorthRepeating(
   }
 }
 
-/** Resolves when there is a session: at once where there is one. */
+/** Resolves as soon as the client is connected. */
 export async function untilAttached(client: ZooKeeperClient, options: WaitOptions = {}): Promise<void> {
   await waitFor(client, [], () => Promise.resolve(isAttached(client) ? true : undefined), options);
 }

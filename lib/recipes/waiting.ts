@@ -7,17 +7,17 @@ import { readWhenPossible, type WaitOptions } from './wait-for';
 
 export { readWhenPossible, waitFor, type WaitOptions } from './wait-for';
 
-/** Reading, making and removing znodes until it is known to have worked. */
+/** Helpers that read, create and delete znodes, and retry until the outcome is known. */
 
-/** How a recipe makes its znodes. */
+/** How a recipe creates its znodes. */
 export interface ZnodeOptions {
-  /** Open to all where none is given. */
+  /** Defaults to the open ACL. */
   readonly acl?: readonly Acl[];
-  /** `container` has the members remove the znodes above, once nothing is below them any more (3.5+). */
+  /** With `container`, the members delete the parent znodes when they become empty (3.5+). */
   readonly parents?: 'persistent' | 'container';
 }
 
-/** A node's value and Stat; null where there is no such node. */
+/** Returns a znode's value and Stat, or null if it does not exist. */
 export async function getIfThere(
   client: ZooKeeperClient,
   path: string,
@@ -31,7 +31,7 @@ export async function getIfThere(
   }
 }
 
-/** Makes a node and what is above it, where they are missing, without data. */
+/** Creates a znode and its ancestors without data, if they do not exist. */
 export async function ensurePath(
   client: ZooKeeperClient,
   path: string,
@@ -45,7 +45,7 @@ export async function ensurePath(
       return;
     } catch (error) {
       if (isKeeperError(error, 'NODEEXISTS')) return;
-      // It is there now or it is not; asking once more tells.
+      // The outcome is unknown. Wait for a connection, then retry.
       if (isConnectionFault(error, 'outcomeUnknown') || isPassing(error)) {
         await readWhenPossible(client, () => client.exists(path), options);
         continue;
@@ -56,16 +56,16 @@ export async function ensurePath(
   }
 }
 
-/** A chroot is the operator's to make. */
+/** The chroot is never created automatically. That is the operator's decision. */
 async function requireChroot(client: ZooKeeperClient, options: WaitOptions): Promise<void> {
   const { chroot } = client;
   if (chroot === '' || (await readWhenPossible(client, () => client.exists('/'), options)).value !== null)
     return;
-  const reason = 'this is the chroot of the connection; make it first';
+  const reason = 'this is the chroot of the connection; create it first';
   throw new KeeperError('NONODE', { path: chroot, reason });
 }
 
-/** Deletes a node in whatever version, until it is known to be gone. */
+/** Deletes a znode regardless of its version, and retries until it is known to be gone. */
 export async function ensureGone(
   client: ZooKeeperClient,
   path: string,
@@ -83,7 +83,7 @@ export async function ensureGone(
   }
 }
 
-/** As `ensureGone`; a client that is closed has ended its session, and its ephemeral nodes with it. */
+/** Like `ensureGone`, but succeeds if the client is closed, because that deletes its ephemeral znodes. */
 export async function ensureEphemeralGone(
   client: ZooKeeperClient,
   path: string,

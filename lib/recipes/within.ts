@@ -1,14 +1,14 @@
 import { runAfter } from '@/lib/client/run-after';
 import type { WaitOptions } from './wait-for';
 
-/** Gives up waiting after a time: null then. The signal of the options ends it as well, by rejecting. */
+/** Returns null if the wait times out. Rejects if the signal in the options is aborted. */
 export async function within<Options extends WaitOptions, Result>(
   forMs: number,
   options: Options,
   wait: (options: Options) => Promise<Result>,
 ): Promise<Result | null> {
   const late = new AbortController();
-  const callOff = runAfter(forMs, () => late.abort(new Error(`no turn within ${forMs} ms`)));
+  const callOff = runAfter(forMs, () => late.abort(new Error(`not acquired within ${forMs} ms`)));
   const { signal } = options;
   try {
     return await wait({

@@ -1,8 +1,8 @@
 import { joinPath, pathFault } from '@/lib/protocol/path';
 
 /**
- * The znode of a participant, which has the participant's id as its name. An id that cannot be a name is refused: written in
- * another way, it would not be the id that other programs see.
+ * Returns the path of a participant's znode, whose name is the id. An invalid name is rejected rather than encoded,
+ * because other programs would then see a different id.
  */
 export function znodeOfId(parent: string, id: string, reserved: readonly string[] = []): string {
   const fault = reserved.includes(id) ? 'the recipe uses this name itself' : nameFault(id);

@@ -10,12 +10,12 @@ import { jsonText } from './json';
 import type { ServerActions } from './server-actions';
 import type { ServerView } from './server-view';
 
-/** For a day, as Apache's asks of browsers. */
+/** HSTS for one day, as in Apache. */
 const strictTransport = 'max-age=86400; includeSubDomains';
 
 /**
- * The AdminServer: the commands of `commands.ts` over HTTP or HTTPS, as Apache's (JettyAdminServer) answers them. It answers anybody,
- * and changes nothing but counters and the trace mask for those without permission.
+ * Serves the commands of `commands.ts` over HTTP or HTTPS, like Apache's JettyAdminServer. Anyone may call it, but
+ * callers without permission can change only counters and the trace mask.
  */
 export function openAdminServer(
   config: AdminServerConfig,
@@ -26,7 +26,7 @@ export function openAdminServer(
 ): Promise<HttpListener> {
   const { address, commandUrl, idleTimeoutMs } = config;
   const guarded = new GuardedCommands(config, view, actions);
-  // `/commands`, without a slash at the end.
+  // `/commands`, without a trailing slash.
   const root = commandUrl.replace(/\/+$/, '');
   return HttpListener.open({
     name: 'The AdminServer',

@@ -12,14 +12,14 @@ import { isLearner, isReadOnly, type ExpiryBucket, type ServerView } from './ser
 import { versionText } from './version';
 
 /**
- * What each four-letter word answers, in the exact form of Apache 3.8 (its server.command package). An answer is a lazy
- * list of pieces; a word that lists a million watches never holds them all.
+ * The reply to each four-letter word, in the exact format of Apache 3.8 (its server.command package). Replies are
+ * generated lazily, so listing a million watches never holds them all in memory.
  */
 
-/** `port` is where it was asked: connections are told of that port only. */
+/** `port` is the port of the request. Only its connections are listed. */
 type Answer = (view: ServerView, port: PortKind) => Iterable<string>;
 
-/** Where snapshots and logs lie, as Apache shows them. */
+/** Returns the snapshot and log folders, as Apache shows them. */
 export function dataFolders(config: ServerConfig): { readonly dataDir: string; readonly dataLogDir: string } {
   const inside = (folder: string): string => path.join(folder, 'version-2');
   return { dataDir: inside(config.dataDir), dataLogDir: inside(config.dataLogDir) };
@@ -53,7 +53,7 @@ function* conf({ config, clientPort, secureClientPort, ensemble }: ServerView): 
   if (part.mode !== 'read-only') yield `membership: \n${members.toText()}`;
 }
 
-/** 3.8.0 to 3.8.3 print the two sizes the wrong way round; this is 3.8.4's way. */
+/** Follows 3.8.4. Versions 3.8.0 to 3.8.3 swap the two sizes. */
 function* dirs({ config }: ServerView): Iterable<string> {
   const { dataDir, dataLogDir } = dataFolders(config);
   yield `datadir_size: ${folderBytes(dataDir)}\n`;
@@ -116,7 +116,7 @@ function* sessionSets(prefix: string, sets: Iterable<ExpiryBucket<bigint>>): Ite
   }
 }
 
-/** Sessions expire at a leader, or where a server stands alone; a learner knows their timeouts. Local ones expire here. */
+/** Only a leader or a standalone server expires global sessions; a learner knows just their timeouts. */
 function* sessionTracker(view: ServerView): Iterable<string> {
   yield 'SessionTracker dump:\n';
   const locals = view.localSessionBuckets();
@@ -172,7 +172,7 @@ function* hash(view: ServerView): Iterable<string> {
   }
 }
 
-/** What `srst` does. */
+/** Implements `srst`. */
 export function resetStatistics(view: ServerView): void {
   view.stats.reset();
   view.metrics.reset();

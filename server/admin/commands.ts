@@ -18,16 +18,16 @@ import { shownFile, systemProperties } from './system-properties';
 import { versionText } from './version';
 
 /**
- * The AdminServer's commands (Apache's org.apache.zookeeper.server.admin.Commands, 3.8): what each answers, field by field
- * and in Apache's order. Lists that can be long are walked as they are sent.
+ * The AdminServer's commands, with the fields and order of org.apache.zookeeper.server.admin.Commands in 3.8. Long
+ * lists are streamed.
  */
 
 type Fields = Iterable<JsonField>;
 
 interface Command {
-  /** The first is its name; the others are as good. */
+  /** The primary name, followed by its aliases. */
   readonly names: readonly [string, ...string[]];
-  /** Whether it says only that nothing is served while that is so. */
+  /** Whether the command returns an error while the server is not serving requests. */
   readonly needsServer: boolean;
   run(view: ServerView, query: URLSearchParams): Fields | Promise<Fields>;
 }
@@ -58,7 +58,7 @@ function connectionLists(view: ServerView, show: (connection: ConnectionView) =>
   ];
 }
 
-/** 3.8.0 to 3.8.3 give the two sizes the wrong way round; this is 3.8.4's way. */
+/** Follows 3.8.4. Versions 3.8.0 to 3.8.3 swap the two sizes. */
 function dirs({ config }: ServerView): Fields {
   const { dataDir, dataLogDir } = dataFolders(config);
   return [
@@ -67,7 +67,7 @@ function dirs({ config }: ServerView): Fields {
   ];
 }
 
-/** A 64-bit id as the name of a field, decimal and signed as its value elsewhere. */
+/** Formats a 64-bit id as a field name: decimal and signed, as in values. */
 const idName = (sessionId: bigint): string => BigInt.asIntN(64, sessionId).toString();
 
 function pathsBySession(sessions: Iterable<SessionPaths>): JsonObject {
@@ -194,7 +194,7 @@ function watchSummary(view: ServerView): Fields {
   ];
 }
 
-/** Does what it does, and has nothing to tell. */
+/** Wraps an action that returns no fields. */
 const doing =
   (act: (view: ServerView) => void): Command['run'] =>
   (view) => {
@@ -267,7 +267,7 @@ const commandByName = new Map(
 /** The names of all commands, without aliases, sorted. */
 export const commandNames: readonly string[] = commands.map(({ names }) => names[0]).sort();
 
-/** Behind what a command says stand its name and its error, null for none; one that fails begins with the error. */
+/** Appends the command's name, and `error: null` unless the fields already include an error. */
 function* completed(name: string, fields: Fields): Fields {
   let failed = false;
   for (const field of fields) {
@@ -285,7 +285,7 @@ function failure(name: string, error: string): JsonObject {
   ]);
 }
 
-/** Runs a command by its name or an alias of it, and does what it is for; the answer may be walked once. */
+/** Runs a command by name or alias. The result can be iterated only once. */
 export async function runCommand(
   name: string,
   view: ServerView,

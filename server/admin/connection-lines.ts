@@ -12,7 +12,7 @@ export function briefConnection(connection: ConnectionView): string {
   return ` ${peerAddress(connection)}[${interestOps.toString(16)}](queued=${outstandingRequests},recved=${packetsReceived},sent=${packetsSent})\n`;
 }
 
-/** The line of `cons`; what concerns the session is there only once it is set up. */
+/** The line of `cons`. It has the session's fields only after the session is established. */
 export function fullConnection(connection: ConnectionView): string {
   const brief = briefConnection(connection);
   if (connection.sessionId === 0n) return brief;

@@ -7,7 +7,7 @@ import { addressesObject, electionAddresses, hostPort, observerObject, quorumAdd
 import type { MasterView } from './role-view';
 import type { ServerView } from './server-view';
 
-/** The AdminServer's commands about a member's part in its ensemble, and what they say of a server without one. */
+/** The AdminServer's commands about the ensemble, including their replies on a standalone server. */
 
 type Fields = Iterable<JsonField>;
 
@@ -22,7 +22,7 @@ export async function leader(view: ServerView): Promise<Fields> {
   ];
 }
 
-/** The name itself where it is not to be found now. */
+/** Resolves a host name. Returns the name itself if the lookup fails. */
 function addressOf(host: string): Promise<string> {
   return lookup(host).then(
     ({ address }) => address,
@@ -30,7 +30,7 @@ function addressOf(host: string): Promise<string> {
   );
 }
 
-/** A leader, or a follower that takes observers in. */
+/** Returns the leader, or a follower that is an observer master. */
 function masterOf(view: ServerView): MasterView | null {
   const ensemble = view.ensemble();
   return ensemble?.leader ?? ensemble?.observerMaster ?? null;
@@ -49,7 +49,7 @@ export function observerConnectionStatReset(view: ServerView): Fields {
   return [];
 }
 
-/** Where clients are let in: what the server line says, or else, of this server alone, what zoo.cfg says. */
+/** Returns the client address from the server line or, for this server only, from zoo.cfg. */
 function clientAddress(view: ServerView, server: QuorumServer | undefined): string {
   const own = server === undefined || server.serverId === view.ensemble()?.serverId;
   const { clientPortAddress } = view.config;

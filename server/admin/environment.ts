@@ -13,7 +13,7 @@ function userName(): string {
   }
 }
 
-/** What `envi` tells: Apache's keys; those named after Java tell what stands in its place here. */
+/** Returns the entries of `envi`, with Apache's keys. The Java keys have their Node.js equivalents. */
 export function environment(): readonly (readonly [key: string, value: string])[] {
   const memory = process.memoryUsage();
   return [

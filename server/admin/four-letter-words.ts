@@ -5,26 +5,26 @@ import { inPieces } from './pieces';
 import type { ServerView } from './server-view';
 
 /**
- * Four-letter words: the first four bytes of a fresh connection, answered as plain text before the connection closes.
- * They are told from a frame's length because, read as one, each is far above any jute.maxbuffer.
+ * A four-letter word is the first four bytes of a new connection. It gets a plain-text reply, and the connection
+ * closes. It cannot be mistaken for a frame's length, because that length would be far above any jute.maxbuffer.
  */
 
 const wordOfInt = new Map(fourLetterWords.map((word) => [Buffer.from(word, 'latin1').readInt32BE(0), word]));
 
-/** What telnet sends on Ctrl-C; Apache knows it and answers nothing. */
+/** Telnet sends this on Ctrl-C. Apache recognises it, and does not reply. */
 const telnetInterrupt = 0xfff4fffd | 0;
 
-/** The word that the first four bytes of a connection (as the signed int a frame's length would be) are; null for none. */
+/** Returns the word that a connection's first four bytes (read as a signed int) spell, or null. */
 export function fourLetterWordOf(first: number): FourLetterWord | null {
   return wordOfInt.get(first) ?? null;
 }
 
-/** Whether the connection is to be closed without a word: a telnet that was interrupted. */
+/** Such a connection is closed without a reply. */
 export function isTelnetInterrupt(first: number): boolean {
   return first === telnetInterrupt;
 }
 
-/** What is said while there is no quorum. */
+/** The reply while there is no quorum. */
 export const notServing = 'This ZooKeeper instance is not currently serving requests';
 
 function isAllowed(word: string, view: ServerView): boolean {
@@ -33,14 +33,14 @@ function isAllowed(word: string, view: ServerView): boolean {
   return word === 'srvr' || allowed === 'all' || allowed.has(word);
 }
 
-/** `stmk` takes the new mask from the eight bytes behind the word; without them nothing happens. */
+/** `stmk` reads the new mask from the eight bytes after the word. Without them it does nothing. */
 function setTraceMask(view: ServerView, rest: Buffer): string {
   if (rest.length < 8) return '';
   view.setTraceMask(rest.readBigInt64BE(0));
   return String(view.traceMask);
 }
 
-/** Nothing is done before the first piece is asked for: `srst` forgets the packet that asked for it, which counts before. */
+/** Runs lazily, so that the request's own packet is counted before `srst` resets the counters. */
 function* answerTo(word: FourLetterWord, view: ServerView, rest: Buffer, port: PortKind): Iterable<string> {
   if (!isAllowed(word, view)) return yield `${word} is not executed because it is not in the whitelist.\n`;
   if (!view.isServing()) {
@@ -52,7 +52,7 @@ function* answerTo(word: FourLetterWord, view: ServerView, rest: Buffer, port: P
   else yield* answers[word](view, port);
 }
 
-/** The answer to `word` at a port. `rest` is what came in the same packet behind the word. */
+/** Returns the reply to `word`. `rest` is the data that followed the word in the same packet. */
 export function handleFourLetterWord(
   word: FourLetterWord,
   view: ServerView,

@@ -12,8 +12,9 @@ import { RestoreRefusal, type Asker, type ServerActions } from './server-actions
 import type { ServerView } from './server-view';
 
 /**
- * The commands that need permission: snapshot and restore of ZooKeeper 3.9, shed_connections of 3.10. Who asks says who he is in the
- * header Authorization, `digest user:password`, `ip` or `x509`, and must hold every permission on the root.
+ * The commands that need permission: snapshot and restore from ZooKeeper 3.9, and shed_connections from 3.10. The
+ * caller authenticates in the Authorization header (`digest user:password`, `ip` or `x509`), and needs every permission
+ * on the root.
  */
 
 interface Answer {
@@ -23,13 +24,13 @@ interface Answer {
 
 const failed = (status: number, error: string): Answer => ({ status, fields: [['error', error]] });
 
-/** An event in each interval of so many ms, at most. */
+/** Allows at most one event per interval. */
 class Pace {
   private nextMs = -Infinity;
 
   constructor(private readonly intervalMs: number) {}
 
-  /** How many ms are left until the next may be; 0 where it is let through. */
+  /** Returns 0 if the event is allowed, or else the milliseconds until the next one is. */
   reserve(): number {
     const nowMs = performance.now();
     if (nowMs < this.nextMs) return this.nextMs - nowMs;
@@ -38,7 +39,7 @@ class Pace {
   }
 }
 
-/** `forwardedFor` counts where a proxy is trusted. As a listener for both kinds of addresses tells it, an IPv4 address begins with ::ffff:. */
+/** Pass `forwardedFor` only for a trusted proxy. Strips the ::ffff: that a dual-stack listener adds to IPv4 addresses. */
 const askerOf = (socket: Socket, forwardedFor: string | null): Asker => {
   const certificate = socket instanceof TLSSocket ? socket.getPeerX509Certificate() : undefined;
   const address = forwardedFor?.split(',').at(-1)?.trim() ?? socket.remoteAddress ?? '';
@@ -61,21 +62,21 @@ export class GuardedCommands {
     this.restores = new Pace(config.rateLimitMs);
   }
 
-  /** By GET; false where the name is of no such command. */
+  /** Handles a GET. Returns false if the name is not a guarded command. */
   async get(name: string, target: Target, response: ServerResponse): Promise<boolean> {
     if (name === 'snapshot' || name === 'snap') await this.snapshot(target, response);
     else if (postNames.has(name))
-      await answer(postNames.get(name)!, failed(405, 'Ask for this by POST.'), response);
+      await answer(postNames.get(name)!, failed(405, 'This command requires POST.'), response);
     else return false;
     return true;
   }
 
-  /** By POST, of a command that `takesPost`. */
+  /** Handles a POST of a command for which `takesPost` is true. */
   async post(name: string, target: Target, body: Readable, response: ServerResponse): Promise<void> {
     const primary = postNames.get(name)!;
     const refusal = this.refusalOf(target);
     const given = refusal ?? (await (primary === 'restore' ? this.restore(body) : this.shed(body)));
-    // What was not read of the body is not worth reading.
+    // Close the connection rather than read the rest of the body.
     if (!body.readableEnded) response.setHeader('Connection', 'close');
     await answer(primary, given, response);
   }
@@ -95,7 +96,7 @@ export class GuardedCommands {
     if (leftMs === 0) return null;
     const seconds = Math.ceil(leftMs / 1000);
     response?.setHeader('Retry-After', seconds);
-    return failed(429, `Ask again in ${seconds} s (admin.rateLimiterIntervalInMS).`);
+    return failed(429, `Try again in ${seconds} s (admin.rateLimiterIntervalInMS).`);
   }
 
   private async snapshot({ query, ...target }: Target, response: ServerResponse): Promise<void> {
@@ -133,7 +134,7 @@ export class GuardedCommands {
     if (this.actions.restore === null)
       return failed(
         501,
-        'A member of an ensemble takes its data from its leader. Restore all members together, as docs/server.md describes.',
+        'A member of an ensemble gets its data from its leader. Restore all members together, as docs/server.md describes.',
       );
     const refusal = this.limited(this.restores);
     if (refusal !== null) {
@@ -183,15 +184,13 @@ const postNames: ReadonlyMap<string, string> = new Map([
   ['shed', 'shed_connections'],
 ]);
 
-/** Whether a command is asked for by POST. */
 export const takesPost = (name: string): boolean => postNames.has(name);
 
-/** Their names, for the list of all commands. */
 export const guardedNames: readonly string[] = ['restore', 'shed_connections', 'snapshot'];
 
 const shedBytesMax = 8 << 10;
 
-/** null where there is too much of it. */
+/** Returns null if the body is too large. */
 async function textOf(body: Readable): Promise<string | null> {
   const chunks: Buffer[] = [];
   let length = 0;

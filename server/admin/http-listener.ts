@@ -7,37 +7,37 @@ import { sendPieces } from '@/server/net/send-pieces';
 import type { Log } from '@/server/runtime/log';
 import { inPieces } from './pieces';
 
-/** HTTP with bounds for all that one asker can hold. Bodies mean something in a POST only, and only where one is taken. */
+/** An HTTP listener that limits the resources of each client. Only POSTs to selected paths use their body. */
 
-/** As Jetty takes them. */
+/** Jetty's limits. */
 const headerBytesMax = 8 << 10;
 const headersMax = 100;
-/** A body that says beforehand that it is no longer is read past. */
+/** An unused body is skipped if its declared length is at most this. */
 const bodyBytesMax = 8 << 10;
-/** Further connections are closed unheard. */
+/** Further connections are closed immediately. */
 const connectionsMax = 64;
-/** How long a request may take to come, where the idle time does not say less. */
+/** The time limit for receiving a request, unless the idle timeout is shorter. */
 const requestMsMax = 30_000;
 const sweepMs = 1_000;
 
-/** How long a body may take that is taken. */
+/** The time limit for receiving the body of an accepted POST. */
 const bodyMsMax = 3_600_000;
 
 const methods = 'GET, HEAD, OPTIONS';
 const refusedMethods: readonly string[] = ['POST', 'PUT', 'DELETE'];
 
 export interface HttpOptions {
-  /** What listens, for messages. */
+  /** The listener's name in log messages. */
   readonly name: string;
   readonly address: HostPort;
-  /** 0 is no limit. */
+  /** 0 means no limit. */
   readonly idleTimeoutMs: number;
   readonly log: Log;
-  /** What connections go through first (TLS); null where nothing is. */
+  /** The TLS layer that connections pass first, or null. */
   readonly door: Door | null;
-  /** Answers a GET, or its HEAD. What it throws becomes a 500. */
+  /** Handles GET and HEAD. An exception becomes a 500. */
   answer(target: Target, response: ServerResponse): Promise<void>;
-  /** Answers a POST to the paths that it takes; the body comes as it is sent. */
+  /** Handles POSTs to the paths that it accepts. The body is streamed. */
   readonly post?: {
     takes(path: string): boolean;
     answer(target: Target, body: Readable, response: ServerResponse): Promise<void>;
@@ -48,9 +48,7 @@ export interface Target {
   /** Decoded. */
   readonly path: string;
   readonly query: URLSearchParams;
-  /** The header Authorization; null where there is none. */
   readonly authorization: string | null;
-  /** The header X-Forwarded-For; null where there is none. */
   readonly forwardedFor: string | null;
   readonly socket: Socket;
 }
@@ -61,7 +59,7 @@ export class HttpListener {
     private readonly options: HttpOptions,
   ) {}
 
-  /** Resolves once it listens, and rejects with the system's error where it cannot. */
+  /** Resolves once it listens. Rejects with the system's error if it cannot. */
   static open(options: HttpOptions): Promise<HttpListener> {
     const { address, idleTimeoutMs, log, name, door } = options;
     const requestMs = idleTimeoutMs === 0 ? requestMsMax : Math.min(idleTimeoutMs, requestMsMax);
@@ -96,14 +94,14 @@ export class HttpListener {
     return (this.server.address() as AddressInfo).port;
   }
 
-  /** Lets everybody go. */
+  /** Stops listening, and closes all connections. */
   close(): void {
     this.server.close();
     this.options.door?.close();
     this.server.closeAllConnections();
   }
 
-  /** Whether the body of the request is taken, however long that takes. */
+  /** Returns true if the request's body is consumed, which may take long. */
   private handle(request: IncomingMessage, response: ServerResponse): boolean {
     const target = targetOf(request);
     const { post } = this.options;
@@ -118,16 +116,12 @@ export class HttpListener {
     if (method === 'TRACE') return refuse(response, 403, 'TRACE is not allowed.');
     if (method === 'OPTIONS') return void response.writeHead(200, { Allow: methods }).end();
     if (method !== 'GET' && method !== 'HEAD' && !refusedMethods.includes(method))
-      return refuse(response, 501, `${method} is no method of this server.`);
+      return refuse(response, 501, `${method} is not supported by this server.`);
     if (method !== 'GET' && method !== 'HEAD')
-      return refuse(response, 405, `${method} is not answered here, only ${methods}.`, { Allow: methods });
+      return refuse(response, 405, `${method} is not allowed here. Use ${methods}.`, { Allow: methods });
     if (bodyBytesOf(request) > bodyBytesMax)
-      return refuse(
-        response,
-        413,
-        `The body of a request is of ${bodyBytesMax} bytes at most, and means nothing.`,
-      );
-    if (target === null) return refuse(response, 400, 'The address of the request cannot be read.');
+      return refuse(response, 413, `The request body is ignored, and must be at most ${bodyBytesMax} bytes.`);
+    if (target === null) return refuse(response, 400, 'The request URL is not valid.');
     this.settle(this.options.answer(target, response), target, response);
   }
 
@@ -136,19 +130,19 @@ export class HttpListener {
     answered.catch((error: unknown) => {
       log.warn(`${name} failed to answer ${target.path}: ${(error as Error).stack ?? String(error)}`);
       if (response.headersSent) response.destroy();
-      else refuse(response, 500, 'The answer failed; the log of the server has more.');
+      else refuse(response, 500, 'The request failed. See the server log for details.');
     });
   }
 }
 
-/** Ends the connection of a request whose body, which means nothing, is not over by then. */
+/** Closes the connection if the request's unused body has not arrived within `ms`. */
 function endWithin(request: IncomingMessage, ms: number): void {
   if (request.complete) return;
   const timer = setTimeout(() => request.destroy(), ms);
   request.once('close', () => clearTimeout(timer));
 }
 
-/** Connections go through the door before HTTP hears of them. */
+/** Passes each connection through the TLS layer before the HTTP server gets it. */
 function stand(door: Door, server: http.Server): void {
   const serving = server.listeners('connection') as ((socket: Socket) => void)[];
   server.removeAllListeners('connection');
@@ -157,7 +151,7 @@ function stand(door: Door, server: http.Server): void {
   );
 }
 
-/** Sends a text that may be long as it is made; what fits one piece has its length in front, as Apache's has. */
+/** Streams a text. One that fits into a single chunk gets a Content-Length, as in Apache. */
 export async function sendText(
   response: ServerResponse,
   contentType: string,
@@ -180,7 +174,7 @@ function* joined(first: string, second: string, rest: Iterable<string>): Iterabl
   yield* rest;
 }
 
-/** Says why in a line of text, and ends the connection: what else it has to say is not read. */
+/** Sends a one-line error, and closes the connection without reading more. */
 export function refuse(
   response: ServerResponse,
   status: number,
@@ -191,12 +185,12 @@ export function refuse(
   response.writeHead(status, { ...type, ...headers }).end(`${sentence}\n`);
 }
 
-/** Of one that comes in chunks nobody knows. */
+/** The length of a chunked body is unknown, and counts as infinite. */
 function bodyBytesOf({ headers }: IncomingMessage): number {
   return headers['transfer-encoding'] !== undefined ? Infinity : Number(headers['content-length'] ?? 0);
 }
 
-/** null where the address makes no sense. */
+/** Returns null if the URL is invalid. */
 function targetOf({ url = '', headers, socket }: IncomingMessage): Target | null {
   const [whole = ''] = url.split('#', 1);
   const mark = whole.indexOf('?');
@@ -212,7 +206,7 @@ function targetOf({ url = '', headers, socket }: IncomingMessage): Target | null
   }
 }
 
-/** Decoded, without parameters (`;a=b`), `.` and `..`; null where it leads out of the root. Throws for a wrong escape. */
+/** Decodes a path, and resolves `.`, `..` and `;a=b`. Returns null if it leaves the root. Throws for a bad escape. */
 function resolvedPath(encoded: string): string | null {
   const names: string[] = [];
   for (const part of encoded.split('/')) {

@@ -7,7 +7,7 @@ import type { ConnectionView } from './server-view';
 
 /** Connections, observers and addresses as the AdminServer's commands show them, field by field. */
 
-/** As Java prints a socket's address: IPv6 in full, in brackets. */
+/** Formats an address like Java: IPv6 in full, in brackets. */
 export function hostPort({ host, port }: HostPort): string {
   return isIPv6(host) ? `[${longIPv6(host)}]:${port}` : `${host}:${port}`;
 }
@@ -60,7 +60,7 @@ export function observerObject(observer: ObserverView): JsonObject {
   ]);
 }
 
-/** The addresses of one of a server's ports, in the fields of Apache's MultipleAddresses. Nobody's reach is tried: all count as reachable. */
+/** Returns the fields of Apache's MultipleAddresses. Reachability is not tested: all addresses count as reachable. */
 export function addressesObject(addresses: readonly HostPort[]): JsonObject {
   const all = addresses.map(hostPort);
   const first = all[0] ?? null;

@@ -1,14 +1,14 @@
 import { javaDouble } from '@/lib/base/java-text';
 
 /**
- * JSON as Apache's AdminServer writes it (Jackson's default pretty printer): objects with a line a field, arrays on one
- * line, ` : ` between name and value. A 64-bit number is written digit by digit from its bigint, so none is ever rounded
- * on its way through a double; lists and objects are walked as they are sent, so a large one is never held whole.
+ * Writes JSON like Apache's AdminServer (Jackson's default pretty printer): one line per field, arrays on one line, and
+ * ` : ` between name and value. 64-bit numbers are bigints, so they are never rounded. Lists and objects are streamed,
+ * so a large one is never held in memory.
  */
 export type Json = string | number | bigint | boolean | null | JavaDouble | JsonList | JsonObject;
 export type JsonField = readonly [name: string, value: Json];
 
-/** A number that Java keeps as a double: written with a decimal point even when it is whole. */
+/** A Java double, which is written with a decimal point even if it is whole. */
 export class JavaDouble {
   constructor(readonly value: number) {}
 
@@ -21,12 +21,12 @@ export class JsonList {
   constructor(readonly items: Iterable<Json>) {}
 }
 
-/** Fields are written in the order they come. */
+/** Fields are written in iteration order. */
 export class JsonObject {
   constructor(readonly fields: Iterable<JsonField>) {}
 }
 
-/** What JSON.stringify escapes, but control characters in upper-case hex, as Jackson has them. */
+/** Escapes like JSON.stringify, but with upper-case hex for control characters, as Jackson does. */
 function text(value: string): string {
   return JSON.stringify(value).replace(/\\u[0-9a-f]{4}/g, (escape) => `\\u${escape.slice(2).toUpperCase()}`);
 }
@@ -36,7 +36,7 @@ function long(value: bigint): string {
   return BigInt.asIntN(64, value).toString();
 }
 
-/** The text of `value`, in pieces made as they are asked for. Numbers are whole and safe, or JavaDouble, or bigint. */
+/** Yields the text of `value` lazily. A number must be a safe integer, a JavaDouble or a bigint. */
 export function* jsonText(value: Json, indent = ''): Generator<string, void, void> {
   if (value instanceof JsonObject) return yield* objectText(value, indent);
   if (value instanceof JsonList) return yield* listText(value, indent);

@@ -61,7 +61,7 @@ function* ensembleGauges({ config, leader, observerMaster }: EnsembleView): Metr
   yield ['max_proposal_size', leader.proposalBytes.max];
 }
 
-/** What quotas allow and what is used, summed by top-level znode; a hard limit goes before a soft one. */
+/** Returns quota limits and usage, summed by top-level znode. A hard limit takes precedence over a soft one. */
 export function quotaGauges(view: ServerView): ReadonlyMap<string, ReadonlyMap<string, number>> {
   const names = ['count_limit', 'bytes_limit', 'count_usage', 'bytes_usage'];
   const sums = names.map(() => new Map<string, number>());
@@ -92,7 +92,6 @@ function* percentileMetrics(name: string, summary: PercentileSummary): Metrics {
   yield [`p999_${name}`, summary.percentile(0.999)];
 }
 
-/** What is told as a number that goes up and down. */
 export function* gaugeMetrics(view: ServerView): Metrics {
   const ensemble = view.ensemble();
   if (ensemble !== null && !isReadOnly(view)) yield* ensembleGauges(ensemble);

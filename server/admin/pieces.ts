@@ -1,8 +1,8 @@
 const pieceCharsMin = 16 << 10;
 
 /**
- * An answer joined to pieces of at least 16 K characters, made as they are asked for: the caller writes one, and asks for
- * the next when the socket has room.
+ * Joins the parts of a reply lazily into chunks of at least 16 K characters. The caller requests the next chunk when
+ * the socket has room.
  */
 export function* inPieces(parts: Iterable<string>): Generator<string, void, void> {
   let piece = '';

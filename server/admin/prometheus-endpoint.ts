@@ -9,7 +9,7 @@ import type { ServerView } from './server-view';
 const idleTimeoutMs = 30_000;
 const path = '/metrics';
 
-/** What Apache's provider tells of its process (exportJvmInfo), as far as Node has it, under Prometheus's usual names. */
+/** Node's equivalents of the process metrics of Apache's provider (exportJvmInfo), under Prometheus's usual names. */
 function* processMetrics(): Iterable<string> {
   const { user, system } = process.cpuUsage();
   const { rss, heapUsed, heapTotal, external } = process.memoryUsage();
@@ -28,7 +28,7 @@ function* processMetrics(): Iterable<string> {
   if (limit !== null) yield sample('process_max_fds', 'gauge', limit);
 }
 
-/** What metricsProvider.className=…PrometheusMetricsProvider opens: `/metrics` on ports of its own. */
+/** Serves `/metrics` on a separate port, like Apache's PrometheusMetricsProvider. */
 export function openPrometheus(
   address: HostPort,
   view: ServerView,

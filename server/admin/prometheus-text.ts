@@ -5,9 +5,8 @@ import { gaugeMetrics, quotaGauges } from './mntr';
 import type { ServerView } from './server-view';
 
 /**
- * The metrics of `mntr` as a Prometheus server reads them (text format 0.0.4), under the names that Apache's
- * PrometheusMetricsProvider gives them. Counters have two names, and percentiles two sets of quantiles: those of ZooKeeper up
- * to 3.9 and those from 3.10 on.
+ * The metrics of `mntr` in Prometheus's text format 0.0.4, named as in Apache's PrometheusMetricsProvider. Counter
+ * names and quantiles cover both ZooKeeper up to 3.9, and 3.10 or later.
  */
 
 const median = [0.5];
@@ -18,7 +17,7 @@ const head = (name: string, type: string): string => `# HELP ${name} ${name}\n# 
 const escaped = (text: string): string =>
   text.replace(/[\\"\n]/g, (character) => (character === '\n' ? '\\n' : `\\${character}`));
 
-/** `labels` in the way of Apache's: a comma behind each. */
+/** As in Apache, each of the `labels` ends with a comma. */
 function summarySamples(
   name: string,
   summary: PercentileSummary,
@@ -52,7 +51,7 @@ function* setSamples(
 const counterNamesOf = (name: string): readonly string[] =>
   name.endsWith('_total') ? [name] : [name, `${name}_total`];
 
-/** Everything, a metric after the other. While nothing is served there are no gauges. */
+/** Yields all metrics. Gauges are omitted while the server is not serving requests. */
 export function* prometheusText(view: ServerView): Iterable<string> {
   const { metrics } = view;
   if (view.isServing()) {

@@ -1,29 +1,29 @@
 import type { QuorumConfig, ServerId } from '@/server/quorum/contract';
 
-/** What a member of an ensemble says of its part in it; standalone servers have none. */
+/** A member's role in its ensemble. Standalone servers have none. */
 export interface EnsembleView {
   readonly serverId: ServerId;
   readonly mode: 'leader' | 'follower' | 'observer' | 'read-only';
-  /** `leading - broadcast`: state and phase in mntr's words. */
+  /** The state and phase as mntr prints them, such as `leading - broadcast`. */
   readonly peerState: string;
   /** `election`, `discovery`, `synchronization` or `broadcast`. */
   readonly phase: string;
-  /** Whom it follows, or itself; null while it looks. */
+  /** The leader's id, which may be this member's own. Null during an election. */
   readonly leaderId: ServerId | null;
   readonly config: QuorumConfig;
-  /** The last zxid of the epoch that is led: its zero before anything was proposed. Null where nothing is led. */
+  /** Null unless this member is the leader. */
   readonly leader: LeaderView | null;
-  /** Of an observer: the server it gets everything from. */
+  /** For an observer, the server that it syncs from. */
   readonly masterId: ServerId | null;
-  /** Of a follower that takes observers in. */
+  /** Set on a follower that serves observers. */
   readonly observerMaster: MasterView | null;
 }
 
-/** Who takes observers in, a leader or an observer master, and whom. */
+/** A leader or observer master, with its observers. */
 export interface MasterView {
   readonly syncedObservers: number;
   observers(): Iterable<ObserverView>;
-  /** `orst`: the counters of all observers start again. */
+  /** `orst`: resets the counters of all observers. */
   resetObservers(): void;
 }
 
@@ -31,12 +31,12 @@ export interface LeaderView extends MasterView {
   readonly lastProposed: bigint;
   readonly learners: number;
   readonly syncedFollowers: number;
-  /** Followers that vote in no config, such as one that waits to be added. */
+  /** Followers that are not voters in any config, such as one that waits to be added. */
   readonly syncedNonVoting: number;
   readonly pendingSyncs: number;
-  /** Since it was elected, ms. */
+  /** The time since it was elected. */
   readonly uptimeMs: number;
-  /** Bytes of proposals; −1 before the first. */
+  /** Proposal sizes, or −1 before the first. */
   readonly proposalBytes: { readonly last: number; readonly min: number; readonly max: number };
 }
 
@@ -47,13 +47,13 @@ export interface ObserverView {
   readonly serverId: ServerId;
   /** When it connected, wall clock, ms. */
   readonly establishedMs: number;
-  /** Handed over, and not known to have left: at most so many. */
+  /** An upper bound on the packets that are queued but not sent yet. */
   readonly queuedPackets: number;
   readonly queuedBytes: number;
   readonly packetsReceived: number;
   readonly packetsSent: number;
-  /** Writes of its clients. */
+  /** The number of writes from its clients. */
   readonly requests: number;
-  /** The last it was sent. */
+  /** The last zxid that was sent to it. */
   readonly lastZxid: bigint;
 }

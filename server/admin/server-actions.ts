@@ -1,25 +1,25 @@
 import type { Readable } from 'node:stream';
 import type { Id } from '@/lib/protocol/data';
 
-/** What the AdminServer may have the server do, for those who are allowed to. */
+/** The server operations that the AdminServer offers to authorized callers. */
 export interface ServerActions {
-  /** The ids that somebody proves with what stands in an Authorization header; null where it proves nothing. */
+  /** Returns the ids that an Authorization header proves, or null if authentication fails. */
   authenticate(scheme: string, auth: string | null, asker: Asker): readonly Id[] | null;
   /** Whether these ids hold every permission on the root. */
   ownsRoot(ids: readonly Id[]): boolean;
   /** Takes a snapshot now; resolves when it is on disk. */
   snapshot(): Promise<{ readonly path: string; readonly zxid: bigint }>;
-  /** Makes the snapshot that comes in the data of the server; null where this server cannot. */
+  /** Replaces the server's data with the uploaded snapshot. Null if this server cannot restore. */
   readonly restore: ((content: Readable) => Promise<bigint>) | null;
-  /** Closes about that share of the connections of clients, 0 to 1; returns how many. */
+  /** Closes about this share (0 to 1) of the client connections, and returns their number. */
   shedConnections(share: number): number;
 }
 
 export interface Asker {
   readonly remoteAddress: string;
-  /** The bytes of the certificate that was shown; null where there is none. */
+  /** The client certificate, or null if none was presented. */
   readonly certificate: Buffer | null;
 }
 
-/** What was to be restored is not what a snapshot must be; nothing has changed. */
+/** The uploaded snapshot was rejected. Nothing has changed. */
 export class RestoreRefusal extends Error {}

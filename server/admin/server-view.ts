@@ -5,55 +5,54 @@ import type { ServerMetrics } from '@/server/metrics/registry';
 import type { ServerStats } from '@/server/metrics/server-stats';
 
 /**
- * Everything the four-letter words and the AdminServer read from the running server, and the little they change. Lists are lazy: they
- * are walked once, between turns of the event loop, while the answer is being sent, so a walk must survive changes
- * made meanwhile (JavaScript's Map and Set iteration does) and may miss or repeat nothing that stayed.
+ * The server state that the four-letter words and the AdminServer read, and the little that they change. Lists are
+ * iterated once and lazily while the reply is sent. So an iteration must tolerate concurrent changes (as Map and Set
+ * do), and must neither skip nor repeat an item that stays.
  */
 export interface ServerView {
   readonly config: ServerConfig;
-  /** Where clients are taken in now: a reconfig may have moved it. −1 for nowhere, and so with the port for TLS. */
+  /** The current client port, which a reconfig may change. −1 if there is none, as for `secureClientPort`. */
   clientPort(): number;
   secureClientPort(): number;
   readonly stats: ServerStats;
   readonly metrics: ServerMetrics;
 
-  /** The server's part in its ensemble; null where it stands alone. */
+  /** Null on a standalone server. */
   ensemble(): EnsembleView | null;
 
-  /** False before the database is loaded and while stopping: most words then say so instead of answering. */
+  /** False before the database is loaded, and during shutdown. Most four-letter words then report only that. */
   isServing(): boolean;
   uptimeMs(): number;
   lastProcessedZxid(): bigint;
-  /** Requests taken in and not yet answered, over all connections. */
+  /** Requests that were received but not answered yet, over all connections. */
   outstandingRequests(): number;
 
-  /** As Apache counts: the root is in its map twice, so an empty tree has 5. */
+  /** Counts the root twice, as Apache does, so an empty tree has 5. */
   nodeCount(): number;
   /** Characters of paths plus bytes of data; an empty tree has 44. */
   approximateDataSize(): number;
   ephemeralsCount(): number;
   /** Data and child watches. */
   watchCount(): number;
-  /** Of the whole ensemble. */
+  /** The number of global sessions. */
   sessionCount(): number;
-  /** Of this member alone; 0 where there are none. */
   localSessionCount(): number;
   connectionCount(): number;
-  /** TLS handshakes of clients under way. */
+  /** Client TLS handshakes in progress. */
   handshakeCount(): number;
 
-  /** The share of handshakes dropped by chance, 0 to 1. */
+  /** The probability, 0 to 1, with which the throttle drops a new session. */
   connectionDropShare(): number;
-  /** The quotas in the tree; limits and usage are −1 where there is none. */
+  /** The quotas in the tree. An unset limit or usage is −1. */
   quotas(): Iterable<QuotaView>;
 
   connections(port: PortKind): Iterable<ConnectionView>;
   sessions(): Iterable<{ readonly sessionId: bigint; readonly timeoutMs: number }>;
-  /** Sessions by the moment they expire, soonest first; of use where sessions expire, not at learners. */
+  /** Sessions grouped by expiry time, soonest first. Not meaningful on learners. */
   sessionBuckets(): Iterable<ExpiryBucket<bigint>>;
-  /** As `sessionBuckets`, of local sessions; null where sessions never are. */
+  /** Like `sessionBuckets`, for local sessions. Null if they are disabled. */
   localSessionBuckets(): Iterable<ExpiryBucket<bigint>> | null;
-  /** Connections by the moment an idle one is dropped, soonest first. */
+  /** Connections grouped by the time at which they are dropped if idle, soonest first. */
   connectionBuckets(): Iterable<ExpiryBucket<ConnectionView>>;
   ephemerals(): Iterable<SessionPaths>;
   /** Sessions that own at least one ephemeral znode. */
@@ -63,17 +62,17 @@ export interface ServerView {
   /** Digests logged every 128 transactions, oldest first; empty when digests are off. */
   digestLog(): Iterable<{ readonly zxid: bigint; readonly treeDigest: bigint }>;
 
-  /** The newest snapshot on disk: its zxid, and when it was written (wall clock, ms); null before the first. */
+  /** The newest snapshot on disk, with its wall-clock write time. Null before the first. */
   lastSnapshot(): { readonly zxid: bigint; readonly writtenMs: number } | null;
 
   readonly traceMask: bigint;
   setTraceMask(mask: bigint): void;
-  /** `crst`: the counters of every connection start again. */
+  /** `crst`: resets the counters of all connections. */
   resetConnectionStats(): void;
 }
 
 export interface QuotaView {
-  /** The path that is limited. */
+  /** The path that the quota applies to. */
   readonly owner: string;
   readonly limits: QuotaFigures & { readonly countHard: number; readonly bytesHard: number };
   readonly usage: QuotaFigures;
@@ -126,7 +125,7 @@ export interface SessionPaths {
 }
 
 export interface DataWatchView {
-  /** Connections with at least one data watch, and the paths and watches in all. */
+  /** Counts the connections with a data watch, the watched paths and the watches. */
   summary(): { readonly connections: number; readonly paths: number; readonly watches: number };
   bySession(): Iterable<SessionPaths>;
   byPath(): Iterable<{ readonly path: string; sessionIds(): Iterable<bigint> }>;
@@ -138,7 +137,7 @@ export function isLearner(view: ServerView): boolean {
   return mode !== undefined && mode !== 'leader';
 }
 
-/** Whether it serves reads only, being cut off from its quorum. */
+/** Whether the server is read-only, because it has lost its quorum. */
 export function isReadOnly(view: ServerView): boolean {
   return view.ensemble()?.mode === 'read-only';
 }

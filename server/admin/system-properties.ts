@@ -1,15 +1,12 @@
 import type { ServerConfig } from '@/server/config/server-config';
 import { environment } from './environment';
 
-/**
- * What the AdminServer shows of a server's settings. Apache shows passwords too, to anybody who can reach the port; here
- * three stars stand for them.
- */
+/** The AdminServer masks passwords in the settings. Apache shows them to anyone who can reach the port. */
 
 const secretKey = /(password|passwd|superDigest)$/i;
 const hidden = '***';
 
-/** The text of zoo.cfg as it was at the start; null where there was none. */
+/** Returns zoo.cfg as it was at startup, with passwords masked. Null if there was no file. */
 export function shownFile({ fileText }: ServerConfig): string | null {
   const line = /^([ \t]*([^\s=:#!]+)[ \t]*[=:][ \t]*)(.+)$/gm;
   return (
@@ -19,7 +16,7 @@ export function shownFile({ fileText }: ServerConfig): string | null {
   );
 }
 
-/** Where Java keeps them, the system's own and those given to the server, sorted by name. */
+/** Returns the equivalents of Java's built-in system properties and the configured ones, sorted by name. */
 export function systemProperties({ systemProperties: given }: ServerConfig): [key: string, value: string][] {
   const properties = new Map([
     ...environment().filter(([key]) => /^(java\.|os\.(name|arch|version)$|user\.)/.test(key)),

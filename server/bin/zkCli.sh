@@ -1,5 +1,5 @@
 #!/bin/sh
-# zkCli under Apache's name: the CLIENT_JVMFLAGS and JVMFLAGS of java.env count, too.
+# zkCli under Apache's name. It also reads CLIENT_JVMFLAGS and JVMFLAGS from java.env.
 [ -n "$BASH_VERSION" ] || ! command -v bash >/dev/null || exec bash "$0" "$@"
 bin=$(dirname "$(readlink -f "$0")")
 ZOOBINDIR=$(dirname "$0")

@@ -1,7 +1,7 @@
 # shellcheck shell=bash
-# Loads what an operator set beside zoo.cfg, as Apache's zkEnv.sh does: zookeeper-env.sh, then java.env, of the folder $ZOOCFGDIR.
-# The scripts beside this file source it; one of your own may, too. Both files are bash. One that fails to load ends the script:
-# a flag in it may be the one that demands authentication.
+# Loads the bash files zookeeper-env.sh and java.env from $ZOOCFGDIR, like Apache's zkEnv.sh. The other scripts here
+# source it, and yours may too. If a file fails to load, the script exits, because one of its flags may be the one that
+# requires authentication.
 
 [ -z "$BASH_VERSION" ] || set +o posix
 if [ $# -gt 1 ] && [ "$1" = --config ]; then
@@ -9,7 +9,7 @@ if [ $# -gt 1 ] && [ "$1" = --config ]; then
   shift 2
 fi
 : "${ZOOBINDIR:=.}"
-# As Apache's: the folder beside that of the script, else the one in the current folder.
+# As in Apache: use ../conf relative to the script, or else ./conf.
 if [ -z "$ZOOCFGDIR" ]; then
   ZOOCFGDIR=conf
   for zoodeck_name in "${ZOOCFG:-zoo.cfg}" java.env zookeeper-env.sh; do
@@ -22,14 +22,14 @@ zoodeck_refuse() {
   exit 1
 }
 
-# Called for every command in the file that fails. Many may, such as ulimit. Those may not that lose a setting.
+# Called for each failing command in the file. Only failures that lose a setting are fatal, so ulimit may fail.
 zoodeck_failed() {
   zoodeck_line=$3
   case $1:$2 in
     126:* | 127:*) ;;
     *:.\ * | *:source\ *)
       eval "set -- $1 ${2#* }" 2>/dev/null
-      # A file that loaded may end with a command that failed.
+      # A sourced file may have loaded even though its last command failed.
       [ "$1" != 1 ] || [ ! -r "$2" ] || return 0
       set -- "$1" "$2 cannot be read" "$zoodeck_line"
       ;;
@@ -42,20 +42,20 @@ zoodeck_failed() {
 for zoodeck_file in "$ZOOCFGDIR/zookeeper-env.sh" "$ZOOCFGDIR/java.env"; do
   [ -f "$zoodeck_file" ] || continue
   [ -r "$zoodeck_file" ] || zoodeck_refuse 'it cannot be read'
-  # As some editors save it: with a byte order mark, and with the line ends of Windows.
+  # Strip the byte order mark and the Windows line endings that some editors add.
   zoodeck_text=$(sed -e "1s/^$(printf '\357\273\277')//" -e "s/$(printf '\r')\$//" "$zoodeck_file")
   if [ -n "$BASH_VERSION" ]; then
     bash -n -c "$zoodeck_text" || zoodeck_refuse
     trap 'zoodeck_failed $? "$BASH_COMMAND" "$LINENO"' ERR
     if [ "$zoodeck_text" = "$(cat "$zoodeck_file")" ]; then
-      # shellcheck disable=SC1090 -- which file it is, is for the operator to say
+      # shellcheck disable=SC1090 -- the operator chooses the file
       . "$zoodeck_file"
     else
       eval "$zoodeck_text"
     fi
     trap - ERR
   else
-    # Another shell does not say which command failed: here, none may.
+    # Other shells do not report which command failed, so every failure is fatal.
     trap 'zoodeck_refuse "install bash, for which it is written"' EXIT
     set -e
     eval "$zoodeck_text

@@ -3,7 +3,7 @@ import type { Faults } from './faults';
 import { int31, readersOf, type Read } from './readers';
 import { makeTlsConfig, type TlsDraft } from './tls-keys';
 
-/** The AdminServer's keys. It is off unless asked for, as in ZooKeeper from 3.10 on: it answers anybody. */
+/** The AdminServer's keys. It is off by default, as in ZooKeeper 3.10, because anyone can query it. */
 
 export interface AdminDraft {
   enableServer: boolean;
@@ -58,7 +58,7 @@ export const adminKeys: Record<string, Read<AdminDraft>> = {
   },
 };
 
-/** `quorumTls`: its stores are the AdminServer's, too. */
+/** The AdminServer uses the key and trust stores of `quorumTls`. */
 export function makeAdmin(draft: AdminDraft, quorumTls: TlsDraft, faults: Faults): AdminServerConfig | null {
   if (!draft.enableServer) return null;
   const { serverAddress: host, serverPort: port, commandUrl, idleTimeoutMs } = draft;
@@ -80,7 +80,7 @@ function makeAdminTls(draft: AdminDraft, quorumTls: TlsDraft, faults: Faults): A
   const { portUnification, forceHttps, needClientAuth } = draft;
   if (!portUnification && !forceHttps) return null;
   const key = forceHttps ? 'admin.forceHttps' : 'admin.portUnification';
-  // `ssl.quorum.protocol` counts between members only.
+  // `ssl.quorum.protocol` applies only between members.
   const stores = makeTlsConfig('ssl.quorum.', { ...quorumTls, protocol: null }, false, faults);
   if (stores.keyStore === null)
     faults.add(`${key}=true needs ssl.quorum.keyStore.location, which is not set.`);
@@ -88,11 +88,11 @@ function makeAdminTls(draft: AdminDraft, quorumTls: TlsDraft, faults: Faults): A
     faults.add('admin.needClientAuth=true needs ssl.quorum.trustStore.location, which is not set.');
   const config = {
     ...stores,
-    // These are for the ports of members.
+    // These apply only to the quorum ports.
     clientKeyStore: null,
     serverTrustStore: null,
     clientAuth: needClientAuth ? ('need' as const) : ('none' as const),
-    // Whoever asks is a person or a monitor, not a member: its name says nothing.
+    // Callers are people or monitoring tools, so their host names are not checked.
     clientHostnameVerification: false,
   };
   return { config, plainToo: !forceHttps };

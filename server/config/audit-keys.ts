@@ -3,7 +3,7 @@ import type { Faults } from './faults';
 import { readersOf, type Read } from './readers';
 import type { AuditConfig } from './server-config';
 
-/** The audit log's keys: whether there is one (`audit.*`), and what Apache's logback.xml names by properties (`auditlog.*`). */
+/** The audit log's keys: `audit.*`, and the `auditlog.*` properties that Apache's logback.xml uses. */
 
 export interface AuditDraft {
   enable: boolean;
@@ -43,7 +43,7 @@ export const auditKeys: Record<string, Read<AuditDraft>> = {
   'auditlog.maxBackupIndex': amount('backups', 1, 1_000),
 };
 
-/** null where no audit log is kept. Without `log.dir` it lies in `dataDir`. */
+/** Returns null if the audit log is off. Without `log.dir`, the file is in `dataDir`. */
 export function makeAudit(draft: AuditDraft, dataDir: string, faults: Faults): AuditConfig | null {
   if (!draft.enable) return null;
   if (draft.implClass !== servedClass)

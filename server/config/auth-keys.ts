@@ -5,7 +5,7 @@ import type { Faults } from './faults';
 import { readersOf, type Read } from './readers';
 import type { AuthConfig, ClientSaslConfig } from './server-config';
 
-/** How clients prove who they are, beside digests: authentication providers, SASL, and what a server insists on. */
+/** Client authentication: providers, SASL, and enforced schemes. */
 
 export interface AuthDraft {
   saslProvider: boolean;
@@ -50,7 +50,7 @@ export function authDefaults(): AuthDraft {
 const { flag, text } = readersOf<AuthDraft>();
 
 const classOf = (name: string): string => `org.apache.zookeeper.server.auth.${name}AuthenticationProvider`;
-/** The classes that stand for what is served; that of the scheme ip is there anyway. */
+/** The supported provider classes. The ip scheme is always enabled. */
 const providers: Readonly<Record<string, (draft: AuthDraft) => void>> = {
   [classOf('SASL')]: (draft) => void (draft.saslProvider = true),
   [classOf('X509')]: (draft) => void (draft.x509Provider = true),
@@ -62,7 +62,7 @@ function readProvider(draft: AuthDraft, key: string, value: string, faults: Faul
   const add = providers[value];
   if (add !== undefined) return add(draft);
   faults.add(
-    `${key}=${value}: a Java class cannot be loaded here; ${Object.keys(providers).join(', ')} are served.`,
+    `${key}=${value}: a Java class cannot be loaded here; ${Object.keys(providers).join(', ')} are supported.`,
   );
 }
 
@@ -70,7 +70,7 @@ function readSchemes(draft: AuthDraft, _key: string, value: string): void {
   draft.enforceSchemes = value;
 }
 
-/** How the names of Kerberos users are shortened. */
+/** Reads the rules that shorten the names of Kerberos principals. */
 function readNameRules(draft: AuthDraft, key: string, value: string, faults: Faults): void {
   try {
     draft.nameRules = parseNameRules(value);
@@ -81,17 +81,14 @@ function readNameRules(draft: AuthDraft, key: string, value: string, faults: Fau
 }
 
 const unread: Read<AuthDraft> = (_draft, key, _value, faults) =>
-  faults.warn(
-    `${key} is read by no release of ZooKeeper and refuses nobody; use sessionRequireClientSASLAuth=true.`,
-  );
+  faults.warn(`${key} has no effect in any release of ZooKeeper; use sessionRequireClientSASLAuth=true.`);
 
 function readSuperPassword(draft: AuthDraft, key: string, value: string, faults: Faults): void {
-  if (isPlaceholder(value))
-    faults.add(`${key} is a placeholder that nothing replaced; write the password itself.`);
+  if (isPlaceholder(value)) faults.add(`${key} is an unresolved placeholder; write the password itself.`);
   else draft.superPassword = value;
 }
 
-/** System properties behind the prefix `zookeeper.`; a star stands for whatever an operator numbers them by. */
+/** System properties without the `zookeeper.` prefix. `*` matches any suffix. */
 export const authPropertyKeys: Record<string, Read<AuthDraft>> = {
   'authProvider.*': readProvider,
   superUser: (draft, _key, value) => void draft.superUsers.add(value),
@@ -111,7 +108,7 @@ export const authPropertyKeys: Record<string, Read<AuthDraft>> = {
   'security.auth_to_local': readNameRules,
 };
 
-/** What the schemes are enforced by; null where nobody has to authenticate. `served` has those that can be. */
+/** Returns the enforced schemes, or null if authentication is optional. `available` lists the enabled schemes. */
 function enforced(draft: AuthDraft, served: ReadonlySet<string>, faults: Faults): ReadonlySet<string> | null {
   const { requireSasl, enforceEnabled, enforceSchemes } = draft;
   if (!requireSasl && !enforceEnabled) return null;
@@ -134,7 +131,7 @@ function missing(scheme: string): string {
   return scheme === 'digest' ? 'it was switched off' : 'use digest, ip, sasl or x509';
 }
 
-/** `speaksTls`: whether clients may come with certificates. */
+/** `hasTls` means that clients may present certificates. */
 export function makeAuth(draft: AuthDraft, speaksTls: boolean, faults: Faults): AuthConfig {
   const schemes = new Set(['ip']);
   if (draft.digestEnabled || draft.digestProvider) schemes.add('digest');
@@ -150,7 +147,7 @@ export function makeAuth(draft: AuthDraft, speaksTls: boolean, faults: Faults): 
   };
 }
 
-/** null where no JAAS file is named. `isFips`: whether fips-mode was asked for; by default it only leaves names unchecked. */
+/** Returns null without a JAAS file. `isFips` means an explicit fips-mode=true. The default only skips name checks. */
 export function makeClientSasl(
   draft: AuthDraft,
   loginConfig: LoginConfig | null,

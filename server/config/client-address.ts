@@ -3,10 +3,10 @@ import type { HostPort } from '@/server/quorum/contract';
 import { longIPv6 } from '@/server/quorum/ipv6';
 import type { Faults } from './faults';
 
-/** Where clients are let in: a port has its place in zoo.cfg, in the own server line, or in both, which must agree. */
+/** A client port can be set in zoo.cfg, in the server's own line, or in both, which must then agree. */
 
 export interface GivenAddress {
-  /** null for every address. */
+  /** Null means all addresses. */
   readonly host: string | null;
   readonly port: number;
 }
@@ -16,13 +16,13 @@ const isAnywhere = (host: string | null): boolean =>
 
 const comparable = (host: string): string => (isIPv6(host) ? longIPv6(host)! : host.toLowerCase());
 
-/** A name may stand for the address that the other one is; names are not looked up here. */
+/** Names are not resolved here, so a name and an IP address never count as different. */
 function isOtherHost(given: string | null, fromLine: string): boolean {
   if (given === null || isAnywhere(given) || comparable(given) === comparable(fromLine)) return false;
   return (isIP(given) === 0) === (isIP(fromLine) === 0);
 }
 
-/** What counts of `key` in zoo.cfg and the own server line (Apache's setupClientPort); null where neither says it. */
+/** Merges `key` from zoo.cfg with the server's own line (Apache's setupClientPort). Returns null if neither sets it. */
 export function agreedAddress(
   key: 'clientPort' | 'secureClientPort',
   given: GivenAddress | null,
@@ -33,7 +33,7 @@ export function agreedAddress(
   const { host, port } = fromLine;
   if (given !== null && (given.port !== port || isOtherHost(given.host, host)))
     faults.add(
-      `${key} says ${given.host ?? '0.0.0.0'}:${given.port}, but the own server line says ${host}:${port}; remove one of them.`,
+      `${key} says ${given.host ?? '0.0.0.0'}:${given.port}, but the line of this server says ${host}:${port}; remove one of them.`,
     );
   return { host: isAnywhere(host) ? null : host, port };
 }

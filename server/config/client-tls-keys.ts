@@ -4,15 +4,15 @@ import { int31, readersOf, type Read } from './readers';
 import type { ClientTlsConfig } from './server-config';
 import { makeTlsConfig, type TlsDraft } from './tls-keys';
 
-/** TLS for clients: a port of its own, or the same port for both kinds (Apache's NettyServerCnxnFactory). */
+/** TLS for clients, on a separate port or on the plain one (Apache's NettyServerCnxnFactory). */
 
 export interface ClientTlsDraft {
-  /** 0 where not set. */
+  /** 0 if not set. */
   securePort: number;
   secureAddress: string | null;
   portUnification: boolean;
   certReload: boolean;
-  /** −1 leaves it to us. */
+  /** −1 means the default. */
   handshakesMax: number;
 }
 
@@ -35,10 +35,10 @@ export const clientTlsFileKeys: Record<string, Read<ClientTlsDraft>> = {
 };
 
 function readProvider(_draft: ClientTlsDraft, key: string, value: string, faults: Faults): void {
-  if (value !== 'x509') faults.add(`${key}=${value}: certificates are judged by x509 only; remove it.`);
+  if (value !== 'x509') faults.add(`${key}=${value}: only x509 is supported; remove it.`);
 }
 
-/** System properties behind the prefix `zookeeper.`. */
+/** System properties without the `zookeeper.` prefix. */
 export const clientTlsPropertyKeys: Record<string, Read<ClientTlsDraft>> = {
   'client.portUnification': flag('portUnification'),
   'client.certReload': flag('certReload'),
@@ -46,10 +46,10 @@ export const clientTlsPropertyKeys: Record<string, Read<ClientTlsDraft>> = {
   'netty.server.outstandingHandshake.limit': amount('handshakesMax', -1, int31),
 };
 
-/** Handshakes at a time unless it is said: each holds some 50 KB, and nobody has authenticated yet. */
+/** The default limit on concurrent handshakes. Each holds about 50 KB for a client that is not authenticated yet. */
 const handshakesMaxDefault = 1_000;
 
-/** null where clients come without TLS only. */
+/** Returns null if client TLS is off. */
 export function makeClientTls(
   draft: ClientTlsDraft,
   tlsDraft: TlsDraft,
@@ -75,6 +75,6 @@ function requireStores(what: string, tls: TlsConfig, faults: Faults): void {
   if (keyStore === null) faults.add(`${what} needs ssl.keyStore.location, which is not set.`);
   if ((trustStore ?? serverTrustStore) === null && clientAuth === 'need')
     faults.add(
-      `${what} needs ssl.trustStore.location, which is not set; or let clients come without certificates with ssl.clientAuth=none.`,
+      `${what} needs ssl.trustStore.location, which is not set; or allow clients without certificates with ssl.clientAuth=none.`,
     );
 }

@@ -4,8 +4,8 @@ import type { Faults } from './faults';
 import { parseProperties } from '@/lib/base/properties';
 
 /**
- * Java reads zoo.cfg as ISO-8859-1, whatever the file is written in. So a folder with letters beyond ASCII has another name
- * for Apache's server, which keeps its data there. This server uses the folder that holds data.
+ * Java reads zoo.cfg as ISO-8859-1, whatever its real encoding. So Apache's server stores its data under a different
+ * name if the folder's name has non-ASCII letters. This server uses whichever of the two folders has data.
  */
 
 const keys = ['dataDir', 'dataLogDir'] as const;
@@ -13,11 +13,11 @@ type Key = (typeof keys)[number];
 
 export interface DataFolder {
   readonly path: string;
-  /** The one with the other name, where that holds data as well: nobody can tell which is the right one. */
+  /** The folder with the other name, if both have data. It is then unknown which one is correct. */
   readonly rival: string | null;
 }
 
-/** The folder that a zoo.cfg of this text means by `key`; null where it does not set it. */
+/** Returns the folder that `key` refers to in this zoo.cfg text, or null if the key is not set. */
 export function findDataFolder(text: string, key: Key): DataFolder | null {
   const folderIn = (read: string): string | null => {
     const value = parseProperties(read).get(key)?.trim() ?? '';
@@ -43,12 +43,12 @@ function namesIn(folder: string): string[] {
   try {
     return fs.readdirSync(folder);
   } catch {
-    // Not there, or not readable: the start says so where it matters.
+    // The folder is missing or unreadable. Startup reports that if it matters.
     return [];
   }
 }
 
-/** Puts the folders that hold data in place of those that the text of zoo.cfg names. */
+/** Replaces the configured folders with those that actually have the data. */
 export function placeData(draft: Record<Key, string>, text: string, faults: Faults): void {
   for (const key of keys) {
     const folder = findDataFolder(text, key);
@@ -56,7 +56,7 @@ export function placeData(draft: Record<Key, string>, text: string, faults: Faul
     const { path: found, rival } = folder;
     if (rival !== null)
       faults.add(
-        `${key}=${found}: ${rival} holds data as well, because Apache's server reads the name so. Keep the folder that is up to date, and move the other one away.`,
+        `${key}=${found}: ${rival} holds data as well, because Apache's server decodes the name that way. Keep the folder that is up to date, and move the other one away.`,
       );
     else if (found !== draft[key])
       faults.warn(`${key}=${draft[key]}: the data is in ${found}, as Apache's server reads that name.`);
@@ -64,7 +64,7 @@ export function placeData(draft: Record<Key, string>, text: string, faults: Faul
   }
 }
 
-/** The settings of a zoo.cfg of this text, for a file that every server reads alike: it names the folders that hold data. */
+/** Returns the settings with the actual data folders, for a rewritten zoo.cfg that both servers read the same way. */
 export function withDataFolders(settings: ReadonlyMap<string, string>, text: string): Map<string, string> {
   const placed = new Map(settings);
   for (const key of keys) {

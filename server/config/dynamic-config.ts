@@ -8,15 +8,15 @@ import { withDataFolders } from './data-folder';
 import { readTextFile } from '@/lib/store/files/text-file';
 
 /**
- * What a reconfig leaves on disk (Apache's QuorumPeerConfig.writeDynamicConfig and editStaticConfig): the members in
- * `zoo.cfg.dynamic.<version hex>`, zoo.cfg pointing at that file and rid of what it says, and, while a config is proposed
- * and not committed, `zoo.cfg.dynamic.next`. As Apache's, a rewritten zoo.cfg loses its comments; the file as the operator
- * wrote it is kept as `zoo.cfg.bak`. Each file appears whole and synced, the dynamic one before zoo.cfg names it.
+ * Writes the files of a reconfig (Apache's QuorumPeerConfig.writeDynamicConfig and editStaticConfig). The members go
+ * into `zoo.cfg.dynamic.<version hex>`, and zoo.cfg refers to that file instead of listing them. An uncommitted config
+ * is in `zoo.cfg.dynamic.next`. As in Apache, zoo.cfg loses its comments, and the original is kept as `zoo.cfg.bak`.
+ * Each file is replaced atomically and synced, the dynamic one first.
  */
 export class DynamicConfigStore {
   private seen: QuorumConfig | null;
 
-  /** `file` null keeps nothing: a server that was not started from a file. `next`: what its `.dynamic.next` says. */
+  /** With a null `file`, nothing is written. `next` is the content of `.dynamic.next`. */
   constructor(
     private readonly file: string | null,
     private readonly serverId: ServerId,
@@ -29,7 +29,7 @@ export class DynamicConfigStore {
     return this.seen;
   }
 
-  /** Seen and not committed. */
+  /** Stores a config that is proposed but not committed. */
   setNext(config: QuorumConfig): void {
     this.seen = config;
     if (this.file !== null) replaceFile(`${this.file}.dynamic.next`, sortedLines(config, true));
@@ -40,7 +40,7 @@ export class DynamicConfigStore {
     if (this.seen !== null && this.seen.version <= config.version) this.clearNext();
   }
 
-  /** What was seen comes to nothing, or is committed. */
+  /** Removes the proposed config, after it was abandoned or committed. */
   clearNext(): void {
     this.seen = null;
     if (this.file !== null) fs.rmSync(`${this.file}.dynamic.next`, { force: true });

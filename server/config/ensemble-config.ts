@@ -1,8 +1,8 @@
 import type { HostPort, LearnerType, QuorumConfig, ServerId } from '@/server/quorum/contract';
 
 /**
- * What zoo.cfg says of a member of an ensemble; `config/ensemble` makes it and proves the bounds given here. Limits that
- * zoo.cfg counts in ticks are milliseconds here.
+ * The settings of an ensemble member. `config/ensemble` creates them, and checks the bounds given here. Limits that
+ * zoo.cfg gives in ticks are in milliseconds.
  */
 export interface EnsembleConfig {
   /** From `dataDir/myid`, 0 to 255; one of `initial.servers`. */
@@ -13,7 +13,7 @@ export interface EnsembleConfig {
   readonly next: QuorumConfig | null;
   /** The dynamic file that `initial` was read from, or null. */
   readonly dynamicConfigFile: string | null;
-  /** What the server list says of this member; `peerType` where the list does not know it. */
+  /** This member's type in the server list, which overrides the `peerType` key. */
   readonly peerType: LearnerType;
   readonly standaloneEnabled: boolean;
 
@@ -24,9 +24,9 @@ export interface EnsembleConfig {
   /** How long a learner tries to connect to its leader. */
   readonly connectToLearnerMasterLimitMs: number;
   readonly leaderConnectDelayDuringRetryMs: number;
-  /** Election connections. */
+  /** The connect timeout for election connections. */
   readonly cnxTimeoutMs: number;
-  /** Tries to bind the election port; 0 tries for ever. */
+  /** The number of attempts to bind the election port. 0 means unlimited. */
   readonly electionPortBindRetry: number;
   readonly quorumListenOnAllIPs: boolean;
   readonly tcpKeepAlive: boolean;
@@ -34,9 +34,9 @@ export interface EnsembleConfig {
   readonly maxNotificationIntervalMs: number;
 
   readonly multiAddress: MultiAddressConfig;
-  /** Where this member takes observers in as a follower, and looks for masters as an observer; 0 is off. */
+  /** The port on which a follower serves observers, and at which an observer looks for masters. 0 disables it. */
   readonly observerMasterPort: number;
-  /** Bytes of transactions that an observer master keeps for learners that come late. */
+  /** The size of the transactions that an observer master retains for lagging observers. */
   readonly observerMasterSizeLimitBytes: number;
   /** Upper bound of a random wait before an observer looks for a leader again. */
   readonly observerReconnectDelayMs: number;
@@ -45,7 +45,7 @@ export interface EnsembleConfig {
 
   /** Committed transactions kept in memory for learners, at least 500. */
   readonly commitLogCount: number;
-  /** A learner is synced from logs up to this share of the snapshot's size; below 0 never. */
+  /** A learner is synced from logs up to this share of the snapshot's size. A negative value disables that. */
   readonly snapshotSizeFactor: number;
   readonly forceSnapshotSync: boolean;
   /** Learners synced at the same time. */
@@ -53,7 +53,7 @@ export interface EnsembleConfig {
   readonly maxConcurrentDiffSyncs: number;
 
   readonly tls: QuorumTlsConfig;
-  /** null where quorum.auth.enableSasl is off. */
+  /** Null if quorum.auth.enableSasl is off. */
   readonly sasl: QuorumSaslConfig | null;
 }
 
@@ -66,31 +66,30 @@ export interface MultiAddressConfig {
 
 export type TlsVersion = 'TLSv1.2' | 'TLSv1.3';
 
-/** What the keys of a configuration begin with. */
 export type TlsPrefix = 'ssl.quorum.' | 'ssl.' | 'metricsProvider.ssl.';
 
 export interface TlsConfig {
-  /** For messages. */
+  /** Used in error messages. */
   readonly prefix: TlsPrefix;
   readonly keyStore: StoreConfig | null;
-  /** null trusts nobody. */
+  /** Null means that no peer is trusted. */
   readonly trustStore: StoreConfig | null;
-  /** The certificate to dial with; null dials with that of `keyStore`. */
+  /** The certificate for outgoing connections. Null means that of `keyStore`. */
   readonly clientKeyStore: StoreConfig | null;
-  /** What those who dial are checked against; null checks them against `trustStore`. */
+  /** The trust store for incoming connections. Null means `trustStore`. */
   readonly serverTrustStore: StoreConfig | null;
   readonly clientAuth: 'need' | 'want' | 'none';
   /** Whether a server's certificate must name the host or address that was dialled. */
   readonly hostnameVerification: boolean;
-  /** Whether the certificate of who dials must name the host or address it comes from. */
+  /** Whether a client's certificate must name the host or address that it connects from. */
   readonly clientHostnameVerification: boolean;
-  /** Whether an address may be looked up for the name that a certificate says. */
+  /** Whether reverse DNS may be used to match an address with a certificate's name. */
   readonly allowReverseDnsLookup: boolean;
   /** At least one, lowest first. */
   readonly protocols: readonly TlsVersion[];
   /** OpenSSL's names; null leaves the choice to Node. */
   readonly ciphers: readonly string[] | null;
-  /** How long a connection may take to be through its handshake. */
+  /** The time limit for a connection's handshake. */
   readonly handshakeDetectionTimeoutMs: number;
   readonly reloadCertFiles: boolean;
 }
@@ -104,7 +103,7 @@ export interface QuorumTlsConfig extends TlsConfig {
 
 export interface StoreConfig {
   readonly location: string;
-  /** What the file has, where it was read already; the location then only names it. */
+  /** The file's content, if it was already read. `location` is then only a label. */
   readonly text?: string;
   readonly password: string;
   readonly type: 'JKS' | 'PEM' | 'PKCS12';
@@ -117,25 +116,24 @@ export interface QuorumSaslConfig {
   readonly learnerLoginContext: string;
   readonly serverLoginContext: string;
   readonly loginConfig: LoginConfig;
-  /** False with `fips-mode=true`, which leaves Kerberos. */
+  /** False with `fips-mode=true`, which allows only Kerberos. */
   readonly takesPasswords: boolean;
-  /** What members are called in Kerberos, with `_HOST` for the host of each. */
+  /** The members' Kerberos principal. `_HOST` is replaced with each member's host. */
   readonly servicePrincipal: string;
-  /** Whether that host is the canonical name of the one in the server's line. */
+  /** Whether `_HOST` is the canonical name of the host in the server line. */
   readonly canonicalizesHosts: boolean;
 }
 
-/** A JAAS file and what its values may name. */
+/** A JAAS file, and the properties that its values may refer to. */
 export interface LoginConfig {
   /** -Djava.security.auth.login.config. */
   readonly file: string;
   readonly properties: ReadonlyMap<string, string>;
 }
 
-/** Where HTTP is answered. */
 export interface HttpPort {
   readonly address: HostPort;
-  /** null answers without TLS only. */
+  /** Null means plain HTTP only. */
   readonly tls: { readonly config: TlsConfig; readonly plainToo: boolean } | null;
 }
 
@@ -143,10 +141,10 @@ export interface AdminServerConfig extends HttpPort {
   /** Begins with a slash. */
   readonly commandUrl: string;
   readonly idleTimeoutMs: number;
-  /** Whether the commands snapshot and restore are served, each once in `rateLimitMs` at most. */
+  /** Whether the snapshot and restore commands are enabled. Each runs at most once per `rateLimitMs`. */
   readonly snapshotEnabled: boolean;
   readonly restoreEnabled: boolean;
   readonly rateLimitMs: number;
-  /** Whether the last address in X-Forwarded-For, which a proxy adds, is that of who asks. */
+  /** Whether the caller's address is the last one in X-Forwarded-For, which a proxy adds. */
   readonly usesForwardedFor: boolean;
 }

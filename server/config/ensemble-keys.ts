@@ -2,13 +2,13 @@ import type { LearnerType } from '@/server/quorum/contract';
 import type { Faults } from './faults';
 import { int31, readersOf, unlessNo, type Read } from './readers';
 
-/** The keys that only members of an ensemble read, one by one; `ensemble` judges them together. */
+/** The keys that only ensemble members read. `ensemble` validates their combination. */
 
 export interface EnsembleDraft {
   dynamicConfigFile: string | null;
   peerType: LearnerType;
   standaloneEnabled: boolean;
-  /** 0 where not set; so with the next two. */
+  /** 0 if not set, as for the next two. */
   initLimit: number;
   syncLimit: number;
   connectToLearnerMasterLimit: number;
@@ -78,13 +78,13 @@ function readElectionAlg(_draft: EnsembleDraft, key: string, value: string, faul
 }
 
 function refuseOracle(_draft: EnsembleDraft, key: string, value: string, faults: Faults): void {
-  faults.add(`${key}=${value}: a quorum by oracle is not served; remove it, or run three voters.`);
+  faults.add(`${key}=${value}: an oracle quorum is not supported; remove it, or run three voters.`);
 }
 
 function refuseUnsynced(_draft: EnsembleDraft, key: string, value: string, faults: Faults): void {
   if (value.toLowerCase() !== 'true')
     faults.add(
-      `${key}=${value}: an observer without log and snapshots is not served yet; remove it, or set it to true.`,
+      `${key}=${value}: an observer without log and snapshots is not supported yet; remove it, or set it to true.`,
     );
 }
 
@@ -113,7 +113,7 @@ export const ensembleFileKeys: Record<string, Read<EnsembleDraft>> = {
   syncEnabled: refuseUnsynced,
 };
 
-/** System properties behind the prefix `zookeeper.`. */
+/** System properties without the `zookeeper.` prefix. */
 export const ensemblePropertyKeys: Record<string, Read<EnsembleDraft>> = {
   leaderConnectDelayDuringRetryMs: duration('leaderConnectDelayDuringRetryMs', 0, int31),
   cnxTimeout: duration('cnxTimeoutMs', 1, int31),

@@ -12,13 +12,13 @@ import { int31 } from './readers';
 import type { TlsDraft } from './tls-keys';
 
 /**
- * From the server lines, the dynamic file and `myid` to an EnsembleConfig (Apache's QuorumPeerConfig: setupQuorumPeerConfig,
- * setupMyId, setupClientPort, setupPeerType, checkValidity). Nothing is written here, so that a faulty configuration is
- * told before anything is touched.
+ * Builds an EnsembleConfig from the server lines, the dynamic file and `myid` (Apache's QuorumPeerConfig:
+ * setupQuorumPeerConfig, setupMyId, setupClientPort, setupPeerType, checkValidity). It writes nothing, so an invalid
+ * configuration is reported before anything changes.
  */
 
 export interface EnsembleSource {
-  /** zoo.cfg, where there is one. */
+  /** The path of zoo.cfg, or null if there is none. */
   readonly file: string | null;
   readonly settings: ReadonlyMap<string, string>;
   readonly repeatedKeys: readonly string[];
@@ -30,9 +30,9 @@ export interface EnsembleSource {
 }
 
 export interface EnsembleParts {
-  /** null for a server of its own. */
+  /** Null for a standalone server. */
   readonly ensemble: EnsembleConfig | null;
-  /** Where the own server line lets clients in, without and with TLS; null where it does not say. */
+  /** The plain and TLS client addresses from the server's own line, or null if it has none. */
   readonly clientAddress: HostPort | null;
   readonly secureClientAddress: HostPort | null;
 }
@@ -77,7 +77,7 @@ function assemble(source: EnsembleSource, members: Members, faults: Faults): Ens
   const { initLimit, syncLimit, connectToLearnerMasterLimit, ...rest } = draft;
   const { multiAddressEnabled, reachabilityCheckEnabled, reachabilityCheckTimeoutMs, ...fields } = rest;
   const connectLimit = connectToLearnerMasterLimit === 0 ? initLimit : connectToLearnerMasterLimit;
-  // A longer timer would run at once.
+  // A timer with a longer delay would fire at once.
   const ticksMs = (ticks: number): number => Math.min(ticks * tickTimeMs, int31);
   return Object.freeze({
     ...fields,
@@ -94,7 +94,7 @@ function assemble(source: EnsembleSource, members: Members, faults: Faults): Ens
   });
 }
 
-/** null where the configuration names no servers, or names them wrongly (with a fault). */
+/** Returns null if the configuration lists no servers, or after reporting an invalid list. */
 function initialConfig(source: EnsembleSource, faults: Faults): QuorumConfig | null {
   const { settings, draft } = source;
   const lines = [...settings].filter(([key]) => isQuorumKey(key));
@@ -108,7 +108,7 @@ function initialConfig(source: EnsembleSource, faults: Faults): QuorumConfig | n
   }
   if (lines.length > 0) {
     faults.add(
-      `${lines[0]![0]} cannot stand beside dynamicConfigFile=${dynamicFile}: it belongs in that file.`,
+      `${lines[0]![0]} cannot be combined with dynamicConfigFile=${dynamicFile}: it belongs in that file.`,
     );
     return null;
   }
@@ -132,7 +132,7 @@ function parsed(
   }
 }
 
-/** The version is the hex ending of the file's name; 0 where it has none. */
+/** The version is the hex suffix of the file name, or 0 if it has none. */
 function versionOfName(file: string): string {
   return /\.([0-9a-f]{1,16})$/i.exec(path.basename(file))?.[1] ?? '0';
 }
@@ -152,7 +152,7 @@ function readDynamicFile(file: string, faults: Faults): [string, string][] | nul
   if (pairs === null) return null;
   for (const key of repeatedKeys(pairs)) faults.add(`${file}: ${key} is there twice.`);
   if (pairs.some(([key]) => key === 'version'))
-    faults.add(`${file}: version does not belong in it; the version is the ending of the file's name.`);
+    faults.add(`${file}: version does not belong in it; the version is the suffix of the file name.`);
   else if (!pairs.some(([key]) => key.startsWith('server.')))
     faults.add(`${file} names no server: it is empty or half-written.`);
   else return pairs;
@@ -171,7 +171,7 @@ function pairsOf(file: string, text: string, faults: Faults): [string, string][]
 
 function checkMembers(config: QuorumConfig, draft: EnsembleDraft, faults: Faults): void {
   for (const fault of addressesUsedTwice(config)) faults.add(fault);
-  // Apache starts with these: the name may stand for several machines, or the line for a server that is gone.
+  // Apache accepts these: a name may resolve to several machines, or a line may be for a removed server.
   for (const fault of addressesShared(config)) faults.warn(fault);
   if (!draft.multiAddressEnabled) {
     for (const { serverId, addresses } of config.servers.values()) {
@@ -187,12 +187,12 @@ function checkMembers(config: QuorumConfig, draft: EnsembleDraft, faults: Faults
     faults.add('The server list has one participant and observers; that needs standaloneEnabled=false.');
 }
 
-/** null where there is none, which is a fault for a member of an ensemble only. */
+/** Returns null if the file is missing, which is an error only for an ensemble member. */
 function readMyId(dataDir: string, isEnsemble: boolean, faults: Faults): ServerId | null {
   const file = path.join(dataDir, 'myid');
   let text: string;
   try {
-    // The rest is free, as with Apache; blanks around the number are no reason to refuse it.
+    // Only the first line counts, as in Apache. Whitespace around the number is allowed.
     text = readTextFile(file)
       .split(/\r\n|\n|\r/, 1)[0]!
       .trim();
@@ -224,10 +224,12 @@ function warnOfEvenVoters({ voters }: QuorumConfig, faults: Faults): void {
   if (voters.size <= 2)
     faults.warn(`With ${voters.size} voters no server may fail; at least 3 are needed for that.`);
   else if (voters.size % 2 === 0)
-    faults.warn(`${voters.size} voters bear no more failures than ${voters.size - 1}; use an odd number.`);
+    faults.warn(
+      `${voters.size} voters tolerate no more failures than ${voters.size - 1}; use an odd number.`,
+    );
 }
 
-/** A config that was proposed before the last stop; an old one that its removal was cut off from is passed over. */
+/** Returns the config that was proposed before the last stop. Ignores a stale file whose removal was interrupted. */
 function nextConfig(file: string | null, initial: QuorumConfig, faults: Faults): QuorumConfig | null {
   if (file === null) return null;
   const nextFile = `${file}.dynamic.next`;

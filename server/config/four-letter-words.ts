@@ -1,4 +1,4 @@
-/** The four-letter words of a 3.8 server, as the whitelist knows them. */
+/** The four-letter words of ZooKeeper 3.8, as they appear in the whitelist. */
 export const fourLetterWords = [
   ...(['conf', 'cons', 'crst', 'dirs', 'dump', 'envi', 'gtmk', 'hash', 'isro', 'mntr', 'ruok'] as const),
   ...(['srst', 'srvr', 'stat', 'stmk', 'wchc', 'wchp', 'wchs'] as const),

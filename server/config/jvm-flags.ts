@@ -1,17 +1,17 @@
 import type { HttpPort } from './ensemble-config';
 
-/** The words of a Java command line, of which a server without a JVM takes the properties (`-Dname=value`). */
+/** Parses Java command lines. Without a JVM, only the properties (`-Dname=value`) apply. */
 
-/** A word in quotes, or one whose value is: `-Dname="a b"`. Any other quote is part of a value, such as a password. */
+/** A quoted word or value, as in `-Dname="a b"`. Any other quote is part of the value, such as a password. */
 const quotedWord = /^(-D[^\s"'=]+=)?(["'])([^]*)\2$/;
 
-/** Splits at blanks that are not in quotes. */
+/** Splits at whitespace outside quotes. */
 function shellWords(text: string): string[] {
   const words = text.match(/(?:-D[^\s"'=]+=)?(?:"[^"]*"|'[^']*')(?!\S)|\S+/g) ?? [];
   return words.map((word) => word.replace(quotedWord, '$1$3'));
 }
 
-/** What a JVM takes from its environment whoever starts it, then what the named variables say. */
+/** Returns the flags that every JVM reads from the environment, followed by those in the named variables. */
 export function flagsIn(
   environment: Readonly<Record<string, string | undefined>>,
   ...variables: readonly string[]
@@ -20,7 +20,7 @@ export function flagsIn(
   return all.flatMap((name) => shellWords(environment[name] ?? ''));
 }
 
-/** A later word wins over an earlier one. */
+/** A later flag overrides an earlier one. */
 export function propertiesOf(words: readonly string[]): Map<string, string> {
   const properties = new Map<string, string>();
   for (const word of words) {
@@ -32,7 +32,7 @@ export function propertiesOf(words: readonly string[]): Map<string, string> {
 
 const provider = 'org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider';
 
-/** Where the metrics are that an operator asks a JVM for: JMX at a port, or an agent such as Prometheus's JMX exporter. */
+/** Warns about JVM monitoring flags (a JMX port, or an agent such as the JMX exporter), and names the alternative. */
 export function monitoringWarnings(
   words: readonly string[],
   jmxPort: string | undefined,

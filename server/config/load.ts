@@ -5,9 +5,9 @@ import { PropertiesError, propertyPairs, repeatedKeys } from '@/lib/base/propert
 import { readTextFile } from '@/lib/store/files/text-file';
 
 /**
- * The configuration of a server process, from its arguments and environment as Apache's scripts pass them on:
- * `[-Dname=value …] zoo.cfg`, or `[-D…] PORT DATADIR [TICKTIME] [MAXCLIENTCNXNS]`; further -D properties in SERVER_JVMFLAGS and
- * JVMFLAGS, which wins, and before them in what every JVM reads. Their other words (-Xmx and the like) mean nothing here.
+ * Loads the configuration from arguments and environment, as Apache's scripts pass them: `[-Dname=value …] zoo.cfg`, or
+ * `[-D…] PORT DATADIR [TICKTIME] [MAXCLIENTCNXNS]`. More -D properties come from the standard JVM variables,
+ * SERVER_JVMFLAGS and JVMFLAGS, in rising precedence. Other flags, such as -Xmx, are ignored.
  */
 
 function readText(file: string): string {
@@ -34,14 +34,14 @@ function pairsOf(file: string, text: string): [string, string][] {
 const usage =
   'Usage: zkServer start-foreground zoo.cfg, or with PORT DATADIR [TICKTIME] [MAXCLIENTCNXNS] in its place.';
 
-/** Throws a ConfigError that lists every fault. */
+/** Throws a ConfigError that lists all errors. */
 export function loadConfig(
   argv: readonly string[],
   env: Readonly<Record<string, string | undefined>>,
 ): ParsedConfig {
   const words = [...flagsIn(env, 'SERVER_JVMFLAGS', 'JVMFLAGS'), ...argv];
   const properties = propertiesOf(words);
-  // As Apache's scripts pass it on.
+  // Apache's scripts pass this variable as a property.
   if (env.ZOO_LOG_DIR && !properties.has(logDirKey)) properties.set(logDirKey, env.ZOO_LOG_DIR);
   const { config, warnings } = parseConfig(sourceOf(argv, properties));
   return { config, warnings: [...warnings, ...monitoringWarnings(words, env.JMXPORT, config.prometheus)] };

@@ -3,12 +3,12 @@ import type { Faults } from './faults';
 import { readersOf, type Read } from './readers';
 import { makeTlsConfig, tlsKeys, type TlsDraft } from './tls-keys';
 
-/** Who is given the metrics besides mntr and the AdminServer: `metricsProvider.*`. */
+/** The `metricsProvider.*` keys. */
 
 export interface MetricsDraft {
   className: string;
   httpHost: string;
-  /** −1 where not set; so with the next. */
+  /** −1 if not set, as for `httpsPort`. */
   httpPort: number;
   httpsPort: number;
   needClientAuth: boolean;
@@ -19,7 +19,7 @@ const classes = 'org.apache.zookeeper.metrics';
 const defaultProvider = `${classes}.impl.DefaultMetricsProvider`;
 const prometheusProvider = `${classes}.prometheus.PrometheusMetricsProvider`;
 const tlsPrefix = 'metricsProvider.ssl.';
-/** ZooKeeper 3.10 has no default; before, there was no other port. */
+/** The default before ZooKeeper 3.10, which added the HTTPS port and has no default. */
 const httpPortDefault = 7000;
 
 export function metricsDefaults(): MetricsDraft {
@@ -57,7 +57,7 @@ export const metricsTlsKeys: Record<string, Read<TlsDraft>> = Object.fromEntries
   Object.entries(tlsKeys(tlsPrefix)).filter(([key]) => ownTlsKeys.test(key)),
 );
 
-/** Where Prometheus comes to read; none where it does not. */
+/** Returns the ports of the Prometheus endpoint, or none if it is disabled. */
 export function makePrometheus(draft: MetricsDraft, tlsDraft: TlsDraft, faults: Faults): readonly HttpPort[] {
   const { className, httpHost: host, httpsPort } = draft;
   if (className !== prometheusProvider) return [];
@@ -75,7 +75,7 @@ export function makePrometheus(draft: MetricsDraft, tlsDraft: TlsDraft, faults: 
     faults.add(
       `metricsProvider.httpsPort=${httpsPort} needs ${tlsPrefix}trustStore.location to check the certificates of clients, or ${tlsPrefix}need.client.auth=false.`,
     );
-  // A port 0 is any that is free.
+  // Port 0 means any free port, so it is never shared.
   const isShared = httpPort === httpsPort && httpPort !== 0;
   const secure = { address: { host, port: httpsPort }, tls: { config, plainToo: isShared } };
   return httpPort === -1 || isShared ? [secure] : [plain, secure];

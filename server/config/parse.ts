@@ -50,19 +50,17 @@ import { tlsDefaults, tlsKeys, type TlsDraft } from './tls-keys';
 import { unserved } from './unserved-keys';
 
 /**
- * From the keys of zoo.cfg and -D properties to one frozen ServerConfig (Apache's QuorumPeerConfig and the system
- * properties read all over its server). A key of zoo.cfg that is not one of its fields is the system property
- * `zookeeper.<key>` and wins over one given with -D.
+ * Builds a frozen ServerConfig from zoo.cfg and -D properties (Apache's QuorumPeerConfig, and the system properties
+ * that its server reads). Any other key in zoo.cfg becomes the system property `zookeeper.<key>`, and overrides -D.
  */
 
 export interface ConfigSource {
-  /** Names the source in messages: the path of zoo.cfg, or what stands for it. */
+  /** The source's name in messages, usually the path of zoo.cfg. */
   readonly name: string;
   readonly file: string | null;
-  /** The text of the file. */
   readonly text?: string;
   readonly settings: ReadonlyMap<string, string>;
-  /** Keys that the file has on more than one line; the last of them is in `settings`. */
+  /** Keys that occur on several lines. `settings` has the last value. */
   readonly repeatedKeys?: readonly string[];
   /** -D properties under their full names. */
   readonly properties: ReadonlyMap<string, string>;
@@ -78,7 +76,7 @@ const prefix = 'zookeeper.';
 type Apply = (key: string, value: string, faults: Faults) => void;
 type Keys<Draft> = Record<string, Read<Draft>>;
 
-/** What is known of keys, over all the drafts a configuration is made of. */
+/** The readers of all known keys, across all drafts. */
 interface Readers {
   readonly file: Map<string, Apply>;
   readonly property: Map<string, Apply>;
@@ -129,7 +127,7 @@ function readersFor(drafts: Drafts): Readers {
   return readers;
 }
 
-/** Of a system property without its prefix; keys that an operator numbers share one reader: `authProvider.*`. */
+/** Finds the reader of a property without its prefix. Numbered keys share one reader, such as `authProvider.*`. */
 function propertyReader({ property }: Readers, key: string): Apply | undefined {
   return property.get(key) ?? property.get(key.replace(/\..*$/, '.*'));
 }
@@ -138,7 +136,7 @@ function applyUnserved(readers: Readers, key: string, shown: string, value: stri
   const found = unserved(key, [...readers.file.keys(), ...readers.property.keys()]);
   if (found.kind === 'unknown')
     faults.warn(
-      `${shown} is no known setting; it is ignored.${found.meant === null ? '' : ` Did you mean ${found.meant}?`}`,
+      `${shown} is not a known setting; it is ignored.${found.meant === null ? '' : ` Did you mean ${found.meant}?`}`,
     );
   else if (found.kind === 'refused') faults.add(`${shown}=${value}: ${found.reason}.`);
   else if (found.kind === 'ignored') faults.warn(`${shown} has no meaning for this server; it is ignored.`);
@@ -174,7 +172,7 @@ function applySettings(readers: Readers, source: ConfigSource, faults: Faults): 
   }
 }
 
-/** Apache makes system properties of all lines that its parser of zoo.cfg has no field for. */
+/** Apache turns every line of zoo.cfg that its parser does not know into a system property. */
 function systemProperties(readers: Readers, source: ConfigSource): ReadonlyMap<string, string> {
   const properties = new Map(source.properties);
   for (const [key, value] of source.settings)
@@ -182,7 +180,7 @@ function systemProperties(readers: Readers, source: ConfigSource): ReadonlyMap<s
   return properties;
 }
 
-/** What depends on several keys. */
+/** Fills in and checks the settings that depend on several keys. */
 function complete(draft: ServerDraft, faults: Faults): void {
   if (draft.dataDir === '') faults.add('dataDir is not set: it must name the folder that holds the data.');
   if (draft.dataLogDir === '') draft.dataLogDir = draft.dataDir;
@@ -208,10 +206,10 @@ function completeTypes(draft: ServerDraft, faults: Faults): void {
     );
 }
 
-/** The top byte of a session id; one more marks a TTL. */
+/** The largest top byte of a session id. 255 marks a TTL. */
 const extendedServerIdMax = 254;
 
-/** Whether there is one. In a file 0 is none, as in Apache; as the first word of a command line it is any that is free. */
+/** Returns whether a client port is set. 0 means none in a file, as in Apache, but any free port on the command line. */
 function readClientPort(draft: ServerDraft, { file, settings }: ConfigSource, faults: Faults): boolean {
   const isNone = file !== null && draft.clientPort === 0;
   if (isNone) draft.clientPort = noPort;
@@ -221,7 +219,7 @@ function readClientPort(draft: ServerDraft, { file, settings }: ConfigSource, fa
   return address !== null;
 }
 
-/** The own server line may say where clients are let in; zoo.cfg must not say otherwise. */
+/** The server's own line may set the client port, and zoo.cfg must not contradict it. */
 function completeClientPort(
   draft: ServerDraft,
   isGiven: boolean,
@@ -234,7 +232,7 @@ function completeClientPort(
     draft.clientPort = address.port;
     draft.clientPortAddress = address.host;
   } else if (!isGiven && (draft.clientTls?.securePort ?? null) === null) {
-    faults.add('clientPort is not set: it must be the port clients connect to, as a rule 2181.');
+    faults.add('clientPort is not set: it must be the port clients connect to, usually 2181.');
   }
 }
 
@@ -246,7 +244,7 @@ function completeSecurePort(draft: ClientTlsDraft, fromLine: HostPort | null, fa
   draft.secureAddress = address.host;
 }
 
-/** Throws a ConfigError that lists every fault. */
+/** Throws a ConfigError that lists all errors. */
 export function parseConfig(source: ConfigSource): ParsedConfig {
   const faults = new Faults();
   const server = serverDefaults(source.file);
@@ -278,7 +276,7 @@ export function parseConfig(source: ConfigSource): ParsedConfig {
   const parts = { file, settings, repeatedKeys, dataDir, tickTimeMs, draft, security, quorumTls };
   const faultsBefore = faults.list.length;
   const { ensemble, clientAddress, secureClientAddress } = makeEnsemble(parts, faults);
-  // Where the server list is faulty, it is not known what the own line would have said.
+  // If the server list is invalid, it is unknown whether the server's own line sets the port.
   const isClientPortKnown = readClientPort(server, source, faults) || faults.list.length > faultsBefore;
   completeSecurePort(drafts.clientTls, secureClientAddress, faults);
   server.clientTls = makeClientTls(drafts.clientTls, drafts.clientStores, faults);

@@ -1,6 +1,6 @@
 import type { Faults, Switch } from './faults';
 
-/** Takes one value into a configuration being made; what is wrong with it goes to `faults`. */
+/** Parses one value into a draft configuration, and collects any errors. */
 export type Read<Draft> = (draft: Draft, key: string, value: string, faults: Faults) => void;
 
 type FieldsOf<Draft, Value> = {
@@ -9,12 +9,12 @@ type FieldsOf<Draft, Value> = {
 
 export const int31 = 2 ** 31 - 1;
 
-/** How Apache's server compares most of its system properties, and the few that it compares with one word. */
+/** How Apache's server parses most boolean system properties, and the few that it compares with one word. */
 const javaSwitch: Switch = { on: 'true', off: 'false', counts: (value) => value.toLowerCase() === 'true' };
 export const onlyYes: Switch = { on: 'yes', off: 'no', counts: (value) => value === 'yes' };
 export const unlessNo: Switch = { on: 'yes', off: 'no', counts: (value) => value !== 'no' };
 
-/** The readers of numbers and flags for the fields of one kind of draft. */
+/** Returns the readers for the fields of one kind of draft. */
 export function readersOf<Draft extends object>() {
   const get = (draft: Draft, field: keyof Draft): unknown => draft[field];
   const set = (draft: Draft, field: keyof Draft, value: unknown): void => {
@@ -27,14 +27,14 @@ export function readersOf<Draft extends object>() {
         const fallback = (get(draft, field) as number) / unit;
         set(draft, field, faults.integer(key, value, min, max, fallback) * unit);
       },
-    /** The same of a system property, */
+    /** Like `number`, for a system property. */
     amount:
       (field: FieldsOf<Draft, number>, min: number, max: number, unit = 1): Read<Draft> =>
       (draft, key, value, faults) => {
         const fallback = (get(draft, field) as number) / unit;
         set(draft, field, faults.property(key, value, min, max, fallback) * unit);
       },
-    /** and of one that is a time. */
+    /** Reads a system property that is a duration. */
     duration:
       (field: FieldsOf<Draft, number>, min: number, max: number): Read<Draft> =>
       (draft, key, value, faults) => {
@@ -48,13 +48,13 @@ export function readersOf<Draft extends object>() {
         if (read < min) faults.warn(`${key}=${value} is below ${min}, which is used instead.`);
         set(draft, field, Math.max(read, min));
       },
-    /** For fields of zoo.cfg, and for what protects the server: nothing but true and false is taken. */
+    /** For zoo.cfg fields and security settings. Accepts only true and false. */
     flag:
       (field: FieldsOf<Draft, boolean>): Read<Draft> =>
       (draft, key, value, faults) => {
         set(draft, field, faults.boolean(key, value, get(draft, field) as boolean));
       },
-    /** For system properties: yes and no are taken as Apache's server takes them. */
+    /** For system properties. Also accepts yes and no, with the meaning that Apache's server gives them. */
     property:
       (field: FieldsOf<Draft, boolean>, way: Switch = javaSwitch): Read<Draft> =>
       (draft, key, value, faults) => {

@@ -3,13 +3,13 @@ import type { Faults } from './faults';
 import { readersOf, type Read } from './readers';
 import { makeTlsConfig, type TlsDraft } from './tls-keys';
 
-/** TLS and SASL between members: `sslQuorum` and what goes with `ssl.quorum.*`, and `quorum.auth.*` (Apache's QuorumAuth). */
+/** TLS and SASL between members: `sslQuorum`, its related keys, and `quorum.auth.*` (Apache's QuorumAuth). */
 
 export interface SecurityDraft {
   sslQuorum: boolean;
   portUnification: boolean;
   reloadCertFiles: boolean;
-  /** null where nothing is said. */
+  /** Null if not set. */
   fipsMode: boolean | null;
   enableSasl: boolean;
   learnerRequireSasl: boolean;
@@ -19,7 +19,7 @@ export interface SecurityDraft {
   loginConfigFile: string | null;
   servicePrincipal: string;
   canonicalizesHosts: boolean;
-  /** Of which a JAAS file may name some. */
+  /** The properties that a JAAS file may refer to. */
   systemProperties: ReadonlyMap<string, string>;
 }
 
@@ -55,7 +55,7 @@ export const securityFileKeys: Record<string, Read<SecurityDraft>> = {
   'quorum.auth.kerberos.servicePrincipal': text('servicePrincipal'),
 };
 
-/** System properties behind the prefix `zookeeper.`. */
+/** System properties without the `zookeeper.` prefix. */
 export const securityPropertyKeys: Record<string, Read<SecurityDraft>> = {
   'kerberos.canonicalizeHostNames': flag('canonicalizesHosts'),
   'fips-mode': (draft, key, value, faults) => void (draft.fipsMode = faults.boolean(key, value, true)),
@@ -66,8 +66,9 @@ export const securityPlainKeys: Record<string, Read<SecurityDraft>> = {
 };
 
 /**
- * Whether members hold a certificate against the machine it comes from. From ZooKeeper 3.9 on they do not unless
- * `fips-mode=false` says so, and certificates are made accordingly. A zoo.cfg that asks for the check by its own key gets it.
+ * Whether members verify the host names in each other's certificates. Since ZooKeeper 3.9 they do so only with
+ * `fips-mode=false`, and existing certificates rely on that. If fips-mode is not set, an explicit hostnameVerification
+ * key also enables the check.
  */
 function checksNames({ fipsMode }: SecurityDraft, tlsDraft: TlsDraft, faults: Faults): boolean {
   const { hostnameVerification, clientHostnameVerification } = tlsDraft;
@@ -101,12 +102,12 @@ export function makeQuorumTls(draft: SecurityDraft, tlsDraft: TlsDraft, faults: 
   };
 }
 
-/** null where no JAAS file is named. */
+/** Returns null without a JAAS file. */
 export function makeLoginConfig({ loginConfigFile, systemProperties }: SecurityDraft): LoginConfig | null {
   return loginConfigFile === null ? null : { file: loginConfigFile, properties: systemProperties };
 }
 
-/** Each requirement needs the one before: serverRequireSasl, learnerRequireSasl, enableSasl. */
+/** serverRequireSasl requires learnerRequireSasl, which requires enableSasl. */
 export function makeSasl(draft: SecurityDraft, faults: Faults): QuorumSaslConfig | null {
   const { enableSasl, learnerRequireSasl, serverRequireSasl } = draft;
   if (learnerRequireSasl && !enableSasl)

@@ -4,32 +4,32 @@ import type { AdminServerConfig, EnsembleConfig, HttpPort, LoginConfig, TlsConfi
 export type { AdminServerConfig, EnsembleConfig } from './ensemble-config';
 
 /**
- * The configuration of one server, read once from zoo.cfg and -D properties and frozen. Names follow zoo.cfg; units are
- * last. `config/parse` makes it and proves the bounds given here.
+ * The frozen configuration of one server, read once from zoo.cfg and -D properties. Names follow zoo.cfg.
+ * `config/parse` creates it, and checks the bounds given here.
  */
 export interface ServerConfig {
-  /** Where zoo.cfg was read from, or null when the settings came from elsewhere (tests, `PORT DATADIR` arguments). */
+  /** The path of zoo.cfg, or null if the settings came from elsewhere (tests, `PORT DATADIR` arguments). */
   readonly file: string | null;
-  /** What stood in that file then. */
+  /** The content of that file at startup. */
   readonly fileText: string | null;
-  /** -D properties, and under `zookeeper.` the keys of zoo.cfg that are no fields of it, as Apache sees both. */
+  /** The -D properties, plus the other keys of zoo.cfg with a `zookeeper.` prefix, as in Apache. */
   readonly systemProperties: ReadonlyMap<string, string>;
   /** Holds `version-2/snapshot.*`; absolute. */
   readonly dataDir: string;
   /** Holds `version-2/log.*`; absolute, equal to `dataDir` unless set. */
   readonly dataLogDir: string;
-  /** 0 to 65535; 0 lets the system choose (tests), −1 serves clients over TLS at a port of its own only. */
+  /** 0 lets the system choose (for tests). −1 means that clients can use only the TLS port. */
   readonly clientPort: number;
-  /** null listens on every address. */
+  /** Null means all addresses. */
   readonly clientPortAddress: string | null;
-  /** null where clients come without TLS only. */
+  /** Null if client TLS is off. */
   readonly clientTls: ClientTlsConfig | null;
-  /** −1 leaves it to the system. */
+  /** −1 uses the system's default. */
   readonly clientPortListenBacklog: number;
   readonly clientTcpKeepAlive: boolean;
-  /** Connections a source address may hold; 0 is no limit. */
+  /** The connection limit per source address. 0 means no limit. */
   readonly maxClientCnxns: number;
-  /** Connections in all; 0 is no limit. */
+  /** The total connection limit. 0 means no limit. */
   readonly maxCnxns: number;
   readonly sessionlessTimeoutMs: number;
   readonly tickTimeMs: number;
@@ -40,7 +40,7 @@ export interface ServerConfig {
   readonly globalOutstandingLimit: number;
   /** Events that a client may leave unread before its connection is closed. */
   readonly unreadEventBytesMax: number;
-  /** What all clients together may leave unread before connections are closed, those with the most first. */
+  /** The limit on unread data over all clients. Above it, the connections with the most are closed first. */
   readonly unreadBytesMax: number;
   readonly throttle: ThrottleConfig;
 
@@ -70,20 +70,20 @@ export interface ServerConfig {
   readonly enforceQuota: boolean;
   /** Node's name of the hash behind the digest scheme: sha1 unless set. */
   readonly digestAlgorithm: string;
-  /** `super:<base64 hash>`, or null when nobody is super. */
+  /** `super:<base64 hash>`, or null if there is no super user. */
   readonly superDigest: string | null;
   readonly auth: AuthConfig;
-  /** null where no JAAS file is given. */
+  /** Null without a JAAS file. */
   readonly clientSasl: ClientSaslConfig | null;
 
-  /** Whether there are TTL znodes, and in which form; must be the same on all servers. */
+  /** Whether TTL znodes are enabled, and in which format. Must be the same on all servers. */
   readonly extendedTypes: 'off' | 'on' | 'emulate353';
   readonly containerCheckIntervalMs: number;
   readonly containersPerMinuteMax: number;
-  /** How long a container may wait for its first child; 0 is for ever. */
+  /** How long a container may wait for its first child. 0 means forever. */
   readonly containerNeverUsedMaxMs: number;
 
-  /** null runs this server alone. */
+  /** Null for a standalone server. */
   readonly ensemble: EnsembleConfig | null;
   readonly reconfigEnabled: boolean;
   /** Whether a member that has no quorum serves reads to clients that allow it. */
@@ -91,62 +91,60 @@ export interface ServerConfig {
   readonly localSessionsEnabled: boolean;
   readonly localSessionsUpgradingEnabled: boolean;
 
-  /** null where the AdminServer is off. */
+  /** Null if the AdminServer is off. */
   readonly adminServer: AdminServerConfig | null;
-  /** Where Prometheus reads the metrics; none where it does not. */
+  /** The ports of the Prometheus endpoint. Empty if it is off. */
   readonly prometheus: readonly HttpPort[];
-  /** null where no audit log is kept. */
+  /** Null if the audit log is off. */
   readonly audit: AuditConfig | null;
 }
 
-/** Where it is told who changed what. */
 export interface AuditConfig {
-  /** Absolute; older parts are this with `.1`, `.2` and so on. */
+  /** An absolute path. Rotated files add `.1`, `.2` and so on. */
   readonly file: string;
-  /** A file that would grow beyond this becomes `.1`. */
+  /** The size at which the file is rotated. */
   readonly fileBytesMax: number;
-  /** How many older parts are kept, at least 1. */
+  /** How many rotated files are kept, at least 1. */
   readonly backups: number;
 }
 
-/** Who may be whom: the schemes of ACLs and what is insisted on. */
 export interface AuthConfig {
-  /** Of ip, digest, sasl and x509 those that have a provider. */
+  /** The enabled schemes, out of ip, digest, sasl and x509. */
   readonly schemes: ReadonlySet<string>;
-  /** One of these a connection must hold before it asks for anything; null where that is not enforced. */
+  /** A connection must authenticate with one of these before any request. Null if this is not enforced. */
   readonly enforcedSchemes: ReadonlySet<string> | null;
-  /** The subject whose certificate makes super, or null. */
+  /** The certificate subject of the super user, or null. */
   readonly x509SuperUser: string | null;
   readonly saslSuperUsers: ReadonlySet<string>;
-  /** An id of ACLs that every SASL user matches (letAnySaslUserDoX), or null. */
+  /** An ACL id that every SASL user matches (letAnySaslUserDoX), or null. */
   readonly saslAnyUser: string | null;
-  /** Whether a client that fails to authenticate by SASL stays connected, as nobody. */
+  /** Whether a client whose SASL login fails stays connected, unauthenticated. */
   readonly allowSaslFailedClients: boolean;
 }
 
 export interface ClientTlsConfig {
-  /** null where there is none: TLS is spoken at clientPort, beside plain connections. */
+  /** Null if TLS shares clientPort with plain connections. */
   readonly securePort: number | null;
-  /** null listens on every address. */
+  /** Null means all addresses. */
   readonly secureAddress: string | null;
-  /** Whether clientPort takes both kinds. */
+  /** Whether clientPort accepts both TLS and plain connections. */
   readonly portUnification: boolean;
-  /** Connections of a port that may be in their handshake at the same time. */
+  /** The limit on concurrent handshakes per port. */
   readonly handshakesMax: number;
   readonly tls: TlsConfig;
 }
 
 export interface ClientSaslConfig {
   readonly loginConfig: LoginConfig;
-  /** Of that file. */
+  /** The section of the JAAS file. */
   readonly section: string;
-  /** Whether the section was named, so that it must be there. */
+  /** Whether the section was configured explicitly, so that it must exist. */
   readonly isSectionRequired: boolean;
-  /** The password of the SASL user `super` where it is given apart. */
+  /** The password of the SASL user `super`, if it is configured separately. */
   readonly superPassword: string | null;
-  /** `fips-mode=true` rules them out: without a word, or where SASL was asked for, with a fault. */
+  /** `fips-mode=true` disables passwords: silently (`passedOver`), or with an error if SASL was requested (`refused`). */
   readonly passwords: 'taken' | 'passedOver' | 'refused';
-  /** What becomes of the names of Kerberos. */
+  /** How Kerberos principals are mapped to user names. */
   readonly names: {
     readonly rules: readonly NameRule[];
     readonly removesHost: boolean;
@@ -154,26 +152,26 @@ export interface ClientSaslConfig {
   };
 }
 
-/** What bounds the requests and sessions of all clients together. */
+/** Limits on the requests and sessions of all clients together. */
 export interface ThrottleConfig {
-  /** Requests in flight above which every further one waits; 0 for no limit. */
+  /** The limit on requests in flight. Further requests wait. 0 means no limit. */
   readonly requestsMax: number;
-  /** Requests that waited longer for it are refused with THROTTLEDOP; 0 for never. */
+  /** Requests that waited longer are rejected with THROTTLEDOP. 0 disables this. */
   readonly opWaitMs: number;
-  /** Whether requests that became stale while they waited for it are dropped. */
+  /** Whether requests that became stale while waiting are dropped. */
   readonly dropsStale: boolean;
-  /** Stale are those whose connection is closed, */
+  /** Whether a request is stale if its connection is closed. */
   readonly isStaleUnconnected: boolean;
-  /** and those that waited longer than their session's timeout. */
+  /** Whether a request is stale if it waited longer than its session timeout. */
   readonly isStaleOverdue: boolean;
-  /** Requests above this are large; below 1 none is. */
+  /** Requests above this size count as large. A value below 1 disables this. */
   readonly largeRequestBytes: number;
-  /** Of large requests in flight. */
+  /** The limit on the total size of large requests in flight. */
   readonly largeRequestsBytesMax: number;
-  /** Operations that one multiRead may have; below 1 for no limit. */
+  /** The limit on operations per multiRead. A value below 1 means no limit. */
   readonly multiReadOpsMax: number;
   readonly multiReadReplyBytesMax: number;
-  /** As server/session/session-throttle has it. */
+  /** See server/session/session-throttle. */
   readonly sessions: {
     readonly tokens: number;
     readonly fillCount: number;

@@ -1,7 +1,7 @@
 import { int31, readersOf, type Read } from './readers';
 import type { ThrottleConfig } from './server-config';
 
-/** How much clients may ask at once: of requests (RequestThrottler), of large ones, of sessions (BlueThrottle). */
+/** The throttles for requests (RequestThrottler), large requests and sessions (BlueThrottle). */
 
 export interface ThrottleDraft {
   requestsMax: number;
@@ -35,7 +35,7 @@ export function throttleDefaults(): ThrottleDraft {
     isStaleOverdue: false,
     largeRequestBytes: -1,
     largeRequestsBytesMax: 100 * 1024 * 1024,
-    // Apache's servers from 3.9.7 on take 1000 operations at most.
+    // Apache's server allows at most 1000 operations since 3.9.7.
     multiReadOpsMax: 0,
     multiReadReplyBytesMax: 64 * 1024 * 1024,
     tokens: 0,
@@ -62,10 +62,10 @@ const share =
     else faults.add(`${key}=${value}: must be a number from 0 to 1, such as 0.02.`);
   };
 
-/** System properties behind the prefix `zookeeper.`. */
+/** System properties without the `zookeeper.` prefix. */
 export const throttlePropertyKeys: Record<string, Read<ThrottleDraft>> = {
   request_throttle_max_requests: amount('requestsMax', 0, int31),
-  // Whoever waits goes on the moment there is room: nothing is looked at again after a while.
+  // Ignored: a waiting request continues as soon as there is room, without polling.
   request_throttle_stall_time: () => {},
   request_throttle_drop_stale: property('dropsStale'),
   request_stale_connection_check: property('isStaleUnconnected'),
@@ -88,7 +88,7 @@ export const throttlePropertyKeys: Record<string, Read<ThrottleDraft>> = {
   connection_throttle_renew_session_weight: amount('renewWeight', 1, int31),
 };
 
-/** Tokens are counted in sessions of the whole ensemble: weighted, one of those costs its weight in tokens. */
+/** The token settings count global sessions, so with weights they are multiplied by a global session's weight. */
 export function makeThrottle(draft: ThrottleDraft): ThrottleConfig {
   const { requestsMax, opWaitMs, largeRequestBytes, largeRequestsBytesMax, isWeighted, ...rest } = draft;
   const { multiReadOpsMax, multiReadReplyBytesMax } = draft;

@@ -4,7 +4,7 @@ import { readPassword } from './password-file';
 import { int31, readersOf, type Read } from './readers';
 import { tlsCiphers, tlsVersions, versionsWithSuites } from './tls-names';
 
-/** What Apache's X509Util reads, once with `ssl.quorum.` for members and once with `ssl.` for clients. */
+/** The keys of Apache's X509Util, with the prefix `ssl.quorum.` for members and `ssl.` for clients. */
 
 interface StoreDraft {
   location: string | null;
@@ -16,11 +16,11 @@ interface StoreDraft {
 export interface TlsDraft {
   keyStore: StoreDraft;
   trustStore: StoreDraft;
-  /** Of who dials, and of who is dialled, where those have others. */
+  /** Optional separate stores for outgoing and incoming connections. */
   clientKeyStore: StoreDraft;
   serverTrustStore: StoreDraft;
   clientAuth: TlsConfig['clientAuth'];
-  /** These are null where nothing is said: what that means differs between members and clients. */
+  /** These are null if not set, because the defaults differ between members and clients. */
   hostnameVerification: boolean | null;
   clientHostnameVerification: boolean | null;
   allowReverseDnsLookup: boolean | null;
@@ -72,11 +72,11 @@ function readClientAuth(draft: TlsDraft, key: string, value: string, faults: Fau
   else faults.add(`${key}=${value}: must be need, want or none.`);
 }
 
-/** Whatever is not `true` is off, as in Java. */
+/** Any value other than `true` means off, as in Java. */
 const mustBeOff =
   (what: string, isAsked = (value: string) => value.toLowerCase() === 'true'): Read<TlsDraft> =>
   (_draft, key, value, faults) => {
-    if (isAsked(value)) faults.add(`${key}=${value}: ${what} is not served; remove it.`);
+    if (isAsked(value)) faults.add(`${key}=${value}: ${what} is not supported; remove it.`);
   };
 
 const keys: Record<string, Read<TlsDraft>> = {
@@ -93,11 +93,11 @@ const keys: Record<string, Read<TlsDraft>> = {
   ciphersuites: text('ciphersuites'),
   handshakeDetectionTimeoutMillis: duration('handshakeDetectionTimeoutMs', 1, int31),
   crl: mustBeOff('checking revocation lists'),
-  ocsp: mustBeOff('asking OCSP responders'),
+  ocsp: mustBeOff('querying OCSP responders'),
   'context.supplier.class': mustBeOff('a context supplier, which is a Java class,', (name) => name !== ''),
 };
 
-/** The system properties behind a prefix. */
+/** Returns the readers of the TLS properties with this prefix. */
 export function tlsKeys(prefix: TlsPrefix): Record<string, Read<TlsDraft>> {
   return Object.fromEntries(Object.entries(keys).map(([key, read]) => [`${prefix}${key}`, read]));
 }
@@ -109,7 +109,7 @@ const storeTypes: Record<string, StoreConfig['type']> = {
   pkcs12: 'PKCS12',
 };
 
-/** The type is said, or told from the end of the file's name. `name` is the keys' beginning, for messages. */
+/** Without a configured type, the file extension decides. `name` is the prefix of the keys in messages. */
 function makeStore(name: string, draft: StoreDraft, faults: Faults): StoreConfig | null {
   const { location } = draft;
   if (location === null || location === '') return null;
@@ -121,7 +121,7 @@ function makeStore(name: string, draft: StoreDraft, faults: Faults): StoreConfig
   }
   if (type === undefined) {
     faults.add(
-      `${name}.location=${location}: its type cannot be told from its name; set ${name}.type to JKS, PEM or PKCS12.`,
+      `${name}.location=${location}: its type cannot be inferred from its name; set ${name}.type to JKS, PEM or PKCS12.`,
     );
     return null;
   }
@@ -152,12 +152,12 @@ export function makeTlsConfig(
     prefix,
     keyStore: makeStore(`${prefix}keyStore`, draft.keyStore, faults),
     trustStore: makeStore(`${prefix}trustStore`, draft.trustStore, faults),
-    // A server dials members only.
+    // A server opens connections only to other members.
     clientKeyStore: isMembers ? makeStore(`${prefix}client.keyStore`, draft.clientKeyStore, faults) : null,
     serverTrustStore: makeStore(`${prefix}server.trustStore`, draft.serverTrustStore, faults),
     clientAuth: draft.clientAuth,
     hostnameVerification,
-    // As in Apache's X509Util: nobody's name is looked at where the servers' names are not.
+    // As in Apache's X509Util, client names are checked only if server names are.
     clientHostnameVerification: hostnameVerification && (draft.clientHostnameVerification ?? isMembers),
     allowReverseDnsLookup: draft.allowReverseDnsLookup ?? isMembers,
     protocols: versionsWithSuites(prefix, versions, ciphers, faults),

@@ -2,7 +2,7 @@ import { getCiphers } from 'node:tls';
 import type { TlsPrefix, TlsVersion } from './ensemble-config';
 import type { Faults } from './faults';
 
-/** Java's names of TLS versions and cipher suites, as zoo.cfg has them, and what OpenSSL calls the same things. */
+/** Maps Java's names of TLS versions and cipher suites, as used in zoo.cfg, to OpenSSL's. */
 
 const versions: readonly TlsVersion[] = ['TLSv1.2', 'TLSv1.3'];
 
@@ -13,8 +13,8 @@ const listOf = (value: string): readonly string[] =>
     .filter((item) => item !== '');
 
 /**
- * The versions to speak, lowest first. As in Java, `protocol` stands for itself and what is older; between members that
- * makes TLSv1.2 a limit, for clients only `enabledProtocols` limits, as from ZooKeeper 3.9 on.
+ * Returns the enabled versions, lowest first. As in Java, `protocol` includes older versions, so TLSv1.2 is an upper
+ * limit between members. For clients, only `enabledProtocols` sets a limit, as in ZooKeeper 3.9 and later.
  */
 export function tlsVersions(
   prefix: TlsPrefix,
@@ -28,20 +28,22 @@ export function tlsVersions(
   const setting = `${prefix}protocol=${protocol}`;
   const spoken = enabledVersions(setting, [protocol], faults);
   if (prefix === 'ssl.quorum.' || spoken.length === versions.length) return spoken;
-  faults.warn(`${setting} does not keep clients from TLSv1.3; ssl.enabledProtocols=${protocol} does.`);
+  faults.warn(
+    `${setting} does not prevent clients from using TLSv1.3; ssl.enabledProtocols=${protocol} does.`,
+  );
   return versions;
 }
 
-/** Versions that are too old go without saying more than a warning, because Java does not speak them either. */
+/** Obsolete versions are dropped with only a warning, because Java does not enable them either. */
 function enabledVersions(setting: string, names: readonly string[], faults: Faults): readonly TlsVersion[] {
   const old = names.filter((name) => !versions.some((version) => version === name));
   const spoken = versions.filter((version) => names.includes(version));
   if (spoken.length === 0) {
-    faults.add(`${setting}: ${old.join(' and ')} is not served; use ${versions.join(' or ')}.`);
+    faults.add(`${setting}: ${old.join(' and ')} is not supported; use ${versions.join(' or ')}.`);
     return versions;
   }
   if (old.length > 0)
-    faults.warn(`${setting}: ${old.join(' and ')} is not served; ${spoken.join(' and ')} is.`);
+    faults.warn(`${setting}: ${old.join(' and ')} is not supported; ${spoken.join(' and ')} is.`);
   return spoken;
 }
 
@@ -56,7 +58,7 @@ function cipherName(javaName: string): string {
     .replaceAll('_', '-');
 }
 
-/** null leaves the choice to Node. */
+/** Returns null to let Node choose. */
 export function tlsCiphers(
   prefix: TlsPrefix,
   names: string | null,
@@ -73,7 +75,7 @@ export function tlsCiphers(
   });
 }
 
-/** TLS 1.3 has suites of its own: a version of which no suite is listed is not spoken, as in Java. */
+/** Disables a version for which no suite is listed, as Java does. TLS 1.3 has its own suites. */
 export function versionsWithSuites(
   prefix: TlsPrefix,
   spoken: readonly TlsVersion[],

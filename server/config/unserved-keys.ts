@@ -1,11 +1,11 @@
 /**
- * Keys of Apache's zoo.cfg that this server does not act on: either refused, because starting without them would be a
- * different server than the file asks for, or passed over, because they change nothing here.
+ * The keys of Apache's zoo.cfg that this server does not support. A key is refused if the server would otherwise behave
+ * differently than configured, and ignored if it makes no difference here.
  */
 
 const words = (text: string): ReadonlySet<string> => new Set(text.trim().split(/\s+/));
 
-/** What Apache's members tune with these works of itself here, or does not arise. */
+/** These tune behaviour that is automatic here, or does not apply. */
 const moot = words(`
   quorum.cnxn.threads.size quorumCnxnTimeoutMs enableEagerACLCheck
   leader.ackLoggingFrequency leader.closeSocketAsync leader.maxTimeToWaitForEpoch leader.maxConcurrentSnapshots
@@ -15,7 +15,7 @@ const moot = words(`
   commitProcessor.maxCommitBatchSize admin.httpVersion kerberos.minReLoginTimeMs kerberos.shutdownTimeoutMs
 `);
 
-/** These shape threads, queues, caches and logs that only Apache's server has. */
+/** These configure threads, queues, caches and logs that only Apache's server has. */
 const internal = words(`
   flushDelay maxWriteQueuePollTime maxBatchSize maxResponseCacheSize maxGetChildrenResponseCacheSize
   nio.numSelectorThreads nio.numWorkerThreads nio.directBufferBytes nio.workerShutdownTimeoutMS nio.shutdownTimeout
@@ -26,11 +26,11 @@ const internal = words(`
   ssl.sslProvider ssl.quorum.sslProvider jaasLoginRenew kinit requireKerberosConfig
 `);
 
-/** The same of whole families, and the settings of clients. */
+/** Whole families of such keys, and client settings. */
 const families =
   /^(jvm\.pause\.|jmx\.|metricsProvider\.|pathStats\.|requestPathMetricsCollector\.|messageTracker\.|config\.expiry|ssl\.(quorum\.)?tcnative\.|(client|sasl\.client|hostProvider|request\.timeout|server\.(principal|realm)|shuffleDnsResponse|disableAutoWatchReset|clientCnxnSocket)(\.|$)|sasl\.clientconfig$)/;
 
-/** What the headings of Apache's manual call settings that have another name. */
+/** Maps the headings in Apache's manual to the real names of those settings. */
 const manualNames: Readonly<Record<string, string>> = {
   advancedFlowControlEnabled: 'netty.advancedFlowControl.enabled',
   connectionDecreaseRatio: 'connection_throttle_decrease_ratio',
@@ -54,13 +54,13 @@ export type Unserved =
   | { readonly kind: 'refused'; readonly reason: string }
   | { readonly kind: 'moot' }
   | { readonly kind: 'ignored' }
-  /** `meant`: the setting that was meant, where that can be told; Apache's server ignores such a key without a word. */
+  /** `meant` is the setting that was probably intended. Apache's server ignores unknown keys silently. */
   | { readonly kind: 'unknown'; readonly meant: string | null };
 
-/** What becomes of a key that is not served. `served` has those that are. */
+/** Classifies an unsupported key. `supported` lists the keys that have a reader. */
 export function unserved(key: string, served: Iterable<string>): Unserved {
   if (key === 'ensembleAuthName')
-    return { kind: 'refused', reason: 'the ensemble scheme is not served yet; remove it' };
+    return { kind: 'refused', reason: 'the ensemble scheme is not supported yet; remove it' };
   if (moot.has(key)) return { kind: 'moot' };
   if (internal.has(key) || families.test(key)) return { kind: 'ignored' };
   const lower = key.toLowerCase();

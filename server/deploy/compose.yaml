@@ -27,7 +27,7 @@ services:
     <<: *zoodeck
     environment:
       ZOODECK_CONNECT: ${ZOODECK_CONNECT:-zk1:2181,zk2:2181,zk3:2181}
-    # It has no login: whoever reaches this port can change what the ensemble holds.
+    # No login is configured, so anyone who can reach this port can change the ensemble's data.
     ports: ['127.0.0.1:3000:3000']
     volumes: ['console:/data']
 

@@ -1,5 +1,5 @@
 #!/bin/sh
-# What a container of this image runs (docs/containers.md): the command it is given, or the program that its variables describe.
+# The image's entry point (docs/containers.md). Runs the given command, or the program that the variables configure.
 # A ZooKeeper member is set up by the same ZOO_* variables as in the official image.
 set -eu
 
@@ -10,7 +10,7 @@ say() {
   echo "docker-entrypoint: $*" >&2
 }
 
-# Kubernetes sets these to tcp://… in every pod beside a service that is called zoodeck or zoodeck-server.
+# Kubernetes sets these to tcp://… in every pod if a service is named zoodeck or zoodeck-server.
 case ${ZOODECK_PORT:-} in tcp://*) unset ZOODECK_PORT ;; esac
 case ${ZOODECK_SERVER_PORT:-} in tcp://*) unset ZOODECK_SERVER_PORT ;; esac
 
@@ -31,7 +31,7 @@ case $program in
   *) mkdir -p "$ZOO_DATA_DIR" "$ZOO_DATA_LOG_DIR" "$ZOO_LOG_DIR" ;;
 esac 2>/dev/null || true
 
-# Root only hands the folders over, and goes on as the image's own user.
+# As root, only change the folders' owner, then continue as the image's user.
 case $program in
   zkServer | zkServer.sh | zoodeck)
     if [ "$(id -u)" = 0 ]; then
@@ -62,7 +62,7 @@ standaloneEnabled=${ZOO_STANDALONE_ENABLED:-true}
 admin.enableServer=${ZOO_ADMINSERVER_ENABLED:-true}
 END_OF_SETTINGS
   [ -z "${ZOO_4LW_COMMANDS_WHITELIST:-}" ] || echo "4lw.commands.whitelist=$ZOO_4LW_COMMANDS_WHITELIST"
-  # Split at blanks and line ends, and never a pattern of file names.
+  # Split at whitespace, without glob expansion.
   set -f
   for line in ${ZOO_CFG_EXTRA:-}; do echo "$line"; done
   set +f
@@ -78,15 +78,15 @@ server_lines() {
   esac
 }
 
-# Whether zoo.cfg lacks a line of the settings that were written to it. When the ensemble changes its members, the server writes
-# the file again: with backslashes before some characters, and without what then stands in the list of members.
+# Whether zoo.cfg lacks one of the generated settings. Ignores the changes of a reconfig, which adds backslashes and
+# removes the keys that move into the server list.
 edited() {
   grep -vE '^(peerType|clientPort|secureClientPort)' "$settings_before" | tr -d '\\' \
     | grep -qvxF "$(tr -d '\\' <"$config")"
 }
 
-# Writes zoo.cfg unless somebody else wrote the one that is there, or edited it. A volume can keep it longer than the variables
-# stay the same, so what they said is kept beside it. A list of servers that the ensemble has changed since (reconfig) stays.
+# Generates zoo.cfg, unless the user provided or edited it. The variables may change while a volume keeps the file, so
+# the generated settings are saved next to it. A server list that a reconfig has changed is kept.
 write_config() {
   config=$ZOO_CONF_DIR/zoo.cfg
   settings_before=$ZOO_CONF_DIR/.zoo-settings
@@ -124,7 +124,7 @@ case $program in
     require_writable "$ZOODECK_DATA" "$hand_over"
     ;;
   *)
-    # Any other command may be a script that starts a member, and finds what it would in the official image.
+    # Any other command may be a script that starts a member, so prepare the same files as the official image.
     require_writable "$ZOO_DATA_DIR" "$hand_over"
     require_writable "$ZOO_DATA_LOG_DIR" "$hand_over"
     write_config

@@ -1,6 +1,5 @@
 #!/bin/bash
-# Whether the one program in this container, a member or the console, answers. /api/health/ready as an argument asks whether the
-# console is ready.
+# Checks whether this container's member or console responds. Pass /api/health/ready to check the console's readiness.
 if [ -f "$ZOOCFGDIR/zoo.cfg" ]; then exec zkProbe; fi
 path=${1:-/api/health} port=${ZOODECK_PORT:-3000}
 # Kubernetes sets tcp://ADDRESS:PORT for a service of this name.

@@ -5,22 +5,22 @@ import type { Log } from '@/server/runtime/log';
 import { RotatingFile } from '@/server/runtime/rotating-file';
 
 /**
- * The audit log of one server: a line an event, with its time and level before it. Lines are written behind the events
- * that they tell of, and no client waits for them: a server that dies at once takes with it those of its last moments.
+ * A server's audit log, with one line per event. Lines are written asynchronously, and no client waits for them, so a
+ * crash can lose the last ones.
  */
 
-/** Of lines that the disk has not taken yet. */
+/** The limit on buffered lines that are not written yet. */
 const waitingBytesMax = 16 * 1024 * 1024;
 const retryMs = 1_000;
 
 export class AuditLog implements AuditSink {
   private constructor(
     private readonly file: RotatingFile,
-    /** Whom the server runs as. */
+    /** The user that the server runs as. */
     readonly serverUser: string,
   ) {}
 
-  /** Throws what the system says where the file cannot be opened. */
+  /** Throws the system's error if the file cannot be opened. */
   static open({ file: path, fileBytesMax, backups }: AuditConfig, log: Log): AuditLog {
     const file = RotatingFile.open({
       path,
@@ -31,10 +31,10 @@ export class AuditLog implements AuditSink {
       lostLine: (lines) => line(`lost=${lines}`, 'failure'),
       onFailure: (error) =>
         log.error(
-          `The audit log cannot be written: ${error.message}. What is done is kept for it up to ${waitingBytesMax >> 20} MiB; what comes then is lost, and counted there.`,
+          `The audit log cannot be written: ${error.message}. Up to ${waitingBytesMax >> 20} MiB of events are buffered. Further events are dropped, and counted in the audit log.`,
           { path },
         ),
-      onRecovery: (lost) => log.warn('The audit log is written again.', { path, lost }),
+      onRecovery: (lost) => log.warn('The audit log is writable again.', { path, lost }),
     });
     return new AuditLog(file, userName());
   }
@@ -60,7 +60,7 @@ export class AuditLog implements AuditSink {
 const line = (event: string, result: AuditResult): string =>
   `${new Date().toISOString()} ${result === 'failure' ? 'ERROR' : 'INFO'} ${event}\n`;
 
-/** As Java's user.name; an id that the system has no name for stands for itself. */
+/** Like Java's user.name. Falls back to the numeric id if the user has no name. */
 function userName(): string {
   try {
     return os.userInfo().username;

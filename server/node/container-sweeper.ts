@@ -7,13 +7,13 @@ export interface SweepSettings {
   readonly containerNeverUsedMaxMs: number;
 }
 
-/** Deletions of one event at most this far apart, so that a fast pace does not mean a timer a millisecond. */
+/** The shortest interval between batches of deletions, so that a high rate does not need a timer every millisecond. */
 const stepMs = 100;
 const minuteMs = 60_000;
 
 /**
- * Looks every `znode.container.checkIntervalMs` for containers and TTL znodes that are over, and deletes them evenly spread,
- * `znode.container.maxPerMinute` at most. While some are left of one look there is no other.
+ * Finds empty containers and expired TTL znodes every `znode.container.checkIntervalMs`, and deletes them at an even
+ * rate of at most `znode.container.maxPerMinute`. A scan is skipped while the previous one still has znodes left.
  */
 export class ContainerSweeper {
   private readonly timer: NodeJS.Timeout;

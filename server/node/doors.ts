@@ -3,25 +3,25 @@ import type { ServerConfig } from '@/server/config/server-config';
 import { PeerTls } from '@/server/transport/peer-tls';
 import { TlsDoor } from '@/server/transport/tls-door';
 
-/** What stands before the ports that clients and operators come to, where TLS is spoken there. */
+/** The TLS layers in front of the client, AdminServer and Prometheus ports. */
 
 interface DoorLog {
   info(sentence: string): void;
-  /** Strangers cause these; limited. */
+  /** Rate-limited, because any remote client can cause these. */
   warn(sentence: string): void;
 }
 
 export interface Doors {
   readonly clients: { readonly plain: TlsDoor | null; readonly secure: TlsDoor | null };
   readonly admin: TlsDoor | null;
-  /** One a port, in the order of `ServerConfig.prometheus`. */
+  /** One per port, in the order of `ServerConfig.prometheus`. */
   readonly prometheus: readonly (TlsDoor | null)[];
-  /** Handshakes of clients under way. */
+  /** The number of client handshakes in progress. */
   waiting(): number;
   close(): void;
 }
 
-/** `refused`: a client did not get in. Throws a CredentialsError where keys or certificates cannot be used. */
+/** Calls `refused` for each rejected client. Throws a CredentialsError if keys or certificates are unusable. */
 export function openDoors(config: ServerConfig, log: DoorLog, refused: () => void): Doors {
   const { clientTls, adminServer, prometheus } = config;
   const spoken: PeerTls[] = [];
@@ -53,7 +53,7 @@ export function openDoors(config: ServerConfig, log: DoorLog, refused: () => voi
   };
 }
 
-/** `key` is what asks for TLS. */
+/** `key` is the setting that requires TLS. */
 function httpDoor(
   settings: HttpPort['tls'],
   key: string,

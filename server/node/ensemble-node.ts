@@ -17,7 +17,7 @@ import type { ObserverMaster } from '@/server/zab/observer-master';
 import { zabMeterOf } from './pipeline-meter';
 import { exitConfiguration, ServerNode, withCredentials, type NodeOptions } from './server-node';
 
-/** A member of an ensemble: the server's parts, joined to a QuorumPeer and to the sockets of its two peer ports. */
+/** An ensemble member: the common server parts, plus a QuorumPeer and its election and quorum ports. */
 export class EnsembleNode extends ServerNode {
   private readonly sockets: SocketTransport;
   private readonly transport: PeerTransport;
@@ -64,7 +64,7 @@ export class EnsembleNode extends ServerNode {
     return withCredentials(() => new SocketTransport(settings, this.portLog));
   }
 
-  /** As the ensemble is, or is about to be. */
+  /** Checks the current and the proposed configuration. */
   private hasMemberAt(host: string): boolean {
     const { config, lastSeen } = this.peer ?? { config: this.ensemble.initial, lastSeen: this.ensemble.next };
     const servers = [...config.servers.values(), ...(lastSeen?.servers.values() ?? [])];
@@ -72,7 +72,7 @@ export class EnsembleNode extends ServerNode {
     return servers.some(({ addresses }) => addresses.some((one) => one.host.toLowerCase() === name));
   }
 
-  /** One event of the member: its own output, and its clients', leave when it is done. */
+  /** Runs one event. Output to peers and clients is sent when it finishes. */
   private handle(event: (nowMs: number) => void): void {
     if (this.failed) return;
     const { listener } = this;
@@ -128,7 +128,7 @@ export class EnsembleNode extends ServerNode {
     this.handle((nowMs) => peer.start(nowMs));
   }
 
-  /** The history is what recovery replays, its last part kept at hand for learners. */
+  /** Recovers the database, and keeps the last replayed transactions in memory for learners. */
   private async recoverHistory(): Promise<History> {
     const { database, storage, ensemble } = this;
     let history: History | null = null;
@@ -154,7 +154,7 @@ export class EnsembleNode extends ServerNode {
     return history;
   }
 
-  /** The voters divide the limit among all of them but one, and an observer has the whole of it, as in Apache. */
+  /** As in Apache, each voter gets the limit divided by (voters − 1), and an observer gets all of it. */
   protected override limitShares(): number {
     const { peer } = this;
     const isVoter = peer !== null && (peer.state === 'LEADING' || peer.state === 'FOLLOWING');
@@ -249,7 +249,7 @@ export class EnsembleNode extends ServerNode {
   }
 }
 
-/** `wallMs` is what lies between the two clocks. */
+/** `wallMs` is the offset from the monotonic clock to the wall clock. */
 function observerView(observer: LearnerHandler, wallMs: number, lastZxid: bigint): ObserverView {
   const { link, serverId, queuedPackets, queuedBytes, packetsReceived, packetsSent, requests } = observer;
   const establishedMs = Math.round(wallMs + observer.connectedMs);
@@ -257,7 +257,7 @@ function observerView(observer: LearnerHandler, wallMs: number, lastZxid: bigint
   return { remote: link.remote, serverId, establishedMs, ...counts, lastZxid };
 }
 
-/** Words of `srvr`; a member that looks answers it only where it is read-only. */
+/** The modes that `srvr` reports. A LOOKING member answers `srvr` only in read-only mode. */
 const modes = {
   LEADING: 'leader',
   FOLLOWING: 'follower',
@@ -265,7 +265,7 @@ const modes = {
   LOOKING: 'follower',
 } as const;
 
-/** As Apache's where the election port cannot be bound. */
+/** Apache's exit code if the election port cannot be bound. */
 const exitElectionPort = 14;
 /** A proposal is a client's request and what the server adds: header, digest, sequence suffix. */
 const packetRoomBytes = 1 << 20;

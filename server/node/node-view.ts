@@ -23,10 +23,10 @@ export interface ViewParts {
   readonly startedMs: number;
   listener(): ClientListener;
   isServing(): boolean;
-  /** TLS handshakes of clients under way. */
+  /** The number of client TLS handshakes in progress. */
   handshakes(): number;
   lastSnapshot: ServerView['lastSnapshot'];
-  /** Null on a server that stands alone. */
+  /** Null on a standalone server. */
   ensemble(): EnsembleView | null;
 }
 
@@ -87,7 +87,7 @@ export function createView(parts: ViewParts): ServerView {
   };
 }
 
-/** Apache's leaders count as having processed the beginning of their epoch. */
+/** Apache's leader reports at least the first zxid of its epoch. */
 function lastProcessed(lastZxid: bigint, ensemble: EnsembleView | null): bigint {
   const epochStart = (ensemble?.leader?.lastProposed ?? 0n) & ~0xffff_ffffn;
   return epochStart > lastZxid ? epochStart : lastZxid;
@@ -131,12 +131,12 @@ function bucket<Member>(expiresAtMs: number, members: readonly Member[]): Expiry
   return { expiresAtMs, size: members.length, members: () => members };
 }
 
-/** The wall-clock moment of a monotonic one. */
+/** Converts monotonic time to wall-clock time. */
 function wallOf(clock: Clock, monotonicMs: number): number {
   return Math.round(clock.wallMs() + monotonicMs - clock.monotonicMs());
 }
 
-/** A connection goes when its session expires, or at the end of the time it has to ask for one. */
+/** A connection is dropped when its session expires, or if it does not request a session in time. */
 function connectionBuckets(parts: ViewParts): ExpiryBucket<ConnectionView>[] {
   const byTime = new Map<number, ConnectionView[]>();
   for (const connection of parts.listener().all()) {

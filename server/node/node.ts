@@ -15,10 +15,10 @@ import { StandaloneNode } from './standalone-node';
 
 export { ServerFailure, type RunningServer, type StartOptions } from './server-node';
 
-/** Top byte of session ids of a server that stands alone, as in Apache. */
+/** The top byte of a standalone server's session ids, as in Apache. */
 const standaloneServerId = 1;
 
-/** Starts a server in the way its configuration asks for; throws a sentence (StorageError, or the listener's error) when it cannot. */
+/** Starts a standalone server or an ensemble member. Throws a StorageError or the listener's error if it cannot. */
 export async function startServer(config: ServerConfig, options: StartOptions): Promise<RunningServer> {
   const { audit } = config;
   if (audit === null) return startNode(config, { ...options, auditLog: null });
@@ -44,7 +44,7 @@ function openAuditLog(config: AuditConfig, makesFolder: boolean, log: Log): Audi
   }
 }
 
-/** The start stands in the audit log, failed or not, and that the server was told to stop. */
+/** Records the start, including a failed one, and the shutdown request in the audit log. */
 async function startAudited(
   config: ServerConfig,
   options: StartOptions,

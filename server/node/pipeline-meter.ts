@@ -9,7 +9,7 @@ import { ops } from '@/lib/protocol/ops';
 import { eventTypes } from '@/lib/protocol/proto';
 import type { Counter } from '@/server/metrics/counter';
 
-/** Where the pipeline's figures go: the counters of the four-letter words, and the metrics of mntr. */
+/** Feeds the pipeline's events into the counters of the four-letter words and the metrics of mntr. */
 export function meterOf(stats: ServerStats, metrics: ServerMetrics, isMember: boolean): PipelineMeter {
   const {
     bytes_received_count: received,
@@ -97,7 +97,7 @@ export function meterOf(stats: ServerStats, metrics: ServerMetrics, isMember: bo
   };
 }
 
-/** Types of operations begin at −11. */
+/** Operation codes start at −11. */
 const typeOffset = 16;
 
 /** Counts operations by their type. */
@@ -114,7 +114,7 @@ function operationMeter({ counters }: ServerMetrics): PipelineMeter['operationDo
   };
 }
 
-/** Adds to the summary of a path's top-level znode; the last one is kept at hand, as most requests name the same. */
+/** Adds to the summary of a path's top-level znode. Caches the last one, because most requests use the same. */
 function byNamespace(metrics: ServerMetrics, summaries: SummarySet<Summary>): PipelineMeter['nodeRead'] {
   let prefix = '';
   let last: Summary | undefined;
@@ -127,7 +127,7 @@ function byNamespace(metrics: ServerMetrics, summaries: SummarySet<Summary>): Pi
   };
 }
 
-/** Where goes how many watches an event fires. */
+/** Records how many watches each event fires. */
 export function watchMeterOf({ summaries }: ServerMetrics): (eventType: number, watches: number) => void {
   const byType = new Map<number, Summary>([
     [eventTypes.NodeCreated, summaries.node_created_watch_count],
@@ -138,7 +138,7 @@ export function watchMeterOf({ summaries }: ServerMetrics): (eventType: number, 
   return (eventType, watches) => byType.get(eventType)?.add(watches);
 }
 
-/** Where go the times of the log; a batch's stand for each of its entries. */
+/** Records the transaction log's timings. A batch's times count once for each of its entries. */
 export function logMeterOf({ counters, percentiles, summaries }: ServerMetrics): StorageEvents['onCommit'] {
   const { sync_processor_queue_flush_time_ms: flush, sync_processor_queue_time_ms: queue } = percentiles;
   const { sync_processor_queue_and_flush_time_ms: both } = percentiles;
@@ -156,7 +156,7 @@ export function logMeterOf({ counters, percentiles, summaries }: ServerMetrics):
   };
 }
 
-/** Where a member's figures go: of the ensemble's work, and of a leader's learners. */
+/** Records a member's replication metrics, including those of a leader's learners. */
 export function zabMeterOf(metrics: ServerMetrics): ZabMeter {
   const { ackLatency, learnerQueueSize, learnerQueueTime, counters, summaries } = metrics;
   const { proposal_count: proposals, commit_count: commits } = counters;

@@ -9,12 +9,12 @@ import type { SnapshotCompression, SnapshotFile } from '@/server/storage/files';
 import { unfinishedSnapshotName } from '@/server/storage/files';
 import { readSnapshot } from '@/server/storage/snapshot-reader';
 
-/** A snapshot that somebody sent, in a file of its own until it is restored. */
+/** An uploaded snapshot, stored in a temporary file until it is restored. */
 export interface ReceivedSnapshot extends SnapshotFile {
   remove(): void;
 }
 
-/** No snapshot of the server has this number: one that is written meanwhile keeps its file. */
+/** No real snapshot has this zxid, so the temporary file cannot collide with one that is being written. */
 const receivedZxid = 0xffff_ffff_ffff_ffffn;
 
 const magics: readonly (readonly [string, SnapshotCompression])[] = [
@@ -23,7 +23,7 @@ const magics: readonly (readonly [string, SnapshotCompression])[] = [
   ['82534e41505059', 'snappy'],
 ];
 
-/** How the first bytes say that it is packed; null for what is no snapshot. */
+/** Detects the compression by the first bytes. Returns null if the file is not a snapshot. */
 function compressionOf(file: string): SnapshotCompression | null {
   const first = Buffer.alloc(8);
   const fd = fs.openSync(file, 'r');
@@ -32,14 +32,14 @@ function compressionOf(file: string): SnapshotCompression | null {
   return magics.find(([magic]) => first.toString('hex').startsWith(magic))?.[1] ?? null;
 }
 
-/** Takes it to the disk that has room for the data, and reads all of it once. Throws a RestoreRefusal. */
+/** Saves the upload in the data folder, and verifies it. Throws a SnapshotRejectedError if it is invalid. */
 export async function receiveSnapshot(content: Readable, dataDir: string): Promise<ReceivedSnapshot> {
   const file = path.join(dataDir, 'version-2', unfinishedSnapshotName(receivedZxid));
   const remove = (): void => fs.rmSync(file, { force: true });
   try {
     await pipeline(content, fs.createWriteStream(file));
     const compression = compressionOf(file);
-    if (compression === null) throw new RestoreRefusal('The body does not begin as a snapshot does.');
+    if (compression === null) throw new RestoreRefusal('The body is not a snapshot.');
     const zxid = await checkedZxid({ path: file, zxid: 0n, compression });
     return { path: file, zxid, compression, remove };
   } catch (error) {
@@ -50,7 +50,7 @@ export async function receiveSnapshot(content: Readable, dataDir: string): Promi
   }
 }
 
-/** The last transaction it knows of, 0 where it does not say; throws a StorageError where its checksums do not hold. */
+/** Returns the zxid of the snapshot's digest, or 0 without one. Throws a StorageError if a checksum is wrong. */
 async function checkedZxid(file: SnapshotFile): Promise<bigint> {
   let last = 0n;
   await readSnapshot(file, {

@@ -38,16 +38,16 @@ import { logMeterOf, meterOf, watchMeterOf } from './pipeline-meter';
 import type { StagedFaults } from './staged-faults';
 
 /**
- * What a server is made of, whether it stands alone or in an ensemble: the only place where the cores (tree, sessions,
- * processors) meet the shells (disk, sockets, timers). Starting is: lock and recover the data folder, build the pipeline
- * over it, open the client port.
+ * The parts that standalone servers and ensemble members share. Only here is the core logic (tree, sessions,
+ * processors) wired to I/O (disk, sockets, timers). Startup locks and recovers the data folder, builds the pipeline,
+ * and opens the client port.
  */
 
 const sessionlessSweepMs = 1_000;
-/** File descriptors kept for logs and snapshots: without one to begin the next file, the server would have to stop. */
+/** File descriptors reserved for logs and snapshots. The server would have to stop if it could not open the next file. */
 const ownDescriptors = 64;
 
-/** Why a server had to stop by itself, with the exit code Apache gives it. */
+/** A fatal server error, with Apache's exit code for it. */
 export class ServerFailure extends Error {
   override readonly name = 'ServerFailure';
 
@@ -60,12 +60,12 @@ export class ServerFailure extends Error {
   }
 }
 const exitUnexpected = 1;
-/** As for a faulty zoo.cfg. */
+/** The exit code for an invalid zoo.cfg. */
 export const exitConfiguration = 2;
 const exitAdminServer = 4;
 const exitSnapshot = 10;
 
-/** Certificates and passwords that cannot be used are as a faulty zoo.cfg. */
+/** Treats unusable certificates and passwords as configuration errors. */
 export function withCredentials<Value>(make: () => Value): Value {
   try {
     return make();
@@ -78,27 +78,26 @@ export function withCredentials<Value>(make: () => Value): Value {
 export interface StartOptions {
   readonly log: Log;
   readonly clock?: Clock;
-  /** What disturbs this server on request; nothing where it is missing. */
+  /** Injects failures on request. */
   readonly faults?: StagedFaults;
-  /** Helps to load large snapshots. */
+  /** Computes checksums while large snapshots are loaded. */
   readonly crcHelper?: StorageEvents['crcHelper'];
-  /** Called once when the disk fails: nothing more is acknowledged, the process should end. */
+  /** Called once when the disk fails. Nothing more is acknowledged, and the process should exit. */
   readonly onFailure: (failure: ServerFailure) => void;
 }
 
 export interface NodeOptions extends StartOptions {
-  /** null where none is kept; whoever opened it closes it. */
+  /** Null if the audit log is off. The caller closes it. */
   readonly auditLog: AuditLog | null;
 }
 
 export interface RunningServer {
   readonly address: string;
   readonly port: number;
-  /** Where the AdminServer listens; null where it does not. */
+  /** Null if the AdminServer is not running. */
   readonly adminPort: number | null;
-  /** Where Prometheus reads the metrics: over HTTP, then over HTTPS. */
+  /** The ports of the Prometheus endpoint: HTTP first, then HTTPS. */
   readonly prometheusPorts: readonly number[];
-  /** What the four-letter words read; also of use in tests. */
   readonly view: ServerView;
   readonly database: Database;
   /** Takes a snapshot now; resolves when it is on disk. */
@@ -117,9 +116,9 @@ export abstract class ServerNode {
   protected readonly clock: Clock;
   protected readonly log: Log;
   protected readonly view: ServerView;
-  /** For what strangers at the ports can cause. */
+  /** A rate-limited log for warnings that any remote client can cause. */
   protected readonly limited: LimitedLog;
-  /** A port's log: what it warns of strangers can cause, what it says of itself they cannot. */
+  /** The log for listeners. Only its warnings are rate-limited, because remote clients can cause them. */
   protected readonly portLog: Log;
   private readonly doors: Doors;
   protected failed = false;
@@ -149,7 +148,7 @@ export abstract class ServerNode {
     const { dataWatches, childWatches } = this.database.tree;
     dataWatches.onFired = childWatches.onFired = watchMeterOf(this.metrics);
     this.database.onDigestMismatch = (zxid) => this.digestMismatch(zxid);
-    // Before the data folder is touched.
+    // Load the credentials before the data folder is touched.
     const sasl = this.openSasl();
     this.doors = this.openDoors();
     this.storage = Storage.open(config, {
@@ -160,7 +159,7 @@ export abstract class ServerNode {
     this.storage.log.onFailure = (error) => this.fail(error, exitUnexpected);
     const limitShares = (): number => this.limitShares();
     const settings = { ...config, znodesMax, limitShares, random: Math.random };
-    // A server that stands alone has nobody to spare a transaction: Apache's takes no notice of the setting either.
+    // Local sessions avoid replication, so a standalone server ignores the setting, as Apache's does.
     const locals =
       config.localSessionsEnabled && config.ensemble !== null
         ? new LocalSessions(new SessionTracker(config.tickTimeMs, clock.monotonicMs()))
@@ -179,7 +178,7 @@ export abstract class ServerNode {
     return 1;
   }
 
-  /** Who may authenticate by SASL; null where nobody can. */
+  /** Returns null if client SASL is not configured. */
   private openSasl(): ClientSasl | null {
     const { clientSasl } = this.config;
     if (clientSasl === null) return null;
@@ -212,7 +211,7 @@ export abstract class ServerNode {
   private digestMismatch(zxid: bigint): void {
     const { digest_mismatches_count: mismatches } = this.metrics.counters;
     if (mismatches.value === 0) {
-      this.log.error('The tree is not what the digest of this transaction says.', { zxid: formatZxid(zxid) });
+      this.log.error('The tree does not match the digest of this transaction.', { zxid: formatZxid(zxid) });
     }
     mismatches.add();
   }
@@ -258,7 +257,7 @@ export abstract class ServerNode {
     for (const listener of this.prometheus) listener.close();
   }
 
-  /** Without the provider that zoo.cfg asks for, no server starts, as in Apache. */
+  /** As in Apache, the server does not start if the configured metrics provider fails. */
   private async startPrometheus(): Promise<void> {
     for (const [index, { address, tls }] of this.config.prometheus.entries())
       try {
@@ -267,12 +266,12 @@ export abstract class ServerNode {
       } catch (error) {
         const { host, port } = address;
         const key = `metricsProvider.${tls === null ? 'httpPort' : 'httpsPort'}`;
-        const sentence = `Prometheus cannot be answered at ${host}:${port} (${key}): ${(error as Error).message}.`;
+        const sentence = `The Prometheus endpoint cannot listen at ${host}:${port} (${key}): ${(error as Error).message}.`;
         throw new ServerFailure(sentence, exitUnexpected, { cause: error });
       }
   }
 
-  /** It tells of a server that does not serve yet, too. Members of an ensemble are worth more than their AdminServer. */
+  /** The AdminServer starts before the server serves requests. An ensemble member keeps running if it fails. */
   private async startAdmin(): Promise<void> {
     const { adminServer, ensemble } = this.config;
     if (adminServer === null) return;
@@ -292,7 +291,7 @@ export abstract class ServerNode {
     }
   }
 
-  /** Takes a snapshot in the place of its data; null where it cannot. */
+  /** Replaces the data with a snapshot. Null if this kind of server cannot. */
   protected readonly restore: ServerActions['restore'] = null;
 
   private actions(): ServerActions {
@@ -316,10 +315,9 @@ export abstract class ServerNode {
     };
   }
 
-  /** Recovers, takes up its role and listens. */
+  /** Recovers the data, assumes the server's role, and listens for clients. */
   protected abstract startServing(): Promise<void>;
 
-  /** The part it has in an ensemble. */
   protected ensembleView(): EnsembleView | null {
     return null;
   }
@@ -341,7 +339,7 @@ export abstract class ServerNode {
     });
   }
 
-  /** Restores `state`, which is the database or stands before it. */
+  /** Recovers into `state`, which is the database or a wrapper around it. */
   protected async recover(state: Snapshotable & Replayable = this.database): Promise<bigint> {
     const { database, metrics, log } = this;
     const recovered = await this.storage.recover(state);
@@ -364,7 +362,7 @@ export abstract class ServerNode {
     return recovered.zxid;
   }
 
-  /** The end of the log is missing, which a leader may have. */
+  /** This happens if the end of the log is missing. A leader may still have it. */
   private warnOfUnknownAcls(): void {
     const count = this.database.tree.acls.unknownCount;
     if (count === 0) return;
@@ -373,7 +371,7 @@ export abstract class ServerNode {
     );
   }
 
-  /** Apache's server deletes these without a word at its start, as ephemerals of a session that is gone. */
+  /** Apache's server silently deletes these at startup, as ephemeral znodes of an expired session. */
   private refuseUnservedTtls(): void {
     const paths = [...this.database.unservedTtls()];
     if (paths.length === 0) return;
@@ -408,7 +406,7 @@ export abstract class ServerNode {
     const every = (ms: number, event: () => void): void => {
       this.timers.push(setInterval(() => listener.handle(event), ms));
     };
-    // Behind what is already waiting in the sockets: after a stall, pings that came in time must count first.
+    // Read the sockets first: after a stall, pings that arrived in time must count before sessions expire.
     const expire = (): void => listener.handle(() => pipeline.tick(listener.nowMs));
     const later = (): void => void setImmediate(expire);
     this.timers.push(setInterval(later, config.tickTimeMs));

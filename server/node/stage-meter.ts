@@ -2,19 +2,19 @@ import type { ServerMetrics } from '@/server/metrics/registry';
 import type { PercentileSummary } from '@/server/metrics/summary';
 import { zxidEpoch } from '@/lib/protocol/zxid';
 
-/** The times of the stages that a write goes through, taken so that they cost next to nothing. */
+/** Measures the stages of a write with minimal overhead. */
 
-/** The first write is timed, and then one of so many, which stands for them: two readings of the clock are a hundredth of a write's own time. */
+/** The first write is timed, then one in this many, because two clock reads cost 1 % of a write. */
 const sampled = 16;
 
-/** The stages within one event of the server: making a transaction, logging it, and applying it. */
+/** Times the stages within one server event: preparing a transaction, logging it, and applying it. */
 export class StageMeter {
   private prepLeft = 1;
   private applyLeft = 1;
-  /** For how many writes the next timed one stands: those since the last. */
+  /** The weight of the next sample: the number of writes since the last one. */
   private prepStandsFor = 1;
   private applyStandsFor = 1;
-  /** When the stage of a timed write began; −1 where the write at hand is not timed. */
+  /** When the current stage began, or −1 if this write is not sampled. */
   private beganMs = -1;
   private applyBeganMs = -1;
   private weight = 0;
@@ -25,7 +25,7 @@ export class StageMeter {
 
   constructor(
     { counters, summaries, percentiles }: ServerMetrics,
-    /** Apache's server that stands alone times no applying. */
+    /** Apache's standalone server does not time the apply stage. */
     private readonly isMember: boolean,
   ) {
     this.queued = counters.prep_processor_request_queued;
@@ -75,7 +75,7 @@ export class StageMeter {
   }
 }
 
-/** How old transactions are at some point of their way, by the wall clock; those of a maker whose clock is ahead are left out. */
+/** Records the wall-clock ages of transactions. Skips negative ages, which come from a clock that is ahead. */
 export class TxnAges {
   constructor(private readonly summary: PercentileSummary) {}
 
@@ -85,7 +85,7 @@ export class TxnAges {
   }
 }
 
-/** The age of one transaction at a time when a later event reaches it; the next one is awaited after that. */
+/** Samples one transaction at a time, and records its age when a later event reaches its zxid. */
 export class AwaitedAge {
   private zxid: bigint | null = null;
   private madeMs = 0;
@@ -105,7 +105,7 @@ export class AwaitedAge {
     if (this.zxid === null || zxid < this.zxid) return;
     const isOfThisEpoch = zxidEpoch(zxid) === zxidEpoch(this.zxid);
     this.zxid = null;
-    // One of an earlier epoch may have been cut off.
+    // A transaction of an earlier epoch may have been truncated.
     if (isOfThisEpoch) this.ages.add(this.madeMs);
   }
 }
@@ -114,7 +114,7 @@ export class AwaitedAge {
 const txnZxidAt = 12;
 const txnTimeAt = 20;
 
-/** When a transaction was made, ms by its maker's wall clock. */
+/** Returns a transaction's creation time in ms, by its creator's wall clock. */
 export function txnTimeMs(payload: Buffer): number {
   return payload.readInt32BE(txnTimeAt) * 2 ** 32 + payload.readUInt32BE(txnTimeAt + 4);
 }

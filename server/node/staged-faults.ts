@@ -4,8 +4,8 @@ import { CuttableTransport } from '@/server/transport/cuttable-transport';
 import type { PeerTransport } from '@/server/transport/transport';
 
 /**
- * Faults of a bundled member for the console's guided scenes. Each ends by a timer of this process, so that it also ends
- * when nobody is left to end it.
+ * Injects failures into a bundled member for the console's guided scenes. A timer in this process ends each one, so it
+ * also ends if the console is gone.
  */
 export class StagedFaults {
   private transport: CuttableTransport | null = null;
@@ -13,13 +13,13 @@ export class StagedFaults {
 
   constructor(private readonly log: Log) {}
 
-  /** Takes messages of the process that started this one. */
+  /** Listens for messages from the parent process. */
   listenTo(parent: Pick<NodeJS.Process, 'on' | 'channel'>): void {
     parent.on('message', (message: unknown) => {
       const fault = faultMessage(message);
       if (fault !== null) this.begin(fault);
     });
-    // The listener alone keeps no process running.
+    // The listener must not keep the process alive.
     parent.channel?.unref();
   }
 
@@ -40,12 +40,12 @@ export class StagedFaults {
     if (fault === 'cutOff') this.transport?.join();
   }
 
-  /** The connections to other members, which can now be cut. */
+  /** Wraps the transport to other members, so that it can be cut. */
   over(transport: PeerTransport): PeerTransport {
     this.transport = new CuttableTransport(transport);
     return this.transport;
   }
 
-  /** How much longer a write to the log takes now, in milliseconds. */
+  /** Returns the current extra delay of a log write. */
   readonly diskDelayMs = (): number => (this.ends.has('slowDisk') ? slowDiskMs : 0);
 }

@@ -6,7 +6,7 @@ import { formatZxid } from '@/lib/protocol/zxid';
 import { receiveSnapshot } from './received-snapshot';
 import { ServerNode } from './server-node';
 
-/** A server that is an ensemble of its own: what is on its disk is committed. */
+/** A standalone server, where a transaction is committed as soon as it is on disk. */
 export class StandaloneNode extends ServerNode {
   protected override async startServing(): Promise<void> {
     await this.recover();
@@ -28,8 +28,8 @@ export class StandaloneNode extends ServerNode {
   }
 
   /**
-   * The snapshot is whole and checked before anything changes. What it holds then follows the last transaction here, or its own
-   * where that is later: zxids never go back, so clients that saw more come back too. Older snapshots and logs stay on disk.
+   * Verifies the whole snapshot before anything changes. The restored state gets the next zxid, or the snapshot's own
+   * if that is higher. So zxids never decrease, and all clients can reconnect. Older snapshots and logs stay on disk.
    */
   protected override readonly restore = async (content: Readable): Promise<bigint> => {
     const { database, log } = this;
@@ -47,7 +47,7 @@ export class StandaloneNode extends ServerNode {
     }
   };
 
-  /** Resolves once every write that was taken is on disk and applied. */
+  /** Resolves once every accepted write is on disk and applied. */
   private async stopServing(): Promise<void> {
     const { listener, pipeline, storage } = this;
     listener.handle(() => {
@@ -65,7 +65,7 @@ export class StandaloneNode extends ServerNode {
       const [ttl] = database.unservedTtls();
       if (ttl !== undefined)
         throw new RestoreRefusal(
-          `The snapshot holds TTL znodes, as ${ttl} is; set extendedTypesEnabled=true.`,
+          `The snapshot holds TTL znodes, such as ${ttl}; set extendedTypesEnabled=true.`,
         );
       database.recovered();
       await storage.installSnapshot();

@@ -15,11 +15,11 @@ import type { ZabSettings } from '@/server/zab/options';
 import { Lag, type Writes } from './lag';
 
 /**
- * The recorder's connection to a leader: an observer's that serves no client. It names no config and no epoch of its own, because a leader
- * that is not established yet would take the highest epoch it hears of.
+ * The recorder's connection to a leader, as an observer that serves no clients. It announces no config or epoch of its
+ * own, because a leader that is not established yet would adopt the highest epoch that it receives.
  */
 
-/** Forgotten with the connection. */
+/** An in-memory epoch store that lasts for one connection. */
 export function noEpochs(): EpochStore {
   const epochs = { acceptedEpoch: 0, currentEpoch: 0 };
   return {
@@ -45,14 +45,14 @@ export interface FollowedParts {
 }
 
 export interface FollowedEvents {
-  /** A leader has named its epoch. It begins the sync unless the connection is closed now. */
+  /** A leader has sent its epoch. It begins the sync unless the connection is closed now. */
   offered(epoch: number): void;
   /** The leader has begun to send its whole tree. */
   snapshotBegins(): void;
-  /** Bytes arrived. Transactions of the last `unconfirmedMs` may still be on their way. */
+  /** Bytes arrived. Transactions of the last `unconfirmedMs` may still be in transit. */
   heard(unconfirmedMs: number): void;
   committed(payload: Buffer): void;
-  /** All that the leader had is here. */
+  /** The recorder has received everything that the leader had. */
   level(syncBytes: number): void;
   /** The leader's queue for this connection is too long. */
   tooSlow(reason: string): void;
@@ -60,7 +60,7 @@ export interface FollowedEvents {
 }
 
 const dialMs = 5_000;
-/** A leader names its epoch as soon as a quorum has connected. A forwarder that leads nowhere may stay silent forever. */
+/** A leader sends its epoch as soon as a quorum has connected. A port forwarder without a target may never reply. */
 const offerMs = 15_000;
 const noSessions: readonly (readonly [bigint, number])[] = [];
 /** A probe asks whether a session is valid. No session has this id, so the leader changes nothing. */
@@ -70,7 +70,7 @@ export class FollowedLeader implements LearnerHost {
   private learner: Learner | null = null;
   private lag: Lag | null = null;
   private dialling: Dialling;
-  /** The address of this connection, and those that were connected to before it. */
+  /** The address of this connection, and the addresses already tried. */
   private address: HostPort | null = null;
   private readonly tried = new Set<HostPort>();
   private isOffered = false;
@@ -126,7 +126,7 @@ export class FollowedLeader implements LearnerHost {
     this.lag?.observe(writes);
   }
 
-  /** More may be queued behind UPTODATE, so the recorder is level only with the answer to the first probe. */
+  /** More packets may be queued after UPTODATE, so the recorder is in sync only when the first probe is answered. */
   serving(_epoch: number, nowMs: number): void {
     this.lag!.synced();
     this.probe(nowMs);
@@ -151,7 +151,7 @@ export class FollowedLeader implements LearnerHost {
     return noSessions;
   }
 
-  /** Port forwarders accept first, and close when they find no leader behind them. */
+  /** Tries the next address, because a port forwarder accepts first, and closes if it finds no leader. */
   ended(reason: string): void {
     const { addresses, tried } = this;
     const address = this.address!;
@@ -162,7 +162,7 @@ export class FollowedLeader implements LearnerHost {
     this.dialling = this.dial(startingAfter(addresses, address));
   }
 
-  // No client is served, and the console says who leads.
+  // The recorder serves no clients, and learns the leader from the console.
   syncDone(): void {}
   configProposed(): void {}
   reconfigCommitted(): void {}

@@ -6,11 +6,11 @@ import type { OldTree } from './old-tree';
 import { TreeDifference } from './tree-difference';
 
 /**
- * From the moment when the leader sent a whole tree in place of what was missed, until the recorder is level with it. Changes that come in
- * this time are known; what happened before them is found by comparing both trees.
+ * Covers the time from a snapshot sync until the recorder is in sync again. Changes that arrive in this time are known.
+ * The missed changes before them are found by comparing the old tree with the new one.
  */
 
-/** Of known changes that wait in memory. With more, they count as missed. */
+/** The limit on known changes in memory. Above it, they are treated as missed. */
 const knownBytesMax = 32 << 20;
 
 export class Gap {
@@ -18,14 +18,14 @@ export class Gap {
   private knownBytes = 0;
 
   constructor(
-    /** The last moment before it. */
+    /** The last time before the gap. */
     private readonly fromMs: number,
     private toMs: number,
-    /** Changes that made the recorder doubt its tree: they count where the tree was right. */
+    /** The changes that caused a resync. They are kept if the old tree turns out to be correct. */
     private readonly doubted: readonly ChangeDraft[] | null,
   ) {}
 
-  /** The new tree is whole. Until now, some of its znodes may have been ahead of others. */
+  /** Called when the new tree is complete. Until then, some of its znodes may have been newer than others. */
   extend(toMs: number): void {
     this.toMs = Math.max(this.toMs, toMs);
   }
@@ -39,7 +39,7 @@ export class Gap {
     if (this.knownBytes > knownBytesMax) this.known = null;
   }
 
-  /** All that was missed goes to the writer, with the gap itself. */
+  /** Writes the missed changes, the gap record and the known changes. */
   async close(database: Database, oldTree: OldTree, writer: HistoryWriter, nowMs: number): Promise<void> {
     if (this.known === null) this.extend(nowMs);
     const isCompared = oldTree.zxid !== null && (await this.compare(database, oldTree, writer));
@@ -47,7 +47,7 @@ export class Gap {
     for (const change of this.known ?? []) writer.add(change);
   }
 
-  /** False where the trees have nothing in common. */
+  /** Returns false if the old tree is unreadable, or belongs to another ensemble. */
   private async compare(
     database: Database,
     oldTree: OldTree,
@@ -97,7 +97,7 @@ function firstImages(changes: readonly ChangeDraft[]): Map<string, Image | null 
   return first;
 }
 
-/** The first change of a path found what the old tree had, where nothing nearer is known. */
+/** Fills in the unknown `before` of each path's first change from the old tree. */
 function recalled(changes: readonly ChangeDraft[], images: ReadonlyMap<string, Image | null>): ChangeDraft[] {
   const met = new Set<string>();
   return changes.map((change) => {

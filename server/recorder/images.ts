@@ -2,7 +2,7 @@ import type { Image } from '@/lib/data/history/changes';
 import type { DataTree } from '@/server/tree/data-tree';
 import { column, noSlot } from '@/server/tree/node-store';
 
-/** A copy of the znode as it is now; null where there is none. */
+/** Returns a copy of the znode's current state, or null if it does not exist. */
 export function imageAt(tree: DataTree, path: string): Image | null {
   const slot = tree.nodes.find(path);
   return slot === noSlot ? null : imageOf(tree, slot);

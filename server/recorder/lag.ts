@@ -2,30 +2,30 @@ import { Fifo } from '@/lib/base/fifo';
 import { zxidEpoch } from '@/lib/protocol/zxid';
 
 /**
- * How far one connection is behind the leader, by the recorder's own monotonic clock. Apache's leader queues for a learner without a bound,
- * so the recorder must leave a link that is slower than the writes. Pure.
+ * Measures how far a connection is behind the leader, by the recorder's monotonic clock. Apache's leader has an
+ * unbounded queue per learner, so the recorder must disconnect if its link is slower than the writes. Pure.
  *
- * The leader answers a probe through the same queue as transactions, so the age of the oldest unanswered probe is the length of that queue
- * in time. During a sync it answers none. Then the queue is estimated from what the console reads from the members.
+ * Probe replies use the same queue as transactions, so the age of the oldest unanswered probe is the queue's delay.
+ * During a sync the leader answers no probes, and the queue is estimated from what the console reads from the members.
  */
 
-/** With more, the recorder is not up to date. */
+/** With a longer lag, the recorder is not up to date. */
 export const currentMs = 3_000;
-/** With the usual `tickTime` and `syncLimit`, a leader queues as long for a follower that hangs. */
+/** With the usual `tickTime` and `syncLimit`, a leader queues this long for a hung follower. */
 const lagMsMax = 10_000;
 /**
- * Only time in which bytes arrive counts against the link, and of each silence this much. A longer one is a stall of the recorder or of the
- * leader, after which a fast link catches up at once.
+ * Each silence counts against the link for at most this long. A longer one is a stall of the recorder or the leader,
+ * after which a fast link catches up at once.
  */
 const silenceCountsMs = 2_000;
 
 /** A sync at this speed is not slowed by the link. */
 const fastBytesPerMs = 10_000;
-/** A slower sync ends when the leader has queued this much behind it. */
+/** A slower sync is aborted when the leader has queued this much behind it. */
 const backlogBytesMax = 32 << 20;
-/** What a queued packet takes on the leader's heap besides its transaction. */
+/** The overhead of a queued packet on the leader's heap. */
 const packetBytes = 200;
-/** Of a transaction, where the leader does not report it. */
+/** The assumed size of a transaction, if the leader does not report it. */
 const assumedBytes = 4_096;
 /** The limit for a slow sync while no member reports its zxid. */
 const unobservedMsMax = 120_000;
@@ -37,7 +37,7 @@ export interface Writes {
 }
 
 export class Lag {
-  /** Time in which the link was delivering. */
+  /** The time during which the link was delivering data. */
   private busyMs = 0;
   private heardMs: number;
   private answeredMs: number;
@@ -51,7 +51,6 @@ export class Lag {
     this.heardMs = this.answeredMs = connectedMs;
   }
 
-  /** Bytes that the sync took. */
   get syncBytes(): number {
     return this.receivedBytes;
   }
@@ -63,11 +62,11 @@ export class Lag {
     if (this.isSyncing) this.receivedBytes += bytes;
   }
 
-  /** The ensemble's progress while the sync lasts. */
+  /** Updates the backlog estimate from the ensemble's progress during a sync. */
   observe({ zxid, proposalBytes }: Writes): void {
     const backlog = (this.backlog ??= { zxid, bytes: 0, busyMs: 0 });
     const difference = zxidEpoch(zxid) === zxidEpoch(backlog.zxid) ? zxid - backlog.zxid : 0n;
-    // Within one epoch, it has at most 32 bits.
+    // Within one epoch, the difference fits into 32 bits.
     const count = Number(difference);
     if (count < 0) return;
     backlog.bytes += count * ((proposalBytes ?? assumedBytes) + packetBytes);
@@ -79,7 +78,7 @@ export class Lag {
     this.isSyncing = false;
   }
 
-  /** Whether to send a probe now. A silent leader gets only one, because each keeps it from dropping the connection. */
+  /** Whether to send a probe now. A silent leader gets only one, because probes keep it from dropping the connection. */
   takeProbe(nowMs: number): boolean {
     if (this.isSyncing || !this.isHeardSinceProbe) return false;
     this.isHeardSinceProbe = false;
@@ -92,7 +91,7 @@ export class Lag {
     this.answeredMs = this.probes.shift()?.sentMs ?? this.answeredMs;
   }
 
-  /** All that the leader had committed this long ago has arrived. */
+  /** Everything that the leader committed at least this long ago has arrived. */
   unconfirmedMs(nowMs: number): number {
     return nowMs - this.answeredMs;
   }
@@ -101,7 +100,7 @@ export class Lag {
     return nowMs - (this.isSyncing ? this.connectedMs : (this.probes.at(0)?.sentMs ?? nowMs));
   }
 
-  /** Why the recorder must leave; null while it may stay. */
+  /** Why the recorder must disconnect, or null if it may stay. */
   get excess(): string | null {
     if (this.isSyncing) return this.syncExcess();
     const lagMs = this.busyMs - (this.probes.at(0)?.busyMs ?? this.busyMs);

@@ -15,14 +15,15 @@ import { TellingWriter, ToldChanges } from './told-changes';
 import { tickMs } from './usual-settings';
 
 /**
- * A recorder's process. The console starts it, says what to follow, and hears how far it is. It ends with the console.
+ * The recorder process. The console starts it, sends it the leader's address, and receives its status. It exits with
+ * the console.
  */
 
 const tellEveryMs = 250;
 const aliveEveryMs = 1_000;
 
 function tell(message: FromRecorder): void {
-  // Without a callback, a channel that has just broken would end the process before it has written what it has.
+  // Without a callback, a broken channel would crash the process before it has written its pending changes.
   if (process.connected) process.send?.(message, () => {});
 }
 
@@ -34,7 +35,7 @@ function fail(error: Error): void {
 const warn = (sentence: string): void => void process.stderr.write(`${sentence}\n`);
 
 async function start(settings: RecorderSettings): Promise<Recorder> {
-  // It has values that ACLs hide.
+  // The folder contains values that ACLs protect.
   mkdirSync(settings.folder, { recursive: true });
   chmodSync(settings.folder, 0o700);
   const storage = openStorage(settings.folder, {
@@ -56,13 +57,13 @@ async function start(settings: RecorderSettings): Promise<Recorder> {
 }
 
 function tellOf(recorder: Recorder): NodeJS.Timeout {
-  let told = '';
+  let lastSent = '';
   setInterval(() => tell({ type: 'alive' }), aliveEveryMs).unref();
   return setInterval(() => {
     const status = recorder.status();
     const text = JSON.stringify(status);
-    if (text !== told) tell({ type: 'status', status });
-    told = text;
+    if (text !== lastSent) tell({ type: 'status', status });
+    lastSent = text;
     const began = recorder.notes.takeBegan();
     if (began.length > 0) tell({ type: 'sessions', began });
   }, tellEveryMs);

@@ -12,16 +12,16 @@ import { SessionLives } from './session-lives';
 import { TreeChanges } from './tree-changes';
 
 /**
- * Applies what was received, and writes what it changed. Both wait in a queue: reading from the leader comes first, because a leader keeps
- * for each learner what that has not taken.
+ * Applies received transactions, and writes their changes to the history. They wait in a queue, because reading from
+ * the leader has priority: a leader buffers everything that a learner has not read yet.
  */
 
-/** The event loop is the network's again after so long. */
+/** The longest time before yielding to the event loop. */
 const sliceMs = 8;
-/** A tree that does not fit is got whole again, but not more often: digests of Apache's members may differ by themselves. */
+/** The minimum interval between resyncs after a mismatch, because digests of Apache's members can differ anyway. */
 const doubtEveryMs = 3_600_000;
 
-/** A leader pings more often. After a longer silence, what arrives may be old. */
+/** A leader pings more often than this. After a longer silence, arriving data may be stale. */
 const silenceMs = 3_000;
 
 interface Received {
@@ -39,7 +39,7 @@ export interface NotesParts {
   readonly database: Database;
   readonly writer: HistoryWriter;
   readonly oldTree: OldTree;
-  /** The tree is not the leader's: it must come whole. */
+  /** Called when the tree differs from the leader's, and needs a full resync. */
   readonly doubts: (reason: string) => void;
   readonly failed: (error: Error) => void;
   readonly warn: (sentence: string) => void;
@@ -51,21 +51,21 @@ export class Notes {
   private readonly waiting = new Fifo<Received | (() => Promise<void>)>();
   private waitingBytes = 0;
   private isScheduled = false;
-  /** Something else works on the tree. */
+  /** An asynchronous task is working on the tree. */
   private isHeld = false;
   private readonly changes: TreeChanges;
   private began: BeganSession[] = [];
   private whenEmpty: (() => void)[] = [];
   private gap: Gap | null = null;
-  /** Half a tree is in memory, or none. */
+  /** The tree in memory is incomplete or missing. */
   private isPartial = false;
-  /** The changes that did not fit; nothing is applied behind them. */
+  /** The changes that did not match the tree. No later transaction is applied. */
   private doubted: ChangeDraft[] | null = null;
   private doubtedMs = -Infinity;
   private mismatch = false;
   private readonly sessions: SessionLives;
   private isLevel = false;
-  /** The leader has sent all that was missing; some of it may still wait here. */
+  /** The leader has sent everything that was missing. Some of it may still be queued here. */
   private isLive = false;
   private heardMs = 0;
   private confirmedMs = 0;
@@ -85,18 +85,18 @@ export class Notes {
     return this.parts.database.lastApplied;
   }
 
-  /** A whole tree that nothing speaks against. */
+  /** Whether the tree is complete, and has no known mismatch. */
   get hasTree(): boolean {
     return !this.isPartial && this.doubted === null;
   }
 
-  /** How long the oldest transaction that is not applied has waited. */
+  /** How long the oldest unapplied transaction has waited. */
   get waitedMs(): number {
     const oldest = this.waiting.at(0);
     return typeof oldest === 'object' ? this.parts.nowMs() - oldest.receivedMs : 0;
   }
 
-  /** Something came from the leader, if only a ping. Transactions of the last `unconfirmedMs` may still be on their way. */
+  /** Called for any data from the leader. Transactions of the last `unconfirmedMs` may still be in transit. */
   heard(unconfirmedMs: number): void {
     const nowMs = this.parts.nowMs();
     if (nowMs - this.heardMs > silenceMs) this.steadySinceMs = nowMs;
@@ -147,12 +147,12 @@ export class Notes {
     }, this.parts.failed);
   }
 
-  /** A transaction from the recorder's own log. */
+  /** Applies a transaction from the recorder's own log. */
   replay(payload: Buffer): void {
     this.apply({ payload, receivedMs: this.parts.nowMs(), isLive: false });
   }
 
-  /** Applies a transaction now, and notes its changes unless the history has them. */
+  /** Applies a transaction, and records its changes unless the history already has them. */
   private apply({ payload, receivedMs, isLive }: Received): void {
     if (this.doubted !== null) return;
     const { database, writer } = this.parts;
@@ -173,19 +173,19 @@ export class Notes {
   }
 
   private doubt({ zxid }: Txn, changes: ChangeDraft[], before: bigint, beforeMs: number): boolean {
-    const what = this.mismatch ? 'the digest of' : 'what is there before';
-    const reason = `${what} ${formatZxid(zxid)} does not fit the recorded tree`;
+    const what = this.mismatch ? 'the digest of' : 'the state before';
+    const reason = `${what} ${formatZxid(zxid)} does not match the recorded tree`;
     const nowMs = performance.now();
     if (nowMs - this.doubtedMs < doubtEveryMs) return false;
     this.doubtedMs = nowMs;
     if (this.gap === null) this.parts.writer.flush(before, beforeMs);
     this.doubted = changes;
-    this.parts.warn(`The tree is got whole again: ${reason}.`);
+    this.parts.warn(`The recorder syncs the whole tree again: ${reason}.`);
     this.parts.doubts(reason);
     return true;
   }
 
-  /** Sessions that began since the last call. */
+  /** Returns the sessions that began since the last call. */
   takeBegan(): BeganSession[] {
     return this.began.splice(0);
   }
@@ -196,10 +196,10 @@ export class Notes {
     else this.whenEmpty.push(done);
   }
 
-  /** What was applied is in the history. */
+  /** Writes the applied changes to the history. */
   flush(): void {
     const { database } = this.parts;
-    // Before the first tree came, there is nothing to go on from. That of a new ensemble is level at 0.
+    // There is no position before the first tree has arrived. A new ensemble is in sync at zxid 0.
     const hasNone = database.lastApplied <= 0n && !this.isLevel;
     if (hasNone || this.isPartial || this.gap !== null || this.doubted !== null) return;
     this.write();
@@ -211,7 +211,7 @@ export class Notes {
     writer.flush(database.lastApplied, this.knownMs);
   }
 
-  /** The history is complete up to its last transaction, and while pings arrive steadily, up to the last probe that the leader answered. */
+  /** The history is complete up to its last transaction or, while pings arrive steadily, the last answered probe. */
   private get knownMs(): number {
     const { writer, nowMs } = this.parts;
     const { confirmedMs } = this;
@@ -220,22 +220,22 @@ export class Notes {
     return Math.max(writer.clock.lastMs, writer.knownMs ?? nowMs(), isCurrent ? confirmedMs : 0);
   }
 
-  /** The connection ended: from now on there may be changes that nobody tells. */
+  /** Called when the connection ends. Changes may be missed from now on. */
   left(): void {
     this.flush();
     this.isLevel = this.isLive = false;
     this.parts.writer.clock.disconnected();
   }
 
-  // --- Another tree takes the place of this one. ------------------------------------------------------------------
+  // --- replacing the tree -----------------------------------------------------------------------------------------
 
-  /** What a snapshot has is not replayed again, so that it must be in the history first. */
+  /** Flushes first, because the transactions in a snapshot are never replayed. */
   beginSnapshot() {
     this.flush();
     return this.parts.database.beginSnapshot();
   }
 
-  /** Before the leader's tree comes: the one that the history ends with is needed to compare. */
+  /** Saves the current tree before the leader's snapshot arrives, so that the two can be compared. */
   async keepTree(): Promise<void> {
     const { database, writer, oldTree } = this.parts;
     if (this.isPartial || this.gap !== null || writer.position === null || database.lastApplied < 0n) return;
@@ -243,7 +243,7 @@ export class Notes {
     await oldTree.keep(database);
   }
 
-  /** The new tree is whole, and about to be on the disk; call what is returned when it is there. */
+  /** Called before the new tree is written to disk. Call the returned function when that is done. */
   install(): () => void {
     this.parts.oldTree.replacedBy(this.lastApplied);
     // The history must not be ahead of the disk.
@@ -276,7 +276,7 @@ export class Notes {
     this.gap ??= new Gap(knownMs, Math.max(knownMs, this.parts.nowMs()), this.doubted);
   }
 
-  /** An earlier process may have ended between two trees; its history then ends before this one, or in another one. */
+  /** Detects a gap left by an earlier process that ended while it was replacing the tree. */
   private findGap(zxid: bigint): void {
     const { oldTree, writer } = this.parts;
     const { position } = writer;
@@ -285,7 +285,7 @@ export class Notes {
     if (position !== null && (isReplaced || zxid > position)) this.beginGap();
   }
 
-  /** Everything on the disk is applied. */
+  /** Called when everything on disk is applied. */
   recovered(): void {
     if (this.gap === null) this.isExact();
   }
@@ -296,8 +296,8 @@ export class Notes {
   }
 
   /**
-   * The leader has no more than what was received: the tree is exact behind it, and can be compared. `isStill` is asked then whether the
-   * leader is still followed.
+   * Called when the leader has sent everything. Once that is applied, the tree is exact and can be compared. `isStill`
+   * then reports whether the recorder still follows that leader.
    */
   level(isStill: () => boolean): void {
     this.isLive = true;

@@ -8,8 +8,8 @@ import { readSnapshot } from '@/server/storage/snapshot-reader';
 import { writeSnapshot } from '@/server/storage/snapshot-writer';
 
 /**
- * The tree that the history ends with, kept in a file while the leader sends another one: memory has room for one. It is there until both are
- * compared, whatever ends the process.
+ * The tree at the end of the history, saved to a file while the leader sends a new one, because memory has room for
+ * only one. The file survives a crash, and stays until the two trees are compared.
  */
 const never = 1n << 63n;
 
@@ -32,12 +32,12 @@ export class OldTree {
     return path.join(this.folder, 'replaced');
   }
 
-  /** A new tree at `zxid` is about to take its place on the disk. */
+  /** Records that a new tree at `zxid` is about to replace it on disk. */
   replacedBy(zxid: bigint): void {
     if (existsSync(this.folder)) writeFileSync(this.mark, String(zxid));
   }
 
-  /** Whether the disk, which has a tree at `zxid`, has the new one. */
+  /** Whether the tree on disk, which is at `zxid`, is already the new one. */
   isReplacedAt(zxid: bigint): boolean {
     return existsSync(this.mark) && zxid >= BigInt(readFileSync(this.mark, 'utf8') || never);
   }
@@ -46,12 +46,12 @@ export class OldTree {
     return existsSync(this.folder) ? (listSnapshots(this.folder).at(-1) ?? null) : null;
   }
 
-  /** Its last transaction; null where no tree is kept. */
+  /** The saved tree's last transaction, or null if none is saved. */
   get zxid(): bigint | null {
     return this.file?.zxid ?? null;
   }
 
-  /** Others work in between. Throws SnapshotDamage. */
+  /** Reads the saved tree, and yields to the event loop in between. Throws if the file is damaged. */
   async read(sink: SnapshotSink): Promise<void> {
     await readSnapshot(this.file!, sink, { pause: () => turn() });
   }

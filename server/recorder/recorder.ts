@@ -27,17 +27,17 @@ import type {
 import { storageSettings, tickMs, tlsSettings, zabSettings } from './usual-settings';
 
 /**
- * Follows a leader as an observer that is in nobody's configuration, and writes every change of a znode to the history. Its own log and
- * snapshots let it go on where it ended: the leader then sends what is missing.
+ * Follows a leader as an observer that is not in the configuration, and writes every znode change to the history. Its
+ * own log and snapshots let it resume after a restart, when the leader sends only what is missing.
  */
 
-/** What was received and is not applied may grow so large before the recorder leaves the leader. */
+/** The limit on received but unapplied data. Above it, the recorder disconnects from the leader. */
 const queuedBytesMax = 64 << 20;
 const writeEveryMs = 200;
 const tidyEveryMs = 10_000;
 const retryMsMin = 500;
 const retryMsMax = 30_000;
-/** How often a recorder that left by itself asks again while the leader has not applied what it sent. That is 15 s in all. */
+/** How often a recorder that disconnected itself retries while the leader has not applied what it sent (15 s in all). */
 const lateAnswersMax = 5;
 
 export interface RecorderParts {
@@ -48,9 +48,9 @@ export interface RecorderParts {
   readonly warn: (sentence: string) => void;
   /** The console's clock. */
   readonly nowMs: () => number;
-  /** Measures the lag; `performance.now` unless it is given. */
+  /** The clock for measuring lag. Defaults to `performance.now`. */
   readonly monotonicMs?: () => number;
-  /** It cannot go on. */
+  /** Called for a fatal error. */
   readonly failed: (error: Error) => void;
 }
 
@@ -94,7 +94,7 @@ export class Recorder {
     });
   }
 
-  /** Reads what is on disk; the history then has all of it. */
+  /** Recovers the tree from disk, and adds any changes that the history lacks. */
   async start(): Promise<void> {
     const { database, storage, failed } = this.parts;
     const { notes } = this;
@@ -144,7 +144,7 @@ export class Recorder {
     });
   }
 
-  /** Who leads now; nobody's address ends the connection. */
+  /** Sets the current leader's addresses. An empty list disconnects. */
   follow(leader: readonly HostPort[]): void {
     const isSame = JSON.stringify(leader) === JSON.stringify(this.leader);
     this.leader = this.order = leader;
@@ -165,7 +165,7 @@ export class Recorder {
     if (this.leader.length === 0) return void (this.phase = 'waiting');
     if (!this.budget.mayDial()) return void (this.phase = 'paused');
     this.phase = 'connecting';
-    // The leader judges by what the tree has.
+    // Apply everything first, because the leader chooses the sync by the recorder's last zxid.
     this.notes.whenApplied(() => this.history.whenSettled(() => this.handle(() => this.dial())));
   }
 
@@ -207,7 +207,7 @@ export class Recorder {
         if (this.following !== following) return;
         this.following = null;
         notes.left();
-        // An address that takes up a whole attempt must not always come first.
+        // Rotate the addresses, so that one that uses up a whole attempt is not always first.
         if (this.phase === 'connecting') this.order = startingAfter(this.order, this.order[0]!);
         this.again(reason);
       },
@@ -215,7 +215,7 @@ export class Recorder {
     this.following = following;
   }
 
-  /** Each tick asks the budget whether the pause is over. */
+  /** Disconnects. Each tick checks whether the budget's pause is over. */
   private pause(): void {
     this.leave('the recorder pauses');
     this.phase = 'paused';
@@ -244,15 +244,15 @@ export class Recorder {
     const most = this.parts.settings.queuedBytesMax ?? queuedBytesMax;
     if (this.notes.queuedBytes <= most || this.phase === 'behind') return;
     this.parts.warn('The recorder leaves the leader until it has written what it received.');
-    this.leave('too much waits to be written');
+    this.leave('too many changes are waiting to be written');
     this.phase = 'behind';
     this.lateAnswersLeft = lateAnswersMax;
     this.notes.whenApplied(() => this.connect());
   }
 
-  /** Nothing that is here counts for the leader any more: it sends its whole tree. */
+  /** Discards the local position, so that the leader sends its whole tree. */
   private startAnew(reason: string): void {
-    // Else what is on the disk is still being read.
+    // Without timers, recovery from disk is still running.
     if (this.timers.length === 0) return;
     this.leave(reason);
     this.reason = reason;
@@ -312,7 +312,7 @@ export class Recorder {
   }
 }
 
-/** Opens the folders of a recorder; throws a StorageError where another process has them. */
+/** Opens a recorder's storage. Throws a StorageError if another process has locked it. */
 export function openStorage(folder: string, events: Parameters<typeof Storage.open>[1]): Storage {
   return Storage.open(storageSettings(path.join(folder, 'tree')), events);
 }

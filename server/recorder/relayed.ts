@@ -1,7 +1,10 @@
 import net from 'node:net';
 import type { OpenSocket } from '@/server/transport/socket-transport';
 
-/** Connects through the console's tunnel (`lib/services/history/recorder/relay.ts`). A leader never speaks first, so the answer comes alone. */
+/**
+ * Connects through the console's tunnel (`lib/services/history/recorder/relay.ts`). A leader never sends first, so the
+ * first data is only the relay's reply.
+ */
 export const relayed =
   (relay: string): OpenSocket =>
   ({ host, port }, opened) => {

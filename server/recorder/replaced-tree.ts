@@ -5,8 +5,8 @@ import { zxidEpoch, zxidNone } from '@/lib/protocol/zxid';
 import type { Notes } from './notes';
 
 /**
- * The recorder's disk and tree, as a learner asks for them. What a member would take back or restore from its disk, the recorder gets whole
- * from the leader: the tree that the history ends with must first be put aside.
+ * The recorder's storage and tree, as the learner uses them. Where a member would truncate or reload from disk, the
+ * recorder gets the whole tree from the leader. It first saves its old tree for the comparison.
  */
 export class ReplacedTree implements ZabStorage, ZabState {
   constructor(
@@ -15,7 +15,7 @@ export class ReplacedTree implements ZabStorage, ZabState {
     private readonly history: History,
     private readonly handle: (event: () => void) => void,
     private readonly failed: (error: Error) => void,
-    /** The leader may only be late. Returns true if the recorder has left it, to ask again later. */
+    /** Called if the leader may only be lagging. Returns true if the recorder has disconnected to retry later. */
     private readonly asksLater: () => boolean,
   ) {}
 
@@ -49,9 +49,10 @@ export class ReplacedTree implements ZabStorage, ZabState {
   }
 
   /**
-   * Asked for in three cases. Where the leader left out numbers, all that it sent is committed and in the history: digests say whether something
-   * is missing. Apache's leader sends commits before it applies them, and asks to truncate those that it has not applied yet. Else it does
-   * not share what is here.
+   * This is called in three cases:
+   * - The leader skipped zxids. Everything it sent is committed, and digests show whether anything is missing.
+   * - Apache's leader sends commits before it applies them, and asks to truncate those it has not applied yet.
+   * - The leader does not share this history.
    */
   truncate(zxid: bigint, _reload: boolean, done: (reached: bigint) => void): void {
     const { lastLogged } = this.history;

@@ -3,7 +3,7 @@ import { formatSessionId } from '@/lib/protocol/session-id';
 import type { Period } from '@/lib/data/history/periods';
 import type { Txn } from '@/server/tree/txn';
 
-/** Notes when sessions that change something begin and end. A history has all changes of a session only if it covers that time. */
+/** Records the lifetimes of sessions that write. A history has all of a session's changes only if it covers that time. */
 export class SessionLives {
   private readonly began = new Map<bigint, number>();
   private readonly writers = new Set<bigint>();
@@ -24,7 +24,7 @@ export class SessionLives {
     this.writers.delete(id);
   }
 
-  /** Transactions were missed, and with them perhaps the ends of these sessions. */
+  /** Called after missed transactions, which may have ended these sessions. */
   forget(): void {
     this.began.clear();
     this.writers.clear();

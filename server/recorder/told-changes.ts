@@ -6,14 +6,14 @@ import { type HistoryBounds, HistoryWriter } from '@/lib/data/history/writer';
 import type { FromRecorder, ToldChange, WatchMessage } from '@/lib/data/history/recorder-messages';
 
 /**
- * Tells the console at once what happens to the znodes that somebody looks at, with the Stat that each change left. So the console needs no
- * watches at the members, and reads nothing.
+ * Reports changes of watched znodes to the console immediately, with their new Stats. So the console needs no watches
+ * or reads on the members.
  */
 
 const togetherMs = 20;
-/** More at once are no longer told one by one. */
+/** A larger batch is reported only as missed. */
 const waitingMax = 2_000;
-/** By which the console recognises its own writes; a longer burst is never one of these. */
+/** The console recognises its own writes by their zxids. A longer burst is never one of them. */
 const zxidsMax = 1_000;
 
 const kinds = {
@@ -30,7 +30,7 @@ export function packStat(stat: Stat): string {
   return writer.copy().toString('base64');
 }
 
-/** Everybody may read it; others' names and Stats are only for who may. */
+/** Whether everyone may read the znode. Otherwise its name and Stat are only for authorized users. */
 const isOpen = ({ acl }: Image): boolean =>
   acl.some(({ scheme, id, perms }) => scheme === 'world' && id === 'anyone' && (perms & 1) === 1);
 
@@ -38,7 +38,7 @@ interface Waiting {
   readonly path: string;
   readonly kind: ToldChange['kind'];
   readonly zxids: string[];
-  /** Undefined for one whose Stat is looked up when it is told. */
+  /** Undefined if the Stat is looked up when the change is sent. */
   image: Image | null | undefined;
 }
 
@@ -54,14 +54,14 @@ export class ToldChanges {
     private readonly tell: (message: FromRecorder) => void,
   ) {}
 
-  /** What changes from now on is told; `zxid` is the last transaction that the Stats have. */
+  /** Updates the watched paths, and replies with their Stats as of `zxid`. */
   watch({ id, nodes, subtrees, ended }: WatchMessage, zxid: bigint, isLevel: boolean): void {
     for (const path of ended.nodes) this.nodes.delete(path);
     for (const path of ended.subtrees) this.subtrees.delete(path);
     for (const path of nodes) this.nodes.add(path);
     for (const path of subtrees) this.subtrees.add(path);
     if (id === null) return;
-    // What is in the Stats was told before.
+    // First send the changes that the Stats already include.
     this.flush();
     const stats = [...nodes, ...subtrees].map((path) => {
       const image = this.imageAt(path);
@@ -127,7 +127,7 @@ export class ToldChanges {
   }
 }
 
-/** Everything that goes into the history is told too. */
+/** A history writer that also reports each change. */
 export class TellingWriter extends HistoryWriter {
   constructor(
     folder: string,

@@ -6,19 +6,19 @@ import { isCreateType, ownerOf, type Txn } from '@/server/tree/txn';
 import { imageAt } from './images';
 
 /**
- * Applies transactions to a tree, and tells what each does to every znode, with what was there before and after. Pure.
+ * Applies transactions to a tree, and returns each znode's state before and after. Pure.
  *
- * While a tree is `isFuzzy`, some of its znodes are ahead: a snapshot is taken while writes go on. What was there before a change is then not
- * always known.
+ * While the tree `isFuzzy`, some znodes are ahead, because a snapshot is taken while writes continue. The state before
+ * a change is then not always known.
  */
 export class TreeChanges {
   isFuzzy = false;
-  /** The last transaction asked for what an exact tree cannot have: it belongs to another tree. */
+  /** The last transaction failed on an exact tree, so it belongs to a different tree. */
   isMisfit = false;
 
   constructor(private readonly database: Database) {}
 
-  /** `atMs` is its time by the console's clock. */
+  /** `atMs` is the transaction's time by the console's clock. */
   apply(txn: Txn, atMs: number): ChangeDraft[] {
     const { tree } = this.database;
     const touched = [...touchedBy(txn, tree.ephemerals(txn.clientId))];
@@ -64,14 +64,14 @@ function exactly(
   before: Image | null,
   after: Image | null,
 ): ChangeDraft[] {
-  // Made and deleted in one transaction: nobody saw it.
+  // The znode was created and deleted in one transaction, so it was never visible.
   if (after === null && before === null) return [];
   const isReplaced = before !== null && after !== null && before.stat.czxid !== after.stat.czxid;
   if (!isReplaced) return [change(made, path, kind, before, after)];
   return [change(made, path, 'delete', before, null), change(made, path, 'create', null, after)];
 }
 
-/** The tree may have this transaction already, or later ones. */
+/** Derives the changes on a fuzzy tree, which may already include this transaction or later ones. */
 function roughly(
   made: Made,
   path: string,
@@ -90,7 +90,7 @@ function roughly(
 }
 
 interface Parts {
-  /** The last one that says what the znode then has. */
+  /** The last operation on the path, which determines its state. */
   readonly last: Txn;
   readonly isMade: boolean;
 }
@@ -104,7 +104,7 @@ function partsOf(txn: Txn): ReadonlyMap<string, Parts> {
   return parts;
 }
 
-/** What a transaction left, where the tree shows a later state. */
+/** Reconstructs the state after a transaction, if the tree already shows a later one. */
 function leftBy(part: Txn, later: Image | null): Image {
   const isMade = isCreateType(part.type);
   const isSet = isMade || part.type === ops.setData.code || part.type === ops.reconfig.code;

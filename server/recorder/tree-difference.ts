@@ -10,26 +10,26 @@ import { column, noSlot, rootSlot, statInts } from '@/server/tree/node-store';
 import { imageOf } from './images';
 
 /**
- * Compares an old tree, which comes znode by znode from a file, with the one in memory: each difference becomes a change that nobody made.
- * Some of the new tree's last changes may be known. What these found there before is then compared, in place of what is there now.
+ * Compares an old tree, streamed from a file, with the tree in memory. Each difference becomes a change without a
+ * session. For a path with known recent changes, the state before the first of them is compared instead.
  */
 
 export interface DifferenceParts {
   readonly database: Database;
-  /** The first known change of a path in the new tree, as what it found there. */
+  /** Each path's state before its first known change in the new tree. */
   readonly known: ReadonlyMap<string, Image | null | undefined>;
-  /** The last moment of the old tree, and the first from which on changes are known. */
+  /** The end of the old tree, and the time from which changes are known. */
   readonly fromMs: number;
   readonly toMs: number;
   /** The console's clock minus the leader's. */
   readonly offsetMs: number;
-  /** Differences come in order of time as far as memory allows. */
+  /** Receives the differences in batches, each sorted by time. */
   readonly found: (changes: readonly ChangeDraft[]) => void;
 }
 
 const bytesTogether = 8 << 20;
 const walkedTogether = 5_000;
-/** An old tree that has more than these has one left in the same ensemble. */
+/** If an old tree has more znodes than this, and none survives, the new tree is from another ensemble. */
 const znodesLeftOut = 100;
 
 const isReserved = (path: string): boolean => path === '/zookeeper' || path.startsWith('/zookeeper/');
@@ -37,7 +37,7 @@ const isReserved = (path: string): boolean => path === '/zookeeper' || path.star
 export class TreeDifference implements SnapshotSink {
   private readonly acls = new Map<number, readonly Acl[]>();
   private readonly ints = new Int32Array(statInts);
-  /** A byte a slot of the new tree: whether the old one had it. */
+  /** One byte per slot of the new tree: whether the old tree had that znode. */
   private seen = new Uint8Array(1 << 12);
   private readonly met = new Set<string>();
   private batch: ChangeDraft[] = [];
@@ -46,7 +46,7 @@ export class TreeDifference implements SnapshotSink {
   private same = 0;
   private strange = 0;
   private isOlder = false;
-  /** What known changes found, where the new tree did not tell: the znode of the old tree. */
+  /** The old tree's znodes for known changes whose `before` is unknown. */
   readonly recalled = new Map<string, Image | null>();
 
   constructor(private readonly parts: DifferenceParts) {}
@@ -93,7 +93,7 @@ export class TreeDifference implements SnapshotSink {
     return nodes.get(slot, at) === this.ints[at] && nodes.get(slot, at + 1) === this.ints[at + 1];
   }
 
-  /** Whether both trees are of one ensemble: a znode that a transaction made has the same moment in both. */
+  /** Collects evidence that both trees are from one ensemble: znodes with equal czxid must have equal ctime. */
   private judge(path: string, slot: number): void {
     if (slot === rootSlot) {
       const { nodes } = this.parts.database.tree;
@@ -107,13 +107,13 @@ export class TreeDifference implements SnapshotSink {
     else this.strange += 1;
   }
 
-  /** The new tree is of another ensemble, which has nothing to do with the old one. */
+  /** Whether the new tree belongs to a different ensemble. */
   get isOther(): boolean {
     if (this.same > this.strange) return false;
     return this.strange > 0 || this.isOlder || this.total > znodesLeftOut;
   }
 
-  /** Members write into some of their own znodes without a transaction. */
+  /** Members change the data of some system znodes without a transaction. */
   private isUnchanged(path: string, slot: number, data: Buffer | null): boolean {
     const { nodes } = this.parts.database.tree;
     const isMarked =
@@ -132,7 +132,7 @@ export class TreeDifference implements SnapshotSink {
     return (BigInt(this.ints[at]!) << 32n) | BigInt(this.ints[at + 1]! >>> 0);
   }
 
-  /** A snapshot does not say how many children a znode has. */
+  /** A snapshot does not store the number of children. */
   private oldImage(data: Buffer | null, aclId: number): Image {
     const { ints } = this;
     return {
@@ -157,13 +157,13 @@ export class TreeDifference implements SnapshotSink {
   private compare(path: string, old: Image | null, now: Image | null): void {
     if (old !== null && now !== null && old.stat.czxid === now.stat.czxid)
       return this.changed(path, old, now);
-    // A znode that was replaced is gone when its successor comes.
+    // A replaced znode was deleted no later than its successor was created.
     const goneBy = now?.stat.ctime ?? null;
     if (old !== null) this.add(path, this.isEnded(old) ? 'sessionEnd' : 'delete', old, null, 0n, goneBy);
     if (now !== null) this.add(path, 'create', null, now, now.stat.czxid, now.stat.ctime);
   }
 
-  /** Value and ACL apart, as they were changed. */
+  /** Records value and ACL changes separately, as separate transactions made them. */
   private changed(path: string, old: Image, now: Image): void {
     const isSet = old.stat.mzxid !== now.stat.mzxid || !isEqual(old.data, now.data);
     const hasAcl = old.stat.aversion !== now.stat.aversion;
@@ -200,7 +200,7 @@ export class TreeDifference implements SnapshotSink {
     this.parts.found(batch.sort((one, other) => one.atMs - other.atMs));
   }
 
-  /** What only the new tree has; call it when all of the old one came. */
+  /** Reports the znodes that only the new tree has. Call it after the whole old tree was read. */
   async end(): Promise<void> {
     const { database, known } = this.parts;
     const { nodes } = database.tree;

@@ -3,9 +3,9 @@ import type { StorageSettings } from '@/server/storage/storage';
 import type { ZabSettings } from '@/server/zab/options';
 import type { RecorderTls } from '@/lib/data/history/recorder-messages';
 
-/** What nobody needs to choose. */
+/** The recorder's fixed settings. */
 
-/** Half of it is the pace at which silence is noticed; the leader's own tick may be another. */
+/** Silence is checked every half tick. The leader's own tick may differ. */
 export const tickMs = 2_000;
 
 export const zabSettings: ZabSettings = {
@@ -49,7 +49,7 @@ export function tlsSettings(tls: RecorderTls | null): QuorumTlsConfig {
   };
 }
 
-/** The leader has everything again, so that the disk need not be waited for. */
+/** `forceSync` is off, because the leader can send everything again. */
 export function storageSettings(dataDir: string): StorageSettings {
   return {
     dataDir,

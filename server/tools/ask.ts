@@ -2,8 +2,8 @@ import net from 'node:net';
 import tls, { type SecureContextOptions } from 'node:tls';
 
 /**
- * Sends a four-letter word and resolves with the whole answer; rejects when it does not come within `timeoutMs`. With `keys`
- * it comes over TLS, and whoever is there is believed: it is asked how it is, and told nothing.
+ * Sends a four-letter word, and resolves with the whole reply. Rejects after `timeoutMs` of silence. With `keys` it
+ * uses TLS, without verifying the server, because it sends nothing secret.
  */
 export function askFourLetterWord(
   host: string,

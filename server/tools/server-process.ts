@@ -9,14 +9,14 @@ import { readTextFile } from '@/lib/store/files/text-file';
 import type { HostPort } from '@/server/quorum/contract';
 import { parseServer } from '@/server/quorum/server-line';
 
-/** What zkServer must know of a server to start, find and stop it, read leniently: a wrong zoo.cfg can still be stopped. */
+/** The settings that zkServer needs. They are parsed leniently, so a server with an invalid zoo.cfg can be stopped. */
 export interface ServerFiles {
   readonly configFile: string;
   readonly dataDir: string;
   readonly clientPort: number;
-  /** Where to reach it: clientPortAddress, or localhost when it listens everywhere. */
+  /** clientPortAddress, or localhost if the server listens on all addresses. */
   readonly host: string;
-  /** null where it is asked without TLS; else where the key is that it shows, and that is shown to it. */
+  /** The server's key store, which also serves as the client certificate. Null without TLS. */
   readonly keyStore: StoreConfig | null;
   readonly pidFile: string;
   readonly outFile: string;
@@ -24,7 +24,7 @@ export interface ServerFiles {
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
-/** Throws a sentence when the file cannot be read or names no dataDir. */
+/** Throws if the file cannot be read, or sets no dataDir. */
 export function locateServer(configFile: string, env: Environment): ServerFiles {
   let text: string;
   let settings: Map<string, string>;
@@ -77,7 +77,7 @@ function clientAddress(settings: ReadonlyMap<string, string>, key: string): Host
   };
 }
 
-/** What the own server line says, in the file or in the dynamic file it names; null where that says nothing. */
+/** Returns the client address from the server's own line in zoo.cfg or the dynamic file, or null. */
 function ownClientAddress(settings: ReadonlyMap<string, string>, dataDir: string): HostPort | null {
   const dynamicFile = settings.get('dynamicConfigFile')?.trim();
   try {
@@ -110,7 +110,7 @@ export function isRunning(pid: number): boolean {
   }
 }
 
-/** Ended, but not yet collected by its parent. */
+/** Whether the process has exited, but its parent has not reaped it yet. */
 function isZombie(pid: number): boolean {
   try {
     const stat = fs.readFileSync(`/proc/${pid}/stat`, 'utf8');

@@ -10,9 +10,9 @@ import { historyFile } from './cli/history';
 import { helpText, Shell } from './cli/shell';
 
 /**
- * `zkCli [-server host:port,…/chroot] [-timeout ms] [--output text|table|json] [command …]`: with a command it runs that
- * and exits with 0, 1, or 127 when there is no such command; without, it is a shell. `-r` and `-waitforconnection` are
- * taken as Apache's are: a member without a quorum serves where none has one, and every command waits for a session.
+ * `zkCli [-server host:port,…/chroot] [-timeout ms] [--output text|table|json] [command …]`. With a command, it exits
+ * with 0, 1, or 127 for an unknown command. Without one, it starts a shell. Apache's `-r` and `-waitforconnection` are
+ * accepted, but always apply: read-only members are allowed, and every command waits for a session.
  */
 
 interface Options {
@@ -25,12 +25,12 @@ interface Options {
 
 const timeoutMsDefault = 30_000;
 const requestTimeoutMs = 15_000;
-/** A shell's own exit code for it, and that of Apache's zkCli. */
+/** The exit code of both a Unix shell and Apache's zkCli. */
 const commandNotFoundCode = 127;
 
 const valuedOptions = ['-server', '-timeout', '-client-configuration', '--output'];
 
-/** Our options stand before the command; everything from its first word on belongs to it. Returns a sentence on faults. */
+/** Parses the options before the command, and leaves the rest to it. Returns an error message if they are invalid. */
 function readOptions(argv: readonly string[]): Options | string {
   const values = new Map<string, string>();
   let index = 0;
@@ -39,7 +39,7 @@ function readOptions(argv: readonly string[]): Options | string {
     if (option === '-waitforconnection' || option === '-r') continue;
     if (option === '--help' || option === '-h') return { ...defaults, command: ['help'] };
     const value = argv[index + 1];
-    if (!valuedOptions.includes(option)) return `${option} is no option of zkCli.`;
+    if (!valuedOptions.includes(option)) return `${option} is not an option of zkCli.`;
     if (value === undefined) return `${option} needs a value.`;
     values.set(option, value);
     index += 1;
@@ -82,7 +82,7 @@ async function runOne(client: ZooKeeperClient, { command, output }: Options): Pr
   }
 }
 
-/** What the shell alone has a meaning for: alone, nothing is left to do. */
+/** These commands do nothing outside the interactive shell. */
 const shellOnly = ['quit', 'close', 'connect', 'history', 'printwatches', 'redo'];
 
 async function main(argv: readonly string[]): Promise<number> {
@@ -132,7 +132,7 @@ async function main(argv: readonly string[]): Promise<number> {
   }
 }
 
-/** Ends the session, so that its ephemerals go now and not after the timeout; does not wait for a server that is gone. */
+/** Closes the session, so that its ephemeral znodes are deleted now. Does not wait for an unreachable server. */
 async function closed(client: ZooKeeperClient): Promise<void> {
   const closeWaitMs = 1_000;
   if (client.status.state !== 'connected') return client.close();

@@ -23,13 +23,13 @@ import { verify, type Finding } from './data/verify';
 import { toolkits } from './toolkits/toolkits';
 
 /**
- * server/bin/zkData: what a data directory holds, without a server, and backups of running ones. Exit codes: 0 all is well, 1 something is wrong or
- * differs, 2 the question was wrong or a file could not be reached.
+ * server/bin/zkData inspects data directories without a server, and backs up running clusters. Exit codes: 0 for
+ * success, 1 for a problem or a difference, and 2 for invalid arguments or an inaccessible file.
  */
 
 const exitWrong = 1;
 const exitTrouble = 2;
-/** A side of a comparison could be read only in part. */
+/** A side of a comparison could be read only partially. */
 const exitPartial = 3;
 const retainCountMin = 3;
 const zxidMax = (1n << 63n) - 1n;
@@ -37,7 +37,7 @@ const zxidMax = (1n << 63n) - 1n;
 const out = new LineOutput(1);
 const errors = new LineOutput(2);
 
-/** Told at once, behind what was printed before. */
+/** Prints an error immediately, after flushing the earlier output. */
 function complain(sentence: string): void {
   out.flush();
   errors.line(sentence);
@@ -68,20 +68,20 @@ interface Place {
   readonly logDir?: string;
 }
 
-const logDirOption = ['--log-dir <dir>', 'the dataLogDir, where it is another folder'] as const;
+const logDirOption = ['--log-dir <dir>', 'the dataLogDir, if it is a separate folder'] as const;
 const placeHelp = 'a dataDir, its version-2, or a zoo.cfg';
 
 function program(): Command {
   const zkData = new Command('zkData')
     .description(
-      'Prints, verifies, compares, mends and purges what a ZooKeeper server keeps on disk. Backs up running clusters.',
+      'Prints, verifies, compares, repairs and purges what a ZooKeeper server keeps on disk. Backs up running clusters.',
     )
     .exitOverride();
   zkData
     .command('log')
-    .description("print transaction logs, an entry a line, as Apache's TxnLogToolkit does")
+    .description("print transaction logs, one entry per line, as Apache's TxnLogToolkit does")
     .argument('<file...>', 'log files, or folders: all their logs')
-    .option('--json', 'one JSON object a line')
+    .option('--json', 'one JSON object per line')
     .option('--from <zxid>', 'the first transaction to print', zxidOf)
     .option('--to <zxid>', 'the last one', zxidOf)
     .action((files: string[], options: { json?: boolean; from?: bigint; to?: bigint }) => {
@@ -95,11 +95,11 @@ function program(): Command {
     .argument('<place>', `${placeHelp}, or the folder of a console's recorder`)
     .argument('<path>', 'a znode, such as /config')
     .option(...logDirOption)
-    .option('--from <zxid>', 'the first transaction to tell', zxidOf)
+    .option('--from <zxid>', 'the first transaction to print', zxidOf)
     .option('--to <zxid>', 'the last one', zxidOf)
     .option(
       '--json',
-      'one JSON object a line, with values as base64 and ACLs; "before" is missing where it is not known',
+      'one JSON object per line, with values as base64 and ACLs; "before" is omitted if it is unknown',
     )
     .action(runHistory);
   zkData
@@ -107,18 +107,18 @@ function program(): Command {
     .description("print a snapshot, as Apache's SnapshotFormatter does")
     .argument('<file>', 'a snapshot, or a folder: its newest')
     .option('-d, --data', 'the data too, as base64')
-    .option('--json', 'one JSON object a line, with ACLs')
+    .option('--json', 'one JSON object per line, with ACLs')
     .action(async (file: string, options: { json?: boolean; data?: boolean }) => {
       const shape = { isJson: options.json === true, hasData: options.data === true };
       await printSnapshot(snapshotFile(file), shape, out);
     });
   zkData
     .command('verify')
-    .description('read everything: checksums, digests, order, gaps, epochs, myid; a line a finding')
+    .description('read everything: checksums, digests, order, gaps, epochs, myid; one line per finding')
     .argument('<place>', placeHelp)
     .option(...logDirOption)
     .option('--checksums-only', 'keep no tree in memory: digests are not checked')
-    .option('--json', 'one JSON object a line')
+    .option('--json', 'one JSON object per line')
     .action(runVerify);
   addCompare(zkData);
   zkData
@@ -127,7 +127,7 @@ function program(): Command {
     .argument('<place>', placeHelp)
     .requiredOption('-n <count>', `snapshots to keep, ${retainCountMin} or more`, countOf)
     .option(...logDirOption)
-    .option('--dry-run', 'only say what would go')
+    .option('--dry-run', 'only print what would be removed')
     .action(async (place: string, options: Place & { n: number; dryRun?: boolean }) => {
       await runPurge(dataPlace(place, options.logDir), options.n, options.dryRun === true, out, complain);
     });
@@ -155,13 +155,13 @@ function addCompare(zkData: Command): void {
   zkData
     .command('compare')
     .description(
-      'list what differs: of two whole members every byte and Stat, else only what znodes say, whoever wrote it when',
+      'list differences: all data and Stats for two whole members, otherwise only the contents of znodes',
     )
     .argument('<a>', sideHelp)
     .argument('<b>', 'the same')
     .option(
       '--ignore <pattern>',
-      '/app/*/host, /app/**, or a place in values: /app/x#$.server.host',
+      '/app/*/host, /app/**, or a field in a value: /app/x#$.server.host',
       oneMore,
       [],
     )
@@ -174,10 +174,10 @@ function addCompare(zkData: Command): void {
     .option('--all', 'ephemerals, sequential names and /zookeeper too')
     .option('--at <zxid>', 'data folders as they were after this transaction', zxidOf)
     .option('--auth <scheme:auth>', 'for running servers; may be repeated', authOf, [])
-    .option('--json', 'one JSON object a line')
+    .option('--json', 'one JSON object per line')
     .option(
       '--plan <file>',
-      'write what would make the second side like the first one, to be reviewed and run by zkData apply',
+      'write a plan that syncs the second side with the first, to review and then run with zkData apply',
     )
     .option('--new', 'with --plan: only what the second side lacks')
     .action(runCompareCommand);
@@ -216,24 +216,24 @@ const copyOptions = ({ out: file, inPlace }: CopyGiven): CopyOptions => {
   return { out: file ?? null, isInPlace: inPlace === true };
 };
 
-/** Commands that write a log anew, beside the one they read. */
+/** Adds the commands that write a modified copy of a log. */
 function addLogCopies(zkData: Command): void {
-  const outOption = ['--out <file>', 'the new file, which must not be there yet'] as const;
+  const outOption = ['--out <file>', 'the new file, which must not exist yet'] as const;
   const placeOption = [
     '--in-place',
-    'give the copy the name of the log, which is kept under another',
+    'replace the log with the copy, and keep the original under another name',
   ] as const;
   zkData
     .command('repair')
     .description("copy a log with checksums that match, as Apache's TxnLogToolkit -r does")
-    .argument('<file>', 'a log file; the copy is <file>.repaired unless said otherwise')
+    .argument('<file>', 'a log file; the copy is <file>.repaired by default')
     .option(...outOption)
     .option(...placeOption)
     .action((file: string, given: CopyGiven) => repairLog(file, copyOptions(given), out, complain));
   zkData
     .command('chop')
     .description("copy a log up to and including a transaction, as Apache's LogChopper does")
-    .argument('<file>', 'a log file; the copy is <file>.chopped unless said otherwise')
+    .argument('<file>', 'a log file; the copy is <file>.chopped by default')
     .argument('<zxid>', 'the last transaction to keep', zxidOf)
     .option(...outOption)
     .option(...placeOption)
@@ -242,13 +242,13 @@ function addLogCopies(zkData: Command): void {
     });
 }
 
-/** The folder with what a recorder wrote; null where it is another one. */
+/** Returns the folder with a recorder's history, or null if there is none. */
 function recordedIn(place: string): string | null {
   if (fs.statSync(place, { throwIfNoEntry: false })?.isDirectory() !== true) return null;
   return [place, path.join(place, 'changes')].find((folder) => listSegments(folder).length > 0) ?? null;
 }
 
-/** A bundle of its own: it needs SQLite, which the other commands work without. */
+/** Loaded from a separate bundle, because only this command needs SQLite. */
 const recordedHistory = (): Promise<{ readonly printRecorded: PrintRecorded }> =>
   import(new URL('recorded-history.js', import.meta.url).href) as Promise<{
     readonly printRecorded: PrintRecorded;
@@ -260,7 +260,7 @@ async function runHistory(
   options: Place & { readonly from?: bigint; readonly to?: bigint; readonly json?: boolean },
 ): Promise<void> {
   const fault = pathFault(znode);
-  if (fault !== null) throw new StorageError(`${znode} is no path of a znode: ${fault}.`);
+  if (fault !== null) throw new StorageError(`${znode} is not a valid znode path: ${fault}.`);
   const { from = 0n, to = zxidMax, json = false } = options;
   const wanted = { path: znode, from, to, isJson: json };
   const recorded = recordedIn(place);
@@ -291,7 +291,7 @@ async function runVerify(
   );
 }
 
-/** `zkData toolkit NAME …` is how Apache's scripts come in, with flags of their own. */
+/** Apache's scripts call `zkData toolkit NAME …` with their own flags. */
 async function run(): Promise<void> {
   const [command, name = '', ...words] = process.argv.slice(2);
   if (command !== 'toolkit') await program().parseAsync();

@@ -9,8 +9,8 @@ import { askFourLetterWord } from './ask';
 import { isRunning, locateServer, runningPid, type ServerFiles } from './server-process';
 
 /**
- * The commands of server/bin/zkServer besides start-foreground, with the wording and exit codes of Apache's zkServer.sh:
- * 0 when done, 1 when not, 2 for a wrong command line.
+ * The commands of server/bin/zkServer except start-foreground, with the wording and exit codes of Apache's zkServer.sh:
+ * 0 for success, 1 for failure, and 2 for invalid arguments.
  */
 
 const usage =
@@ -41,12 +41,12 @@ async function answers(files: ServerFiles): Promise<string | null> {
   }
 }
 
-/** What the server printed since the byte `from` of its output file. */
+/** Returns the server's output from the byte offset `from` on. */
 function outputSince(files: ServerFiles, from: number): string {
   return fs.readFileSync(files.outFile).subarray(from).toString('utf8');
 }
 
-/** The last lines of an output, to show why a server did not start. */
+/** Returns the last lines of the output, to show why a server did not start. */
 function lastLines(text: string): string {
   const linesMax = 20;
   return text.trimEnd().split('\n').slice(-linesMax).join('\n');
@@ -78,9 +78,9 @@ async function start(files: ServerFiles): Promise<number> {
   }
   fs.writeFileSync(files.pidFile, `${child.pid}\n`);
   const stopMs = Date.now() + startWaitMsMax;
-  // A server that still loads a large snapshot after this time counts as started, as with Apache.
+  // As in Apache, a server that is still loading a large snapshot after this time counts as started.
   while (Date.now() < stopMs && child.exitCode === null && child.signalCode === null) {
-    // Its own word for it: on a port that is taken, another server would answer.
+    // Check the server's own output: if the port is in use, another server would answer a probe.
     if (outputSince(files, outFrom).includes('Serving clients at ')) break;
     await delay(pollMs);
   }

@@ -6,8 +6,8 @@ import { readAcl, stat, writeAcl, type Acl } from '@/lib/protocol/data';
 import { recordedKinds, type Image, type KeptDraft, type StoredChange, type StoredImage } from './changes';
 
 /**
- * Changes are kept in blocks. The head has everything but values and ACLs, so that lists need not read these. A value that several changes of
- * a block have in common stands there once.
+ * Changes are stored in blocks. The head has everything except values and ACLs, so that listing changes does not read
+ * those. A value that several changes in a block share is stored once.
  */
 
 export interface Block {
@@ -15,18 +15,17 @@ export interface Block {
   readonly body: Buffer;
 }
 
-/** Values and ACLs of a block, by the places that images name. */
+/** The values and ACLs of a block. Images refer to them by index. */
 export interface BlockBody {
   readonly values: readonly (Buffer | null)[];
   readonly acls: readonly (readonly Acl[])[];
 }
 
-/** The bytes of a block are not what was written. */
 export class BlockDamage extends Error {
-  override readonly name = 'BlockDamage';
+  override readonly name = 'DamagedBlockError';
 }
 
-/** More than the writer ever puts into a block: what unpacks to more is damaged. */
+/** More than the writer ever puts into a block, so a block that inflates to more is damaged. */
 const unpackedBytesMax = 1 << 30;
 
 function readWhole<Result>(bytes: Buffer, packed: boolean, read: (reader: JuteReader) => Result): Result {
@@ -49,7 +48,7 @@ function writeNumber(writer: JuteWriter, value: number): void {
 
 const readNumber = (reader: JuteReader): number => reader.int() * long + (reader.int() >>> 0);
 
-/** Gives each value and ACL its place. */
+/** Assigns an index to each value and ACL. */
 class Contents {
   private readonly values: (Buffer | null)[] = [];
   private readonly acls = new Map<readonly Acl[], number>();
@@ -114,13 +113,13 @@ function readChange(reader: JuteReader, path: string): StoredChange {
   const zxid = reader.long();
   const session = reader.long();
   const kind = recordedKinds[reader.byte()];
-  if (kind === undefined) throw new JuteError('a change of no kind', reader.offset);
+  if (kind === undefined) throw new JuteError('a change of an unknown kind', reader.offset);
   const thinned = reader.int();
   const before = readImage(reader);
   return { id, atMs, sinceMs, zxid, session, kind, thinned, path, before, after: readImage(reader) ?? null };
 }
 
-/** Plain for what is soon written again, else packed. */
+/** Serializes changes. `packed` compresses them, which is not worthwhile for a block that is soon rewritten. */
 export function writeBlock(changes: readonly KeptDraft[], packed: boolean): Block {
   const held = new Contents();
   const head = new JuteWriter(changes.length * 256);
@@ -132,7 +131,9 @@ export function writeBlock(changes: readonly KeptDraft[], packed: boolean): Bloc
   return { head: deflateRawSync(head.view(), { level: 1 }), body: deflateRawSync(body.view(), { level: 1 }) };
 }
 
-/** Oldest first; those of other paths are passed over unread, which takes a tenth of the time. Throws BlockDamage. */
+/**
+ * Returns the changes, oldest first. Skips unwanted paths undecoded, in a tenth of the time. Throws DamagedBlockError.
+ */
 export function readHead(
   bytes: Buffer,
   packed: boolean,
@@ -153,7 +154,7 @@ export function readHead(
   });
 }
 
-/** Throws BlockDamage. */
+/** Throws DamagedBlockError. */
 export function readBody(bytes: Buffer, packed: boolean): BlockBody {
   return readWhole(bytes, packed, (reader) => {
     const several = <Item>(read: () => Item): Item[] =>
@@ -163,7 +164,7 @@ export function readBody(bytes: Buffer, packed: boolean): BlockBody {
   });
 }
 
-/** Throws BlockDamage. */
+/** Throws DamagedBlockError. */
 export function imageOf({ stat: known, value, acl }: StoredImage, body: BlockBody): Image {
   const [data, list] = [body.values[value], body.acls[acl]];
   if (data === undefined || list === undefined) throw new BlockDamage('a value or an ACL is missing');

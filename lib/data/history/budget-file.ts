@@ -3,8 +3,8 @@ import path from 'node:path';
 import { Budget, noDebt, type Debt } from './budget';
 
 /**
- * Keeps a recorder's debt across its processes. The file has a fixed size and is overwritten in place, which also works on a full disk.
- * A recorder that cannot write it fails before it connects.
+ * Persists a recorder's debt across restarts. The file has a fixed size and is overwritten in place, which also works
+ * on a full disk. A recorder that cannot write it fails before it connects.
  */
 
 const fileBytes = 512;
@@ -18,7 +18,7 @@ function read(file: string): Debt {
     if (typeof points !== 'number' || typeof atMs !== 'number' || typeof reason !== 'string') return noDebt;
     return cause === 'slowLink' || cause === 'snapshots' ? { points, atMs, cause, reason } : noDebt;
   } catch {
-    // It is missing or damaged. Writing it reports any other error.
+    // The file is missing or damaged. Any other error is reported by the write that follows.
     return noDebt;
   }
 }

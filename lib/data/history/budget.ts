@@ -1,14 +1,14 @@
 /**
- * Decides when a recorder may connect. Nobody knows beforehand whether a connection costs the leader a snapshot, so each costly attempt
- * adds to a debt, and the debt sets a pause before the next connection. Pure, apart from `save`.
+ * Decides when a recorder may connect. It cannot be known in advance whether a connection costs the leader a snapshot,
+ * so each costly attempt adds to a debt, which sets a pause before the next connection. Pure, apart from `save`.
  */
 
 export type PauseCause = 'slowLink' | 'snapshots';
 
 export interface Debt {
-  /** One for each attempt that failed, and a half for each snapshot that was of use. */
+  /** 1 for each failed attempt, and 0.5 for each snapshot that completed. */
   readonly points: number;
-  /** When the last was added, by the console's clock. */
+  /** When points were last added, by the console's clock. */
   readonly atMs: number;
   readonly cause: PauseCause;
   readonly reason: string;
@@ -16,18 +16,18 @@ export interface Debt {
 
 export const noDebt: Debt = { points: 0, atMs: 0, cause: 'snapshots', reason: '' };
 
-/** The first pause comes with this debt, and each further point doubles it. */
+/** The first pause starts at this debt, and each further point doubles it. */
 const pausingPoints = 2;
 const pointsMax = 7;
 const usualFirstPauseMs = 60_000;
 const pauseMsMax = 30 * 60_000;
-/** Each such time of being up to date halves the debt. */
+/** The debt is halved each time the recorder stays up to date for this long. */
 const steadyMs = 5 * 60_000;
-/** A snapshot of this size costs no more than one large request. */
+/** A snapshot up to this size costs no more than one large request. */
 const freeBytes = 1 << 20;
 
 export class Budget {
-  /** The debt before this connection, and whether it began a snapshot that has not been of use yet. */
+  /** The debt before this connection, and whether the connection has an unfinished snapshot. */
   private before: Debt;
   private isCharged = false;
   private epoch = 0;
@@ -50,7 +50,7 @@ export class Budget {
     this.save(this.debt);
   }
 
-  /** Null where the recorder may follow any leader now. */
+  /** Returns the current pause, or null if the recorder may follow any leader now. */
   pause(): (Pick<Debt, 'cause' | 'reason'> & { readonly untilMs: number }) | null {
     const nowMs = this.nowMs();
     // A clock that was set back must not lengthen the pause.
@@ -62,12 +62,12 @@ export class Budget {
     return nowMs < untilMs ? { untilMs, cause, reason } : null;
   }
 
-  /** During a pause, a recorder that was up to date may still ask whether there was an election. */
+  /** During a pause, a recorder that was up to date may still connect to check for an election. */
   mayDial(): boolean {
     return this.provenEpoch !== null || this.pause() === null;
   }
 
-  /** A leader has named its epoch, and has not begun the sync yet. False means that the recorder must hang up. */
+  /** Called when a leader has sent its epoch, before the sync. False means that the recorder must disconnect. */
   admits(epoch: number): boolean {
     this.before = this.debt;
     this.isCharged = false;
@@ -79,7 +79,7 @@ export class Budget {
     return false;
   }
 
-  /** It is charged in full now, because the process may not survive it. */
+  /** Charges the snapshot in full now, because the process may not survive it. */
   snapshotBegins(): void {
     this.isCharged = true;
     this.provenEpoch = null;
@@ -96,7 +96,7 @@ export class Budget {
     this.set(isFree ? this.before : { ...this.debt, points: this.before.points + 0.5 });
   }
 
-  /** One point for the whole connection, with or without a snapshot, and always a pause. */
+  /** Charges one point for the whole connection, with or without a snapshot, and always causes a pause. */
   linkTooSlow(reason: string): void {
     this.provenEpoch = null;
     const points = Math.max(Math.floor(this.before.points) + 1, pausingPoints);

@@ -1,14 +1,14 @@
 /**
- * Ids of changes: one sequence in order of time, though two programs give them out. An id is the time in ms and a number within that ms.
- * The console's own changes are odd, those of the recorder are even. Older changes of the console have small ids, from before there was a
- * recorder.
+ * Change ids form one sequence in time order, although two processes assign them. An id is the time in ms plus a
+ * counter within that ms. The console's ids are odd and the recorder's are even. Changes from console versions without
+ * a recorder have small sequential ids.
  */
 
 const perMs = 2_048;
 
 export type IdMaker = 'console' | 'recorder';
 
-/** The next id after `last`, at `atMs` where that is later. */
+/** Returns the next id after `last`, or the first id at `atMs` if that is higher. */
 export function nextChangeId(last: number, atMs: number, maker: IdMaker): number {
   const odd = maker === 'console' ? 1 : 0;
   const first = Math.floor(atMs) * perMs + odd;
@@ -21,10 +21,10 @@ export function firstIdAt(atMs: number): number {
   return Math.floor(atMs) * perMs;
 }
 
-/** Far below the id of any time at which there was a recorder, and far above what was ever counted. */
+/** Far above every sequential id, and far below every time-based id. */
 const countedMax = 2 ** 48;
 
-/** Whose change it is. */
+/** Returns the process that assigned the id. */
 export function makerOf(id: number): IdMaker {
   return id % 2 === 1 || id < countedMax ? 'console' : 'recorder';
 }

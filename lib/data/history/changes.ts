@@ -1,16 +1,17 @@
 import type { Acl, Stat } from '@/lib/protocol/data';
 
-/** What the recorder keeps of each change of a znode. Paths are the ensemble's own, without any chroot. */
+/** The recorder's record of each znode change. Paths are absolute, without any chroot. */
 
 /**
- * `sessionEnd`: an ephemeral went with its session. `gap`: nobody told what happened from `sinceMs` to `atMs`. Where its `before` is null, the
- * trees of both moments were compared, and the changes before it with the same `sinceMs` are all differences. Where it is undefined, what
- * changed in between is not known.
+ * - `sessionEnd`: an ephemeral znode was deleted with its session.
+ * - `gap`: nothing was recorded from `sinceMs` to `atMs`. If its `before` is null, the trees at both times were
+ *   compared, and the preceding changes with the same `sinceMs` are all the differences. If it is undefined, the
+ *   changes in the gap are unknown.
  */
 export const recordedKinds = ['create', 'set', 'acl', 'delete', 'sessionEnd', 'gap'] as const;
 export type RecordedKind = (typeof recordedKinds)[number];
 
-/** What a znode was at one moment. */
+/** The state of a znode at one point in time. */
 export interface Image {
   readonly stat: Stat;
   readonly data: Buffer | null;
@@ -20,22 +21,22 @@ export interface Image {
 export interface ChangeFacts {
   readonly kind: RecordedKind;
   readonly path: string;
-  /** When the transaction was made, by the console's clock (`leader-clock.ts`). */
+  /** The time of the transaction, by the console's clock (`leader-clock.ts`). */
   readonly atMs: number;
-  /** 0 where it is not known, as after a gap. */
+  /** 0 if unknown, for example after a gap. */
   readonly zxid: bigint;
-  /** Who did it; 0 where it is not known. */
+  /** The session that made the change, or 0 if unknown. */
   readonly session: bigint;
-  /** Where the time is not known exactly, as in a gap: it happened between this and `atMs`. */
+  /** Set if the exact time is unknown, as in a gap: the change happened between this time and `atMs`. */
   readonly sinceMs: number | null;
 }
 
-/** A change on its way to the disk. */
+/** A change that is not written yet. */
 export interface ChangeDraft extends ChangeFacts {
-  /** Null where there was no znode, undefined where that is not known. */
+  /** Null if the znode did not exist, undefined if that is unknown. */
   readonly before: Image | null | undefined;
   readonly after: Image | null;
-  /** Writes of the same path just before this one that the history lacks. */
+  /** The number of writes to the same path that were dropped just before this one. */
   readonly thinned?: number;
 }
 
@@ -44,14 +45,14 @@ export interface KeptDraft extends ChangeDraft {
   readonly thinned: number;
 }
 
-/** What a znode was, its value and ACL by their places in the block. */
+/** A znode's state, with its value and ACL as indexes into the block's body. */
 export interface StoredImage {
   readonly stat: Stat;
   readonly value: number;
   readonly acl: number;
 }
 
-/** A change as it is read again, without its values. */
+/** A change as read from a block's head, without its values. */
 export interface StoredChange extends ChangeFacts {
   readonly id: number;
   readonly thinned: number;

@@ -2,8 +2,8 @@ import type { Db } from '@/lib/store/sqlite/open';
 import { filterOf, mayHave } from './filter';
 
 /**
- * Packed blocks that follow each other are a chapter. Each place belongs to one of the chapter's parts, which has a filter of its own: whether
- * a place may be in any of the blocks costs one short read, where the blocks' own filters would be read one by one.
+ * A chapter is a run of consecutive packed blocks. Its lookup keys are split into parts, each with its own Bloom
+ * filter. So one short read shows whether any of the blocks may have a key, instead of one read per block.
  */
 
 export const chaptersTable = `CREATE TABLE chapters (
@@ -12,12 +12,12 @@ export const chaptersTable = `CREATE TABLE chapters (
 
 const blocksOfChapter = 64;
 const parts = 64;
-/** Whoever asks for more places at once reads the blocks' own filters. */
+/** A query with more keys than this uses only the blocks' own filters. */
 const askedMax = 16;
 
 const partOf = (place: number): number => place % parts;
 
-/** Puts blocks together as they are written, oldest first. */
+/** Groups blocks into chapters as they are written, oldest first. */
 export class ChapterWriter {
   private blocks = 0;
   private first = 0;
@@ -25,7 +25,7 @@ export class ChapterWriter {
 
   constructor(private readonly db: Db) {}
 
-  /** The next block does not follow those before. */
+  /** Discards the unfinished chapter, because the next block does not follow its blocks. */
   startAnew(): void {
     this.blocks = 0;
   }
@@ -50,13 +50,13 @@ interface ChapterRow {
   readonly places: ArrayBuffer;
 }
 
-/** Ids from `from` on, and below `to`. */
+/** The ids from `from` (inclusive) to `to` (exclusive). */
 export interface Span {
   readonly from: number;
   readonly to: number;
 }
 
-/** Where changes below `before` may be that have a place of each list, the newest first: all but the chapters that have none. */
+/** Returns the id ranges below `before`, newest first, that may have a key of each list. Omits chapters that cannot. */
 export function spansToRead(db: Db, places: readonly (readonly number[])[], before: number): Span[] {
   const asked = places.filter((some) => some.length <= askedMax);
   const rows = db.prepare('SELECT first, last, places FROM chapters WHERE part = ? AND first < ?');

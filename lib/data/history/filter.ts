@@ -1,13 +1,13 @@
 /**
- * Which places a block may have, in two bytes each. A filter never denies a place that is there, and says of one in some thousands that it is
- * there when it is not. An index would let each change wait for the disk several times.
+ * A Bloom filter of a block's lookup keys, with two bytes per key and one false positive in a few thousand. An index
+ * would instead cost several disk accesses for each change that is written.
  */
 
 const bitsPerPlace = 16;
 const probes = 6;
 const half = 0x4000000;
 
-/** Goes through the bits of a place until `visit` says no. */
+/** Visits the bits of a key until `visit` returns false. */
 function everyBit(place: number, size: number, visit: (at: number, mask: number) => boolean): boolean {
   const step = (Math.floor(place / half) % size) + 1;
   let bit = (place % half) % size;
@@ -20,7 +20,7 @@ function everyBit(place: number, size: number, visit: (at: number, mask: number)
 }
 
 export function filterOf(places: readonly number[]): Buffer {
-  // Not a multiple of 8: the steps through it would meet the same bits.
+  // The size in bits is not a multiple of 8, because the steps would then hit the same bits.
   const filter = Buffer.alloc(Math.max(Math.ceil((places.length * bitsPerPlace) / 8), 8));
   const set = (at: number, mask: number): boolean => {
     filter[at]! |= mask;

@@ -1,40 +1,41 @@
 import type { Period } from './periods';
 
 /**
- * The one place that gives a transaction its time. The leader stamps it by its own clock, and people ask by the console's. The difference
- * is estimated from the transactions that arrive fastest. Times never fall as zxids grow, so a time is always a cut between two zxids. Pure.
+ * Converts transaction times from the leader's clock to the console's, which queries use. The offset is estimated from
+ * the transactions that arrive fastest. Times never decrease as zxids grow, so a time always separates two zxids. Pure.
  *
- * A clock that is behind looks like a slow link. Where the two cannot be distinguished, a `clock` period says by how much times may be wrong.
+ * A clock that is behind looks like a slow link. If the two cannot be distinguished, a `clock` period records the
+ * possible error.
  */
 
 /** The longest that a commit and its delivery usually take. Clocks that differ by less count as equal. */
 export const toleranceMs = 1_000;
-/** The first transaction of a connection that seems so late shows a clock that is behind. */
+/** If the first transaction of a connection seems this late, the leader's clock is taken to be behind. */
 const obviousMs = 20_000;
-/** So do later ones, if all seem late for so long. */
+/** The same applies if all later transactions seem late for this long. */
 const lastingMs = 30_000;
-/** No link keeps the same delay for so long. Until then, an offset may still turn out to be one. */
+/** No link keeps the same delay for this long. Until then, an offset may still turn out to be a delay. */
 const provenMs = 600_000;
 
 export interface Arrival {
   readonly leaderMs: number;
   readonly receivedMs: number;
-  /** It was sent when it was committed, and not to catch up. */
+  /** True if the leader sent it at commit time, false if it was part of a sync. */
   readonly isLive: boolean;
 }
 
-/** Transactions whose times nothing has confirmed yet, and the offsets that they were given. */
+/** The transactions whose times are not confirmed yet, and the range of offsets that were applied to them. */
 interface Unconfirmed {
   readonly sinceMs: number;
   lowest: number;
   highest: number;
-  /** By how much the offset has changed since. */
+  /** How much the offset has changed since. */
   errorMs: number;
   isNoted: boolean;
 }
 
 export class LeaderClock {
-  /** Of this connection: whether a transaction came when it was committed, and whether one came in time. */
+  /** Whether this connection has delivered a live transaction, and whether it has delivered one without delay. */
   private isMeasured = false;
   private wasTimely = false;
   private adoptedMs = -Infinity;
@@ -50,7 +51,7 @@ export class LeaderClock {
     private readonly note: (period: Period) => void,
   ) {}
 
-  /** The last transactions took long to arrive, so later ones may still be on their way. */
+  /** Whether the last transactions arrived late, so that later ones may still be in transit. */
   get isLate(): boolean {
     return this.late !== null;
   }
@@ -61,7 +62,7 @@ export class LeaderClock {
     this.late = null;
   }
 
-  /** In the order of zxids. */
+  /** Returns a transaction's time, which never decreases. Call it in zxid order. */
   date(arrival: Arrival): number {
     const dated = this.convert(arrival);
     if (dated < this.lastMs - toleranceMs)
@@ -69,7 +70,7 @@ export class LeaderClock {
     return (this.lastMs = Math.max(this.lastMs, dated));
   }
 
-  /** For changes that are learnt in any order. */
+  /** Converts the time of a change that may arrive out of order. */
   convert({ leaderMs, receivedMs, isLive }: Arrival): number {
     const difference = receivedMs - leaderMs;
     if (difference < this.offsetMs) this.adopt(difference, receivedMs);
@@ -104,7 +105,7 @@ export class LeaderClock {
     this.late = null;
   }
 
-  /** Holds the offsets that unconfirmed transactions got against what is plausible now. */
+  /** Compares the offsets of unconfirmed transactions with the current estimate, and records the possible error. */
   private review(atMs: number, isConfirmed: boolean): void {
     const { offsetMs } = this;
     const open = this.unconfirmed ?? {
@@ -115,7 +116,7 @@ export class LeaderClock {
       isNoted: false,
     };
     open.errorMs = Math.max(open.errorMs, open.highest - offsetMs, offsetMs - open.lowest);
-    // A short delay on a connection that was fast is load. One that ends was no clock either, so its note is taken back.
+    // A short delay on a connection that was fast is load. A delay that ends was not the clock, so its margin is reset.
     const delayMs = (this.late?.least ?? offsetMs) - offsetMs;
     const errorMs = open.errorMs + (this.wasTimely && delayMs <= obviousMs ? 0 : delayMs);
     open.isNoted ||= errorMs > toleranceMs;
@@ -132,7 +133,7 @@ export class LeaderClock {
   }
 }
 
-/** By how much the times of changes around this moment may be wrong; 0 where the clocks agreed. */
+/** Returns the possible error in the times of changes around `atMs`, or 0 if the clocks agreed. */
 export function marginAt(clockPeriods: readonly Period[], atMs: number): number {
   return clockPeriods.reduce((widest, { fromMs, toMs, detail }) => {
     const marginMs = Number(detail);

@@ -1,22 +1,22 @@
 import type { Db } from '@/lib/store/sqlite/open';
 
-/** What a history says about itself: stretches of time that decide how far its changes can be trusted. Times are the console's. */
+/** Time ranges that determine how far the history's changes can be trusted. Times are by the console's clock. */
 
 /**
- * - `session`: the life of a session that changed something. The key is its id.
- * - `thinned`: some writes of this session were left out in this time.
+ * - `session`: the lifetime of a session that made a change. The key is its id.
+ * - `thinned`: some writes of this session were dropped during the period.
  * - `clock`: the times of changes may be wrong by `detail` ms.
- * - `watch`: watches recorded, and only the subtrees that `detail` lists, one on each line.
- * - `unreadable`: the znode in the key had children that watches could not read.
+ * - `watch`: changes were recorded with watches, and only in the subtrees that `detail` lists, one per line.
+ * - `unreadable`: the znode in the key had children that could not be read in watch mode.
  */
 export type PeriodKind = 'session' | 'thinned' | 'clock' | 'watch' | 'unreadable';
 
 export interface Period {
   readonly kind: PeriodKind;
   readonly key: string;
-  /** Null where the start is not known. */
+  /** Null if the start is unknown. */
   readonly fromMs: number | null;
-  /** Null where the end is not known, or still to come. */
+  /** Null if the end is unknown, or the period has not ended. */
   readonly toMs: number | null;
   readonly detail: string | null;
 }
@@ -32,7 +32,7 @@ function either(pick: typeof Math.min, one: number | null, other: number | null)
   return one === null || other === null ? (one ?? other) : pick(one, other);
 }
 
-/** Notes of the same period add up to one that spans them all. */
+/** Merges periods with the same kind and key into one that spans them all. */
 export class Periods {
   private readonly byKey = new Map<string, Period>();
 
@@ -47,7 +47,7 @@ export class Periods {
     this.byKey.set(key, { ...period, fromMs, toMs: either(Math.max, known.toMs, period.toMs) });
   }
 
-  /** Empties it. */
+  /** Returns all periods and clears them. */
   take(): Period[] {
     const all = [...this.byKey.values()];
     this.byKey.clear();

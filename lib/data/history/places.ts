@@ -1,19 +1,19 @@
 import type { StoredChange } from './changes';
 
 /**
- * What a change can be looked up by. A block lists the places of all its changes as numbers. Two places may have the same number: whoever
- * reads a block looks at each change again.
+ * The keys by which changes are looked up. A block stores the hashed keys of its changes in its `places` column. Hashes
+ * can collide, so a reader checks each change again.
  */
 
-/** The znode itself. */
+/** The key for a change of the znode itself. */
 export const ownPlace = (path: string): number => placeNumber(`=${path}`);
-/** Something below it. */
+/** The key for a change of any descendant. */
 export const belowPlace = (path: string): number => placeNumber(`/${path}`);
-/** A child of it came or went. */
+/** The key for a child that was created or deleted. */
 export const childrenPlace = (path: string): number => placeNumber(`*${path}`);
 export const sessionPlace = (session: bigint): number => placeNumber(`@${session.toString(16)}`);
 
-/** 52 bits, which a number holds exactly. */
+/** Hashes to 52 bits, which a number holds exactly. */
 function placeNumber(text: string): number {
   let high = 0x2c1b3c6d;
   let low = 0x297a2d39;
@@ -29,7 +29,7 @@ function placeNumber(text: string): number {
 
 const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/')) || '/';
 
-/** All places of some changes, each once. */
+/** Returns the distinct lookup keys of the changes. */
 export function placesOf(changes: readonly Pick<StoredChange, 'path' | 'kind' | 'session'>[]): number[] {
   const own = new Set<string>();
   const parents = new Set<string>();
@@ -43,7 +43,7 @@ export function placesOf(changes: readonly Pick<StoredChange, 'path' | 'kind' | 
   for (const path of own)
     for (let up = path; up !== '/';) {
       up = parentOf(up);
-      // All further up is there already.
+      // The higher ancestors were already added.
       if (above.has(up)) break;
       above.add(up);
     }

@@ -7,21 +7,21 @@ import { kindsMask, Segment, type WholeBlock } from './segment';
 import { listSegments } from './segments';
 
 /**
- * Reads a history while it is being written. Answers come block by block, newest first, so that whoever asks can serve others in between and
- * stop when there is enough.
+ * Reads a history while it is being written. Results come block by block, newest first, so that the caller can yield to
+ * other work and stop early.
  */
 
 export interface HistoryQuery {
-  /** Absolute in the ensemble. */
+  /** An absolute path, without any chroot. */
   readonly path?: string;
-  /** What happened to the path itself (default), also below it, or to the list of its children. */
+  /** Selects changes of the path itself (default), of its whole subtree, or of its child list. */
   readonly scope?: 'own' | 'below' | 'children';
-  /** In place of a path: what happened to these znodes, and to the lists of their children. */
+  /** Instead of `path`: selects changes of these znodes and of their child lists. */
   readonly znodes?: ReadonlySet<string>;
   readonly sessions?: readonly bigint[];
   readonly kinds?: readonly RecordedKind[];
   readonly fromMs?: number;
-  /** Before this moment. */
+  /** Exclusive. */
   readonly untilMs?: number;
   /** Only changes with lower ids. */
   readonly before?: number;
@@ -36,10 +36,10 @@ export interface Images {
   readonly after: Image | null;
 }
 
-/** Newest first. Changes with the id `from` and higher ones were looked through. `isDamaged`: some of them could not be read. */
+/** Newest first. All ids from `from` upwards were searched. `isDamaged` means that some could not be read. */
 export type FoundChanges = ReadChange[] & { readonly from: number; readonly isDamaged: boolean };
 
-/** Whole blocks that are kept in memory. */
+/** The number of decoded blocks that are cached. */
 const blocksHeld = 8;
 /** Later than every id and time. */
 const never = Number.MAX_SAFE_INTEGER;
@@ -61,7 +61,7 @@ function placesFor({ path, scope = 'own', znodes, sessions }: HistoryQuery): num
 
 const structural: ReadonlySet<RecordedKind> = new Set(['create', 'delete', 'sessionEnd']);
 
-/** Whether a change of a path that was asked for is what was asked for. */
+/** Whether a change of a queried path matches the rest of the query. */
 export function matches(query: HistoryQuery, change: StoredChange): boolean {
   const { path, scope = 'own', znodes, sessions, kinds, fromMs = 0, untilMs = Infinity } = query;
   if (change.atMs < fromMs || change.atMs >= untilMs) return false;
@@ -84,7 +84,7 @@ export class HistoryReader {
 
   constructor(private readonly folder: string) {}
 
-  /** Files that are there now, the newest first. */
+  /** Returns the files that exist now, newest first. */
   private current(): { readonly segment: Segment; readonly first: number }[] {
     const listed = listSegments(this.folder);
     const names = new Set(listed.map(({ file }) => file));
@@ -99,7 +99,7 @@ export class HistoryReader {
     });
   }
 
-  /** Null where the writer has just deleted it: to open it would make it anew. */
+  /** Returns null if the writer has just deleted the file, because opening it would recreate it. */
   private opened(file: string): Segment | null {
     const known = this.segments.get(file);
     if (known !== undefined) return known;
@@ -109,7 +109,7 @@ export class HistoryReader {
     return segment;
   }
 
-  /** The changes of each block that may have some, newest first; a block without any is an empty list, and a moment to pause. */
+  /** Yields the matches of each candidate block, newest first. Also yields empty lists, so that the caller can pause. */
   *find(query: HistoryQuery): Generator<FoundChanges> {
     const { before = never, kinds = recordedKinds, fromMs = 0, untilMs = never } = query;
     const isWanted = (path: string): boolean => concerns(query, path);
@@ -131,7 +131,7 @@ export class HistoryReader {
     }
   }
 
-  /** A change by its id, null where it is not kept. */
+  /** Returns the change with this id, or null if it is not stored. */
   get(id: number): ReadChange | null {
     const change = this.blockWith(id)?.changes.find((one) => one.id === id);
     return change === undefined ? null : { ...change, images: () => this.images(id) };
@@ -150,7 +150,7 @@ export class HistoryReader {
     }
   }
 
-  /** Those read last are at hand: changes that are looked at together stand in few blocks. */
+  /** Caches the most recently read blocks, because changes that are viewed together are usually in a few blocks. */
   private blockWith(id: number): WholeBlock | null {
     const held = this.blocks.find(({ changes }) => changes.some((change) => change.id === id));
     if (held !== undefined) return held;
@@ -160,13 +160,13 @@ export class HistoryReader {
     return block;
   }
 
-  /** From when on something is known; null before a recorder was level. */
+  /** The start of the history, or null before the recorder was first in sync. */
   get sinceMs(): number | null {
     const began = this.current().at(-1)?.segment.state('began') ?? null;
     return began === null ? null : Number(began);
   }
 
-  /** From when on something is known, and how much is kept; null before a recorder was level. */
+  /** Returns the start and the size of the history, or null before the recorder was first in sync. */
   kept(): { readonly sinceMs: number; readonly changes: number; readonly bytes: number } | null {
     const segments = this.current().map(({ segment }) => segment);
     const { sinceMs } = this;
@@ -178,7 +178,7 @@ export class HistoryReader {
     };
   }
 
-  /** Those of a kind, or the one with a key. A period may have begun in one file and ended in another. */
+  /** Returns the periods of a kind, or the one with a key. A period can span several files. */
   periods(kind: PeriodKind, key?: string): Period[] {
     const found = new Periods();
     for (const { segment } of this.current().reverse())
@@ -186,7 +186,7 @@ export class HistoryReader {
     return found.take();
   }
 
-  /** The last transaction whose changes are all here; null before the first. */
+  /** The last transaction whose changes are all stored, or null before the first. */
   get position(): bigint | null {
     for (const { segment } of this.current()) {
       const position = segment.state('position');

@@ -5,33 +5,33 @@ import type { Acl } from '@/lib/protocol/data';
 import type { PauseCause } from './budget';
 import type { HistoryBounds } from './writer';
 
-/** What the console says to a recorder's process, and hears from it. Zxids are hex text. */
+/** The messages between the console and a recorder process. Zxids are hex strings. */
 
 export interface RecorderSettings {
-  /** Its own: the tree in `tree`, the history in `changes`. */
+  /** The recorder's folder, with the tree in `tree` and the history in `changes`. */
   readonly folder: string;
-  /** Its id among the ensemble's servers, which none of these may have. */
+  /** The recorder's server id, which must differ from that of every member. */
   readonly serverId: number;
   readonly bounds: HistoryBounds;
-  /** How members speak with each other (sslQuorum); null where they do without TLS. */
+  /** The TLS settings for quorum connections (sslQuorum), or null without TLS. */
   readonly tls: RecorderTls | null;
-  /** Whom members let in (quorum.auth.serverRequireSasl); null where they ask nobody. */
+  /** The login for quorum connections (quorum.auth.serverRequireSasl), or null if none is required. */
   readonly sasl: RecorderLogin | RecorderTicket | null;
-  /** The largest request that members take. */
+  /** The largest request that members accept. */
   readonly juteMaxBufferBytes: number;
-  /** Of what was received and is not written yet: with more, the recorder leaves the leader for a while. */
+  /** The limit on data that is received but not written yet. Above it, the recorder disconnects for a while. */
   readonly queuedBytesMax?: number;
-  /** Replaces the length of the budget's first pause. */
+  /** Overrides the length of the budget's first pause. */
   readonly firstPauseMs?: number;
-  /** The console's socket that leads through its jump hosts or proxy; absent where the recorder connects by itself. */
+  /** The console's socket that relays through its jump hosts or proxy. Absent if the recorder connects directly. */
   readonly relay?: string;
 }
 
 /** PEM texts. */
 export interface RecorderTls {
-  /** Authorities that members' certificates come from. */
+  /** The CAs that issue the members' certificates. */
   readonly ca: string;
-  /** What members are shown; null where they ask for no certificate. The key is not encrypted. */
+  /** The client certificate, or null if members require none. The key is not encrypted. */
   readonly cert: string | null;
   readonly key: string | null;
   /** Whether a member's certificate must name the host that was dialled (ssl.quorum.hostnameVerification). */
@@ -44,87 +44,89 @@ export interface RecorderLogin {
   readonly password: string;
 }
 
-/** Members that ask for Kerberos let in whom they take for one of them: the host of the principal is in a server line. */
+/** With Kerberos, members accept only a principal whose host appears in a server line. */
 export interface RecorderTicket {
   readonly login: KerberosLogin;
-  /** What members are called. */
+  /** How the members' service principals are named. */
   readonly naming: ServiceNaming;
 }
 
 export type ToRecorder =
   | { readonly type: 'start'; readonly settings: RecorderSettings }
-  /** Where the leader that serves now takes learners in; empty while none is known. */
+  /** The addresses at which the current leader may accept learners. Empty while no leader is known. */
   | { readonly type: 'follow'; readonly leader: readonly Member[] }
   | WritesMessage
   | WatchMessage;
 
-/** What members report while the recorder receives a sync, in which the leader says nothing about its queue. */
+/** The members' write progress during a sync, when the leader itself reports nothing about its queue. */
 export interface WritesMessage {
   readonly type: 'writes';
   readonly zxid: string;
-  /** The size of the leader's last proposal; null where it is not known. */
+  /** The size of the leader's last proposal, or null if unknown. */
   readonly proposalBytes: number | null;
 }
 
-/** Which znodes somebody looks at, besides those named before: changes of these are told at once. */
+/** Updates the set of watched znodes, whose changes the recorder reports immediately. */
 export interface WatchMessage {
   readonly type: 'watch';
-  /** Comes back in `watched`; null where no answer is wanted. */
+  /** Echoed in the `watched` reply. Null if no reply is wanted. */
   readonly id: number | null;
   readonly nodes: readonly string[];
-  /** With all below them. */
   readonly subtrees: readonly string[];
   readonly ended: { readonly nodes: readonly string[]; readonly subtrees: readonly string[] };
 }
 
-/** Changes of one kind of one znode, which were made right after each other. */
+/** Consecutive changes of the same kind to one znode. */
 export interface ToldChange {
   readonly path: string;
   readonly kind: 'created' | 'deleted' | 'dataChanged' | 'childrenChanged' | 'aclChanged';
-  /** Of each, oldest first. */
+  /** One zxid per change, oldest first. */
   readonly zxids: readonly string[];
-  /** As the last one left it: the record of the protocol in base64. Null where there is no znode. */
+  /** The Stat after the last change, as a protocol record in base64. Null if the znode does not exist. */
   readonly stat: string | null;
-  /** Who may read the znode; null where everybody may. */
+  /** The znode's ACL, or null if everyone may read it. */
   readonly acl: readonly Acl[] | null;
 }
 
 /**
- * `waiting` for a leader to be named, `connecting`, `receiving` what is missing, `level` with the leader, or `behind` by more than may wait:
- * then it left until it has written what it has. It is `lagging` while changes reach the history late, and `paused` while it stays away
- * to protect the leader.
+ * - `waiting`: no leader is known yet.
+ * - `receiving`: syncing with the leader.
+ * - `level`: in sync.
+ * - `lagging`: changes reach the history late.
+ * - `behind`: the queue is full, so the recorder stays disconnected until it has written it.
+ * - `paused`: disconnected to protect the leader.
  */
 export type RecorderPhase =
   'waiting' | 'connecting' | 'receiving' | 'level' | 'lagging' | 'behind' | 'paused';
 
 export interface RecorderStatus {
   readonly phase: RecorderPhase;
-  /** Why it is not connected; null where it is, or never was. */
+  /** Why the recorder is disconnected. Null if it is connected, or has never been. */
   readonly reason: string | null;
   /** Whole seconds, while it is `receiving` or `lagging`. */
   readonly behindSeconds?: number;
   /** Present while it is `paused`. */
   readonly pause?: { readonly cause: PauseCause; readonly untilMs: number };
-  /** The last transaction in the history; null before the first. */
+  /** The last transaction in the history, or null before the first. */
   readonly zxid: string | null;
   readonly znodes: number;
-  /** The newest change; readers look for more when it grows. */
+  /** The id of the newest change. Readers check for more when it grows. */
   readonly newestId: number;
 }
 
 export type FromRecorder =
   | { readonly type: 'status'; readonly status: RecorderStatus }
-  /** Once a second, so that the console notices a process that hangs. */
+  /** Sent once a second, so that the console notices a hung process. */
   | { readonly type: 'alive' }
-  /** Sessions that began, so that somebody can note their clients' addresses while they are there. */
+  /** New sessions, so that the console can record their client addresses while they are connected. */
   | { readonly type: 'sessions'; readonly began: readonly { readonly id: string; readonly atMs: number }[] }
-  /** The Stats of what was named, nodes first, as of `zxid`. Null while the recorder is not level, so that it tells late. */
+  /** The requested Stats as of `zxid`, nodes first. Null while the recorder is not in sync and so reports late. */
   | {
       readonly type: 'watched';
       readonly id: number;
       readonly zxid: string;
       readonly stats: readonly (string | null)[] | null;
     }
-  /** `isMissed`: there were too many, and others are not told. */
+  /** `isMissed` means that there were too many changes, and some were omitted. */
   | { readonly type: 'changed'; readonly changes: readonly ToldChange[]; readonly isMissed: boolean }
   | { readonly type: 'failed'; readonly reason: string };

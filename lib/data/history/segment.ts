@@ -9,8 +9,8 @@ import { placesOf } from './places';
 import { removeSegment, unfinishedName } from './segments';
 
 /**
- * One file of the history: blocks of changes, and which places each has. A new file begins after a day or when one is large, and old ones are
- * deleted whole. Recent blocks are `open`: small, without places, and soon written again together.
+ * One history file, with blocks of changes and their lookup keys. A new file starts after a day or at a size limit, and
+ * old files are deleted whole. Recent blocks are `open`: they are small, have no keys, and are soon merged.
  */
 
 export const segmentMigrations: readonly string[] = [
@@ -27,18 +27,18 @@ export const segmentMigrations: readonly string[] = [
 export const kindsMask = (kinds: readonly RecordedKind[]): number =>
   kinds.reduce((mask, kind) => mask | (1 << recordedKinds.indexOf(kind)), 0);
 
-/** Which blocks may have what is asked for. */
+/** Selects the blocks that may contain matches. */
 export interface BlockQuery {
   /** Only changes with lower ids. */
   readonly before: number;
   readonly fromMs: number;
-  /** Before this moment. */
+  /** Exclusive. */
   readonly untilMs: number;
   /** A bit for each kind. */
   readonly kinds: number;
-  /** At least one place of each list. */
+  /** A block must have at least one lookup key of each list. */
   readonly places: readonly (readonly number[])[];
-  /** Of changes that have these places; others are left out. */
+  /** Filters the changes of matching blocks by path. */
   readonly isWanted: (path: string) => boolean;
 }
 
@@ -47,7 +47,7 @@ export interface FoundInBlock {
   readonly from: number;
   /** Oldest first. */
   readonly changes: readonly StoredChange[];
-  /** The block may have what was asked for, and cannot be read. */
+  /** The block may contain matches, but cannot be read. */
   readonly isDamaged: boolean;
 }
 
@@ -68,11 +68,11 @@ interface HeadRow {
   readonly head: Buffer;
 }
 
-/** Blocks whose places are read together. */
+/** The number of blocks whose filters are fetched with one query. */
 const lookedAtTogether = 200;
 const nothing = Buffer.alloc(0);
 
-/** Null where the block is damaged: the others can still be read. */
+/** Returns null if the block is damaged, so that the other blocks can still be read. */
 function ifWhole<Result>(read: () => Result): Result | null {
   try {
     return read();
@@ -92,7 +92,7 @@ export class Segment {
     this.chapters = new ChapterWriter(this.db);
   }
 
-  /** A new file that has this from its first moment on, whatever ends the process. */
+  /** Creates a file atomically with its initial state, so that a crash cannot leave an incomplete one. */
   static create(file: string, state: ReadonlyMap<string, string>, periods: readonly Period[] = []): Segment {
     const unfinished = unfinishedName(file);
     removeSegment(unfinished);
@@ -107,7 +107,6 @@ export class Segment {
 
   // --- writing ----------------------------------------------------------------------------------------------------
 
-  /** All or nothing. */
   together(work: () => void): void {
     this.db.transaction(work)();
   }
@@ -132,14 +131,14 @@ export class Segment {
     this.db.prepare('DELETE FROM blocks WHERE open = 1').run();
   }
 
-  /** Later changes are as if they had never been written. No block may have earlier ones too. */
+  /** Deletes the changes after `id`, which must be at a block boundary. */
   dropAfter(id: number): void {
     this.db.prepare('DELETE FROM blocks WHERE first > ?').run(id);
     this.db.prepare('DELETE FROM chapters WHERE last > ?').run(id);
     this.chapters.startAnew();
   }
 
-  /** Firsts of the blocks that are to be written again. */
+  /** Returns the first id of each open block. */
   openBlocks(): number[] {
     const rows = this.db.prepare('SELECT first FROM blocks WHERE open = 1 ORDER BY first').all();
     return (rows as { first: number }[]).map(({ first }) => first);
@@ -169,7 +168,7 @@ export class Segment {
     return readPeriods(this.db, kind, key);
   }
 
-  /** Ids and times of the oldest and the newest change; null without any. */
+  /** Returns the ids and times of the oldest and the newest change, or null if there are none. */
   span(): { first: number; last: number; fromMs: number; toMs: number; count: number } | null {
     const row = this.db
       .prepare(
@@ -180,7 +179,7 @@ export class Segment {
     return row.count === 0 ? null : row;
   }
 
-  /** Block by block, the newest first; the changes in each are oldest first. */
+  /** Yields blocks newest first. The changes in each block are oldest first. */
   *find(query: BlockQuery): Generator<FoundInBlock> {
     for (const span of spansToRead(this.db, query.places, query.before)) {
       if (this.isClosed) return;
@@ -199,7 +198,7 @@ export class Segment {
       const filter = Buffer.from(row.places);
       return row.open === 1 || places.every((some) => some.some((place) => mayHave(filter, place)));
     };
-    // Blocks may be written again, as fewer and longer ones, while the reader does something else.
+    // The writer may merge blocks while the reader is suspended.
     for (let below = to; !this.isClosed;) {
       const some = rows.all(below, from, fromMs, untilMs, kinds) as PlacesRow[];
       let isAsListed = true;
@@ -219,7 +218,7 @@ export class Segment {
     }
   }
 
-  /** The block that has this change; null where it is gone or damaged. */
+  /** Returns the block with this change, or null if it is deleted or damaged. */
   blockWith(id: number): WholeBlock | null {
     const row = this.db
       .prepare('SELECT open, head, body FROM blocks WHERE first <= ? AND last >= ? LIMIT 1')
@@ -229,7 +228,7 @@ export class Segment {
     return ifWhole(() => ({ changes: readHead(row.head, packed), body: readBody(row.body, packed) }));
   }
 
-  /** On the disk, with what SQLite has not moved into the file yet. */
+  /** The size on disk, including the write-ahead log. */
   get bytes(): number {
     return [this.file, `${this.file}-wal`].reduce(
       (sum, file) => sum + (statSync(file, { throwIfNoEntry: false })?.size ?? 0),
@@ -237,7 +236,7 @@ export class Segment {
     );
   }
 
-  /** Nothing more is written: what SQLite keeps beside the file goes into it. */
+  /** Checkpoints the write-ahead log and closes the file, after the last write. */
   finish(): void {
     this.db.prepare('PRAGMA wal_checkpoint(TRUNCATE)').all();
     this.close();

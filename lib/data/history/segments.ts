@@ -1,14 +1,14 @@
 import { readdirSync, renameSync, rmSync } from 'node:fs';
 import path from 'node:path';
 
-/** The files of a history, named by the first id that they may have. */
+/** A history's files are named after the lowest id that they may contain. */
 
 const namePattern = /^changes-(\d{16})\.db$/;
 
 export const segmentFile = (folder: string, first: number): string =>
   path.join(folder, `changes-${String(first).padStart(16, '0')}.db`);
 
-/** Oldest first; none where there is no folder. */
+/** Returns the files oldest first, or none if the folder does not exist. */
 export function listSegments(folder: string): { readonly file: string; readonly first: number }[] {
   let names: string[];
   try {
@@ -31,10 +31,10 @@ export function removeSegment(file: string): void {
   for (const end of ends) rmSync(`${file}${end}`, { force: true });
 }
 
-/** A file appears under its name only when it has what every file has. */
+/** A file has this temporary name until its initial state is written. */
 export const unfinishedName = (file: string): string => `${file}.new`;
 
-/** Under a name that nobody reads, for whoever wants to look at it. */
+/** Renames a damaged file, so that readers ignore it and an operator can still inspect it. */
 export function setAside(file: string): void {
   renameSync(file, `${file}.damaged`);
   removeSegment(file);

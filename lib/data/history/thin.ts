@@ -1,15 +1,16 @@
 import type { KeptDraft } from './changes';
 
 /**
- * A path that is written all the time loses most of its values. Within a minute, and between two changes of another kind, it keeps each
- * session's first and last write. It also keeps the write with which the last session took over, because undoing that session returns to it.
+ * Drops most values of a frequently written path. Within a minute, and between two changes of another kind, it keeps
+ * each session's first and last write. It also keeps the write with which the last session took over, because undoing
+ * that session returns to it.
  */
 
-/** So many writes of a path within a minute are kept as they are: somebody who corrects a value finds each version again. */
+/** Up to this many writes per path and minute are all kept, so a user who corrects a value finds every version. */
 const writesMax = 10;
 const minuteMs = 60_000;
 
-/** Without any such path, which is the rule, nothing else is to be done. */
+/** The fast check: usually no path is busy, and there is nothing to thin. */
 function hasBusyPath(changes: readonly KeptDraft[]): boolean {
   const writes = new Map<string, number>();
   return changes.some(({ kind, path }) => {
@@ -22,7 +23,7 @@ function hasBusyPath(changes: readonly KeptDraft[]): boolean {
 
 const minuteOf = ({ path, atMs }: KeptDraft): string => `${Math.floor(atMs / minuteMs)} ${path}`;
 
-/** Writes that follow each other on a busy path. */
+/** Returns the runs of consecutive writes to busy paths. */
 function busyRuns(changes: readonly KeptDraft[]): KeptDraft[][] {
   const totals = new Map<string, number>();
   const open = new Map<string, KeptDraft[]>();
@@ -52,7 +53,7 @@ function keptOf(run: readonly KeptDraft[]): Set<KeptDraft> {
   return new Set([...first.values(), ...last.values(), takeover]);
 }
 
-/** `leftOut` hears of each write that is dropped. The next one of its path counts it. */
+/** Calls `leftOut` for each dropped write. The next kept write of the same path counts it in `thinned`. */
 export function thinned(
   changes: readonly KeptDraft[],
   leftOut: (write: KeptDraft) => void = () => undefined,
@@ -80,6 +81,6 @@ export function thinned(
 function counting(write: KeptDraft, dropped: readonly KeptDraft[]): KeptDraft {
   if (dropped.length === 0) return write;
   const count = dropped.reduce((sum, one) => sum + one.thinned + 1, write.thinned);
-  // What was left out reaches back to the change before.
+  // The dropped writes cover the time back to the previous change.
   return { ...write, thinned: count, sinceMs: null };
 }

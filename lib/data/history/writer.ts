@@ -10,8 +10,8 @@ import { listSegments, removeSegment, segmentFile, setAside } from './segments';
 import { thinned } from './thin';
 
 /**
- * Writes the history: what was just recorded as it is, and after a minute thinned, packed and listed by its places. Whatever `flush` returned
- * from survives the end of the process, together with how far in the ensemble's history it reaches.
+ * Writes the history. New changes are written as they are; after a minute they are thinned, compressed and indexed.
+ * Once `flush` returns, the changes and the position (zxid) survive the end of the process.
  */
 
 export interface HistoryBounds {
@@ -19,37 +19,37 @@ export interface HistoryBounds {
   readonly bytes: number;
 }
 
-/** Changes of a block that is packed: what is unpacked to find one of them. */
+/** The limits of a packed block, which must be inflated whole to read one change. */
 const blockChangesMax = 1_000;
 const blockBytesMax = 1 << 20;
-/** Of what is not packed yet. */
+/** The limits on changes that are not packed yet. */
 const openChangesMax = 16_384;
 const openBytesMax = 8 << 20;
-/** So many at once are packed at once, instead of being written twice. */
+/** A batch of this size is packed immediately, to avoid writing it twice. */
 const burst = 4_096;
-/** Fewer than these may wait longer than a minute. */
+/** Fewer changes than this may stay unpacked for longer than a minute. */
 const worthPacking = 1_000;
 const minuteMs = 60_000;
 const openAgeMaxMs = 60 * minuteMs;
 const dayMs = 24 * 60 * minuteMs;
-/** A file is deleted as a whole, so that it must be a small part of what is kept. */
+/** Files are deleted whole, so each must be a small share of the size limit. */
 const segmentShare = 1 / 16;
-/** While nothing changes, that it does not is written so often. */
+/** How often the `known` time is written while nothing changes. */
 const knownEveryMs = 5_000;
 
 const bytesOf = ({ before, after, path }: ChangeDraft): number =>
   200 + path.length + (before?.data?.length ?? 0) + (after?.data?.length ?? 0);
 
-/** What a file's own state has. */
+/** The keys of a file's `state` table. */
 const state = {
-  /** When the file was made. */
+  /** When the file was created. */
   made: 'made',
-  /** From when on the history has everything; missing before the recorder first had a tree. */
+  /** The time from which the history is complete. Missing until the recorder first has a tree. */
   began: 'began',
   position: 'position',
-  /** Until when it is known that there were no other changes. */
+  /** The time up to which the history is known to be complete. */
   known: 'known',
-  /** Changes behind this id are taken back unless their end was written. */
+  /** Changes after this id are rolled back, unless a flush commits them. */
   tentative: 'tentative',
   /** The console's clock minus the leader's. */
   offset: 'offset',
@@ -57,22 +57,22 @@ const state = {
 
 export class HistoryWriter {
   readonly clock: LeaderClock;
-  /** Noted and not written. */
+  /** Periods that are not written yet. */
   private readonly periods = new Periods();
-  /** While watches record. */
+  /** The open `watch` period, while changes are recorded with watches. */
   private watch: Period | null;
   private segment: Segment;
   private lastId: number;
-  /** Recorded and not written. */
+  /** Changes that are not written yet. */
   private pending: ChangeDraft[] = [];
   private pendingBytes = 0;
-  /** Written and not packed, oldest first. */
+  /** Changes that are written but not packed, oldest first. */
   private open: KeptDraft[] = [];
   private openBytes = 0;
   private madeMs: number;
   private written: { position: bigint; knownMs: number } | null;
   private isTentative = false;
-  /** Of earlier files, which change no more. */
+  /** The cached size and end time of earlier files, which no longer change. */
   private readonly closed = new Map<string, { readonly bytes: number; readonly toMs: number }>();
 
   constructor(
@@ -80,7 +80,7 @@ export class HistoryWriter {
     private readonly bounds: HistoryBounds,
     private readonly nowMs: () => number = Date.now,
   ) {
-    // It has values that ACLs hide.
+    // The history contains values that ACLs protect.
     mkdirSync(folder, { recursive: true });
     chmodSync(folder, 0o700);
     const newest = newestReadable(folder);
@@ -100,17 +100,16 @@ export class HistoryWriter {
     return new Map([[state.made, String(this.nowMs())]]);
   }
 
-  /** The transaction up to which the history has everything; null for a new one. */
+  /** The transaction up to which the history is complete, or null for a new history. */
   get position(): bigint | null {
     return this.written?.position ?? null;
   }
 
-  /** The last moment of which everything is known; null for a new history. */
+  /** The time up to which the history is complete, or null for a new history. */
   get knownMs(): number | null {
     return this.written?.knownMs ?? null;
   }
 
-  /** The newest id, by which readers know that there is more. */
   get newestId(): number {
     return this.lastId;
   }
@@ -124,12 +123,12 @@ export class HistoryWriter {
     this.pendingBytes += bytesOf(change);
   }
 
-  /** It is written with the next `flush`. */
+  /** Queues a period for the next `flush`. */
   note(period: Period): void {
     this.periods.add(period);
   }
 
-  /** The subtrees that watches record; null where a leader is followed. */
+  /** The subtrees that are recorded with watches, or null if the recorder follows a leader. */
   get watched(): readonly string[] | null {
     return this.watch && watchedRoots(this.watch);
   }
@@ -146,7 +145,7 @@ export class HistoryWriter {
     if (this.watch !== null) this.note(this.watch);
   }
 
-  /** `position` is the last transaction whose changes were added, and there were no others until `untilMs`. */
+  /** `position` is the last transaction whose changes were added. The history is complete up to `untilMs`. */
   flush(position: bigint, untilMs = this.nowMs()): void {
     const { written } = this;
     const knownMs = Math.max(untilMs, written?.knownMs ?? 0);
@@ -166,7 +165,7 @@ export class HistoryWriter {
     this.written = { position, knownMs };
   }
 
-  /** What is added from now on counts only once `flush` returned. */
+  /** Changes added from now on are committed only by the next `flush`. */
   beginTentative(): void {
     this.segment.together(() => {
       this.write();
@@ -176,12 +175,12 @@ export class HistoryWriter {
     this.isTentative = true;
   }
 
-  /** Writes what was added so far, for want of memory. */
+  /** Writes the pending changes to free memory. */
   spill(): void {
     this.segment.together(() => this.write());
   }
 
-  /** What was added since `beginTentative` never was. */
+  /** Discards the changes that were added since `beginTentative`. */
   takeBack(): void {
     this.pending = [];
     this.pendingBytes = 0;
@@ -207,7 +206,7 @@ export class HistoryWriter {
     else this.segment.add(added, true);
   }
 
-  /** Where a few paths are written all the time, leaving out most of it is enough. */
+  /** If only a few paths are busy, thinning is enough. Otherwise the changes are packed. */
   private makeRoom(): void {
     this.setOpen(this.thinned(this.open));
     if (this.open.length > worthPacking || this.openBytes > openBytesMax / 2) return this.pack(Infinity);
@@ -241,7 +240,7 @@ export class HistoryWriter {
     return { id: this.lastId, kind, path, atMs, zxid, session, sinceMs, before, after, thinned: count };
   }
 
-  /** Once in a while: packs whole minutes, begins a new file, and deletes what is too old or too much. */
+  /** Periodic maintenance: packs completed minutes, rotates the file, and deletes files beyond the age or size limit. */
   tidy(): void {
     if (this.isTentative) return;
     const nowMs = this.nowMs();
@@ -253,7 +252,7 @@ export class HistoryWriter {
     this.forget(nowMs);
   }
 
-  /** What was recorded before `untilMs`, in place of the open blocks. */
+  /** Replaces the open blocks with packed ones for the changes before `untilMs`. */
   private pack(untilMs: number): void {
     const later = this.open.findIndex(({ atMs }) => atMs >= untilMs);
     const ripe = later < 0 ? this.open : this.open.slice(0, later);
@@ -312,13 +311,13 @@ export class HistoryWriter {
 
 const damageCodes: readonly unknown[] = ['SQLITE_CORRUPT', 'SQLITE_NOTADB'];
 
-/** One that SQLite cannot read is set aside: the history goes on from the one before, with a gap. */
+/** Sets corrupt files aside. The history then continues from the previous file, with a gap. */
 function newestReadable(folder: string): { readonly segment: Segment; readonly first: number } | null {
   for (const { file, first } of listSegments(folder).reverse()) {
     try {
       const segment = new Segment(file);
       if (segment.state(state.made) !== null) return { segment, first };
-      // A reader made it while the writer deleted it.
+      // A reader recreated the file while the writer was deleting it.
       segment.close();
       removeSegment(file);
     } catch (error) {
@@ -343,7 +342,7 @@ function* inBlocks(changes: readonly KeptDraft[]): Generator<KeptDraft[]> {
   if (block.length > 0) yield block;
 }
 
-/** Changes that an earlier process wrote and did not pack; none where they are damaged. */
+/** Returns the changes that an earlier process wrote but did not pack, or none if they are damaged. */
 function readAgain(segment: Segment, first: number): KeptDraft[] {
   const found = segment.blockWith(first);
   if (found === null) return [];

@@ -15,19 +15,19 @@ import { ReentrantLock } from '@/lib/recipes/reentrant-lock';
 import { Semaphore } from '@/lib/recipes/semaphore';
 import { ensurePath } from '@/lib/recipes/waiting';
 
-/** One short story a recipe, told line by line. Each needs sessions of its own, as processes of their own would have. */
+/** One short example per recipe. Each opens several sessions, as separate processes would. */
 
 export interface ExampleContext {
-  /** A client with its session. */
+  /** Returns a connected client with its own session. */
   open(): Promise<ZooKeeperClient>;
   say(line: string): void;
-  /** Where the example's nodes are; removed by whoever runs it. */
+  /** The parent of the example's znodes. The caller deletes it. */
   readonly root: string;
 }
 
 const bytes = (text: string): Buffer => Buffer.from(text);
 
-/** Resolves when `told` was called with something that `isIt` accepts. */
+/** `seen` resolves when `told` is called with a value that `isIt` accepts. */
 function awaited<Value>(isIt: (value: Value) => boolean): {
   told: (value: Value) => void;
   seen: Promise<void>;
@@ -44,7 +44,7 @@ async function configuration({ open, say, root }: ExampleContext): Promise<void>
   const subscription = new Configuration(service, path).subscribe((published) => {
     if (published === null) return;
     const text = published.data.toString();
-    say(`the service is told: ${text}`);
+    say(`the service receives: ${text}`);
     told(text);
   });
   const config = new Configuration(operator, path);

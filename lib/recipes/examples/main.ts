@@ -3,11 +3,11 @@ import { parseConnectionString, type ConnectionString } from '@/lib/base/connect
 import { ZooKeeperClient } from '@/lib/client/client';
 import { examples } from './examples';
 
-/** `npm run example -- NAME`: a recipe at work on a running ensemble, below a node of its own. */
+/** `npm run example -- NAME` runs a recipe on a live ensemble, under a temporary znode. */
 
 const sessionTimeoutMs = 10_000;
 
-/** The library's own error for arguments repeats the text, which may have a password. */
+/** Throws a plain Error, because commander's InvalidArgumentError repeats the text, which may contain a password. */
 function members(text: string): ConnectionString {
   const parsed = parseConnectionString(text);
   if (typeof parsed === 'string') throw new Error(`--connect: ${parsed}`);
@@ -23,7 +23,7 @@ async function removeBelow(client: ZooKeeperClient, path: string): Promise<void>
 
 async function main(): Promise<void> {
   const command = new Command('example')
-    .description('Runs a recipe on a running ensemble and tells what happens.')
+    .description('Runs a recipe on a running ensemble and prints what happens.')
     .addArgument(new Argument('<name>', 'which recipe').choices(Object.keys(examples)))
     .option('--connect <members>', 'host:port,host:port/chroot', members, members('127.0.0.1:2181'))
     .parse();

@@ -9,7 +9,7 @@ spec:
   ports:
     - { name: http, port: 3000 }
 ---
-# A second fence for a console that listens on more than its own pod. It needs a network plugin that enforces policies.
+# Extra protection if the console listens beyond its own pod. It needs a network plugin that enforces policies.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -49,7 +49,7 @@ spec:
           imagePullPolicy: IfNotPresent
           args: [zoodeck]
           env:
-            # The console has no login, so it listens inside of its pod only. `kubectl port-forward` leads there.
+            # No login is configured, so the console listens only inside its pod. Use `kubectl port-forward`.
             - { name: ZOODECK_HOST, value: 127.0.0.1 }
             - name: ZOODECK_CONNECT
               value: >-

@@ -5,7 +5,7 @@ metadata:
   name: zookeeper
   labels: { app.kubernetes.io/name: zookeeper }
 spec:
-  # Clients connect to zookeeper:2181 and reach members that serve.
+  # Clients connect to zookeeper:2181 and reach only ready members.
   selector: { app.kubernetes.io/name: zookeeper }
   ports:
     - { name: client, port: 2181 }
@@ -44,7 +44,7 @@ metadata:
 spec:
   serviceName: zookeeper-members
   replicas: 3
-  # The pods are zookeeper-1 to zookeeper-3, because 0 is no server id.
+  # The pods are zookeeper-1 to zookeeper-3, because server ids start at 1 here.
   ordinals: { start: 1 }
   # The first member cannot serve before the second one runs. Updates still go one by one, and wait for each member.
   podManagementPolicy: Parallel
@@ -84,7 +84,7 @@ spec:
                 server.2=zookeeper-2.zookeeper-members:2888:3888;2181
                 server.3=zookeeper-3.zookeeper-members:2888:3888;2181
             - name: ZOO_CFG_EXTRA
-              # A pod's own name can still lead to the address that it had before.
+              # A pod's own name may still resolve to its previous address.
               value: quorumListenOnAllIPs=true
             - name: ZOO_4LW_COMMANDS_WHITELIST
               value: mntr,conf,envi,hash,cons,dump
@@ -97,7 +97,7 @@ spec:
             - { name: quorum, containerPort: 2888 }
             - { name: election, containerPort: 3888 }
             - { name: admin, containerPort: 8080 }
-          # Loading a large snapshot takes its time.
+          # Loading a large snapshot can take minutes.
           startupProbe:
             exec: { command: [zkProbe, --alive] }
             periodSeconds: 2

@@ -2,16 +2,16 @@ import type { Acl, Stat } from '@/lib/protocol/data';
 import { formatSessionId } from '@/lib/protocol/session-id';
 import { formatZxid } from '@/lib/protocol/zxid';
 
-/** What a command gives, in the three forms it can be shown in. */
+/** A command's result, which can be printed as text, as a table or as JSON. */
 
 export type Value = string | number | boolean | null | readonly Value[] | { readonly [name: string]: Value };
 
 export interface Answer {
   /** As Apache's shell prints it; null prints nothing. */
   readonly text: string | null;
-  /** The same for programs: ids as hex text. Null where there is nothing to say. */
+  /** The result for programs, with ids as hex strings. Null if there is none. */
   readonly value: Value;
-  /** Said beside the answer, to standard error. */
+  /** An extra message for standard error. */
   readonly notice?: string;
 }
 
@@ -39,7 +39,7 @@ export function statValue(stat: Stat): Record<string, Value> {
 export const aclValue = (acl: readonly Acl[]): Value =>
   acl.map(({ scheme, id, perms }) => ({ scheme, id, perms }));
 
-/** Text where the bytes are UTF-8, base64 under a name of its own where they are not. */
+/** Returns `data` for valid UTF-8, and `dataBase64` otherwise. */
 export function dataValue(data: Buffer | null): Record<string, Value> {
   if (data === null) return { data: null };
   const text = data.toString('utf8');
@@ -81,7 +81,7 @@ function table(value: Value): string {
   return cell(value);
 }
 
-/** Null prints nothing. */
+/** Returns null if there is nothing to print. */
 export function shown({ text, value }: Answer, output: Output): string | null {
   if (output === 'text') return text;
   if (value === null) return null;

@@ -12,9 +12,8 @@ import { keyOptions, trusted } from '@/server/transport/tls-stores';
 import { CommandError } from '@/lib/shell/words';
 
 /**
- * How the shell reaches a TLS port, in the properties of Apache's client: `zookeeper.client.secure=true` and the stores,
- * in a file (`-client-configuration`) or behind -D in CLIENT_JVMFLAGS, as zkCli.sh takes them. And as whom it authenticates by
- * SASL there.
+ * The shell's TLS and SASL settings, in the properties of Apache's client, such as `zookeeper.client.secure=true`. As
+ * with zkCli.sh, they come from a file (`-client-configuration`) or from -D flags in CLIENT_JVMFLAGS.
  */
 
 type Environment = Readonly<Record<string, string | undefined>>;
@@ -35,7 +34,7 @@ function clientProperties(file: string | null, environment: Environment): Map<st
   return properties;
 }
 
-/** null where no such store is named. The content tells its type. */
+/** Returns null if the store is not configured. Its real type is detected from its content. */
 function storeOf(properties: ReadonlyMap<string, string>, name: string): StoreConfig | null {
   const of = (field: string): string => properties.get(`${prefix}ssl.${name}.${field}`) ?? '';
   const location = of('location');
@@ -45,8 +44,8 @@ function storeOf(properties: ReadonlyMap<string, string>, name: string): StoreCo
 }
 
 /**
- * As whom to authenticate by SASL: what section Client of the JAAS file says, or the one that zookeeper.sasl.clientconfig
- * names. Null where no JAAS file is given, or zookeeper.sasl.client=false. Throws a CredentialsError.
+ * Returns the SASL login from the JAAS file's Client section, or the one that zookeeper.sasl.clientconfig names.
+ * Returns null without a JAAS file, or with zookeeper.sasl.client=false. Throws a CredentialsError.
  */
 export function clientSasl(file: string | null, environment: Environment): Login | KerberosClient | null {
   const properties = clientProperties(file, environment);
@@ -56,7 +55,7 @@ export function clientSasl(file: string | null, environment: Environment): Login
   return 'secret' in login ? new KerberosClient(login, namingOf(properties)) : login;
 }
 
-/** What members are called in Kerberos. */
+/** Returns how the members' Kerberos principals are named. */
 function namingOf(properties: ReadonlyMap<string, string>): ServiceNaming {
   const of = (name: string): string | null => properties.get(`${prefix}${name}`) ?? null;
   const canonicalize = of('sasl.client.canonicalize.hostname') ?? of('sasl.client.allowReverseDnsLookup');

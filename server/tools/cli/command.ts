@@ -14,7 +14,7 @@ export async function statOf(client: ZooKeeperClient, path: string, watch: boole
   return value;
 }
 
-/** The znode and all below it, level by level, each level sorted; a znode that goes meanwhile is left out. */
+/** Lists a subtree breadth-first, with siblings sorted. Does not descend into a znode that is deleted meanwhile. */
 export async function subtree(client: ZooKeeperClient, root: string): Promise<string[]> {
   const paths = [root];
   for (let from = 0; from < paths.length;) {

@@ -8,7 +8,7 @@ import { quotaCommands } from './quota-commands';
 import { config, reconfig } from './reconfig';
 import { watchCommands } from './watch-commands';
 
-/** Every command that asks a server for something. */
+/** The commands that run against a server. */
 
 async function whoami(client: ZooKeeperClient): Promise<Answer> {
   const { value } = await client.whoAmI();
@@ -16,7 +16,7 @@ async function whoami(client: ZooKeeperClient): Promise<Answer> {
   return { text: ['Auth scheme: User', ...lines].join('\n'), value };
 }
 
-/** Sent to the server at once and again after every new connection. */
+/** The credentials are sent at once, and again after each reconnection. */
 function addAuth(client: ZooKeeperClient, given: Arguments): Promise<Answer> {
   client.addAuthInfo(given.operands[0]!, Buffer.from(given.operands[1] ?? ''));
   return Promise.resolve(nothing);

@@ -3,8 +3,8 @@ import os from 'node:os';
 import path from 'node:path';
 
 /**
- * The lines of earlier runs, for the arrow keys: a file that only its owner reads. Lines with credentials are not kept,
- * and a file that cannot be read or written costs nothing but the history.
+ * The shell's history file, readable only by its owner. Lines with credentials are not saved, and read or write errors
+ * are ignored.
  */
 
 type Environment = Readonly<Record<string, string | undefined>>;
@@ -42,6 +42,6 @@ export function saveHistory(file: string, lines: readonly string[]): void {
       .map((line) => `${line}\n`);
     fs.writeFileSync(file, text.join(''), { mode: 0o600 });
   } catch {
-    // A home that is read-only has no history.
+    // With a read-only home folder, there is no history.
   }
 }

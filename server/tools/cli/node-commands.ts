@@ -7,11 +7,11 @@ import type { Arguments } from '@/lib/shell/words';
 import { aclValue, dataValue, nothing, statValue, type Answer } from './answer';
 import { outstandingMax, statOf, subtree } from './command';
 
-/** The commands about znodes. The forms of ZooKeeper 3.4, with positions instead of options, go on working. */
+/** The znode commands. ZooKeeper 3.4's positional arguments still work. */
 
 const list = (names: readonly string[]): string => `[${names.join(', ')}]`;
 
-/** `ls path watch` of old: the notice that Apache gives, and whether a watch is wanted. */
+/** Handles the old `ls path watch` form: returns whether to watch, and Apache's deprecation notice. */
 function oldWatch(given: Arguments, old: string, current: string): { watch: boolean; notice?: string } {
   const isOld = given.operands.length > 1;
   const watch = isOld || given.flags.has('w');
@@ -86,7 +86,7 @@ async function deleteAll(client: ZooKeeperClient, given: Arguments): Promise<Ans
   const atOnce = Math.max(1, Math.min(asked, outstandingMax));
   const paths = (await subtree(client, pathOf(given))).reverse();
   for (let from = 0; from < paths.length; from += atOnce) {
-    // One connection keeps their order, so children go before their parents.
+    // Requests on one connection keep their order, so children are deleted before their parents.
     await Promise.all(
       paths.slice(from, from + atOnce).map(async (path) => {
         try {

@@ -17,7 +17,7 @@ import { fieldOf, limitOf, pathOf } from '@/lib/shell/operands';
 import { nothing, type Answer, type Value } from './answer';
 import { subtree } from './command';
 
-/** Quotas are znodes below /zookeeper/quota that clients keep in order: one on a path from the root down, no more. */
+/** Quotas are znodes under /zookeeper/quota that clients maintain. Each branch of the tree may have only one. */
 
 const limitsValue = ({ count, bytes, countHard, bytesHard }: Limits): Record<string, Value> => ({
   count,
@@ -35,7 +35,7 @@ async function textAt(client: ZooKeeperClient, path: string): Promise<string | n
   }
 }
 
-/** Creates the znode and what is missing above it. */
+/** Creates the znode and its missing ancestors. */
 async function createWhole(client: ZooKeeperClient, path: string, data: Buffer | null): Promise<void> {
   const parts = path.split('/').slice(1);
   for (let depth = 1; depth <= parts.length; depth += 1) {
@@ -48,7 +48,7 @@ async function createWhole(client: ZooKeeperClient, path: string, data: Buffer |
   }
 }
 
-/** Refuses a quota above or below another, of which the server counts only one. */
+/** Rejects a quota above or below another one, because the server would count only one of them. */
 async function checkBranch(client: ZooKeeperClient, path: string): Promise<void> {
   for (let at = path.slice(0, path.lastIndexOf('/')); at !== ''; at = at.slice(0, at.lastIndexOf('/')))
     if ((await client.exists(limitsPath(at))).value !== null)
@@ -87,7 +87,7 @@ async function setQuota(client: ZooKeeperClient, given: Arguments): Promise<Answ
   return { text: exceeded === '' ? null : exceeded, value: limitsValue(limits) };
 }
 
-/** A line for what is over its soft or hard limit already. */
+/** Returns a warning for each limit that is already exceeded. */
 function exceededText(limits: Limits, used: Limits): string {
   const isOver = (limit: number, now: number): boolean => limit > -1 && limit < now;
   const line = (what: string, now: number): string =>
@@ -114,7 +114,7 @@ async function listQuota(client: ZooKeeperClient, given: Arguments): Promise<Ans
   };
 }
 
-/** Removes what is left empty between a quota that went and the root of quotas. */
+/** Deletes the empty ancestors of a removed quota, up to the quota root. */
 async function trim(client: ZooKeeperClient, from: string): Promise<void> {
   for (let at = from; at.length > quotaRoot.length; at = at.slice(0, at.lastIndexOf('/'))) {
     try {

@@ -8,7 +8,7 @@ import { CommandError, type Arguments } from '@/lib/shell/words';
 import { usageOf } from '@/lib/shell/grammar';
 import { dataValue, statValue, type Answer } from './answer';
 
-/** The members of the ensemble: `config` shows them, `reconfig` changes them. Versions are hexadecimal, as Apache's. */
+/** `config` shows the ensemble's members, and `reconfig` changes them. Versions are hexadecimal, as in Apache. */
 
 interface Config {
   readonly data: Buffer | null;
@@ -27,7 +27,7 @@ export async function config(client: ZooKeeperClient, given: Arguments): Promise
   return answer({ ...value, data: Buffer.from(clientAddresses(value.data?.toString('utf8') ?? '')) }, given);
 }
 
-/** The version and where clients are taken in, `host:port` with commas between. */
+/** Returns the version and the comma-separated client addresses. */
 function clientAddresses(text: string): string {
   const { servers } = parseQuorumText(text);
   const version = /^version=(.*)$/m.exec(text)?.[1] ?? '';

@@ -9,8 +9,8 @@ import { runCommand } from './commands';
 import { historyMax, isKept, loadHistory, saveHistory } from './history';
 
 /**
- * The interactive shell: a prompt with the server and the session's state, history, completion of commands and paths.
- * Fed from a pipe it runs the lines one after another without a prompt, and its exit code tells whether all succeeded.
+ * The interactive shell, with a status prompt, history, and completion of commands and paths. With piped input it shows
+ * no prompt, and its exit code reports whether all lines succeeded.
  */
 
 const ownCommands: Readonly<Record<string, string>> = {
@@ -24,7 +24,7 @@ const ownCommands: Readonly<Record<string, string>> = {
 };
 const completionsMax = 500;
 
-/** Command names, or the children of the path begun, that fit the end of the line. */
+/** Completes the last word of the line as a command name or a path. */
 export async function complete(client: ZooKeeperClient, line: string): Promise<[string[], string]> {
   const word = /\S*$/.exec(line)![0];
   if (word === line) {
@@ -54,11 +54,11 @@ export function helpText(): string {
 export interface ShellOptions {
   readonly server: string;
   readonly output: Output;
-  /** Opens a session to another server; throws a CommandError for an address that is none. */
+  /** Opens a session to a server. Throws a CommandError for an invalid address. */
   readonly open: (server: string) => ZooKeeperClient;
   readonly print: (text: string) => void;
   readonly complain: (text: string) => void;
-  /** Where lines are kept over runs; null keeps none. */
+  /** Null disables the saved history. */
   readonly historyFile: string | null;
 }
 
@@ -79,7 +79,6 @@ export class Shell {
     this.listenTo(this.client);
   }
 
-  /** The session that stands now. */
   get session(): ZooKeeperClient {
     return this.client;
   }
@@ -135,7 +134,7 @@ export class Shell {
     });
   }
 
-  /** Watches fire whenever they do: their lines go above the prompt, which is drawn again. */
+  /** Prints watch events as they arrive, and redraws the prompt below them. */
   private listenTo(client: ZooKeeperClient): void {
     const { print, complain, output } = this.options;
     client.onWatch(({ type, path }) => {

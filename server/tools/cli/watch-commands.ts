@@ -4,7 +4,7 @@ import { pathOf, watchKindOf, watchModeOf } from '@/lib/shell/operands';
 import type { Arguments } from '@/lib/shell/words';
 import { nothing, type Answer } from './answer';
 
-/** Persistent watches, and the end of any. */
+/** The commands that add persistent watches and remove watches. */
 
 async function addWatch(client: ZooKeeperClient, given: Arguments): Promise<Answer> {
   const mode = watchModeOf(given);

@@ -16,7 +16,7 @@ import { reachCluster, type ReachOptions } from './cluster-client';
 import type { LineOutput } from './output';
 import { counted, Progress } from './progress';
 
-/** `zkData backup` and `zkData check-backup`: what the console's schedules do, for cron and Kubernetes. */
+/** `zkData backup` and `zkData check-backup`: the console's scheduled backups, for cron and Kubernetes. */
 
 export interface BackupOptions extends ReachOptions {
   readonly folder?: string;
@@ -26,7 +26,7 @@ export interface BackupOptions extends ReachOptions {
   readonly name: string;
 }
 
-/** The same for each run with the same words, so that it finds its files again. */
+/** A stable id for runs with the same arguments, by which they find their earlier files. */
 function markOf(server: string, { name }: BackupOptions, paths: readonly string[]): string {
   return createHash('sha256')
     .update(JSON.stringify([server, name, paths]))
@@ -41,7 +41,7 @@ async function dropSurplus(folder: string, mark: string, keep: number, out: Line
   }
 }
 
-/** Writes to where it was asked for; returns the file's name, or null for standard output. */
+/** Writes the backup. Returns the file's name, or null for standard output. */
 async function write(
   options: BackupOptions,
   owner: BackupOwner,
@@ -59,7 +59,7 @@ async function write(
   return file!;
 }
 
-/** Returns what was written, and what could not be read. */
+/** Returns how many znodes were written, and how many could not be read. */
 export async function runBackup(
   given: readonly string[],
   options: BackupOptions,
@@ -112,7 +112,7 @@ export interface CheckOptions {
 
 const hourMs = 3_600_000;
 
-/** Reads backups to their ends; returns how many are damaged, or too old. */
+/** Reads backups completely. Returns the number of damaged files, plus locations without a recent backup. */
 export async function runCheckBackup(
   places: readonly string[],
   { maxAgeHours }: CheckOptions,

@@ -9,16 +9,16 @@ import { runApply, type ApplyOptions } from './plan-commands';
 import { counted } from './progress';
 import { runRestore, type RestoreOptions } from './restore-cluster';
 
-/** The commands of zkData that speak to a running cluster: backup, restore, check-backup. */
+/** The zkData commands for backups and plans: backup, restore, apply and check-backup. */
 
 export interface CommandShell {
   readonly out: LineOutput;
   readonly complain: (sentence: string) => void;
-  /** Called where something is not as it should be. */
+  /** Sets the exit code for a failed check or an incomplete result. */
   readonly wrong: () => void;
 }
 
-/** As the console's: a small part of what a member serves. */
+/** The console's default too: a small share of a member's capacity. */
 const paceDefault = 8_000;
 
 function wholeNumber(text: string): number {
@@ -26,7 +26,7 @@ function wholeNumber(text: string): number {
   return Number(text);
 }
 
-/** Failures of disks and members as sentences. */
+/** Converts disk and ZooKeeper errors into readable messages. */
 async function told(work: () => Promise<void>): Promise<void> {
   try {
     await work();
@@ -44,9 +44,9 @@ function reaching(
   return command
     .option('-s, --server <connect>', 'host:port,host:port/chroot', 'localhost:2181')
     .option('--auth <scheme:auth>', 'credentials, such as digest:user:password; may be repeated', authOf, [])
-    .option('--auth-file <file>', 'a file with credentials, one a line; ps does not show them')
+    .option('--auth-file <file>', 'a file with credentials, one per line, so that ps does not show them')
     .option('--client-configuration <file>', "TLS and SASL, in the properties of Apache's client")
-    .option('--pace <count>', 'requests a second at most', wholeNumber, paceDefault);
+    .option('--pace <count>', 'the maximum number of requests per second', wholeNumber, paceDefault);
 }
 
 export function addBackupCommands(
@@ -58,13 +58,13 @@ export function addBackupCommands(
     zkData
       .command('backup')
       .description('write subtrees of a running cluster to a file, and check it')
-      .argument('[path...]', 'the subtrees; the whole tree without any'),
+      .argument('[path...]', 'the subtrees (default: the whole tree)'),
     authOf,
   )
-    .option('--folder <dir>', 'where the backup gets a name of its own')
-    .option('--file <file>', 'its whole name instead; - is standard output')
-    .option('--keep <count>', 'remove older backups of the same kind from the folder', wholeNumber)
-    .option('--name <word>', 'what the cluster is called in the backup and its name', 'zookeeper')
+    .option('--folder <dir>', 'write into this folder, with a generated file name')
+    .option('--file <file>', 'write to this file instead; - is standard output')
+    .option('--keep <count>', 'keep this many backups of the same kind in the folder', wholeNumber)
+    .option('--name <word>', 'the cluster name in the backup and its file name', 'zookeeper')
     .action((paths: string[], options: BackupOptions) =>
       told(async () => {
         const { unread, masked } = await runBackup(paths, options, out);
@@ -82,16 +82,16 @@ export function addBackupCommands(
   reaching(
     zkData
       .command('restore')
-      .description('bring a backup back into a running cluster; says first what it will do')
-      .argument('<file>', 'a backup by this command or the console'),
+      .description('restore a backup into a running cluster; prints its plan first')
+      .argument('<file>', 'a backup from zkData or the console'),
     authOf,
   )
-    .option('--to <path>', 'the znode that it becomes, in place of the one that was backed up')
+    .option('--to <path>', 'restore to this znode instead of the original path')
     .option(
       '--overwrite',
-      'replace values and ACLs that differ; without it nothing is changed where one does',
+      'replace values and ACLs that differ; without it, nothing is changed if any differ',
     )
-    .option('--dry-run', 'only say what would be done')
+    .option('--dry-run', 'only print what would be done')
     .action((file: string, options: RestoreOptions) =>
       told(async () => {
         if ((await runRestore(file, options, out)) > 0) wrong();
@@ -100,14 +100,12 @@ export function addBackupCommands(
   reaching(
     zkData
       .command('apply')
-      .description(
-        'make the changes of a plan that compare or the console wrote, over the versions that it names',
-      )
+      .description('apply a plan from compare or the console, checking the versions that it names')
       .argument('<file>', 'the plan'),
     authOf,
   )
-    .option('--to <path>', 'the znode that its paths are below, in place of the one that was compared')
-    .option('--dry-run', 'only say what would be done')
+    .option('--to <path>', 'apply under this znode instead of the one that was compared')
+    .option('--dry-run', 'only print what would be done')
     .action((file: string, options: ApplyOptions) =>
       told(async () => {
         if ((await runApply(file, options, out)) > 0) wrong();
@@ -115,9 +113,9 @@ export function addBackupCommands(
     );
   zkData
     .command('check-backup')
-    .description('read backups to their ends: checksums, counts, age')
+    .description('verify backups: checksums, counts, age')
     .argument('<place...>', 'backups, or folders of them')
-    .option('--max-age-hours <count>', 'the newest good one must not be older', wholeNumber)
+    .option('--max-age-hours <count>', 'the maximum age of the newest good backup', wholeNumber)
     .action((places: string[], options: CheckOptions) =>
       told(async () => {
         if ((await runCheckBackup(places, options, out)) > 0) wrong();

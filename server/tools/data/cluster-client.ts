@@ -7,7 +7,7 @@ import { readTextFile } from '@/lib/store/files/text-file';
 import { StorageError } from '@/server/storage/errors';
 import { clientSasl, clientTls } from '../cli/client-tls';
 
-/** How backups and restores reach a running cluster: as the shell does, and with credentials. */
+/** Connects backups and restores to a running cluster, with the shell's settings plus credentials. */
 
 export interface Credential {
   readonly scheme: string;
@@ -18,15 +18,15 @@ export interface ReachOptions {
   /** `host:port,…/chroot` */
   readonly server: string;
   readonly auth: readonly Credential[];
-  /** A file with a `scheme:auth` a line. */
+  /** A file with one `scheme:auth` per line. */
   readonly authFile?: string;
   readonly clientConfiguration?: string;
-  /** Requests a second at most. */
+  /** The limit on requests per second. */
   readonly pace: number;
 }
 
 export interface ReachedCluster {
-  /** As it is configured, without secrets. */
+  /** The connection string, without secrets. */
   readonly name: string;
   readonly pace: Pacer;
   readonly run: <T>(work: (client: ZooKeeperClient) => Promise<T>) => Promise<T>;
@@ -36,7 +36,7 @@ export interface ReachedCluster {
 const sessionTimeoutMs = 30_000;
 const requestTimeoutMs = 30_000;
 
-/** `scheme:auth`, or null. */
+/** Parses `scheme:auth`. Returns null if the text is invalid. */
 export function parseCredential(text: string): Credential | null {
   const colon = text.indexOf(':');
   return colon < 1 ? null : { scheme: text.slice(0, colon), auth: Buffer.from(text.slice(colon + 1)) };

@@ -26,20 +26,20 @@ import type { LineOutput } from './output';
 import { dataPlace } from './places';
 import { isUnread } from './run-compare';
 
-/** `zkData compare` of subtrees: what is different, and not who wrote it when. */
+/** `zkData compare` for subtrees: compares contents, but not who wrote them or when. */
 
 export interface ContentsOptions {
   readonly isJson: boolean;
-  /** Ephemerals, sequential names and /zookeeper count too. */
+  /** Whether to include ephemeral znodes, sequential names and /zookeeper. */
   readonly hasAll: boolean;
   readonly rules: CompareRules;
   readonly credentials: readonly Credential[];
-  /** The last transaction that counts in a data folder. */
+  /** The last transaction to apply from a data folder. */
   readonly upTo: bigint;
   readonly complain: (sentence: string) => void;
-  /** Hears of each znode of the right side, also of those that are not compared. */
+  /** Called for each znode of the right side, including those that are not compared. */
   readonly onRight?: (path: string) => void;
-  /** Hears of each difference with both znodes, to plan what would end it. */
+  /** Called with each difference and both znodes, to build a plan. */
   readonly onDifference?: (
     difference: ContentDifference,
     left: SideContent | null,
@@ -48,7 +48,7 @@ export interface ContentsOptions {
 }
 
 export interface SideContent extends Content {
-  /** Of a running cluster. */
+  /** Set only for a running cluster. */
   readonly versions?: Versions;
 }
 
@@ -59,23 +59,23 @@ interface Side {
 
 interface Place {
   readonly name: string;
-  /** Of the subtree that is meant, such as in `data/zk1:/config`. */
+  /** The subtree's path, such as /config in `data/zk1:/config`. */
   readonly path: string;
   readonly isFolder: boolean;
 }
 
-/** A folder or file of this machine; null for a running cluster. */
+/** Parses a local folder or file. Returns null for a running cluster. */
 function placeOf(given: string): Place | null {
   const [, before = '', path = ''] = /^(.*?):(\/.*)$/.exec(given) ?? [];
   const isWhole = fs.existsSync(given);
   const name = isWhole ? given : before;
   if (!isWhole && (before === '' || !fs.existsSync(before))) return null;
-  // A zoo.cfg names its folder.
+  // A zoo.cfg refers to its data folder.
   const isFolder = fs.statSync(name).isDirectory() || name.endsWith('.cfg');
   return { name, path: isWhole ? '/' : path, isFolder };
 }
 
-/** Whether a side is more than a whole member: a subtree, or a file. */
+/** Whether a side is a subtree or a file, rather than a whole member. */
 export function isPart(given: string): boolean {
   const place = placeOf(given);
   return place === null ? /^[^/]*:\d+\/./.test(given) : !place.isFolder || place.path !== '/';
@@ -171,7 +171,7 @@ function lineOf({ path, is, in: parts }: ContentDifference): string {
 
 export interface ContentsResult {
   readonly differences: number;
-  /** A side could be read only in part. */
+  /** A side could be read only partially. */
   readonly isPartial: boolean;
 }
 
@@ -184,7 +184,7 @@ export async function compareContents(
   const unread = new Set<string>();
   const counts = { left: 0, right: 0, different: 0, equal: 0 };
   const tell = (difference: ContentDifference, left: SideContent | null, right: SideContent | null): void => {
-    // A file that names only what is below its root has no root.
+    // A file may list only the znodes below its root, so a missing root is not a difference.
     if (isUnread(difference.path, unread) || (difference.is !== 'different' && difference.path === '/'))
       return;
     counts[difference.is] += 1;

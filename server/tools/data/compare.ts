@@ -3,16 +3,16 @@ import { formatZxid } from '@/lib/protocol/zxid';
 import { formatSessionId } from '@/lib/protocol/session-id';
 
 /**
- * `zkData compare`: two trees, znode by znode. What the tree digest counts is compared (path, data, the persisted Stat),
- * and the ACL besides. What a member keeps for itself is left out: the config it shows, and the counts of quotas.
+ * `zkData compare` for whole trees. It compares what the tree digest covers (path, data, the persisted Stat), plus the
+ * ACL. Znodes that each member maintains itself are skipped: the config and the quota usage.
  */
 
 export interface NodeRecord {
   /** "/" for the root. */
   readonly path: string;
-  /** A view that holds until the next record is asked for. */
+  /** A view that is valid only until the next record is read. */
   readonly data: Buffer | null;
-  /** Null where it may not be seen. */
+  /** Null if it is not readable. */
   readonly acl: readonly Acl[] | null;
   readonly czxid: bigint;
   readonly mzxid: bigint;
@@ -20,10 +20,10 @@ export interface NodeRecord {
   readonly ctime: bigint;
   readonly mtime: bigint;
   readonly dataVersion: number;
-  /** As persisted: creates of children. */
+  /** The persisted form, which counts the creations of children. */
   readonly cversion: number;
   readonly aclVersion: number;
-  /** Null where a server hides it: of containers and TTL nodes on the wire, which look like plain ones. */
+  /** Null if unknown: on the wire, containers and TTL znodes look like persistent ones. */
   readonly ephemeralOwner: bigint | null;
 }
 
@@ -42,7 +42,7 @@ export interface FieldDifference {
   readonly b: string | number;
 }
 
-/** Members keep these without transactions, each its own. */
+/** Each member updates these znodes itself, without transactions. */
 export function isOwnOfMember(path: string): boolean {
   return (
     path === '/zookeeper/config' ||
@@ -89,7 +89,7 @@ function firstDifference(a: Buffer, b: Buffer): number {
   return length;
 }
 
-/** Tells every difference, parents before children; `b` is gone through once, in whatever order it comes. */
+/** Reports every difference, parents before children. `b` is iterated once, in any order. */
 export async function compareTrees(
   a: ComparedTree,
   b: AsyncIterable<NodeRecord> | Iterable<NodeRecord>,

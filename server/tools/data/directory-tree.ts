@@ -10,11 +10,11 @@ import { readTxn } from '@/server/tree/txn';
 import type { ComparedTree, NodeRecord } from './compare';
 import { emptyDatabase } from './empty-database';
 
-/** The tree that a data directory holds, as a server would have it after a start, read without changing anything. */
+/** Loads a data directory's tree as a server would at startup, without changing any file. */
 
 class Reached extends Error {}
 
-/** The newest snapshot at or before `upTo` that reads, loaded; null where there is none. */
+/** Loads the newest readable snapshot at or before `upTo`. Returns null if there is none. */
 async function restored(
   folders: Folders,
   upTo: bigint,
@@ -28,7 +28,7 @@ async function restored(
       return database;
     } catch (error) {
       if (!(error instanceof SnapshotDamage)) throw error;
-      warn(`${error.message}; an older one is taken.`);
+      warn(`${error.message}; an older one is used.`);
     }
   }
   return null;
@@ -58,7 +58,7 @@ function replay(database: Database, folders: Folders, upTo: bigint): void {
   if (hole !== null) throw new StorageError(`Transactions are missing: ${describeJump(hole)}.`);
 }
 
-/** `upTo` is the last transaction that counts. Throws a StorageError where a server would not start either. */
+/** `upTo` is the last transaction to apply. Throws a StorageError if a server would not start either. */
 export async function directoryDatabase(
   folders: Folders,
   upTo: bigint,
@@ -67,10 +67,8 @@ export async function directoryDatabase(
   let database = await restored(folders, upTo, warn);
   if (database === null) {
     if (listSnapshots(folders.snapDir).length > 0 || listLogs(folders.logDir).length === 0)
-      throw new StorageError(
-        `${folders.snapDir} holds no snapshot that reads at or before that transaction.`,
-      );
-    warn(`${folders.snapDir} holds no snapshot; its logs are taken to begin with an empty tree.`);
+      throw new StorageError(`${folders.snapDir} holds no readable snapshot at or before that transaction.`);
+    warn(`${folders.snapDir} holds no snapshot; its logs are assumed to begin with an empty tree.`);
     database = emptyDatabase();
     database.beginRestore().finish(0n);
   }

@@ -2,8 +2,8 @@ import { Database } from '@/server/processors/database';
 import { SessionTracker } from '@/server/session/session-tracker';
 
 /**
- * A state for files to be read into, which no client ever meets. TTL nodes are known as such, whatever the server that
- * wrote them was told: were they taken for ephemerals, they would be of sessions that never were.
+ * Returns an empty database to load files into. TTL support is always on, because TTL znodes would otherwise look like
+ * ephemerals of unknown sessions.
  */
 export function emptyDatabase(): Database {
   const tickTimeMs = 2_000;

@@ -13,19 +13,19 @@ import type { DataPlace } from './places';
 import type { Touch } from '@/server/tree/touched';
 import { ZnodeHistory, type Content, type ZnodeChange } from './znode-history';
 
-/** `zkData history`: who changed a znode and those below it, when, and what was there before, from a data folder alone. */
+/** `zkData history` shows from a data folder who changed a subtree, when, and what the previous values were. */
 
 export interface HistoryOptions {
   readonly isJson: boolean;
   readonly path: string;
-  /** The first and the last transaction to tell. */
+  /** The first and the last transaction to print. */
   readonly from: bigint;
   readonly to: bigint;
 }
 
 type Complain = (sentence: string) => void;
 
-/** The oldest snapshot that reads: with it, the history reaches back furthest. */
+/** Loads the oldest readable snapshot, which gives the longest history. */
 async function oldestTree(place: DataPlace, complain: Complain): Promise<Database> {
   for (const snapshot of listSnapshots(place.snapDir)) {
     const database = emptyDatabase();
@@ -34,7 +34,7 @@ async function oldestTree(place: DataPlace, complain: Complain): Promise<Databas
       return database;
     } catch (error) {
       if (!(error instanceof SnapshotDamage)) throw error;
-      complain(`${error.message}; a newer one is taken.`);
+      complain(`${error.message}; a newer one is used.`);
     }
   }
   const database = emptyDatabase();
@@ -65,7 +65,7 @@ const verbs: Readonly<Record<Touch, string>> = {
 const aclText = (content: Content | null | undefined): string =>
   content?.acl?.map(({ scheme, id, perms }) => `${scheme}:${id}:${perms}`).join(',') ?? 'not known';
 
-/** What is told of the transaction. */
+/** The transaction's fields that are printed. */
 export type ToldTxn = Pick<Txn, 'timeMs' | 'zxid' | 'clientId'>;
 
 export function lineOf(txn: ToldTxn, { path, kind, before, after }: ZnodeChange): string {
@@ -91,7 +91,7 @@ export function jsonOf(txn: ToldTxn, { path, kind, before, after }: ZnodeChange)
   });
 }
 
-/** Returns whether all could be read; what could not is told to `complain`. */
+/** Returns false if transactions are missing, and reports them to `complain`. */
 export async function printHistory(
   place: DataPlace,
   options: HistoryOptions,

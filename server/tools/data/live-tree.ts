@@ -4,8 +4,8 @@ import { joinPath } from '@/lib/protocol/path';
 import type { NodeRecord } from './compare';
 
 /**
- * The tree of a running server, read znode by znode with a bounded number of requests under way. Nothing holds it still
- * meanwhile: what changes while it is read may be told as a difference.
+ * Reads a running server's tree with limited concurrency. The read is not atomic, so concurrent changes may appear as
+ * differences.
  */
 
 const outstandingMax = 64;
@@ -15,7 +15,7 @@ interface Read {
   readonly children: readonly string[];
 }
 
-/** Null for a znode that went meanwhile, or that may not be read. */
+/** The record is null if the znode was deleted meanwhile, or is not readable. */
 async function readNode(
   client: ZooKeeperClient,
   path: string,
@@ -57,14 +57,14 @@ async function readNode(
   }
 }
 
-/** Parents before children. `refused` hears of znodes that may not be read; what is below them is not seen either. */
+/** Yields parents before children. Calls `refused` for unreadable znodes, and skips their descendants. */
 export async function* liveRecords(
   client: ZooKeeperClient,
   refused: (path: string) => void,
 ): AsyncGenerator<NodeRecord> {
   const waiting = ['/'];
   while (waiting.length > 0) {
-    // From the end, so that what waits is a path's siblings on each level, not a whole level of the tree.
+    // Depth-first, so that the queue holds one path's siblings on each level, not a whole level of the tree.
     const asked = waiting.splice(-outstandingMax);
     const read = await Promise.all(asked.map((path) => readNode(client, path, refused)));
     for (const { record, children } of read) {

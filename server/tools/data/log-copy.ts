@@ -10,29 +10,29 @@ import { entryHeadBytes, entryMarker, logHeader, zxidOffsetInPayload } from '@/s
 import type { LineOutput } from './output';
 
 /**
- * `zkData repair` and `zkData chop`: a log copied entry by entry into another file, the first with checksums that match
- * (Apache's TxnLogToolkit -r), the second up to a transaction (LogChopper). The original is only ever renamed, and that
- * only where asked and while no server runs on its folder.
+ * `zkData repair` copies a log with corrected checksums (Apache's TxnLogToolkit -r). `zkData chop` copies it up to a
+ * transaction (LogChopper). The original is never modified. It is renamed only on request, and only while no server
+ * uses its folder.
  */
 
 const windowBytes = 1 << 20;
 
 export interface CopyOptions {
-  /** The new file, which must not exist; null for one beside the original. */
+  /** The new file, which must not exist. Null puts it next to the original. */
   readonly out: string | null;
-  /** The new file takes the name of the original, which is kept under another that no server reads. */
+  /** Whether the copy replaces the original, which is kept under a name that no server reads. */
   readonly isInPlace: boolean;
 }
 
 interface Entry {
   readonly zxid: bigint;
   readonly offset: number;
-  /** Head, payload and marker; a view that lasts until the next entry. */
+  /** The header, payload and marker. A view that is valid only until the next entry. */
   readonly bytes: Buffer;
   readonly isSound: boolean;
 }
 
-/** What a log holds up to its end, its zeros, or what is no whole entry, which `complain` hears of. */
+/** Yields the entries up to the end, the zero padding or an incomplete entry, which is reported to `complain`. */
 function* entriesOf(file: string, complain: (sentence: string) => void): Generator<Entry> {
   const window = new FileWindow(file, windowBytes);
   try {
@@ -48,7 +48,7 @@ function* entriesOf(file: string, complain: (sentence: string) => void): Generat
       if (length === 0) return;
       const whole = length < txnHeaderBytes ? -1 : window.ensure(at, entryHeadBytes + length + 1);
       if (whole < 0 || window.bytes[whole + entryHeadBytes + length] !== entryMarker)
-        return complain(`${file}: the entry at offset ${offset} is not whole; the copy ends before it.`);
+        return complain(`${file}: the entry at offset ${offset} is incomplete; the copy ends before it.`);
       at = whole;
       const bytes = window.bytes.subarray(at, at + entryHeadBytes + length + 1);
       const sum = BigInt(adler32(bytes, entryHeadBytes, entryHeadBytes + length));
@@ -61,7 +61,7 @@ function* entriesOf(file: string, complain: (sentence: string) => void): Generat
   }
 }
 
-/** A file being written, gone again where it is not finished. */
+/** A log file that is being written. `discard` deletes it. */
 class NewLog {
   private readonly fd: number;
   private readonly pending: Buffer[] = [logHeader()];
@@ -99,7 +99,7 @@ class NewLog {
   }
 }
 
-/** Writes the copy by `fill`; null where it says that there shall be none. */
+/** Writes the copy with `fill`, and returns its name. Returns null and keeps no file if `fill` returns false. */
 function copy(
   file: string,
   suffix: string,
@@ -120,7 +120,7 @@ function copy(
     if (!options.isInPlace) return into.file;
     const kept = path.join(path.dirname(file), `before-${suffix}.${path.basename(file)}`);
     if (fs.existsSync(kept))
-      throw new StorageError(`${kept} is there already, and ${file} would be kept under it; move it away.`);
+      throw new StorageError(`${kept} already exists, and ${file} would be renamed to it; move it away.`);
     fs.renameSync(file, kept);
     fs.renameSync(into.file, file);
     return file;
@@ -129,7 +129,7 @@ function copy(
   }
 }
 
-/** Every whole entry with a checksum that matches its bytes. Whether the bytes are right no checksum can say any more. */
+/** Copies every complete entry with a recomputed checksum. Corrupt data can no longer be detected afterwards. */
 export function repairLog(
   file: string,
   options: CopyOptions,
@@ -144,16 +144,16 @@ export function repairLog(
       if (!isSound) {
         mended += 1;
         bytes.writeBigInt64BE(BigInt(adler32(bytes, entryHeadBytes, bytes.length - 1)), 0);
-        out.line(`The checksum of transaction ${formatZxid(zxid)} at offset ${offset} is mended.`);
+        out.line(`The checksum of transaction ${formatZxid(zxid)} at offset ${offset} is repaired.`);
       }
       into.add(bytes);
     }
     return true;
   });
-  out.line(`${written}: ${entries} transactions, ${mended} checksums mended.`);
+  out.line(`${written}: ${entries} transactions, ${mended} checksums repaired.`);
 }
 
-/** The log up to and including `last`. Returns whether that was found: where it is not, nothing is written. */
+/** Copies the log up to and including `last`. Returns false and writes nothing if that zxid is not found. */
 export function chopLog(
   file: string,
   last: bigint,

@@ -6,7 +6,7 @@ import { readTxn, type Txn } from '@/server/tree/txn';
 import type { LineOutput } from './output';
 import { txnJson, txnText } from './txn-text';
 
-/** `zkData log`: what Apache's TxnLogToolkit prints, entry by entry as the file is read. */
+/** `zkData log` streams a log in the format of Apache's TxnLogToolkit. */
 
 export interface LogPrintOptions {
   readonly isJson: boolean;
@@ -15,7 +15,7 @@ export interface LogPrintOptions {
   readonly to: bigint;
 }
 
-/** A null where the bytes are whole but no transaction of any release. */
+/** Returns an error message if the bytes are not a valid transaction. */
 function txnOf(payload: Buffer): Txn | string {
   try {
     return readTxn(payload);
@@ -25,7 +25,7 @@ function txnOf(payload: Buffer): Txn | string {
   }
 }
 
-/** Returns whether every entry could be read; what could not is told to `complain`. */
+/** Returns whether every entry could be read. Reports errors to `complain`. */
 export function printLog(
   file: string,
   options: LogPrintOptions,
@@ -42,7 +42,7 @@ export function printLog(
         const txn = txnOf(payload);
         if (typeof txn !== 'string') return out.line(options.isJson ? txnJson(txn) : txnText(txn));
         isWhole = false;
-        complain(`${file}: transaction ${formatZxid(zxid)} is whole, but no server can apply it: ${txn}.`);
+        complain(`${file}: transaction ${formatZxid(zxid)} is complete, but no server can apply it: ${txn}.`);
       },
       true,
     );

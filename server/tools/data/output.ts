@@ -1,11 +1,11 @@
 import fs from 'node:fs';
 
-/** Lines to a file descriptor, gathered into writes of some size. They block, so that a slow reader never makes them pile up. */
+/** Buffers lines for a file descriptor. Writes block, so that a slow reader cannot make the output pile up. */
 
 const heldCharactersMax = 64 << 10;
 const retryMs = 5;
 
-/** Nobody reads what is written any more: there is nothing left to do, and nothing to complain of. */
+/** The reader closed the pipe. The command should stop without an error. */
 export class ReaderGone extends Error {}
 
 export class LineOutput {
@@ -28,7 +28,7 @@ export class LineOutput {
       } catch (error) {
         const { code } = error as NodeJS.ErrnoException;
         if (code === 'EPIPE') throw new ReaderGone('', { cause: error });
-        // A pipe that somebody made non-blocking is full.
+        // The pipe is non-blocking and full.
         if (code !== 'EAGAIN') throw error;
         Atomics.wait(this.pause, 0, 0, retryMs);
       }

@@ -5,14 +5,14 @@ import { listLogs, listSnapshots, type Folders, type SnapshotFile } from '@/serv
 import { findDataFolder } from '@/server/config/data-folder';
 import { readTextFile } from '@/lib/store/files/text-file';
 
-/** From what the operator names to the folders and files meant. */
+/** Resolves command-line arguments to data folders and files. */
 
 export interface DataPlace extends Folders {
-  /** Where myid is. */
+  /** The folder that contains myid. */
   readonly dataDir: string;
 }
 
-/** The folder itself where it is a `version-2`, otherwise the one in it. */
+/** Returns the folder itself if it is a `version-2`, otherwise its `version-2` subfolder. */
 function versionFolder(folder: string): string {
   const inner = path.join(folder, 'version-2');
   if (path.basename(path.resolve(folder)) === 'version-2' && !fs.existsSync(inner)) return folder;
@@ -21,7 +21,7 @@ function versionFolder(folder: string): string {
 
 function existing(folder: string): string {
   if (!fs.existsSync(folder) || !fs.statSync(folder).isDirectory())
-    throw new StorageError(`${folder} is no folder: name a dataDir (it holds version-2), or a zoo.cfg.`);
+    throw new StorageError(`${folder} is not a folder: name a dataDir (it holds version-2), or a zoo.cfg.`);
   return folder;
 }
 
@@ -31,13 +31,13 @@ function folderIn(text: string, key: 'dataDir' | 'dataLogDir'): string | undefin
   throw new StorageError(`Both ${folder.path} and ${folder.rival} hold data: name one of them, not zoo.cfg.`);
 }
 
-/** `given` is a dataDir, its version-2, or a zoo.cfg that names both folders; `logGiven` the dataLogDir where it is another. */
+/** `given` is a dataDir, its version-2, or a zoo.cfg. `logGiven` is the dataLogDir, if that is separate. */
 export function dataPlace(given: string, logGiven?: string): DataPlace {
   if (!fs.existsSync(given)) throw new StorageError(`${given} does not exist.`);
   if (fs.statSync(given).isFile()) {
     const text = readTextFile(given);
     const dataDir = folderIn(text, 'dataDir');
-    if (dataDir === undefined) throw new StorageError(`${given} is no zoo.cfg: it has no dataDir.`);
+    if (dataDir === undefined) throw new StorageError(`${given} is not a zoo.cfg: it has no dataDir.`);
     return dataPlace(dataDir, logGiven ?? folderIn(text, 'dataLogDir'));
   }
   const snapDir = existing(versionFolder(given));
@@ -45,14 +45,14 @@ export function dataPlace(given: string, logGiven?: string): DataPlace {
   return { snapDir, logDir, dataDir: path.dirname(path.resolve(snapDir)) };
 }
 
-/** The transaction logs that `given` means: itself, or all of a folder, oldest first. */
+/** Returns the given file, or all logs of the given folder, oldest first. */
 export function logFiles(given: string): string[] {
   if (!fs.existsSync(given)) throw new StorageError(`${given} does not exist.`);
   if (fs.statSync(given).isFile()) return [given];
   return listLogs(existing(versionFolder(given))).map((log) => log.path);
 }
 
-/** The snapshot that `given` means: itself, whatever its name, or the newest of a folder. */
+/** Returns the given file, whatever its name, or the newest snapshot of the given folder. */
 export function snapshotFile(given: string): SnapshotFile {
   if (!fs.existsSync(given)) throw new StorageError(`${given} does not exist.`);
   if (fs.statSync(given).isFile()) {

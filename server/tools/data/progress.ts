@@ -1,4 +1,4 @@
-/** One line on a terminal that is written over as a number grows; nothing where standard error is a file or a log. */
+/** A progress line that is updated in place. It prints nothing unless standard error is a terminal. */
 
 const everyMs = 200;
 

@@ -4,7 +4,7 @@ import { jsonOf, lineOf, type HistoryOptions } from './history-print';
 import type { LineOutput } from './output';
 import type { Content } from './znode-history';
 
-/** `zkData history` of what a console's recorder wrote, in the same words as of transaction logs. */
+/** `zkData history` for a recorder's folder, in the same format as for transaction logs. */
 
 const contentOf = (image: Image | null | undefined): Content | null | undefined =>
   image && { data: image.data, acl: image.acl };
@@ -19,7 +19,7 @@ export function printRecorded(
 ): void {
   const reader = new HistoryReader(folder);
   try {
-    // The reader tells the newest first; ids alone take little memory.
+    // The reader returns the newest first. Collect only the ids to save memory.
     const ids: number[] = [];
     for (const some of reader.find({ path, scope: 'below' })) for (const { id } of some) ids.push(id);
     for (const id of ids.reverse()) {

@@ -9,11 +9,11 @@ import { liveRecords } from './live-tree';
 import type { LineOutput } from './output';
 import { dataPlace } from './places';
 
-/** The sides of a comparison, from what the operator named, and what is printed of it. */
+/** Opens the two sides of a whole-tree comparison, and prints the result. */
 
 export interface CompareOptions {
   readonly isJson: boolean;
-  /** The last transaction that counts in a data directory. */
+  /** The last transaction to apply from a data directory. */
   readonly upTo: bigint;
   readonly credentials: readonly { readonly scheme: string; readonly auth: Buffer }[];
   readonly complain: (sentence: string) => void;
@@ -38,7 +38,7 @@ type Side = Directory | Live;
 const sessionTimeoutMs = 30_000;
 const requestTimeoutMs = 30_000;
 
-/** `host:port…` where it has a colon and no slash before it; a folder otherwise. */
+/** An argument that starts with `host:port` is a server. Any other is a folder. */
 async function sideOf(given: string, options: CompareOptions): Promise<Side> {
   if (!/^[^/]*:\d/.test(given)) {
     const database = await directoryDatabase(dataPlace(given), options.upTo, options.complain);
@@ -67,7 +67,7 @@ async function sideOf(given: string, options: CompareOptions): Promise<Side> {
   return { kind: 'live', name: given, client };
 }
 
-/** A running server's tree, held in memory so that another can be held against it. */
+/** Loads a running server's tree into memory for the comparison. */
 async function gathered(records: AsyncIterable<NodeRecord>): Promise<ComparedTree> {
   const byPath = new Map<string, NodeRecord>();
   for await (const record of records) {
@@ -87,7 +87,7 @@ function differenceText(difference: Difference): string {
   return `differs ${difference.path}: ${fields.join(', ')}`;
 }
 
-/** The same seen from the other side. */
+/** Swaps the sides of a difference. */
 function turned(difference: Difference): Difference {
   if (difference.kind !== 'differs')
     return { ...difference, kind: difference.kind === 'onlyA' ? 'onlyB' : 'onlyA' };
@@ -124,7 +124,7 @@ async function compareSides(
   const refused = new Set<string>();
   const recordsOf = (side: Side) =>
     side.kind === 'live' ? liveRecords(side.client, (path) => void refused.add(path)) : side.tree.records();
-  // The side that is held whole is a directory where one is.
+  // Prefer a directory as the side that is held in memory.
   const isTurned = a.kind === 'live' && b.kind === 'directory';
   const [held, other] = isTurned ? [b, a] : [a, b];
   const tree =

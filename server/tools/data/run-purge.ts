@@ -8,8 +8,8 @@ import type { LineOutput } from './output';
 import type { DataPlace } from './places';
 
 /**
- * `zkData purge`, as Apache's zkCleanup, with one thing more: a snapshot counts as kept only after it was read to its end,
- * so that what a damaged one would need instead stays. It may run beside a server.
+ * `zkData purge` works like Apache's zkCleanup, but counts a snapshot only after reading it completely. So the older
+ * files that would replace a damaged one are kept. It may run while a server is running.
  */
 export async function runPurge(
   place: DataPlace,
@@ -31,7 +31,7 @@ export async function runPurge(
   }
   if (kept.length < retainCount) {
     out.line(
-      `Nothing is removed: ${place.snapDir} holds ${kept.length} snapshots that read, ${retainCount} are kept.`,
+      `Nothing is removed: ${place.snapDir} holds ${kept.length} readable snapshots, ${retainCount} are kept.`,
     );
     return;
   }
@@ -44,5 +44,5 @@ export async function runPurge(
     }
     out.line(`${isDryRun ? 'Would remove' : 'Removing'} ${path}`);
   }
-  if (files.length === 0) out.line('Nothing is there to remove.');
+  if (files.length === 0) out.line('There is nothing to remove.');
 }

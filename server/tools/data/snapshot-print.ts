@@ -9,17 +9,16 @@ import { readSnapshot } from '@/server/storage/snapshot-reader';
 import type { LineOutput } from './output';
 
 /**
- * `zkData snapshot`: what Apache's SnapshotFormatter prints, node by node as the file is read. A first pass counts and
- * checks, so that nothing is printed of a file that is damaged; sessions and ACLs alone are held in memory.
+ * `zkData snapshot` streams a snapshot in the format of Apache's SnapshotFormatter. A first pass counts and verifies,
+ * so nothing is printed for a damaged file. Only sessions and ACLs are held in memory.
  */
 
 export interface SnapshotPrintOptions {
   readonly isJson: boolean;
-  /** Whether the data are printed, as base64; otherwise their length. */
+  /** Whether to print the data as base64, instead of its length. */
   readonly hasData: boolean;
 }
 
-/** Passes over a node without keeping anything of it; the file is checked by who reads it. */
 function skipNode(reader: JuteReader): void {
   reader.buffer();
   reader.offset += 8 + statPersisted.bytesMin;
@@ -85,7 +84,7 @@ function nodeJson({ path, data, acl, stat }: Node, hasData: boolean): string {
   });
 }
 
-/** Throws a StorageError (SnapshotDamage) for a file that does not read. */
+/** Throws a StorageError if the file is damaged. */
 export async function printSnapshot(
   file: SnapshotFile,
   { isJson, hasData }: SnapshotPrintOptions,

@@ -6,9 +6,8 @@ import { javaHex } from '@/lib/base/java-text';
 import type { Txn } from '@/server/tree/txn';
 
 /**
- * A transaction as a line of text, in the words of Apache's TxnLogToolkit, and as JSON. The text is for people and for
- * scripts that know Apache's: data stand in it as they are. Apache prints the parts of a multi as raw bytes; here they read
- * as they would alone.
+ * Formats a transaction as JSON, or as text in the format of Apache's TxnLogToolkit, with unescaped data. Apache prints
+ * the operations of a multi as raw bytes; here they are formatted like single operations.
  */
 
 const dateFormat = new Intl.DateTimeFormat('en-US', { dateStyle: 'short', timeStyle: 'long' });
@@ -120,7 +119,7 @@ function bodyFields(txn: Txn): Record<string, unknown> {
   }
 }
 
-/** One object: ids as hex text, data as base64, the time in UTC. */
+/** Formats ids as hex strings, data as base64, and the time in UTC. */
 export function txnJson(txn: Txn): string {
   const digest = (BigInt(txn.digestHigh) << 32n) | BigInt(txn.digestLow >>> 0);
   return JSON.stringify({

@@ -3,16 +3,10 @@ import path from 'node:path';
 import { listLogs, listSnapshots } from '@/server/storage/files';
 import type { DataPlace } from './places';
 
-/**
- * `zkData verify`: reads every snapshot and every log to its end and changes nothing. Snapshots are loaded as a server
- * would; the logs are applied from the oldest snapshot on, and the tree is held against every digest that a transaction or
- * a snapshot foretells. That takes the memory of the tree, however long the logs; with `checksumsOnly` nothing is kept.
- */
-
-/** error: a server stops at it, or data are lost. warning: it is mended or passed over. note: good to know. */
+/** error: a server fails to start, or data is lost. warning: a server repairs or ignores it. note: information. */
 export type Level = 'error' | 'warning' | 'note';
 
-/** What stands beside logs and snapshots: myid, the epochs, what a crash or another program left. */
+/** Checks the other files in a data folder: myid, the epochs, and leftovers of crashes or other programs. */
 
 type Report = (level: Level, message: string) => void;
 
@@ -52,7 +46,7 @@ function checkEpochs({ snapDir }: DataPlace, ofLast: number, report: Report): vo
   if (current !== null && current < ofLast) {
     report(
       'warning',
-      `${currentFile} says ${current}, the last transaction is of epoch ${ofLast}: this server takes the later one, Apache's does not start.`,
+      `${currentFile} says ${current}, the last transaction is of epoch ${ofLast}: this server uses the later one, Apache's does not start.`,
     );
   }
   if (current !== null && accepted !== null && accepted < current)
@@ -62,14 +56,14 @@ function checkEpochs({ snapDir }: DataPlace, ofLast: number, report: Report): vo
     );
 }
 
-/** Names that say something; those that mean nothing to a server are passed over. */
+/** Reports files with known or suspicious names, and ignores the rest. */
 function checkLeftovers(folder: string, report: Report): void {
   for (const name of fs.readdirSync(folder)) {
     const file = path.join(folder, name);
     if (/^\.snapshot\.[0-9a-f]+\.unfinished$/.test(name) || /\.tmp$/.test(name))
       report('note', `${file} was being written when a server ended; it is not read.`);
     else if (name.startsWith('torn.log.'))
-      report('note', `${file} is what a start cut off the end of a log, kept for whoever doubts it.`);
+      report('note', `${file} was cut off the end of a log at startup, and is kept for inspection.`);
     else if (name === 'zoodeck.lock')
       report(
         'note',

@@ -14,6 +14,11 @@ import type { DataPlace } from './places';
 import { checkNames } from './verify-names';
 import type { Level } from './verify-names';
 
+/**
+ * `zkData verify` reads all snapshots and logs without changing them. It applies the logs from the oldest snapshot on,
+ * and checks the tree against every stored digest. This needs memory for one tree, or none with `checksumsOnly`.
+ */
+
 export interface Finding {
   readonly level: Level;
   readonly message: string;
@@ -23,9 +28,9 @@ export interface Verified {
   readonly snapshots: number;
   readonly logs: number;
   readonly transactions: number;
-  /** The last transaction there is. */
+  /** The last transaction found. */
   readonly zxid: bigint;
-  /** Of the tree at the end; null where the logs were not applied to their end. */
+  /** The final tree's digest, or null if the logs were not applied completely. */
   readonly digest: bigint | null;
 }
 
@@ -66,7 +71,7 @@ export async function verify(
   return { snapshots: snapshots.length, logs: logs.length, transactions, zxid, digest: check.digest() };
 }
 
-/** Loads it as a server would, or, without a tree, passes over its nodes; returns whether a server could start on it. */
+/** Loads a snapshot as a server would, or checks only its checksums. Returns whether a server could start from it. */
 async function checkSnapshot(
   snapshot: SnapshotFile,
   checksumsOnly: boolean,
@@ -91,14 +96,10 @@ async function checkSnapshot(
   } catch (error) {
     if (!(error instanceof StorageError)) throw error;
     const isPassedOver = error instanceof SnapshotDamage;
-    report(
-      'error',
-      `${error.message}${isPassedOver ? '; a server passes over it and takes an older one.' : ''}`,
-    );
+    report('error', `${error.message}${isPassedOver ? '; a server skips it and uses an older one.' : ''}`);
     return false;
   }
-  if (!isForetold)
-    report('error', `${snapshot.path} reads, but its znodes do not add up to the digest that it ends with.`);
+  if (!isForetold) report('error', `${snapshot.path} is readable, but its znodes do not match its digest.`);
   return true;
 }
 
@@ -115,7 +116,7 @@ interface LogCheckOptions {
   readonly report: Report;
 }
 
-/** Leaves a log where a snapshot has what is missing; it is read again with that snapshot's tree. */
+/** Interrupts a log at a gap that a snapshot covers. The log is then read again with that snapshot's tree. */
 class Bridged extends Error {
   constructor(readonly snapshot: SnapshotFile) {
     super();
@@ -124,10 +125,10 @@ class Bridged extends Error {
 
 const noDigests = { drift: (): null => null };
 
-/** Goes through the logs in order, and applies them to a tree where there is one. */
+/** Checks the logs in order, and applies them to a tree unless only checksums are verified. */
 class LogCheck {
   private database: Database | null = null;
-  /** The snapshot that logs are applied to, or would be, has everything up to here. */
+  /** The zxid of the snapshot that the logs are applied to. */
   private from = -1n;
   private lastLogged = -1n;
   private transactions = 0;
@@ -153,12 +154,12 @@ class LogCheck {
     };
   }
 
-  /** Of the tree as it is after everything; null where that is not known. */
+  /** Returns the final tree's digest, or null if it is unknown. */
   digest(): bigint | null {
     return this.database === null || !this.isApplying ? null : this.database.tree.digest.value;
   }
 
-  /** From here on transactions are applied to this snapshot's tree; to an empty one where there is none. */
+  /** Applies further transactions to this snapshot's tree, or to an empty tree without a snapshot. */
   private async startFrom(snapshot: SnapshotFile | undefined): Promise<void> {
     const { checksumsOnly, snapshots } = this.options;
     this.from = snapshot?.zxid ?? -1n;
@@ -196,7 +197,7 @@ class LogCheck {
             if (index === 1 && zxid !== log.zxid)
               report(
                 'error',
-                `${log.path} begins with transaction ${formatZxid(zxid)}, its name promises another.`,
+                `${log.path} begins with transaction ${formatZxid(zxid)}, which does not match its name.`,
               );
             this.visit(log, payload, zxid, entryStart(payload, endOffset));
             passed = index;
@@ -227,14 +228,14 @@ class LogCheck {
     this.jumps.replayed();
   }
 
-  /** Continues with a snapshot that has what is between, where there is one. */
+  /** Continues from a snapshot that covers the gap, if there is one. */
   private jump(jump: Jump): void {
     const { last, next } = jump;
     const snapshot = this.options.readable.find(
       ({ zxid }) => zxid > last && (zxid >= next || skippedBetween(zxid, next) === 0n),
     );
     if (snapshot === undefined || skippedBetween(last, next) === 0n) return this.jumps.met(jump);
-    this.options.report('note', `${describeJump(jump)}; ${snapshot.path} has what is between.`);
+    this.options.report('note', `${describeJump(jump)}; ${snapshot.path} covers the gap.`);
     throw new Bridged(snapshot);
   }
 
@@ -245,7 +246,7 @@ class LogCheck {
     if (hole !== null)
       report(
         'error',
-        `Transactions are missing: ${describeJump(hole)}. A server that stands alone does not start on this; a member gets the whole tree from its leader. Restore the missing log.`,
+        `Transactions are missing: ${describeJump(hole)}. A standalone server does not start on this; a member gets the whole tree from its leader. Restore the missing log.`,
       );
     else if (skip !== undefined)
       report(
@@ -255,7 +256,7 @@ class LogCheck {
     if (this.mismatches === 0 || (hole !== null && this.firstMismatch >= hole.next)) return;
     report(
       'error',
-      `After transaction ${formatZxid(this.firstMismatch)} the tree is not the one that its digest foretells, nor after ${this.mismatches - 1} later ones.`,
+      `After transaction ${formatZxid(this.firstMismatch)} the tree does not match the expected digest, nor after ${this.mismatches - 1} later ones.`,
     );
   }
 
@@ -273,7 +274,7 @@ class LogCheck {
     } else if (end.entries === 0) {
       this.options.report(
         'warning',
-        `${log.path} holds no transaction: a start removes it. (Apache's 3.8 does not start where it is shorter than 16 bytes.)`,
+        `${log.path} holds no transaction: a start removes it. (Apache's 3.8 does not start if it is shorter than 16 bytes.)`,
       );
     }
   }
@@ -290,7 +291,7 @@ class LogCheck {
       this.isApplying = false;
       this.options.report(
         'error',
-        `${log.path}: transaction ${formatZxid(zxid)} is whole, but no server can apply it: ${error.message}.`,
+        `${log.path}: transaction ${formatZxid(zxid)} is complete, but no server can apply it: ${error.message}.`,
       );
       return;
     }
@@ -298,7 +299,7 @@ class LogCheck {
     if (promised !== undefined && promised.treeDigest !== database.tree.digest.value)
       this.options.report(
         'error',
-        `${promised.file} has another digest than the tree that the logs make up to ${formatZxid(zxid)}.`,
+        `${promised.file} does not match the digest of the tree that the logs produce up to ${formatZxid(zxid)}.`,
       );
   }
 

@@ -7,7 +7,7 @@ import type { Txn } from '@/server/tree/txn';
 import { treeOf } from './directory-tree';
 import type { ComparedTree, NodeRecord } from './compare';
 
-/** What a transaction does to the znodes at and below a path, with what was there before and after. Pure. */
+/** Derives a transaction's changes within a subtree, with the state before and after. Pure. */
 
 export interface Content {
   readonly data: Buffer | null;
@@ -17,7 +17,7 @@ export interface Content {
 export interface ZnodeChange {
   readonly path: string;
   readonly kind: Touch;
-  /** Null where there was no znode, undefined where the files do not tell. */
+  /** Null if the znode did not exist, undefined if that is unknown. */
   readonly before: Content | null | undefined;
   readonly after: Content | null;
 }
@@ -28,7 +28,7 @@ const copyOf = ({ data, acl }: NodeRecord): Content => ({ data: data && Buffer.f
 
 export class ZnodeHistory {
   private readonly tree: ComparedTree;
-  /** Before this one, transactions are missing: what was there then is not known, and what was written since is. */
+  /** Transactions before this zxid are missing, so only values written since then are known. */
   private knownFrom = 0n;
 
   constructor(
@@ -38,7 +38,6 @@ export class ZnodeHistory {
     this.tree = treeOf(database);
   }
 
-  /** Transactions before this one are missing. */
   missed(next: bigint): void {
     this.knownFrom = next;
   }
@@ -52,7 +51,7 @@ export class ZnodeHistory {
     return kinds.flatMap(([path, kind], index): ZnodeChange[] => {
       const record = this.tree.find(path);
       const was = before[index];
-      // Made and deleted in one transaction: nobody saw it.
+      // The znode was created and deleted in one transaction, so it was never visible.
       if (record === null && was === null) return [];
       return [{ path, kind, before: was, after: record && copyOf(record) }];
     });
@@ -61,12 +60,12 @@ export class ZnodeHistory {
   private before(path: string, zxid: bigint): Content | null | undefined {
     const record = this.tree.find(path);
     if (record === null) return this.knownFrom === 0n ? null : undefined;
-    // A snapshot is taken while writes go on, and may have this one already.
+    // A snapshot is taken while writes continue, so it may already include this transaction.
     const isKnown = record.mzxid >= this.knownFrom && record.mzxid < zxid && record.czxid < zxid;
     return isKnown ? copyOf(record) : undefined;
   }
 
-  /** Tells a transaction from before the snapshot: only what it wrote is known. */
+  /** Returns the changes of a transaction before the snapshot. Only the new values are known. */
   earlier(txn: Txn): ZnodeChange[] {
     const parts = txn.type === ops.multi.code ? txn.txns : [txn];
     const written = new Map(parts.map((part) => [part.path, part]));

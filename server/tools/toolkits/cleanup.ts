@@ -7,7 +7,7 @@ import { exitDone, exitFailed, type Toolkit } from './toolkit';
 const usage = [
   'Usage: zkCleanup.sh [--config <conf-dir>] [dataLogDir [snapDir]] -n count',
   '\tdataLogDir -- path to the txn log directory, unless zoo.cfg names it',
-  '\tsnapDir -- path to the snapshot directory, where it is another',
+  '\tsnapDir -- path to the snapshot directory, if it is separate',
   '\tcount -- how many snapshots to keep, with the logs they need: 3 or more',
 ].join('\n');
 const retainCountMin = 3;

@@ -7,8 +7,8 @@ import { lockFolder } from '@/server/storage/lock';
 import { exitDone, exitFailed, type Toolkit } from './toolkit';
 
 /**
- * `zkServer-initialize.sh`: makes the data folders that zoo.cfg names, with myid and the file `initialize`, by which an empty folder
- * is known as that of a new server.
+ * `zkServer-initialize.sh` creates the data folders of zoo.cfg, with myid and the `initialize` file, which marks an
+ * empty folder as that of a new server.
  */
 
 const usage = `usage: zkServer-initialize.sh <parameters>
@@ -17,7 +17,7 @@ const usage = `usage: zkServer-initialize.sh <parameters>
      --help                 Display this message
      --configfile=FILE      ZooKeeper config file (${process.env.ZOOCFG ?? 'conf/zoo.cfg'})
      --myid=#               Set the myid to be used, if any (0-255)
-     --force                Remove the data in the folders, and begin anew`;
+     --force                Remove the data in the folders, and start again`;
 
 const flags = {
   configfile: { type: 'string' },
@@ -56,7 +56,7 @@ export const initialize: Toolkit = (words, out, complain) => {
   }
   if (force) out.line('Force enabled, data/txnlog directories will be re-initialized');
   for (const folder of folders) {
-    // A server that runs there keeps its data.
+    // Fails if a server is running there, which protects its data.
     if (fs.existsSync(versionOf(folder))) lockFolder(versionOf(folder), complain);
   }
   for (const folder of folders) {
@@ -64,7 +64,7 @@ export const initialize: Toolkit = (words, out, complain) => {
     fs.rmSync(path.join(folder, 'myid'), { force: true });
     fs.mkdirSync(versionOf(folder), { recursive: true });
   }
-  // Where servers look for it.
+  // Servers look for this file in the dataLogDir.
   fs.writeFileSync(path.join(folders.at(-1)!, 'initialize'), '');
   if (myid === undefined)
     out.line(`No myid provided, be sure to specify it in ${dataDir}/myid if using non-standalone`);

@@ -5,7 +5,7 @@ import { snapshotFile } from '../data/places';
 import { printSnapshot } from '../data/snapshot-print';
 import { exitDone, exitInvocation, type Toolkit } from './toolkit';
 
-/** `zkSnapShotToolkit.sh` and `zkSnapshotRecursiveSummaryToolkit.sh`: what a snapshot holds, and what lies below each znode. */
+/** `zkSnapShotToolkit.sh` prints a snapshot, and `zkSnapshotRecursiveSummaryToolkit.sh` the size of each subtree. */
 
 const usage = `USAGE: zkSnapShotToolkit.sh [-d|-json] snapshot_file
        -d dump the data for each znode
@@ -31,7 +31,7 @@ interface Sized {
   readonly dataBytes: number;
 }
 
-/** Every znode, its parent before it and its siblings' children before the next sibling, as snapshots are written. */
+/** Visits the znodes in snapshot order: depth-first, parents before children. */
 async function eachNode(file: string, visit: (node: Sized) => void): Promise<void> {
   await readSnapshot(snapshotFile(file), {
     session() {},
@@ -48,7 +48,7 @@ async function eachNode(file: string, visit: (node: Sized) => void): Promise<voi
 
 const depthOf = (path: string): number => path.split('/').length - 1;
 
-/** What `ncdu -f` reads: a znode with children is a list that begins with it. */
+/** Prints the format of `ncdu -f`, where a znode with children is a list that starts with the znode itself. */
 async function printSizes(file: string, out: LineOutput): Promise<void> {
   const head = { progname: 'SnapshotFormatter.java', progver: '0.01', timestamp: Date.now() };
   let held: Sized | null = null;

@@ -1,8 +1,8 @@
 import type { LineOutput } from '../data/output';
 
 /**
- * The tools that Apache ships beside its server, behind the names and flags of its scripts (zkCleanup.sh, zkTxnLogToolkit.sh and so
- * on). Each returns its exit code; a StorageError it throws becomes Apache's `1`.
+ * One of Apache's tools, with the name and flags of its script (zkCleanup.sh, zkTxnLogToolkit.sh and so on). It returns
+ * its exit code. A StorageError becomes exit code 1, as in Apache.
  */
 export interface Toolkit {
   (words: readonly string[], out: LineOutput, complain: (sentence: string) => void): Promise<number> | number;

@@ -6,7 +6,7 @@ import { chopLog, repairLog } from '../data/log-copy';
 import { printLog } from '../data/log-print';
 import { exitDone, exitFailed, type Toolkit } from './toolkit';
 
-/** `zkTxnLogToolkit.sh`: prints a transaction log, copies it with checksums that match, or copies it up to a transaction. */
+/** `zkTxnLogToolkit.sh` prints a transaction log, copies it with corrected checksums, or copies it up to a zxid. */
 
 const usage = `usage: zkTxnLogToolkit.sh [-dhrvc] <txn_log_file_name> (-z <zxid>)
  -c,--chop         Copy the log up to a zxid, into a file beside it.
@@ -67,7 +67,7 @@ export const txnLog: Toolkit = (words, out, complain) => {
   return exitDone;
 };
 
-/** What is wrong with the first damaged transaction; null where none is. */
+/** Returns the error of the first damaged transaction, or null. */
 function faultOf(file: string): string | null {
   try {
     readLog(file, () => {}, true);
@@ -78,7 +78,7 @@ function faultOf(file: string): string | null {
   }
 }
 
-/** Asks once for the whole file. No answer is no. */
+/** Asks once for the whole file. No answer means no. */
 function isAgreed(fault: string): boolean {
   process.stdout.write(`${fault}\nWould you like to fix it (Yes/No/Abort) ? `);
   const answer = Buffer.alloc(256);
