@@ -1,4 +1,4 @@
-/** Why a file cannot be read as what it should be; a sentence without its end, such as `its checksum differs`. */
+/** Says why a file is not valid. The message is a clause without a full stop, such as `its checksum differs`. */
 export class BackupError extends Error {
   override readonly name = 'BackupError';
 

@@ -4,15 +4,15 @@ import { BackupError } from './error';
 import { backupExtension } from './format';
 
 /**
- * Backups in a folder: `2026-01-31T023000Z_prod_kafka_1f2e3d4c.jsonl.gz`. Names sort by time and say cluster and subtree. The
- * last part is of whoever makes them, so that several may share a folder: each sees and drops its own alone.
+ * Backup files are named like `2026-01-31T023000Z_prod_kafka_1f2e3d4c.jsonl.gz`: time, cluster, subtree and owner.
+ * Several owners can share a folder, because each lists and deletes only its own files.
  */
 
 export interface BackupOwner {
-  /** What the cluster is called in the names of files. */
+  /** The cluster's name in file names. */
   readonly cluster: string;
   readonly paths: readonly string[];
-  /** Eight hexadecimal digits by which the owner knows its files: the same for each backup, and nobody else's. */
+  /** Eight hexadecimal digits that identify the owner's files. Unique to the owner, and the same for all its backups. */
   readonly mark: string;
 }
 
@@ -20,7 +20,7 @@ export interface StoredBackup {
   readonly name: string;
   readonly at: number;
   readonly bytes: number;
-  /** False where some znodes could not be read. */
+  /** False if some znodes could not be read. */
   readonly complete: boolean;
 }
 
@@ -28,11 +28,11 @@ const wordMax = 60;
 const incomplete = '_incomplete';
 const namePattern =
   /^(\d{4}-\d\d-\d\d)T(\d\d)(\d\d)(\d\d)Z_[^_]+_[^_]+_([0-9a-f]{8})(_incomplete)?\.jsonl\.gz$/;
-/** A file that nobody writes to for so long is left from a program that was killed. */
+/** A file that has not been written to for this long was left by a killed process. */
 const abandonedMs = 3_600_000;
 export const unfinishedExtension = '.part';
 
-/** Letters, digits and dots; what else a path has becomes hyphens. */
+/** Keeps letters, digits and dots, and replaces other characters with hyphens. */
 function fileWord(text: string, otherwise: string): string {
   const word = text.replace(/[^A-Za-z0-9.]+/g, '-').replace(/^[-.]+|[-.]+$/g, '');
   return word.slice(0, wordMax) || otherwise;
@@ -47,7 +47,7 @@ export function backupFileName(owner: BackupOwner, at: number, complete: boolean
   return `${words.join('_')}${complete ? '' : incomplete}${backupExtension}`;
 }
 
-/** When it was made and whose it is; null for other files. */
+/** Parses the name of a backup file. Returns null for other files. */
 function partsOf(name: string): { at: number; mark: string; complete: boolean } | null {
   const match = namePattern.exec(name);
   if (match === null) return null;
@@ -60,22 +60,22 @@ const reasons: Readonly<Record<string, (folder: string) => string>> = {
   ENOTDIR: (folder) => `${folder} is not a folder`,
   ENOSPC: (folder) => `there is no space left in ${folder}`,
   EDQUOT: (folder) => `the disk quota for ${folder} is used up`,
-  EFBIG: (folder) => `${folder} takes no file of this size`,
+  EFBIG: (folder) => `the file is too large for ${folder}`,
   EACCES: (folder) => `this program may not write to ${folder}`,
   EPERM: (folder) => `this program may not write to ${folder}`,
   EROFS: (folder) =>
     `this program may only read ${folder}: the disk is mounted read-only, or the systemd unit does not allow it (ReadWritePaths)`,
-  EIO: (folder) => `the disk of ${folder} fails`,
+  EIO: (folder) => `the disk of ${folder} reported an I/O error`,
   ESTALE: (folder) => `the network disk of ${folder} is gone; mount it again`,
 };
 
-/** A failure of the disk as a sentence; others as they are. */
+/** Converts a disk error to a readable BackupError. Returns other errors unchanged. */
 export function folderFault(error: unknown, folder: string): unknown {
   const reason = reasons[(error as NodeJS.ErrnoException | null)?.code ?? ''];
   return reason === undefined ? error : new BackupError(reason(folder));
 }
 
-/** The backups in a folder, newest first: all, or those of one owner. Throws a BackupError where it cannot be read. */
+/** Lists all backups in a folder, or those of one owner, newest first. Throws a BackupError on disk errors. */
 export async function listBackups(folder: string, mark: string | null): Promise<StoredBackup[]> {
   try {
     const found = (await readdir(folder)).flatMap((name) => {
@@ -94,7 +94,7 @@ export async function listBackups(folder: string, mark: string | null): Promise<
   }
 }
 
-/** Null for one that was removed meanwhile. */
+/** Returns null if the file was removed in the meantime. */
 async function sizeOf(file: string): Promise<number | null> {
   const found = await stat(file).catch((error: NodeJS.ErrnoException) => {
     if (error.code === 'ENOENT') return null;
@@ -103,10 +103,7 @@ async function sizeOf(file: string): Promise<number | null> {
   return found?.size ?? null;
 }
 
-/**
- * Which of these, newest first, are more than are to be kept. The newest that holds everything stays, however many came after it
- * that do not.
- */
+/** Returns the files to delete, from a list that is newest first. The newest complete backup is always kept. */
 export function surplusOf<File extends Pick<StoredBackup, 'complete'>>(
   files: readonly File[],
   keep: number,
@@ -115,7 +112,7 @@ export function surplusOf<File extends Pick<StoredBackup, 'complete'>>(
   return files.slice(Math.max(1, keep)).filter((file) => file !== newestComplete);
 }
 
-/** Removes what the owner's earlier backups left unfinished. */
+/** Removes the owner's unfinished files from earlier backups. */
 export async function removeAbandoned(folder: string, mark: string, now: number): Promise<void> {
   for (const name of await readdir(folder)) {
     if (!name.endsWith(unfinishedExtension) || !name.includes(`_${mark}`)) continue;
@@ -125,9 +122,9 @@ export async function removeAbandoned(folder: string, mark: string, now: number)
   }
 }
 
-/** Makes a new name in a folder last through a loss of power. */
+/** Flushes a folder, so that a new file name survives a power loss. */
 export async function syncFolder(folder: string): Promise<void> {
-  // Windows opens no folders, and some network disks sync none.
+  // Windows cannot open folders, and some network disks cannot sync them.
   const handle = await open(folder, 'r').catch(() => null);
   await handle?.sync().catch(() => undefined);
   await handle?.close();

@@ -2,8 +2,8 @@ import { pathFault } from '@/lib/protocol/path';
 import { BackupError } from './error';
 
 /**
- * The path in a line of a backup or a plan is appended to a root, and is empty for the root itself. Without its first slash it would name
- * a znode beside the root: `/app` and `db` give `/appdb`.
+ * The path in a line of a backup or a plan is appended to a root, and is empty for the root itself. Without its leading
+ * slash it would name a sibling of the root: `/app` and `db` give `/appdb`.
  */
 export function requireLinePath(path: string, line: number): string {
   const fault = path === '' ? null : pathFault(path);

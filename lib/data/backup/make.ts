@@ -20,8 +20,8 @@ import type { MaskedCount } from './subtrees';
 import { backupText, type BackupSource, type BackupTold } from './write';
 
 /**
- * One backup from a cluster to a folder. It gets its name once it is whole, on disk, and was read back: whatever has the name of
- * a backup is one.
+ * Writes one backup of a cluster to a folder. The file gets its final name only after it is complete, flushed and
+ * verified, so every file with a backup's name is valid.
  */
 
 export interface MadeBackup extends StoredBackup {
@@ -30,7 +30,7 @@ export interface MadeBackup extends StoredBackup {
 
 export type ToldOfSubtrees = BackupTold & MaskedCount;
 
-/** What was not read, or not in full. */
+/** Counts the znodes that could not be read, or only in part. */
 export const lackingIn = ({ unread, masked }: ToldOfSubtrees): number => unread + masked;
 
 /** Znodes may hold secrets. */
@@ -42,7 +42,7 @@ export interface CheckedBackup {
   readonly unread: number;
 }
 
-/** Reads a backup to its end; throws a BackupError where it is not whole, or its checksum differs. */
+/** Reads a backup to its end. Throws a BackupError if it is truncated or its checksum differs. */
 export async function checkBackup(file: string): Promise<CheckedBackup> {
   const { head, batches } = await openBackup(createReadStream(file));
   let [nodes, unread] = [0, 0];
@@ -54,7 +54,8 @@ export async function checkBackup(file: string): Promise<CheckedBackup> {
 }
 
 /**
- * Writes and checks a file, whose name is asked for again once it is known what could be read. Leaves nothing where it fails.
+ * Writes and verifies a file, and leaves nothing behind on failure. Calls `nameOf` again at the end, because the name
+ * depends on whether everything could be read.
  */
 export async function writeBackupFile(
   folder: string,
@@ -72,7 +73,7 @@ export async function writeBackupFile(
     if (told.nodes === 0) throw new BackupError('no znode could be read: check the credentials');
     const read = await checkBackup(unfinished);
     if (read.nodes !== told.nodes || read.unread !== told.unread)
-      throw new BackupError(`read back it has ${read.nodes} znodes, and ${told.nodes} were written`);
+      throw new BackupError(`the saved file has ${read.nodes} znodes, but ${told.nodes} were written`);
     const name = nameOf();
     await rename(unfinished, path.join(/* turbopackIgnore: true */ folder, name));
     await syncFolder(folder);
@@ -83,7 +84,7 @@ export async function writeBackupFile(
   }
 }
 
-/** The same under a name of the owner's. */
+/** Like `writeBackupFile`, with a file name derived from the owner. */
 export async function makeBackup(
   folder: string,
   owner: BackupOwner,

@@ -1,8 +1,8 @@
 import { pipeline, Readable } from 'node:stream';
 import { createGzip } from 'node:zlib';
 
-/** Text packed by gzip, as fast as it is taken; a failure of the text is thrown here. */
+/** Compresses text with gzip, with backpressure. An error of the source is thrown to the consumer. */
 export function packed(text: AsyncIterable<string>): AsyncIterable<Buffer> {
-  // Its callback is told what the reader of the result is told as well.
+  // The callback can ignore errors, because the consumer of the result gets them too.
   return pipeline(Readable.from(text), createGzip(), () => undefined);
 }

@@ -12,20 +12,20 @@ import {
 import { requireLinePath } from './line-path';
 import { linesOf, type Chunks } from './text-lines';
 
-/** A backup as it is read: nothing is held but what the reader keeps. The end may still say that the file is worth nothing. */
+/** Part of a backup that is read as a stream. The end of the file can still show that the whole file is invalid. */
 
 export interface BackupBatch {
-  /** In the order of the file, with the number of its line. */
+  /** In file order, with line numbers. */
   readonly nodes: readonly { readonly node: BackupNode; readonly line: number }[];
-  /** What the backup could not read, nor what is below it. */
+  /** The roots of subtrees that the backup could not read. */
   readonly unread: readonly string[];
 }
 
 export interface Backup {
   readonly head: BackupHead;
-  /** To be read to its end: it throws a BackupError there too. */
+  /** Must be read to the end, which can throw a BackupError too. */
   readonly batches: AsyncIterable<BackupBatch>;
-  /** Once all is read: false where a file of version 1 does not name all that it could not read. */
+  /** Valid after reading everything. False if a version 1 file does not list all of its unreadable paths. */
   readonly isUnreadKnown: () => boolean;
 }
 
@@ -34,9 +34,9 @@ function jsonOf(text: string, line: number): object {
   try {
     json = JSON.parse(text);
   } catch {
-    // Told below.
+    // Reported below.
   }
-  if (typeof json !== 'object' || json === null) throw new BackupError('it is no JSON object', line);
+  if (typeof json !== 'object' || json === null) throw new BackupError('it is not a JSON object', line);
   return json;
 }
 
@@ -47,7 +47,7 @@ function nodeOf(json: object, line: number): BackupNode {
     return node.data;
   }
   const [issue] = node.error.issues;
-  throw new BackupError(`${issue?.path.join('.') || 'it'} is not as in a znode: ${issue?.message}`, line);
+  throw new BackupError(`${issue?.path.join('.') || 'it'} is not valid for a znode: ${issue?.message}`, line);
 }
 
 function headOf(json: { format?: unknown; version?: unknown }, line: number): BackupHead {
@@ -58,7 +58,7 @@ function headOf(json: { format?: unknown; version?: unknown }, line: number): Ba
       `it has version ${json.version}, and this console reads up to ${backupVersion}; update the console`,
       line,
     );
-  throw new BackupError('it is no backup by this console', line);
+  throw new BackupError('it is not a Zoodeck backup', line);
 }
 
 class Reading {
@@ -76,7 +76,7 @@ class Reading {
     for (const text of lines) {
       this.line += 1;
       if (text.trim() === '') continue;
-      if (this.hasEnded) throw new BackupError('something follows its end', this.line);
+      if (this.hasEnded) throw new BackupError('there is unexpected text after the end', this.line);
       const json = jsonOf(text, this.line);
       if (this.head !== null && 'end' in json) {
         unread.push(...this.end(json));
@@ -95,7 +95,7 @@ class Reading {
     return { nodes, unread };
   }
 
-  /** The paths that a file of version 1 names at its end. */
+  /** Validates the last line. Returns the unreadable paths that a version 1 file lists there. */
   private end(json: object): readonly string[] {
     const end = backupEnd.safeParse(json);
     if (!end.success) throw new BackupError('its last line is damaged', this.line);
@@ -145,7 +145,7 @@ export async function openBackup(file: Chunks): Promise<Backup> {
   return { head: reading.head, batches: batches(), isUnreadKnown: () => reading.isUnreadKnown };
 }
 
-/** The object in a file's first line; the file need not go on. Null where there is none. */
+/** Returns the JSON object in the first line of a file, or null. The rest of the file may be missing. */
 async function firstObjectOf(file: Chunks): Promise<object | null> {
   const lines = linesOf(file);
   try {
@@ -154,18 +154,18 @@ async function firstObjectOf(file: Chunks): Promise<object | null> {
       if (first !== undefined) return jsonOf(first, 1);
     }
   } catch {
-    // It is something else.
+    // The file has another format.
   }
   return null;
 }
 
-/** Whether a file says that it is a backup, of this version or another. */
+/** Whether the first line marks the file as a backup of any version. */
 export async function isBackup(file: Chunks): Promise<boolean> {
   const first = (await firstObjectOf(file)) as { format?: unknown } | null;
   return first?.format === 'zoodeck';
 }
 
-/** What a backup says of itself; null for any other file. */
+/** Returns the header of a backup, or null for any other file. */
 export async function backupHeadOf(file: Chunks): Promise<BackupHead | null> {
   return backupHead.safeParse(await firstObjectOf(file)).data ?? null;
 }

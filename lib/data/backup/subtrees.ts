@@ -3,14 +3,14 @@ import { topmost } from '@/lib/data/subtree/roots';
 import { walkTree, type TreeReader, type Walked } from '@/lib/data/subtree/walk';
 import { BackupError } from './error';
 
-/** Znodes whose ACL has digests that members hide from the credentials: they cannot be brought back as they were. */
+/** Counts znodes whose ACL has digests that members hide from these credentials. They cannot be restored exactly. */
 export interface MaskedCount {
   masked: number;
 }
 
 /**
- * All that a backup of these subtrees holds, without the members' own znodes below them. Throws at the end where a root is not
- * there: an empty backup would look like a good one.
+ * Yields the znodes to back up, without the members' system znodes. Throws at the end if a root does not exist, because
+ * an empty backup would look like a good one.
  */
 export async function* backedUp(
   reader: TreeReader,

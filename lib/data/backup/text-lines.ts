@@ -1,14 +1,11 @@
 import { createGunzip } from 'node:zlib';
 import { BackupError } from './error';
 
-/**
- * The lines of a text file as people save it, as they arrive: packed by gzip or not, UTF-8 or UTF-16, with or without a
- * byte order mark, any line ends.
- */
+/** Streams the lines of a text file: gzipped or not, UTF-8 or UTF-16, with or without a BOM, with any line endings. */
 
-/** So much of a file shows whether it is UTF-16. */
+/** The number of bytes that are inspected to detect UTF-16. */
 const probedBytes = 1_024;
-/** A line holds a value in base64; the largest that members are known to take have some 100 MB. */
+/** A line holds one value in base64. The largest values that members are known to accept have about 100 MB. */
 const lineCharsMax = 256 * 1_048_576;
 
 export type Chunks = AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
@@ -17,7 +14,7 @@ export function isGzip(bytes: Uint8Array): boolean {
   return bytes[0] === 0x1f && bytes[1] === 0x8b;
 }
 
-/** By its mark; without one by its zeros, which are every other byte of most texts. */
+/** Detects the encoding by the byte order mark, or else by zeros: in most UTF-16 texts every other byte is zero. */
 export function encodingOf(bytes: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16be' {
   if (bytes[0] === 0xff && bytes[1] === 0xfe) return 'utf-16le';
   if (bytes[0] === 0xfe && bytes[1] === 0xff) return 'utf-16be';
@@ -30,7 +27,7 @@ export function encodingOf(bytes: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16be'
   return 'utf-8';
 }
 
-/** The same bytes, the first chunk long enough to tell what they are. */
+/** Yields the same bytes, with a first chunk that is long enough to detect the format. */
 async function* withHead(chunks: Chunks): AsyncGenerator<Uint8Array> {
   let head: Uint8Array | null = Buffer.alloc(0);
   for await (const chunk of chunks) {
@@ -89,7 +86,7 @@ async function* texts(bytes: AsyncIterable<Uint8Array>): AsyncGenerator<string> 
   }
 }
 
-/** Lines in batches, without their ends; what follows the last end is a line where it is not empty. */
+/** Yields batches of lines without line endings. Text after the last line ending is a line, unless it is empty. */
 export async function* linesOf(file: Chunks): AsyncGenerator<string[]> {
   const source = withHead(file);
   const first = await source.next();
@@ -99,18 +96,18 @@ export async function* linesOf(file: Chunks): AsyncGenerator<string[]> {
       yield first.value;
       yield* source;
     } finally {
-      // Closes the file also where nobody reads past the first chunk.
+      // Closes the file even if the consumer stops after the first chunk.
       await source.return(undefined);
     }
   })();
   const bytes = isGzip(first.value) ? withHead(unpacked(all)) : all;
-  /** The beginning of a line whose end is still to come. */
+  /** The parts of the unfinished line. */
   let open: string[] = [];
   let chars = 0;
   let hasReturn = false;
   for await (let text of texts(bytes)) {
     if (text === '') continue;
-    // A line end of two characters may come in two chunks.
+    // A CRLF can be split across two chunks.
     if (hasReturn && text.startsWith('\n')) text = text.slice(1);
     hasReturn = text.endsWith('\r');
     const parts = text.split(/\r\n|\r|\n/);

@@ -4,32 +4,32 @@ import { nodeKindOf } from '@/lib/protocol/owners';
 import type { Walked } from '@/lib/data/subtree/walk';
 import { backupVersion, type BackupNode } from './format';
 
-/** Text is handed on in parts of about this length: a batch of large values would be held several times over. */
+/** Text is yielded in parts of about this length. Otherwise a batch of large values would be in memory several times. */
 const partChars = 262_144;
 
-/** What is told of a backup while it is written. */
+/** Counters that are updated while a backup is written. */
 export interface BackupTold {
   nodes: number;
   unread: number;
-  /** Bytes of values. */
+  /** The total size of the values. */
   bytes: number;
 }
 
 export interface BackupSource {
   readonly cluster: string;
-  /** The nearest znode above all roots. */
+  /** The nearest common ancestor of all roots. */
   readonly root: string;
   readonly nodes: AsyncIterable<readonly Walked[]>;
-  /** The sentence for a failure on the way, which then ends the file; without it the failure is thrown. */
+  /** Describes a failure while reading, for the last line of the file. If this is absent, the error is thrown. */
   readonly whyCut?: (error: unknown) => string;
 }
 
-/** A path below the root; `` for the root itself. */
+/** Returns the path relative to the root, which is empty for the root itself. */
 export function pathBelow(path: string, root: string): string {
   return root === '/' ? (path === '/' ? '' : path) : path.slice(root.length);
 }
 
-/** What a znode is, where it is no plain persistent one. */
+/** Returns the fields for a znode's kind. A plain persistent znode has none. */
 export function kindFields(stat: Walked['stat']): Pick<BackupNode, 'ephemeral' | 'container' | 'ttlMs'> {
   const kind = nodeKindOf(stat?.ephemeralOwner ?? 0n);
   if (kind.kind === 'ttl') return { ttlMs: kind.ttlMs };
@@ -46,7 +46,7 @@ function nodeOf({ path, stat, data, acl }: Walked, root: string): BackupNode {
   };
 }
 
-/** The text of a backup, still to be packed, as fast as it is taken; `told` grows meanwhile. */
+/** Streams the uncompressed text of a backup, and updates `progress`. */
 export async function* backupText(source: BackupSource, told: BackupTold): AsyncGenerator<string> {
   const { cluster, root } = source;
   const hash = createHash('sha256');

@@ -4,23 +4,23 @@ import type { CompareRules, ValueRules } from './rules';
 import { substituted } from './substitute';
 import { valueText } from './value-text';
 
-/** Two trees by what they say, and not by when and how often they were written. Pure. */
+/** Compares two trees by content, regardless of versions and timestamps. Pure. */
 
 export type ContentKind = 'persistent' | 'container' | 'ttl' | 'ephemeral';
 
 export interface Content {
-  /** Below the side's root, which is "/". */
+  /** Relative to the side's root, which is "/". */
   readonly path: string;
   readonly data: Buffer | null;
-  /** Null where it may not be seen. */
+  /** Null if it may not be read. */
   readonly acl: readonly Acl[] | null;
-  /** Null where a side cannot tell: members report containers and TTL znodes as plain ones. */
+  /** Null if unknown: members report containers and TTL znodes as plain ones. */
   readonly kind: ContentKind | null;
-  /** Of a znode with a TTL, where that is known. */
+  /** The TTL, if the znode has one and it is known. */
   readonly ttlMs?: number;
-  /** Its value may not be read, or is not kept. */
+  /** The value may not be read, or was not stored. */
   readonly isUnknown?: true;
-  /** Only there to hold others: a file that names /a/b has /a too, and says nothing of its value. */
+  /** The znode exists only as an ancestor: a file that lists /a/b implies /a, but gives no value for it. */
   readonly isImplied?: true;
 }
 
@@ -30,15 +30,15 @@ export type DifferencePart = (typeof differencePart)[number];
 export interface ContentDifference {
   readonly path: string;
   readonly is: 'left' | 'right' | 'different';
-  /** In what they differ; empty for one that only one side has. */
+  /** The parts that differ. Empty if only one side has the znode. */
   readonly in: readonly DifferencePart[];
 }
 
-/** Whether both sides say what the value is. */
+/** Whether the value is known on both sides. */
 export const hasValues = (left: Content, right: Content): boolean =>
   [left, right].every(({ isUnknown, isImplied }) => isUnknown !== true && isImplied !== true);
 
-/** In doubt, values differ. Null data differs from empty data, because Java clients get `null`. */
+/** When in doubt, values differ. Null data differs from empty data, because Java clients get `null`. */
 export function isSameValue(left: Buffer | null, right: Buffer | null, rules: ValueRules): boolean {
   if (left === null || right === null) return left === right;
   if (left.equals(right)) return true;
@@ -66,14 +66,13 @@ const aclText = (acl: readonly Acl[]): string =>
     .sort()
     .join('\n');
 
-/** Members hide digests from whoever may not administer a znode: these say nothing. */
+/** Members hide digests from clients without the admin permission, so such ACLs cannot be compared. */
 const isHidden = (acl: readonly Acl[]): boolean =>
   acl.some(({ scheme, id }) => scheme === 'digest' && /^[^:]*:x$/.test(id));
 
 export const isSameAcl = (left: Content['acl'], right: Content['acl']): boolean =>
   left === null || right === null || isHidden(left) || isHidden(right) || aclText(left) === aclText(right);
 
-/** In what two znodes differ. */
 export function differingParts(left: Content, right: Content, hasSameValue: boolean): DifferencePart[] {
   const parts: DifferencePart[] = hasSameValue ? [] : ['value'];
   if (!isSameAcl(left.acl, right.acl)) parts.push('acl');
@@ -81,7 +80,7 @@ export function differingParts(left: Content, right: Content, hasSameValue: bool
   return parts;
 }
 
-/** Null where nothing differs. */
+/** Returns null if nothing differs. */
 export function differenceOf(left: Content, right: Content, rules: CompareRules): ContentDifference | null {
   const parts = differingParts(
     left,
@@ -91,7 +90,7 @@ export function differenceOf(left: Content, right: Content, rules: CompareRules)
   return parts.length === 0 ? null : { path: left.path, is: 'different', in: parts };
 }
 
-/** Made by ZooKeeper or for a session: nobody configures these. */
+/** Whether the znode belongs to ZooKeeper or to a session, and so is not configuration. */
 export const isRuntimeState = ({ path, kind }: Pick<Content, 'path' | 'kind'>): boolean =>
   kind === 'ephemeral' || path === '/zookeeper' || path.startsWith('/zookeeper/');
 

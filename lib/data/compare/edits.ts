@@ -10,7 +10,7 @@ export interface Edit {
 export const inOrder = <Some extends Edit>(edits: readonly Some[]): Some[] =>
   [...edits].sort(({ span: one }, { span: other }) => one[0] - other[0] || one[1] - other[1]);
 
-/** The edits are in order and do not overlap. */
+/** Applies edits, which must be sorted and must not overlap. */
 export function edited(source: string, edits: readonly Edit[]): string {
   let [result, done] = ['', 0];
   for (const { span, text } of edits) {

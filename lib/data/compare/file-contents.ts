@@ -11,18 +11,18 @@ import { parentPath } from '@/lib/protocol/path';
 import { isBelow } from '@/lib/data/subtree/roots';
 import type { Content, ContentKind } from './contents';
 
-/** The znodes of a backup, or of a file that another program wrote, as one side of a comparison. Throws a BackupError where it has none. */
+/** Reads a backup, or another program's file, as one side of a comparison. Throws a BackupError if it is not valid. */
 
 export interface FilePart {
   readonly contents: readonly Content[];
-  /** What the file could not read, with all below. */
+  /** The roots of subtrees that could not be read when the file was made. */
   readonly unread: readonly string[];
 }
 
 export interface FileSide {
-  /** Where the znodes came from; null where the file does not say it. */
+  /** The path that the znodes came from, or null if the file does not record it. */
   readonly root: string | null;
-  /** Files of most programs have none. */
+  /** Most other programs' files have no ACLs. */
   readonly hasAcls: boolean;
   readonly parts: AsyncIterable<FilePart> | Iterable<FilePart>;
 }
@@ -33,7 +33,7 @@ const together = 500;
 function kindOfBackup({ ephemeral, container, ttlMs }: BackupNode): Pick<Content, 'kind' | 'ttlMs'> {
   if (ephemeral === true) return { kind: 'ephemeral' };
   if (container === true) return { kind: 'container' };
-  // Members report containers and TTL znodes as plain ones, so that a backup does not know them either.
+  // Members report containers and TTL znodes as plain ones, so a backup does not know the kind either.
   return ttlMs === undefined ? { kind: null } : { kind: 'ttl', ttlMs };
 }
 
@@ -41,7 +41,7 @@ async function* partsOfBackup(file: string): AsyncGenerator<FilePart> {
   const { batches } = await openBackup(createReadStream(file));
   for await (const { nodes, unread } of batches)
     yield {
-      // The znode that was saved has no name there.
+      // In a backup, the root has an empty path.
       contents: nodes.map(({ node }) => ({
         path: node.path || '/',
         data: node.data === null ? null : Buffer.from(node.data, 'base64'),
@@ -65,7 +65,7 @@ function contentOf({ path, data, acl, kind, isNot, isFolder }: ImportNode): Cont
   };
 }
 
-/** With the parents that the file does not name. */
+/** Also yields the ancestors that the file does not list. */
 function* partsOf({ nodes, unread }: ParsedImport): Generator<FilePart> {
   const known = new Set(nodes.map(({ path }) => path || '/'));
   const implied = new Set<string>(known.has('/') ? [] : ['/']);
@@ -96,7 +96,7 @@ async function parsed(file: string, name: string): Promise<ParsedImport> {
   }
 }
 
-/** `name` tells formats apart by its end, such as `.properties`. */
+/** The extension of `name`, such as `.properties`, helps to detect the format. */
 export async function openFileSide(file: string, name = file): Promise<FileSide> {
   if (await isBackup(createReadStream(file, { end: headBytes - 1 }))) {
     const { head, batches } = await openBackup(createReadStream(file));
@@ -107,14 +107,14 @@ export async function openFileSide(file: string, name = file): Promise<FileSide>
   return { root: null, hasAcls: found.nodes.some(({ acl }) => acl !== null), parts: partsOf(found) };
 }
 
-/** A path below a root of the file; null for one outside. */
+/** Returns the path relative to `root`, or null if it is outside. */
 export function pathWithin(path: string, root: string): string | null {
   if (root === '/') return path;
   if (path === root) return '/';
   return isBelow(path, root) ? path.slice(root.length) : null;
 }
 
-/** Only what is at and below a path of the file. */
+/** Keeps only the subtree at `root`. */
 export async function* partsWithin(parts: FileSide['parts'], root: string): AsyncGenerator<FilePart> {
   for await (const { contents, unread } of parts)
     yield {

@@ -7,16 +7,16 @@ import { linesOf, type Chunks } from '@/lib/data/backup/text-lines';
 import { textOf } from './value-text';
 
 /**
- * A plan of changes as a file: JSON lines, to be reviewed and run later. docs/compare.md describes them.
+ * The plan file format: JSON lines that can be reviewed and run later. docs/compare.md describes it.
  *
  *   {"format":"zoodeck-plan","version":1,"cluster":"prod","root":"/app","at":"2026-01-31T12:00:00.000Z"}
- *   {"op":"create","path":"/db/host","text":"db1","acl":[…]}                     parents first
- *   {"op":"set","path":"/db","text":"x=1","version":3,"czxid":"0x1c"}            `data` is base64 where it is no plain text
+ *   {"op":"create","path":"/db/host","text":"db1","acl":[…]}                 parents first
+ *   {"op":"set","path":"/db","text":"x=1","version":3,"czxid":"0x1c"}        binary values are base64 in `data`
  *   {"op":"acl","path":"/db","acl":[…],"version":0,"czxid":"0x1c"}
- *   {"op":"delete","path":"/old","version":0,"aversion":0,"czxid":"0x1d"}        children first
+ *   {"op":"delete","path":"/old","version":0,"aversion":0,"czxid":"0x1d"}    children first
  *   {"end":true}
  *
- * Paths are below the root. A line that somebody removes is not done.
+ * Paths are relative to the root. A reviewer can remove a line to skip that change.
  */
 
 const planHead = z.object({
@@ -25,7 +25,7 @@ const planHead = z.object({
   cluster: z.string().default(''),
   root: znodePath,
   at: z.string().default(''),
-  /** Of a plan that was made from a history that may lack something. */
+  /** Set if the plan was made from a history that may be incomplete. */
   certainty: certainty.optional(),
 });
 export type PlanHead = z.infer<typeof planHead>;
@@ -53,10 +53,10 @@ export const planHeadLine = (head: Omit<PlanHead, 'format' | 'version'>): string
   `${JSON.stringify({ format: 'zoodeck-plan', version: 1, ...head })}\n`;
 export const planEndLine = `${JSON.stringify({ end: true })}\n`;
 
-/** Words that people can review, where the bytes are such. */
+/** Uses `text` for readable values, so that people can review them, and base64 for others. */
 function valueFields(data: Buffer | null): Pick<PlanLine & { op: 'set' }, 'text' | 'data'> {
   const text = data === null ? null : textOf(data);
-  // eslint-disable-next-line no-control-regex -- these say nothing to people
+  // eslint-disable-next-line no-control-regex -- people cannot read these characters
   if (data === null || text === null || /[\0-\x08\x0e-\x1f\x7f]/.test(text))
     return { data: data && data.toString('base64') };
   return { text };
@@ -64,12 +64,12 @@ function valueFields(data: Buffer | null): Pick<PlanLine & { op: 'set' }, 'text'
 
 export interface PlannedLine {
   readonly op: PlanLine['op'];
-  /** Below the root of the plan. */
+  /** Relative to the root of the plan. */
   readonly path: string;
   readonly data?: Buffer | null;
   readonly acl?: readonly AclEntry[];
   readonly version?: number;
-  /** Of a delete. Plans of earlier releases lack it. */
+  /** Only for a delete. Plans of earlier releases do not have it. */
   readonly aversion?: number;
   readonly czxid?: string;
   readonly ttlMs?: number;
@@ -81,7 +81,7 @@ export function planLineText({ op, path, data, ...more }: PlannedLine): string {
   return `${JSON.stringify({ op, path, ...said, ...more })}\n`;
 }
 
-/** With its value as bytes. */
+/** Decodes the value of a line to bytes. */
 export function plannedOf(line: PlanLine): PlannedLine {
   if (line.op === 'acl' || line.op === 'delete') return line;
   const { text, data = null, ...more } = line;
@@ -96,15 +96,15 @@ function parsedLine<Line>(schema: z.ZodType<Line>, text: string, line: number): 
   try {
     json = JSON.parse(text);
   } catch {
-    throw new BackupError('it is no JSON object', line);
+    throw new BackupError('it is not a JSON object', line);
   }
   const result = schema.safeParse(json);
   if (result.success) return result.data;
   const [issue] = result.error.issues;
-  throw new BackupError(`${issue?.path.join('.') || 'it'} is not as in a plan: ${issue?.message}`, line);
+  throw new BackupError(`${issue?.path.join('.') || 'it'} is not valid for a plan: ${issue?.message}`, line);
 }
 
-/** The first line of a plan; null for any other file. */
+/** Returns the header of a plan, or null for any other file. */
 export async function planHeadOf(file: Chunks): Promise<PlanHead | null> {
   try {
     for await (const lines of linesOf(file)) {
@@ -112,12 +112,12 @@ export async function planHeadOf(file: Chunks): Promise<PlanHead | null> {
       if (first !== undefined) return planHead.safeParse(JSON.parse(first)).data ?? null;
     }
   } catch {
-    // It is something else.
+    // The file has another format.
   }
   return null;
 }
 
-/** The lines of a plan in their order. Throws a BackupError where one is wrong, or the end is missing. */
+/** Yields the lines of a plan in order. Throws a BackupError if a line is invalid or the end is missing. */
 export async function* planLines(file: Chunks): AsyncGenerator<readonly PlanLine[]> {
   let line = 0;
   let hasHead = false;
@@ -127,7 +127,7 @@ export async function* planLines(file: Chunks): AsyncGenerator<readonly PlanLine
     for (const text of some) {
       line += 1;
       if (text.trim() === '') continue;
-      if (hasEnded) throw new BackupError('something follows its end', line);
+      if (hasEnded) throw new BackupError('there is unexpected text after the end', line);
       if (!hasHead) hasHead = parsedLine(planHead, text, line).version === 1;
       else {
         const one = parsedLine(z.union([planEnd, planLine]), text, line);

@@ -6,7 +6,7 @@ import type { PlannedLine } from './plan-file';
 import type { CompareRules } from './rules';
 import { syncedValue, type SyncRefusal } from './synced-value';
 
-/** What makes the right side like the left one at one znode, over the versions that were compared. Pure. */
+/** Plans the changes that sync one znode from left to right, conditional on the compared versions. Pure. */
 
 export interface Versions {
   readonly czxid: string;
@@ -20,7 +20,7 @@ export type StaysWhy = 'unreadable' | 'ephemeral' | 'kind' | SyncRefusal;
 export interface Brought {
   readonly lines: readonly PlannedLine[];
   readonly stays: StaysWhy | null;
-  /** In the value that a line writes. */
+  /** The substitutions in the value that is written. */
   readonly substitutions?: readonly Substitution[];
   /** The value has ignored fields of the left side, because the right side has no value yet. */
   readonly copiesIgnored?: boolean;

@@ -28,7 +28,7 @@ export interface CompareRules {
   readonly forValue: (path: string) => ValueRules;
 }
 
-/** A rule that cannot be read; the message is a sentence. */
+/** An invalid rule. The message is a full sentence. */
 export class RuleError extends Error {
   override readonly name = 'RuleError';
 }

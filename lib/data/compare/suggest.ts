@@ -1,4 +1,7 @@
-/** Words that stand for each other, found in two texts of one place: `jdbc://dev-db:1` and `jdbc://prod-db:1` give `dev-db=prod-db`. Pure. */
+/**
+ * Suggests a substitution from two values of a field: `jdbc://dev-db:1` and `jdbc://prod-db:1` give `dev-db=prod-db`.
+ * Pure.
+ */
 
 const wordCharacter = /[\p{L}\p{N}_.-]/u;
 

@@ -1,5 +1,3 @@
-/** The bytes of a value as text. Pure. */
-
 /** Null if the bytes are not UTF-8. */
 export function textOf(data: Uint8Array): string | null {
   try {

@@ -2,27 +2,27 @@ import { isUtf8 } from 'node:buffer';
 import { keptCell, keptText } from '@/lib/base/csv-texts';
 
 /**
- * Values in the cells of a spreadsheet, and back. A value that is no plain text stands there as `base64:…`. One that is longer
- * than a cell takes several rows.
+ * Converts values to spreadsheet cells and back. A value that is not plain text is written as `base64:…`. A value that
+ * is too long for a cell takes several rows.
  */
 
-/** Excel cuts off what a cell has above 32,767 characters. */
+/** Excel truncates longer cells. */
 const excelCharsMax = 32_767;
 const partChars = 32_000;
-/** In base64, with the prefix. */
+/** This many bytes fit in a cell as base64, with the prefix. */
 const partBytes = 23_990;
 
 const prefix = 'base64:';
-// eslint-disable-next-line no-control-regex -- these are what spreadsheets lose
+// eslint-disable-next-line no-control-regex -- spreadsheets lose these characters
 const unkept = /[\0-\x08\x0b\x0c\x0e-\x1f\x7f]/;
 
 export interface ValueCell {
   readonly value: string;
-  /** Of this part; none for a znode without a value, which is not the same as an empty one. */
+  /** The size of this part. Null for null data, which is not the same as an empty value. */
   readonly bytes: number | null;
 }
 
-/** One for each row. */
+/** Returns one cell per row. */
 export function cellsOf(data: Buffer | null): ValueCell[] {
   if (data === null) return [{ value: '', bytes: null }];
   const text = isUtf8(data) ? data.toString('utf8') : null;
@@ -30,7 +30,7 @@ export function cellsOf(data: Buffer | null): ValueCell[] {
   const cells: ValueCell[] = [];
   for (let at = 0; at < text.length || cells.length === 0;) {
     let end = Math.min(at + partChars, text.length);
-    // Two halves of a character or of a line end stay together.
+    // Do not split a surrogate pair or a CRLF.
     if (end < text.length && /[\ud800-\udbff\r]/.test(text[end - 1]!)) end -= 1;
     const part = text.slice(at, end);
     cells.push({ value: keptCell(part), bytes: Buffer.byteLength(part) });
@@ -49,12 +49,12 @@ function packed(data: Buffer): ValueCell[] {
 }
 
 const shortened = /^-?\d([.,]\d+)?E\+\d+$/;
-/** In English, German, French and Spanish. */
+/** Spreadsheet error values in English, German, French and Spanish. */
 const failed =
   /^(#+|#(NAME\?|VALUE!|REF!|DIV\/0!|N\/A|NUM!|NULL!|SPILL!|WERT!|BEZUG!|NV|ZAHL!|NOM\?|VALEUR!|NOMBRE!|NUL!|¿NOMBRE\?|¡(VALOR|REF|NUM|NULO|DIV\/0)!))$/;
 const date = /^\d{1,4}([./-])\d{1,2}\1\d{1,4}( \d{1,2}:\d\d(:\d\d)?)?$/;
 
-/** What a spreadsheet did to a value that cannot be known from what it left; null where it is as somebody wrote it. */
+/** Describes how a spreadsheet damaged a value beyond repair. Returns null if the cell looks intact. */
 function damageOf(cell: string, bytes: number | null): string | null {
   const shown = JSON.stringify(cell.slice(0, 40));
   if (bytes === Buffer.byteLength(cell)) return null;
@@ -66,18 +66,18 @@ function damageOf(cell: string, bytes: number | null): string | null {
   return null;
 }
 
-/** Why a cell has no value that can be trusted; a sentence without its end. */
+/** Says why the value of a cell cannot be trusted. The message is a clause without a full stop. */
 export class CellError extends Error {
   override readonly name = 'CellError';
 }
 
-/** `bytes` is what the file says of it, as far as it does: it tells what a spreadsheet changed from what a person did. */
+/** `bytes` is the size that the file records, if any. It helps to distinguish a spreadsheet's changes from a person's. */
 export function valueOf(cell: string, bytes: number | null): Buffer {
   if (cell.toLowerCase().startsWith(prefix)) {
     const text = cell.slice(prefix.length).trim();
     const data = Buffer.from(text, 'base64');
     if (data.toString('base64').replace(/=+$/, '') !== text.replace(/=+$/, ''))
-      throw new CellError('what follows base64: is not valid base64');
+      throw new CellError('the text after base64: is not valid base64');
     return data;
   }
   const damage = damageOf(cell, bytes);
@@ -87,7 +87,7 @@ export function valueOf(cell: string, bytes: number | null): Buffer {
     );
   const text = keptText(cell);
   if (bytes === null || Buffer.byteLength(text) === bytes) return Buffer.from(text);
-  // Some take the apostrophe away, write the line ends of their system, or add blanks.
+  // Some spreadsheets remove the apostrophe, convert line endings, or add spaces.
   const lines = text.replaceAll('\r\n', '\n');
   const forms = [cell, lines, lines.replaceAll('\n', '\r\n'), text.trim()].map((form) => Buffer.from(form));
   return forms.find(({ byteLength }) => byteLength === bytes) ?? Buffer.from(text);

@@ -6,7 +6,7 @@ import { unknownFormat } from './formats/unknown';
 import { importFault } from './imported';
 import { windowsText } from './windows-text';
 
-/** The text of a file as people save it: packed or not, UTF-8 or UTF-16, with or without a byte order mark, any line ends. */
+/** Decodes a text file: gzipped or not, UTF-8 or UTF-16, with or without a BOM, with any line endings. */
 
 const unpackedBytesMax = 64 * 1_048_576;
 
@@ -17,20 +17,20 @@ function unpacked(file: Uint8Array): Uint8Array {
   } catch (error) {
     const tooLarge = (error as NodeJS.ErrnoException).code === 'ERR_BUFFER_TOO_LARGE';
     throw importFault(
-      tooLarge ? `unpacked it has more than ${unpackedBytesMax} bytes` : 'its gzip is damaged',
+      tooLarge ? `it has more than ${unpackedBytesMax} bytes when decompressed` : 'its gzip is damaged',
     );
   }
 }
 
-/** Java's encoding of .properties. Null where the bytes look like a text in another one, as Chinese in GBK does. */
+/** Decodes Latin-1, Java's encoding of .properties. Returns null if the bytes look like another encoding, such as GBK. */
 function latinText(bytes: Uint8Array): string | null {
   const text = Buffer.from(bytes).toString('latin1');
   return guessEncoding(bytes) === 'windows-1252' && !/[\u0080-\u009f]/.test(text) ? text : null;
 }
 
-/** In an encoding of Windows or macOS, where the file may have one. */
+/** Decodes a legacy encoding of Windows or macOS, if the file type allows one. */
 function otherText(bytes: Uint8Array, name: string): string {
-  if (bytes.includes(0)) throw unknownFormat('it is no text');
+  if (bytes.includes(0)) throw unknownFormat('it is not a text file');
   const latin = /\.properties(\.gz)?$/i.test(name) ? latinText(bytes) : null;
   if (latin !== null) return latin;
   if (/\.(csv|tsv|txt)(\.gz)?$/i.test(name)) return windowsText(bytes);

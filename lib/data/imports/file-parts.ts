@@ -8,11 +8,11 @@ import { isTtlMs } from '@/lib/protocol/owners';
 import { checkedPath, importFault, type ImportNode, type ParsedImport } from './imported';
 import { parseImport, type ParseOptions } from './parse';
 
-/** A file of any format that is to be imported, in parts. */
+/** Reads an import file of any format in parts. */
 
 /** Only backups are read as a stream; other programs' files are held in memory. */
 const wholeBytesMax = 64 * 1_048_576;
-/** A backup or plan is known by its first line, which is shorter. */
+/** The first line identifies a backup or a plan, and is shorter than this. */
 const headBytes = 65_536;
 const nodesPerPart = 500;
 

@@ -4,21 +4,21 @@ import { jobNodesMax, type LeftWhy } from '@/lib/api/jobs';
 import type { NodeKind } from '@/lib/protocol/owners';
 import { pathFault } from '@/lib/protocol/path';
 
-/** What a file says that is to be imported, whatever its format. Nothing in it is believed before it is checked. */
+/** The content of an import file, independent of its format. It is untrusted until validated. */
 
 export interface ImportNode {
-  /** Below the target: `` for the target itself, else `/…`. */
+  /** Relative to the target: empty for the target itself, otherwise `/…`. */
   readonly path: string;
   readonly data: Buffer | null;
-  /** Null where the file has none: the open ACL for what is new, and no change for what is there. */
+  /** Null if the file has none. Then a new znode gets the open ACL, and an existing one keeps its ACL. */
   readonly acl: readonly AclEntry[] | null;
-  /** Why its value is not to be written: an ephemeral goes with its session, and the file may not have the value. */
+  /** Why the value is not imported: an ephemeral belongs to its session, or the file does not have the real value. */
   readonly isNot?: 'ephemeral' | 'masked' | 'damaged';
-  /** What it is, where it is no plain persistent znode. */
+  /** Absent for a plain persistent znode. */
   readonly kind?: NodeKind;
-  /** Of the znode that was saved, by which the names of its sequential children went on. */
+  /** The cversion of the saved znode, which numbered its sequential children. */
   readonly cversion?: number;
-  /** A folder: created where missing, so that it can hold the others, and never changed. */
+  /** A folder is created if it is missing, and never changed. */
   readonly isFolder?: true;
 }
 
@@ -38,28 +38,28 @@ export interface ParsedImport {
     | 'files';
   readonly nodes: readonly ImportNode[];
   readonly deletes: readonly string[];
-  /** What the export could not read, and what is below it; null where it could not read something and does not say what. */
+  /** The roots of subtrees that the export could not read. Null if some are missing and the file does not list them. */
   readonly unread: readonly string[] | null;
-  /** What the file has and nobody wants as a znode, such as .DS_Store. */
+  /** Entries of the file that are skipped, such as .DS_Store. */
   readonly left?: readonly { readonly path: string; readonly why: LeftWhy }[];
 }
 
 interface FaultPlace {
   readonly line?: number | undefined;
   readonly file?: string;
-  /** Whether it can be imported as one znode. */
+  /** Whether the whole file can be imported as one znode. */
   readonly storable?: boolean;
 }
 
-/** Advice at the end of a refusal, where the file can be one znode. */
+/** Appended to an error if the file can be stored as one znode. */
 export const storeAsItIs = 'To keep the whole file in one znode, choose “Store the file as it is”';
 
-/** `message` is a sentence about the file without its end, such as `it is empty`. */
+/** `message` is a clause about the file without a full stop, such as `it is empty`. */
 export function importFault(message: string, line?: number): ApiError {
   return faultOf(message, { line });
 }
 
-/** For a valid file that znodes cannot keep as it is. */
+/** Creates the error for a file that cannot be converted to znodes, but can be stored as one. */
 export function storeInstead(message: string, line?: number): ApiError {
   return faultOf(`${message}. ${storeAsItIs}`, { line, storable: true });
 }
@@ -73,7 +73,7 @@ function faultOf(message: string, { line, file = 'The file', storable = false }:
   });
 }
 
-/** A refusal says which file it is about: whoever reads the file does not know its name. */
+/** Adds the file name to import errors, because the parsers do not know it. */
 export async function namingFile<Read>(file: string | undefined, read: Promise<Read>): Promise<Read> {
   try {
     return await read;
@@ -88,12 +88,12 @@ export async function namingFile<Read>(file: string | undefined, read: Promise<R
   }
 }
 
-/** A path below the target that ZooKeeper would take; `` stands for the target. */
+/** Validates a path relative to the target. An empty path is the target itself. */
 export function checkedPath(path: string, line?: number): string {
   const wrong = path === '' ? null : pathFault(path);
   if (wrong !== null || path === '/') {
     throw importFault(
-      `${JSON.stringify(path.slice(0, 200))} is no path${wrong === null ? '' : `: ${wrong}`}`,
+      `${JSON.stringify(path.slice(0, 200))} is not a valid path${wrong === null ? '' : `: ${wrong}`}`,
       line,
     );
   }

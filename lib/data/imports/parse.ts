@@ -4,20 +4,22 @@ import { parseText } from './formats/text';
 import { isZip, parseZip } from './formats/zip';
 import { checkedPath, importFault, type ParsedImport } from './imported';
 
-/** Reads what other programs wrote; backups are read as a stream (`stage.ts`). Others are answered while a long file is read. */
+/**
+ * Parses other programs' files, and yields to the event loop during long ones. Backups are streamed (`file-parts.ts`).
+ */
 
 export interface ParseOptions {
-  /** The file's name, whose extension tells texts apart. */
+  /** The file name. Its extension helps to detect text formats. */
   readonly name?: string | undefined;
-  /** Whether the one folder that holds all others of a zip becomes a znode too. */
+  /** Whether the single top-level folder of a zip becomes a znode too. */
   readonly keepTop?: boolean;
-  /** Whether the file is not read, but becomes a znode with its name. */
+  /** Whether the file is stored unparsed, as one znode with the file's name. */
   readonly asItIs?: boolean | undefined;
 }
 
 /** A section of an INI file. */
 const section = /^\[[A-Za-z][^\]\r\n]*\][ \t]*[\r\n]/;
-/** As people write them into JSON. */
+/** Leading comments, which handwritten JSON may have. */
 const comments = /^(?:\s+|\/\/.*|\/\*[^]*?\*\/)*/;
 
 export async function parseImport(
@@ -36,7 +38,7 @@ export async function parseImport(
   const text = textOf(file, name);
   if (text.trim() === '') throw importFault('it is empty');
   const start = text.replace(comments, '');
-  // A quote first is a list or an object whose bracket is missing.
+  // A leading quote means a list or an object whose bracket is missing.
   const isJson = (/^[[{]/.test(start) && !section.test(start)) || (/^"/.test(start) && /\.json$/i.test(name));
   return isJson && !/\.ya?ml(\.gz)?$/i.test(name) ? parseJson(text) : parseText(text, name);
 }

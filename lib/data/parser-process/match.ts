@@ -4,7 +4,7 @@ import { nodeName } from '@/lib/protocol/path';
 import { readValue } from '@/lib/data/values/read';
 import type { Schema } from '@/lib/data/values/reading';
 
-/** Whether a znode matches, and where: pure. */
+/** Checks whether a znode matches a search, and in which parts. Pure. */
 
 export interface Wanted {
   readonly text: string;
@@ -19,12 +19,12 @@ export interface Match {
 
 const before = 30;
 const after = 90;
-/** Of a packed value no more is searched than this, so that one znode does not hold up the others. */
+/** Only this much of a compressed value is searched, so that one znode does not delay the others. */
 const unpackedBytesMax = 4 * 1_048_576;
 
 /**
- * Names and paths match as they are stored and as they are read, values also by the text inside of what packs or encodes
- * them. `data` is null where the value was not read or there is none.
+ * Names and paths match both as stored and as decoded. Values also match by their decompressed or decoded text. `data`
+ * is null if the value was not read or is null.
  */
 export async function matchOf(
   wanted: Wanted,
@@ -54,7 +54,7 @@ function readablePath(path: string): string {
     .join('/');
 }
 
-/** The place in the value as it is stored, else as it is read; null where it is in neither. Messages are read first. */
+/** Returns an excerpt of the stored value, or else of the decoded one, or null. Protobuf messages are decoded first. */
 async function find(
   data: Uint8Array,
   how: { readonly path: string; readonly schema: Schema | null },
@@ -72,7 +72,7 @@ async function find(
   return (text === null || text === stored ? null : excerptIn(text)) ?? asStored;
 }
 
-/** One line, with what is no text in it replaced. */
+/** Returns one line, with control characters replaced. */
 function excerptOf(text: string, at: number, length: number): string {
   const from = Math.max(0, at - before);
   const to = Math.min(text.length, at + length + after);

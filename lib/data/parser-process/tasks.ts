@@ -9,8 +9,8 @@ import type { Schema } from '@/lib/data/values/reading';
 import type { Wanted } from './match';
 
 /**
- * Everything that the console parses of values and files. A task takes what many inputs share, and returns the function for one input.
- * Modules load when a task first needs them, so that a process starts quickly.
+ * All parsing of values and files. A task takes the data that many inputs share, and returns the function for one
+ * input. Modules load when a task first needs them, so that a process starts quickly.
  */
 
 interface ValuePair {
@@ -103,7 +103,7 @@ export const tasks = {
     return (messages: readonly string[]) => descriptorsOf(set, new Set(messages));
   },
 
-  /** What the first bytes of a file say: where its znodes came from, and whether it is a plan. */
+  /** Reads the start of a file to find its root path, and whether it is a plan. */
   async fileHead(_: null) {
     const { backupHeadOf } = await import('@/lib/data/backup/read');
     const { planHeadOf } = await import('@/lib/data/compare/plan-file');

@@ -1,7 +1,7 @@
-/** Why a file with protobuf messages cannot be used, and where. */
+/** Says why a protobuf file cannot be used, and where the error is. */
 export interface ProtoFault {
   readonly file: string;
-  /** Null where it concerns the whole file. */
+  /** Null if the error is about the whole file. */
   readonly line: number | null;
   readonly reason: string;
 }

@@ -16,7 +16,7 @@ import {
 } from '@bufbuild/protobuf/wkt';
 import type { Found, FoundField, Source } from './source';
 
-/** Makes of a parsed `.proto` file the descriptor that protoc makes, without what reading values does not need. */
+/** Converts a parsed `.proto` file to a descriptor like protoc's, with only the parts needed to decode values. */
 
 const scalars: Readonly<Record<string, Type>> = {
   double: Type.DOUBLE,
@@ -36,7 +36,7 @@ const scalars: Readonly<Record<string, Type>> = {
   sint64: Type.SINT64,
 };
 
-/** Finds a type by the name that a field gives it, seen from a scope such as `.shop.Order`; throws where there is none. */
+/** Resolves a field's type name from a scope such as `.shop.Order`. Throws if the type is not defined. */
 export type Resolve = (name: string, scope: string, field: string) => { name: string; isEnum: boolean };
 
 export function lowerSource(name: string, source: Source, resolve: Resolve): FileDescriptorProto {
@@ -66,7 +66,7 @@ function membersOf(types: Readonly<Record<string, Found>>, scope: string, resolv
     else if (type.extend !== undefined) {
       const field = type as unknown as FoundField;
       const extendee = resolve(type.extend, scope, name).name;
-      // Options of other tools, which say nothing about values.
+      // Custom options do not affect values.
       if (/^\.google\.protobuf\.\w+Options$/.test(extendee)) continue;
       extensions.push({ ...fieldOf(name, field, scope, resolve, types), extendee });
     }
@@ -141,7 +141,7 @@ function fieldOf(
   return made;
 }
 
-/** A map is a list of messages with a key and a value, which get a type of their own; the field then names it. */
+/** A map is a list of key-value messages. Creates their type, and changes the field to refer to it. */
 function entryOf(field: FieldDescriptorProto, keyType: string, scope: string): DescriptorProto {
   const camel = camelCase(field.name);
   const name = `${camel.charAt(0).toUpperCase()}${camel.slice(1)}Entry`;

@@ -3,9 +3,9 @@ import { FileDescriptorSetSchema, type DescriptorProto } from '@bufbuild/protobu
 import type { Reach } from '@/lib/access/roles';
 import { joinPath } from '@/lib/protocol/path';
 
-/** What of the protobuf settings concerns somebody who sees a part of the tree. Pure. */
+/** Filters the protobuf settings for a user who sees only part of the tree. Pure. */
 
-/** Whether a path of the settings, in which `*` stands for any one name, has a znode that may be read, or leads to one. */
+/** Whether a path pattern, in which `*` matches one name, matches a readable znode or an ancestor of one. */
 export function mayConcern(reach: Reach, path: string): boolean {
   const step = (at: string, [name, ...rest]: readonly string[]): boolean => {
     if (name === undefined) return reach.at('read', at) || reach.leads('read', at);
@@ -24,7 +24,7 @@ const namesIn = (prefix: string, { name, nestedType }: DescriptorProto): string[
   ...nestedType.flatMap((nested) => namesIn(`${prefix}${name}.`, nested)),
 ];
 
-/** The descriptors that define these messages, with those that they need. */
+/** Returns the descriptors that define these messages, and their dependencies. */
 export function descriptorsOf(set: Uint8Array, messages: ReadonlySet<string>): Uint8Array {
   const { file: all } = fromBinary(FileDescriptorSetSchema, set);
   const byName = new Map(all.map((file) => [file.name, file]));

@@ -22,15 +22,15 @@ import { changed, readFile, unitOf, type ProtoFile, type Unit } from './read-fil
 import { SourceError, lineOf, type Source } from './source';
 
 /**
- * Makes one set of descriptors of all files that users added, `.proto` texts and sets of protoc. A file that is broken,
- * or needs one that is, stays out with the reason, and the others work. Imports are not followed: a type is found in
- * whichever file defines it, because people add files without the folders that imports name.
+ * Builds one descriptor set from all uploaded `.proto` files and protoc sets. A file that is broken, or depends on a
+ * broken one, is excluded and reported. Imports are not followed: a type is found in any file that defines it, because
+ * people upload files without their folders.
  */
 
 export interface Pool {
-  /** A FileDescriptorSet, in the order in which files need each other. */
+  /** A FileDescriptorSet in dependency order. */
   readonly set: Uint8Array;
-  /** The messages of each file, by their full names. */
+  /** The full names of the messages in each file. */
   readonly messages: ReadonlyMap<string, readonly string[]>;
   readonly faults: readonly ProtoFault[];
 }
@@ -69,7 +69,7 @@ export function makePool(files: readonly ProtoFile[]): Pool {
       faults.push({ file: unit.from, line: null, reason: broken.reason });
       made.delete(unit);
     }
-    // Without those, others may lack a type now.
+    // Other files may depend on the removed ones, so link again.
     units = units.filter((unit) => made.has(unit));
   }
 }
@@ -79,7 +79,7 @@ function faultOf(file: string, error: unknown): ProtoFault {
   return { file, line: null, reason: error instanceof Error ? error.message : String(error) };
 }
 
-/** What each file brings. A type that another one brought already is left to that one. */
+/** Reads the `.proto` files in each upload. The first definition of a type wins. */
 function unitsOf(files: readonly ProtoFile[], faults: ProtoFault[]): Unit[] {
   const units: Unit[] = [];
   const owners = new Map(builtIn.flatMap((unit) => [...unit.types.keys()].map((type) => [type, unit])));
@@ -104,7 +104,7 @@ function unitsOf(files: readonly ProtoFile[], faults: ProtoFault[]): Unit[] {
   return units;
 }
 
-/** Sets made with --include_imports bring the same files again and again. */
+/** Sets made with --include_imports often contain the same files. */
 function isSame(one: Unit, other: Unit): boolean {
   if (one.proto !== null && other.proto !== null)
     return equals(FileDescriptorProtoSchema, one.proto, other.proto);
@@ -113,7 +113,7 @@ function isSame(one: Unit, other: Unit): boolean {
 
 type Types = ReadonlyMap<string, { readonly unit: Unit; readonly isEnum: boolean }>;
 
-/** The descriptor with the files that it needs as its imports. Throws where a type is defined nowhere. */
+/** Returns the descriptor with its dependencies as imports. Throws if a type is not defined. */
 function linked(unit: Unit, types: Types): FileDescriptorProto {
   const needed = new Set<string>();
   const note = (name: string): boolean => {
@@ -134,7 +134,7 @@ function linked(unit: Unit, types: Types): FileDescriptorProto {
   return changed(proto, { name: unit.name, dependency: [...needed], ...lists });
 }
 
-/** As protoc looks for it: from the innermost scope outwards. */
+/** Resolves a name as protoc does: from the innermost scope outwards. */
 function fullName(name: string, scope: string, types: Types): string | null {
   if (name.startsWith('.')) return types.has(name) ? name : null;
   for (let outer = scope; ; outer = outer.slice(0, outer.lastIndexOf('.'))) {
@@ -168,7 +168,7 @@ function requireTypes(proto: FileDescriptorProto, isThere: (name: string) => boo
   proto.messageType.forEach(visit);
 }
 
-/** Each behind those it needs. */
+/** Sorts the files so that dependencies come first. */
 function inOrder(made: ReadonlyMap<Unit, FileDescriptorProto>): FileDescriptorProto[] {
   const byName = new Map([...made.values()].map((proto) => [proto.name, proto]));
   const ordered = new Set<FileDescriptorProto>();
@@ -183,7 +183,7 @@ function inOrder(made: ReadonlyMap<Unit, FileDescriptorProto>): FileDescriptorPr
   return [...ordered];
 }
 
-/** The library takes all or nothing: the first file with which it refuses them. */
+/** The library accepts all files or none, so this bisects to find the first one that it rejects. */
 function firstBroken(files: readonly FileDescriptorProto[]): { name: string; reason: string } | null {
   const reasonOf = (count: number): string | null => {
     try {
@@ -203,7 +203,7 @@ function firstBroken(files: readonly FileDescriptorProto[]): { name: string; rea
   return { name: files[fails - 1]!.name, reason: reasonOf(fails)! };
 }
 
-/** The types that protoc makes for the entries of maps. */
+/** Returns the types that protoc generates for map entries. */
 function mapEntriesOf(proto: FileDescriptorProto): ReadonlySet<string> {
   const found = new Set<string>();
   const visit = (message: DescriptorProto, scope: string): void => {

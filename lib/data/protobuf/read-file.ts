@@ -10,12 +10,12 @@ import { ByteReader } from '@/lib/data/values/byte-reader';
 import { heldOf } from '@/lib/data/values/proto/wire';
 import { parseSource, type Found, type Source } from './source';
 
-/** What a file is that a user added: the text of a `.proto` file, or a set of them as compilers write it. */
+/** Reads an uploaded file: either `.proto` text or a compiled descriptor set. */
 
 /** One `.proto` file, from its text or from a set. */
 export interface Unit {
   readonly name: string;
-  /** The file that a user added. */
+  /** The name of the uploaded file. */
   readonly from: string;
   readonly source: Source | null;
   readonly proto: FileDescriptorProto | null;
@@ -27,7 +27,7 @@ export interface ProtoFile {
   readonly bytes: Uint8Array;
 }
 
-/** Null where it is no text. Comments may be in any encoding, and do not matter. */
+/** Returns null if the file is not text. Comments do not matter, so they may be in any encoding. */
 function textOf({ name, bytes }: ProtoFile): string | null {
   const isSource = /\.proto$/i.test(name);
   try {
@@ -38,7 +38,7 @@ function textOf({ name, bytes }: ProtoFile): string | null {
   }
 }
 
-/** The `.proto` files that a file brings; throws where it has none. */
+/** Returns the `.proto` files in an upload. Throws if it has none. */
 export function readFile(file: ProtoFile): Unit[] {
   const { name, bytes } = file;
   const text = textOf(file);
@@ -56,14 +56,14 @@ export function readFile(file: ProtoFile): Unit[] {
       return file.map((proto) => unitOf(stripped(proto), name));
     }
   } catch {
-    // Said below: other bytes fail in any way.
+    // Other files can fail in any way. Reported below.
   }
   throw new Error(
     'it is neither a .proto text nor a descriptor set that protoc writes with --descriptor_set_out',
   );
 }
 
-/** Comments, services and options of other tools say nothing about values, and are most of a large set. */
+/** Removes comments, services and custom options. They do not affect values, and are most of a large set. */
 function stripped(proto: FileDescriptorProto): FileDescriptorProto {
   const extension = proto.extension.filter(
     ({ extendee }) => !/^\.google\.protobuf\.\w+Options$/.test(extendee),
@@ -71,7 +71,7 @@ function stripped(proto: FileDescriptorProto): FileDescriptorProto {
   return changed(proto, { service: [], extension, sourceCodeInfo: undefined });
 }
 
-/** A copy that keeps the prototype, which has the values of fields that are not set. */
+/** Returns a changed copy with the same prototype, which holds the defaults of unset fields. */
 export function changed(
   proto: FileDescriptorProto,
   changes: Partial<FileDescriptorProto>,
@@ -102,7 +102,7 @@ function* typesOf(types: Readonly<Record<string, Found>>, scope: string): Genera
   }
 }
 
-/** The library makes an object of each message, also of a million empty ones. Throws before that. */
+/** Limits the number of messages before parsing, because the library allocates an object even for an empty one. */
 function requireModest(reader: ByteReader, message: DescMessage, budget = { messages: 150_000 }): void {
   while (reader.left > 0) {
     const tag = reader.count();
@@ -111,7 +111,7 @@ function requireModest(reader: ByteReader, message: DescMessage, budget = { mess
     if (field?.message === undefined || typeof held === 'bigint') continue;
     budget.messages -= 1;
     if (budget.messages < 0) throw new Error('too many messages');
-    // Comments are read as bytes are, and there are many.
+    // Source comments are numerous, and do not count.
     if (field.name !== 'source_code_info') requireModest(new ByteReader(held), field.message, budget);
   }
 }

@@ -1,8 +1,8 @@
 import protobuf from 'protobufjs';
 
-/** Reads `.proto` text with the parser of protobufjs. It makes no code of it: that happens there when values are read. */
+/** Parses `.proto` text with protobufjs. Its code generation, which it uses to decode values, is never run. */
 
-/** What the parser finds, as it documents its JSON. Enumerations have values, messages fields, extensions `extend`. */
+/** The parser's documented JSON output. Enums have `values`, messages have `fields`, and extensions have `extend`. */
 export interface Found {
   readonly edition?: string;
   readonly options?: Readonly<Record<string, unknown>>;
@@ -27,7 +27,7 @@ export interface Source {
   readonly text: string;
   readonly package: string;
   readonly imports: readonly string[];
-  /** What stands in the package. */
+  /** The types in the package. */
   readonly types: Readonly<Record<string, Found>>;
 }
 
@@ -40,7 +40,7 @@ export class SourceError extends Error {
   }
 }
 
-/** Throws a `SourceError` that says at which line. */
+/** Throws a `SourceError` with the line number. */
 export function parseSource(text: string): Source {
   requireModest(text);
   try {
@@ -63,10 +63,10 @@ export function parseSource(text: string): Source {
 const charactersMax = 1_048_576;
 const fieldsMax = 1_000;
 
-/** The time that the parser takes grows with the square of the fields of a message. */
+/** Limits the size, because the parser's time is quadratic in the number of fields of a message. */
 function requireModest(text: string): void {
   if (text.length > charactersMax)
-    throw new SourceError(null, `it has ${text.length} characters, and ${charactersMax} are read`);
+    throw new SourceError(null, `it has ${text.length} characters, and the limit is ${charactersMax}`);
   const marks = /\/\/|\/\*|["']|(?:\benum\s+\w+\s*)?\{|\boneof\s+\w+\s*\{|[};]/g;
   const open = [{ fields: 0 }];
   for (let mark = marks.exec(text); mark !== null; mark = marks.exec(text)) {
@@ -79,7 +79,7 @@ function requireModest(text: string): void {
       marks.lastIndex = at + end.length;
     } else if (word === '}') open.pop();
     else if (word === ';') top.fields += 1;
-    // Fields of a oneof are the message's own, and words of an enumeration cost little.
+    // Fields of a oneof count for their message. Enum values are cheap, and do not count.
     else open.push(word.startsWith('oneof') ? top : { fields: word.startsWith('enum') ? -Infinity : 0 });
     if (open.length === 0) return;
     if (top.fields <= fieldsMax) continue;
@@ -88,7 +88,7 @@ function requireModest(text: string): void {
   }
 }
 
-/** The parser names no line for two fields of one number, for example: the first line with which it says so. */
+/** Bisects to find the line of an error that the parser reports without one, such as a duplicate field number. */
 function firstLineWith(text: string, message: string): number | null {
   const lines = text.split('\n');
   const fails = (count: number): boolean => {
@@ -109,7 +109,7 @@ function firstLineWith(text: string, message: string): number | null {
   return wrong;
 }
 
-/** The line of a field's type, or of an import. */
+/** Returns the number of the first line that matches, or null. */
 export function lineOf(text: string, pattern: RegExp): number | null {
   const at = text.search(pattern);
   return at < 0 ? null : text.slice(0, at).split('\n').length;

@@ -1,10 +1,10 @@
 import { isConnectionFault } from '@/lib/client/faults';
 
-/** How long a lost connection is waited for. */
+/** How long to wait for a lost connection to come back. */
 const reconnectWaitMs = 30_000;
 const retryEveryMs = 500;
 
-/** Runs reads, and again when the connection was lost and came back in time. */
+/** Runs reads, and retries them after a connection loss until the deadline. */
 export async function untilAnswered<T>(work: () => Promise<T>, cancelled: () => boolean): Promise<T> {
   const deadline = Date.now() + reconnectWaitMs;
   for (;;) {

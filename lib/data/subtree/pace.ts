@@ -1,12 +1,10 @@
-/**
- * So many requests a second and no more, shared by all jobs on a cluster. Time and waiting are handed in.
- */
+/** A limit on requests per second, shared by all jobs on a cluster. The clock is injected. */
 export interface PaceClock {
   readonly now: () => number;
   readonly sleep: (ms: number) => Promise<void>;
 }
 
-/** Waits shorter than this are left for a later one: a timer does not keep them. */
+/** Timers are not precise enough for shorter waits, so these are added to a later one. */
 const leastWaitMs = 4;
 
 const realClock: PaceClock = {

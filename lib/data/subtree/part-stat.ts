@@ -1,6 +1,6 @@
 import type { Stat } from '@/lib/protocol/data';
 
-/** The Stat of a znode for somebody who sees only these of its children: as if there had never been others. */
+/** Returns the Stat for a user who sees only some children of a znode, as if the others had never existed. */
 export function partStat(stat: Stat, children: number): Stat {
   return { ...stat, numChildren: children, cversion: 0, pzxid: stat.czxid };
 }

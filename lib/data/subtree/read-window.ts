@@ -1,18 +1,18 @@
 /**
- * How many values are read side by side: as many as the link carries in time. Values may have 1 MB each, and what a slow link has
- * not brought when the request's time is over was read for nothing.
+ * Adapts the number of concurrent reads to the speed of the link. Values can have 1 MB each, and a read that times out
+ * on a slow link is wasted.
  */
 
 const firstSize = 8;
 const sizeMax = 200;
-/** Quicker than this, and twice as many are read next time; slower than the other, and half as many. */
+/** The window doubles after a batch faster than `quickMs`, and halves after one slower than `slowMs`. */
 const quickMs = 300;
 const slowMs = 1_000;
 
 export class ReadWindow {
   private size = firstSize;
 
-  /** The results in the order of the items. */
+  /** Returns the results in the order of the items. */
   async map<Item, Result>(items: readonly Item[], read: (item: Item) => Promise<Result>): Promise<Result[]> {
     const results: Result[] = [];
     while (results.length < items.length) {

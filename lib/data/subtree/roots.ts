@@ -1,12 +1,12 @@
 import { parentPath } from '@/lib/protocol/path';
 
-/** Several subtrees at once: which to look at, and what they have in common. */
+/** Helpers for sets of subtrees. */
 
 export function isBelow(path: string, root: string): boolean {
   return root === '/' ? path !== '/' : path.startsWith(`${root}/`);
 }
 
-/** Roots without those that another one contains, and without doubles. */
+/** Removes duplicates, and paths that are below another one. */
 export function topmost(paths: readonly string[]): string[] {
   const all = new Set(paths);
   return [...all].filter((path) => {
@@ -18,7 +18,7 @@ export function topmost(paths: readonly string[]): string[] {
   });
 }
 
-/** The nearest znode above all roots; the root itself where there is one. */
+/** Returns the nearest common ancestor of the roots. For a single root, that is the root itself. */
 export function nearest(roots: readonly string[]): string {
   const [first = '/', ...rest] = roots;
   const parts = first.split('/');

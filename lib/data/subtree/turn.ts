@@ -1,11 +1,11 @@
-/** How long one piece of work may hold the event loop before the console answers others. */
+/** How long a task may block the event loop. */
 const turnMs = 10;
 
-/** One turn of the event loop, for loops over many things: an `await` alone lets no request in. */
+/** Lets long loops yield to the event loop. An `await` alone does not let other requests run. */
 export class Turn {
   private began = performance.now();
 
-  /** Called at every step. Once the turn was long enough, timers and requests come first. */
+  /** Call this at every step. Once the time slice is used up, it lets timers and requests run. */
   async giveWay(): Promise<void> {
     if (performance.now() - this.began < turnMs) return;
     await new Promise<void>((resolve) => setImmediate(resolve));

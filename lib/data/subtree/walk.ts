@@ -9,15 +9,15 @@ import { partStat } from './part-stat';
 import { ReadWindow } from './read-window';
 
 /**
- * Reads subtrees: parents before children, a bounded number of requests at a time and a second. What waits is a path's siblings
- * on each level, by name, not a whole level of the tree.
+ * Reads subtrees, parents first, with limits on concurrency and request rate. The queue holds only the names of the
+ * siblings along the current path, not a whole level of the tree.
  */
 
-/** Znodes read side by side at most, and the bytes of their values, as far as those before them foretell it. */
+/** The limits of a batch: concurrent reads, and bytes of values as estimated from the previous batch. */
 const abreastMax = 64;
 const heldBytes = 16 * 1_048_576;
 
-/** Where a znode stands in a walk: one object a znode, from which those below it lead up to it. */
+/** The position of a znode in a walk. There is one object per znode, and its children link to it. */
 export interface Place {
   readonly path: string;
   /** Null for a root of the walk. */
@@ -30,12 +30,12 @@ export interface Walked {
   readonly stat: Stat | null;
   /** Whether the znode, or its list of children, could be read. */
   readonly readable: boolean;
-  /** Null where not asked for, or not readable. */
+  /** Null if not requested, or not readable. */
   readonly acl: readonly Acl[] | null;
   readonly data: Buffer | null;
 }
 
-/** How requests reach a member: again after a lost connection, if the caller wants that. */
+/** Sends requests to a member. `run` may retry after a connection loss. */
 export interface TreeReader {
   readonly run: <T>(work: (client: ZooKeeperClient) => Promise<T>) => Promise<T>;
   readonly reads: Pacer;
@@ -44,15 +44,15 @@ export interface TreeReader {
 export interface WalkWants {
   readonly acl?: boolean;
   readonly data?: boolean;
-  /** What is left out together with all below it. */
+  /** Skips a znode and its whole subtree. */
   readonly skip?: (path: string) => boolean;
-  /** Leaves out the members' own znodes, but for roots. */
+  /** Skips the members' system znodes, unless they are roots of the walk. */
   readonly withoutSystem?: boolean;
-  /** Of whom the subtrees are read for: what they do not see is left out, in counts too. */
+  /** The user's visibility. Hidden znodes are left out, even from counts. */
   readonly sight?: Sight;
-  /** Whose values are left unread, as if their ACLs forbade it. */
+  /** The values of masked znodes are not read, as if their ACLs forbade it. */
   readonly isMasked?: (path: string) => Promise<boolean>;
-  /** Told before a list of children is asked for, and of each that came; throws where it is too much. */
+  /** Called with the number of children before they are listed. Throws if there are too many. */
   readonly expect?: (path: string, children: number) => void;
 }
 
@@ -64,12 +64,12 @@ interface Siblings {
 
 interface Found {
   readonly place: Place;
-  /** Null for a znode that only leads to what is seen. */
+  /** Null for a znode that is only an ancestor of visible ones. */
   readonly node: Walked | null;
   readonly children: readonly string[];
 }
 
-/** Null for what the member does not let the client read, and for what no reply can bring. */
+/** Returns null if the ACL forbids the read, or the reply is too large. */
 async function readable<T>(read: Promise<{ value: T }>): Promise<T | null> {
   try {
     return (await read).value;
@@ -79,14 +79,14 @@ async function readable<T>(read: Promise<{ value: T }>): Promise<T | null> {
   }
 }
 
-/** Nothing is read of a znode that only leads on, but for its children where a role grants any name. */
+/** Visits a znode that is only an ancestor of visible ones. Lists its children only if a role has a wildcard there. */
 async function passThrough(client: ZooKeeperClient, place: Place, sight: Sight): Promise<Found> {
   const names = sight.children(place.path);
   const children = names ?? (await readable(client.getChildren(place.path)))?.children ?? [];
   return { place, node: null, children: [...children] };
 }
 
-/** One znode; null when it is gone meanwhile. */
+/** Returns null if the znode was deleted in the meantime. */
 async function readOne(client: ZooKeeperClient, place: Place, wants: WalkWants): Promise<Found | null> {
   const { path } = place;
   const part = wants.sight?.seesBelow(path) === false ? wants.sight : null;
@@ -98,7 +98,7 @@ async function readOne(client: ZooKeeperClient, place: Place, wants: WalkWants):
       readsValue ? readable(client.getData(path)) : null,
       wants.acl === true ? readable(client.getACL(path)) : null,
     ]);
-    // An ACL comes with the Stat. Older members tell that a znode is there where they do not tell what it holds.
+    // getACL returns the Stat too. Older members answer `exists` even if the value may not be read.
     const stat = read?.stat ?? acl?.stat ?? (await readable(client.exists(path)));
     if (stat !== null && part === null) wants.expect?.(path, stat.numChildren);
     const hasNone = stat !== null && stat.numChildren === 0;
@@ -150,7 +150,7 @@ class Waiting {
   }
 }
 
-/** The roots and all below them in batches; what is gone meanwhile, or was never there, is passed over. */
+/** Yields the roots and their descendants in batches. Skips znodes that do not exist or are deleted during the walk. */
 export async function* walkTree(
   { run, reads }: TreeReader,
   roots: readonly string[],
@@ -168,7 +168,7 @@ export async function* walkTree(
     const found = await run((client) => window.map(batch, (place) => readOne(client, place, wants)));
     const there = found.filter((one) => one !== null);
     largest = there.reduce((most, { node }) => Math.max(most, node?.data?.byteLength ?? 0), 1);
-    // Lists of children are paid for once it is known how many there were to ask for.
+    // The rate limit counts getChildren requests afterwards, when their number is known.
     await reads.wait(there.filter(({ children }) => children.length > 0).length);
     for (const { place, children } of [...there].reverse()) waiting.add(place, children);
     const nodes = there.flatMap(({ node }) => node ?? []);

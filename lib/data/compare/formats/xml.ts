@@ -96,7 +96,7 @@ function elementOf({ name, start, attributes, content, keepsBlanks }: OpenElemen
   };
 }
 
-/** Null unless the text is well-formed XML without entities of its own. */
+/** Null unless the text is well-formed XML without custom entities. */
 export function readXml(source: string): Documents | null {
   if (!/^\s*</.test(source)) return null;
   const top: OpenElement = { name: '0', start: 0, attributes: [], content: [], keepsBlanks: false };

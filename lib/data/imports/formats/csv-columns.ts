@@ -2,11 +2,11 @@ import { CsvQuoteError, csvRecords } from '@/lib/base/csv';
 import { encodingOf } from '@/lib/data/backup/text-lines';
 
 /**
- * The columns of a table of paths and values. Titles and empty rows may come before their names. A table of two columns needs no names
- * where each row begins with a path.
+ * Detects the columns of a table of paths and values. Titles and empty rows may come before the header. A table of two
+ * columns needs no header if each row begins with a path.
  */
 
-/** Rows in which the names of the columns are looked for. */
+/** The header must be within this many rows. */
 const headRowsMax = 10;
 const headCharsMax = 8_192;
 export const separatorNames: Readonly<Record<string, string>> = {
@@ -16,7 +16,7 @@ export const separatorNames: Readonly<Record<string, string>> = {
   '|': 'a bar',
 };
 const separators = Object.keys(separatorNames);
-/** In English and as people title them in German, French, Spanish and Chinese. */
+/** Column names in English, German, French, Spanish and Chinese. */
 const pathNames = 'path,znode,node,znode path,full path,pfad,chemin,ruta,路径,節點,节点,路徑,节点路径'.split(
   ',',
 );
@@ -29,23 +29,23 @@ const valueNames = 'value,data,content,wert,valeur,valor,值,节点值,数据,�
 export interface Columns {
   readonly path: number;
   readonly value: number;
-  /** The last part of the path once more, as some programs write it; -1 where there is none. */
+  /** The column that repeats the last part of the path, as some programs write it, or -1. */
   readonly name: number;
   readonly bytes: number;
   readonly note: number;
-  /** How many there are. */
+  /** The number of columns. */
   readonly width: number;
-  /** Where the paths begin; null for a table that does not say it. */
+  /** The root of the paths, or null if the table does not name one. */
   readonly root: string | null;
-  /** Whether this console wrote it, in any version. */
+  /** Whether any version of this console wrote the table. */
   readonly isOwn: boolean;
-  /** Whether a blank follows each separator, as some people write it. */
+  /** Whether a space follows each separator. */
   readonly isSpaced: boolean;
-  /** Whether the paths are keys, which need no slash. */
+  /** Whether the paths are keys, which need no leading slash. */
   readonly hasKeys: boolean;
 }
 
-/** Those of a table that names none. */
+/** The columns of a table without a header. */
 export const unnamedColumns: Columns = {
   path: 0,
   value: 1,
@@ -81,7 +81,7 @@ export function columnsOf(cells: readonly string[]): Columns | null {
   };
 }
 
-/** A program that took the whole row for one cell put it in quotes. */
+/** Splits a row that another program read as one cell and put in quotes. */
 export function unwrapped(cells: readonly string[], separator: string): readonly string[] {
   const [only = ''] = cells;
   if (cells.length !== 1 || !only.includes(separator)) return cells;
@@ -92,7 +92,7 @@ export function unwrapped(cells: readonly string[], separator: string): readonly
 /** `sep=;` at the start, which Excel reads and writes. */
 export const isSeparatorLine = (cells: readonly string[]): boolean => /^sep=.?$/i.test(cells[0] ?? '');
 
-/** The first rows as far as they can be read: a title may have a quote that nobody closed. */
+/** Returns the first rows, as far as they can be parsed: a title may have an unclosed quote. */
 function headOf(text: string, separator: string): (readonly string[])[] {
   const rows: (readonly string[])[] = [];
   const isCut = text.length > headCharsMax;
@@ -108,10 +108,10 @@ function headOf(text: string, separator: string): (readonly string[])[] {
   return isCut && rows.length > 1 ? rows.slice(0, -1) : rows;
 }
 
-/** A path that is no line of zkui or YAML. */
+/** A path that does not look like a line of zkui or YAML. */
 const plainPath = /^\/(?!.*(=|:\s|:$))/;
 
-/** By which separators each row is a path and a value, although no row names the columns. */
+/** For a table without a header, returns the separators that split each row into a path and a value. */
 export function unnamedSeparators(text: string): string[] {
   return separators.filter((separator) => {
     const rows = headOf(text, separator).filter((cells) => cells.some((cell) => cell.trim() !== ''));
@@ -119,20 +119,20 @@ export function unnamedSeparators(text: string): string[] {
   });
 }
 
-/** What a text in UTF-8 begins with after a program read it in an older encoding and saved it so. */
+/** A UTF-8 byte order mark that a program read in a legacy encoding and saved again. */
 export const doubleMark = /^("?)\u00ef\u00bb\u00bf/;
 
 export function isNamed(text: string, separator: string): boolean {
   return headOf(text, separator).some((cells) => cells.length > 1 && columnsOf(cells) !== null);
 }
 
-/** Null where the text is no table. */
+/** Returns null if the text is not a table. */
 export function separatorOf(whole: string): string | null {
   const text = whole.replace(doubleMark, '$1');
   return separators.find((separator) => isNamed(text, separator)) ?? unnamedSeparators(text)[0] ?? null;
 }
 
-/** The znode that an export as CSV was made of, from the beginning of the file; null for other files. */
+/** Returns the root znode of a CSV export from the start of the file, or null for other files. */
 export function csvRootOf(head: Uint8Array): string | null {
   const text = new TextDecoder(encodingOf(head)).decode(head);
   const separator = separatorOf(text);

@@ -17,11 +17,11 @@ import {
 } from './csv-columns';
 
 /**
- * A table of paths and values: this console's CSV (`export-csv.ts`), also after a spreadsheet saved it again, and what people
- * write themselves. The separator is a comma, a semicolon, a tab or a bar.
+ * Parses a table of paths and values: this console's CSV (`export-csv.ts`), even after a spreadsheet saved it again, or
+ * a handwritten one. The separator is a comma, a semicolon, a tab or a bar.
  */
 
-/** What the note says of a znode that is not plainly persistent. */
+/** Reads the kind of a znode from its note. Returns null for a plain persistent znode. */
 function moreOf(note: string): Partial<ImportNode> | null {
   if (/^ephemeral\b/.test(note)) return { isNot: 'ephemeral' };
   if (/^container\b/.test(note)) return { kind: { kind: 'container' } };
@@ -32,7 +32,7 @@ function moreOf(note: string): Partial<ImportNode> | null {
 }
 
 class Table {
-  /** The parts of each value, by their number. */
+  /** The parts of each value, by part number. */
   private readonly parts = new Map<string, Map<number, Buffer | null>>();
   private readonly more = new Map<string, Partial<ImportNode>>();
   private readonly unread: string[] = [];
@@ -50,7 +50,7 @@ class Table {
       columns.isSpaced ? (cells[at] ?? '').replace(/^ /, '') : (cells[at] ?? '');
     const note = cell(columns.note).trim().toLowerCase();
     if (note === 'end') this.hasEnd = true;
-    // A remark, or nothing.
+    // A comment or an empty row.
     if (cell(columns.path).trim() === '' && cell(columns.value).trim() === '') return;
     this.checkWidth(cells, line);
     const path = this.pathOf(cell(columns.path), line);
@@ -65,13 +65,13 @@ class Table {
     const more = moreOf(note);
     if (more !== null) this.more.set(path, more);
     const parts = this.parts.get(path) ?? new Map<number, Buffer | null>();
-    if (parts.has(part)) throw importFault(`${path || columns.root} is there twice`, line);
+    if (parts.has(part)) throw importFault(`${path || columns.root} appears twice`, line);
     parts.set(part, this.valueOf(cell(columns.value), cell(columns.bytes).trim(), line));
     this.parts.set(path, parts);
     checkCount(this.parts.size);
   }
 
-  /** A separator or a line end within a value parts it where it has no quotes. */
+  /** Detects a value that was split because it has a separator or a line break and no quotes. */
   private checkWidth(cells: readonly string[], line: number): void {
     const { width, value } = this.columns;
     const more = cells.slice(width);
@@ -94,7 +94,7 @@ class Table {
     const path = cell.startsWith('/') || !this.columns.hasKeys ? cell : `/${cell}`;
     if (path === '/') return '';
     if (root === null || root === '/') return checkedPath(path, line);
-    // People and programs change titles.
+    // People and programs can change the case of the header, or trim it.
     const top = [root, root.trimEnd()].find((one) =>
       `${path}/`.toLowerCase().startsWith(`${one}/`.toLowerCase()),
     );
@@ -102,9 +102,9 @@ class Table {
     return checkedPath(path.slice(top.length), line);
   }
 
-  private valueOf(cell: string, told: string, line: number): Buffer | null {
-    const bytes = told !== '' && Number.isSafeInteger(Number(told)) ? Number(told) : null;
-    if (cell === '' && told === '' && this.columns.bytes >= 0 && this.columns.note >= 0) return null;
+  private valueOf(cell: string, bytesCell: string, line: number): Buffer | null {
+    const bytes = bytesCell !== '' && Number.isSafeInteger(Number(bytesCell)) ? Number(bytesCell) : null;
+    if (cell === '' && bytesCell === '' && this.columns.bytes >= 0 && this.columns.note >= 0) return null;
     try {
       return valueOf(cell, bytes);
     } catch (error) {
@@ -126,18 +126,18 @@ class Table {
       nodes.push({ path, data, acl: null, ...this.more.get(path) });
     }
     if (nodes.length === 0 && this.unread.length === 0) throw importFault('it has no rows with a path');
-    // An export without its end, or of a version that named nothing, may lack what is there.
+    // An export may be incomplete if it has no end row: it was truncated, or is from an older version.
     const isWhole = !this.columns.isOwn || this.hasEnd;
     return { format: 'csv', nodes, deletes: [], unread: isWhole ? this.unread : null };
   }
 }
 
-/** Of a table whose first row has a value already. */
+/** Rejects a table without a header if more than one separator fits. */
 function requireOneReading(text: string): void {
   const all = unnamedSeparators(text);
   if (all.length > 1)
     throw importFault(
-      `its cells may end at ${all.map((one) => separatorNames[one]).join(' or ')}; name the columns in the first row`,
+      `the separator could be ${all.map((one) => separatorNames[one]).join(' or ')}; name the columns in the first row`,
       1,
     );
 }
@@ -165,6 +165,6 @@ export async function parseCsv(text: string, separator: string): Promise<ParsedI
   } catch (error) {
     throw error instanceof CsvQuoteError ? importFault(error.message, error.line) : error;
   }
-  if (table === null) throw importFault('it has no columns path and value');
+  if (table === null) throw importFault('it has no path and value columns');
   return table.parsed();
 }

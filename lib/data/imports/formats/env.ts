@@ -4,23 +4,23 @@ import { importFault, type ParsedImport } from '../imported';
 import { SettingNodes } from './setting-nodes';
 
 /**
- * Variables as Docker Compose and shells read them from a `.env` file: quotes are no part of a value, and may hold several lines.
- * A reference such as `${HOST}` stays, since the values of this machine say nothing about another. Docker Compose also reads
- * `NAME: value`, and systemd takes lines that begin with `;` for comments.
+ * Parses a `.env` file as Docker Compose and shells do: quotes are not part of a value, and may span several lines.
+ * References such as `${HOST}` are not expanded, because this machine's variables do not apply to another. Docker
+ * Compose also accepts `NAME: value`, and systemd treats lines that begin with `;` as comments.
  */
 
 const assignment = /^\s*(?:export\s+)?([\w.-]+)\s*[=:]/;
 const nameAlone = /^\s*(?:export\s+)?([\w.-]+)\s*$/;
-/** A shell reads two variables, other programs one. */
+/** A shell reads this as two variables, other programs as one. */
 const severalExported = /^\s*export\s+\w+=[^\s"'#]*\s+\w+=/;
 const escapes: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t' };
 
-/** In double quotes a backslash protects `"`, `\`, `$` and a backtick. Before other characters it stays. */
+/** In double quotes, a backslash escapes `n`, `r`, `t`, `"`, `\`, `$` and a backtick. Other backslashes are kept. */
 function unescape(text: string): string {
   return text.replace(/\\([nrt"\\$`])/g, (_all, letter: string) => escapes[letter] ?? letter);
 }
 
-/** Where the quote that opens at `start` closes; -1 where it does not. */
+/** Returns the index of the quote that closes the one at `start`, or -1. */
 function closingOf(text: string, start: number): number {
   const quote = text.charAt(start);
   for (let at = start + 1; at < text.length; at += 1) {
@@ -36,15 +36,18 @@ function quotedValue(text: string, start: number, line: number): { value: string
   const value = text.slice(start + 1, closing);
   const end = endOfLine(text, closing);
   if (!/^\s*(#|$)/.test(text.slice(closing + 1, end)))
-    throw importFault('something follows the closing quote', line + value.split('\n').length - 1);
+    throw importFault(
+      'there is unexpected text after the closing quote',
+      line + value.split('\n').length - 1,
+    );
   return { value: text.charAt(start) === '"' ? unescape(value) : value, end };
 }
 
-/** `said` begins right behind the separator: a comment needs a blank before it, so `#ff0000` is a value. */
+/** `rawText` starts directly after the separator. A comment needs a space before it, so `#ff0000` is a value. */
 function plainValue(said: string, line: number): string {
   const value = said.replace(/\s#.*$/, '').trim();
   if (!value.endsWith('\\')) return value;
-  throw importFault('a backslash ends it; put a value of several lines in quotes', line);
+  throw importFault('it ends with a backslash; put a value of several lines in quotes', line);
 }
 
 function keyOf(said: string, line: number): { key: string; from: number } {

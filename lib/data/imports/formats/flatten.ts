@@ -4,7 +4,7 @@ import { springNodes } from './spring-profiles';
 import { tableNodes } from './path-tables';
 import type { Tree } from './tree';
 
-/** JSON and YAML as settings: the keys of all levels are joined as Spring joins them, such as `server.port` and `hosts[0]`. */
+/** Flattens JSON and YAML to settings. Keys are joined as in Spring, such as `server.port` and `hosts[0]`. */
 
 const depthMax = 50;
 
@@ -21,13 +21,14 @@ function* flattened(tree: Tree, key: string, line: number, depth = 1): Generator
     for (const [index, item] of tree.items.entries())
       yield* flattened(item, `${key}[${index}]`, item.line, depth + 1);
   } else {
-    if (tree.entries.size === 0) throw storeInstead(`no znode can keep the empty map of ${key}`, line);
+    if (tree.entries.size === 0)
+      throw storeInstead(`the empty map of ${key} cannot be stored as a znode`, line);
     for (const [name, entry] of tree.entries)
       yield* flattened(entry.value, keyBelow(key, name), entry.line, depth + 1);
   }
 }
 
-/** Counted as they come: a few lines with aliases can stand for any number. */
+/** Checks the count while flattening, because a few lines with aliases can expand to any number of settings. */
 function settingsOf(tree: Tree): Setting[] {
   const settings: Setting[] = [];
   for (const setting of flattened(tree, '', tree.line)) {
@@ -37,7 +38,7 @@ function settingsOf(tree: Tree): Setting[] {
   return settings;
 }
 
-/** The znodes of a file whose documents are these. */
+/** Converts the documents of a file to znodes. */
 export function settingNodes(trees: readonly Tree[]): ImportNode[] {
   const table = trees.length === 1 ? tableNodes(trees[0]!) : null;
   if (table !== null) return table;
@@ -46,7 +47,7 @@ export function settingNodes(trees: readonly Tree[]): ImportNode[] {
     .map((tree) => {
       if (tree.kind === 'branch') return settingsOf(tree);
       throw storeInstead(
-        'here are no keys with values; a list needs entries with a path and a value',
+        'the document has no keys with values; a list needs entries with a path and a value',
         tree.line,
       );
     });

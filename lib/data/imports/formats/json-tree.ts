@@ -4,16 +4,16 @@ import { Turn } from '@/lib/data/subtree/turn';
 import { importFault } from '../imported';
 import { requireNewKey, type Entry, type Tree } from './tree';
 
-/** Reads valid JSON once more, since `JSON.parse` makes 1.1 of 1.10 and keeps one of two equal keys. */
+/** Parses valid JSON again, because `JSON.parse` turns 1.10 into 1.1 and drops duplicate keys. */
 
-/** A znode in a list takes three: the entry, its path and its value. */
+/** A znode in a list takes three parts: the entry, its path and its value. */
 const partsMax = 4 * jobNodesMax;
-/** Tokens read between two looks at whether somebody waits. */
+/** The number of tokens to read before offering to yield to the event loop. */
 const tokensAtOnce = 1_000;
 
 interface Open {
   readonly line: number;
-  /** Of a list. */
+  /** Null unless this is a list. */
   readonly items: Tree[] | null;
   readonly entries: Map<string, Entry>;
   /** The key whose value comes next. */

@@ -6,7 +6,7 @@ import { settingNodes } from './flatten';
 import { jsonTree } from './json-tree';
 import { parseSaved } from './saved-json';
 
-/** JSON by programs that back up znodes, or settings. */
+/** Parses JSON: either another tool's backup of znodes, or settings. */
 
 const faults: Partial<Record<string, string>> = {
   PropertyNameExpected: 'a name in quotes is missing',
@@ -15,21 +15,21 @@ const faults: Partial<Record<string, string>> = {
   CommaExpected: 'a comma is missing',
   CloseBraceExpected: 'a } is missing',
   CloseBracketExpected: 'a ] is missing',
-  EndOfFileExpected: 'something follows its end',
+  EndOfFileExpected: 'there is unexpected text after the end',
   UnexpectedEndOfString: 'a quote is not closed',
   InvalidSymbol: 'a text is not in double quotes',
   InvalidCharacter: 'a text has a control character',
-  InvalidEscapeCharacter: 'a backslash stands before a character that needs none',
+  InvalidEscapeCharacter: 'a text has an invalid escape sequence',
 };
 
-/** People leave comments, and a comma behind the last value. Otherwise the first thing that is wrong is told, and where. */
+/** Parses JSON with comments and trailing commas. Reports the first other error with its position. */
 function handWritten(text: string): unknown {
   const errors: ParseError[] = [];
   const value: unknown = parseLoosely(text, errors, { allowTrailingComma: true });
   const [error] = errors;
   if (error === undefined) return value;
   const before = linesOf(text.slice(0, error.offset));
-  const what = faults[printParseErrorCode(error.error)] ?? 'it is no valid JSON';
+  const what = faults[printParseErrorCode(error.error)] ?? 'it is not valid JSON';
   throw importFault(`${what} at character ${before.at(-1)!.length + 1}`, before.length);
 }
 

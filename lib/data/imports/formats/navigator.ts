@@ -19,7 +19,7 @@ const navigatorHead = z.object({
 });
 const navigatorTree = z.object({ h: navigatorHead, t: z.array(z.unknown()) });
 
-/** Each tree of the list goes below the target under its root's own name. Null where the list has no trees. */
+/** Imports each tree below the target, under the name of its root. Returns null if the list has no trees. */
 export async function parseNavigator(roots: readonly unknown[]): Promise<ParsedImport | null> {
   const isTree = (root: unknown) => typeof root === 'object' && root !== null && 'h' in root;
   if (!roots.some(isTree)) return null;

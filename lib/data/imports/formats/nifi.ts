@@ -3,8 +3,8 @@ import { importFault, type ParsedImport } from '../imported';
 import { aclEntries, entryFault, savedAcl, savedOwner, SavedTree } from './saved-tree';
 
 /**
- * What NiFi's zk-migrator writes: a list whose first item names the ensemble, and then one item a znode, in any order. Data is a list
- * of Java's bytes, from -128 to 127.
+ * The format of NiFi's zk-migrator: a list whose first item names the ensemble, followed by one item per znode in any
+ * order. Data is a list of Java bytes, from -128 to 127.
  */
 
 const head = z.object({ connectString: z.string(), path: z.string(), servers: z.unknown().optional() });
@@ -15,12 +15,12 @@ const entry = z.object({
   ephemeralOwner: savedOwner,
 });
 
-/** The first releases wrote paths from the root of the ensemble, and no list of its servers. */
+/** The first releases wrote absolute paths, and no list of servers. */
 function rootOf({ path, servers }: z.output<typeof head>): string {
   return servers === undefined && path !== '/' ? path : '';
 }
 
-/** The znode that it was made of, from the beginning of the file; null for other files. */
+/** Returns the root znode of the export from the start of the file, or null for other files. */
 export function migratorRootOf(file: Uint8Array): string | null {
   const first = /^\s*\[\s*(\{[^{}]*\})/.exec(Buffer.from(file).toString())?.[1] ?? 'null';
   try {

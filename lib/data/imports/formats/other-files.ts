@@ -1,9 +1,9 @@
 import { storeInstead } from '../imported';
 
-/** Files that people bring and that hold no znodes in a form to be read here, by their first bytes. */
+/** Recognizes common file types that cannot be imported as znodes, by their first bytes. */
 
-const toUnpack = 'is packed; unpack it, and pack the files as a zip';
-const toSave = 'is a file of Excel or Word; save it as CSV UTF-8, with the columns path and value';
+const toUnpack = 'is an unsupported archive; unpack it, and pack the files as a zip';
+const toSave = 'is an Excel or Word file; save it as CSV UTF-8, with the columns path and value';
 const starts: readonly (readonly [start: string, what: string])[] = [
   ['\xd0\xcf\x11\xe0', toSave],
   ['7z\xbc\xaf', toUnpack],

@@ -2,7 +2,7 @@ import { importFault, type ImportNode } from '../imported';
 import { SettingNodes } from './setting-nodes';
 import type { Branch, Entry, Tree } from './tree';
 
-/** What people write by hand: `{"/a": "1"}`, or `[{"path": "/a", "value": "1"}]`, as JSON or YAML. */
+/** Parses handwritten tables in JSON or YAML: `{"/a": "1"}`, or `[{"path": "/a", "value": "1"}]`. */
 
 const pathNames = ['path', 'znode', 'name'];
 const valueNames = ['value', 'data', 'content'];
@@ -45,13 +45,13 @@ function rowsOf(tree: Tree): Row[] | null {
   const other = entries.find(([path]) => !path.startsWith('/'));
   if (other !== undefined)
     throw importFault(
-      `${JSON.stringify(other[0].slice(0, 200))} has no slash at its start, and other keys are paths`,
+      `${JSON.stringify(other[0].slice(0, 200))} does not begin with a slash, but other keys are paths`,
       other[1].line,
     );
   return entries.map(([path, { value, line }]) => ({ path, value, line }));
 }
 
-/** Null where the file is no such table. */
+/** Returns null if the file is not such a table. */
 export function tableNodes(tree: Tree): ImportNode[] | null {
   const rows = rowsOf(tree);
   if (rows === null) return null;

@@ -4,7 +4,7 @@ import { importFault, storeInstead, type ImportNode, type ParsedImport } from '.
 import { SettingNodes } from './setting-nodes';
 import { springNodes, type SpringDocument } from './spring-profiles';
 
-/** A `.properties` file: one znode for each key. Spring Boot parts documents by `#---`. */
+/** Parses a `.properties` file into one znode per key. Spring Boot separates documents with `#---`. */
 
 function linesWithin(text: string): PropertyLine[] {
   try {
@@ -15,12 +15,12 @@ function linesWithin(text: string): PropertyLine[] {
   }
 }
 
-/** Java would take them for keys. */
+/** Rejects INI sections and comments, which Java would read as keys. */
 function requireNoIni(lines: readonly PropertyLine[]): void {
   for (const { key, value, line } of lines) {
     if (/^\[.*\]$/.test(key) && value === '')
       throw storeInstead(`${key.slice(0, 200)} begins a section, and .properties have none`, line);
-    if (key.startsWith(';')) throw importFault('a comment of .properties begins with #', line);
+    if (key.startsWith(';')) throw importFault('comments in .properties must begin with #', line);
   }
 }
 
@@ -34,7 +34,7 @@ function documentsOf(text: string, lines: readonly PropertyLine[]): SpringDocume
   });
 }
 
-/** Null where the keys are no paths. */
+/** Returns null unless all keys are paths. */
 function pathNodes(lines: readonly PropertyLine[]): ImportNode[] | null {
   if (!lines.every(({ key }) => key.startsWith('/'))) return null;
   const nodes = new SettingNodes();

@@ -5,9 +5,9 @@ import { parseMigrator } from './nifi';
 import { parseZkShell } from './zk-shell';
 import { parseZoocreeper } from './zoocreeper';
 
-/** JSON by programs that back up znodes. */
+/** Parses the JSON backups of other ZooKeeper tools. */
 
-/** A session's id has more digits than a number keeps. Within a text, a quote has a backslash in front. */
+/** A session id has too many digits for a number. This cannot match inside a string, where quotes are escaped. */
 const owner = /"ephemeralOwner"\s*:\s*(-?\d+)/g;
 
 function withWholeOwners(value: object, text: string): object {
@@ -20,7 +20,7 @@ function withWholeOwners(value: object, text: string): object {
   }
 }
 
-/** Null for JSON of other kinds. `text` is what `value` was read from. */
+/** Returns null for other JSON. `value` was parsed from `text`. */
 export async function parseSaved(value: object, text: string): Promise<ParsedImport | null> {
   const saved = withWholeOwners(value, text);
   if (Array.isArray(saved)) return (await parseNavigator(saved)) ?? parseMigrator(saved);

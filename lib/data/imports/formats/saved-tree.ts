@@ -6,7 +6,7 @@ import { nodeKindOf } from '@/lib/protocol/owners';
 import { Turn } from '@/lib/data/subtree/turn';
 import { checkCount, checkedPath, importFault, type ImportNode, type ParsedImport } from '../imported';
 
-/** What programs that back up znodes have in common: absolute paths, ACLs with numbers, and ZooKeeper's own znodes too. */
+/** Code shared by the parsers of other tools' backups, which have absolute paths, numeric ACLs and system znodes. */
 
 const id = z.object({ scheme: z.string(), id: z.string() });
 const perms = z.int().min(0).max(31);
@@ -17,14 +17,14 @@ export const savedAcl = z.array(
     z.object({ perms, id }).transform((entry) => ({ perms: entry.perms, ...entry.id })),
   ]),
 );
-/** As text: a session's id has more digits than a number keeps. */
+/** A string, because a session id has too many digits for a number. */
 export const savedOwner = z.string().regex(/^-?\d{1,20}$/);
 
-/** Where an entry is not as its program writes it. */
+/** Creates the error for an entry that does not match its tool's format. */
 export function entryFault(entry: string, program: string, { issues }: z.ZodError): ApiError {
   const field = issues[0]?.path.join('.') ?? '';
   return importFault(
-    `${field === '' ? '' : `${field} of `}${entry.slice(0, 200)} is not as ${program} writes it`,
+    `${field === '' ? '' : `${field} of `}${entry.slice(0, 200)} does not match the format of ${program}`,
   );
 }
 
@@ -32,11 +32,11 @@ interface SavedNode {
   readonly path: string;
   readonly data: Buffer | null;
   readonly acl: readonly AclEntry[];
-  /** The owner field of its Stat, where the program writes it. */
+  /** The `ephemeralOwner` of its Stat, if the tool writes it. */
   readonly owner?: string;
 }
 
-/** An ACL without entries lets nobody in, and members refuse it: programs write it where they know none. */
+/** Tools write an empty ACL if they do not know the real one. Members would reject it. */
 export const knownAcl = (acl: readonly AclEntry[]): readonly AclEntry[] | null =>
   acl.length === 0 ? null : acl;
 

@@ -1,8 +1,8 @@
 import { checkCount, checkedPath, importFault, storeInstead, type ImportNode } from '../imported';
 
-/** The znodes of a file with settings. The same value twice does no harm; of two values one would be lost. */
+/** Collects the znodes of a settings file. A duplicate key is accepted only if it has the same value. */
 
-/** As long as all values together may be, also where a few lines of YAML repeat one a thousand times. */
+/** The limit for all values together. A few lines of YAML can repeat one value a thousand times. */
 const bytesMax = 64 * 1_048_576;
 
 export interface Setting {
@@ -15,7 +15,7 @@ export class SettingNodes {
   private readonly found = new Map<string, { readonly node: ImportNode; readonly line: number }>();
   private bytes = 0;
 
-  /** `path` is checked here, and `key` is what the file calls it. */
+  /** Validates `path`. `key` is the name that the file uses for it. */
   add(path: string, { key, value, line }: Setting): void {
     const data = typeof value === 'string' ? bytesOf(value, line) : value;
     const earlier = this.found.get(path);
@@ -23,7 +23,7 @@ export class SettingNodes {
       const { node, line: first } = earlier;
       if (node.data === data || (node.data !== null && data !== null && node.data.equals(data))) return;
       throw storeInstead(
-        `${JSON.stringify(key.slice(0, 200))} has another value than in line ${first}`,
+        `${JSON.stringify(key.slice(0, 200))} already has a different value in line ${first}`,
         line,
       );
     }
@@ -38,7 +38,7 @@ export class SettingNodes {
   }
 }
 
-/** Half of a pair, as `\ud83d` alone, would become another character. */
+/** Rejects a lone surrogate such as `\ud83d`, which UTF-8 encoding would replace with another character. */
 function bytesOf(text: string, line: number): Buffer {
   const half = /\p{Surrogate}/u.exec(text)?.[0];
   if (half === undefined) return Buffer.from(text);

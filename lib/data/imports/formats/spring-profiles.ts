@@ -2,8 +2,9 @@ import { importFault, storeInstead, type ImportNode } from '../imported';
 import { SettingNodes, type Setting } from './setting-nodes';
 
 /**
- * Settings as Spring Cloud ZooKeeper reads them: one znode for each key, such as `server.port`. A file without profiles goes right below
- * the target. One with profiles holds several sets of settings, and each gets a znode of its own, such as `orders` and `orders,dev`.
+ * Maps settings to znodes as Spring Cloud ZooKeeper reads them: one znode per key, such as `server.port`. Without
+ * profiles, they go directly below the target. With profiles, each set of settings gets its own parent, such as
+ * `orders` and `orders,dev`.
  */
 
 /** One part of a file, up to the next `---`. */
@@ -14,12 +15,12 @@ const activation = 'spring.config.activate.';
 const nameKey = 'spring.application.name';
 const defaultName = 'application';
 
-/** Spring takes `onProfile` and `on-profile` for the same. */
+/** Spring treats `onProfile` and `on-profile` as the same key. */
 const relaxed = (key: string): string => key.toLowerCase().replace(/[-_]/g, '');
 
 const textOf = ({ value }: Setting): string => value?.toString() ?? '';
 
-/** The profiles that a document is for; none for one that always holds. */
+/** Returns the profiles of a document, or none if it always applies. */
 function profilesOf(settings: SpringDocument): string[] {
   const names: string[] = [];
   for (const setting of settings) {
@@ -29,7 +30,7 @@ function profilesOf(settings: SpringDocument): string[] {
       const expression = own.find((name) => /[!&|()\s/]/.test(name.trim()));
       if (expression !== undefined)
         throw storeInstead(
-          `the profile ${JSON.stringify(expression.trim())} is an expression, and Spring Cloud ZooKeeper knows only names of profiles`,
+          `the profile ${JSON.stringify(expression.trim())} is an expression, and Spring Cloud ZooKeeper supports only profile names`,
           line,
         );
       names.push(...own.map((name) => name.trim()).filter((name) => name !== ''));
@@ -39,7 +40,7 @@ function profilesOf(settings: SpringDocument): string[] {
   return names;
 }
 
-/** Where the settings of each document go, below the target. */
+/** Returns the parent paths for the settings of each document, relative to the target. */
 function placesOf(documents: readonly SpringDocument[]): string[][] {
   const profiles = documents.map(profilesOf);
   if (profiles.every(({ length }) => length === 0)) return documents.map(() => ['']);

@@ -10,30 +10,30 @@ import { parseYaml } from './yaml';
 import { parseZkui } from './zkui';
 
 /**
- * Texts have no sign of what they are. The lines that are no comments say it, since people save a file under another's name. Where
- * they fit several formats, the file's name decides.
+ * Detects the format of a text file from its non-comment lines, because people use wrong extensions. The file name
+ * decides if several formats fit.
  */
 
 type Parser = (text: string) => ParsedImport | Promise<ParsedImport>;
 
-/** YAML has a blank or a line end behind the colon of a key. */
+/** In YAML, a space or a line break follows the colon of a key. */
 const yamlLine = /^(---|%YAML|- |[^=]+?:(\s|$))/;
 const assignment = /^[^\s=:]+\s*=/;
 const propertyLine = /^[^\s=:]+\s*[=:]/;
 const zkuiLine = /^(-\s*\/|\/[^=]*=[^=]*=)/;
 const exported = /^export\s+\w+=/;
 const variable = /^(export\s+)?[A-Z_][A-Z0-9_]*=/;
-/** Of an INI file. */
+/** A section header of an INI file. */
 const section = /^\[[A-Za-z][^\]]*\]$/;
 const inQuotes = /^[^\s=:]+\s*[=:]\s*(["']).*\1$/;
 
 const isYamlNamed = /\.ya?ml$/i;
 const isTableNamed = /\.[ct]sv(\.gz)?$/i;
 const isPropertiesNamed = /\.properties$/i;
-/** As `.env`, `.env.local` or `orders.env`. */
+/** Matches `.env`, `.env.local` or `orders.env`. */
 const isEnvNamed = /(^|[\\/])\.env(\.[^\\/]*)?$|\.env$/i;
 
-/** Whether a key has nothing but what is indented below it. Java would read two keys. */
+/** Whether a key has an indented block as its value, as in YAML. Java would read two keys. */
 function hasLevels(said: readonly string[]): boolean {
   const depthOf = (line: string): number => line.length - line.trimStart().length;
   return said.some((line, index) => {
@@ -44,8 +44,8 @@ function hasLevels(said: readonly string[]): boolean {
 }
 
 /**
- * Without a name that says it, quotes may belong to the values or not, and a line without a separator may be of any format: a
- * script, or one with blocks in braces.
+ * Parses `key=value` lines when the file name does not give the format. Rejects quoted values, which are ambiguous, and
+ * lines without a separator, which could be from a script or a format with braces.
  */
 function parsePlain(text: string): ParsedImport {
   let isWithin = false;
@@ -67,7 +67,7 @@ function parsePlain(text: string): ParsedImport {
 /** `/app/url=a=b` may be a path with its value, or zkui's path, name and value. */
 function refuseBoth(): never {
   throw importFault(
-    'its lines may be of zkui or paths with values; name the file .txt for zkui, or write “/path: value” into a .yaml file',
+    'its lines could be zkui entries or paths with values; name the file .txt for zkui, or write “/path: value” into a .yaml file',
   );
 }
 

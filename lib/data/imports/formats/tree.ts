@@ -1,6 +1,6 @@
 import { storeInstead } from '../imported';
 
-/** What JSON and YAML say, with the line of each thing and each value as it is written: `1.10` is no number here. */
+/** A parsed JSON or YAML value with line numbers. Scalars stay as they are written, so `1.10` is not a number. */
 
 export type Tree = Leaf | List | Branch;
 
@@ -19,7 +19,7 @@ export interface List {
 
 export interface Branch {
   readonly kind: 'branch';
-  /** In the order of the file. */
+  /** In file order. */
   readonly entries: ReadonlyMap<string, Entry>;
   readonly line: number;
 }
@@ -29,12 +29,12 @@ export interface Entry {
   readonly line: number;
 }
 
-/** Programs take the last of two, or refuse both. */
+/** Rejects a duplicate key: some parsers take the last one, and others fail. */
 export function requireNewKey(entries: ReadonlyMap<string, Entry>, key: string, line: number): void {
   const earlier = entries.get(key);
   if (earlier === undefined) return;
   throw storeInstead(
-    `the key ${JSON.stringify(key.slice(0, 200))} is there twice, first in line ${earlier.line}`,
+    `the key ${JSON.stringify(key.slice(0, 200))} appears twice, first in line ${earlier.line}`,
     line,
   );
 }

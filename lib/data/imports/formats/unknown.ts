@@ -4,7 +4,7 @@ import { storeInstead } from '../imported';
 const known =
   'backups by this console, CSV files with the columns path and value, zip files and folders, backups by ZooNavigator, zkui, zk_shell, zoocreeper and NiFi, and settings as .properties, .env, YAML or JSON';
 
-/** `why` is a sentence without its end. */
+/** `why` is a clause without a full stop. */
 export function unknownFormat(why: string): ApiError {
   return storeInstead(`${why}. These can be read: ${known}`);
 }

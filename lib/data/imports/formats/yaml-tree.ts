@@ -15,23 +15,23 @@ import { tabIndentLine } from '@/lib/base/hidden-spaces';
 import { importFault, storeInstead } from '../imported';
 import { requireNewKey, type Branch, type Entry, type Tree } from './tree';
 
-/** The documents of a YAML file, without those that say nothing. */
+/** Parses the documents of a YAML file, and skips empty ones. */
 
 const nulls = /^(~|null|Null|NULL|)$/;
 const binary = 'tag:yaml.org,2002:binary';
-/** Tags that change nothing in a text, or are heeded here. The others say something that a znode cannot. */
+/** Tags that do not change the text or are handled here. A znode cannot represent other tags. */
 const plainTags = /^!!(str|int|float|bool|null|timestamp|binary|map|seq)$/;
 
-/** What to do about an error that people make often. */
+/** Hints for common mistakes. */
 const advice: Partial<Record<ErrorCode, string>> = {
   BAD_SCALAR_START: 'put the value in quotes',
   BAD_ALIAS: 'put a value that begins with * in quotes',
   BAD_DQ_ESCAPE: 'within double quotes write \\\\ for a backslash',
   BLOCK_AS_IMPLICIT_KEY:
-    'put a value with a colon and a blank in quotes, and check the indentation of the next line',
+    'put a value with a colon and a space in quotes, and check the indentation of the next line',
 };
 
-/** A long file of another kind has an error in each line, and their stacks would take most of the time. */
+/** A long file in another format has an error in each line, and capturing their stacks would take most of the time. */
 function withoutStacks<Result>(work: () => Result): Result {
   const { stackTraceLimit } = Error;
   Error.stackTraceLimit = 0;
@@ -44,7 +44,7 @@ function withoutStacks<Result>(work: () => Result): Result {
 
 export function yamlTrees(text: string): Tree[] {
   const lines = new LineCounter();
-  // `failsafe` takes every value for a text. Its own check for repeated keys compares each with all others of the map.
+  // `failsafe` reads every value as a string. The library's check for duplicate keys takes quadratic time.
   const options: Parameters<typeof parseAllDocuments>[1] = {
     schema: 'failsafe',
     resolveKnownTags: false,
@@ -66,7 +66,7 @@ function requireValid({ errors, warnings }: Document.Parsed, text: string, lines
   const [error] = errors;
   if (error !== undefined) {
     const tab = tabIndentLine(text);
-    if (tab !== null) throw importFault('a tab indents it; YAML needs blanks there', tab);
+    if (tab !== null) throw importFault('it is indented with a tab; YAML needs spaces', tab);
     const { [error.code]: more } = advice;
     const what = more === undefined ? error.message : `${error.message.replace(/\.$/, '')}; ${more}`;
     throw importFault(what, lines.linePos(error.pos[0]).line);
@@ -74,12 +74,12 @@ function requireValid({ errors, warnings }: Document.Parsed, text: string, lines
   for (const { code, pos } of warnings) {
     const tag = text.slice(...pos);
     if (code === 'TAG_RESOLVE_FAILED' && !plainTags.test(tag))
-      throw storeInstead(`no znode can keep the tag ${tag.slice(0, 200)}`, lines.linePos(pos[0]).line);
+      throw storeInstead(`a znode cannot store the tag ${tag.slice(0, 200)}`, lines.linePos(pos[0]).line);
   }
 }
 
 class Reader {
-  /** What each anchor names so far. An alias shares the tree, so that many of them take no room. */
+  /** The anchors seen so far. Aliases share the anchor's tree, so they need no extra memory. */
   private readonly anchors = new Map<string, Tree>();
 
   constructor(private readonly lines: LineCounter) {}
@@ -118,8 +118,8 @@ class Reader {
       if (typeof name !== 'string')
         throw storeInstead(
           key.kind === 'branch'
-            ? 'a key is no text; put a template such as {{ name }} in quotes'
-            : 'a key is no text',
+            ? 'a key is not a string; put a template such as {{ name }} in quotes'
+            : 'a key is not a string',
           key.line,
         );
       requireNewKey(entries, name, key.line);
@@ -139,7 +139,7 @@ function valueOf({ value, type, tag }: Scalar, line: number): string | Buffer | 
     const packed = text.replace(/\s/g, '');
     const bytes = Buffer.from(packed, 'base64');
     if (bytes.toString('base64') === packed) return bytes;
-    throw importFault('the value behind !!binary is no base64', line);
+    throw importFault('the value after !!binary is not valid base64', line);
   }
   if (tag?.endsWith(':null') === true) return null;
   return type === 'PLAIN' && tag === undefined && nulls.test(text) ? null : text;

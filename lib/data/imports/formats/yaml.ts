@@ -7,15 +7,14 @@ import { yamlTrees } from './yaml-tree';
 
 /** YAML: settings for Spring, flattened to keys such as `server.port`, or paths with their values. */
 
-/** Of a file with settings. */
 const charsMax = 1_048_576;
 
 export function parseYaml(source: string): ParsedImport {
   const spaced = noBreakSpaceLine(source);
-  if (spaced !== null) throw importFault('a no-break space is where a blank belongs; type a blank', spaced);
+  if (spaced !== null) throw importFault('a no-break space is not allowed here; use a normal space', spaced);
   const text = linesOf(source).join('\n');
   if (text.length > charsMax)
-    throw importFault(`it has ${text.length} characters, and YAML may have ${charsMax}`);
+    throw importFault(`it has ${text.length} characters, and the limit for YAML is ${charsMax}`);
   requireFewLevels(text);
   requireLittleIndentation(text);
   return { format: 'yaml', nodes: settingNodes(yamlTrees(text)), deletes: [], unread: [] };

@@ -5,13 +5,13 @@ import { fromBufferPromise, getFileNameLowLevel, type Entry, type ZipFile } from
 import { isJunk, ownValueName, topFolderOf } from '@/lib/base/file-trees';
 import { checkCount, checkedPath, importFault, type ImportNode, type ParsedImport } from '../imported';
 
-/** Files as znodes, such as a configuration set of Solr: each file's bytes are a value, and each folder holds its files. */
+/** Imports a zip, such as a Solr configuration set: each file becomes a znode with a value, and each folder a parent. */
 
 const unpackedBytesMax = 128 * 1_048_576;
 
 const utf8Flag = 0x800;
 const unicodeNameField = 0x7075;
-/** Names in Chinese, as Windows writes them in China; hardly ever what another language's bytes look like. */
+/** File names as Chinese Windows encodes them. Names in other languages rarely match. */
 const chinese = /^(?:[\0-\x7f]|[\xa1-\xf7][\xa1-\xfe])*$/;
 const fileKinds = 0o170000;
 const symbolicLink = 0o120000;
@@ -20,7 +20,7 @@ export function isZip(file: Uint8Array): boolean {
   return file[0] === 0x50 && file[1] === 0x4b && (file[2] === 3 || file[2] === 5);
 }
 
-/** Many programs write other encodings than they declare. */
+/** Many programs use an encoding other than the one that they declare. */
 function nameOf({ fileNameRaw: raw, generalPurposeBitFlag: flags, extraFields }: Entry): string {
   const isDeclared = (flags & utf8Flag) !== 0 || extraFields.some(({ id }) => id === unicodeNameField);
   const name = isDeclared
@@ -45,31 +45,31 @@ async function bytesOf(zip: ZipFile, entry: Entry, name: string): Promise<Buffer
   return data;
 }
 
-/** Everything that the zip lists, by name. */
+/** Returns all entries of the zip by name. */
 async function entriesOf(zip: ZipFile): Promise<Map<string, Entry>> {
   const entries = new Map<string, Entry>();
   let bytes = 0;
   for await (const entry of zip.eachEntry()) {
     const name = nameOf(entry);
     if (name === '') continue;
-    if (entries.has(name)) throw importFault(`${name.slice(0, 200)} is there twice`);
+    if (entries.has(name)) throw importFault(`${name.slice(0, 200)} appears twice`);
     entries.set(name, entry);
     checkCount(entries.size);
     bytes += entry.uncompressedSize;
   }
   if (bytes > unpackedBytesMax)
-    throw importFault(`unpacked it has ${bytes} bytes, and at most ${unpackedBytesMax} can be imported`);
+    throw importFault(
+      `it has ${bytes} bytes when decompressed, and at most ${unpackedBytesMax} can be imported`,
+    );
   return entries;
 }
 
 async function read(zip: ZipFile, keepTop: boolean): Promise<ParsedImport> {
   const entries = await entriesOf(zip);
   if (entries.has('[Content_Types].xml'))
-    throw importFault('it is a file of Excel or Word; save it as CSV UTF-8, with the columns path and value');
+    throw importFault('it is an Excel or Word file; save it as CSV UTF-8, with the columns path and value');
   if (entries.has('mimetype') && entries.has('content.xml'))
-    throw importFault(
-      'it is a file of LibreOffice; save it as CSV in UTF-8, with the columns path and value',
-    );
+    throw importFault('it is a LibreOffice file; save it as CSV in UTF-8, with the columns path and value');
   const wanted = [...entries].filter(([name]) => !isJunk(name));
   if (wanted.length === 0) throw importFault('it has no files');
   const top = keepTop ? null : topFolderOf(wanted.map(([name]) => name));
@@ -93,13 +93,13 @@ async function read(zip: ZipFile, keepTop: boolean): Promise<ParsedImport> {
   return { format: 'files', nodes, deletes: [], unread: [], left: [...left, ...links] };
 }
 
-/** The one folder that holds all others becomes a znode only where that is asked for. */
+/** A single top-level folder becomes a znode only if `keepTop` is set. */
 export async function parseZip(file: Buffer, keepTop: boolean): Promise<ParsedImport> {
   try {
     const zip = await fromBufferPromise(file, { lazyEntries: true, decodeStrings: false, autoClose: false });
     return await read(zip, keepTop);
   } catch (error) {
     if (!(error instanceof Error) || error.name === 'ApiError') throw error;
-    throw importFault(`it is no zip that can be read: ${error.message}`);
+    throw importFault(`it is not a readable zip file: ${error.message}`);
   }
 }

@@ -5,8 +5,8 @@ import { importFault, type ParsedImport } from '../imported';
 import { aclEntries, entryFault, savedAcl, SavedTree } from './saved-tree';
 
 /**
- * A backup by zk_shell (`cp /a json://!tmp!backup.json/a true`): one object with a member for each path. It has no ephemerals. Values
- * are in base64; its first releases wrote them as texts, and no ACLs.
+ * Parses a zk_shell backup (`cp /a json://!tmp!backup.json/a true`): one object with a property per path, without
+ * ephemerals. Values are in base64. The first releases wrote plain text, and no ACLs.
  */
 
 const entry = z.object({ content: z.string().nullable(), acls: savedAcl.optional() });
@@ -14,7 +14,7 @@ const entry = z.object({ content: z.string().nullable(), acls: savedAcl.optional
 const isNode = ([path, value]: readonly [string, unknown]): boolean =>
   path.startsWith('/') && typeof value === 'object' && value !== null && 'content' in value;
 
-/** Some texts, such as `8080`, are valid base64 too, but what they would stand for is no text. */
+/** Some texts, such as `8080`, are valid base64 too, but do not decode to text. */
 function hasTexts(entries: readonly z.output<typeof entry>[]): boolean {
   if (entries.some(({ acls }) => acls?.length !== 0)) return false;
   return entries.some(
@@ -35,7 +35,7 @@ export async function parseZkShell(value: object): Promise<ParsedImport | null> 
   const tree = new SavedTree();
   for (const { path, content, acls } of entries) {
     if (content !== null && encoding === 'base64' && !base64.safeParse(content).success)
-      throw importFault(`content of ${path.slice(0, 200)} is not as zk_shell writes it`);
+      throw importFault(`content of ${path.slice(0, 200)} does not match the format of zk_shell`);
     const data = content === null ? null : Buffer.from(content, encoding);
     await tree.add({ path, data, acl: aclEntries(acls ?? []) });
   }

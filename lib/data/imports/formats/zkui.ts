@@ -4,14 +4,14 @@ import { linesOf } from '../decode';
 import { checkCount, checkedPath, importFault, type ImportNode, type ParsedImport } from '../imported';
 
 /**
- * zkui's lines, `path=name=value` or `-path` to delete, where `\n` stands for a line end. They are applied in their order: what is
- * set after a deletion stays.
+ * Parses zkui's lines: `path=name=value`, or `-path` to delete. Line breaks in values are escaped with a backslash.
+ * Lines are applied in order, so a value that is set after a delete is kept.
  */
 
-/** What zkui writes in place of values that its user may not see. */
+/** zkui writes this in place of values that its user may not see. */
 const mask = 'SOPA/PIPA BLACKLISTED VALUE';
 
-/** zkui writes every value as text. What is none loses its bytes, and has this character in their place. */
+/** zkui writes every value as text, so binary bytes are replaced with this character. */
 const lost = '\ufffd';
 
 function faultOf(value: string): Pick<ImportNode, 'isNot'> {
@@ -19,7 +19,7 @@ function faultOf(value: string): Pick<ImportNode, 'isNot'> {
   return value.includes(lost) ? { isNot: 'damaged' } : {};
 }
 
-/** Whether the znode, or one above it, was deleted after that line. */
+/** Whether the znode, or an ancestor, is deleted after that line. */
 function isDeletedAfter(path: string, line: number, deletes: ReadonlyMap<string, number>): boolean {
   for (let at = path; at !== '/'; at = parentPath(at)) if ((deletes.get(at) ?? 0) > line) return true;
   return false;
@@ -27,7 +27,7 @@ function isDeletedAfter(path: string, line: number, deletes: ReadonlyMap<string,
 
 export async function parseZkui(text: string): Promise<ParsedImport> {
   const nodes = new Map<string, { readonly node: ImportNode; readonly line: number }>();
-  /** The last line that deletes each. */
+  /** The last line that deletes each path. */
   const deletes = new Map<string, number>();
   const turn = new Turn();
   for (const [index, line] of linesOf(text).entries()) {

@@ -3,7 +3,7 @@ import { base64 } from '@/lib/api/common';
 import type { ParsedImport } from '../imported';
 import { aclEntries, entryFault, savedAcl, savedOwner, SavedTree } from './saved-tree';
 
-/** A backup by zoocreeper: one object with a member for each path, which has the znode's Stat, data and ACL side by side. */
+/** Parses a zoocreeper backup: one object with a property per path, which holds the Stat fields, data and ACL. */
 
 const entry = z.object({ ephemeralOwner: savedOwner, data: base64.nullable(), acls: savedAcl });
 

@@ -8,9 +8,9 @@ import type { History, NotedRun } from './due';
 import type { Db } from '@/lib/services/core/databases/db';
 import { storedStrings } from '@/lib/services/core/databases/stored-values';
 
-/** Schedules that were made on the page, and what came of each backup, of those in the configuration file too. */
+/** Stores the schedules created in the console, and the results of all backups, including configured schedules. */
 
-/** Runs kept of a schedule: more than the files that it can keep. */
+/** The number of runs stored per schedule. It exceeds the number of files that a schedule can keep. */
 const runsKept = 1_500;
 
 export interface StoredSchedule {
@@ -28,7 +28,6 @@ const storedSettings = z.looseObject({
 });
 
 interface FileContent {
-  /** How many znodes. */
   readonly nodes: number;
   readonly paths: readonly string[] | null;
 }
@@ -114,7 +113,7 @@ export class BackupStore {
     };
   }
 
-  /** What each file has, by its name. */
+  /** Returns the content of each file, by file name. */
   contents(cluster: string, name: string): ReadonlyMap<string, FileContent> {
     const rows = this.db
       .prepare(
@@ -124,7 +123,7 @@ export class BackupStore {
     return new Map(rows.map(({ file, nodes, paths }) => [file, { nodes, paths: pathsOf(paths) }]));
   }
 
-  /** By what the schedule of this name knows its files, and when it was first seen; kept when the schedule is removed. */
+  /** Returns the mark that identifies a schedule's files, and when it was first seen. Both outlive the schedule. */
   markOf(cluster: string, name: string, now: number): { readonly mark: string; readonly since: number } {
     const find = this.db.prepare('SELECT mark, since FROM backupMarks WHERE cluster = ? AND name = ?');
     const found = find.get(cluster, name) as { mark: string; since: number } | undefined;

@@ -1,26 +1,26 @@
 import type { BackupProblem, BackupRun } from '@/lib/api/backups';
 
-/** When a backup is to be made, and when its absence is a problem. Pure. */
+/** Decides when a backup is due, and when a missing one is a problem. Pure. */
 
 const minuteMs = 60_000;
 const firstRetryMs = 10 * minuteMs;
 const retryMaxMs = 6 * 60 * minuteMs;
-/** A backup may take its time, or wait for another. */
+/** A backup may take a long time, or wait for another one. */
 const lateAfterMs = 60 * minuteMs;
 
 export type NotedRun = BackupRun & {
-  /** Null where it failed. */
+  /** Null if the backup failed. */
   readonly file: string | null;
-  /** The subtrees that it has; null where that was not noted. */
+  /** The subtrees in the backup, or null if they were not recorded. */
   readonly paths: readonly string[] | null;
 };
 
 export interface History {
-  /** The last attempt, or null where there was none. */
+  /** The last attempt, or null before the first. */
   readonly last: NotedRun | null;
-  /** Attempts in a row that failed, up to the last one. */
+  /** The number of consecutive failures, up to the last attempt. */
   readonly failures: number;
-  /** The last that did not fail. */
+  /** The last successful attempt. */
   readonly lastGood: NotedRun | null;
 }
 
@@ -29,8 +29,9 @@ export interface Times {
 }
 
 /**
- * The next attempt: the first at once, so that it is seen to work, and others at their time, which may have passed while the
- * console was down. One that failed is tried again sooner, less and less often, and at once after `correctedAt`.
+ * Returns the time of the next attempt. The first is due at once, to show that the schedule works. Later ones are due
+ * at their planned time, which may have passed while the console was down. A failed backup is retried with exponential
+ * backoff, or at once after `correctedAt`.
  */
 export function dueAt(
   times: Times,
@@ -50,9 +51,9 @@ export interface Seen {
   readonly now: number;
   /** When the schedule was last changed, or first seen. */
   readonly changedAt: number;
-  /** Since when the console could make it: its start, or that of the backup that is being made. */
+  /** The console's start time, or that of the running backup. */
   readonly awakeSince: number;
-  /** The files in the folder; null where it could not be read. */
+  /** The files in the folder, or null if it could not be read. */
   readonly files: readonly { readonly name: string }[] | null;
   readonly folderFault: { readonly message: string; readonly since: number } | null;
 }
@@ -69,7 +70,7 @@ export function problemOf(times: Times, history: History, seen: Seen): Problem |
     lastGoodAt: lastGood?.at ?? null,
   });
   if (last !== null && last.fault !== null) return problem('failed', last.endedAt, last.fault);
-  // What should have been made since the last good one; without any, since it was asked for.
+  // The first planned time after the last good backup. Without one, the time at which the schedule changed.
   const due = lastGood === null ? seen.changedAt : times.after(Math.max(lastGood.at, seen.changedAt));
   if (due !== null && now - Math.max(due, seen.awakeSince) > lateAfterMs) return problem('late', due, null);
   if (lastGood === null) return null;

@@ -14,13 +14,13 @@ import { mayHave } from './may-have';
 import { backupStore, type Schedule } from './schedules';
 import { requireRevealed } from './secrets';
 
-/** The files of schedules. A network disk may hang, so nobody waits for it longer than a few seconds. */
+/** Accesses the backup files of schedules. A network disk may hang, so listings time out after a few seconds. */
 
 export interface FolderReading {
-  /** Newest first; null where they could not be read. */
+  /** Newest first. Null if the folder could not be read. */
   readonly files: readonly StoredBackup[] | null;
   readonly fault: string | null;
-  /** When the folder was first found like this; 0 where it has no fault. */
+  /** When the folder began to fail, or 0 if it works. */
   readonly faultSince: number;
 }
 
@@ -31,7 +31,7 @@ const unread: FolderReading = { files: null, fault: null, faultSince: 0 };
 const readings = () => processSingleton('backupFolders', () => new Map<string, FolderReading>());
 const underWay = () => processSingleton('backupFoldersRead', () => new Map<string, Promise<Found>>());
 
-/** What was last seen, without reading anything. */
+/** Returns the cached listing without reading the disk. */
 export const lastReading = ({ id }: Schedule): FolderReading => readings().get(id) ?? unread;
 
 type Found = Pick<FolderReading, 'files' | 'fault'>;
@@ -76,8 +76,8 @@ export async function readFolder(schedule: Schedule): Promise<FolderReading> {
 }
 
 /**
- * The files that whoever asks may have. A schedule may have had other paths before, or have the name of one that was removed: then
- * it has the older one's files too.
+ * Returns the files that the caller may access. Older files can cover other paths, if the schedule was changed or
+ * reuses the name of a removed one.
  */
 export function ownFiles({ cluster, settings }: Schedule, files: readonly StoredBackup[]): StoredBackup[] {
   const reach = currentReach(cluster.id);
@@ -85,7 +85,7 @@ export function ownFiles({ cluster, settings }: Schedule, files: readonly Stored
   return files.filter(({ name }) => mayHave(reach, contents.get(name)?.paths ?? null));
 }
 
-/** One of the schedule's own files; no other can be named. */
+/** Finds a file among those of the schedule, so that a caller cannot name any other file. */
 export async function findFile(
   schedule: Schedule,
   name: string,
@@ -102,7 +102,7 @@ export async function findFile(
   );
 }
 
-/** The file, if the caller may take all of its values. */
+/** Returns the file if the caller may see all of its values. */
 export async function allowedFile(schedule: Schedule, name: string) {
   const { cluster, settings } = schedule;
   const file = await findFile(schedule, name);

@@ -17,20 +17,20 @@ import { asPurpose } from '@/lib/services/core/meter/meter';
 import type { NotedRun } from './due';
 import { ownFolder, type Schedule } from './schedules';
 
-/** Makes one backup of a schedule, then drops those that are more than it keeps. */
+/** Makes one backup of a schedule, then deletes the files beyond its retention count. */
 
 export interface BackupWork {
-  /** Grows while the backup is made. */
-  readonly told: ToldOfSubtrees;
+  /** Updated while the backup runs. */
+  readonly progress: ToldOfSubtrees;
   readonly cancelled: () => boolean;
 }
 
-/** Before this, the files are of the cluster that was at the address earlier. */
+/** Files older than this time belong to the cluster that was at this address before. */
 export const otherBefore = (cluster: string): number => lineageOf(cluster).setBack?.at ?? 0;
 
 export async function runBackup(schedule: Schedule, work: BackupWork): Promise<NotedRun> {
   const at = clock.now();
-  const { told } = work;
+  const { progress } = work;
   const { paths } = schedule.settings;
   try {
     const made = await asPurpose(schedule.cluster.id, 'job', () => make(schedule, work));
@@ -40,7 +40,7 @@ export async function runBackup(schedule: Schedule, work: BackupWork): Promise<N
       endedAt: clock.now(),
       file: made.name,
       nodes: made.nodes,
-      unread: lackingIn(told),
+      unread: lackingIn(progress),
       bytes: made.bytes,
       fault: null,
       paths,
@@ -51,8 +51,8 @@ export async function runBackup(schedule: Schedule, work: BackupWork): Promise<N
       at,
       endedAt: clock.now(),
       file: null,
-      nodes: told.nodes,
-      unread: lackingIn(told),
+      nodes: progress.nodes,
+      unread: lackingIn(progress),
       bytes: 0,
       fault,
       paths,
@@ -62,33 +62,33 @@ export async function runBackup(schedule: Schedule, work: BackupWork): Promise<N
 
 async function make({ id, cluster, settings }: Schedule, work: BackupWork): Promise<MadeBackup> {
   const { folder, paths } = settings;
-  // A configured folder that is missing is a disk that is not mounted.
+  // Only create the default folder. If a configured one is missing, its disk is not mounted.
   if (folder === ownFolder()) await mkdir(folder, { recursive: true });
   const reader = treeReader(cluster, work.cancelled);
   const lineage = lineageOf(cluster.id);
   const release = clusterSession(cluster).hold();
   const nodes = async function* () {
-    // Once a session is open, the cluster is known to be the same as before, or another one.
+    // Opening a session reveals whether the cluster was replaced.
     await reader.run((client) => client.exists('/'));
     await lineage.isOtherSince(0);
     const at = clock.now();
-    for await (const some of backedUp(reader, paths, work.told)) {
+    for await (const some of backedUp(reader, paths, work.progress)) {
       if (work.cancelled()) throw new BackupError('the console stopped');
       yield some;
     }
-    // Half of one cluster and half of another is a backup of neither.
+    // A backup that mixes two clusters is useless.
     if (await lineage.isOtherSince(at))
       throw new BackupError('another cluster, or older data, was found at the address while it was read');
   };
   try {
     const source = { cluster: cluster.id, root: nearest(paths), nodes: nodes() };
-    return await makeBackup(folder, { cluster: cluster.id, paths, mark: id }, source, work.told);
+    return await makeBackup(folder, { cluster: cluster.id, paths, mark: id }, source, work.progress);
   } finally {
     release();
   }
 }
 
-/** Files from before the cluster was replaced may be all that is left of it. */
+/** Keeps files from before the cluster was replaced, because they may be all that is left of it. */
 async function dropSurplus({ id, cluster, settings }: Schedule): Promise<void> {
   const { folder, keep } = settings;
   const drop = async ({ name }: StoredBackup): Promise<void> => {

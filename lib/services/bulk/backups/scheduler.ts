@@ -10,7 +10,7 @@ import { readFolder } from './files';
 import { runBackup } from './run';
 import { backupStore, schedulesOf, type Schedule } from './schedules';
 
-/** Makes backups when they are due or asked for, one at a time on a cluster. */
+/** Runs backups when they are due or requested, one at a time per cluster. */
 
 const lookEveryMs = 15_000;
 /** Folders may be large, and on a network disk. */
@@ -20,14 +20,14 @@ const stopWaitMs = 1_500;
 export interface UnderWay {
   readonly schedule: string;
   readonly at: number;
-  readonly told: ToldOfSubtrees;
+  readonly progress: ToldOfSubtrees;
 }
 
 class Scheduler {
   readonly startedAt = clock.now();
   private readonly underWay = new Map<string, UnderWay>();
   private readonly asked = new Set<string>();
-  /** By schedule, the last one where the console's own disk was too full to note it. */
+  /** The last run of each schedule, if it could not be stored because the console's disk was full. */
   private readonly unnoted = new Map<string, NotedRun>();
   private readonly working = new Set<Promise<void>>();
   private isStopped = false;
@@ -38,12 +38,12 @@ class Scheduler {
     this.loop.runIn(0);
   }
 
-  /** Begins what is due. */
+  /** Starts the backups that are due. */
   private look(): void {
     for (const cluster of consoleHost().settings.clusters) this.lookAt(cluster);
   }
 
-  /** Whether the files are still there, for the overview. */
+  /** Checks that the files still exist, for the overview. */
   private lookForFiles(schedules: readonly Schedule[]): void {
     for (const schedule of schedules) {
       if (clock.now() - (this.filesSeenAt.get(schedule.id) ?? 0) < filesEveryMs) continue;
@@ -65,7 +65,7 @@ class Scheduler {
     }
   }
 
-  /** What was asked for, else what has been due for longest. */
+  /** Returns a requested schedule, or else the one that has been due for longest. */
   private next(schedules: readonly Schedule[]): Schedule | undefined {
     const due = schedules.flatMap((schedule) => {
       if (this.asked.has(schedule.id)) return [{ schedule, at: 0 }];
@@ -79,11 +79,11 @@ class Scheduler {
   private begin(schedule: Schedule): void {
     const { cluster, settings, id } = schedule;
     this.asked.delete(id);
-    const told = { nodes: 0, unread: 0, masked: 0, bytes: 0 };
-    this.underWay.set(cluster.id, { schedule: id, at: clock.now(), told });
-    const work = runBackup(schedule, { told, cancelled: () => this.isStopped })
+    const progress = { nodes: 0, unread: 0, masked: 0, bytes: 0 };
+    this.underWay.set(cluster.id, { schedule: id, at: clock.now(), progress });
+    const work = runBackup(schedule, { progress, cancelled: () => this.isStopped })
       .then((run) => {
-        // One that the console's end cut off is made again when it is back.
+        // A backup that was interrupted by a shutdown runs again after the restart.
         if (this.isStopped && run.fault !== null) return;
         this.note(schedule, run);
         const fields = { cluster: cluster.id, schedule: settings.name, file: run.file, nodes: run.nodes };
@@ -106,7 +106,10 @@ class Scheduler {
       backupStore().addRun(cluster.id, settings.name, run);
     } catch (error) {
       this.unnoted.set(id, run);
-      consoleHost().log.error({ event: 'backupNotNoted', err: error }, 'what came of a backup was not kept');
+      consoleHost().log.error(
+        { event: 'backupNotNoted', err: error },
+        'the result of a backup could not be stored',
+      );
     }
   }
 
@@ -120,11 +123,11 @@ class Scheduler {
 
   ask({ id, cluster }: Schedule): void {
     this.asked.add(id);
-    // Others that are due may follow it, and none is made with the rights of whoever asked.
+    // Other due backups may follow, and none may run with the requester's permissions.
     asActor(nobody, () => this.lookAt(cluster));
   }
 
-  /** The backup of this schedule that is being made. */
+  /** Returns the running backup of this schedule, or null. */
   runningOf({ id, cluster }: Schedule): UnderWay | null {
     const running = this.underWay.get(cluster.id);
     return running?.schedule === id ? running : null;
@@ -137,13 +140,13 @@ class Scheduler {
   async stop(): Promise<void> {
     this.isStopped = true;
     this.loop.stop();
-    // A file that is being read back is given up, and removed by a later backup.
+    // A file that is still being verified is abandoned. A later backup removes it.
     const patience = new Promise((resolve) => setTimeout(resolve, stopWaitMs).unref());
     await Promise.race([Promise.all(this.working), patience]);
   }
 }
 
-/** The one of this process; the first call begins its work. */
+/** Returns the scheduler of this process. The first call starts it. */
 export function backupScheduler(): Scheduler {
   return processSingleton('backupScheduler', () => {
     const scheduler = new Scheduler();

@@ -13,10 +13,10 @@ import { journalDatabase } from '@/lib/services/core/databases/journal-database'
 import { BackupStore } from './backup-store';
 import { mayHave } from './may-have';
 
-/** The schedules of a cluster: those of the configuration file first, then those that were made on the page. */
+/** The schedules of a cluster: first those from the configuration file, then those created in the console. */
 
 export interface Schedule {
-  /** Its mark in the names of files. */
+  /** The schedule's mark in file names. */
   readonly id: string;
   readonly cluster: ClusterSettings;
   readonly origin: 'file' | 'page';
@@ -24,7 +24,7 @@ export interface Schedule {
   readonly calendar: BackupCalendar;
   /** When it was last changed, or first seen. */
   readonly changedAt: number;
-  /** Since when its settings are as they are, for all that is known: the file may have changed before the console started. */
+  /** The latest time at which its settings may have changed. For the configuration file, that is the console's start. */
   readonly correctedAt: number;
 }
 
@@ -37,7 +37,7 @@ export function schedulesOf(cluster: ClusterSettings): Schedule[] {
   const store = backupStore();
   const make = (origin: Schedule['origin'], settings: BackupSettings, changedAt?: number): Schedule[] => {
     const calendar = BackupCalendar.of(settings.when, settings.timeZone);
-    // It was one when it was set up; a runtime may forget a time zone.
+    // The schedule was valid when it was created, but a newer runtime may not know its time zone.
     if (typeof calendar === 'string') return [];
     const { mark, since } = store.markOf(cluster.id, settings.name, clock.now());
     const changed = changedAt ?? since;
@@ -54,7 +54,7 @@ export function schedulesOf(cluster: ClusterSettings): Schedule[] {
   ];
 }
 
-/** The schedules that whoever asks may use. */
+/** Returns the schedules that the caller may use. */
 export const ownSchedules = (cluster: ClusterSettings): Schedule[] =>
   schedulesOf(cluster).filter(({ settings }) => mayHave(currentReach(cluster.id), settings.paths));
 
@@ -64,10 +64,10 @@ export function findSchedule(cluster: ClusterSettings, id: string): Schedule {
   return schedule;
 }
 
-/** The folder of the console's own, which it makes where it is missing. */
+/** Returns the console's default folder, which it creates if necessary. */
 export const ownFolder = (): string => path.join(consoleHost().settings.dataDir, 'backups');
 
-/** Who opens the page may not write anywhere on the console's machine: to these folders alone. */
+/** Returns the only folders that users may choose, so that they cannot write anywhere on the console's machine. */
 export function allowedFolders(): string[] {
   return [...new Set([ownFolder(), ...consoleHost().settings.backupFolders])];
 }
@@ -92,7 +92,7 @@ function checked(cluster: ClusterSettings, settings: BackupSettings): BackupSett
   return { ...settings, when: typeof times === 'string' ? settings.when : backupTimesText(times) };
 }
 
-/** One of this name must not be there yet. */
+/** The name must be unused. */
 export function addSchedule(cluster: ClusterSettings, settings: BackupSettings): void {
   const all = schedulesOf(cluster);
   if (all.some((one) => one.settings.name === settings.name))
@@ -114,13 +114,13 @@ function onPage(cluster: ClusterSettings, id: string): Schedule {
   );
 }
 
-/** Its files know it by its name, which therefore stays. */
+/** The name cannot change, because it links the schedule to its files. */
 export function changeSchedule(cluster: ClusterSettings, id: string, settings: BackupSettings): void {
   const { name } = onPage(cluster, id).settings;
   backupStore().put(cluster.id, checked(cluster, { ...settings, name }), clock.now());
 }
 
-/** The files stay, and belong to the next schedule of this name. */
+/** The files are kept, and belong to the next schedule with this name. */
 export function removeSchedule(cluster: ClusterSettings, id: string): void {
   backupStore().remove(cluster.id, onPage(cluster, id).settings.name);
 }

@@ -38,7 +38,7 @@ export function backupGate(cluster: ClusterSettings, file: string, reveals?: 'al
   });
 }
 
-/** The caller takes the whole file, so they need `reveal` for each masked value in it. `paths` are its subtrees. */
+/** The caller gets the whole file, so they need `reveal` for each masked value in it. `paths` are its subtrees. */
 export async function requireRevealed(
   cluster: ClusterSettings,
   file: string,
@@ -57,7 +57,7 @@ export async function requireRevealed(
           requireRight(cluster, 'reveal', { at: [path] });
   } catch (error) {
     if (!(error instanceof BackupError)) throw error;
-    // The rest of a damaged file may have anything.
+    // The rest of a damaged file could contain anything.
     requireRight(cluster, 'reveal', { below: paths });
   }
 }

@@ -12,7 +12,7 @@ import { otherBefore } from './run';
 import { backupScheduler } from './scheduler';
 import { allowedFolders, backupStore, ownSchedules, schedulesOf, type Schedule } from './schedules';
 
-/** What browsers, the overview and Prometheus are told of schedules. */
+/** Builds the views of schedules for browsers, the overview and Prometheus. */
 
 function problemView(
   schedule: Schedule,
@@ -29,7 +29,7 @@ function problemView(
     awakeSince: scheduler.runningOf(schedule)?.at ?? scheduler.startedAt,
   });
   if (problem === null) return null;
-  // What failed may have been a backup of other subtrees.
+  // The failed backup may have covered other subtrees.
   const isOwn = history.last === null || mayHave(currentReach(cluster.id), history.last.paths);
   return { schedule: id, name: settings.name, ...problem, message: isOwn ? problem.message : null };
 }
@@ -47,7 +47,7 @@ async function viewOf(schedule: Schedule): Promise<BackupSchedule> {
     paths: [...settings.paths],
     id,
     origin,
-    running: running && { at: running.at, nodes: running.told.nodes },
+    running: running && { at: running.at, nodes: running.progress.nodes },
     asked: scheduler.isAsked(schedule),
     last:
       history.last !== null && mayHave(currentReach(cluster.id), history.last.paths) ? history.last : null,
@@ -59,7 +59,7 @@ async function viewOf(schedule: Schedule): Promise<BackupSchedule> {
       nodes: contents.get(file.name)?.nodes ?? null,
       before: file.at < before,
     })),
-    // Before the first backup there is no folder yet to miss.
+    // The folder need not exist before the first backup.
     folderFault: history.last === null ? null : folder.fault,
   };
 }
@@ -69,7 +69,7 @@ export async function backupsOf(cluster: ClusterSettings): Promise<BackupsRespon
   return { schedules, folders: allowedFolders(), timeZone: ownTimeZone() };
 }
 
-/** From what is known by now: nothing is waited for. */
+/** Uses cached listings, so it never waits for a disk. */
 export function backupProblems(cluster: ClusterSettings): BackupProblem[] {
   return ownSchedules(cluster).flatMap(
     (schedule) => problemView(schedule, backupScheduler().historyOf(schedule), lastReading(schedule)) ?? [],
@@ -80,13 +80,13 @@ export interface BackupFigures {
   readonly cluster: string;
   readonly schedule: string;
   readonly hasProblem: boolean;
-  /** Of the last good backup; null where there is none. */
+  /** These describe the last good backup, and are null without one. */
   readonly lastGoodAt: number | null;
   readonly bytes: number | null;
   readonly nodes: number | null;
 }
 
-/** Of all schedules: only who may read the whole cluster is told figures. */
+/** Covers all schedules, because only users who may read the whole cluster get metrics. */
 export function backupFigures(cluster: ClusterSettings): BackupFigures[] {
   return schedulesOf(cluster).map((schedule) => {
     const history = backupScheduler().historyOf(schedule);

@@ -8,7 +8,7 @@ import { judge } from './judge';
 import type { Pairs, SideName } from './pairs';
 import { areMoments, Reading, type Side } from './side';
 
-/** One comparison: reads both sides to disk, then compares them, and again whenever its rules change. */
+/** A comparison reads both sides to disk and compares them. It compares them again whenever its rules change. */
 export class Comparison extends Run {
   protected readonly failed = { event: 'comparisonFailed', message: 'a comparison failed' };
   private rules: ComparisonRules;
@@ -48,12 +48,12 @@ export class Comparison extends Run {
     return this.sides[name];
   }
 
-  /** The lists are there. */
+  /** Whether the results are available. */
   get isReady(): boolean {
     return this.counts !== null;
   }
 
-  /** Both sides were read, so that rules can change. */
+  /** Whether both sides were read, so that the rules can be changed. */
   get wasRead(): boolean {
     return this.isRead;
   }
@@ -88,14 +88,14 @@ export class Comparison extends Run {
     try {
       await this.sides[name].read(this.into(name));
     } catch (error) {
-      // The first failure counts, and the other side is read for nothing.
+      // Keep the first failure, and stop reading the other side.
       this.failureOf(error);
       this.stopAsked = true;
       throw error;
     }
   }
 
-  /** Compares anew what was read. */
+  /** Compares the stored sides again with new rules. */
   async judgeBy(rules: ComparisonRules): Promise<void> {
     this.rules = rules;
     this.pairs.wake();
@@ -106,7 +106,7 @@ export class Comparison extends Run {
     }
   }
 
-  /** Rules that change meanwhile take effect once both sides are read, or at once. */
+  /** Changes the rules of a running comparison. They take effect as soon as both sides are read. */
   change(rules: ComparisonRules): void {
     this.rules = rules;
     this.counts = null;

@@ -19,9 +19,9 @@ import { Comparison } from './comparison';
 import { Pairs } from './pairs';
 import { openSide } from './sides';
 
-/** Comparisons that people started. What they read is on disk until nobody has looked at it for an hour. */
+/** Comparisons that users started. Their data stays on disk until it has been unused for an hour. */
 
-/** On all clusters together. */
+/** Across all clusters. */
 const runningMax = 3;
 const keptMax = 8;
 const keptMs = 3_600_000;
@@ -29,10 +29,10 @@ const keptMs = 3_600_000;
 const comparisons = new Runner<Comparison>(
   'comparisons',
   keptMax,
-  'This comparison is not kept any more; compare again.',
+  'This comparison has expired; compare again.',
 );
 
-/** In it is nothing that a later console needs. */
+/** Returns the folder for comparison data. The first call deletes what an earlier process left there. */
 export function comparisonFolder(): string {
   return processSingleton('comparisonFolder', () => {
     const folder = path.join(consoleHost().settings.dataDir, 'console', 'comparisons');
@@ -99,18 +99,18 @@ export function changeRules(cluster: ClusterSettings, id: string, rules: Compari
   return run.view;
 }
 
-/** One whose lists are there. */
+/** Returns a comparison whose results are available. */
 export function readyComparison(cluster: ClusterSettings, id: string): Comparison {
   const run = find(cluster, id);
   if (run.isReady) return run;
   throw new ApiError('BAD_REQUEST', 'The comparison has no result yet.');
 }
 
-/** The same by its id alone: it may have been started in another cluster than the one that a plan changes. */
+/** Finds a comparison by id alone: it may have been started in a cluster other than the one that a plan changes. */
 export function comparisonAnywhere(id: string): Comparison {
   const cluster = knownClusters().find((one) => comparisons.known(one, id) !== undefined);
   if (cluster !== undefined) return readyComparison(cluster, id);
-  throw new ApiError('UNKNOWN_JOB', 'This comparison is not kept any more; compare again.', { id });
+  throw new ApiError('UNKNOWN_JOB', 'This comparison has expired; compare again.', { id });
 }
 
 export function listDifferences(

@@ -10,7 +10,7 @@ import { parseOne } from '@/lib/services/core/parser-pool/parse';
 import { readyComparison } from './comparisons';
 import type { StagedNode } from './pairs';
 
-/** One difference in full: both values, and the rules that would make them equal. */
+/** The details of one difference: both values, and the rules that would make them equal. */
 
 function imageFor(node: StagedNode | null): NodeImage | null {
   if (node === null) return null;

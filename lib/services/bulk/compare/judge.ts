@@ -12,20 +12,20 @@ import { isBelow } from '@/lib/data/subtree/roots';
 import { parseEach } from '@/lib/services/core/parser-pool/parse';
 import type { Pair, Pairs, SideName, StagedNode } from './pairs';
 
-/** Compares what was read of both sides, and keeps the lists. */
+/** Compares the stored znodes of both sides, and stores the results. */
 
 export interface Judging {
   readonly rules: ComparisonRules;
   readonly cancelled: () => boolean;
-  /** Whether whoever asks sees what would be there on a side. */
+  /** Whether the caller may see a path on each side. */
   readonly sees: Readonly<Record<SideName, (path: string) => boolean>>;
 }
 
-/** Below these, nobody knows what a side has. */
+/** Tracks the subtrees of one side whose children could not be read. */
 class Closed {
   private root: string | null = null;
 
-  /** Znodes come parents first, so that one subtree is open at a time. */
+  /** Znodes arrive parents first, so only one subtree needs to be tracked at a time. */
   has(path: string): boolean {
     return this.root !== null && isBelow(path, this.root);
   }
@@ -54,7 +54,7 @@ function judged({ left, right }: Both, hasSameValue: boolean): Verdict {
     (left.aclId === right.aclId || left.aclId === null || right.aclId === null) && isSameKind(left, right);
   const parts: DifferencePart[] = isRestSame ? [] : differingParts(left.content(), right.content(), true);
   if (!hasSameValue) parts.unshift('value');
-  // Members do not report the kind of a lasting znode, but they do report that it is not ephemeral.
+  // Members do not report the kind of a persistent znode, but they do report that it is not ephemeral.
   const isOneEphemeral = (left.kind === 'ephemeral') !== (right.kind === 'ephemeral');
   if (isOneEphemeral && left.stamp && right.stamp && !parts.includes('kind')) parts.push('kind');
   if (parts.length > 0) return { is: 'different', in: parts };
@@ -83,7 +83,7 @@ export async function judge(pairs: Pairs, { rules, cancelled, sees }: Judging): 
     if (left !== null && right !== null) return { left, right };
     const has = left !== null ? 'left' : 'right';
     const lacks = left !== null ? 'right' : 'left';
-    // The root of a file that names only what is below it.
+    // A file may list only the znodes below its root.
     if (path === '/') return null;
     const isOpen = closed[lacks].has(path) || !sees[lacks](path) || (left ?? right)!.isUncertain;
     return { is: isOpen ? 'unread' : has };

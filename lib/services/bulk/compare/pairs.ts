@@ -17,8 +17,8 @@ import type { Db } from '@/lib/services/core/databases/db';
 import { diskFull, makePrivate } from '../transfer/uploads';
 
 /**
- * Both sides of a comparison on disk, a znode of the left side right before its counterpart. Any number of them takes the same memory, and
- * rules can change without reading the sides again. A value that both sides have is kept once.
+ * Stores both sides of a comparison on disk, each left znode directly before its counterpart. Memory use is constant,
+ * and rules can change without reading the sides again. A value that is equal on both sides is stored once.
  */
 
 const pragmas = `PRAGMA journal_mode = OFF; PRAGMA synchronous = OFF; PRAGMA locking_mode = EXCLUSIVE; PRAGMA temp_store = FILE;`;
@@ -32,16 +32,16 @@ const schema = `CREATE TABLE acls (id INTEGER PRIMARY KEY, entries TEXT NOT NULL
   CREATE TABLE found (seq INTEGER PRIMARY KEY, list INTEGER NOT NULL, key TEXT NOT NULL UNIQUE, parts INTEGER NOT NULL);
   CREATE INDEX foundByList ON found (list, seq);`;
 
-/** SQLite keeps so much of the file in memory while much is asked of it, and then. */
+/** The size of SQLite's cache while the file is busy, and while it is idle. */
 const busyCacheKb = 24_000;
 const restingCacheKb = 1_000;
 const pageRows = 2_000;
 const aclsHeld = 1_000;
-/** Left free for the console's databases, looked at each time that so much was written. */
+/** The disk space left free for the console's databases, and how much is written between two checks of it. */
 const reservedBytes = 256 * 1_048_576;
 const lookedAfterBytes = 32 * 1_048_576;
 
-/** By these a path comes right before all that is below it: no name has a character as low. */
+/** These keys sort a path directly before its descendants, because no name contains such a low character. */
 const keyOf = (at: string): string => (at === '/' ? '' : at.replaceAll('/', '\u0001'));
 const pathOf = (key: string): string => (key === '' ? '/' : key.replaceAll('\u0001', '/'));
 
@@ -49,13 +49,13 @@ export const sides = { left: 0, right: 1 } as const;
 export type SideName = keyof typeof sides;
 
 const kinds: readonly (ContentKind | null)[] = [null, 'persistent', 'container', 'ephemeral', 'ttl'];
-/** A TTL is kept with its milliseconds. */
+/** The kind of a TTL znode is stored as this number plus its TTL in milliseconds. */
 const ttlFrom = 16;
 /** Empty data needs no row, and differs from null data. */
 const emptyDataId = 0;
 const flag = { unknown: 1, implied: 2, closed: 4, system: 8, uncertain: 16 } as const;
 
-/** What a member said of the znode, by which a plan tells whether somebody changed it since. */
+/** The versions of a znode, with which a plan detects later changes. */
 export interface Stamp {
   readonly czxid: string;
   readonly version: number;
@@ -65,9 +65,9 @@ export interface Stamp {
 export interface SideNode extends Content {
   /** Its children may not be read. */
   readonly isClosed?: boolean;
-  /** Not even that it was there is certain. */
+  /** It is not certain that the znode existed. */
   readonly isUncertain?: boolean;
-  /** The members' own. */
+  /** One of the members' system znodes. */
   readonly isSystem?: boolean;
   readonly stamp?: Stamp;
 }
@@ -88,7 +88,7 @@ export interface Pair {
   readonly right: StagedNode | null;
 }
 
-/** A znode whose value and ACL are read when they are wanted. */
+/** A stored znode whose value and ACL are loaded on demand. */
 export class StagedNode {
   constructor(
     private readonly pairs: Pairs,
@@ -96,7 +96,7 @@ export class StagedNode {
     private readonly row: Row,
   ) {}
 
-  /** Equal where both sides have the same value. */
+  /** Equal on both sides if they have the same value. */
   get dataId(): number | null {
     return this.row.data;
   }
@@ -177,7 +177,7 @@ export class Pairs {
     );
   }
 
-  /** Bytes of the values of a side. */
+  /** Returns the total size of a side's values. */
   bytesOf(side: SideName): number {
     return this.bytes[sides[side]]!;
   }
@@ -207,7 +207,6 @@ export class Pairs {
     }
   }
 
-  /** A side has no such znode after all. */
   remove(name: SideName, at: string): void {
     this.db.prepare('DELETE FROM nodes WHERE key = ? AND side = ?').run(keyOf(at), sides[name]);
   }
@@ -220,7 +219,7 @@ export class Pairs {
       { id: number; bytes: Buffer } | undefined;
     if (other !== undefined && data.equals(Buffer.from(other.bytes))) return other.id;
     this.requireSpace(data.byteLength);
-    // One object alone would be taken for named values.
+    // A lone Buffer argument would be treated as named parameters.
     return Number(this.insertData.run([data]).lastInsertRowid);
   }
 
@@ -306,7 +305,7 @@ export class Pairs {
     this.insertFound.run(comparisonLists.indexOf(list), keyOf(at), bits);
   }
 
-  /** In the order of their paths, or the other way round. */
+  /** Returns differences in path order, or in reverse. */
   found({ is, text, after, limit }: DifferencesQuery, isBackwards = false): DifferenceRow[] {
     const wanted = [
       isBackwards ? 'seq < ?' : 'seq > ?',
@@ -331,7 +330,7 @@ export class Pairs {
     return row === undefined ? null : rowOf(row as FoundRow);
   }
 
-  /** Nothing much is asked of it for a while. */
+  /** Frees memory while the file is idle. */
   rest(): void {
     this.acls.clear();
     this.db.exec(`PRAGMA cache_size = -${restingCacheKb}; PRAGMA shrink_memory`);

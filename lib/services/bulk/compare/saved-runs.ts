@@ -16,7 +16,7 @@ import { comparisonFolder, newPairs } from './comparisons';
 import { actorOf, dueAt, findSaved, listSaved } from './saved';
 import { openSide } from './sides';
 
-/** Runs saved comparisons when they are due or asked for, one at a time. */
+/** Runs saved comparisons when they are due or requested, one at a time. */
 
 const lookEveryMs = 15_000;
 
@@ -31,7 +31,7 @@ async function runOf({ cluster, saved }: Waiting, cancelled: () => boolean): Pro
   const actor = actorOf(saved);
   try {
     if (!isStillValid(actor))
-      throw new Error(`The account of ${actor.name ?? 'who saved this'} was removed, or has ended.`);
+      throw new Error(`The account of ${actor.name ?? 'the author'} was removed, or has expired.`);
     const run = await asActor(actor, async () => {
       const [one, other] = [await openSide(cluster, left), await openSide(cluster, right)];
       const comparison = new Comparison(cluster, one, other, { ignore, substitute, all }, newPairs());
@@ -95,13 +95,13 @@ class SavedRuns {
     this.current = null;
     if (this.isStopped) return;
     try {
-      // It may have been removed or changed meanwhile.
+      // It may have been removed or changed in the meantime.
       const now = savedComparisons(cluster.id).find(({ id }) => id === saved.id);
       if (now?.changedAt === saved.changedAt) addRun(cluster.id, saved.id, run);
     } catch (error) {
       consoleHost().log.error(
         { event: 'comparisonNotNoted', err: error },
-        'what a comparison found was not kept',
+        'the result of a comparison could not be stored',
       );
       return;
     }
@@ -125,20 +125,20 @@ const runs = () =>
   });
 
 export function startSavedComparisons(): void {
-  // Nothing stays of what an earlier console read.
+  // Deletes the data that an earlier process left.
   comparisonFolder();
   runs().look();
 }
 
 export const savedOf = (cluster: ClusterSettings): SavedResponse => listSaved(cluster, runs().running);
 
-/** Compares now, whatever its time. */
+/** Runs a saved comparison now, regardless of its schedule. */
 export function runSaved(cluster: ClusterSettings, id: string): SavedResponse {
   runs().ask({ cluster, saved: findSaved(cluster, id) });
   return savedOf(cluster);
 }
 
-/** After one was saved or changed: it may be due. */
+/** Call this after saving a comparison, because it may be due now. */
 export function savedNow(cluster: ClusterSettings): SavedResponse {
   runs().look();
   return savedOf(cluster);

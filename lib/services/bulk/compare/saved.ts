@@ -23,11 +23,11 @@ import {
 import { checkRules } from './comparisons';
 import { openSide } from './sides';
 
-/** Comparisons with names, which can run by themselves. */
+/** Named comparisons, which can run on a schedule. */
 
 const savedMax = 100;
 
-/** For a caller who may not see all of both sides, there is no such comparison. */
+/** A comparison is hidden from callers who may not see all of both sides. */
 const sees = (cluster: ClusterSettings, { settings }: StoredComparison): boolean =>
   seesSources(currentViewer(cluster.id), comparedSources(settings));
 
@@ -36,7 +36,7 @@ export function calendarOf({ when, timeZone }: SavedComparison): BackupCalendar 
   return typeof calendar === 'string' ? null : calendar;
 }
 
-/** When it runs next by itself: at once after it was saved, so that one sees it work. */
+/** Returns the time of the next scheduled run. The first is due at once, to show that the comparison works. */
 export function dueAt(cluster: string, { id, settings, changedAt }: StoredComparison): number | null {
   const calendar = calendarOf(settings);
   if (calendar === null) return null;
@@ -70,7 +70,7 @@ export function findSaved(cluster: ClusterSettings, id: string): StoredCompariso
   throw new ApiError('UNKNOWN_JOB', 'This comparison is not saved any more.', { id });
 }
 
-/** Refuses what could never run. */
+/** Rejects settings that could never run. */
 async function check(cluster: ClusterSettings, settings: SavedComparison, id: string | null): Promise<void> {
   const { left, right, name, when, timeZone } = settings;
   checkRules(settings);

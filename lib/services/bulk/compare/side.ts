@@ -9,22 +9,22 @@ import {
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { Pairs, SideName, SideNode } from './pairs';
 
-/** One side of a comparison, checked before anything is read, and where its znodes go. */
+/** One side of a comparison, which is validated before anything is read. */
 
 export type SideState = { -readonly [Key in keyof ComparisonView['left']]: ComparisonView['left'][Key] };
 
 export interface Side {
   readonly state: SideState;
-  /** Whose session it uses; null for a file. */
+  /** The cluster whose session it uses, or null for a file. */
   readonly cluster: ClusterSettings | null;
-  /** Whether whoever asked may see a znode there. */
+  /** Whether the requester may see a znode on this side. */
   readonly sees: (path: string) => boolean;
   readonly read: (into: Reading) => Promise<void>;
-  /** Reads two moments of one subtree together: the values of znodes that did not change are equal, and are not read. */
+  /** Reads one subtree at two points in time. The values of unchanged znodes are equal, so they are not read. */
   readonly readWith?: (other: Side, into: Reading, otherInto: Reading) => Promise<void>;
 }
 
-/** Where the znodes of a side go. */
+/** Receives the znodes of one side, and enforces the size limits. */
 export class Reading {
   constructor(
     private readonly pairs: Pairs,
@@ -41,7 +41,7 @@ export class Reading {
     if (pairs.bytesOf(name) > comparedBytesMax) throw tooLarge(name, `${comparedBytesMax} bytes of values`);
   }
 
-  /** Puts another znode in the place of one that was read, or none. */
+  /** Replaces a znode that was read, or removes it. */
   replace(path: string, node: SideNode | null): void {
     if (node === null) this.pairs.remove(this.name, path);
     else this.pairs.add(this.name, [node]);
@@ -61,15 +61,15 @@ export const newState = (side: ComparedSide): SideState => ({
   file: null,
 });
 
-/** A path below the root of a side, as its cluster has it. */
+/** Converts a path relative to the root of a side to the cluster's path. */
 export const placeBelow = (root: string, path: string): string =>
   path === '/' ? root : root === '/' ? path : `${root}${path}`;
 
-/** The other way round, for a path at or below the root. */
+/** The inverse, for a path at or below the root. */
 export const placeWithin = (root: string, path: string): string =>
   root === '/' ? path : path === root ? '/' : path.slice(root.length);
 
-/** Whether both are one subtree at two moments. */
+/** Whether both sides are the same subtree at different points in time. */
 export function areMoments(left: ComparedSide, right: ComparedSide): boolean {
   if (left.kind !== 'tree' || right.kind !== 'tree' || left.at === right.at) return false;
   return left.cluster === right.cluster && left.path === right.path;

@@ -16,9 +16,9 @@ import { uploadedFile } from '../transfer/uploads';
 import { newState, placeBelow, type Reading, type Side, type SideState } from './side';
 import { openTree } from './tree-side';
 
-/** What a side may be: a subtree, a backup, or a file that was uploaded. */
+/** Opens a side: a subtree, a backup, or an uploaded file. */
 
-/** Both are files; `gate` is null for an upload, whose values the caller already has. */
+/** Reads a backup or an upload. `gate` is null for an upload, whose values the caller already has. */
 async function readFileSide(
   { file, name, path }: { readonly file: string; readonly name: string; readonly path: string },
   state: SideState,
@@ -99,7 +99,7 @@ function openUpload(cluster: ClusterSettings, side: ComparedSide & { kind: 'uplo
   };
 }
 
-/** `cluster` is the one in which the comparison is asked for, and which has its uploads. */
+/** `cluster` is the one in which the comparison was requested, and which holds its uploads. */
 export async function openSide(cluster: ClusterSettings, side: ComparedSide): Promise<Side> {
   if (side.kind === 'tree') return openTree(side);
   return side.kind === 'backup' ? openBackup(side) : openUpload(cluster, side);

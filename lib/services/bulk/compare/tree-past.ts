@@ -19,12 +19,15 @@ import { requireLevel, requireMoment } from '@/lib/services/history/recorder/rea
 import type { SideNode } from './pairs';
 import { placeBelow, placeWithin, tooLarge, type Reading, type SideState } from './side';
 
-/** A side as it was at a moment: what was read of it now, with each znode that changed since put back as the history has it. */
+/**
+ * Builds a side at a past point in time: the current tree, with every znode that changed since replaced from the
+ * history.
+ */
 
 export interface PastSide {
   readonly into: Reading;
   readonly state: SideState;
-  /** Null for the side as it is now. */
+  /** Null for the present. */
   readonly at: number | null;
 }
 
@@ -32,7 +35,7 @@ export interface PastTree {
   readonly cluster: ClusterSettings;
   readonly path: string;
   readonly sees: (path: string) => boolean;
-  /** A transaction before the tree was read. */
+  /** The zxid of a transaction from before the tree was read. */
   readonly settledZxid: bigint;
 }
 
@@ -45,7 +48,7 @@ const unknownNode = (path: string): SideNode => ({
   isUncertain: true,
 });
 
-/** Makes of the znodes that are there now what is known of them at a moment without any change: nothing, where nobody recorded. */
+/** Returns a function that marks current znodes as unknown if the recorder did not cover them since `at`. */
 export function recordedOnly({ cluster, path }: PastTree, at: number | null) {
   const coverage = Coverage.of(clusterHistory(cluster));
   const covered = (place: string) => coverage.of(fromChroot(cluster, placeBelow(path, place)), at);
@@ -54,7 +57,10 @@ export function recordedOnly({ cluster, path }: PastTree, at: number | null) {
     isAll ? nodes : nodes.map((node) => (covered(node.path) === 'all' ? node : unknownNode(node.path)));
 }
 
-/** As a member would show it to the console. `later` is the ACL that the znode got last: who closed it closed its older values too. */
+/**
+ * Returns a past znode as a member would show it to the console. `later` is the znode's latest ACL, because restricting
+ * a znode also restricts its older values.
+ */
 async function nodeOf(
   { cluster }: PastTree,
   { path, place, later }: { readonly path: string; readonly place: string; readonly later: KnownAcl },
@@ -76,7 +82,7 @@ async function nodeOf(
   };
 }
 
-/** The znode before a trail of changes, or after it. */
+/** Returns the znode before or after a trail of changes. */
 async function nodeBy(tree: PastTree, path: string, trail: Trail, end: 'before' | 'after', gate: ValueGate) {
   const history = clusterHistory(tree.cluster);
   const place = placeWithin(tree.path, path);
@@ -113,8 +119,8 @@ async function rewound(tree: PastTree, sides: readonly PastSide[], coverage: Cov
 }
 
 /**
- * With two sides, no value of either was read: values are equal unless the znode changed. A side on which it did not change gets what the
- * other side's changes left.
+ * Rewinds the sides to their points in time. With two sides, no values were read, because unchanged znodes are equal.
+ * If a znode changed only since one of the times, the other side gets its state after those changes.
  */
 export async function takeBack(tree: PastTree, sides: readonly PastSide[]): Promise<void> {
   const { cluster, path: root } = tree;

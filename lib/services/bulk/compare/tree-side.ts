@@ -40,9 +40,9 @@ function sideNode(node: Walked, root: string, isSystem: boolean, isMasked: boole
     data,
     acl,
     kind: kindOf(node),
-    // A znode without a value is read, too; what was not read has neither.
+    // Null data is a known value, unless the znode could not be read.
     ...(!readable && data === null && { isUnknown: true as const }),
-    // A masked value hides no children.
+    // A masked value does not hide the children.
     ...(!readable && !isMasked && { isClosed: (stat?.numChildren ?? 1) > 0 }),
     ...(isSystem && { isSystem }),
     ...(stat !== null && {
@@ -51,7 +51,7 @@ function sideNode(node: Walked, root: string, isSystem: boolean, isMasked: boole
   };
 }
 
-/** One that is gone by now was there at a moment, so only its name must be seen. */
+/** The root may have been deleted since that time, so it only has to be visible, not to exist. */
 async function rootsAt(cluster: ClusterSettings, path: string): Promise<SeenRoots> {
   requirePath(path);
   const sight = requireShown(cluster, path);

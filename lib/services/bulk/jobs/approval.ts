@@ -10,8 +10,8 @@ import type { JobRecord } from './job-store';
 import { findJob, jobs, mayDecide, viewOf } from './registry';
 
 /**
- * Plans that a second person approves. Nothing changes a plan once it is made, and each znode is looked at again when it runs: so it runs
- * as it was seen, or not at all.
+ * Plans that a second person approves. A plan is immutable, and each znode is checked again when it runs, so it runs as
+ * it was reviewed or not at all.
  */
 
 const waitingMax = 200;
@@ -41,11 +41,13 @@ export function noteApproval(act: 'requestApproval' | 'approve' | 'reject', job:
   noteAct({ act, cluster: job.cluster, paths: [job.path], details }, actor);
 }
 
-/** Leaves a plan to a second person. */
+/** Puts a plan in the queue for approval. */
 function ask(job: JobRecord, actor: Actor): JobRecord {
   const { store } = jobs();
   if (store.underWay(job.cluster).waiting >= waitingMax) {
-    throw new ApiError('TOO_MANY', `${waitingMax} plans wait for approval already.`, { limit: waitingMax });
+    throw new ApiError('TOO_MANY', `${waitingMax} plans are already waiting for approval.`, {
+      limit: waitingMax,
+    });
   }
   const asked = withApproval(
     { ...job, facts: { ...job.facts, author: job.actor ?? actor }, actor, state: 'waiting' },
@@ -59,7 +61,9 @@ function ask(job: JobRecord, actor: Actor): JobRecord {
   return asked;
 }
 
-/** What becomes of a plan that somebody wants to run without approval: it waits (`held`), or runs as an emergency. */
+/**
+ * Applies the approval rule to a request to run a plan: it runs, waits for approval (`held`), or runs as an emergency.
+ */
 export function settleWish(
   job: JobRecord,
   run: JobRunRequest,
@@ -83,7 +87,7 @@ export function settleWish(
   return { job: withApproval(job, approval), actor: { ...actor, reason: `Emergency: ${actor.reason}` } };
 }
 
-/** The plan as it was decided on, and with whose rights it runs: of the one who asked. */
+/** Applies a decision. For an approval, returns the plan and its requester, with whose permissions it runs. */
 export function decide(
   cluster: ClusterSettings,
   id: string,

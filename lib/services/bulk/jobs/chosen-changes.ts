@@ -15,14 +15,14 @@ import { historyQuery } from '@/lib/services/history/recorder/recorded-rows';
 import { idAfter } from '@/lib/services/history/recorder/transactions';
 import type { PlanBuilder } from './plan';
 
-/** Finds the recorded changes that an undo means, and notes in the plan why the history may lack some of them. */
+/** Finds the recorded changes to undo, and records in the plan why the history may be incomplete. */
 
 export type UndoRequest = JobRequest & { readonly kind: 'undoChanges' };
 
-/** Znodes of one plan: about 300 bytes each are held while it is made. */
+/** The maximum number of znodes in a plan. Each takes about 300 bytes of memory during planning. */
 const undoneMax = 300_000;
 
-/** Whether it is all that happened since a moment, by any client. */
+/** Whether the request covers all changes since a point in time, by any client. */
 export const isWholeMoment = ({ from, to, session, client, zxid, kinds }: UndoRequest): boolean =>
   from !== undefined && [to, session, client, zxid, kinds].every((one) => one === undefined);
 
@@ -32,7 +32,7 @@ function chosenBy({ zxid, session, client, kinds }: UndoRequest) {
   return kinds === undefined ? {} : ({ chosenBy: 'kind' } as const);
 }
 
-/** Newest first, until the plan is cancelled or the changes are older than a transaction. */
+/** Yields changes newest first, until the plan is cancelled or they are older than `zxid`. */
 async function* changesOf(
   cluster: ClusterSettings,
   query: HistoryQuery,
@@ -66,7 +66,7 @@ async function noteDoubts(
   if (request.client !== undefined) plan.doubt(['addresses']);
   if (request.zxid !== undefined) return plan.doubt([]);
   const { doubts, areGapsSummed } = await completenessOf(cluster, query);
-  // Where the first two matter, the znode has the doubt.
+  // If the first two matter, the affected znode has its own doubt.
   const harmless = ['thinned', request.to === undefined && 'clocks', areGapsSummed && 'gap'];
   plan.doubt([...doubts].filter((doubt) => !harmless.includes(doubt)));
 }
@@ -89,7 +89,7 @@ export async function chosenChanges(
   for await (const some of changesOf(cluster, { ...query, ...before, fromMs: rewind.readsFromMs }, parts)) {
     for (const change of some) {
       if (zxid !== null && change.zxid !== zxid) continue;
-      // Other parts of the transaction may be there without its zxid.
+      // Other parts of the transaction may have been recorded without its zxid.
       if (zxid !== null && coverage.isWatchedAt(change.atMs)) plan.doubt(['watch']);
       else if (zxid !== null && change.sinceMs !== null) plan.doubt(['gap']);
       if (change.after === null) firstDeleteMs = Math.min(firstDeleteMs, change.atMs);
@@ -99,7 +99,7 @@ export async function chosenChanges(
     if (rewind.size > undoneMax)
       throw new ApiError(
         'TOO_MANY',
-        `These changes are of more than ${undoneMax} znodes; choose a path further down, or a shorter time.`,
+        `These changes affect more than ${undoneMax} znodes; choose a path further down, or a shorter time.`,
       );
   }
   if (isWholeMoment(request)) await requireMoment(cluster, request.from!);

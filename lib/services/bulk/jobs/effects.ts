@@ -14,8 +14,8 @@ import { findJob } from './registry';
 import { touchedBy } from './touched';
 
 /**
- * Whom a plan reaches besides the tree: sessions whose watches it would fire, and the clients whose ephemerals it deletes.
- * Read from the members only when somebody asks, by the same shared readings as the pages of sessions and watches.
+ * Finds the clients that a plan affects: sessions whose watches would fire, and owners of the ephemerals it deletes.
+ * Queries the members only on request, and shares its cache with the Sessions and Watches pages.
  */
 
 export async function readEffects(cluster: ClusterSettings, id: string): Promise<JobEffects> {
@@ -42,7 +42,7 @@ export async function readEffects(cluster: ClusterSettings, id: string): Promise
       clients.set(owner, { address: facts.connection?.address ?? null, member: facts.member });
     }
   }
-  // Changes of an ACL fire nothing. Only watches of data are told by members, not those of lists of children.
+  // ACL changes fire no watches. Members report only data watches, not child watches.
   const turn = new Turn();
   for (const { cluster: of, path } of changed) {
     await turn.giveWay();

@@ -3,18 +3,18 @@ import { parentPath } from '@/lib/protocol/path';
 import { isBelow } from '@/lib/data/subtree/roots';
 import type { ImportNode } from '@/lib/data/imports/imported';
 
-/** The znodes above the one that an import looks at. They come parents first, so no others need be held. */
+/** Tracks the ancestors of the znode that an import is planning. Znodes arrive parents first, so no others are held. */
 
 export interface Wanted extends ImportNode {
-  /** Only there to hold what the file has below it: created where missing, never changed. */
+  /** Only an ancestor of znodes in the file. It is created if it is missing, and never changed. */
   readonly implied: boolean;
 }
 
-/** What the plan makes of a znode, for those below it. */
+/** The planned state of a znode, as far as it matters to its descendants. */
 export interface Ancestor {
-  /** Whether it will be there, and no ephemeral. */
+  /** Whether it can have children: it will exist, and is not ephemeral. */
   readonly canHold: boolean;
-  /** Whether it is not there yet. */
+  /** Whether it does not exist yet. */
   readonly isNew: boolean;
   readonly acl: readonly Acl[] | null;
 }
@@ -22,12 +22,12 @@ export interface Ancestor {
 interface Frame extends Ancestor {
   readonly path: string;
   readonly cversion: number | null;
-  /** Children in the file, and those of them that will be there. */
+  /** The number of children in the file, and of those that will exist. */
   children: number;
   made: number;
 }
 
-/** A path of the file where it goes. */
+/** Converts a path in the file to its destination. */
 export function placeOf(target: string, path: string): string {
   if (path === '') return target;
   return target === '/' ? path : `${target}${path}`;
@@ -35,16 +35,16 @@ export function placeOf(target: string, path: string): string {
 
 export class ImportAncestors {
   private readonly frames: Frame[] = [];
-  /** The last znode that came, and all above it up to the target. */
+  /** The last znode, and its ancestors up to the target. */
   private came: string[] = [];
 
   constructor(
     private readonly target: string,
-    /** Told of each new znode whose sequential children will not go on from the names that were given. */
+    /** Called for each new znode whose sequence counter will be lower than it was in the source. */
     private readonly onCounter: (path: string) => void,
   ) {}
 
-  /** A znode of the file with those above it that the file does not have, at their places. */
+  /** Returns a znode of the file, preceded by the ancestors that the file omits, with their destination paths. */
   withImplied(node: ImportNode): Wanted[] {
     const { target } = this;
     const path = placeOf(target, node.path);
@@ -61,12 +61,12 @@ export class ImportAncestors {
     return [...missing, { ...node, path, implied: node.isFolder === true }];
   }
 
-  /** The highest znode above what comes next that is not there yet; null where each is, as far as is known. */
+  /** The topmost current ancestor that does not exist yet, or null if none is known to be missing. */
   get missing(): string | null {
     return this.frames.find(({ isNew }) => isNew)?.path ?? null;
   }
 
-  /** The parent of a znode that comes now; null for the topmost. */
+  /** Moves on to a znode and returns its parent, or null for the topmost one. */
   enter(path: string): Ancestor | null {
     while (this.frames.length > 0 && !isBelow(path, this.frames.at(-1)!.path)) this.leave();
     return this.frames.at(-1) ?? null;
@@ -86,8 +86,8 @@ export class ImportAncestors {
   }
 
   /**
-   * A sequential child is named by how many children its parent ever had: half of the sum of what `cversion` counts, creates and
-   * deletes, and of the children that are left.
+   * The sequence counter is the number of children ever created. `cversion` counts creates and deletes, so the counter
+   * is (`cversion` + remaining children) / 2.
    */
   private leave(): void {
     const { path, isNew, canHold, cversion, children, made } = this.frames.pop()!;

@@ -12,18 +12,18 @@ import { TreeDeletes } from './tree-deletes';
 
 export interface Pruned {
   readonly cluster: ClusterSettings;
-  /** Where the file's root goes. */
+  /** The destination of the file's root. */
   readonly target: string;
   readonly roots: readonly string[];
-  /** What the file has stays. */
+  /** Znodes in the file are kept. */
   readonly staging: Staging;
-  /** Whether the file asks for it itself; else what its export could not read stays too. */
+  /** Whether the file itself lists these deletes. If not, what its export could not read is kept too. */
   readonly isAsked: boolean;
 }
 
 /**
- * Deletes subtrees but for what the file has, and all above that. What the console may not read stays: its deletion could not be
- * undone.
+ * Plans to delete subtrees, except for the znodes in the file and their ancestors. Znodes that the console may not read
+ * are kept, because their deletion could not be undone.
  */
 export async function pruneTrees(
   { cluster, target, roots, staging, isAsked }: Pruned,
@@ -43,7 +43,7 @@ export async function pruneTrees(
         const at = pathBelow(path, target);
         const loss = readable && (await acls.mayRead(path, acl)) ? aclLoss(acl) : 'unreadable';
         const isKept = path === '/' || (!isAsked && path === target) || staging.has(at);
-        // No file has those of living sessions, so that it lacks one says nothing.
+        // Files do not contain the ephemerals of live sessions, so a missing one is not a reason to delete it.
         const isLive = !isAsked && stat !== null && isEphemeral(stat.ephemeralOwner);
         if (stat !== null && !isKept && loss === null && !isUnread(at) && !isLive) {
           if (isEphemeral(stat.ephemeralOwner)) plan.ephemeral(path, stat.ephemeralOwner);
@@ -55,7 +55,7 @@ export async function pruneTrees(
         if (isKept) continue;
         if (isLive) plan.leave(path, 'ephemeral');
         else if (!isUnread(at)) plan.leave(path, loss === 'aclHidden' ? loss : 'unreadable');
-        // What the file names is told already.
+        // Paths that the file lists as unread were already reported.
         else if (!staging.isNamedUnread(at)) plan.leave(path, 'unread');
       }
     },

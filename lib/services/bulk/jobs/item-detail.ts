@@ -14,7 +14,7 @@ import type { JobItem } from './job-items';
 import { JobGate } from './job-gate';
 import { findJob, jobs } from './registry';
 
-/** One item of a job with the znode before and after it: as it would be done now, or as the history kept it. */
+/** Returns a job item with the znode before and after it: a preview if it is pending, otherwise from the journal. */
 export async function readItem(cluster: ClusterSettings, id: string, seq: number): Promise<JobItemResponse> {
   const job = findJob(cluster, id);
   const { items } = jobs().store;
@@ -39,7 +39,7 @@ export async function readItem(cluster: ClusterSettings, id: string, seq: number
   return { item: row, isKnown: true, before, after, fault: preview.fault, ...substitutionsIn(after, item) };
 }
 
-/** They quote the value, so they are hidden with it. */
+/** Substitutions quote the value, so they are hidden with it. */
 function substitutionsIn(after: NodeImage | null, { args }: JobItem): Pick<JobItemResponse, 'substitutions'> {
   const isShown = after !== null && after.data !== null;
   return isShown && args.substitutions !== undefined ? { substitutions: [...args.substitutions] } : {};
@@ -51,7 +51,7 @@ async function shown(gate: JobGate, item: JobItem, ...[before, after]: Images): 
   return [small(await gate.image(item, before, 'before')), small(await gate.image(item, after, 'after'))];
 }
 
-/** Without a value that is too large to be compared on the page. */
+/** Omits a value that is too large to be compared on the page. */
 function small(image: NodeImage | null): NodeImage | null {
   if (image === null || image.data === null || image.dataLength <= valueBytesEager) return image;
   return { ...image, data: null, dataOmitted: 'tooLarge' };

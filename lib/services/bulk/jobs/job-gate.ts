@@ -26,10 +26,10 @@ export class JobGate {
     private readonly options: Pick<GateOptions, 'reveals' | 'onRevealed'> = {},
   ) {}
 
-  /** The znode before or after an item. A copy is hidden with its source. */
+  /** Returns the znode before or after an item. A copy is hidden if its source is. */
   async image(item: JobItem, whole: NodeImage | null, side: 'before' | 'after'): Promise<NodeImage | null> {
     const { source } = item.args;
-    // Without its cluster, nobody can say whether a value is a credential.
+    // Without its cluster, it is impossible to decide whether a value is a credential.
     if (![item.cluster, source?.cluster ?? item.cluster].every(isConfigured))
       return whole && { ...whole, data: null, dataHash: null, dataOmitted: 'noAuth' };
     const image = await this.gateOf(item.cluster).image(item.path, whole, await this.originOf(item, side));
@@ -37,7 +37,7 @@ export class JobGate {
     return this.gateOf(source.cluster).image(source.path, image, { isRecorded: false });
   }
 
-  /** Why the caller does not get all that the item stores; null if they do. */
+  /** Returns why the caller may not see everything that the item stores, or null if they may. */
   async refusal(item: JobItem): Promise<'noAuth' | 'masked' | null> {
     const { acl } = item.args;
     const data = item.data ?? null;
@@ -52,7 +52,7 @@ export class JobGate {
   }
 
   private async originOf({ cluster, path, args }: JobItem, side: 'before' | 'after'): Promise<ImageOrigin> {
-    // Items that only set an ACL have no mark.
+    // Items that only set an ACL do not have `isRecorded`.
     const isRecorded = args.isRecorded === true || this.job.kind === 'undoChanges';
     if (side === 'before' || args.recordedAcl === undefined) return { isRecorded };
     return { isRecorded, acls: [aclOf(args.recordedAcl), ...(await laterAcls(findCluster(cluster), path))] };

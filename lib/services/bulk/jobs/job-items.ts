@@ -11,44 +11,44 @@ import type { Db } from '@/lib/services/core/databases/db';
 import { storedItemArgs } from './stored-job';
 
 /**
- * The items of all jobs, in the order of their numbers. There may be millions: each question reads a bounded part of them by an
+ * The items of all jobs, ordered by sequence number. There may be millions, so each query reads a bounded range of an
  * index.
  */
 
-/** Items are done in the order of their numbers. Each operation has numbers of its own, and those of deletes go down. */
+/** Items run in sequence order. Each operation has its own range of numbers, and deletes are numbered downwards. */
 export const stages: Readonly<Record<JobOp, number>> = { create: 0, set: 1, acl: 2, delete: 3 };
 export const stageSize = 2 ** 40;
 
 const pending = 0;
 const succeeded = 1;
 const faulty = 2;
-/** SQLite would look through all items of a job, since they are in order already. */
+/** Without the hint, SQLite would scan all items of a job, because they are already in order. */
 const byState = 'jobItems INDEXED BY jobItemsByState';
-/** Rows read or dropped at a time where all are wanted; others are served in between. */
+/** The number of rows that are read or deleted at a time, so that other requests are served in between. */
 const pageRows = 1_000;
 
 export interface ItemArgs {
-  /** Of the data, for set and delete; of the ACL for acl. */
+  /** The expected data version for a set or a delete, or the ACL version for an ACL change. */
   readonly version?: number;
-  /** Of the ACL, for a delete. */
+  /** The expected ACL version, for a delete. */
   readonly aversion?: number;
-  /** What identifies the znode meant, in hex. */
+  /** These zxids, in hex, identify the intended znode. */
   readonly czxid?: string;
   readonly mzxid?: string;
   readonly acl?: readonly AclEntry[];
-  /** Bytes of other znodes' or older values that doing it reads, where they are many. */
+  /** The bytes of other or older values that running this item reads. Set if that is a lot. */
   readonly reads?: number;
-  /** What a create makes; without it a persistent znode. */
+  /** The kind of znode to create. The default is persistent. */
   readonly kind?: NodeKind;
-  /** The value comes from a recorder, which sees what ACLs hide. */
+  /** The value comes from a recorder, which is not restricted by ACLs. */
   readonly isRecorded?: boolean;
-  /** Of a recorded value that is set: the ACL that the znode had with it. */
+  /** For a set of a recorded value: the ACL that the znode had at that time. */
   readonly recordedAcl?: readonly AclEntry[];
-  /** Of a sync: the replacements that rules made in the value. */
+  /** For a sync: the replacements that rules made in the value. */
   readonly substitutions?: readonly Substitution[];
-  /** Of a sync: the value has ignored fields of the left side. */
+  /** For a sync: the value has ignored fields of the left side. */
   readonly copiesIgnored?: boolean;
-  /** Where a create's value is read from when its turn comes. */
+  /** The znode from which a create reads its value when it runs. */
   readonly source?: {
     readonly cluster: string;
     readonly path: string;
@@ -87,7 +87,7 @@ const rowColumns = `seq, op, path, CASE state WHEN ${pending} THEN 'pending' WHE
   AS state, code, message`;
 
 export interface ItemsQuery {
-  /** Items after this number; the first page has none. */
+  /** Returns items after this sequence number. Omitted for the first page. */
   readonly after?: number | undefined;
   readonly op?: JobOp | undefined;
   readonly limit: number;
@@ -109,7 +109,7 @@ export class JobItems {
     })();
   }
 
-  /** Takes items out of a plan that has not run. */
+  /** Removes items from a plan that has not run. */
   remove(job: string, seqs: readonly number[]): void {
     const remove = this.db.prepare('DELETE FROM jobItems WHERE job = ? AND seq = ?');
     this.db.transaction(() => {
@@ -118,7 +118,7 @@ export class JobItems {
     })();
   }
 
-  /** The next items in order; `bytes` bounds what their own data adds up to, though one always comes. */
+  /** Returns the next pending items. `bytes` limits the total size of their data, but never excludes the first one. */
   next(job: string, limit: number, bytes: number): JobItem[] {
     const first = (columns: string, count: number) =>
       this.db
@@ -131,7 +131,7 @@ export class JobItems {
     return rows.map(itemOf);
   }
 
-  /** Each item is settled once. */
+  /** Stores the results. Each item must be settled only once. */
   settle(job: string, results: readonly ItemResult[]): void {
     const update = this.db.prepare(
       'UPDATE jobItems SET state = ?, code = ?, message = ?, data = NULL WHERE job = ? AND seq = ?',
@@ -155,7 +155,7 @@ export class JobItems {
     return row === undefined ? null : itemOf(row);
   }
 
-  /** A page of items in order, with what became of each. */
+  /** Returns a page of items in order, with their results. */
   page(job: string, { after = -1, op, limit }: ItemsQuery): JobItemRow[] {
     const rows = `SELECT ${rowColumns} FROM jobItems WHERE job = ? AND seq > ?`;
     if (op === undefined)
@@ -166,7 +166,7 @@ export class JobItems {
       .all(job, Math.max(after, first - 1), first + stageSize, op, limit) as JobItemRow[];
   }
 
-  /** Where the numbers of an operation begin. A plan that undoes a job has all its items in the first stage. */
+  /** Returns the first sequence number of an operation. A plan that undoes a job has all its items in the first stage. */
   private firstOf(job: string, op: JobOp): number {
     const first = stages[op] * stageSize;
     const own = this.db
@@ -175,7 +175,7 @@ export class JobItems {
     return own === undefined ? 0 : first;
   }
 
-  /** All of them, for the report. */
+  /** Yields all items with their results. */
   *report(job: string): Generator<JobItemRow> {
     for (let after = -1; ;) {
       const rows = this.page(job, { after, limit: pageRows });
@@ -185,7 +185,7 @@ export class JobItems {
     }
   }
 
-  /** All of them with their values, one at a time. */
+  /** Yields all items with their values, one at a time. */
   *whole(job: string): Generator<JobItem> {
     for (const { seq } of this.report(job)) {
       const item = this.get(job, seq);
@@ -198,7 +198,7 @@ export class JobItems {
     return one.get(job, cluster, path) !== undefined;
   }
 
-  /** Where items that are still to be done create, set or delete; ACLs are not noticed by watches. */
+  /** Yields the paths that pending items create, set or delete. ACL changes are skipped, because they fire no watches. */
   *pending(job: string): Generator<{ cluster: string; path: string }> {
     const some = this.db.prepare(
       `SELECT seq, cluster, op, path FROM ${byState} WHERE job = ? AND state = ${pending} AND seq > ?
@@ -212,7 +212,7 @@ export class JobItems {
     }
   }
 
-  /** The clusters that the items are about: a move has those of one before those of the other. */
+  /** Returns the clusters of the items. A move has all items of one cluster before those of the other. */
   clustersOf(job: string): string[] {
     const end = (order: 'ASC' | 'DESC') =>
       this.db.prepare(`SELECT cluster FROM jobItems WHERE job = ? ORDER BY seq ${order} LIMIT 1`).get(job);
@@ -234,7 +234,7 @@ export class JobItems {
       .all(job, limit) as { op: JobOp; path: string }[];
   }
 
-  /** Drops the items of jobs that are not kept any more, some at a time. What a closed database leaves is dropped later. */
+  /** Deletes the items of pruned jobs in batches. If the database closes, a later sweep deletes the rest. */
   async sweep(): Promise<void> {
     if (this.isSweeping) return;
     this.isSweeping = true;
@@ -250,7 +250,7 @@ export class JobItems {
         if (!this.db.open) return;
       }
     } catch (error) {
-      // On a full disk, say. The next job that is kept tries again.
+      // For example on a full disk. Storing the next job retries it.
       consoleHost().log.warn(
         { event: 'jobItemsNotDropped', err: error },
         'items of old jobs could not be dropped',
@@ -260,7 +260,7 @@ export class JobItems {
     }
   }
 
-  /** Goes from job to job by the index, not from item to item. */
+  /** Finds a pruned job that still has items. Skips from job to job in the index, without scanning the items. */
   private orphaned(): string | null {
     const row = this.db
       .prepare(

@@ -12,9 +12,9 @@ import type { JobItem } from './job-items';
 import type { JobRecord } from './job-store';
 
 /**
- * The journal's entries of one job's znodes. Each is opened with the znode as it stands before a chunk is sent, and
- * settled by its answer; where the answer was lost, or the console was, the next look at the znode settles it, so that
- * what was there before is kept whatever happened in between.
+ * The journal entries for the znodes of one job. Each entry is opened with the znode's current state before its chunk
+ * is sent, and settled by the reply. If the reply is lost or the console stops, the next read of the znode settles it,
+ * so the previous state is always kept.
  */
 
 type Place = Pick<JobItem, 'cluster' | 'op' | 'path'>;
@@ -26,7 +26,7 @@ type Kept = JobView['undo']['kept'];
 const withoutValue = (image: NodeImage | null): NodeImage | null =>
   image === null || image.data === null ? image : { ...image, data: null, dataOmitted: 'tooLarge' };
 
-/** An entry with what recognises the znode as it was. */
+/** An unsettled entry, with the marks that identify the znode's previous state. */
 interface Open {
   readonly id: number;
   readonly before: SentChange['before'];
@@ -36,7 +36,7 @@ const outcomes = { notApplied: 'failed', unclear: 'unknown' } as const;
 
 function lostOutcome({ item, before: now }: Applied, { before }: Open): Outcome {
   const { op, path, args, data } = item;
-  // The value of a copy is read when its turn comes.
+  // The value of a copy is only read when it runs.
   if (now === null || (args.source !== undefined && op !== 'delete'))
     return { found: 'unclear', why: 'hidden', node: null };
   const intended = intendedOf(data ?? null, args.acl === undefined ? null : aclOf(args.acl));
@@ -44,7 +44,7 @@ function lostOutcome({ item, before: now }: Applied, { before }: Open): Outcome 
 }
 
 export class JobJournal {
-  /** Entries of unknown outcome, by the item they are about. */
+  /** Entries whose outcome is unknown, by item. */
   private readonly open = new Map<string, Open>();
   /** Items whose entry the last `begin` opened. */
   private sent = new Set<string>();
@@ -53,11 +53,11 @@ export class JobJournal {
     return this.kept === 'all' || this.kept === 'versions';
   }
 
-  /** Makes room for what the job is about to change. */
+  /** Frees journal space for the changes of the job. */
   async reserve(): Promise<void> {
     const { id, facts } = this.job;
     const { bytes } = facts.undo;
-    // Plans of earlier versions count values that are not kept.
+    // Plans of earlier releases also count values that are not stored.
     if (bytes <= keptJobBytesMax) await journal().reserve(id, bytes);
   }
 
@@ -70,7 +70,9 @@ export class JobJournal {
       this.open.set(keyOf({ cluster, op: kind as JobItem['op'], path }), { id, before });
   }
 
-  /** What still has to be sent was not done by an earlier attempt, whose entries this one's replace. */
+  /**
+   * Opens the entries of a chunk. They replace those of an earlier attempt, which evidently did not apply these items.
+   */
   begin(sending: readonly Sending[]): void {
     if (this.kept === 'nothing') return;
     const keys = sending.map(({ item }) => keyOf(item));
@@ -108,7 +110,7 @@ export class JobJournal {
     });
   }
 
-  /** `lost`: the entry of an attempt whose answer was lost. What the item met on looking again is no answer to that. */
+  /** `lost` is the entry of an attempt whose reply was lost. A failed retry does not prove that this attempt failed. */
   private settlementOf(result: Applied, lost: Open | null): Omit<Settled, 'id'> {
     const { item, fault, after, place } = result;
     if (fault === null) return { outcome: 'done', after: this.imageOf(after), sent: place };

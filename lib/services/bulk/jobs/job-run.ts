@@ -17,23 +17,23 @@ import { ReadWindow } from '@/lib/data/subtree/read-window';
 import { persistently } from '@/lib/services/core/clusters/walk';
 
 /**
- * Carries a plan out, chunk by chunk. What a chunk is about to change is in the journal before it is sent, and what it did there
- * and in the plan before the next begins; when an answer was lost, or the console was, the chunk is looked at anew, and
- * what happened already counts as done.
+ * Runs a plan chunk by chunk. A chunk is journaled before it is sent, and its results are stored in the journal and the
+ * plan before the next one starts. After a lost reply or a console restart, the chunk is checked again, and changes
+ * that were already applied count as done.
  */
 
 /**
- * Znodes in one chunk, the bytes of their own values, and the bytes that they read. A chunk is what the journal is written for at a time; it is sent in as
- * many transactions as members accept (jute.maxbuffer).
+ * The limits of a chunk: znodes, and bytes of the values that it writes or reads. A chunk is journaled as a unit, and
+ * split into as many transactions as jute.maxbuffer requires.
  */
 const chunkItems: Record<JobItem['op'], number> = { delete: 200, create: 100, set: 100, acl: 16 };
 const chunkBytes = 4_000_000;
-/** Copies read their values when their turn comes; so many of any size at a time. */
+/** Copies read their values when they run, so their chunks are limited by count. */
 const chunkCopies = 16;
-/** After this many znodes could not be done something is wrong in general, and it stops. */
+/** This many failed znodes indicate a general problem, so the job stops. */
 const faultsMax = 100;
 
-/** A delete carries no value, and many go in one transaction: to members it costs less than another change. */
+/** A delete has no value and many fit in one transaction, so it costs members less than other changes. */
 export const deleteCost = 0.5;
 
 export interface RunContext {
@@ -43,7 +43,7 @@ export interface RunContext {
   readonly cancelled: () => boolean;
 }
 
-/** The beginning of the items that go together: one cluster, one operation, none below another one's fault. */
+/** Returns the leading items that form one chunk: same cluster, same operation, and within the limits. */
 function chunkOf(items: readonly JobItem[]): JobItem[] {
   const [first] = items;
   if (first === undefined) return [];
@@ -60,10 +60,10 @@ function chunkOf(items: readonly JobItem[]): JobItem[] {
 
 export class JobRun {
   private faults = 0;
-  /** Znodes that could not be done; what hangs on them is not tried. */
+  /** The paths that failed, by operation. Items that depend on them are not attempted. */
   private readonly faulty = new Map<JobItem['op'], string[]>();
 
-  /** The member asked next may not have what an answer that was lost is about, in this run or an earlier one. */
+  /** After a lost reply, in this run or an earlier one, the next member may not have that write yet. */
   private mayBeBehind = true;
   private readonly journal: JobJournal;
   private readonly window = new ReadWindow();
@@ -81,10 +81,10 @@ export class JobRun {
       const chunk = chunkOf(store.items.next(job.id, chunkItems.delete, chunkBytes));
       const [first] = chunk;
       if (first === undefined) return this.faults === 0 ? 'done' : 'failed';
-      // A move deletes only once everything stands at the other place.
+      // A move deletes the source only after everything was copied.
       if (job.kind === 'moveTree' && first.op === 'delete' && this.faults > 0) return 'failed';
       const cluster = this.context.clusterOf(first.cluster);
-      // It may have become read-only since the run began, and who started it may have lost rights.
+      // The cluster may have become read-only since the run began, and its actor may have lost permissions.
       requireAllowed(cluster, 'prepare');
       requireItems(chunk, job.actor, job.kind);
       await pacesOf(cluster).writes.wait(chunk.length * (first.op === 'delete' ? deleteCost : 1));
@@ -112,7 +112,7 @@ export class JobRun {
     return persistently(cluster, cancelled, async (client) => {
       if (this.mayBeBehind) await client.sync(items[0]!.path);
       this.mayBeBehind = false;
-      // A session that is still to be opened may be the other cluster's: judged once it answers.
+      // A new session may connect to a replaced cluster, so wait for a reply before checking that.
       await client.exists('/');
       await lineageOf(cluster.id).requireSameSince(job.at, 'The plan');
       try {

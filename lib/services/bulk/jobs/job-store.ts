@@ -10,28 +10,28 @@ import type { Db } from '@/lib/services/core/databases/db';
 import { storedError, storedFacts } from './stored-job';
 
 /**
- * Jobs with their plans, in the journal's database: one that the console's end interrupted is there to be run on. An
- * item holds what identifies the znode it is about, so that one changed since the plan is recognised in its turn.
+ * Stores jobs and their plans in the journal's database, so that they can be resumed after a restart. Each item
+ * identifies its znode, so that a change since planning is detected when the item runs.
  */
 
-/** Jobs kept that ran, over all clusters, and plans that did not; their items go with them. */
+/** How many jobs that ran, and plans that did not, are kept across all clusters. Items are deleted with their job. */
 const jobsKeptMax = 30;
 const plansKeptMax = 30;
-/** Looked through for what alerts tell. */
+/** How many recent jobs are searched for approval alerts. */
 const approvalsMax = 100;
 const underWay: readonly JobState[] = ['planning', 'running', 'interrupted', 'waiting'];
-/** Items kept of jobs that ended, over all clusters; those of the newest are, however many. */
+/** The limit on the items of finished jobs, across all clusters. The newest job is kept regardless. */
 const itemsKeptMax = 3_000_000;
 
-/** Subtrees of one cluster that a job is about. */
+/** The subtrees of one cluster that a job involves. */
 export interface Touched {
   readonly cluster: string;
   readonly paths: readonly string[];
-  /** A copy is made of them, and nothing changes there. */
+  /** They are only copied, not changed. */
   readonly isSource?: boolean;
 }
 
-/** What the plan says, besides its items. */
+/** The stored facts of a plan, apart from its items. */
 export type JobFacts = Omit<
   JobView,
   | 'id'
@@ -50,9 +50,9 @@ export type JobFacts = Omit<
   | 'error'
   | 'mayDecide'
 > & {
-  /** What it touches, by which it is decided who sees it. Kept only where people log in. */
+  /** Decides who may see the job. Only stored if login is enabled. */
   readonly touched?: readonly Touched[];
-  /** Who made a plan that waits for approval or has it. Somebody else may have asked for that. */
+  /** The author of a plan that needs or has approval. Somebody else may have requested the approval. */
   readonly author?: Actor;
 };
 
@@ -65,7 +65,7 @@ export interface JobRecord {
   readonly at: number;
   readonly facts: JobFacts;
   readonly actor: Actor | null;
-  /** The journal's entry of the whole job. */
+  /** The id of the journal entry for the whole job. */
   readonly head: number | null;
   readonly error: JobView['error'];
 }
@@ -96,7 +96,7 @@ export class JobStore {
 
   constructor(private readonly db: Db) {
     this.items = new JobItems(db);
-    // What ran when the console ended did not end itself; what was being planned is lost.
+    // Jobs that were running when the console stopped are interrupted. Unfinished plans are lost.
     db.exec(`UPDATE jobs SET state = 'interrupted' WHERE state = 'running';
              DELETE FROM jobs WHERE state = 'planning';`);
     void this.items.sweep();
@@ -123,7 +123,7 @@ export class JobStore {
     return row === undefined ? null : jobOf(row);
   }
 
-  /** Newest first, without those that were given up before they ran. */
+  /** Lists jobs newest first, without those that were cancelled before they ran. */
   list(cluster: string, limit: number): JobRecord[] {
     const rows = this.db
       .prepare(
@@ -134,7 +134,7 @@ export class JobStore {
     return rows.map(jobOf);
   }
 
-  /** Those that a second person was asked about, newest first. */
+  /** Lists the jobs that have an approval request, newest first. */
   withApproval(cluster: string): JobRecord[] {
     return this.list(cluster, approvalsMax).filter(({ facts }) => facts.approval !== null);
   }
@@ -149,7 +149,7 @@ export class JobStore {
       .get(cluster) as { running: number; interrupted: number; waiting: number };
   }
 
-  /** Kept with the job: its items may be millions, and lists are asked for again and again. */
+  /** The counts are stored with the job, because it can have millions of items and lists are polled. */
   counts(job: string): Counts {
     const row = this.db.prepare('SELECT items, done, faults FROM jobs WHERE id = ?').get(job);
     return (row as Counts | undefined) ?? { items: 0, done: 0, faults: 0 };

@@ -28,9 +28,9 @@ import { checkRequest, copyOf, planOf, requireUndo, rootsOf } from './requests';
 import { requireItems, requireJobs, requireRequest } from './touched';
 import { nearest } from '@/lib/data/subtree/roots';
 
-/** Jobs of many changes: planned in the background, run, stopped, run on after an interruption. */
+/** Bulk jobs: plans them in the background, runs and stops them, and resumes them after an interruption. */
 
-/** Jobs planned or run at the same time, over all clusters. */
+/** How many jobs may be planning or running at once, across all clusters. */
 const busyMax = 4;
 
 function requireRoom(): void {
@@ -48,7 +48,7 @@ function hold(id: string): Busy {
   return own;
 }
 
-/** Begins to read what would be done; changes nothing. */
+/** Starts planning a job. This changes no znodes. */
 export async function planJob(
   cluster: ClusterSettings,
   request: JobRequest,
@@ -89,7 +89,7 @@ export async function planJob(
     error: null,
   };
   store.put(job);
-  // The facts are shown as they grow.
+  // The facts are shown while they are collected.
   planning().set(id, plan);
   void planOf(cluster, request, plan)
     .then(async () => {
@@ -120,13 +120,16 @@ function told(cluster: ClusterSettings, job: JobRecord, error: unknown): NonNull
   return { code: 'INTERNAL', message: 'The console failed at this; its log says why.' };
 }
 
-/** A job that ends while the console does finds its database closed; it is then found interrupted, or planned anew. */
+/** Stores a job. During shutdown the database may be closed: the job is then interrupted, or must be planned again. */
 function keep(store: JobStore, job: JobRecord): void {
   try {
     store.put(job);
   } catch (error) {
     unkept().set(job.id, job);
-    consoleHost().log.error({ event: 'jobNotKept', job: job.id, err: error }, 'how a job ended was not kept');
+    consoleHost().log.error(
+      { event: 'jobNotKept', job: job.id, err: error },
+      'the result of a job could not be stored',
+    );
   }
 }
 
@@ -150,14 +153,14 @@ function requireConfirmed(job: JobRecord, run: JobRunRequest): void {
   }
 }
 
-/** A plan is not about the cluster that stands at the same address since. */
+/** A plan must not run on another cluster that has since taken over the address. */
 async function requireSameClusters(job: JobRecord): Promise<void> {
   if (job.state !== 'planned' && job.state !== 'waiting' && !isResumable(job)) return;
   for (const touched of jobs().store.items.clustersOf(job.id))
     await lineageOf(touched).requireSameSince(job.at, 'The plan');
 }
 
-/** Running, forwarding or stopping somebody else's plan needs the rights that the plan itself needs. */
+/** Running, forwarding or stopping somebody else's plan needs the permissions that the plan itself needs. */
 function requireControl(job: JobRecord): void {
   Object.assign(currentAsked(), { act: 'jobs', paths: [job.path] } satisfies Partial<Asked>);
   requireJobs(job);
@@ -167,7 +170,7 @@ function requireControl(job: JobRecord): void {
   requireItems(items.length > 0 ? items : [unknown], currentActor(), job.kind);
 }
 
-/** Runs a planned job, or one that was interrupted or stopped on; asked again while it runs, only tells how it stands. */
+/** Runs a planned job, or resumes an interrupted or stopped one. If it is already running, only returns its state. */
 export async function runJob(cluster: ClusterSettings, id: string, run: JobRunRequest): Promise<JobView> {
   await requireSameClusters(findJob(cluster, id));
   const job = findJob(cluster, id);
@@ -180,14 +183,14 @@ export async function runJob(cluster: ClusterSettings, id: string, run: JobRunRe
   return 'held' in wish ? viewOf(wish.held) : begin(cluster, wish.job, wish.actor);
 }
 
-/** A second person decides on a plan that waits. Approved, it runs with the rights of the one who asked. */
+/** A second person approves or rejects a waiting plan. An approved plan runs with the requester's permissions. */
 export async function decideJob(
   cluster: ClusterSettings,
   id: string,
   request: ApprovalRequest,
 ): Promise<JobView> {
   if (request.decision === 'approve') await requireSameClusters(findJob(cluster, id));
-  // From here on nothing waits: of two people who approve at once, the second finds the job running.
+  // There is no await from here on: if two people approve at once, the second finds the job running.
   const decided = decide(cluster, id, request);
   if (!('job' in decided)) return decided;
   const { job, actor } = decided;
@@ -197,7 +200,7 @@ export async function decideJob(
   return begin(cluster, job, actor);
 }
 
-/** Each cluster that the plan touches must take changes from whoever runs it. */
+/** The actor must be allowed to change every cluster that the plan touches. */
 function requireChanges({ id }: JobRecord, actor: Actor): void {
   for (const touched of jobs().store.items.clustersOf(id))
     requireAllowed(findCluster(touched), 'change', actor);
@@ -252,7 +255,10 @@ async function work(
     keep(store, ended);
     settleHead(store, ended, sent);
   } catch (error) {
-    consoleHost().log.error({ event: 'jobNotKept', job: job.id, err: error }, 'how a job ended was not kept');
+    consoleHost().log.error(
+      { event: 'jobNotKept', job: job.id, err: error },
+      'the result of a job could not be stored',
+    );
   } finally {
     busy.delete(job.id);
     for (const release of releases) release();
@@ -260,7 +266,7 @@ async function work(
   }
 }
 
-/** Tells the journal how the job as a whole ended. */
+/** Records the outcome of the whole job in the journal. */
 function settleHead(store: JobStore, { id, head, state }: JobRecord, sent?: ToldWrite): void {
   if (head === null) return;
   const { items, done } = store.counts(id);
@@ -269,7 +275,7 @@ function settleHead(store: JobStore, { id, head, state }: JobRecord, sent?: Told
   journalSafely((journal) => journal.settle(head, { outcome, message, items: done, sent }));
 }
 
-/** Stops after the chunk under way, or gives up what was interrupted; what is done stays done. */
+/** Stops a job after the current chunk, or cancels one that is not running. Applied changes are not undone. */
 export function stopJob(cluster: ClusterSettings, id: string): JobView {
   const job = findJob(cluster, id);
   requireControl(job);

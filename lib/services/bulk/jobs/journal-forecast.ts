@@ -3,17 +3,17 @@ import type { JobOp, JobView } from '@/lib/api/jobs';
 import type { NewItem } from './job-items';
 
 /**
- * How much the history can keep of what a plan will do: every znode with its values; with ACLs and versions alone; only
- * that it was changed; or the job as a whole. Pure.
+ * Estimates how much of a plan the journal can keep: every znode with its values, only ACLs and versions, only the
+ * paths, or only the job as a whole. Pure.
  */
 
 type Undo = JobView['undo'];
 
-/** What an entry takes with a path of usual length, roughly: with one or two images of the znode, and without. */
+/** The approximate size of an entry with a typical path: with one or two images of the znode, and without any. */
 const imageBytes: Readonly<Record<JobOp, number>> = { create: 1_200, delete: 1_200, set: 1_900, acl: 1_900 };
 const namedBytes = 450;
 
-/** In base64. */
+/** The stored size of a value, in base64. */
 const valueBytes = (bytes: number): number => (bytes > keptValueBytes ? 0 : Math.ceil((bytes * 4) / 3));
 
 export class JournalForecast {
@@ -21,7 +21,7 @@ export class JournalForecast {
   private images = 0;
   private values = 0;
 
-  /** `bytes` is by how much the item makes its znode's data longer; −1 as the sign takes the item out again. */
+  /** `bytes` is how much the item grows the znode's data. A `sign` of −1 removes the item again. */
   add({ op, data }: NewItem, bytes: number, sign: 1 | -1 = 1): Undo {
     const length = data?.byteLength ?? 0;
     const before = op === 'delete' ? -bytes : op === 'set' ? length - bytes : 0;

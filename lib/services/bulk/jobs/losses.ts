@@ -5,14 +5,13 @@ import type { Acl } from '@/lib/protocol/data';
 
 /** Why the history cannot keep what a znode was before a change, so that undo cannot restore it. Pure. */
 
-/** Of an ACL; null where it can be kept. An ACL that is null may not be read. */
+/** Returns null if the ACL can be kept. A null ACL is one that may not be read. */
 export function aclLoss(acl: readonly Acl[] | null): LostWhy | null {
   if (acl === null) return 'unreadable';
   if (hiddenDigest(acl) !== null) return 'aclHidden';
   return acl.length > keptAclEntries ? 'aclTooLong' : null;
 }
 
-/** Of a value with so many bytes. */
 export function valueLoss(bytes: number): LostWhy | null {
   return bytes > keptValueBytes ? 'tooLarge' : null;
 }

@@ -6,14 +6,17 @@ import { canCreate } from '@/lib/services/tree/edit/create-modes';
 import type { ItemArgs } from './job-items';
 import type { PlanBuilder } from './plan';
 
-/** Containers and znodes with a TTL that a plan creates. Where members cannot, they become persistent, and the plan says so. */
+/**
+ * Containers and TTL znodes that a plan creates. If members do not support them, they become persistent, and the plan
+ * reports that.
+ */
 export class NewKinds {
   constructor(
     private readonly cluster: ClusterSettings,
     private readonly plan: PlanBuilder,
   ) {}
 
-  /** What a create needs to make a znode of this kind; members are asked where one comes that they may not know. */
+  /** Returns the item arguments for a kind, after checking that the members support it. */
   async argsOf(kind: NodeKind): Promise<Pick<ItemArgs, 'kind'>> {
     if (kind.kind !== 'container' && kind.kind !== 'ttl') return {};
     const client = clusterSession(this.cluster).use();

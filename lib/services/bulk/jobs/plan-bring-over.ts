@@ -17,19 +17,18 @@ import type { PlanBuilder } from './plan';
 import { addInverse, targetOf } from './plan-restore';
 
 /**
- * The plan that makes the right side of a comparison like the left one: all lines of some lists, or single ones. Each item names the version
- * that was compared, so that nobody's later change is lost.
+ * Plans a sync of the right side of a comparison from the left side, for whole lists or single paths. Each item has the
+ * version that was compared, so that later changes are not overwritten.
  */
 
 type BringOver = JobRequest & { kind: 'bringOver' };
 
-/** Planned together. */
 const pageItems = 500;
 /** A page ends early after this many substitutions or bytes of values, because rules can make values large. */
 const pageSubstitutions = 20_000;
 const pageBytes = 8 * 1_048_576;
 
-/** A new znode needs its parents, and one that is deleted takes along what is below it. */
+/** The differences to sync. A new znode includes its ancestors, and a deleted one includes its descendants. */
 class Wanted {
   private readonly paths: ReadonlySet<string>;
   private readonly above = new Set<string>();
@@ -49,7 +48,7 @@ class Wanted {
   }
 }
 
-/** As a job keeps it, with the path that the cluster has. */
+/** Converts a plan line to a job item with the cluster's path. */
 export function itemOf(cluster: ClusterSettings, root: string, line: PlannedLine): NewItem {
   const { op, path, data = null, acl, version, aversion, czxid, ttlMs, container } = line;
   return {
@@ -88,7 +87,7 @@ function sidesAt(run: Comparison, row: DifferenceRow) {
 
 const noRules = compareRules([], []);
 
-/** Only rules make a sync parse values. */
+/** Plans the sync of each row. Values are only parsed if there are rules. */
 async function* broughtAt(run: Comparison, rules: ComparisonRules, rows: readonly DifferenceRow[]) {
   const hasRules = rules.ignore.length + rules.substitute.length > 0;
   for await (const [row, outcome] of parseEach('sync', rules, rows, (one) =>
@@ -110,7 +109,7 @@ function withNotes(item: NewItem, { substitutions = [], copiesIgnored = false }:
   return { ...item, args: { ...item.args, ...notes } };
 }
 
-/** The rows of a list, page by page; deletions go the other way, children first. */
+/** Yields the rows of a list page by page. Deletions are in reverse order, so that children come first. */
 function* rowsOf(run: Comparison, is: ComparisonList): Generator<DifferenceRow[]> {
   const isBackwards = is === 'right';
   for (let after = isBackwards ? Number.MAX_SAFE_INTEGER : 0; ;) {

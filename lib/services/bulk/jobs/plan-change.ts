@@ -20,12 +20,12 @@ import { keptOf } from '@/lib/services/history/recorder/recorded-rows';
 import { zxidsOf, type PlanBuilder } from './plan';
 import { addInverse, inverseOf, targetOf } from './plan-restore';
 
-/** One change of one znode as a plan: a second person looks at it before it is made. */
+/** Plans a single change of one znode, so that a second person can review it. */
 
 async function standing(cluster: ClusterSettings, path: string): Promise<Stat> {
   const stat = await shownStat(clusterSession(cluster).use(), path);
   if (stat === null) throw new KeeperError('NONODE', { path });
-  // Not even the Stat may be read, so nothing tells whether this is the znode that the person saw.
+  // Without the Stat, there is no way to check that this is the znode that the user saw.
   if (stat === 'hidden') throw new KeeperError('NOAUTH', { path });
   return stat;
 }
@@ -45,7 +45,7 @@ async function planCreate(
   plan.add(item, bytes?.byteLength ?? 0);
 }
 
-/** What undoes a change of the history, whether the console or a recorder keeps it. */
+/** Plans the undo of a change from the journal or from a recorder. */
 async function planUndo(
   cluster: ClusterSettings,
   { path, id }: PlannedChange & { op: 'undo' },

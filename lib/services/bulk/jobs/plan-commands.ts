@@ -19,7 +19,7 @@ import { readItem } from './item-detail';
 import type { JobItem } from './job-items';
 import { findJob, jobs } from './registry';
 
-/** A plan as commands of zkCli. Values come from the view of each item, so what it hides stays hidden. */
+/** Converts a plan to zkCli commands. Values come from the view of each item, so hidden values stay hidden. */
 
 async function commandsOf(cluster: ClusterSettings, job: string, item: JobItem): Promise<CommandList> {
   const { op, path, args } = item;

@@ -22,13 +22,16 @@ import type { PlanBuilder } from './plan';
 import { addInverse, targetOf } from './plan-restore';
 import { findJob, jobs } from './registry';
 
-/** Plans as files: saved before they run, reviewed, and planned again from there. */
+/** Plan files: a plan can be saved before it runs, reviewed, and loaded again. */
 
 const pageItems = 500;
 
 export const isPlanFile = async (file: ImportFile): Promise<boolean> => (await fileHead(file)).plan !== null;
 
-/** What the file names is planned over the versions that it names, and the rest is left out with its reason. */
+/**
+ * Plans the changes in the file against the versions that it lists. Those that no longer apply are skipped with a
+ * reason.
+ */
 export async function planSaved(
   cluster: ClusterSettings,
   { file, path }: { readonly file: ImportFile; readonly path: string },
@@ -73,7 +76,7 @@ function lineOf({ op, path, args, data }: JobItem, root: string): string {
   });
 }
 
-/** A file without some of its values would do something else than the plan, so it is all or nothing. */
+/** A file with missing values would not match the plan, so the caller must be able to see all of them. */
 async function requireShownItems(job: JobRecord, revealed: Revealed): Promise<void> {
   const gate = new JobGate(job, { reveals: 'all', onRevealed: revealed.add });
   const turn = new Turn();
@@ -91,7 +94,7 @@ async function requireShownItems(job: JobRecord, revealed: Revealed): Promise<vo
   }
 }
 
-/** The text of a plan that has not run. */
+/** Returns the file for a plan that has not run. */
 export async function planText(cluster: ClusterSettings, id: string): Promise<Iterable<string>> {
   const job = findJob(cluster, id);
   if (job.state !== 'planned' && job.state !== 'waiting')

@@ -22,7 +22,7 @@ import { aclLoss, valueLoss } from './losses';
 import { NewKinds } from './new-kinds';
 import type { PlanBuilder } from './plan';
 
-/** What an import would do: new, changed, unchanged, and (where asked) deleted, by what stands there now. */
+/** Plans an import by comparing the file with the current znodes: new, changed, unchanged and, on request, deleted. */
 
 export interface ImportPlan {
   readonly path: string;
@@ -52,7 +52,7 @@ export async function planImport(
     const acls = await PlannedAcls.of(cluster, plan.cancelled);
     await new ImportComparison(cluster, options, acls, plan).add(staging.pages());
     const roots = deletes.map((one) => placeOf(path, one));
-    // Of a file that was not read to its end nobody knows what it lacks.
+    // If the file was not read to the end, it is not known which znodes it lacks.
     if (plan.cancelled()) return;
     const pruned = { cluster, target: path, staging };
     if (roots.length > 0) await pruneTrees({ ...pruned, roots, isAsked: true }, acls, plan);
@@ -101,7 +101,7 @@ class ImportComparison {
     above.end();
   }
 
-  /** ZooKeeper's own znodes stay as they are. A key of the same name further down is one like any other. */
+  /** ZooKeeper's system znodes are never changed. A znode with the same name deeper in the tree is an ordinary one. */
   private isSystem(node: ImportNode): boolean {
     const path = placeOf(this.options.path, node.path);
     const isSystem = clusterSession(this.cluster).use().isSystem(path);
@@ -109,7 +109,7 @@ class ImportComparison {
     return isSystem;
   }
 
-  /** What stands at the paths. Below a znode that is not there nothing is, and nothing is asked. */
+  /** Reads the current znodes. Skips paths below a znode that does not exist. */
   private async read(wanted: readonly Wanted[]): Promise<ReadonlyMap<string, ImageParts | null>> {
     const { cluster, plan, window } = this;
     const missing = this.above.missing;
@@ -122,14 +122,14 @@ class ImportComparison {
     return new Map(found);
   }
 
-  /** Whether the znode will be there to hold others. */
+  /** Plans one znode, and returns whether it can have children afterwards. */
   private async compare(node: Wanted, now: ImageParts | null, parent: Ancestor | null): Promise<boolean> {
     const { plan } = this;
     const { path } = node;
     if (node.isNot !== undefined) plan.leave(path, node.isNot);
     else if (now === null) return this.create(node, parent);
     else if (now.stat !== null && isEphemeral(now.stat.ephemeralOwner)) {
-      // It is its session's to write.
+      // Only its session should write an ephemeral.
       if (!node.implied) plan.leave(path, 'ephemeral');
       return false;
     } else if (!node.implied) await this.change(node, now);
@@ -158,7 +158,7 @@ class ImportComparison {
     const { plan } = this;
     const cluster = this.cluster.id;
     if (now.stat === null || now.data === 'noAuth') return plan.leave(path, 'unreadable');
-    // To call a masked value unchanged would confirm a guess.
+    // Reporting a masked value as unchanged would confirm a guess.
     const isHidden = now.stat.dataLength > 0 && (await this.gate.refusal(path)) === 'masked';
     const same =
       !isHidden && (now.data === null || data === null ? now.data === data : data.equals(now.data));

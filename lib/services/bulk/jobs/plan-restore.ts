@@ -13,22 +13,22 @@ import type { PlanBuilder } from './plan';
 import { RestoreForecast } from './restore-forecast';
 
 /**
- * The plan that undoes a job: its changes in reverse, each over the very version it left. What cannot be undone now is left
- * out, with the reason.
+ * Plans the undo of a job: its changes in reverse order, each conditional on the version that the job left. Changes
+ * that cannot be undone are skipped with a reason.
  */
 
 const pageRows = 500;
 
-/** A version alone does not tell a znode from one that was deleted and created anew. */
+/** The version alone does not show whether a znode was deleted and created again. */
 const sameNode = ({ czxid }: NodeImage) => (czxid === null ? {} : { czxid });
 
-/** What a znode was, as a create takes it. */
+/** Returns the kind of a znode as arguments for a create. */
 function kindOf({ ephemeralOwner }: NodeImage): Pick<ItemArgs, 'kind'> {
   const kind = nodeKindOf(BigInt(ephemeralOwner ?? '0x0'));
   return kind.kind === 'persistent' ? {} : { kind };
 }
 
-/** Null where what was there before is not kept, or cannot be made by the console. */
+/** Returns the item that undoes a change, or null if the earlier state was not kept or the console cannot restore it. */
 export function inverseOf({ cluster, row, before, after }: KeptChange): NewItem | null {
   const { path } = row;
   const value = before?.data ?? null;
@@ -70,7 +70,7 @@ export async function planRestore(job: string, plan: PlanBuilder): Promise<void>
     await turn.giveWay();
     const changes = journal().jobItems(job, before, pageRows);
     const items = changes.map((change) => itemOf(change, plan)).filter((item) => item !== null);
-    // A move's changes are of two clusters, one after the other.
+    // A move can have changes in two clusters, one after the other.
     while (items.length > 0) {
       const { cluster } = items[0]!;
       const end = items.findIndex((item) => item.cluster !== cluster);
@@ -82,7 +82,7 @@ export async function planRestore(job: string, plan: PlanBuilder): Promise<void>
   }
 }
 
-/** What takes one change back; null, and told in the plan, where nothing can. */
+/** Returns the item that undoes a change. If that is impossible, records the reason in the plan and returns null. */
 function itemOf(change: KeptChange, plan: PlanBuilder): NewItem | null {
   const { row, before } = change;
   plan.facts.read += 1;
@@ -105,7 +105,7 @@ export async function targetOf(cluster: ClusterSettings, plan: PlanBuilder): Pro
   return { forecast, kinds: new NewKinds(cluster, plan) };
 }
 
-/** Plans what takes changes back, in the order in which it is to be done. */
+/** Checks items against the current tree and adds them to the plan. They must be in execution order. */
 export async function addInverse(
   items: readonly NewItem[],
   { forecast, kinds }: Target,

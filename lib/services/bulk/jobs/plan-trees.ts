@@ -17,7 +17,10 @@ import { NewKinds } from './new-kinds';
 import { zxidsOf, type PlanBuilder } from './plan';
 import { TreeDeletes } from './tree-deletes';
 
-/** Plans for what is done with subtrees: delete, ACL, copy, move. Each znode is planned as it is found, and none is held. */
+/**
+ * Plans operations on subtrees: delete, set ACL, copy and move. Znodes are planned as they are found, not held in
+ * memory.
+ */
 
 export async function planDelete(
   cluster: ClusterSettings,
@@ -32,7 +35,7 @@ export async function planDelete(
       for (const node of nodes) {
         const { path, stat, readable } = node;
         plan.facts.read += 1;
-        // What is below it cannot be found, so that it cannot go.
+        // Its children cannot be listed, so it cannot be deleted.
         if (stat === null || !readable) {
           plan.leave(path, 'unreadable');
           deletes.keep(node.place);
@@ -81,7 +84,7 @@ export async function planAcl(
   });
 }
 
-/** One subtree, and where its root will stand. */
+/** A subtree and its destination. */
 export interface Copied {
   readonly from: string;
   readonly to: string;
@@ -90,12 +93,12 @@ export interface Copied {
 export interface CopyPlan {
   readonly source: ClusterSettings;
   readonly target: ClusterSettings;
-  /** None within another. */
+  /** The subtrees must not overlap. */
   readonly copies: readonly Copied[];
   readonly move: boolean;
 }
 
-/** A znode that is copied: where to, and the ACL that it takes along. */
+/** The destination and the ACL of a copied znode. */
 interface Copy {
   readonly path: string;
   readonly acl: readonly Acl[];
@@ -111,7 +114,7 @@ export async function planCopy({ source, target, copies, move }: CopyPlan, plan:
   const gate = new ValueGate(source);
   const copied = new WeakMap<Place, Copy>();
 
-  /** Null, and told in the plan, where a znode is left out. */
+  /** If a znode is skipped, records that in the plan and returns null. */
   const copyOf = async ({ path, place, stat, readable, acl }: Walked): Promise<Copy | null> => {
     const above = place.above === null ? null : (copied.get(place.above) ?? null);
     if (stat === null || acl === null || !readable) plan.leave(path, 'unreadable');

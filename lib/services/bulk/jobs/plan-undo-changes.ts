@@ -17,15 +17,15 @@ import type { PlanBuilder } from './plan';
 import { addInverse, targetOf } from './plan-restore';
 
 /**
- * The plan that takes recorded changes back: each znode becomes what it was before the first of them. What somebody else changed in between or
- * since is left out, and named. Values are read when their turn comes, so that a plan holds few of them at a time.
+ * Plans the undo of recorded changes: each znode returns to its state before the first of them. Znodes that somebody
+ * else changed in between or afterwards are skipped and listed. Values are loaded page by page, to limit memory.
  */
 
 interface Step {
-  /** The cluster's own. */
+  /** The path as the console sees it, without the chroot. */
   readonly path: string;
   readonly net: Trail;
-  /** Nobody knows whether its ACL was changed before or after the moment. */
+  /** It is not known whether its ACL changed before or after the point in time. */
   readonly keepsAcl: boolean;
 }
 
@@ -35,14 +35,14 @@ interface Steps {
   readonly writes: Step[];
 }
 
-/** What is to be done about each znode, and in which order; what cannot be done is named in the plan. */
+/** Returns the ordered steps for all znodes, and records in the plan which ones are skipped. */
 function stepsOf(cluster: ClusterSettings, rewind: Rewind, plan: PlanBuilder): Steps {
   const steps: Steps = { deletes: [], creates: [], writes: [] };
   for (const full of rewind.paths()) {
     const path = belowChroot(cluster, full);
     const past = rewind.at(full);
     const net = past.level === 'unknown' ? null : past.state;
-    // Outside, or made and gone again.
+    // Outside the chroot, or created and deleted again.
     if (path === null || (past.level === 'exact' && net?.before === null && net.after === null)) continue;
     plan.doubt(past.reasons);
     if (isSystem(path)) plan.leave(path, 'system');
@@ -61,7 +61,7 @@ function stepsOf(cluster: ClusterSettings, rewind: Rewind, plan: PlanBuilder): S
   }
   const depth = ({ path }: Step): number => path.split('/').length;
   steps.deletes.sort((one, other) => depth(other) - depth(one));
-  // A znode was deleted after its children, and values that were written together are read together.
+  // Parents were deleted after their children. This order also reads values together that were stored together.
   steps.creates.sort((one, other) => other.net.newest - one.net.newest);
   if (!areParentsFirst(steps.creates)) steps.creates.sort((one, other) => depth(one) - depth(other));
   steps.writes.sort((one, other) => other.net.oldest - one.net.oldest);
@@ -79,7 +79,7 @@ function areParentsFirst(creates: readonly Step[]): boolean {
 const isEqual = (one: Buffer | null, other: Buffer | null): boolean =>
   one === null || other === null ? one === other : one.equals(other);
 
-/** Of a znode that is there and stays. */
+/** Returns the writes for a znode that exists before and after the undo. */
 function writesOf(
   base: Pick<NewItem, 'cluster' | 'path'>,
   left: Marks,
@@ -105,7 +105,7 @@ function writesOf(
   ];
 }
 
-/** Null where the history has lost it meanwhile. */
+/** Returns null if the history has dropped the change in the meantime. */
 function itemsOf(cluster: ClusterSettings, { path, net, keepsAcl }: Step): NewItem[] | null {
   const base = { cluster: cluster.id, path };
   const { before, after } = net;
@@ -128,7 +128,6 @@ function itemsOf(cluster: ClusterSettings, { path, net, keepsAcl }: Step): NewIt
   return is ? writesOf(base, after, was, is, keepsAcl) : null;
 }
 
-/** Planned together. */
 const pageItems = 500;
 const pageBytes = 8 * 1_048_576;
 

@@ -12,7 +12,7 @@ import { stages, stageSize, type ItemArgs, type JobItem, type NewItem } from './
 import type { JobFacts } from './job-store';
 import { QuotaForecast } from './quota-forecast';
 
-/** What all plans share: the facts as they add up, and the items as they are found. None grows with the size of a plan. */
+/** Collects the facts and items of a plan. Memory use does not grow with the size of the plan. */
 
 type Mutable<T> = { -readonly [Key in keyof T]: T[Key] };
 
@@ -21,21 +21,21 @@ export interface PlanStore {
   readonly remove: (seqs: readonly number[]) => void;
 }
 
-/** An item of a plan, by which it may be taken out again. */
+/** A handle with which an item can be removed from the plan. */
 export interface Planned {
   readonly seq: number;
   readonly item: NewItem;
   readonly bytes: number;
 }
 
-/** Items handed to the store at a time, and the bytes of their values. */
+/** The limits of a batch for the store: items, and bytes of their values. */
 const batchItems = 1_000;
 const batchBytes = 8 * 1_048_576;
 
-/** Smaller values are read together whatever their number. */
+/** Smaller values do not count towards the size of a chunk. */
 const notedBytes = 16_384;
 
-/** Znodes that are not created, kept to leave out what is below them. */
+/** How many skipped creates are remembered, in order to skip their descendants. */
 const absentMax = 100_000;
 
 export class PlanBuilder {
@@ -73,29 +73,29 @@ export class PlanBuilder {
   private batch: JobItem[] = [];
   private batchedBytes = 0;
   private removed: number[] = [];
-  /** Items so far, by stage. */
+  /** The number of items in each stage. */
   private readonly counts = [0, 0, 0, 0];
-  /** Znodes that the plan leaves out and does not create, by cluster: what is below them cannot be created either. */
+  /** Skipped creates, by cluster and path. Their descendants cannot be created either. */
   private readonly absent = new LRUCache<string, true>({ max: absentMax });
 
   constructor(
     private readonly store: PlanStore,
     readonly cancelled: () => boolean,
-    /** Whether a change there needs a second person. */
+    /** Whether a change at this path needs approval. */
     private readonly needsSecond: (cluster: string, path: string) => boolean = () => false,
   ) {}
 
   /**
-   * An item that is done after all that were added before; `bytes` is by how much it makes the data of its znode longer. Null
-   * where it is left out.
+   * Adds an item that runs after all earlier ones. `bytes` is how much it grows the znode's data. Returns null if the
+   * item is skipped.
    */
   add(item: NewItem, bytes = 0): Planned | null {
     return this.put(item, bytes, 0);
   }
 
   /**
-   * An item as a walk finds it, parents first: creates are done first, then values, then ACLs, and at last the deletes,
-   * children before their parents. Not to be mixed with `add`, but for creates.
+   * Adds an item in walk order, parents first. Items then run by stage: creates, values, ACLs, and finally deletes,
+   * children first. Do not mix this with `add`, except for creates.
    */
   addFound(item: NewItem, bytes = 0): Planned | null {
     return this.put(item, bytes, stages[item.op]);
@@ -143,7 +143,7 @@ export class PlanBuilder {
     }
   }
 
-  /** Takes a delete out again: something below it turned out to stay. `isLost` if undo would not have restored it. */
+  /** Removes a delete, because a descendant turned out to stay. `isLost` means that undo could not have restored it. */
   leaveOut({ seq, item, bytes }: Planned, isLost: boolean): void {
     if (isLost) {
       this.facts.lostCount -= 1;
@@ -175,24 +175,24 @@ export class PlanBuilder {
     if (this.facts.left.length < jobListedMax) this.facts.left.push({ path, why });
   }
 
-  /** The plan is made from the recorded history, which may lack something for these reasons. */
+  /** Records why the history that the plan is based on may be incomplete. */
   doubt(reasons: Iterable<Doubt>): void {
     this.facts.certainty = certaintyOf([...(this.facts.certainty?.reasons ?? []), ...reasons]);
   }
 
-  /** Undo will not restore what the znode is now. */
+  /** Records that undo will not restore the znode's current state. */
   lose(path: string, why: LostWhy): void {
     this.facts.lostCount += 1;
     if (this.facts.lost.length < jobListedMax) this.facts.lost.push({ path, why });
   }
 
-  /** A new znode whose sequential children will have names that were given before, or lower ones. */
+  /** Records a new znode whose sequential children will reuse numbers, or get lower ones. */
   counter(path: string): void {
     this.facts.counterCount += 1;
     if (this.facts.counters.length < jobListedMax) this.facts.counters.push(path);
   }
 
-  /** An application writes it all the time. */
+  /** Records a znode that an application writes constantly. */
   busy(path: string): void {
     this.facts.busyCount += 1;
     if (this.facts.busy.length < jobListedMax) this.facts.busy.push(path);
@@ -204,7 +204,7 @@ export class PlanBuilder {
   }
 }
 
-/** Of the value that is there before, and of the one that is copied. */
+/** Returns the bytes that an item reads: the previous value, or the value to copy. */
 function bytesRead({ op, args, data }: NewItem, bytes: number): number {
   if (op === 'create') return args.source === undefined ? 0 : bytes;
   return (data?.byteLength ?? 0) - bytes;

@@ -12,14 +12,14 @@ import type { NewItem } from './job-items';
 import { persistently } from '@/lib/services/core/clusters/walk';
 
 /**
- * Hard limits of quotas that a plan would go over, told before it runs: what is used now, and by how much the plan adds to
- * it at its highest, since a move creates before it deletes. Members look at the nearest quota above a znode alone.
+ * Predicts which hard quota limits a plan would exceed, from the current usage and the plan's peak growth. The peak
+ * matters because a move creates before it deletes. Members only check the nearest quota above a znode.
  */
 
 type QuotaExcess = JobView['quotas'][number];
 type Excess = Omit<QuotaExcess, 'enforced'>;
 
-/** What items add up to, and the most that this ever is. */
+/** A running total and its maximum. */
 interface Sum {
   now: number;
   peak: number;
@@ -40,12 +40,12 @@ function grow(sum: Sum, by: number): void {
 const growths = { create: 1, set: 0, acl: 0, delete: -1 } as const;
 
 export class QuotaForecast {
-  /** By cluster and quota: what each stage of the plan adds, in the order in which they are run. */
+  /** The growth in each stage of the plan, by cluster, quota and stage. */
   private readonly clusters = new Map<string, Map<string, Map<number, Sums>>>();
 
-  /** Reads where the quotas of a cluster are; items that come earlier are not counted. */
+  /** Loads the quota paths of a cluster. Items that were added earlier are not counted. */
   async know(cluster: ClusterSettings): Promise<void> {
-    // Quotas stand where a connection to a chroot does not reach.
+    // A connection with a chroot cannot reach the quotas.
     if (cluster.chroot !== '' || this.clusters.has(cluster.id)) return;
     const quotas = await quotasBelow(cluster, '/', Infinity);
     this.clusters.set(cluster.id, new Map(quotas.map((path) => [path, new Map()])));
@@ -53,7 +53,7 @@ export class QuotaForecast {
 
   grow({ cluster, op, path }: NewItem, bytes: number, stage: number): void {
     const quotas = this.clusters.get(cluster);
-    // A cluster where a plan only deletes is not known: its usage never grows.
+    // Quotas are not loaded for a cluster in which the plan only deletes.
     if (quotas === undefined || quotas.size === 0 || op === 'acl') return;
     let at = path;
     while (at !== '/' && !quotas.has(at)) at = parentPath(at);
@@ -65,7 +65,7 @@ export class QuotaForecast {
     grow(sums.bytes, bytes);
   }
 
-  /** Quotas that the plan goes over. */
+  /** Returns the quotas that the plan would exceed. */
   async excesses(cancelled: () => boolean): Promise<QuotaExcess[]> {
     const told: QuotaExcess[] = [];
     for (const [id, quotas] of this.clusters) {
@@ -89,7 +89,7 @@ interface Peak {
   readonly bytes: number;
 }
 
-/** The most that one stage after the other ever adds. */
+/** Returns the peak growth when the stages run in order. */
 function peakOf(stages: ReadonlyMap<number, Sums>): Peak {
   const total = nothing();
   for (const [, sums] of [...stages].sort(([left], [right]) => left - right)) {
@@ -114,7 +114,7 @@ async function excessesOf(
       try {
         return parseLimits((await client.getData(at)).value.data?.toString('utf8') ?? '');
       } catch (error) {
-        // Gone since, or closed to the console: of such a one nothing is known.
+        // The quota was deleted, or the console may not read it.
         if (isKeeperError(error)) return null;
         throw error;
       }

@@ -12,17 +12,17 @@ import { currentReach } from '@/lib/services/core/access/decide';
 import { findJob, jobs, unkept, viewOf } from './registry';
 import { seesJob } from './touched';
 
-/** What is told of jobs: how one stands, what it does, which there are. */
+/** Read access to jobs: their state, their items and their list. */
 
 const shownMax = 20;
-/** More than are kept. */
+/** More than the store keeps. */
 const allMax = 200;
 
 export function readJob(cluster: ClusterSettings, id: string): JobView {
   return viewOf(findJob(cluster, id));
 }
 
-/** What of a cluster's jobs wants attention; cheap, as every browser asks with the clusters. */
+/** Counts the jobs that need attention. This must be cheap, because every browser polls it with the cluster list. */
 export function jobsUnderWay(cluster: ClusterSettings): {
   running: number;
   interrupted: number;
@@ -46,13 +46,13 @@ export function listJobs(cluster: ClusterSettings): JobsResponse {
   };
 }
 
-/** A page of what a job does, in order. */
+/** Returns a page of a job's items, in order. */
 export function listItems(cluster: ClusterSettings, id: string, query: JobItemsQuery): JobItemsResponse {
   const items = jobs().store.items.page(findJob(cluster, id).id, { ...query, limit: query.limit + 1 });
   return { items: items.slice(0, query.limit), more: items.length > query.limit };
 }
 
-/** What of a job is still to be done and can be noticed by others: its paths, and the ephemerals among them. */
+/** Returns the pending changes of a job that clients can notice: its paths, and the ephemerals among them. */
 export function plannedOf(
   cluster: ClusterSettings,
   id: string,
@@ -70,7 +70,7 @@ export function plannedOf(
   };
 }
 
-/** Each item of a job with what became of it. */
+/** Returns each item of a job with its result. */
 export function reportOf(cluster: ClusterSettings, id: string): Iterable<JobItemRow> {
   return jobs().store.items.report(findJob(cluster, id).id);
 }

@@ -13,7 +13,7 @@ import { JobStore, type JobRecord } from './job-store';
 import { hasRightFor, seesJob } from './touched';
 import type { PlanBuilder } from './plan';
 
-/** The jobs of this process: those that are kept, and those that are planned or run. */
+/** The job state of this process: the store, and the jobs that are planning or running. */
 
 export interface Busy {
   stopAsked: boolean;
@@ -27,7 +27,7 @@ interface Jobs {
 export function jobs(): Jobs {
   return processSingleton('jobs', () => {
     const busy = new Map<string, Busy>();
-    // A run that ends in the middle of a chunk is found interrupted; between two it is better off.
+    // Ask jobs to stop between chunks. One that ends in the middle of a chunk is marked as interrupted.
     consoleHost().onStop.push(() => {
       dropSingleton('jobs');
       for (const one of busy.values()) one.stopAsked = true;
@@ -36,18 +36,18 @@ export function jobs(): Jobs {
   });
 }
 
-/** Plans that are being made; their facts are shown as they grow. */
+/** Plans in progress. Their facts are shown while they are collected. */
 export const planning = () => processSingleton('planning', () => new Map<string, PlanBuilder>());
 
-/** How jobs ended that could not be written (a full disk), until they run on or the console ends. */
+/** Job results that could not be stored, as on a full disk. They stay until the job resumes or the console stops. */
 export const unkept = () => processSingleton('unkeptJobs', () => new Map<string, JobRecord>());
 
-/** One that was stopped while it was planned has half a plan only; one that ran was looked at and agreed to. */
+/** A job that was stopped during planning has an incomplete plan. One that has run was reviewed and confirmed. */
 export function isResumable(job: JobRecord): boolean {
   return job.state === 'interrupted' || (job.state === 'cancelled' && job.head !== null);
 }
 
-/** Deletes come last. */
+/** Estimates the minimum remaining time. Deletes run last, and cost less. */
 function leastSecondsOf(left: number, deletes: number): number {
   return Math.ceil((left - Math.min(left, deletes) * (1 - deleteCost)) / writesPerSecond);
 }
@@ -59,7 +59,7 @@ export function viewOf(job: JobRecord): JobView {
   const reach = currentReach(job.cluster);
   return {
     ...facts,
-    // One above a subtree counts znodes of others too.
+    // A quota above the caller's subtree also counts other users' znodes.
     quotas: facts.quotas.filter(({ path }) => reach.below('read', path)),
     id: job.id,
     cluster: job.cluster,
@@ -80,7 +80,7 @@ export function viewOf(job: JobRecord): JobView {
   };
 }
 
-/** Whether the person who asks now made the plan, or asked for its approval. */
+/** Whether the caller made the plan, or requested its approval. */
 export function isOwnJob({ actor, facts }: JobRecord): boolean {
   return [actor, facts.author ?? actor].some((one) =>
     isSamePerson(currentActor().person, one?.person ?? null),
@@ -94,7 +94,7 @@ export function mayDecide(job: JobRecord): boolean {
 export function findJob(cluster: ClusterSettings, id: string): JobRecord {
   const job = unkept().get(id) ?? jobs().store.get(id);
   if (job === null || job.cluster !== cluster.id || !seesJob(job)) {
-    throw new ApiError('UNKNOWN_JOB', 'This job is not known any more; plan it again.', { id });
+    throw new ApiError('UNKNOWN_JOB', 'This job no longer exists; plan it again.', { id });
   }
   return job;
 }

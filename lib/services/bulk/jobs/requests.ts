@@ -31,7 +31,7 @@ import { requireJobs, seesJob, touchedBy } from './touched';
 import { planAcl, planCopy, planDelete, type Copied } from './plan-trees';
 import { isBelow, nearest, topmost } from '@/lib/data/subtree/roots';
 
-/** What a job may be asked for: refused at once where it cannot be, then planned. */
+/** Validates job requests and dispatches them to the planners. */
 
 export function rootsOf(request: JobRequest): string[] {
   switch (request.kind) {
@@ -53,7 +53,7 @@ export function rootsOf(request: JobRequest): string[] {
   }
 }
 
-/** From where to where a copy or a move goes. */
+/** Returns the source and the destination of a copy or a move. */
 export function copyOf(request: JobRequest): JobFacts['copy'] {
   if (request.kind !== 'copyTree' && request.kind !== 'moveTree') return null;
   const { from, to, into } = request;
@@ -62,7 +62,7 @@ export function copyOf(request: JobRequest): JobFacts['copy'] {
 
 type CopyRequest = JobRequest & { kind: 'copyTree' | 'moveTree' };
 
-/** Each subtree that is copied, and where its root will stand. */
+/** Returns each copied subtree with its destination. */
 function copiesOf({ from, to, into }: CopyRequest): Copied[] {
   return topmost(from.paths).map((path) => ({ from: path, to: into ? joinPath(to, nodeName(path)) : to }));
 }
@@ -75,7 +75,7 @@ function restored(job: string) {
   if ((head.row.items ?? 0) > 0 && journal().jobItems(job, Number.MAX_SAFE_INTEGER, 1).length === 0)
     throw new ApiError(
       'CANNOT_UNDO',
-      'What this job changed is no longer kept: later jobs needed the room.',
+      'What this job changed is no longer kept: later jobs needed the space.',
       {
         job,
       },
@@ -83,7 +83,7 @@ function restored(job: string) {
   return { path: head.row.path, cluster: head.cluster, at: head.row.at };
 }
 
-/** What a job touched that is to be undone. One that somebody does not see is as unknown as one that never was. */
+/** Checks that the caller may undo a job, and returns the subtrees it changed. A hidden job is reported as unknown. */
 export function requireUndo(id: string): Touched[] {
   const head = journal().head(id);
   const kept = jobs().store.get(id);
@@ -164,7 +164,7 @@ export async function checkRequest(cluster: ClusterSettings, request: JobRequest
       if (isSystem(cluster, request.path)) requireNotSystem(cluster, request.path);
       const file = fileOf(cluster, request);
       await checkSubtree(file, request.subtree);
-      // One that was uploaded may be long: its faults end the plan.
+      // An upload may be large, so it is only validated during planning.
       if (typeof file !== 'string' && !(await isPlanFile(file)))
         await withStaged(file, request, async () => undefined);
       return requireThere(cluster, parentPath(request.path));

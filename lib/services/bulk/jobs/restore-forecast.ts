@@ -15,25 +15,24 @@ import { PlannedAcls } from '@/lib/services/core/acls/planned-acls';
 import { persistently } from '@/lib/services/core/clusters/walk';
 
 /**
- * What taking a job back will meet, told before it runs: each item is judged by what stands at its znode now, as it will
- * be judged again when its turn comes, and by what the items before it will have done.
+ * Predicts the outcome of items before they run. Each is checked against the current znode, as it will be again when it
+ * runs, and against the effects of the items before it.
  */
 
-/** Items of one page are looked at so many at a time. */
 const abreast = 16;
 
-/** `go`, also where an ACL will refuse it; `stands` where it is so already; else why it is left out. */
+/** `go`: will be applied. `refused`: planned, but an ACL will reject it. `stands`: already applied. Others: skipped. */
 type Outlook = 'go' | 'refused' | 'stands' | LeftWhy;
 
-/** What is told of an item, and the bytes of data that its znode holds now. */
+/** The predicted outcome of an item, and the current size of its znode's data. */
 interface ItemForecast {
   readonly outlook: Outlook;
   readonly held: number;
-  /** Why undoing the undoing would not restore what the znode is now. */
+  /** Why a later undo would not restore the znode's current state. */
   readonly loss: LostWhy | null;
 }
 
-/** What stands at a path. `hidden`: a znode at which the console may not look. */
+/** The current state of a path. `hidden` is a znode whose Stat the console may not read. */
 type Found = Stat | null | 'hidden';
 
 const seen = (found: Found): Stat | null => (found === 'hidden' ? null : found);
@@ -46,7 +45,7 @@ const asks = { create: 'CREATE', delete: 'DELETE', set: 'WRITE', acl: 'ADMIN' } 
 export class RestoreForecast {
   /** Znodes that the plan itself creates (true) or deletes. */
   private readonly planned = new Map<string, boolean>();
-  /** By how many children the plan changes a znode. */
+  /** How the plan changes each znode's number of children. */
   private readonly children = new Map<string, number>();
   private readonly parents = new Map<string, boolean>();
 
@@ -60,7 +59,7 @@ export class RestoreForecast {
     return new RestoreForecast(cluster, await PlannedAcls.of(cluster, cancelled), cancelled);
   }
 
-  /** In the order in which the items will be done. */
+  /** The items must be in execution order. */
   async forecast(items: readonly NewItem[]): Promise<ItemForecast[]> {
     const told: ItemForecast[] = [];
     for (let at = 0; at < items.length && !this.cancelled(); at += abreast) {
@@ -68,7 +67,7 @@ export class RestoreForecast {
       const stats = await Promise.all(batch.map(({ path }) => this.stat(path)));
       for (const [index, item] of batch.entries()) {
         const stat = stats[index] ?? null;
-        // The outlook notes the ACL that the znode will have.
+        // Do this first, because `outlook` records the ACL that the znode will have.
         const loss = stat === null ? null : await this.lossOf(item, stat);
         told.push({ outlook: await this.outlook(item, stat), held: seen(stat)?.dataLength ?? 0, loss });
       }
@@ -98,7 +97,7 @@ export class RestoreForecast {
     return isAllowed ? 'go' : 'refused';
   }
 
-  /** What the run would say of it, had its turn come now; what was planned before counts as done. */
+  /** Returns the verdict that the run would reach now, assuming that earlier items were applied. */
   private async judged(item: NewItem, found: Found): Promise<Verdict> {
     const { op, path, args, data = null } = item;
     const stat = seen(found);
@@ -107,7 +106,7 @@ export class RestoreForecast {
     if (op === 'delete' && stat !== null && stat.version !== args.version) return changedFault;
     const verdict = judge({ item, now: { stat, data: 'noAuth', acl: null }, data });
     if (verdict === 'send' || op === 'delete') return verdict;
-    // Another version of the same is no conflict: that is seen by its value or ACL alone.
+    // A different version is not a conflict if the value or ACL is already the intended one, so read them.
     await pacesOf(this.cluster).reads.wait(2);
     const now = await persistently(this.cluster, this.cancelled, (client) => readParts(client, path));
     return judge({ item, now, data });

@@ -9,7 +9,7 @@ import { Run } from '@/lib/services/core/running/run';
 import { Runner } from '@/lib/services/core/running/runner';
 import { countOf } from '@/lib/services/tree/edit/count';
 
-/** Adds up what is below a znode and below each of its children. One a cluster at a time. */
+/** Measures the size of a subtree and of each child's subtree. One measurement runs per cluster at a time. */
 
 const dayMs = 86_400_000;
 
@@ -45,7 +45,7 @@ class Measure extends Run {
     super(cluster, path);
   }
 
-  /** It counts all that is there, not only what somebody may see. */
+  /** Whether it counts all znodes, not only those that one user may see. */
   get isWhole(): boolean {
     return this.seen.sight.seesBelow(this.path);
   }
@@ -54,7 +54,7 @@ class Measure extends Run {
     const { cluster, path, found, startedAt } = this;
     const { roots, sight } = this.seen;
     const start = path === '/' ? 1 : path.length + 1;
-    // Members count all that there is.
+    // The members' count includes hidden znodes.
     this.expected = this.isWhole ? await countOf(cluster, [path]) : null;
     if ((this.expected ?? 0) > searchNodesMax) throw tooMany(path, searchNodesMax);
     await walk(cluster, roots, {
@@ -75,11 +75,7 @@ class Measure extends Run {
   }
 }
 
-const measures = new Runner<Measure>(
-  'subtreeSizes',
-  20,
-  'These sizes are not known any more; measure again.',
-);
+const measures = new Runner<Measure>('subtreeSizes', 20, 'These sizes have expired; measure again.');
 
 export async function startMeasure(cluster: ClusterSettings, path: string): Promise<SizesView> {
   const seen = await seenRoots(cluster, [path]);

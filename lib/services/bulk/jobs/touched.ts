@@ -16,7 +16,7 @@ import { findCluster } from '@/lib/services/core/clusters/find';
 import type { JobItem } from './job-items';
 import type { JobRecord, Touched } from './job-store';
 
-/** Which subtrees a job touches, and the rights that it needs there: to be asked for, to be seen, and for each znode as it runs. */
+/** The subtrees that a job touches, and the permissions needed to request it, to see it, and to run each item. */
 
 type Needed = Touched & { readonly rights: readonly Right[] };
 type Planned = Exclude<JobRequest, { kind: 'restore' }>;
@@ -28,21 +28,21 @@ const rightFor: Readonly<Record<JobOp, Right>> = {
   delete: 'delete',
 };
 
-/** One change of one znode is a job only so that it can wait for approval. It needs no more than if it were made at once. */
+/** A single change is only a job so that it can wait for approval. It needs the same permissions as a direct change. */
 const isSingle = (kind: JobKind): boolean => kind === 'change';
 
-/** What a kind of job needs wherever it changes something. Who may delete, or set ACLs, may do so with subtrees too. */
+/** The permission that a kind of job needs for its changes. `delete` and `acl` also cover whole subtrees. */
 const rightOfKind = (kind: JobKind): Right =>
   kind === 'deleteTree' ? 'delete' : kind === 'aclTree' ? 'acl' : 'jobs';
 
 const copied = (paths: readonly string[], to: string, into: boolean): string[] =>
   topmost(paths).map((path) => (into ? joinPath(to, nodeName(path)) : to));
 
-/** What a client did tells where it was at work. */
+/** Filtering by session or client reveals which znodes that client used. */
 const clientsRight = ({ session, client }: Planned & { kind: 'undoChanges' }): readonly Right[] =>
   session === undefined && client === undefined ? [] : ['clients'];
 
-/** What is in a file is only known later: see `requireItems`. */
+/** The content of a file is only known later, and is checked by `requireItems`. */
 function neededBy({ id }: ClusterSettings, request: Planned): Needed[] {
   switch (request.kind) {
     case 'deleteTree':
@@ -74,13 +74,13 @@ function neededBy({ id }: ClusterSettings, request: Planned): Needed[] {
       return [{ cluster: id, paths: [request.path], rights: ['jobs'] }];
     case 'change': {
       const { op, path } = request.change;
-      // What undoes a change is known with its plan.
+      // The operation of an undo is only known after planning.
       return [{ cluster: id, paths: [path], rights: [op === 'undo' ? 'read' : rightFor[op]] }];
     }
   }
 }
 
-/** Refuses a job before anything is read for it. Returns what it touches. */
+/** Checks the permissions for a request before anything is read. Returns the subtrees that it touches. */
 export function requireRequest(cluster: ClusterSettings, request: Planned): Touched[] {
   const needed = neededBy(cluster, request);
   for (const { cluster: id, paths, rights } of needed)
@@ -93,7 +93,7 @@ type Job = Pick<JobRecord, 'cluster' | 'path' | 'kind'> & {
   readonly facts: Pick<JobRecord['facts'], 'copy' | 'touched'>;
 };
 
-/** Of a job that was planned while nobody had to log in, the nearest znode above all that it touches. */
+/** Returns the subtrees of a job. For one planned while login was disabled, only their common ancestor is known. */
 export function touchedBy({ cluster, path, kind, facts }: Job): readonly Touched[] {
   const { touched, copy } = facts;
   if (touched !== undefined) return touched;
@@ -105,7 +105,7 @@ export function touchedBy({ cluster, path, kind, facts }: Job): readonly Touched
   ];
 }
 
-/** Whether somebody has a right for all that the job touches. */
+/** Whether the caller has a permission for everything that the job touches. */
 export const hasRightFor = (job: Job, right: Right): boolean =>
   touchedBy(job).every(({ cluster, paths }) => {
     const reach = currentReach(cluster);
@@ -113,10 +113,10 @@ export const hasRightFor = (job: Job, right: Right): boolean =>
     return reach.hasAll(right) || paths.every((path) => has(right, path));
   });
 
-/** Whether whoever asks may read all that the job touches. For others there is no such job. */
+/** Whether the caller may read everything that the job touches. It is hidden from other users. */
 export const seesJob = (job: Job): boolean => !needsLogin() || hasRightFor(job, 'read');
 
-/** Refuses to run, stop or undo a job to somebody who has no right to it where it changes something. */
+/** Throws unless the caller may run, stop or undo the job in every subtree that it changes. */
 export function requireJobs(job: Job, right = rightOfKind(job.kind)): void {
   if (!needsLogin() || isSingle(job.kind)) return;
   for (const { cluster, paths, isSource } of touchedBy(job))
@@ -128,7 +128,7 @@ function isMasked(id: string, path: string): boolean {
   return cluster !== undefined && isKnownMasked(cluster, path);
 }
 
-/** Refuses what is done with single znodes: when it is planned, and again when its turn comes. */
+/** Checks the permissions for single items. Called when they are planned, and again when they run. */
 export function requireItems(
   items: readonly Pick<JobItem, 'cluster' | 'op' | 'path' | 'args'>[],
   actor: Actor | null,
@@ -138,7 +138,7 @@ export function requireItems(
   if (actor !== null && !isStillValid(actor))
     throw new ApiError(
       'FORBIDDEN',
-      `The account of ${actor.name ?? 'who started this'} was removed, or has ended.`,
+      `The account of ${actor.name ?? 'the requester'} was removed, or has expired.`,
     );
   const known = new Map<string, Reach>();
   const reachAt = (cluster: string): Reach => {
@@ -148,7 +148,7 @@ export function requireItems(
   };
   const requireAt = (cluster: string, right: Right, path: string): void => {
     if (reachAt(cluster).at(right, path)) return;
-    const message = `No role of yours has the right "${right}" for ${path}.`;
+    const message = `You don't have the "${right}" permission for ${path}.`;
     throw new ApiError('FORBIDDEN', message, { right, cluster });
   };
   for (const { cluster, op, path, args } of items) {
@@ -164,5 +164,5 @@ export function requireItems(
   }
 }
 
-/** Nobody's rights. */
+/** An actor without permissions. */
 const stranger: Actor = { address: null, name: null, reason: null, person: null };

@@ -9,13 +9,13 @@ import { aclLoss, valueLoss } from './losses';
 import { zxidsOf, type Planned, type PlanBuilder } from './plan';
 
 /**
- * Deletes as a walk finds them, parents first. What turns out to stay keeps all above it: their deletes are taken out again. What
- * is known of a znode hangs on its place in the walk, and goes with it.
+ * Plans deletes in walk order, parents first. If a znode turns out to stay, the deletes of its ancestors are removed
+ * again. The state of a znode is keyed weakly by its position in the walk, and is freed with it.
  */
 
 interface Found {
   readonly acl: readonly Acl[] | null;
-  /** Null once it stays. */
+  /** Null once the znode is known to stay. */
   planned: Planned | null;
   /** Whether undo cannot restore it. */
   readonly isLost: boolean;
@@ -30,7 +30,7 @@ export class TreeDeletes {
     private readonly plan: PlanBuilder,
   ) {}
 
-  /** Plans to delete a znode, whose ACL was asked for. */
+  /** Plans to delete a znode. The walk must have read its ACL. */
   async add({ path, place, stat, acl }: Walked): Promise<void> {
     const { cluster, acls, plan } = this;
     if (stat === null) return this.keep(place);
@@ -40,7 +40,7 @@ export class TreeDeletes {
     if (!isAllowed) plan.refuse(path);
     const args = { version: stat.version, aversion: stat.aversion, ...zxidsOf(stat) };
     const planned = plan.addFound({ cluster: cluster.id, op: 'delete', path, args }, -stat.dataLength);
-    // The session of an ephemeral creates it again, and nobody else can.
+    // Only its own session can create an ephemeral again, so it is not counted as a loss.
     const loss = isEphemeral(stat.ephemeralOwner) ? null : await this.lossOf(path, stat, acl);
     if (loss !== null) plan.lose(path, loss);
     this.found.set(place, { acl, planned, isLost: loss !== null });
@@ -51,11 +51,11 @@ export class TreeDeletes {
     return loss === null && !(await this.acls.mayRead(path, acl)) ? 'unreadable' : loss;
   }
 
-  /** Leaves a znode where it is, and so all above it. The plan names those that it would have deleted. */
+  /** Keeps a znode, and therefore its ancestors. The plan lists those that it would have deleted. */
   keep(place: Place): void {
     for (let at = place.above; at !== null; at = at.above) {
       const found = this.found.get(at);
-      // Above one that stays, all stay already.
+      // The ancestors of a kept znode are already kept.
       if (found?.planned === null) return;
       if (found === undefined) continue;
       this.plan.leaveOut(found.planned, found.isLost);

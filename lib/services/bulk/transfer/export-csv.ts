@@ -7,10 +7,9 @@ import { cellsOf } from '@/lib/data/imports/csv-values';
 import type { ExportRun } from './exports';
 
 /**
- * Subtrees as a table for spreadsheets, which `formats/csv.ts` reads back. The column `note` says `part 1`, `part 2`, … where a value
- * takes several rows, `ephemeral`, `container` or `ttl 5000` where a znode is not plainly persistent, `unread` where it could not be
- * read, and `end` in the last row. The last column's title names the
- * znode that was exported.
+ * Exports subtrees as CSV, which `formats/csv.ts` reads back. The `note` column has `part 1`, `part 2`, … for a value
+ * in several rows; `ephemeral`, `container` or `ttl 5000` for these kinds; `unread` for an unreadable znode; and `end`
+ * in the last row. The title of the last column names the exported root.
  */
 const columns = ['path', 'value', 'bytes', 'version', 'modified', 'note'];
 
@@ -25,7 +24,6 @@ function kindNote(stat: Row['stat']): string {
   return kind.kind === 'ttl' ? `ttl ${kind.ttlMs}` : kind.kind;
 }
 
-/** The rows of one znode. */
 export function csvRows({ path, stat, data, readable }: Row): string {
   if (!readable) return csvLine([path, '', '', '', '', 'unread', '']);
   const cells = cellsOf(data);
@@ -39,7 +37,7 @@ export function csvRows({ path, stat, data, readable }: Row): string {
     .join('');
 }
 
-/** Emits the file in parts, as fast as it is taken. */
+/** Emits the file in parts, with backpressure. */
 export async function exportCsv(run: ExportRun, emit: (text: string) => Promise<void>): Promise<void> {
   await emit(csvHead(nearest(run.roots)));
   for await (const found of run.nodes({ data: true })) {

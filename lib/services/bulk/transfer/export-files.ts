@@ -9,17 +9,17 @@ import type { Walked } from '@/lib/data/subtree/walk';
 import type { ExportRun } from './exports';
 
 /**
- * Subtrees as a zip of files, such as a configuration set for Solr: a znode with children is a folder, and its own value is a file
- * `.znode` in it. Ephemerals are left out, since they belong to their sessions.
+ * Exports subtrees as a zip, such as a Solr configuration set. A znode with children becomes a folder, with its own
+ * value in the file `.znode`. Ephemerals are skipped, because they belong to their sessions.
  */
 
-/** What every program reads: more of either needs a later form of the format. */
+/** Larger archives need ZIP64, which not every program reads. */
 const filesMax = 65_535;
 const bytesMax = 0xffff_ffff;
 
 /**
- * A leaf without a value is an empty folder. Folders are deflated too: Java refuses what is stored and has its size behind it, as
- * everything has that is written as a stream.
+ * A leaf without a value becomes an empty folder. Folders are deflated too, because Java rejects uncompressed entries
+ * whose size follows their data, as it does in every streamed zip.
  */
 function addTo(zip: Zip, name: string, { stat, data }: Walked): number {
   const isFolder = (stat?.numChildren ?? 0) > 0 || data === null;

@@ -11,11 +11,11 @@ import { exportCsv } from './export-csv';
 import { exportFiles } from './export-files';
 import type { ExportRun } from './exports';
 
-/** Subtrees as a file, in parts, as fast as it is taken. */
+/** Emits one part of an export file, with backpressure. */
 
 export type Emit = (part: string | Uint8Array) => Promise<void>;
 
-/** A backup that could not be finished says why in its last line; the failure is thrown after it. */
+/** If the backup fails, writes the reason in its last line and then throws the error. */
 async function exportBackup(run: ExportRun, emit: Emit): Promise<void> {
   const cut: unknown[] = [];
   const source = {
@@ -32,7 +32,7 @@ async function exportBackup(run: ExportRun, emit: Emit): Promise<void> {
   if (cut.length > 0) throw cut[0];
 }
 
-/** An import that deletes what the file does not have needs to know what it could not have. */
+/** An import with `prune` needs to know which znodes the export could not read. */
 const unreadableNamedMax = 1_000;
 
 function jsonLine({ path, stat, data, acl }: Walked, root: string): string {
@@ -45,7 +45,7 @@ function jsonLine({ path, stat, data, acl }: Walked, root: string): string {
   return `${JSON.stringify(node)}\n`;
 }
 
-/** Version 1 of the backup's format, for programs that read it: plain JSON lines. */
+/** Writes version 1 of the backup format, plain JSON lines, for programs that depend on it. */
 async function exportLines(run: ExportRun, emit: Emit): Promise<void> {
   const root = nearest(run.roots);
   const head = {

@@ -12,17 +12,14 @@ import { Runner } from '@/lib/services/core/running/runner';
 import { ValueGate } from '@/lib/services/core/redaction/gate';
 import { Revealed } from '@/lib/services/core/redaction/revealed';
 
-/**
- * Exports under way, and how the last ones ended. A browser shows no reason for a download that broke off, so the page that
- * began it asks here.
- */
+/** Tracks running and recent exports. Browsers do not show why a download failed, so the page polls for the reason. */
 
 const stopped: PartFault = { code: 'STOPPED', message: 'It was stopped in the console.' };
 const left: PartFault = { code: 'LEFT', message: 'The browser ended the download.' };
 
 export class ExportRun extends Run {
   protected readonly failed = { event: 'exportFailed', message: 'an export failed' };
-  /** Until then it waits for its file to be fetched. */
+  /** False until the browser starts the download. */
   private isFetched = false;
   private told = { nodes: 0, unread: 0, bytes: 0 };
   private gone = (): boolean => false;
@@ -48,12 +45,12 @@ export class ExportRun extends Run {
     return this.isFetched && this.state === 'running';
   }
 
-  /** Shown at once, though the file ends between two batches. */
+  /** The state changes at once, although the file only ends after the current batch. */
   override stop(): void {
     if (this.state === 'running') this.end('stopped', stopped);
   }
 
-  /** Follows the writing of the file. A browser may fetch it again, unless it was stopped in the console. */
+  /** Tracks the writing of the file. A browser may download it again, unless it was stopped in the console. */
   async write(gone: () => boolean, work: () => Promise<void>): Promise<void> {
     if (this.error === stopped) throw new ApiError('BAD_REQUEST', stopped.message);
     this.isFetched = true;
@@ -62,11 +59,11 @@ export class ExportRun extends Run {
     await this.follow(work);
   }
 
-  /** The subtrees as they are read, without the members' own znodes. Throws once nobody wants them any more. */
+  /** Yields the znodes, without system znodes. Throws if the export is stopped or the browser disconnects. */
   async *nodes(wants: Pick<WalkWants, 'acl' | 'data'>): AsyncGenerator<readonly Walked[]> {
     const isUnwanted = (): boolean => !this.isRunning || this.gone();
     const revealed = new Revealed();
-    // The tree of a system is of no use without its credentials.
+    // A system's tree is useless without its credentials.
     const gate = new ValueGate(this.cluster, { reveals: 'systems', onRevealed: revealed.add });
     try {
       for await (const nodes of walkTree(treeReader(this.cluster, isUnwanted), this.roots, {
@@ -92,16 +89,16 @@ export class ExportRun extends Run {
   }
 }
 
-const runs = new Runner<ExportRun>('exports', 200, 'This export is not known any more.');
+const runs = new Runner<ExportRun>('exports', 200, 'This export no longer exists.');
 
-/** One that waits for its file to be fetched. */
+/** Registers an export that waits for its download to start. */
 export function announceExport(cluster: ClusterSettings, seen: SeenRoots): ExportRun {
   return runs.keep(new ExportRun(cluster, seen));
 }
 
 export const findExport = (cluster: ClusterSettings, id: string): ExportRun => runs.find(cluster, id);
 
-/** The one that was announced for this file, or a new one: a browser may fetch an address long after. */
+/** Returns the export that was announced for this file, or a new one: a browser may request the URL much later. */
 export function exportFor(cluster: ClusterSettings, seen: SeenRoots, id: string | undefined): ExportRun {
   const announced = id === undefined ? undefined : runs.known(cluster, id);
   const isSame = announced?.roots.join('\n') === seen.roots.join('\n');

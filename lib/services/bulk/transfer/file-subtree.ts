@@ -1,7 +1,10 @@
 import { importFault, type ImportNode } from '@/lib/data/imports/imported';
 import { isBelow } from '@/lib/data/subtree/roots';
 
-/** The part of a file that an import takes. Its paths begin below the subtree's root, and are empty for that root. */
+/**
+ * Selects the part of a file to import. The resulting paths are relative to the subtree's root, which has an empty
+ * path.
+ */
 export class FileSubtree {
   /** @param root A path below the file's root; `/` for the whole file. */
   constructor(private readonly root: string) {}
@@ -12,13 +15,13 @@ export class FileSubtree {
     return path === root || isBelow(path, root) ? path.slice(root.length) : null;
   }
 
-  /** The entry with its new path, or nothing if it is outside. */
+  /** Returns the entry with its new path, or nothing if it is outside the subtree. */
   take<Entry extends Pick<ImportNode, 'path'>>(entry: Entry): Entry[] {
     const path = this.pathOf(entry.path);
     return path === null ? [] : [path === entry.path ? entry : { ...entry, path }];
   }
 
-  /** For paths that mean a znode with all below it. One above the subtree covers the whole subtree. */
+  /** Maps paths that represent whole subtrees. An ancestor of the root covers everything. */
   takeTrees(paths: readonly string[]): string[] {
     return paths.flatMap((path) => this.pathOf(path) ?? (isBelow(this.root, path) ? '' : []));
   }

@@ -12,25 +12,25 @@ import { FileSubtree } from './file-subtree';
 import { Staging } from './staging';
 import { diskFull, isDiskFull, uploads } from './uploads';
 
-/** A file that is to be imported, read whole before anything is planned: its last line may say that it is worth nothing. */
+/** Reads a whole import file before anything is planned, because its last line may show that it is invalid. */
 
-/** Znodes staged between two looks at whether somebody waits. */
+/** The number of znodes to stage before offering to yield to the event loop. */
 const stagedAtOnce = 100;
 
 export type { ImportFile };
 
 export interface StageOptions extends ParseOptions {
-  /** Only this znode of the file, with all below it. */
+  /** Imports only this subtree of the file. */
   readonly subtree?: string | undefined;
 }
 
 export interface StagedImport {
   readonly staging: Staging;
-  /** What the file wants deleted. */
+  /** The paths that the file asks to delete. */
   readonly deletes: readonly string[];
-  /** What the file has and nobody wants as a znode. */
+  /** Entries of the file that are skipped. */
   readonly left: readonly { readonly path: string; readonly why: LeftWhy }[];
-  /** Whether it has no ACLs at all, as files of other programs. */
+  /** Whether the file has no ACLs at all, like most files of other programs. */
   readonly lacksAcls: boolean;
 }
 
@@ -66,7 +66,7 @@ async function stage(
   return found;
 }
 
-/** Refusals name the file. What was staged is gone afterwards. */
+/** Stages a file, runs `work`, and deletes the staged data. Import errors name the file. */
 export async function withStaged<Result>(
   file: ImportFile,
   options: StageOptions,

@@ -13,25 +13,25 @@ import type { Db } from '@/lib/services/core/databases/db';
 import { storedAcl, storedNodeKind } from '@/lib/services/core/databases/stored-values';
 
 /**
- * The znodes of a file that is imported, on disk while they are planned: parents first, siblings by name, and whether the file
- * has a path. Any number of them takes the same memory.
+ * Holds the znodes of an import on disk during planning, in constant memory. Returns them parents first, with siblings
+ * sorted by name.
  */
 
-/** Znodes read at a time, and the bytes of their values, though one always comes. */
+/** The limits of a page: znodes, and bytes of their values. A page always has at least one znode. */
 const pageNodes = 64;
 const pageBytes = 16 * 1_048_576;
 const pathsPage = 1_000;
 
-/** A file that is never read again after a crash needs no care. */
+/** The file is never read after a crash, so it needs no durability. */
 const pragmas = `PRAGMA journal_mode = OFF; PRAGMA synchronous = OFF; PRAGMA locking_mode = EXCLUSIVE;
   PRAGMA cache_size = -32000; PRAGMA temp_store = FILE;`;
 const schema = `CREATE TABLE nodes (key TEXT PRIMARY KEY, line INTEGER, data BLOB, acl TEXT, more TEXT);
   CREATE TABLE unread (key TEXT PRIMARY KEY) WITHOUT ROWID;`;
 
-/** By these a path comes right before all that is below it: no name has a character as low. */
+/** These keys sort a path directly before its descendants, because no name contains such a low character. */
 const keyOf = (at: string): string => at.replaceAll('/', '\u0001');
 const pathOf = (key: string): string => key.replaceAll('\u0001', '/');
-/** Above the keys of all that is below a path. */
+/** An upper bound for the keys of a path's descendants. */
 const endOf = (at: string): string => `${keyOf(at)}\u0002`;
 
 const storedDetails = z.looseObject({
@@ -65,7 +65,7 @@ export class Staging {
   private readonly names;
   private hasUnread = false;
   count = 0;
-  /** False where the file does not name all that it could not read. */
+  /** False if the file does not list all of its unreadable paths. */
   isUnreadKnown = true;
 
   constructor(private readonly file: string) {
@@ -85,7 +85,7 @@ export class Staging {
         this.insert.run(keyOf(at), line, data, acl === null ? null : JSON.stringify(acl), rest);
       } catch (error) {
         if (String((error as { code?: unknown }).code).startsWith('SQLITE_CONSTRAINT'))
-          throw importFault(`${JSON.stringify(at.slice(0, 200))} is there twice`, line ?? undefined);
+          throw importFault(`${JSON.stringify(at.slice(0, 200))} appears twice`, line ?? undefined);
         throw error;
       }
       this.count += 1;
@@ -98,12 +98,12 @@ export class Staging {
     this.hasUnread ||= paths.length > 0;
   }
 
-  /** Whether the file has a znode, or one below it. */
+  /** Whether the file has a znode or one of its descendants. */
   has(at: string): boolean {
     return this.holds.get(keyOf(at), endOf(at)) !== undefined;
   }
 
-  /** Whether the export could not read a znode, or one above it. */
+  /** Whether the export could not read a znode or one of its ancestors. */
   isUnread(at: string): boolean {
     if (!this.hasUnread) return false;
     for (let above = at; above !== '/' && above !== ''; above = parentPath(above))

@@ -14,29 +14,29 @@ import type { ImportFile } from '@/lib/data/imports/file-parts';
 import { parseOne, requireParsed, type Result } from '@/lib/services/core/parser-pool/parse';
 
 /**
- * Files on their way into an import, in `<data>/console/uploads`. They come in parts of any size, each written as it arrives, and
- * go when they are no longer wanted, an hour after they were last used, and when the console starts.
+ * Uploaded files, stored in `<data>/console/uploads`. They arrive in parts of any size, which are streamed to disk. A
+ * file is deleted on request, an hour after its last use, or when the console starts.
  */
 
 const keptMs = 3_600_000;
-/** Left free for the console's databases: it changes nothing that its history cannot keep. */
+/** Left free for the console's databases, because the console makes no change that it cannot record. */
 const reservedBytes = 64 * 1_048_576;
-/** How much is written before free space is looked at again. */
+/** How much is written between two checks of the free space. */
 const lookedAfterBytes = 16 * 1_048_576;
 
-/** Znodes may hold secrets. */
+/** Creates a folder that only its owner can read, because znodes may hold secrets. */
 export function makePrivate(folder: string): void {
   mkdirSync(folder, { recursive: true, mode: 0o700 });
 }
 
 interface Upload {
   readonly cluster: string;
-  /** Nobody else may use it or learn of it. */
+  /** The upload is hidden from everybody else. */
   readonly owner: string;
   readonly file: string;
   bytes: number;
   root: string | null;
-  /** The part under way: one that is sent again may come before the first was given up. */
+  /** The part that is being written. A retry may arrive before the first attempt has failed. */
   writing: Promise<unknown>;
   timer: NodeJS.Timeout;
 }
@@ -58,7 +58,7 @@ class Uploads {
     return id;
   }
 
-  /** Found is used: it is kept for another hour. */
+  /** Finds an upload, and keeps it for another hour. */
   find({ id: cluster }: ClusterSettings, id: string): Upload {
     const upload = this.all.get(id);
     if (upload?.cluster !== cluster || upload.owner !== askerKey()) {
@@ -75,7 +75,7 @@ class Uploads {
     clearTimeout(upload.timer);
     this.all.delete(id);
     await rm(upload.file, { force: true });
-    // A part that was about to be written may have made the file again.
+    // A pending write may create the file again.
     void upload.writing.then(() => rm(upload.file, { force: true })).catch(() => undefined);
   }
 
@@ -90,7 +90,7 @@ class Uploads {
   }
 }
 
-/** Also where the console starts, so that nothing stays of what an earlier one left. */
+/** Also called at startup, to delete what an earlier process left. */
 export function uploads(): Uploads {
   return processSingleton('uploads', () => {
     const { settings, onStop } = consoleHost();
@@ -108,7 +108,7 @@ export function diskFull(cause?: unknown): ApiError {
   return new ApiError('DISK_FULL', `There is no space left for the file in ${dataDir}.`, {}, { cause });
 }
 
-/** Whether a failure means that the disk, or the share of it that the console may have, is full. */
+/** Whether an error means that the disk is full, or the console's disk quota is used up. */
 export function isDiskFull(error: unknown): boolean {
   const { code } = (error ?? {}) as { code?: unknown };
   return code === 'ENOSPC' || code === 'EDQUOT' || code === 'SQLITE_FULL';
@@ -132,7 +132,7 @@ async function write(upload: Upload, at: number, body: AsyncIterable<Uint8Array>
   if (at > upload.bytes) {
     throw new ApiError('BAD_REQUEST', `The part begins at ${at}, and the file has ${upload.bytes} bytes.`);
   }
-  // What follows is written anew. Where that fails, the next part must not begin behind it.
+  // Everything from `at` on is overwritten. If that fails, the next part must not start later.
   upload.bytes = at;
   const out = createWriteStream(file, at === 0 ? { flags: 'w' } : { flags: 'r+', start: at });
   try {
@@ -142,19 +142,14 @@ async function write(upload: Upload, at: number, body: AsyncIterable<Uint8Array>
     if (isDiskFull(error)) throw diskFull(error);
     const isOurs = typeof (error as NodeJS.ErrnoException).syscall === 'string';
     if (isOurs) throw error;
-    throw new ApiError(
-      'BAD_REQUEST',
-      'The file did not arrive to its end; send the part again.',
-      {},
-      { cause: error },
-    );
+    throw new ApiError('BAD_REQUEST', 'The upload was cut off; send the part again.', {}, { cause: error });
   }
   upload.bytes = at + out.bytesWritten;
   await truncate(file, upload.bytes);
   if (at === 0) upload.root = (await fileHead(file)).root;
 }
 
-/** Where the znodes of a file came from, and whether it is a plan. */
+/** Returns the root path of a file, and whether it is a plan. */
 export async function fileHead(file: ImportFile): Promise<Result<'fileHead'>> {
   return requireParsed(await parseOne('fileHead', null, file), 'the first line of the file');
 }
@@ -163,7 +158,7 @@ function viewOf(id: string, { bytes, root }: Upload): UploadView {
   return { id, bytes, root };
 }
 
-/** Writes a part of a file from the byte `at` on; the first of a new file where there is no id. */
+/** Writes a part of a file at the offset `at`. Without an id, starts a new file. */
 export async function writePart(
   cluster: ClusterSettings,
   body: AsyncIterable<Uint8Array>,
@@ -192,7 +187,6 @@ export async function dropUpload(cluster: ClusterSettings, id: string): Promise<
   await uploads().drop(id);
 }
 
-/** The path of an uploaded file. */
 export function uploadedFile(cluster: ClusterSettings, id: string): string {
   return uploads().find(cluster, id).file;
 }

@@ -16,7 +16,7 @@ import { Delivery } from './delivery';
 import type { Condition } from './rounds';
 import { receiversOf, settleTold } from './told';
 
-/** Sends the problems of the clusters to the configured targets. It uses the last readings and asks no member. */
+/** Sends the problems of the clusters to the configured targets. It uses cached readings, and queries no member. */
 
 const everyMs = 10_000;
 
@@ -41,7 +41,7 @@ class Watch {
     for (const delivery of this.deliveries) void delivery.look(conditions, now, isSilenced);
   }
 
-  /** None where they cannot be read: an alert too many does less harm than none. */
+  /** Returns none if they cannot be read, because an extra alert is better than a missing one. */
   private silencesNow(now: number): (Silence & { readonly cluster: string })[] {
     try {
       return this.clusters.flatMap(({ id }) => silencesOf(id, now).map((one) => ({ ...one, cluster: id })));
@@ -58,7 +58,7 @@ class Watch {
 
 export const sendsAlerts = (): boolean => consoleHost().settings.alerts.length > 0;
 
-/** Starts once; without targets there is nothing to do. */
+/** Starts alerting once, if targets are configured. */
 export function startAlerts(): void {
   const { settings, onStop } = consoleHost();
   if (!sendsAlerts()) return;
@@ -69,14 +69,14 @@ export function startAlerts(): void {
   });
 }
 
-/** The silences of a cluster that have not ended. */
+/** Returns the active silences of a cluster. */
 function silencesOf(cluster: string, now = clock.now()): Silence[] {
   return journalDatabase()
     .prepare("SELECT kind, nullif(member, '') AS member, until FROM silences WHERE cluster = ? AND until > ?")
     .all(cluster, now) as Silence[];
 }
 
-/** The silence of a check has its name. */
+/** The silence of a check reveals the check's name. */
 function seesSilence(cluster: ClusterSettings, { kind, member }: Silence): boolean {
   if (kind !== 'check') return true;
   const viewer = currentViewer(cluster.id);
@@ -87,7 +87,7 @@ function seesSilence(cluster: ClusterSettings, { kind, member }: Silence): boole
 export const seenSilences = (cluster: ClusterSettings): Silence[] =>
   silencesOf(cluster.id).filter((one) => seesSilence(cluster, one));
 
-/** Until a time; one in the past ends it. */
+/** Silences an alert until a time. A time in the past ends the silence. */
 export function silence(cluster: ClusterSettings, wanted: Silence): Silence[] {
   const { kind, member, until } = wanted;
   if (!seesSilence(cluster, wanted))

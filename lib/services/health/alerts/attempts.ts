@@ -1,6 +1,6 @@
 import { type Notice } from './rounds';
 
-/** When to send again what was not taken: less and less often, but at once where there is news. Pure. */
+/** Retries failed deliveries with exponential backoff, or at once if there is a new notice. Pure. */
 
 const firstAfterMs = 10_000;
 const afterMaxMs = 10 * 60_000;

@@ -6,16 +6,16 @@ import { problemsOf } from '../diagnosis/diagnosis';
 import type { Condition } from './rounds';
 import { nextStepOf, sentenceOf } from './sentences';
 
-/** What else people should hear of, by name: each is asked for its conditions of a cluster. */
+/** Additional sources of alerts, by name. Each returns its conditions for a cluster. */
 export const moreConditions = () =>
   processSingleton('moreConditions', () => new Map<string, (cluster: ClusterSettings) => Condition[]>());
 
-/** All that alerts tell of a cluster. */
+/** Returns all alert conditions of a cluster. */
 export function alertedOf(cluster: ClusterSettings): Condition[] {
   return [...conditionsOf(cluster), ...[...moreConditions().values()].flatMap((of) => of(cluster))];
 }
 
-/** The problems of a cluster as alerts tell them. */
+/** Returns the problems of a cluster as alert conditions. */
 export function conditionsOf(cluster: ClusterSettings, viewer?: Viewer): Condition[] {
   return problemsOf(cluster, viewer).map((problem) => ({
     cluster: cluster.id,

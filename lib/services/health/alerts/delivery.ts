@@ -8,9 +8,9 @@ import { AlertRounds, type Condition, type Notice } from './rounds';
 import { send } from './send';
 import { keepTold, type Receiver, receiversOf, toldTo } from './told';
 
-/** Sends news to one target until it takes them. Of an e-mail's recipients, each takes or refuses them by itself. */
+/** Sends notices to one target until it accepts them. Each recipient of an e-mail is tracked separately. */
 
-/** In one message; others follow in the next. */
+/** The limit for one message. The rest follow in the next. */
 const noticesMax = 100;
 
 interface Part {
@@ -43,7 +43,7 @@ export class Delivery {
     }));
   }
 
-  /** Resolves when the target answered. */
+  /** Updates the alert state and sends what is due. Resolves when the target has answered. */
   async look(
     conditions: readonly Condition[],
     now: number,
@@ -63,7 +63,7 @@ export class Delivery {
     }
   }
 
-  /** Recipients who lack the same notices share a message. */
+  /** Recipients with the same pending notices share a message. */
   private messages(now: number): Message[] {
     const messages = new Map<string, Message>();
     for (const part of this.parts) {

@@ -3,7 +3,7 @@ import nodemailer from 'nodemailer';
 import { systemAuthorities } from '@/lib/client/authorities';
 import type { AlertTarget } from '@/lib/config/alert-targets';
 
-/** Sends an e-mail to some of a target's recipients. All are named in it, so that people see who else knows. */
+/** Sends an e-mail to some of a target's recipients. The header lists all of them, so that people see who else knows. */
 
 export type MailTarget = Extract<AlertTarget, { type: 'email' }>;
 
@@ -12,7 +12,7 @@ export interface Mail {
   readonly text: string;
 }
 
-/** A recipient that the server refused, while it took the mail for others. */
+/** A recipient that the server rejected, while it accepted others. */
 export interface Refused {
   readonly recipient: string;
   readonly reason: string;
@@ -20,7 +20,7 @@ export interface Refused {
 
 const subjectMax = 200;
 
-/** Resolves with those refused; throws where the server took it for nobody. */
+/** Returns the rejected recipients. Throws if the server accepted none. */
 export async function sendMail(
   target: MailTarget,
   recipients: readonly string[],
@@ -30,7 +30,7 @@ export async function sendMail(
   const { smtp, username, password, from, to, requireTls } = target;
   const { hostname, port, protocol } = new URL(smtp);
   const transport = nodemailer.createTransport({
-    // An IPv6 address has brackets in a URL only.
+    // An IPv6 address has brackets only in a URL.
     host: hostname.replace(/^\[|\]$/g, ''),
     port: port === '' ? undefined : Number(port),
     secure: protocol === 'smtps:',

@@ -1,12 +1,11 @@
 import { subjectOf } from '@/lib/api/problem-kinds';
 import type { Problem } from '@/lib/api/problems';
 
-/** Which problems are news for one target: each is told once, and once more when it is over. Pure. */
+/** The alert state of one target: each problem is sent once when it fires, and once when it is resolved. Pure. */
 
 export type Condition = Pick<Problem, 'tone' | 'member' | 'check' | 'since'> & {
   readonly cluster: string;
   readonly kind: string;
-  /** A sentence. */
   readonly text: string;
 };
 
@@ -19,7 +18,7 @@ interface Known {
   readonly condition: Condition;
   readonly firstAt: number;
   readonly lastAt: number;
-  /** It lasted long enough. From then on it is told, even if it ends before the target takes it. */
+  /** It has lasted long enough to fire. From then on it is sent, even if it ends before the target accepts it. */
   readonly isDue: boolean;
   readonly isTold: boolean;
   readonly isOver: boolean;
@@ -27,7 +26,7 @@ interface Known {
 
 /** A problem that ends within this time sends no alert. */
 const firesAfterMs = 30_000;
-/** A problem is over when it was absent for this time. */
+/** A problem is resolved after it has been absent for this time. */
 const endsAfterMs = 60_000;
 
 const keyOf = (condition: Condition): string =>
@@ -36,13 +35,13 @@ const keyOf = (condition: Condition): string =>
 export class AlertRounds {
   private readonly known = new Map<string, Known>();
 
-  /** `told` are the problems that the target took before the console restarted. */
+  /** `sent` are the problems that the target accepted before the console restarted. */
   constructor(told: readonly Condition[], now: number) {
     const state = { firstAt: now, lastAt: now, isDue: true, isTold: true, isOver: false };
     for (const condition of told) this.known.set(keyOf(condition), { condition, ...state });
   }
 
-  /** Takes what holds now. A condition that is held back becomes due when that ends. */
+  /** Updates the state from the current conditions. A condition that is held back becomes due when the hold ends. */
   look(conditions: readonly Condition[], now: number, isHeldBack: (condition: Condition) => boolean): void {
     for (const condition of conditions) {
       const key = keyOf(condition);
@@ -63,7 +62,7 @@ export class AlertRounds {
     }
   }
 
-  /** What the target should get and has not taken yet. */
+  /** Returns the notices that the target has not accepted yet. */
   waiting(): Notice[] {
     return [...this.known.values()].flatMap(({ condition, isDue, isTold, isOver }): Notice[] => [
       ...(isDue && !isTold ? [{ status: 'firing' as const, condition }] : []),
@@ -71,7 +70,7 @@ export class AlertRounds {
     ]);
   }
 
-  /** The target took these. */
+  /** Records that the target accepted these notices. */
   took(notices: readonly Notice[]): void {
     for (const { status, condition } of notices) {
       const key = keyOf(condition);
@@ -79,12 +78,12 @@ export class AlertRounds {
       if (one === undefined) continue;
       if (status === 'firing') this.known.set(key, { ...one, isTold: true });
       else if (one.isOver) this.known.delete(key);
-      // It came back while its end was sent: it is news again.
+      // It came back while its resolution was being sent, so it starts over.
       else this.known.set(key, { ...one, firstAt: one.lastAt, isDue: false, isTold: false });
     }
   }
 
-  /** What the target knows of and is not over, to be kept. */
+  /** Returns the conditions that were sent and not yet reported as resolved, for storage. */
   told(): Condition[] {
     return [...this.known.values()].flatMap(({ condition, isTold }) => (isTold ? [condition] : []));
   }

@@ -8,7 +8,7 @@ import type { Notice } from './rounds';
 
 const timeoutMs = 10_000;
 
-/** `label` is the cluster's name for people. */
+/** `label` is the cluster's display name. */
 export interface Addressed extends Notice {
   readonly label: string;
 }
@@ -36,8 +36,8 @@ function bodyFor(type: 'webhook' | 'slack', notices: readonly Addressed[]): unkn
 }
 
 /**
- * Throws where the target did not take them. An e-mail goes to `recipients`, all of the target where none are named, and the
- * server may refuse some of them.
+ * Throws if the target did not accept the notices. An e-mail goes to `recipients`, by default all of the target's.
+ * Returns the recipients that the server rejected.
  */
 export async function send(
   target: AlertTarget,

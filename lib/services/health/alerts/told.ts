@@ -7,17 +7,17 @@ import type { AlertTarget } from '@/lib/config/alert-targets';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
 import type { Condition } from './rounds';
 
-/** What each target took, kept so that a restart neither repeats an alert nor loses one. */
+/** Stores which alerts each target accepted, so that a restart neither repeats nor loses one. */
 
-/** Who takes or refuses alerts: a webhook, or one recipient of an e-mail. */
+/** A webhook, or one recipient of an e-mail. */
 export interface Receiver {
-  /** Names it in the database without showing its address, which may be a secret. */
+  /** The database key. It does not reveal the address, which may be a secret. */
   readonly key: string;
-  /** By which an earlier version knew all recipients of the target together. */
+  /** The key that an earlier release used for all recipients of the target together. */
   readonly formerKey: string;
-  /** As it is configured; null where there is only one receiver. */
+  /** The recipient as configured, or null if the target is not an e-mail. */
   readonly recipient: string | null;
-  /** The mere e-mail address in lower case, by which a refusal names it. */
+  /** The bare e-mail address in lower case, for matching rejections. */
   readonly address: string | null;
 }
 
@@ -57,7 +57,7 @@ export function toldTo(target: string, clusters: readonly string[]): Condition[]
     .map(({ cluster, condition }) => ({ ...parseStored(storedCondition, condition, 'alert'), cluster }));
 }
 
-/** Rows of other clusters stay: their ids may be configured again. */
+/** Rows of other clusters are kept, because their ids may be configured again. */
 export function keepTold(target: string, clusters: readonly string[], told: readonly Condition[]): void {
   const db = journalDatabase();
   db.transaction(() => {
@@ -69,8 +69,8 @@ export function keepTold(target: string, clusters: readonly string[], told: read
 }
 
 /**
- * Gives rows of earlier versions to each receiver: these told all targets at once, and later all recipients of an e-mail. Forgets
- * receivers that are configured no more.
+ * Copies rows of earlier releases to each receiver. These had one state for all targets, and later one for all
+ * recipients of an e-mail. Also deletes the rows of receivers that are no longer configured.
  */
 export function settleTold(receivers: readonly Receiver[]): void {
   const db = journalDatabase();

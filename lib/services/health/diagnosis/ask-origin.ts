@@ -29,15 +29,15 @@ import { treeGrowth, type TreeLook } from './tree-growth';
 import { writerOf, type ConnectionLook } from './writers';
 
 /**
- * Asks members where a problem comes from and who causes it. It shares the costly readings with the pages, takes only those
- * that a page would load by itself, and reads a bounded number of Stats.
+ * Queries members for the path and the client that cause a problem. It shares expensive readings with the pages, makes
+ * only those that a page would load automatically, and reads a bounded number of Stats.
  */
 
-/** Znodes with the most watches, whose Stats are compared. */
+/** The Stats of this many most-watched znodes are compared. */
 const watchedMax = 50;
 const abreast = 32;
 
-/** Null where that would cost members too much. */
+/** Returns the sessions, or null if reading them would be too expensive for the members. */
 export async function sessionsWithin(cluster: ClusterSettings): Promise<SessionReading | null> {
   const figures = clusterProber(cluster)
     .list()
@@ -67,17 +67,17 @@ async function readStats(cluster: ClusterSettings, paths: readonly string[]): Pr
 const pause = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms).unref());
 
 interface Seen {
-  /** Transactions that changed each znode, or its children. */
+  /** The transactions that changed each znode or its children. */
   readonly zxids: ReadonlyMap<string, ReadonlySet<bigint>>;
   readonly looks: readonly ConnectionLook[];
   readonly first: ReadonlyMap<string, Version>;
   readonly last: ReadonlyMap<string, Version>;
 }
 
-/** A writer sends on while members are asked, so some Stats are read meanwhile: so many times at most, so far apart. */
+/** A writer keeps writing while members are queried, so a few Stats are sampled during that time. */
 const glances = { most: 60, znodes: 5, everyMs: 25 };
 
-/** Reads all connections twice, and the Stats of some znodes right before, meanwhile and after each time. */
+/** Reads all connections twice, and the Stats of some znodes before, during and after each reading. */
 async function watchWriters(
   cluster: ClusterSettings,
   paths: readonly string[],
@@ -111,7 +111,7 @@ async function watchWriters(
   const first = await note();
   await look();
   await note();
-  // The readings are shared: sooner, everybody is given the same one again.
+  // Readings are cached, so an earlier request would return the same one.
   await pause(readingEveryMs + 100);
   await note();
   await look();
@@ -182,7 +182,7 @@ async function treeOrigin(cluster: ClusterSettings, problem: Problem): Promise<P
     bytesEach: figure('dataBytes') / figure('znodes'),
   });
   const place = mainSubtree(kind === 'moreData' ? growth.bytes : growth.znodes);
-  // Less than half of the growth explains nothing.
+  // A subtree with less than half of the growth does not explain it.
   if (place === null || place.count < grown / 2) return { place: null, client: null };
   const seen = await watchWriters(cluster, [place.of], ({ pzxid, cversion }) => ({
     zxid: pzxid,
@@ -195,7 +195,7 @@ async function treeOrigin(cluster: ClusterSettings, problem: Problem): Promise<P
   };
 }
 
-/** Who adds to a queue. */
+/** Finds the client that adds to a queue. */
 async function queueOrigin(cluster: ClusterSettings, { origin }: Problem): Promise<ProblemOrigin> {
   const place = origin?.place ?? null;
   if (place === null) return { place: null, client: null };
@@ -207,7 +207,7 @@ async function queueOrigin(cluster: ClusterSettings, { origin }: Problem): Promi
   return { place, client: writerView(cluster, seen, path) };
 }
 
-/** What each session has, counted by the host of its client. */
+/** Sums a count per session by client host. */
 function byHost(reading: SessionReading, countOf: (session: bigint) => number): Map<string, number> {
   const counts = new Map<string, number>();
   for (const [id, { connection }] of reading.sessions) {
@@ -279,7 +279,7 @@ async function watchesOrigin(cluster: ClusterSettings): Promise<ProblemOrigin> {
 
 type Ask = (cluster: ClusterSettings, problem: Problem) => Promise<ProblemOrigin>;
 
-/** The kinds of problems that members can say more about. */
+/** The kinds of problems whose origin members can reveal. */
 export const origins: Readonly<Partial<Record<ProblemKind, Ask>>> = {
   watchStorm: stormOrigin,
   refusesClients: connectionsOrigin,

@@ -24,19 +24,19 @@ import { largeAnswers, type LargeAnswer } from './limits';
 import { heavyNamespace, largeBelow, type LargeBelow, type NamespaceLook } from './heavy-reads';
 
 /**
- * Asks members about their clients while the regular readings hint at one that costs much or fails. The cheap question comes
- * first, and after a minute all are asked less often.
+ * Queries members about their clients while the regular readings suggest an expensive or failing client. The cheap
+ * query runs first, and after 90 seconds all queries run less often.
  */
 
 const everyMs = 4_000;
 const closelyForMs = 90_000;
 const laterEveryMs = 60_000;
-/** What was found is kept so long after the last hint, because one may be missing in between. */
+/** Results are kept for this long after the last hint, because hints can be intermittent. */
 const keptMs = 60_000;
 const looksMax = 8;
-/** What is read below a top-level znode that is so near the limit of an answer. */
+/** A top-level znode is searched if a reply from below it reached this share of the size limit. */
 const nearShare = 0.9;
-/** Large znodes are looked for again after this time. */
+/** The search for large znodes is repeated after this time. */
 const walkEveryMs = 600_000;
 
 const readsQuestion: Question<NamespaceReads> = {
@@ -50,12 +50,12 @@ class ClientWatch {
   private readonly large = new Map<string, LargeBelow>();
   private readonly walkedAt = new Map<string, number>();
   private readonly hinted = new Set<string>();
-  /** When the newest hint came. */
+  /** When the newest hint first appeared. */
   private hintedSince = -Infinity;
   private hintedAt = -Infinity;
   private askedAt = -Infinity;
   private readonly reads: QuietReads;
-  /** By member, the largest answer whose znode was looked for. */
+  /** For each member, the size of the largest reply whose znode was searched for. */
   private readonly explained = new Map<string, number>();
 
   constructor(private readonly cluster: ClusterSettings) {
@@ -84,7 +84,7 @@ class ClientWatch {
     this.reads.begin(() => this.ask(hints));
   }
 
-  /** The session notes each large znode that it sees, so looking is all there is to do. */
+  /** The session records every large znode that it sees, so reading the Stats is enough. */
   findLargest(answers: readonly LargeAnswer[], limit: number): void {
     const fresh = answers.find(({ member, bytes }) => this.explained.get(member) !== bytes);
     if (fresh === undefined || this.reads.isBusy) return;
@@ -105,7 +105,7 @@ class ClientWatch {
 
   private async ask({ heavy, passing, returning }: ClientHints): Promise<void> {
     const read = await Promise.all(heavy.map(({ member }) => this.readNamespaces(member)));
-    // Many small answers are nobody's fault.
+    // Many small replies are not a problem.
     const names = read.filter((name) => name !== null);
     if (names.length + passing.length + returning.length === 0) return;
     await this.readSessions();
@@ -117,7 +117,7 @@ class ClientWatch {
     return member === undefined ? null : (await askMember(this.cluster, member, readsQuestion)).answer;
   }
 
-  /** The top-level znode below which large values or lists are read. */
+  /** Returns the top-level znode below which large values or child lists are read. */
   private async readNamespaces(name: string): Promise<string | null> {
     const at = clock.now();
     const answer = await this.askReads(name);

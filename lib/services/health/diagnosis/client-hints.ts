@@ -2,29 +2,29 @@ import type { ClientCounts, Reading } from '@/lib/services/core/probes/reading';
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
 import { between, type Interval, type Lasting } from '@/lib/services/core/probes/intervals';
 
-/** What the regular readings hint at: a client that costs a member much, or that cannot keep its connection. Pure. */
+/** Finds signs in the regular readings of a client that is expensive or cannot keep its connection. Pure. */
 
 export interface Hint extends Lasting {
   readonly member: string;
 }
 
 export interface ClientHints {
-  /** Members that send so many bytes per second. */
+  /** Members that send a lot of data. The value is bytes per second. */
   readonly heavy: readonly Hint[];
-  /** Members at which so many sessions per second are opened and end again. */
+  /** Members with many short-lived sessions. The value is sessions per second. */
   readonly passing: readonly Hint[];
-  /** Members to which sessions come back all the time, so many in the last minute. */
+  /** Members to which sessions keep reconnecting. The value is the count in the last minute. */
   readonly returning: readonly Hint[];
-  /** Members with which TLS fails all the time, so often in the last minute. Nobody can say more about it. */
+  /** Members at which TLS handshakes keep failing, counted over the last minute. No details are available. */
   readonly unencrypted: readonly Hint[];
-  /** The same of logins. */
+  /** The same for failed logins. */
   readonly refused: readonly Hint[];
 }
 
 const heavyBytesPerSecond = 3_000_000;
 const passingPerSecond = 5;
 const minuteMs = 60_000;
-/** Clients of a member that restarts come back within less. */
+/** The clients of a restarting member reconnect in less time than this. */
 const returnsForMs = 25_000;
 
 function rise(before: Reading, after: Reading, figure: keyof ClientCounts): number | null {
@@ -38,7 +38,7 @@ const perSecond = (before: Reading, after: Reading, count: number | null): numbe
 const sent = (readings: readonly Reading[]): Interval[] =>
   between(readings, (before, after) => perSecond(before, after, rise(before, after, 'answerBytes')));
 
-/** Sessions that stay are those of clients that start. */
+/** Sessions that stay open belong to clients that are starting, and do not count. */
 const passing = (readings: readonly Reading[]): Interval[] =>
   between(readings, (before, after) => {
     const opened = rise(before, after, 'connects');
@@ -48,12 +48,12 @@ const passing = (readings: readonly Reading[]): Interval[] =>
     return perSecond(before, after, Math.max(0, came));
   });
 
-/** What is less than this part of the bound is a pause. */
+/** A rate below this share of the threshold counts as a pause. */
 const pauseShare = 0.25;
 const sustainedMs = 8_000;
 const meanOverMs = 20_000;
 
-/** Since when a rate is as high on average; a busy machine makes it rise and fall. */
+/** Returns since when the average rate has reached the threshold. Single intervals fluctuate on a busy machine. */
 function sustained(intervals: readonly Interval[], bound: number, now: number): Lasting | null {
   const last = intervals.at(-1);
   if (last === undefined || now - last.to > minuteMs) return null;
@@ -65,7 +65,7 @@ function sustained(intervals: readonly Interval[], bound: number, now: number): 
   return value >= bound ? { since: high[0]!.from, value } : null;
 }
 
-/** Since when something happens in every interval, or in every other: a client waits between two attempts. */
+/** Returns since when something happens in at least every second interval: a client waits between attempts. */
 function keepsHappening(intervals: readonly Interval[], now: number): Lasting | null {
   const recent = intervals.filter(({ from }) => now - from <= minuteMs);
   const quiet = recent.findLastIndex(({ value }, index) => value === 0 && recent[index - 1]?.value === 0);
@@ -98,7 +98,7 @@ export function clientHints(trails: readonly MemberTrail[], now: number): Client
   };
 }
 
-/** Of the hints that members can say more about. */
+/** Returns the keys of the hints that members can give details about. */
 export const keysOf = ({ heavy, passing: come, returning }: ClientHints): string[] =>
   Object.entries({ heavy, come, returning }).flatMap(([kind, hints]) =>
     hints.map(({ member }) => `${kind} ${member}`),

@@ -2,7 +2,9 @@ import { hostOf } from '@/lib/services/core/command-output/connections';
 import type { SessionFacts } from '@/lib/services/core/command-output/join';
 import { mainHolder } from './holders';
 
-/** Which host it is that reads much, comes and goes, or loses its connection: judged by readings of all connections. Pure. */
+/**
+ * Uses readings of all connections to find the host that reads a lot, opens short sessions or keeps reconnecting. Pure.
+ */
 
 export interface ClientLook {
   readonly at: number;
@@ -10,10 +12,10 @@ export interface ClientLook {
   readonly sessions: ReadonlyMap<bigint, Pick<SessionFacts, 'connection' | 'member'>>;
 }
 
-/** Stands for the console's session among the hosts. */
+/** The host name that represents the console's own session. */
 export const ownHost = '';
 
-/** A host behind several connections is one client; the console is told from others on its host. */
+/** All connections of a host count as one client, except that the console is counted separately. */
 const hostFor = (own: bigint | null, session: bigint, address: string): string =>
   session === own ? ownHost : hostOf(address);
 
@@ -29,7 +31,7 @@ export function requestRates(
   for (const [id, { connection, member: at }] of after.sessions) {
     if (connection === null || at !== member) continue;
     const was = before.sessions.get(id)?.connection ?? null;
-    // A new connection counts from zero.
+    // The counters of a new connection start at zero.
     const isSame = was !== null && was.address === connection.address;
     const count = (connection.received ?? 0) - (isSame ? (was.received ?? 0) : 0);
     const host = hostFor(own, id, connection.address);
@@ -38,10 +40,10 @@ export function requestRates(
   return rates;
 }
 
-/** Requests of a session that has done next to nothing yet. */
+/** A session with at most this many requests counts as new. */
 const fewRequests = 3;
 
-/** The host of most sessions that were there in one reading only. One that stays, or was there before, has just begun or ended. */
+/** Returns the host with most of the sessions that appear in only one reading. Other sessions are not short-lived. */
 export function passingHost(looks: readonly ClientLook[], member: string, own: bigint | null): string | null {
   const seen = new Map<string, number>();
   looks.slice(0, -1).forEach(({ sessions }, index) => {
@@ -59,12 +61,12 @@ export function passingHost(looks: readonly ClientLook[], member: string, own: b
 }
 
 /**
- * A session with so many connections in turn does not only change from a member that restarts: at one member, where nobody restarts
- * so often, or at all of them together.
+ * How many successive connections a session needs before member restarts cannot explain them: at one member, or at all
+ * members together.
  */
 const connectionsLeast = { atOne: 3, atAll: 4 };
 
-/** The hosts of sessions that come back over new connections again and again, the one with the most such sessions first. */
+/** Returns the hosts whose sessions keep reconnecting, ordered by the number of such sessions. */
 export function returningHosts(looks: readonly ClientLook[]): string[] {
   const addresses = new Map<bigint, Map<string, string>>();
   for (const { sessions } of looks)

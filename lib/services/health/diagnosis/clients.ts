@@ -6,12 +6,12 @@ import type { Facts, Judge } from './facts';
 import { heavyNamespace, readZnode, type HeavyNamespace } from './heavy-reads';
 import { averagesOf } from '@/lib/services/core/probes/intervals';
 
-/** A client that costs a member much, or cannot keep its connection: which host, how often, and where. Pure. */
+/** Diagnoses clients that are expensive or cannot keep their connection: which host, how often, and where. Pure. */
 
 /** Other clients notice requests that take longer. */
 const slowMs = 100;
 
-/** It is a warning where others wait. */
+/** The problem is a warning only if other clients have to wait. */
 function toneAt({ trails }: Facts, member: string): Problem['tone'] {
   const readings: readonly Reading[] = trails.find(({ name }) => name === member)?.readings ?? [];
   const latest = readings.slice(-3);
@@ -22,10 +22,10 @@ function toneAt({ trails }: Facts, member: string): Problem['tone'] {
   return times.some(({ value }) => value >= slowMs) ? 'warn' : 'note';
 }
 
-/** One reader sends about as many requests as there are reads, and others may read as well. */
+/** A host can be the reader if its request rate reaches this share of the reads. Other clients may read too. */
 const readerShare = 0.6;
 
-/** The host that alone can send so many reads; null where none or several can. */
+/** Returns the only host that sends enough requests to explain the reads, or null if none or several do. */
 function readerOf({ clients }: Facts, member: string, readsPerSecond: number): string | null {
   const able = [...requestRates(clients.looks, member, clients.own)].filter(
     ([, rate]) => rate >= readsPerSecond * readerShare,
@@ -39,7 +39,7 @@ const clientView = (host: string | null, count: number): NonNullable<Problem['or
 const whoIs = (host: string | null): string =>
   host === null ? 'unknown' : host === ownHost ? 'console' : 'client';
 
-/** Null until it is known what is below the top-level znode. */
+/** Returns null until the top-level znode has been searched. */
 function heavyAt(facts: Facts, { member, since }: Hint, heavy: HeavyNamespace): Problem | null {
   const below = facts.clients.large.get(heavy.name);
   if (below === undefined) return null;
@@ -72,9 +72,9 @@ const heavyReads: FromHints = (facts, { heavy: hints }) =>
     return (heavy && heavyAt(facts, hint, heavy)) ?? [];
   });
 
-/** Many clients that start at once may open and end some. */
+/** Many clients that start at once may briefly cause short-lived sessions. */
 const passingMs = 15_000;
-/** Twice as many writes are worth an alert. */
+/** Sessions per second that justify an alert. Each session costs two writes. */
 const passingAlert = 20;
 
 const passingSessions: FromHints = (facts, { passing: hints }) =>
@@ -97,7 +97,7 @@ const passingSessions: FromHints = (facts, { passing: hints }) =>
     ];
   });
 
-/** Only a session that was seen to come back is told: clients of a member that restarts come back once. */
+/** Only reports a session that was seen to reconnect repeatedly. The clients of a restarting member reconnect once. */
 const breakingConnections: FromHints = ({ trails, clients, answerLimit }, { returning }) => {
   const [host] = returning.length === 0 ? [] : returningHosts(clients.looks);
   if (host === undefined) return [];
@@ -118,7 +118,7 @@ const breakingConnections: FromHints = ({ trails, clients, answerLimit }, { retu
   ];
 };
 
-/** In a minute: health checks that only open a connection fail less often. */
+/** Per minute. Health checks that only open a connection fail less often. */
 const handshakesLeast = 20;
 
 const failedHandshakes: FromHints = (_, { unencrypted }) =>
@@ -140,7 +140,7 @@ export const clientProblems: Judge = (facts) => {
   return found.flatMap((judge) => judge(facts, hints));
 };
 
-/** A znode near its limit is told with the client that reads it all the time. */
+/** Adds the client that keeps reading a znode to the problem that reports its size. */
 export function withReaders(problems: readonly Problem[]): Problem[] {
   const readers = new Map(
     problems.flatMap(({ kind, origin }) =>

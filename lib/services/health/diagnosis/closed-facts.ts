@@ -13,23 +13,23 @@ import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { asPurpose } from '@/lib/services/core/meter/meter';
 import { SharedReading } from '@/lib/services/core/probes/shared-reading';
 
-/** Where the console was refused, and who may read there. Only what somebody opened is looked at again. */
+/** Subtrees that the console may not read, and who may. Only paths that a user opened are checked again. */
 
 export interface ClosedSubtree {
   readonly path: string;
   readonly since: number;
-  /** Null where members do not show the ACL, as Apache's do not to those whom it keeps out. */
+  /** Null if members do not show the ACL. Apache's members hide it from clients that it excludes. */
   readonly readers: readonly string[] | null;
 }
 
 const everyMs = 10_000;
 const checkedMax = 5;
 
-/** Without the hash of a digest. */
+/** Omits the hash of a digest. */
 const nameOf = ({ scheme, id }: Acl): string =>
   `${scheme}:${scheme === 'digest' ? id.slice(0, id.lastIndexOf(':')) : id}`;
 
-/** Null where it is open by now, or gone. */
+/** Returns null if the znode is readable now, or deleted. */
 async function look(cluster: ClusterSettings, { path, since }: Refusal): Promise<ClosedSubtree | null> {
   const client = clusterSession(cluster).use();
   try {
@@ -65,7 +65,7 @@ const readings = perCluster(
     new SharedReading(() => asPurpose(cluster.id, 'holds', () => readClosed(cluster)), everyMs),
 );
 
-/** Reads nothing where the console has no session, because that would open one. */
+/** Reads nothing if the console has no session, because that would open one. */
 export function closedFacts(cluster: ClusterSettings, now: number): readonly ClosedSubtree[] {
   if (refusals(cluster.id).list(now).length === 0) return [];
   const reading = readings(cluster);

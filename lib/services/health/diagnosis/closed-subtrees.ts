@@ -2,11 +2,11 @@ import type { Problem } from '@/lib/api/problems';
 import { visibleName } from '@/lib/base/visible-name';
 import type { ClosedSubtree } from './closed-facts';
 
-/** Subtrees that the console was not let into: applications without the right user are refused there, too. Pure. */
+/** Reports subtrees that the console may not read, because applications without the right login fail there too. Pure. */
 
 const readersMax = 3;
 
-/** The one that was met first speaks for all; nobody need do anything unless an application is refused. */
+/** The earliest subtree represents all. It is only a note, because it matters only if an application is denied access. */
 export function closedSubtrees(closed: readonly ClosedSubtree[]): Problem[] {
   const [first] = [...closed].sort((left, right) => left.since - right.since);
   if (first === undefined) return [];

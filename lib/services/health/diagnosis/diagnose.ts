@@ -19,19 +19,19 @@ import { stuckLocks } from './stuck-locks';
 import { stuckQueues } from './stuck-queues';
 import { systemProblems } from './systems';
 
-/** What is wrong, since when and at which member: judged by what changed between readings. Pure. */
+/** Finds what is wrong, since when and at which member, from the changes between readings. Pure. */
 
 /** Clients notice writes and reads that take longer. */
 const slowMs = 100;
 const verySlowMs = 1_000;
-/** The culprit needs so many times what the others need. */
+/** A member is the cause if it is this many times slower than the others. */
 const slowTimes = 3;
 const filesShare = 0.85;
 const notificationsPerSecond = 2_000;
 
 const tone = (isBad: boolean): Problem['tone'] => (isBad ? 'danger' : 'warn');
 
-/** Members whose log writes last above the bound, and take far longer than the others'. */
+/** Finds members whose log writes stay above the threshold, and take far longer than the others'. */
 function slowDisks(trails: readonly MemberTrail[]): Problem[] {
   const latest = trails.map(({ name, readings }) => ({
     name,
@@ -60,7 +60,7 @@ function slowDisks(trails: readonly MemberTrail[]): Problem[] {
   });
 }
 
-/** Only where no member explains it. */
+/** Only used if no single member explains the slowness. */
 function slowRequests(trails: readonly MemberTrail[]): Problem[] {
   const worst = (kind: ProblemKind, sum: 'updateSumMs' | 'readSumMs', count: 'updateCount' | 'readCount') => {
     const found = trails.flatMap(({ name, readings }) => {
@@ -154,7 +154,7 @@ const slowness: Judge = (facts) => {
 const nearLimits: Judge = ({ limits, trails, answerLimit, now }) =>
   limitProblems(limits, trails, answerLimit, now);
 
-/** Each finds some kinds; what they find is put in order once. */
+/** Each finds some kinds of problems. The results are sorted together. */
 const judges: readonly Judge[] = [
   outages,
   crashLoops,
@@ -174,7 +174,7 @@ const judges: readonly Judge[] = [
   differentSettings,
 ];
 
-/** What follows from a problem of the same member, and is not told beside it. */
+/** Problems that follow from another problem of the same member, and are not reported with it. */
 const effects: Readonly<Partial<Record<ProblemKind, readonly ProblemKind[]>>> = {
   crashLoop: ['memberDown', 'outOfReach', 'notJoined', 'notServing', 'hangs', 'slowNetwork'],
   notJoined: ['memberDown', 'outOfReach', 'hangs', 'slowNetwork'],
@@ -184,7 +184,7 @@ const effects: Readonly<Partial<Record<ProblemKind, readonly ProblemKind[]>>> = 
 const tones = { danger: 0, warn: 1, note: 2 } as const;
 const placeOf = new Map(problemKindNames.map((kind, place) => [kind, place]));
 
-/** The worst first; of these a cause before its effects, as the kinds are listed; then the oldest. */
+/** Sorts by severity, then causes before effects (the order of the kinds), then by age. */
 function byUrgency(left: Problem, right: Problem): number {
   return (
     tones[left.tone] - tones[right.tone] ||
@@ -193,7 +193,7 @@ function byUrgency(left: Problem, right: Problem): number {
   );
 }
 
-/** In the order in which they are told, without what only follows from another one. */
+/** Sorts problems for display, and drops those that only follow from another one. */
 export function ranked(judged: readonly Problem[]): Problem[] {
   const found = withReaders(judged);
   const isEffect = ({ kind, member }: Problem) =>

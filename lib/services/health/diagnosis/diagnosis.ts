@@ -32,10 +32,10 @@ import { Origins } from './origins';
 import { growingQueues } from './queue-watch';
 import { factsWithin, isToldAll, problemWithin } from './shown-problems';
 
-/** The problems of a cluster, from the last readings. Only where a problem comes from is asked of members, once. */
+/** The problems of a cluster, from the last readings. Members are only queried for the origin of a problem. */
 
 const baselineAges = [3_600_000, 86_400_000];
-/** So much time around an age is looked at. */
+/** A baseline uses the samples within this distance of its age. */
 const aroundMs = 300_000;
 const baselinesKeptMs = 300_000;
 
@@ -60,7 +60,7 @@ function readBaselines({ id }: ClusterSettings, now: number): Baseline[] {
   });
 }
 
-/** Figures of an hour and a day ago change slowly, and are read from the database now and then. */
+/** The metrics of an hour and a day ago change slowly, so they are cached. */
 function baselinesOf(cluster: ClusterSettings, now: number): readonly Baseline[] {
   const kept = keptBaselines(cluster);
   if (now - kept.at > baselinesKeptMs) {
@@ -69,7 +69,7 @@ function baselinesOf(cluster: ClusterSettings, now: number): readonly Baseline[]
     try {
       kept.baselines = readBaselines(cluster, now);
     } catch (error) {
-      // A database that fails costs the comparison with before, and not the page.
+      // A database failure only disables the comparison with the past, not the whole page.
       const fields = { event: 'baselinesFailed', cluster: cluster.id, err: error };
       consoleHost().log.warn(fields, 'older samples could not be read');
     }
@@ -122,8 +122,8 @@ function factsOf(cluster: ClusterSettings, now: number): Facts {
 }
 
 /**
- * All that is to be told of a cluster to somebody with these rights, in its order. Pages, alerts and the timeline show parts of this
- * one list.
+ * Returns all problems and notes of a cluster that a viewer may see, sorted. Pages, alerts and the timeline each show a
+ * part of this list.
  */
 export function findingsOf(cluster: ClusterSettings, viewer: Viewer = consoleViewer): Problem[] {
   const now = clock.now();
@@ -136,7 +136,7 @@ export function findingsOf(cluster: ClusterSettings, viewer: Viewer = consoleVie
 export const problemsOf = (cluster: ClusterSettings, viewer?: Viewer): Problem[] =>
   findingsOf(cluster, viewer).filter(({ tone }) => tone !== 'note');
 
-/** The figures that are far from what they were an hour or a day ago. */
+/** Returns the metrics that differ greatly from an hour or a day ago. */
 export function differencesOf(cluster: ClusterSettings): Difference[] {
   return differences(trailsOf(cluster), baselinesOf(cluster, clock.now()));
 }

@@ -3,9 +3,9 @@ import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
 import { figureOf } from './growth';
 import type { Baseline } from './facts';
 
-/** Which figures are far from what they were before. Pure. */
+/** Finds the metrics that differ greatly from their baselines. Pure. */
 
-/** How many times as much or as little is worth a line, and by how much at least. */
+/** A change is reported if it reaches both this factor and the minimum below. */
 const times = 1.5;
 const least: readonly (readonly [Difference['name'], number])[] = [
   ['connections', 20],

@@ -2,15 +2,17 @@ import type { DriftRow } from '@/lib/api/members';
 import type { Problem } from '@/lib/api/problems';
 import type { Judge } from './facts';
 
-/** Settings that all members must share, and that one has of its own. Pure. */
+/** Finds settings that must be equal on all members but are not. Pure. */
 
-/** The first that differs is told with its values. */
+/** The first setting that differs is reported with its values. */
 const shared = ['tickTime', 'initLimit', 'syncLimit', 'jute.maxbuffer', 'sslQuorum'];
-/** While settings are changed, members are restarted one after the other: those started so lately do not count. */
+/** A settings change restarts the members one by one, so members that started within this time are ignored. */
 const settledMs = 120_000;
 const missing = '';
 
-/** Null for what members may have of their own. They may know a server by other names, but not in another role. */
+/**
+ * Returns null for settings that may differ. Members may know a server by different names, but not in different roles.
+ */
 function valuesOf({ group, name, values }: DriftRow): readonly (string | null)[] | null {
   if (group !== 'servers') return shared.includes(name) ? values : null;
   if (!name.startsWith('server.')) return name === 'version' ? null : values;
@@ -20,7 +22,7 @@ function valuesOf({ group, name, values }: DriftRow): readonly (string | null)[]
   });
 }
 
-/** What more than half of those have that tell it. */
+/** Returns the value that a majority of the reporting members has, or null. */
 function common(values: readonly (string | null)[]): string | null {
   const told = values.filter((value) => value !== null);
   return told.find((value) => told.filter((one) => one === value).length * 2 > told.length) ?? null;
@@ -49,7 +51,7 @@ export const differentSettings: Judge = ({ settings, rows, now }) => {
       const own = values[at] ?? null;
       return own === null || own === others ? [] : [{ member, own }];
     });
-    // Where no value is more common, nobody is the odd one.
+    // Without a majority, no single member is the outlier.
     const told = found.map(({ member, own }) => `${member} ${own}`).join(', ');
     for (const { member, own } of others === null ? [{ member: null, own: told }] : found)
       odd.set(member, [...(odd.get(member) ?? []), { name: row.name, own, others: others ?? '' }]);

@@ -1,7 +1,7 @@
 import type { Problem } from '@/lib/api/problems';
 import type { DriftFact } from '@/lib/services/core/databases/comparison-store';
 
-/** Saved comparisons that find differences, or cannot run. The oldest speaks for all. Pure. */
+/** Reports saved comparisons that find differences or cannot run. The oldest one represents all. Pure. */
 export function driftProblems(drifts: readonly DriftFact[]): Problem[] {
   const oldest = [...drifts].sort((left, right) => left.since - right.since);
   const problemOf = (kind: 'drift' | 'notCompared', found: readonly DriftFact[]): Problem[] => {
@@ -19,7 +19,7 @@ export function driftProblems(drifts: readonly DriftFact[]): Problem[] {
         value,
         against: null,
         isCertain: true,
-        // It counts the others too.
+        // The problem counts the other comparisons too, so it needs their sources.
         sources: [
           ...new Map(
             found.flatMap(({ sources }) => sources).map((one) => [`${one.cluster} ${one.path}`, one]),

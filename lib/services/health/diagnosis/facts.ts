@@ -15,29 +15,29 @@ import type { Plan } from '@/lib/services/ensemble/restarts/plan';
 import type { DriftFact } from '@/lib/services/core/databases/comparison-store';
 import type { QueueUse } from './queue-uses';
 
-/** What is known of a cluster when it is judged: nothing is read for it. */
+/** The inputs of the diagnosis, which reads nothing itself. */
 
-/** The figures of the cluster's busiest member some time ago. */
+/** The metrics of the cluster's busiest member at an earlier time. */
 export interface Baseline {
   readonly at: number;
   readonly figures: Partial<Record<GaugeName, number>>;
 }
 
-/** How busy the console is, and the machine that it runs on. */
+/** The load of the console and of its machine. */
 export interface HostLoad {
-  /** Of the last minute. */
+  /** The load average of the last minute. */
   readonly load: number;
   readonly cores: number;
-  /** How late the console's event loop was in the last minute or two. */
+  /** The delay of the console's event loop in the last minute or two. */
   readonly loopMs: number;
 }
 
-/** What members were asked of their clients after a hint; empty while nothing is wrong. */
+/** Details about clients that were queried after a hint. Empty while nothing is wrong. */
 export interface ClientFacts {
   /** Oldest first. */
   readonly looks: readonly ClientLook[];
   readonly namespaces: readonly NamespaceLook[];
-  /** Large znodes by the name of the top-level znode above them. */
+  /** Large znodes, by the name of their top-level ancestor. */
   readonly large: ReadonlyMap<string, LargeBelow>;
   /** The console's session. */
   readonly own: bigint | null;
@@ -46,30 +46,30 @@ export interface ClientFacts {
 export interface Facts {
   readonly now: number;
   readonly rows: readonly MemberRow[];
-  /** The last minutes of each member. */
+  /** The readings of each member in the last minutes. */
   readonly trails: readonly MemberTrail[];
   readonly quorum: QuorumView;
   readonly baselines: readonly Baseline[];
   readonly limits: LimitFacts;
-  /** Those that are waited for longer than usual. */
+  /** Locks that clients wait for longer than usual. */
   readonly locks: readonly WaitedLock[];
   /** Clients that wait for each other. */
   readonly circles: readonly StuckCircle[];
-  /** Those that grew lately. */
+  /** Queues that grew recently. */
   readonly queues: readonly QueueUse[];
-  /** What is wrong with systems that use the cluster. */
+  /** Problems of the systems that use the cluster. */
   readonly systems: readonly SystemFinding[];
-  /** What saved comparisons found last. */
+  /** The latest results of saved comparisons. */
   readonly drifts: readonly DriftFact[];
   /** The newest rolling restart. */
   readonly restart: Plan | null;
   readonly checks: readonly KnownCheck[];
-  /** Where the console was not let in. */
+  /** Subtrees that the console may not read. */
   readonly closed: readonly ClosedSubtree[];
-  /** The largest answer that clients take. */
+  /** The largest reply that clients accept. */
   readonly answerLimit: number;
   readonly host: HostLoad;
-  /** In which settings members differ. */
+  /** The settings in which members differ. */
   readonly settings: SettingsSeen;
   readonly clients: ClientFacts;
 }

@@ -3,9 +3,9 @@ import type { ProblemKind } from '@/lib/api/problem-kinds';
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
 import type { Judge } from './facts';
 
-/** What a cluster has far more of than before. Pure. */
+/** Finds metrics that grew far above their baseline. Pure. */
 
-/** What grew, by which factor and by how much at least: a small cluster may double in peace. */
+/** The minimum factor and the minimum increase for each metric. It is normal for a small cluster to double. */
 const growths: readonly (readonly [ProblemKind, GaugeName, times: number, least: number])[] = [
   ['moreConnections', 'connections', 3, 200],
   ['moreWatches', 'watches', 3, 20_000],
@@ -14,7 +14,7 @@ const growths: readonly (readonly [ProblemKind, GaugeName, times: number, least:
   ['moreData', 'dataBytes', 2, 100_000_000],
 ];
 
-/** The largest figure of the members, each as last read. */
+/** Returns the highest value of a metric among the members' last readings. */
 export function figureOf(trails: readonly MemberTrail[], name: GaugeName): number | null {
   const values = trails.flatMap(({ readings }) => readings.at(-1)?.[name] ?? []);
   return values.length === 0 ? null : Math.max(...values);
@@ -23,7 +23,7 @@ export function figureOf(trails: readonly MemberTrail[], name: GaugeName): numbe
 const sinceBefore: Judge = ({ trails, baselines }) =>
   growths.flatMap(([kind, name, times, least]) => {
     const value = figureOf(trails, name);
-    // The nearest one first: growth within the hour says more than growth within the day.
+    // The most recent baseline comes first, because growth within an hour is more significant than within a day.
     const before = baselines.find(({ figures }) => {
       const was = figures[name];
       return value !== null && was !== undefined && value >= was * times && value - was >= least;
@@ -42,12 +42,12 @@ const sinceBefore: Judge = ({ trails, baselines }) =>
     ];
   });
 
-/** A bulk import is ordinary life, so it is a note. */
+/** Bulk imports are normal, so growth within this time is only a note. */
 const soonMs = 600_000;
 const soonLeast = 10_000;
 const soonShare = 0.1;
 
-/** Within the last minutes, at the member that has most now. */
+/** Finds growth within the last minutes, at the member with the most znodes. */
 const justNow: Judge = ({ trails, now }) => {
   const most = figureOf(trails, 'znodes');
   const busiest = trails.find(({ readings }) => readings.at(-1)?.znodes === most);
@@ -56,14 +56,14 @@ const justNow: Judge = ({ trails, now }) => {
     znodes !== null && now - at <= soonMs ? [{ at, znodes }] : [],
   );
   const least = Math.min(...counts.map(({ znodes }) => znodes));
-  // They began to grow after the last reading with about as many.
+  // The growth began after the last reading that was close to the minimum.
   const before = counts.findLast(({ znodes }) => znodes - least <= (most - least) * 0.01);
   if (before === undefined || most - before.znodes < Math.max(soonLeast, most * soonShare)) return [];
   const problem = { kind: 'newZnodes', tone: 'note', member: null, isCertain: true } as const;
   return [{ ...problem, since: before.at, value: most, against: before.znodes }];
 };
 
-/** What is known of an hour or a day says more than what is known of minutes. */
+/** Growth over an hour or a day takes precedence over growth within minutes. */
 export const growth: Judge = (facts) => {
   const found = sinceBefore(facts);
   return found.some(({ kind }) => kind === 'moreZnodes') ? found : [...found, ...justNow(facts)];

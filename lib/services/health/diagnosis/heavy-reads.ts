@@ -3,7 +3,7 @@ import { ownReadBytesMax } from '@/lib/base/readings';
 import { joinPath } from '@/lib/protocol/path';
 import type { TreeLook } from './tree-growth';
 
-/** Which znode most of the bytes are read from: judged by what members count below each top-level znode. */
+/** Finds the znode from which most bytes are read, using the members' counters for each top-level znode. */
 
 export interface NamespaceLook {
   readonly at: number;
@@ -11,17 +11,17 @@ export interface NamespaceLook {
   readonly reads: NamespaceReads;
 }
 
-/** What is read most below one top-level znode. */
+/** The top-level znode with the most bytes read. */
 export interface HeavyNamespace {
   readonly name: string;
   readonly readsPerSecond: number;
   readonly bytesPerSecond: number;
 }
 
-/** Smaller answers are many, and not large: that is what a busy member has. */
+/** Many smaller replies are normal for a busy member. */
 export const largeBytes = 10_000;
 
-/** Between the last two looks at a member; null where its clients read nothing large. */
+/** Compares a member's last two samples. Returns null if its clients read nothing large. */
 export function heavyNamespace(looks: readonly NamespaceLook[], member: string): HeavyNamespace | null {
   const [before, after] = looks.filter((look) => look.member === member).slice(-2);
   if (before === undefined || after === undefined) return null;
@@ -39,24 +39,24 @@ export function heavyNamespace(looks: readonly NamespaceLook[], member: string):
 export interface LargeZnode {
   readonly path: string;
   readonly what: 'value' | 'children';
-  /** Of the value, or of the names of all children. */
+  /** The size of the value, or of all child names. */
   readonly bytes: number;
 }
 
 export interface LargeBelow {
-  /** The top-level znode as the console names it; null where the cluster's chroot hides it. */
+  /** The console's path of the top-level znode, or null if it is outside the chroot. */
   readonly top: string | null;
   readonly znodes: readonly LargeZnode[];
-  /** All znodes were looked at. */
+  /** Whether all znodes were checked. */
   readonly isWhole: boolean;
 }
 
 const statsMax = 2_000;
 const nameBytes = 25;
-/** Of more siblings only the first are looked at. */
+/** Only this many siblings are checked. */
 const siblingsMax = 500;
 
-/** Looks for large values and lists of children below a znode, level by level, by a bounded number of Stats. */
+/** Searches breadth-first for large values and child lists below a znode, with a bounded number of Stats. */
 export async function largeBelow(
   look: TreeLook,
   top: string,
@@ -92,10 +92,10 @@ export async function largeBelow(
   return { top, znodes, isWhole };
 }
 
-/** The size of all reads that differ by less is the same. */
+/** Sizes that differ by less than this share count as equal. */
 const sameShare = 0.02;
 
-/** The znode that at least half of the bytes must be of; null where other reads explain them as well. */
+/** Returns the znode that must account for at least half of the bytes, or null if other reads could explain them. */
 export function readZnode(
   { readsPerSecond, bytesPerSecond }: HeavyNamespace,
   { znodes, isWhole }: Omit<LargeBelow, 'top'>,
@@ -106,7 +106,7 @@ export function readZnode(
   if (alike.length > 0) return alike.length === 1 ? alike[0]! : null;
   const [first, second] = [...znodes].sort((left, right) => size(right) - size(left));
   if (first === undefined || !isWhole) return null;
-  // If all others were of the next largest one, so much would be left for the largest.
+  // The largest znode's minimum share: assume that all other reads were of the second largest.
   const next = second === undefined ? largeBytes : size(second);
   const least = ((bytesPerSecond - readsPerSecond * next) * size(first)) / Math.max(1, size(first) - next);
   return least >= bytesPerSecond / 2 ? first : null;

@@ -1,16 +1,16 @@
 import { parentPath } from '@/lib/protocol/path';
 
-/** Who has most of what grew, and where most of it is. Pure. */
+/** Finds the client or the subtree that accounts for most of a total. Pure. */
 
 export interface Share<Of> {
   readonly of: Of;
   readonly count: number;
 }
 
-/** Below this share nobody is named. */
+/** The minimum share that is reported. */
 const mostShare = 0.5;
 
-/** The one that has at least half of all. */
+/** Returns the entry with at least half of the total, or null. */
 export function mainHolder(counts: ReadonlyMap<string, number>): Share<string> | null {
   let total = 0;
   let top: Share<string> | null = null;
@@ -21,7 +21,10 @@ export function mainHolder(counts: ReadonlyMap<string, number>): Share<string> |
   return top !== null && top.count >= total * mostShare ? top : null;
 }
 
-/** The lowest znode below which at least half of the weight is; null where that is the root. `weights` has the znodes. */
+/**
+ * Returns the deepest subtree with at least half of the total weight, or null if that is the root. `weights` is by
+ * path.
+ */
 export function mainSubtree(weights: ReadonlyMap<string, number>): Share<string> | null {
   const sums = new Map<string, number>();
   let total = 0;
@@ -32,7 +35,7 @@ export function mainSubtree(weights: ReadonlyMap<string, number>): Share<string>
   let found: Share<string> | null = null;
   for (const [of, count] of sums) {
     if (count < total * mostShare || total === 0) continue;
-    // Of two with as much, the lower one says more.
+    // The deeper path is more specific.
     const isLower = found === null || of.startsWith(`${found.of}/`);
     if (isLower) found = { of, count };
   }

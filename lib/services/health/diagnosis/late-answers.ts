@@ -8,32 +8,35 @@ import type { Facts, Judge } from './facts';
 import { averagesOf, between, recurring, type Lasting } from '@/lib/services/core/probes/intervals';
 
 /**
- * Members answer the console late: because one of them hangs, because the network to it is slow, or because the console itself is.
- * All members that answer are compared, and the time for which the console could not take an answer does not count. Pure.
+ * Diagnoses slow probes: a member hangs, the network to it is slow, or the console itself is slow. Compares all members
+ * that answer, and subtracts the console's own delay. Pure.
  */
 
 const lateMs = 100;
 const veryLateMs = 1_000;
-/** The culprit needs so many times what the others need; more where the console's host is busy, because answers vary much then. */
+/**
+ * A member is the cause if it is this many times slower than the others. The factor is higher if the console's host is
+ * busy, because times vary more.
+ */
 const lateTimes = 3;
 const lateTimesBusy = 6;
-/** So many answers are compared, about half a minute. */
+/** The number of probes to compare, about half a minute. */
 const answersCompared = 6;
 const answersLeast = 3;
 const minuteMs = 60_000;
-/** An answer that a network delays takes about the same time each time. */
+/** A network delay is about the same for each probe. */
 const steadyTimes = 1.5;
-/** Of the delay, the member's own part of a request is at most this. */
+/** The member's own processing time may be at most this share of a network delay. */
 const ownShareMax = 0.25;
-/** The console's host is busy from so much load a CPU on, or if the console is so late itself. */
+/** The console's host is busy from this load per CPU, or from this event loop delay. */
 const busy = { load: 1.5, loopMs: 50 };
 
 interface Answers {
   readonly name: string;
   readonly readings: readonly Reading[];
-  /** Those of the last half minute, the quickest first. */
+  /** The probe times of the last half minute, fastest first. */
   readonly last: readonly number[];
-  /** It took at least so long several times in the last minute. */
+  /** A time that several probes reached in the last minute. */
   readonly often: number;
   readonly late: Lasting | null;
 }
@@ -53,19 +56,19 @@ function answersOf({ name, readings }: MemberTrail): Answers {
   };
 }
 
-/** What the member itself needs for a request; null where it does not say. */
+/** Returns the member's own time per request, or null if it does not report one. */
 function ownMs(readings: readonly Reading[]): number | null {
   const last = readings.at(-1)!;
   const reads = averagesOf(readings, 'readSumMs', 'readCount').filter(({ to }) => last.at - to <= minuteMs);
   return median(reads.map(({ value }) => value)) ?? last.latencyAvg;
 }
 
-/** Each answer is late by the same time, and the member has little to do with it. */
+/** Whether the delay is constant and not caused by the member itself. */
 function isFar({ last, readings }: Answers, others: readonly Answers[]): boolean {
   const least = last[0] ?? 0;
   const own = ownMs(readings);
   const near = median(others.flatMap((other) => other.last[0] ?? []));
-  // A member that gives no answer is asked for a fixed time.
+  // An unanswered probe also takes a constant time: its timeout.
   const isAnswered = readings.slice(-answersCompared).every(({ silence }) => silence === undefined);
   return (
     isAnswered &&
@@ -84,7 +87,7 @@ const isBusy = ({ host }: Facts): boolean =>
 function slowConsole(all: readonly Answers[], facts: Facts): Problem[] {
   const { host } = facts;
   const late = all.flatMap((one) => (median(one.last)! >= lateMs ? (one.late ?? []) : []));
-  // Of a single member, only a busy console says more than the member.
+  // With a single member, blame the console only if it is busy.
   if (late.length === 0 || late.length < all.length || (all.length < 2 && !isBusy(facts))) return [];
   const value = median(all.map(({ often }) => often))!;
   const words = {
@@ -120,7 +123,7 @@ function ofNetwork({ name: member, late, last, readings }: Answers, others: read
 }
 
 export const lateAnswers: Judge = (facts) => {
-  // One that does not answer at all is another problem.
+  // A member that does not answer at all is a different problem.
   const answers = ({ readings }: MemberTrail) => readings.at(-1)?.up === true && !lacksWay(readings.at(-1)!);
   const all = facts.trails.filter(answers).map(answersOf);
   const othersOf = (one: Answers) => all.filter((other) => other !== one);

@@ -12,14 +12,14 @@ import { SharedReading } from '@/lib/services/core/probes/shared-reading';
 import { isNearLimit, type LimitFacts, type QuotaUse } from './limits';
 import { readQuota, readQuotas } from './quota-uses';
 
-/** What is known of limits. Quotas, and znodes that were near a limit, are read again every ten minutes. */
+/** Collects facts about limits. Quotas, and znodes that were near a limit, are read again every ten minutes. */
 
 const everyMs = 600_000;
-/** While somebody looks, what is near a limit is read more often, so that a problem goes soon after its cause. */
+/** While a page is open, items near a limit are read more often, so that a problem clears soon after it is fixed. */
 const nearEveryMs = 10_000;
 const nearMax = 10;
 
-/** The session notes each Stat, so reading is all there is to do. */
+/** The session records every Stat, so reading them is enough. */
 async function readLarge(cluster: ClusterSettings, most = Infinity): Promise<void> {
   const large = largeZnodes(cluster.id);
   for (const path of new Set(
@@ -34,7 +34,7 @@ async function readLarge(cluster: ClusterSettings, most = Infinity): Promise<voi
 type Regular = Pick<LimitFacts, 'quotas' | 'quotasAt'>;
 
 const regular = perCluster('limits', (cluster: ClusterSettings) => {
-  // A failure counts as a reading, so that it is not repeated at once. Quotas are outside of a chroot.
+  // A failure counts as a reading, so that it is not retried at once. Quotas are outside any chroot.
   const read = async (): Promise<Regular> => {
     await requestLimit(cluster);
     await readLarge(cluster).catch(() => undefined);
@@ -44,7 +44,7 @@ const regular = perCluster('limits', (cluster: ClusterSettings) => {
   return new SharedReading(() => asPurpose(cluster.id, 'holds', read), everyMs);
 });
 
-/** The quotas near their limit, as they were read last. */
+/** The last reading of the quotas that are near their limit. */
 interface Near {
   readonly at: number;
   readonly quotas: ReadonlyMap<string, readonly QuotaUse[]>;
@@ -62,7 +62,7 @@ const near = perCluster('nearLimits', (cluster: ClusterSettings) => {
   return new SharedReading(() => asPurpose(cluster.id, 'holds', read), nearEveryMs);
 });
 
-/** The regular reading, with what was read again since. */
+/** Merges the regular reading with newer ones. */
 function latest(cluster: ClusterSettings, now: number): Regular {
   const all = regular(cluster).current() ?? { quotas: [], quotasAt: now };
   const again = near(cluster).current();
@@ -71,16 +71,16 @@ function latest(cluster: ClusterSettings, now: number): Regular {
   return { ...all, quotas: [...rest, ...[...again.quotas.values()].flat()] };
 }
 
-/** For whoever looks at a page, which uses the session anyway. */
+/** Called for an open page, which uses the session anyway. */
 export function watchNearLimits(cluster: ClusterSettings): void {
   if (clusterSession(cluster).view().state !== 'connected') return;
-  // A member that fails is told of elsewhere.
+  // A failing member is reported elsewhere.
   near(cluster)
     .fresh(clock.now())
     .catch(() => undefined);
 }
 
-/** Reads nothing where the console has no session, because that would open one. */
+/** Reads nothing if the console has no session, because that would open one. */
 export function limitFacts(cluster: ClusterSettings, now: number): LimitFacts {
   const reading = regular(cluster);
   if (clusterSession(cluster).view().state === 'connected') void reading.fresh(now);

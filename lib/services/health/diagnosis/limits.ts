@@ -4,7 +4,7 @@ import type { Validity } from '@/lib/services/core/clusters/certificates';
 import type { Reading } from '@/lib/services/core/probes/reading';
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
 
-/** What comes near its end before it stops somebody. Pure. */
+/** Warns about limits before they are reached. Pure. */
 
 export interface QuotaUse {
   readonly path: string;
@@ -15,16 +15,15 @@ export interface QuotaUse {
 
 export interface LimitFacts {
   readonly znodes: readonly NearLimit[];
-  /** Null stands for the console itself. */
+  /** A null member means the console itself. */
   readonly certificates: readonly { readonly member: string | null; readonly validity: Validity }[];
   readonly quotas: readonly QuotaUse[];
-  /** When the quotas were read. */
   readonly quotasAt: number;
 }
 
 const nearShare = 0.9;
 const dayMs = 86_400_000;
-/** Certificates that are renewed every day or quarter end soon all the time: the bound is a part of their life. */
+/** Short-lived certificates are always close to expiry, so the threshold is at most this share of their lifetime. */
 const certificateShare = 0.2;
 const certificateMs = 21 * dayMs;
 
@@ -34,7 +33,7 @@ const atPath = (path: string): Pick<Problem, 'origin'> => ({
   origin: { place: { path, count: 0, watches: null }, client: null },
 });
 
-/** The one that is nearest to its end speaks for its kind. */
+/** The item closest to its limit represents its kind. */
 function worst<Of extends { readonly value: number; readonly against: number }>(all: readonly Of[]): Of[] {
   return [...all].sort((left, right) => right.value / right.against - left.value / left.against).slice(0, 1);
 }
@@ -103,7 +102,7 @@ export interface LargeAnswer {
   readonly bytes: number;
 }
 
-/** The largest answer of a process stays in its figures; it is news only while it grows. */
+/** A member reports its largest reply until it restarts, so the value only counts when it grows. */
 export function largeAnswers(trails: readonly MemberTrail[], limit: number): LargeAnswer[] {
   return trails.flatMap(({ name, readings }) => {
     const grew = readings.findLast((reading, index) => {
@@ -135,7 +134,7 @@ export function limitProblems(
   now: number,
 ): Problem[] {
   const ofZnodes = znodes(facts);
-  // A znode that is known says more than the size of an answer.
+  // A known znode is more useful than the size of a reply.
   const isKnown = ofZnodes.some(({ kind }) => kind === 'answerNearLimit');
   return [
     ...certificates(facts, now),

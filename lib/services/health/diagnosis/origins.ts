@@ -1,20 +1,20 @@
 import type { Problem, ProblemOrigin } from '@/lib/api/problems';
 
-/** Keeps where each problem comes from. Members are asked once when a problem appears, for one problem at a time. */
+/** Caches the origin of each problem. Members are queried when a problem appears, for one problem at a time. */
 
-/** A problem that lasts is looked into again after this time, because its cause may be another one by then. */
+/** A lasting problem is investigated again after this time, because its cause may have changed. */
 const againMs = 600_000;
-/** One that doubled has most of its cause after the last look. */
+/** A problem whose value doubled is investigated sooner, because most of its cause is new. */
 const doubledMs = 30_000;
 /** A writer is proven by catching it right after a write, which can miss. The search is then repeated. */
 const retryMs = 20_000;
 const attemptsMax = 4;
-/** A problem that was absent for longer is another one when it comes back. */
+/** A problem that was absent for longer counts as new when it comes back. */
 const absentMs = 60_000;
 
 interface Known {
   origin: ProblemOrigin | null;
-  /** Of the problem when members were asked. */
+  /** The problem's value when members were queried. */
   readonly value: number;
   /** Searches in a row that have not proven the writer. */
   readonly attempts: number;
@@ -28,7 +28,7 @@ function isWriterUnproven({ kind }: Problem, origin: ProblemOrigin | null): bool
   return origin.client === null ? kind === 'watchStorm' : !origin.client.isCertain;
 }
 
-/** All members tell of the same watch storm. */
+/** All members report the same watch storm. */
 const keyOf = ({ kind, member }: Problem): string => (kind === 'watchStorm' ? kind : `${kind} ${member}`);
 
 export class Origins {
@@ -36,12 +36,12 @@ export class Origins {
   private isAsking = false;
 
   constructor(
-    /** Null where members can say no more about the problem. */
+    /** Returns null if members have no details for this kind of problem. */
     private readonly askerOf: (problem: Problem) => (() => Promise<ProblemOrigin>) | null,
     private readonly onFault: (problem: Problem, error: unknown) => void,
   ) {}
 
-  /** The problems with what is known of each; what is not known yet is asked for in the background. */
+  /** Adds the known origins to the problems, and searches for missing ones in the background. */
   explain(problems: readonly Problem[], now: number): Problem[] {
     for (const problem of problems) {
       const known = this.known.get(keyOf(problem));
@@ -64,7 +64,7 @@ export class Origins {
     });
   }
 
-  /** The same without asking: for somebody who sees only some of the problems, and some in another place. */
+  /** Adds known origins without searching, for a user who sees only some problems, possibly at other paths. */
   recall(problems: readonly Problem[]): Problem[] {
     return problems.map((problem) => {
       const origin = this.known.get(keyOf(problem))?.origin ?? null;

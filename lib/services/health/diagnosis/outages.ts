@@ -7,10 +7,13 @@ import { hasLeader, outOfReach } from '@/lib/services/core/probes/witness';
 import { lacksWay } from '@/lib/services/core/probes/silence';
 import type { Facts } from './facts';
 
-/** Whether the ensemble works, and who is missing. The members' word counts, not whom the console reaches. Pure. */
+/**
+ * Diagnoses whether the ensemble works and which members are missing, as the members report it, not by what the console
+ * can reach. Pure.
+ */
 
 const servingRoles: ReadonlySet<string> = new Set(['leader', 'follower', 'observer', 'standalone']);
-/** In an election, two members may be read while each of them leads. */
+/** During an election, two members can briefly both be read as leaders. */
 const ledByTwoMs = 10_000;
 
 interface Outage {
@@ -34,7 +37,7 @@ const problem = (now: number, { kind, since, member, tone, value, against, words
   words,
 });
 
-/** When a member was last seen to serve; else when the first one was read. */
+/** Returns when any member was last seen serving, or else the time of the first reading. */
 function servedUntil(trails: readonly MemberTrail[]): number {
   const served = trails.map(
     ({ readings }) => readings.findLast(({ role }) => servingRoles.has(role))?.at ?? 0,
@@ -43,7 +46,7 @@ function servedUntil(trails: readonly MemberTrail[]): number {
   return Math.max(...served) || Math.min(...first);
 }
 
-/** Those that lead or stand alone, where they cannot be one ensemble. */
+/** Returns the leaders and standalone servers, if they cannot belong to one ensemble. */
 function strangers({ rows, trails }: Facts): readonly string[] {
   const names = (role: string) =>
     rows.filter(({ reading }) => reading?.role === role).map(({ name }) => name);
@@ -59,7 +62,7 @@ function strangers({ rows, trails }: Facts): readonly string[] {
 
 const howOf = ({ reading }: MemberRow): string => reading?.silence ?? 'other';
 
-/** How a member does not answer; a name that leads elsewhere, with its addresses. */
+/** Describes how a member fails to answer. If its host name now resolves differently, includes both addresses. */
 function wordsOf(row: MemberRow): Record<string, string> {
   const { from, to } = row.reading?.moved ?? {};
   const how = howOf(row);
@@ -67,10 +70,10 @@ function wordsOf(row: MemberRow): Record<string, string> {
   return { how, host: row.name.replace(/:\d+$/, ''), from, to };
 }
 
-/** The console's session proves that these run, but no new connection reaches them. */
+/** Whether the console's session proves that a member runs, although new connections do not reach it. */
 const isHeldOnly = ({ reading }: MemberRow): boolean => reading?.up === true && lacksWay(reading);
 
-/** Since when no new connection reaches a member. */
+/** Returns since when new connections have failed to reach a member. */
 function silentSince({ name, reading }: MemberRow, trails: readonly MemberTrail[]): number {
   const readings = trails.find((trail) => trail.name === name)?.readings ?? [];
   const first = readings[readings.findLastIndex(({ silence }) => silence === undefined) + 1];
@@ -91,7 +94,7 @@ function silentMembers({ rows, trails, now }: Facts): Problem[] {
   });
 }
 
-/** A jump host or proxy that fails is one problem. The members behind it may well work. */
+/** A failing jump host or proxy is a single problem. The members behind it may be fine. */
 function failedHop({ rows, trails, now }: Facts): Problem[] {
   const row = rows.find(({ reading }) => reading?.hop !== undefined);
   if (row?.reading?.hop === undefined) return [];
@@ -99,7 +102,7 @@ function failedHop({ rows, trails, now }: Facts): Problem[] {
   return [problem(now, { kind: 'tunnel', since, words: explainedWords(row.reading.hop) })];
 }
 
-/** Nothing is said before each member was read once. */
+/** Reports nothing until each member has been read once. */
 export function outages(facts: Facts): Problem[] {
   const { rows, trails, quorum, now } = facts;
   if (rows.length === 0 || rows.some(({ reading }) => reading === null)) return [];

@@ -2,25 +2,25 @@ import { nextSequence } from '@/lib/base/sequence-numbers';
 import type { Stat } from '@/lib/protocol/data';
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
 
-/** What is added to the queues that are followed, and whether anybody takes from them. Pure. */
+/** Tracks how many entries are added to a queue, and whether any are consumed. Pure. */
 
 export interface QueueUse {
   readonly path: string;
-  /** When its oldest entry was created. Nothing was taken since, unless out of turn. */
+  /** When its oldest entry was created. Nothing was consumed since, unless out of order. */
   readonly oldestSince: number;
   readonly firstAt: number;
   readonly at: number;
-  /** Entries that were ever added, when it was first seen and now. */
+  /** The number of entries ever added, at the first and at the latest reading. */
   readonly addedFirst: number;
   readonly added: number;
-  /** When more were seen to come. */
+  /** When new entries were last seen. */
   readonly addedAt: number;
   readonly entries: number;
-  /** Entries were seen to be taken, or the queue is gone. */
+  /** Entries were consumed, or the queue was deleted. */
   readonly isEmptied: boolean;
 }
 
-/** Fewer new znodes are no backlog. */
+/** The minimum number of new znodes that counts as a backlog. */
 export const backlogLeast = 20;
 
 export function firstSight(path: string, stat: Stat, oldestSince: number, at: number): QueueUse {
@@ -30,7 +30,7 @@ export function firstSight(path: string, stat: Stat, oldestSince: number, at: nu
   return { path, ...times, addedFirst: added, added, entries, isEmptied: false };
 }
 
-/** The Stat of the parent counts its children and all that it ever had, so it says how many were taken. */
+/** The parent's Stat gives both the current children and all that were ever added, so it shows how many were consumed. */
 export function follow(use: QueueUse, stat: Stat | null, at: number): QueueUse {
   if (stat === null) return { ...use, at, isEmptied: true };
   const added = nextSequence(stat);
@@ -39,7 +39,7 @@ export function follow(use: QueueUse, stat: Stat | null, at: number): QueueUse {
   return { ...use, at, added, entries, isEmptied, addedAt: added > use.added ? at : use.addedAt };
 }
 
-/** Whether more persistent znodes are there than a few minutes ago, and since when. */
+/** Returns since when the number of persistent znodes has grown in the last minutes, or null. */
 export function backlogSince(trails: readonly MemberTrail[], now: number): number | null {
   for (const { readings } of trails) {
     const counts = readings.flatMap(({ at, znodes, ephemerals }) =>

@@ -14,20 +14,19 @@ import { backlogLeast, backlogSince, firstSight, follow, type QueueUse } from '.
 import { treeGrowth } from './tree-growth';
 
 /**
- * Follows queues that grow. Their parents are looked for only where the members' figures say that znodes are added, with a bounded
- * number of Stats, and less and less often while none is found. From then on one Stat of each parent says whether anybody takes from it.
+ * Monitors growing queues. It searches for them only while the members' metrics show new znodes, with a bounded number
+ * of Stats, and backs off while it finds none. Afterwards, one Stat per queue shows whether entries are consumed.
  */
 
 const followEveryMs = 10_000;
 const searchEveryMs = { first: 60_000, most: 960_000 };
-/** Stats that a search may read. */
 const searchStatsMax = 500;
 const queuesMax = 5;
 /** Longer lists of entries are not read. */
 const entriesMax = 20_000;
 /** Some parents have other children too. */
 const numberedShare = 0.9;
-/** A queue that did not grow for this time is not followed any more. */
+/** A queue that has not grown for this time is no longer monitored. */
 const keptMs = 900_000;
 
 class QueueWatch {
@@ -77,7 +76,7 @@ class QueueWatch {
     this.uses = [...queues, ...this.uses].slice(0, queuesMax);
   }
 
-  /** Null where the children are no entries of a queue. */
+  /** Returns null if the children are not queue entries. */
   private async queueAt(path: string): Promise<QueueUse | null> {
     const client = clusterSession(this.cluster).use();
     const stat = await shownStat(client, path);
@@ -94,7 +93,7 @@ class QueueWatch {
 
 const watchOf = perCluster('queueWatches', (cluster: ClusterSettings) => new QueueWatch(cluster));
 
-/** Queues that grew lately, as last read. What is due is read in the background. */
+/** Returns the cached queues that grew recently, and refreshes them in the background when due. */
 export const growingQueues = (
   cluster: ClusterSettings,
   trails: readonly MemberTrail[],

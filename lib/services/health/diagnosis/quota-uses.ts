@@ -6,11 +6,11 @@ import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { walk } from '@/lib/services/core/clusters/walk';
 import type { QuotaUse } from './limits';
 
-/** What is used of the quotas of a cluster. */
+/** Reads the usage of a cluster's quotas. */
 
 const quotaZnodesMax = 500;
 
-/** What is used of the limits below a znode of quotas. */
+/** Returns the usage of each limit of one quota znode. */
 function usesOf(place: string, limitsText: string, statsText: string): QuotaUse[] {
   const limits = parseLimits(limitsText);
   const used = parseLimits(statsText);
@@ -41,7 +41,7 @@ export async function readQuotas(cluster: ClusterSettings): Promise<QuotaUse[]> 
   });
 }
 
-/** One quota; nothing where it was removed. */
+/** Reads one quota. Returns nothing if it was removed. */
 export async function readQuota(cluster: ClusterSettings, path: string): Promise<QuotaUse[]> {
   const client = clusterSession(cluster).use();
   const place = `${quotaRoot}${path === '/' ? '' : path}`;

@@ -3,7 +3,7 @@ import { notServing, type Idle } from '@/lib/services/core/probes/not-serving';
 import { restartLoop } from '@/lib/services/core/probes/restart-loop';
 import type { Judge } from './facts';
 
-/** Members that end and start again and again, that do not join after a start, or that stop to serve by themselves. Pure. */
+/** Finds members that keep restarting, do not join after a start, or stop serving on their own. Pure. */
 
 export const crashLoops: Judge = ({ rows, now }) =>
   rows.flatMap((row): Problem[] => {

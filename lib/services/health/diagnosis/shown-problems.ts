@@ -6,23 +6,23 @@ import { seesCheck } from '../checks/sources';
 import type { Facts } from './facts';
 
 /**
- * What somebody is told of problems who may see only a part of the cluster. Figures of members are for everybody; znodes and clients
- * are only for those who may read them. Pure.
+ * Filters problems for a user who may see only part of the cluster. Everybody sees member metrics, but znodes and
+ * clients require permission. Pure.
  */
 
-/** Whether somebody sees all znodes and all clients of this cluster. */
+/** Whether a user sees all znodes and all clients of the cluster. */
 export const isToldAll = (reach: Reach): boolean => reach.hasAll('read') && reach.hasAll('clients');
 
 /**
- * Judged by these, the worst znode that somebody sees speaks for its kind, and not a hidden one. Nothing is spread here, so a new fact
- * does not compile until it has a line.
+ * Filters the facts before the diagnosis, so that the worst visible znode represents its kind, and not a hidden one.
+ * Every field is listed explicitly, so a new fact does not compile until it is handled here.
  */
 export function factsWithin(facts: Facts, viewer: Viewer): Facts {
   const { reach } = viewer;
   const seen = ({ path }: { readonly path: string }): boolean => reach.at('read', path);
   const { limits } = facts;
   const within: Required<Facts> = {
-    // Of members, which everybody sees.
+    // Everybody may see facts about members.
     now: facts.now,
     rows: facts.rows,
     trails: facts.trails,
@@ -52,8 +52,8 @@ export function factsWithin(facts: Facts, viewer: Viewer): Facts {
 }
 
 /**
- * What the words of a problem can name. `members`: no znode and no client, except in its origin. `subtree`: any znode below its place.
- * `sources`: also those of its sources.
+ * What the text of a problem can name. `members`: no znode and no client, except in its origin. `subtree`: any znode
+ * below its path. `sources`: also the znodes of its sources.
  */
 type Subject = 'members' | 'znode' | 'subtree' | 'sources' | 'clients';
 
@@ -125,14 +125,14 @@ function seesAllSources({ kind, sources, origin }: Problem, viewer: Viewer): boo
   return seesSources(viewer, sources);
 }
 
-/** How many others there are counts hidden ones too. */
+/** Removes the count of similar problems, because it includes hidden ones. */
 function withoutOthers(problem: Problem): Problem {
   const { kind, words } = problem;
-  const told = kind === 'closedSubtree' ? { ...problem, value: 1 } : problem;
-  return words?.['others'] === undefined ? told : { ...told, words: { ...words, others: 'no' } };
+  const shown = kind === 'closedSubtree' ? { ...problem, value: 1 } : problem;
+  return words?.['others'] === undefined ? shown : { ...shown, words: { ...words, others: 'no' } };
 }
 
-/** One problem without hidden znodes and clients; null where nothing is left of it. */
+/** Removes hidden znodes and clients from a problem. Returns null if the whole problem is hidden. */
 export function problemWithin(problem: Problem, viewer: Viewer): Problem | null {
   const { reach } = viewer;
   const { kind, words, origin } = problem;
@@ -151,9 +151,9 @@ export function problemWithin(problem: Problem, viewer: Viewer): Problem | null 
   if (subject === 'znode' && !(place === null ? reach.hasAll('read') : isPlaceSeen)) return null;
   if (kind === 'breakingConnections' && !isClientSeen) return null;
   const left = { place: isPlaceSeen ? place : null, client: isClientSeen ? client : null };
-  const told = origin === undefined ? withoutOthers(problem) : { ...withoutOthers(problem), origin: left };
-  if (kind !== 'heavyReads' && kind !== 'passingSessions') return told;
-  const known = isClientSeen ? told : { ...told, words: { ...words, who: 'unknown' } };
+  const shown = origin === undefined ? withoutOthers(problem) : { ...withoutOthers(problem), origin: left };
+  if (kind !== 'heavyReads' && kind !== 'passingSessions') return shown;
+  const known = isClientSeen ? shown : { ...shown, words: { ...words, who: 'unknown' } };
   if (kind !== 'heavyReads' || isPlaceSeen) return known;
   return { ...known, against: null, words: { ...known.words, what: 'some' } };
 }

@@ -1,4 +1,4 @@
-/** Which watched znode changes so often that it causes a watch storm: judged by two readings of some Stats. Pure. */
+/** Finds the watched znode whose changes cause a watch storm, from two readings of some Stats. Pure. */
 
 export interface Version {
   readonly at: number;
@@ -18,7 +18,7 @@ export function stormSource(
 ): StormSource | null {
   const sources = [...watches].flatMap(([path, count]): StormSource[] => {
     const [was, is] = [before.get(path), after.get(path)];
-    // A version that fell is of a znode that was created again.
+    // A lower version means that the znode was created again.
     if (was === undefined || is === undefined || is.at <= was.at || is.version <= was.version) return [];
     const changesPerSecond = (is.version - was.version) / ((is.at - was.at) / 1_000);
     return [{ path, changesPerSecond, watches: count }];

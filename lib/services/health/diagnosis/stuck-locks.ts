@@ -9,7 +9,7 @@ import type { Judge } from './facts';
 
 const nameMax = 60;
 
-/** As its owner calls itself, and where it is; without a name, its address or its session. */
+/** Describes the holder by its own name and its host. Without a name, uses its address or its session id. */
 function holderWords({ value, address, owner }: WaitedLock['holder']): Problem['words'] {
   const host = address === null ? null : hostOf(address);
   const own =
@@ -22,7 +22,7 @@ function holderWords({ value, address, owner }: WaitedLock['holder']): Problem['
 const byWeight = ({ wait: left }: WaitedLock, { wait: right }: WaitedLock): number =>
   Number(right.isCrowd) - Number(left.isCrowd) || right.waiting - left.waiting || left.since - right.since;
 
-/** The lock that most clients wait for speaks for all. */
+/** The lock with the most waiters represents all. */
 function problemOf(kind: 'ownerlessLock' | 'stuckLock', locks: readonly WaitedLock[]): Problem[] {
   const [worst] = [...locks].sort(byWeight);
   if (worst === undefined) return [];
@@ -50,7 +50,7 @@ function problemOf(kind: 'ownerlessLock' | 'stuckLock', locks: readonly WaitedLo
   ];
 }
 
-/** The circle that lasts longest speaks for all. */
+/** The oldest deadlock represents all. */
 function deadlocks(circles: readonly StuckCircle[]): Problem[] {
   const [first] = [...circles].sort((left, right) => left.since - right.since);
   if (first === undefined) return [];
@@ -71,7 +71,7 @@ function deadlocks(circles: readonly StuckCircle[]): Problem[] {
   ];
 }
 
-/** A session that ends soon releases its lock, and needs nobody. */
+/** A session that is about to expire releases its lock, so nobody has to act. */
 export const stuckLocks: Judge = ({ locks, circles }) => [
   ...deadlocks(circles),
   ...problemOf(

@@ -3,11 +3,11 @@ import { visibleName } from '@/lib/base/visible-name';
 import type { Judge } from './facts';
 import type { QueueUse } from './queue-uses';
 
-/** Queues of persistent sequential znodes to which somebody adds and from which nobody takes. Pure. */
+/** Finds queues of persistent sequential znodes that have producers but no consumers. Pure. */
 
 const seenLeastMs = 15_000;
 const waitsLeastMs = 60_000;
-/** Many a job takes minutes, and some programs take what came at set times. */
+/** Many jobs take minutes, and some programs consume their queue on a schedule. */
 const warnsAfterMs = 600_000;
 const stillAddsMs = 600_000;
 

@@ -2,8 +2,8 @@ import { ownReadBytesMax } from '@/lib/base/readings';
 import { joinPath } from '@/lib/protocol/path';
 
 /**
- * Estimates below which znodes a tree grew, from a bounded number of Stats. Parents with the most znodes below them come
- * first, and of many siblings only some are looked at. The member would go through its whole tree to count a subtree.
+ * Estimates in which subtrees a tree grew, from a bounded number of Stats. The largest subtrees are visited first, and
+ * long lists of siblings are sampled. Counting a subtree would make the member scan its whole tree.
  */
 
 export interface Born {
@@ -14,21 +14,20 @@ export interface Born {
 }
 
 export interface TreeLook {
-  /** Null for a znode that is gone or may not be seen. */
+  /** Returns null for a znode that is deleted or hidden. */
   readonly stats: (paths: readonly string[]) => Promise<readonly (Born | null)[]>;
   readonly children: (path: string) => Promise<readonly string[]>;
 }
 
 export interface TreeFigures {
   readonly since: number;
-  /** Which part of all znodes is new: taken for parents whose children are too many to list. */
+  /** The share of all znodes that is new. It is assumed for parents with too many children to list. */
   readonly newShare: number;
   readonly bytesEach: number;
-  /** Stats that may be read. */
   readonly statsMax?: number;
 }
 
-/** New znodes and bytes by the nearest znode above them that was reached without sampling. */
+/** New znodes and bytes, by their nearest ancestor that was reached without sampling. */
 export interface Growth {
   readonly znodes: ReadonlyMap<string, number>;
   readonly bytes: ReadonlyMap<string, number>;
@@ -36,20 +35,20 @@ export interface Growth {
 
 const statsMaxUsual = 2_000;
 const nameBytes = 25;
-/** Fewer siblings are all looked at. */
+/** Up to this many siblings are all read. More are sampled. */
 const siblingsMax = 500;
 const sampledSiblings = 50;
 
 interface Parent {
   readonly path: string;
-  /** What its children are counted for. */
+  /** The path to which its children are attributed. */
   readonly home: string;
-  /** For how many znodes it stands. */
+  /** The number of znodes that this sample represents. */
   readonly weight: number;
   readonly children: number;
 }
 
-/** Evenly spaced. */
+/** Picks evenly spaced names. */
 function someOf(names: readonly string[], count: number): string[] {
   return Array.from({ length: count }, (_, index) => names[Math.floor((index * names.length) / count)]!);
 }

@@ -1,6 +1,6 @@
 import type { SessionFacts } from '@/lib/services/core/command-output/join';
 
-/** Which client writes, judged by readings of all connections. Pure. */
+/** Identifies the client that writes a znode, from readings of all connections. Pure. */
 
 export interface ConnectionLook {
   readonly at: number;
@@ -12,15 +12,15 @@ export interface Writer {
   readonly session: bigint;
   /** `host:port` */
   readonly address: string;
-  /** Requests of any kind; null where it was seen only once. */
+  /** The rate of all its requests, or null if it was seen only once. */
   readonly perSecond: number | null;
-  /** One of its writes made a transaction that is known to be of the znode. */
+  /** One of its writes has the zxid of a known change of the znode. */
   readonly isCertain: boolean;
 }
 
-/** Operations that write, as Apache's and the bundled server (four letters) and ClickHouse Keeper name them. */
+/** The names of write operations in Apache's and the bundled server (four letters), and in ClickHouse Keeper. */
 const writes = /^(CREA|DELE|SETD|SETA|MULT|Create|Remove|Set|Multi)/;
-/** Without a known transaction, the first writer must send so many times what the next one sends. */
+/** Without a matching zxid, the top writer must send this many times more than the next one. */
 const clearlyTimes = 2;
 
 function perSecondOf(looks: readonly ConnectionLook[], session: bigint): number | null {
@@ -31,12 +31,12 @@ function perSecondOf(looks: readonly ConnectionLook[], session: bigint): number 
   });
   const [first, last] = [seen[0], seen.at(-1)];
   if (first === undefined || last === undefined || last.at <= first.at) return null;
-  // A new connection counts from zero.
+  // The counters of a new connection start at zero.
   if (first.connection.connectedAt !== last.connection.connectedAt) return null;
   return Math.max(0, last.received - first.received) / ((last.at - first.at) / 1_000);
 }
 
-/** `zxids` are transactions of the znode in question, and `own` is the console's session. */
+/** `zxids` are the znode's transactions, and `own` is the console's session. */
 export function writerOf(
   looks: readonly ConnectionLook[],
   zxids: ReadonlySet<bigint>,

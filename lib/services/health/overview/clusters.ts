@@ -35,13 +35,13 @@ function mayChange(cluster: string): boolean {
   return changing.some((right) => reach.has(right));
 }
 
-/** Without the newest zxid for somebody who sees a part of the tree: it would tell when others write. */
+/** Hides the latest zxid from a user who sees only part of the tree, because it reveals when others write. */
 function sessionFor(settings: ClusterSettings): SessionView {
   const view = clusterSession(settings).view();
   return currentReach(settings.id).hasAll('read') ? view : { ...view, zxid: '0x0' };
 }
 
-/** A cluster as browsers may know it: what it is called and how the session stands, and no secret. */
+/** Returns the view of a cluster for browsers: its names and its session state, without secrets. */
 export function clusterView(settings: ClusterSettings): ClusterView {
   return {
     id: settings.id,

@@ -9,14 +9,14 @@ import { watchNearLimits } from '../diagnosis/limit-facts';
 import { consoleCost } from '@/lib/services/tree/live/feeds';
 import { overview } from '@/lib/services/core/probes/overview';
 
-/** Somebody who sees a part of the tree could tell by it when others write. */
+/** The zxid would reveal to a user who sees only part of the tree when others write. */
 const withoutZxid = (member: MemberView): MemberView => ({
   ...member,
   zxid: null,
   lastSeen: { ...member.lastSeen, zxid: null },
 });
 
-/** Members and problems of a cluster, as far as whoever asks may see them. */
+/** Returns the members and problems of a cluster that the caller may see. */
 export async function seenOverview(cluster: ClusterSettings): Promise<OverviewResponse> {
   const standing = await overview(cluster, consoleCost(cluster).browsers);
   watchNearLimits(cluster);

@@ -7,12 +7,12 @@ import { sampledAt } from '@/lib/services/ensemble/metrics/sampler';
 import { consoleDatabase, databaseIsKept } from '@/lib/services/core/databases/database';
 import { journalIsDurable } from '@/lib/services/core/databases/journal-database';
 
-/** A round may be held up by members that hang, but not for ever. */
+/** Members that hang may delay a sampling round, but not indefinitely. */
 const roundsMissedMax = 3;
 
 /**
- * How the console is. That a cluster is away makes it no worse (it is needed most then): what counts is that clusters
- * are sampled, answering or not, and that its databases take what it writes.
+ * Returns the console's own health. An unreachable cluster does not degrade it, because the console is needed most
+ * then. It is healthy if all clusters are being sampled and its databases accept writes.
  */
 export function health(now: number): HealthResponse {
   const { settings, version } = consoleHost();
@@ -32,7 +32,7 @@ export function health(now: number): HealthResponse {
     status: good ? 'ok' : 'degraded',
     ready,
     version,
-    // Everybody may ask, also who did not log in.
+    // This endpoint needs no login.
     clusters: needsLogin() ? [] : clusters,
     databases,
   };

@@ -3,7 +3,7 @@ import type { Condition } from '../alerts/rounds';
 import type { BackupFigures } from '@/lib/services/bulk/backups/views';
 import { type Meter, probeBuckets } from '@/lib/services/core/meter/meter';
 
-/** The console's figures in the text format of Prometheus (version 0.0.4). Pure. */
+/** The console's metrics in the Prometheus text format (version 0.0.4). Pure. */
 
 type Labels = Readonly<Record<string, string>>;
 type Sample = readonly [Labels, number | null, suffix?: string];
@@ -28,7 +28,7 @@ function family(
   return lines.length === 0 ? [] : [`# HELP ${name} ${help}`, `# TYPE ${name} ${type}`, ...lines];
 }
 
-/** Everything, ending with a line feed. */
+/** Returns all metrics, ending with a line feed. */
 export function prometheusText(
   report: ConsoleResponse,
   counts: Meter,
@@ -137,7 +137,7 @@ function backupFamilies(backups: readonly BackupFigures[]): string[] {
     ...family(
       'zoodeck_backup_problem',
       'gauge',
-      '1 where the last backup of a schedule failed, is late, or its file has gone.',
+      '1 if the last backup of a schedule failed, is late, or its file is missing.',
       each(({ hasProblem }) => Number(hasProblem)),
     ),
     ...family(

@@ -23,7 +23,7 @@ import { meter } from '@/lib/services/core/meter/meter';
 import { databaseBytes, processFigures } from '@/lib/services/core/meter/process-figures';
 import { journalIsDurable } from '@/lib/services/core/databases/journal-database';
 
-/** What the console costs each cluster and itself, and the bounds it keeps. Names and numbers only. */
+/** Reports the console's load on each cluster, its own resource use, and its limits. Contains only names and numbers. */
 
 function tunnelOf({ id }: ClusterSettings): ConsoleResponse['clusters'][number]['tunnel'] {
   const view = clusterTunnels.made(id)?.view();

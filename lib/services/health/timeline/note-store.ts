@@ -2,7 +2,7 @@ import type { Note, NoteInput } from '@/lib/api/timeline';
 import type { Actor } from '@/lib/services/core/access/actor';
 import type { Db } from '@/lib/services/core/databases/db';
 
-/** Notes of operators on what happened. A removed one can be brought back for a day. */
+/** Operators' notes on the timeline. A removed note can be restored for a day. */
 
 const removedKeptMs = 86_400_000;
 const columns = 'id, at, text, name, address, changed AS changedAt';
@@ -18,7 +18,7 @@ export class NoteStore {
       .get(cluster, at, text, name, address) as Note;
   }
 
-  /** Null where there is none. */
+  /** Returns null if there is no such note. */
   change(cluster: string, id: number, { at, text }: NoteInput, now: number): Note | null {
     const row = this.db
       .prepare(
@@ -28,7 +28,7 @@ export class NoteStore {
     return row ?? null;
   }
 
-  /** `removed` null brings it back. */
+  /** Sets the time of removal. Null restores the note. */
   mark(cluster: string, id: number, removed: number | null): Note | null {
     const row = this.db
       .prepare(`UPDATE notes SET removed = ? WHERE cluster = ? AND id = ? RETURNING ${columns}`)

@@ -7,7 +7,7 @@ import { currentActor } from '@/lib/services/core/access/actor';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
 import { NoteStore } from './note-store';
 
-/** What operators write beside what happened. It changes nothing at the cluster, so a read-only one has notes too. */
+/** Operators' notes on the timeline. They do not change the cluster, so a read-only cluster can have notes too. */
 
 const notesMax = 5_000;
 

@@ -5,7 +5,7 @@ import { parseStored } from '@/lib/base/stored-json';
 import type { Period } from './periods';
 import type { Db } from '@/lib/services/core/databases/db';
 
-/** Problems with their begin and end, kept for a while and at most so many a cluster. */
+/** Stores problems with their start and end, limited by age and by count per cluster. */
 
 const keptMs = 90 * 86_400_000;
 const keptMax = 2_000;
@@ -41,13 +41,13 @@ export class PeriodStore {
     })();
   }
 
-  /** Of before the console stopped, too. */
+  /** Returns the periods that have not ended, including those from before a restart. */
   open(cluster: string): Period[] {
     const rows = this.db.prepare(`SELECT ${columns} FROM problems WHERE cluster = ? AND ended IS NULL`);
     return (rows.all(cluster) as PeriodRow[]).map(periodOf);
   }
 
-  /** Those that held at some time in the range, the newest first. */
+  /** Returns the periods that overlap the range, newest first. */
   list(cluster: string, { from, to, limit }: { from: number; to: number; limit: number }): Period[] {
     const rows = this.db
       .prepare(

@@ -1,21 +1,21 @@
 import { subjectOf } from '@/lib/api/problem-kinds';
 import type { Problem } from '@/lib/api/problems';
 
-/** From when to when each problem held, told from what is wrong at each look. Pure. */
+/** Derives the start and end of each problem from successive diagnoses. Pure. */
 
 export interface Period {
-  /** With its worst figures. */
+  /** The problem with its worst values. */
   readonly problem: Problem;
   readonly began: number;
   /** When it was last found. */
   readonly seen: number;
-  /** When it was last found, once a look did not find it; null while it lasts. */
+  /** When it was last found, set once a diagnosis no longer finds it. Null while it lasts. */
   readonly ended: number | null;
 }
 
-/** A problem that comes back within this time is the same one, which goes on. */
+/** A problem that comes back within this time continues its period. */
 export const awayMaxMs = 60_000;
-/** Further back than the readings reach, `since` is the time that a figure is compared with. */
+/** A `since` older than this is the time of a baseline, not the start of the problem. */
 const comparedMs = 900_000;
 
 const keyOf = (problem: Problem): string => JSON.stringify([problem.kind, subjectOf(problem)]);
@@ -24,7 +24,7 @@ function worse(kept: Problem, found: Problem): Problem {
   return found.value > kept.value || (found.tone === 'danger' && kept.tone === 'warn') ? found : kept;
 }
 
-/** What is followed after a look at `now`: what lasts, and what ended so lately that it may go on. */
+/** Returns the periods to track after a diagnosis: ongoing ones, and those that ended recently and may continue. */
 export function followPeriods(followed: readonly Period[], found: readonly Problem[], now: number): Period[] {
   const mayGoOn = ({ seen }: Period) => now - seen <= awayMaxMs;
   const known = new Map(followed.filter(mayGoOn).map((period) => [keyOf(period.problem), period]));

@@ -8,10 +8,10 @@ import { consoleDatabase } from '@/lib/services/core/databases/database';
 import { PeriodStore } from './period-store';
 import { followPeriods, type Period } from './periods';
 
-/** Keeps from when to when each cluster had which problem, as the diagnosis finds it in the last readings. */
+/** Records the start and end of each problem that the diagnosis finds. */
 
 const everyMs = { least: 10_000, most: 30_000, perCluster: 1_000 };
-/** How often it is written that a problem still lasts. */
+/** How often an ongoing problem is saved. */
 const writeEveryMs = 30_000;
 const pruneEveryMs = 3_600_000;
 
@@ -25,7 +25,7 @@ class ProblemRecorder {
     private readonly clusters: readonly ClusterSettings[],
     private readonly store: PeriodStore,
   ) {
-    // Many clusters are looked at less often, so that they cost no more.
+    // With many clusters the interval grows, to limit the cost.
     const wanted = Math.max(everyMs.least, clusters.length * everyMs.perCluster);
     this.loop = every('problemRecording', Math.min(everyMs.most, wanted), () => this.look(clock.now()));
   }
@@ -56,7 +56,6 @@ class ProblemRecorder {
   }
 }
 
-/** Starts once. */
 export function startKeepingProblems(): void {
   processSingleton('problemKeeper', () => {
     const { settings, onStop } = consoleHost();

@@ -1,14 +1,14 @@
 import type { ClusterEvent, LeaderTerm } from '@/lib/api/overview';
 import type { TimelineEntry } from '@/lib/api/timeline';
 
-/** From single events to what lasted from one to the other: a member that was away, the console without a session. Pure. */
+/** Pairs events into outages: a member that was down, or the console without a session. Pure. */
 
-/** Part of every election, which stands in the timeline itself. */
+/** Changes between these roles are part of every election, which has its own timeline entry. */
 const electionRoles: readonly (string | null)[] = ['leader', 'follower', 'looking'];
 
 const moment = (at: number) => ({ at, until: null, lasts: false });
 
-/** `events` oldest first. What has no end yet lasts. */
+/** `events` must be oldest first. An outage without an end is ongoing. */
 export function spellsOf(events: readonly ClusterEvent[]): TimelineEntry[] {
   const entries: TimelineEntry[] = [];
   const away = new Map<string, { readonly at: number; readonly role: string | null }>();
@@ -40,7 +40,7 @@ export function spellsOf(events: readonly ClusterEvent[]): TimelineEntry[] {
   return entries;
 }
 
-/** `terms` newest first: each begins with an election, whose leader follows that of the next in the list. */
+/** `terms` must be newest first. Each begins with an election, and the next term in the list has the previous leader. */
 export function electionsOf(terms: readonly LeaderTerm[]): TimelineEntry[] {
   return terms.map((term, index) => {
     const before = terms[index + 1]?.leader ?? null;

@@ -24,15 +24,15 @@ import { electionsOf, spellsOf } from './spells';
 import type { Db } from '@/lib/services/core/databases/db';
 import { storedStrings } from '@/lib/services/core/databases/stored-values';
 
-/** All that happened to a cluster within a range, from what the console keeps. No member is asked. */
+/** Builds the timeline of a cluster for a time range from stored data. No member is queried. */
 
-/** Of each kind; beyond it the older ones are left out, and the reply says so. */
+/** Older entries beyond this limit are dropped, and the reply reports that. */
 const perKindMax = 200;
-/** What began so long before the range may reach into it. */
+/** An event that began this long before the range may still overlap it. */
 const reachMs = 86_400_000;
 const eventsMax = 2_000;
 const termsMax = 500;
-/** Changes looked through for somebody who sees only some. */
+/** How many changes are scanned for a user who may see only some. */
 const changesReadMax = 10_000;
 
 interface Range {
@@ -49,7 +49,7 @@ const changeOf = ({ copy, ...row }: StoredChange): ChangeRow => ({
   copy: copyFrom(copy),
 });
 
-/** Reads on until enough of them are seen, so that hidden ones neither fill the list nor count in what is cut. */
+/** Reads until it has enough visible changes, so that hidden ones neither fill the list nor affect truncation. */
 function changesIn(db: Db, cluster: string, { from, to }: Range, reach: Reach): TimelineEntry[] {
   const page = db.prepare(
     `SELECT id, at, kind, path, outcome, name, address, reason, items, undoes, job, message, copy FROM changes
@@ -93,13 +93,13 @@ function problemsIn(db: Db, cluster: string, range: Range, now: number, viewer: 
   return periods.flatMap(({ problem: found, began, seen, ended }): TimelineEntry[] => {
     const problem = problemWithin(found, viewer);
     if (problem === null) return [];
-    // Where the console was stopped, what lasted then has no end on record.
+    // A problem that was ongoing when the console stopped has no recorded end.
     const lasts = ended === null && now - seen <= awayMaxMs;
     return [{ kind: 'problem', problem, at: began, until: lasts ? null : (ended ?? seen), lasts }];
   });
 }
 
-/** The newest of each kind, and the kinds that had more. */
+/** Keeps the newest entries of each kind, and lists the kinds that were truncated. */
 function bounded(entries: readonly TimelineEntry[]): Pick<TimelineResponse, 'entries' | 'cut'> {
   const counts = new Map<TimelineKind, number>();
   const kept = [...entries]

@@ -17,14 +17,14 @@ import { merged, type Step } from './merge';
 import { OwnRows } from './own-rows';
 import { inZxidOrder } from './zxid-order';
 
-/** Everybody's changes as one list: what was made here, with who asked for it and why, and what a recorder knows of others. */
+/** Lists the changes of all clients: the console's own, with author and reason, and those that a recorder captured. */
 
-/** Of one answer; another goes on from there. One without any row may take longer. */
+/** The time budget of one response. The next request continues from there. An empty response may take longer. */
 const workMs = 1_000;
 const emptyWorkMs = 3_000;
-/** Of the own history, where a filter leaves out many. */
+/** The page size for reading the journal, because a filter may skip many rows. */
 const ownTogether = 200;
-/** Ids follow the time, but for many changes within a ms. */
+/** Ids follow the time, except when there are many changes within one millisecond. */
 const slackMs = 1_000;
 
 type Steps = AsyncGenerator<Step<ChangeRow>, void>;
@@ -59,7 +59,7 @@ async function* recorded(
   }
 }
 
-/** Nobody knows whose changes are missing there, so that a gap is also in the list of a session that may have made some. */
+/** The authors of the changes in a gap are unknown, so a gap is also listed for any session that may have made some. */
 async function* gaps(
   cluster: ClusterSettings,
   { from = 0, before }: ChangesQuery,
@@ -112,7 +112,7 @@ export async function listAllChanges(
   const query = { ...asked, zxid };
   const own = new OwnRows(cluster, query);
   const whole = await completenessOf(cluster, historyQuery(cluster, { ...query, below: true }));
-  // A list without a start begins where the history does, and says so by itself.
+  // A list without a start time obviously begins where the history does, so that is not a doubt.
   const isOpen = [query.session, query.client, query.from].every((one) => one === undefined);
   const doubts = [...whole.doubts].filter((one) => !(isOpen && one === 'beforeHistory'));
   const hasGaps = query.by !== 'console' && query.zxid === undefined && query.kinds === undefined;

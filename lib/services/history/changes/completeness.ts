@@ -8,11 +8,11 @@ import { clusterHistory } from '@/lib/services/core/journal/recorded-history';
 import { Turn } from '@/lib/services/core/meter/turn';
 import { Coverage } from '../recorder/coverage';
 
-/** Whether the history has all the changes that a filter means. Lists and plans say so where it may not. */
+/** Whether the history has all changes that match a filter. Lists and plans warn if it may not. */
 
 export interface Completeness {
   readonly doubts: ReadonlySet<Doubt>;
-  /** The sum of the changes in each gap is known, which is enough to undo them together. */
+  /** The net effect of each gap is known, which is enough to undo its changes together. */
   readonly areGapsSummed: boolean;
   /** Whether some of the changes may have been made during this gap. */
   readonly overlaps: (gap: ReadChange) => boolean;
@@ -27,7 +27,7 @@ function periodsOf(cluster: ClusterSettings, kind: 'session' | 'thinned', sessio
   );
 }
 
-/** When the changes can have been made. */
+/** Returns the time range in which the changes can have been made. */
 function timesOf(cluster: ClusterSettings, query: HistoryQuery): readonly [number, number] {
   const { sessions = [], fromMs = 0, untilMs = Infinity } = query;
   if (sessions.length === 0 || sessions.length > sessionsMax) return [fromMs, untilMs];
@@ -45,7 +45,7 @@ export async function completenessOf(cluster: ClusterSettings, query: HistoryQue
   const [from, to] = timesOf(cluster, query);
   const overlaps = ({ sinceMs, atMs }: ReadChange): boolean => from <= atMs && (sinceMs ?? atMs) <= to;
   const doubts = new Set<Doubt>();
-  // Watches do not see sessions begin, so that their age is one more thing that is not known.
+  // Watches do not see sessions start, so the age of a session is unknown too.
   if (sessions !== undefined && coverage.isWatchedWithin(from, to)) doubts.add('watch');
   else if (from < (history.sinceMs ?? Infinity)) doubts.add('beforeHistory');
   if (coverage.lacksUnreadable(path, 'below', from)) doubts.add('unreadable');
@@ -54,7 +54,7 @@ export async function completenessOf(cluster: ClusterSettings, query: HistoryQue
   const thinned = periodsOf(cluster, 'thinned', sessions?.slice(0, sessionsMax) ?? []);
   if (thinned.some((one) => one !== undefined && from <= one.toMs! && one.fromMs! <= to))
     doubts.add('thinned');
-  // Where both trees were compared, the sum of the gap's changes is known, but not who made them or when.
+  // If the trees before and after a gap were compared, its net effect is known, but not the authors or the times.
   const isSummed = ({ before, sinceMs, atMs }: ReadChange): boolean =>
     before === null && sessions === undefined && from <= (sinceMs ?? atMs) && atMs < to;
   const turn = new Turn();

@@ -1,21 +1,21 @@
-/** Joins lists that are sorted by falling ids, each of which may be long and take time to go through. Pure. */
+/** Merges lists that are sorted by descending id. Each may be long and slow to scan. Pure. */
 
-/** A row, or the lowest id that was looked at without finding one there: what follows has lower ids. */
+/** A row, or the lowest id that was scanned without finding one. Everything that follows has a lower id. */
 export type Step<Row> = Row | number;
 
 export interface Merged<Row> {
   readonly rows: Row[];
-  /** Where to go on: what follows has lower ids than this. Null at the end. */
+  /** The cursor for the next page, whose ids are lower than this. Null at the end. */
   readonly next: number | null;
 }
 
-/** The highest id that may still come. */
+/** Returns the highest id that a list may still yield. */
 const highest = <Row extends { readonly id: number }>({ done, value }: IteratorResult<Step<Row>>): number => {
   if (done === true) return -1;
   return typeof value === 'number' ? value - 1 : (value as Row).id;
 };
 
-/** As many as `limit`, or as were found until it is late. */
+/** Returns up to `limit` rows, or fewer if time runs out. */
 export async function merged<Row extends { readonly id: number }>(
   lists: readonly AsyncGenerator<Step<Row>, void>[],
   limit: number,

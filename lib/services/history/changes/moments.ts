@@ -16,32 +16,31 @@ import { Coverage } from '../recorder/coverage';
 import { requireLevel, requireMoment, syncFor } from '../recorder/reach';
 import { Rewind } from './rewind';
 
-/** Goes back to a moment: reads what is there now, and takes away what was recorded since. */
+/** Reconstructs znodes at a point in time: reads their current state, and reverts the changes recorded since. */
 
-/** Stats read at a time. */
 const concurrency = 16;
 
 export interface PastZnode {
-  /** Null where there was none. `hidden`: there is one, and its Stat may not be read. */
+  /** Null if the znode did not exist. `hidden` if it exists but its Stat may not be read. */
   readonly stat: Stat | null | 'hidden';
-  /** The first change since then, whose `before` is the znode as it was; null for one that is as it was. */
+  /** The first change since then, whose `before` is the past state. Null if the znode is unchanged. */
   readonly change: ReadChange | null;
-  /** Children came or went since then, so that its `pzxid` is a later one. */
+  /** Children were added or removed later, so `pzxid` is too new. */
   readonly hadOthers: boolean;
 }
 
-/** A znode as it is now, and what happened to its list of children since the moment. */
+/** The current state of a znode, and the changes of its children since the point in time. */
 class Parent {
-  /** By how many it has more than it had. */
+  /** The net number of children added since then. */
   added = 0;
-  /** Children created between the moment and its own oldest change, or now. */
+  /** Children created between the point in time and the znode's own oldest change, or now. */
   created = 0;
   hadOthers = false;
   readonly doubts = new Set<Doubt>();
 
   constructor(
     readonly now: Stat | null | 'hidden',
-    /** The last transaction that its count of children has. */
+    /** The last transaction that its child count includes. */
     private readonly zxid: bigint,
   ) {}
 
@@ -52,7 +51,7 @@ class Parent {
     this.hadOthers = true;
   }
 
-  /** `stat` is how its oldest change found it, or how it is now. ZooKeeper's `cversion` counts creations and deletions. */
+  /** `stat` is the Stat before its oldest change, or the current one. `cversion` counts creations and deletions. */
   statThen(stat: Stat): Stat {
     const numChildren =
       this.now === 'hidden' ? stat.numChildren : Math.max(0, (this.now?.numChildren ?? 0) - this.added);
@@ -68,13 +67,13 @@ async function parentAt(client: ZooKeeperClient, path: string): Promise<Parent> 
 
 export interface MomentOptions {
   readonly paths: readonly string[];
-  /** Whether the name of a child matters; the count of children is known without. */
+  /** Whether the name of a child is needed. The child count is computed either way. */
   readonly isNamed: (path: string) => boolean;
-  /** A transaction before any list of children that is given to `names` was read. */
+  /** A transaction from before any child list that is passed to `names` was read. */
   readonly settledZxid?: bigint;
 }
 
-/** What these znodes were, and which children they had. Paths are the cluster's own. */
+/** The past state and children of some znodes. Paths are relative to the cluster's chroot. */
 export class Moment {
   private constructor(
     private readonly cluster: ClusterSettings,
@@ -117,7 +116,7 @@ export class Moment {
         if (rewind.isAfter(change)) parent?.takeAway(change);
       }
     }
-    // Afterwards, because the history may have dropped its oldest part or found a gap meanwhile.
+    // Check this last, because the history may have dropped its oldest part or found a gap in the meantime.
     await requireMoment(cluster, atMs);
     return new Moment(cluster, atMs, parents, coverage, rewind);
   }
@@ -138,12 +137,12 @@ export class Moment {
     return pastOf({ stat, change, hadOthers: parent.hadOthers }, doubts);
   }
 
-  /** Whether the znode is not recorded itself, and only leads to some that are. */
+  /** Whether the znode is not recorded itself, and is only an ancestor of recorded ones. */
   isWay(path: string): boolean {
     return this.coverage.of(fromChroot(this.cluster, path), this.atMs) === 'way';
   }
 
-  /** Names of a znode's children, given those that it has now. Those that are not recorded are left out. */
+  /** Returns the past children of a znode, given its current ones. Children that are not recorded are left out. */
   names(path: string, now: readonly string[]): string[] {
     const full = fromChroot(this.cluster, path);
     const names = new Set(now);

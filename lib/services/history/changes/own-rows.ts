@@ -24,22 +24,23 @@ import { clientOf, sessionsOf } from '../recorder/session-clients';
 import { isOwnSession, isTold } from '@/lib/services/core/databases/own-sessions';
 
 /**
- * The console's own changes among everybody's. A recorder has them too, so that a list must choose: a single change and a job are one row,
- * with who asked for it and why. Where a filter leaves out the job but not what it did, its znodes are listed like those of others.
+ * Deduplicates the console's own changes, which are in both the journal and the recorded history. A single change or a
+ * job is one row, with its author and reason. If a filter excludes a job but matches its changes, they are listed
+ * individually.
  */
 
-/** Clocks differ, and a change waits for its turn. */
+/** Allows for clock differences and queueing. */
 const nearMs = 60_000;
 const singles: ReadonlySet<string> = new Set(['create', 'set', 'acl', 'delete']);
 
-/** Who may not see the clients of a znode does not see whose session changed it. */
+/** Hides the session and the client of a change from users without the `clients` permission for its znode. */
 export function withSeenClient(cluster: string, row: ChangeRow): ChangeRow {
   if (currentReach(cluster).at('clients', row.path)) return row;
   const recorded = row.recorded && { ...row.recorded, user: null };
   return { ...row, session: null, client: null, recorded };
 }
 
-/** What the own history has of a recorded change: a row of its own, or one of a job's znodes. */
+/** Finds the journal entry of a recorded change: its own row, or an item of a job. */
 export function toldBy(
   cluster: ClusterSettings,
   { path, kind, at, session, zxid }: ChangeRow,
@@ -52,7 +53,7 @@ export function toldBy(
   return lost && { ...lost, row: { ...lost.row, session, zxid } };
 }
 
-/** Whether two images are of one state of one znode. */
+/** Whether an image and a Stat describe the same state of the same znode. */
 const isSame = (image: NodeImage | null, stat: Stat | undefined): boolean =>
   image !== null &&
   stat !== undefined &&
@@ -60,7 +61,7 @@ const isSame = (image: NodeImage | null, stat: Stat | undefined): boolean =>
   image.version === stat.version &&
   image.aversion === stat.aversion;
 
-/** Nobody told whose a change is that a watch found, or that was made behind a gap. The console's own is known by what it left. */
+/** Changes found by a watch or after a gap have no session. Recognizes the console's own by the state that they left. */
 function twinOf(cluster: ClusterSettings, change: ReadChange, { path, kind }: ChangeRow): Placed | null {
   if (change.session !== 0n) return null;
   const range = { fromMs: change.sinceMs ?? change.atMs, toMs: change.atMs };
@@ -76,12 +77,12 @@ function twinOf(cluster: ClusterSettings, change: ReadChange, { path, kind }: Ch
 
 export class OwnRows {
   private readonly sessions: ReadonlySet<string> | null;
-  /** By job, whether the list has its row. */
+  /** For each job, whether the list has its row. */
   private readonly jobs = new Map<string, boolean>();
   private readonly oldest = oldestKept();
-  /** Leaves out jobs, and not what they did. */
+  /** The filter can exclude a job while it matches the job's changes. */
   private readonly isNarrow: boolean;
-  /** The own history lists znodes of jobs by itself. */
+  /** The filter is for one znode, so the journal already lists the items of jobs. */
   private readonly isOfOne: boolean;
 
   constructor(
@@ -99,18 +100,18 @@ export class OwnRows {
     this.isNarrow = (path !== undefined && !this.isOfOne) || kinds !== undefined || zxid !== undefined;
   }
 
-  /** Whether a row of the own history is in the list. */
+  /** Whether a journal row matches the query. */
   has(row: ChangeRow): boolean {
     const { from = 0, to = Infinity, kinds, zxid, path, below } = this.query;
     if (row.at < from || row.at >= to) return false;
     if (path !== undefined && row.path !== path && (below === '0' || !isBelow(row.path, path))) return false;
     if (kinds !== undefined && !(kinds as readonly string[]).includes(row.kind)) return false;
     if (this.sessions !== null && !this.sessions.has(row.session ?? '')) return false;
-    // A job is many transactions.
+    // A job has many transactions.
     return zxid === undefined || (row.zxid === zxid && (row.items === null || row.kind === 'createPath'));
   }
 
-  /** With its place in the ensemble's history, as a recorded change has it. */
+  /** Adds the session, zxid and client to a journal row, as a recorded change has them. */
   placed(row: ChangeRow): ChangeRow {
     const known = journal().placeOf(row.id);
     const { session, zxid } = known.zxid === null ? (this.lost(row) ?? known) : known;
@@ -118,7 +119,7 @@ export class OwnRows {
     return withSeenClient(this.cluster.id, { ...row, session, zxid, client, recorded: null });
   }
 
-  /** The transaction of a change whose answer was lost. */
+  /** Finds the transaction of a change whose reply was lost. */
   private lost({ id, at, path, kind, outcome }: ChangeRow): { session: string; zxid: string } | null {
     if (outcome !== 'done' || !singles.has(kind)) return null;
     const { cluster } = this;
@@ -135,11 +136,11 @@ export class OwnRows {
     return null;
   }
 
-  /** The row of a recorded change; null where it is not in the list, or is there as one of the console's own. */
+  /** Returns the row of a recorded change, or null if it is filtered out or already listed from the journal. */
   rowOf(change: ReadChange): ChangeRow | null {
     const found = this.found(change);
     const row = found && withSeenClient(this.cluster.id, found);
-    // Nobody learns by a filter what they do not see.
+    // A filter must not reveal a session that the user may not see.
     return this.sessions !== null && (row?.session ?? null) === null ? null : row;
   }
 
@@ -150,7 +151,7 @@ export class OwnRows {
     const twin = twinOf(cluster, change, row);
     const isOwn = twin !== null || isOwnSession(cluster.id, change.session);
     if (query.by === (isOwn ? 'others' : 'console')) return null;
-    // The history does not have ephemerals that ended with the console's session.
+    // The journal does not have ephemerals that were deleted when the console's session ended.
     if (!isOwn || change.kind === 'sessionEnd')
       return { ...row, undoneBy: journal().undoneBy(cluster.id, row.id) };
     const told = twin ?? toldBy(cluster, row);

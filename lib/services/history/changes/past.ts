@@ -43,7 +43,7 @@ import { protobufAt } from '@/lib/services/tree/protobuf/schemas';
 import { syncFor, unknownPast } from '../recorder/reach';
 import { Moment, type PastZnode } from './moments';
 
-/** The tree as it was: the same answers as of now (lib/services/tree/browse), as of a moment. */
+/** Browses the tree at a point in time, with the same responses as lib/services/tree/browse. */
 
 const provenanceAt = (atMs: number, stat: Stat | null): Provenance => ({
   member: '',
@@ -51,7 +51,7 @@ const provenanceAt = (atMs: number, stat: Stat | null): Provenance => ({
   zxid: formatZxid(stat === null ? 0n : stat.mzxid),
 });
 
-/** What can be shown of a znode. That there was none is said only where it is certain, because an error carries no mark. */
+/** Returns what can be shown of a znode. Absence is only reported if it is certain, because an error has no certainty. */
 function shownPast(past: Past<PastZnode>, path: string, atMs: number) {
   if (past.level === 'unknown' || (past.level !== 'exact' && past.state.stat === null))
     throw unknownPast(path, atMs, past.reasons);
@@ -60,13 +60,13 @@ function shownPast(past: Past<PastZnode>, path: string, atMs: number) {
   return { ...past.state, stat, certainty: certaintyOf(past.reasons) };
 }
 
-/** Somebody who sees only a part counts children by their names. */
+/** For a user who sees only part of the tree, children are counted by name. */
 const namesFor =
   (sight: Sight) =>
   (path: string): boolean =>
     !sight.isWhole && sight.shows(path);
 
-/** The Stat for whoever asks. */
+/** Returns the past Stat as the caller may see it. */
 async function seenPast(
   session: ClusterSession,
   sight: Sight,
@@ -79,7 +79,7 @@ async function seenPast(
   return statView(partStat(stat, now === null ? stat.numChildren : moment.names(path, now).length));
 }
 
-/** When children came or went last before the moment; the znode's own beginning where that is not kept. */
+/** Sets `pzxid` to the last change of children before the point in time, or to `czxid` if the history has none. */
 function lastChildren(cluster: ClusterSettings, path: string, stat: Stat, atMs: number): Stat {
   const query = { path: fromChroot(cluster, path), scope: 'children', untilMs: atMs } as const;
   for (const [last] of clusterHistory(cluster).find(query))
@@ -96,7 +96,7 @@ function aclOfPast({ acl }: NodeImage, { acl: whole }: Image): Pick<NodeResponse
   if (acl !== null) return { acl, aclFault: null };
   const isLong = whole.length > keptAclEntries;
   const message = isLong
-    ? `The history shows no ACL of ${whole.length} entries.`
+    ? `The ACL has ${whole.length} entries, which is too many for the history to show.`
     : 'Reading the ACL needs READ or ADMIN on the node.';
   return { acl: null, aclFault: { code: isLong ? 'TOO_LARGE' : 'NO_AUTH', message } };
 }
@@ -125,7 +125,7 @@ export function nodeAt(
       };
       if (change !== null) return { path, ...(await pastValue(cluster, options, change)), ...facts };
       const now = await readNode(cluster, options);
-      // It was changed after the look at the history, which has what it was.
+      // If it changed after the history was read, retry: the history now has its earlier state.
       if ('isWay' in now || isSame(now.stat, was)) return { ...now, ...facts };
     }
   });
@@ -139,7 +139,7 @@ async function pastValue(
   const { path, full, reveal } = options;
   const client = clusterSession(cluster).use();
   const whole = change.images().before;
-  // Dropped since, with the oldest part of the history.
+  // The change was dropped in the meantime, with the oldest part of the history.
   if (!whole) throw unknownPast(path, change.atMs, ['beforeHistory']);
   const gate = new ValueGate(cluster, { reveals: reveal ? 'all' : undefined });
   const image = (await gate.image(path, imageOf(whole), { isRecorded: true }))!;
@@ -156,15 +156,15 @@ async function pastValue(
 
 interface PastList {
   readonly names: readonly string[];
-  /** Null where there was no znode. */
+  /** Null if the znode did not exist. */
   readonly stat: Stat | null;
   readonly change: ReadChange | null;
   readonly certainty: Certainty;
 }
 
-/** Names kept of all lists: what was does not change any more, so that further pages cost nothing. */
+/** The cache size, in names across all lists. The past does not change, so further pages come from the cache. */
 const keptNamesMax = 500_000;
-/** A moment this close may still get changes, or doubts. */
+/** A more recent point in time may still get changes or doubts, and is not cached. */
 const settledMs = 60_000;
 
 const lists = () =>
@@ -184,7 +184,7 @@ async function listAt(cluster: ClusterSettings, sight: Sight, path: string, atMs
   if (held !== undefined) return held;
   await syncFor(cluster, atMs);
   const settledZxid = clusterSession(cluster).use().lastZxid;
-  // First, so that the history has each change that the list lacks.
+  // Read this first, so that the history has every change that the list is missing.
   const now = await namesNow(clusterSession(cluster), sight, path);
   const isNamed = (child: string): boolean => sight.shows(child);
   const moment = await Moment.of(cluster, atMs, { paths: [path], isNamed, settledZxid });
@@ -197,7 +197,7 @@ async function listAt(cluster: ClusterSettings, sight: Sight, path: string, atMs
   return list;
 }
 
-/** A list of children needs READ, as it does now. */
+/** Listing children needs READ, as it does in the present. */
 async function requireReadable(cluster: ClusterSettings, path: string, change: ReadChange): Promise<void> {
   const whole = change.images().before;
   // The caller's roles may name only znodes below this one, and the list is filtered by them.
@@ -234,7 +234,6 @@ export function childrenAt(
   });
 }
 
-/** Rows looked at together. */
 const concurrency = 16;
 
 export function statsAt(

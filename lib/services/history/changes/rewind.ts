@@ -5,32 +5,33 @@ import type { StoredChange, StoredImage } from '@/lib/data/history/changes';
 import type { Coverage } from '../recorder/coverage';
 
 /**
- * Works out what znodes were before some changes, and how certain that is. Reads at a moment, comparisons and undo all use it. Pure.
+ * Computes the state of znodes before some changes, and how certain that is. Used by point-in-time reads, comparisons
+ * and undo. Pure.
  */
 
-/** What a state of a znode is recognised by, as small as can be: there may be very many. */
+/** The minimum that identifies a state of a znode. It is kept small, because there may be very many. */
 export interface Marks extends Pick<Stat, 'czxid' | 'version' | 'aversion'> {
   readonly isEphemeral: boolean;
 }
 
-/** What the changes did to one znode in all. */
+/** The net effect of the changes on one znode. */
 export interface Trail {
-  /** The change that left the znode as it is in `after`. */
+  /** The id of the change that produced `after`. */
   readonly newest: number;
   readonly after: Marks | null;
-  /** The change that found it as it was in `before`. */
+  /** The id of the change that started from `before`. */
   readonly oldest: number;
   readonly before: Marks | null;
-  /** Somebody else had a hand in between, so that older changes are left as they are. */
+  /** Somebody else changed the znode in between, so older changes are not reverted. */
   readonly isCut: boolean;
   /** Somebody else deleted the znode again after these changes had deleted it. */
   readonly isOvertaken: boolean;
 }
 
 interface Growing extends Omit<{ -readonly [Key in keyof Trail]: Trail[Key] }, 'before'> {
-  /** Undefined where that is not known. */
+  /** Undefined if it is not known. */
   before: Marks | null | undefined;
-  /** These are of the oldest change. */
+  /** These describe the oldest change. */
   session: bigint;
   thinned: number;
   sinceMs: number | null;
@@ -41,11 +42,11 @@ interface Growing extends Omit<{ -readonly [Key in keyof Trail]: Trail[Key] }, '
 
 export interface RewindOptions {
   readonly coverage: Coverage;
-  /** Changes from this moment on are taken away. Null where they are not chosen by time. */
+  /** Changes from this time on are reverted. Null if they are not selected by time. */
   readonly fromMs: number | null;
-  /** What else they are chosen by. */
+  /** The other criterion by which changes are selected. */
   readonly chosenBy?: 'kind' | 'session' | 'transaction';
-  /** Znodes that came and went up to this transaction are forgotten. */
+  /** Znodes that were created and deleted again up to this transaction are forgotten. */
   readonly settledZxid: bigint;
 }
 
@@ -59,17 +60,17 @@ function marksOf(image: StoredImage | null): Marks | null {
 
 export class Rewind {
   private readonly trails = new Map<string, Growing>();
-  /** Znodes with a change that may have been on either side of the moment. */
+  /** Znodes with a change that may have been before or after the point in time. */
   private readonly near = new Map<string, Doubt>();
   private readonly marginMs: number;
-  /** A part of the history that may have some of these changes cannot be read. */
+  /** Part of the history that may contain some of these changes is unreadable. */
   isDamaged = false;
 
   constructor(private readonly options: RewindOptions) {
     this.marginMs = options.fromMs === null ? 0 : options.coverage.marginAt(options.fromMs);
   }
 
-  /** Changes from this time on must be given to `takeAway`. */
+  /** All changes from this time on must be passed to `takeAway`. */
   get readsFromMs(): number {
     return (this.options.fromMs ?? 0) - this.marginMs;
   }
@@ -82,7 +83,7 @@ export class Rewind {
     return atMs >= (this.options.fromMs ?? 0);
   }
 
-  /** Why it is not certain on which side of the moment a change was made. */
+  /** Returns why it is uncertain whether a change was before or after the point in time. */
   timeDoubt({ kind, atMs, sinceMs }: StoredChange): Doubt | null {
     const { fromMs, coverage } = this.options;
     if (fromMs === null) return null;
@@ -93,7 +94,7 @@ export class Rewind {
     return marginMs > 0 && earliest - marginMs <= fromMs && fromMs <= atMs + marginMs ? 'clocks' : null;
   }
 
-  /** Why the znode may have been in another state than this change found. */
+  /** Returns why the znode's previous state may differ from this change's `before`. */
   private doubtsBefore(change: StoredChange): readonly Doubt[] {
     const { thinned, sinceMs, atMs, before, after } = change;
     const { coverage, chosenBy } = this.options;
@@ -103,7 +104,7 @@ export class Rewind {
       : none;
   }
 
-  /** Newest first. */
+  /** Reverts a change. Changes must be passed newest first. */
   takeAway(change: StoredChange): void {
     const { id, path, kind, zxid, session, thinned, sinceMs } = change;
     if (kind === 'gap') return;
@@ -137,7 +138,7 @@ export class Rewind {
     return after !== null && after.stat.czxid > trail.before.czxid;
   }
 
-  /** Whether only chosen changes were made between this one and the trail. */
+  /** Whether only selected changes were made between this one and the trail. */
   private follows({ before, session, thinned, sinceMs }: Growing, change: StoredChange): boolean {
     const { chosenBy } = this.options;
     const left = change.after?.stat ?? null;
@@ -148,14 +149,17 @@ export class Rewind {
     return before.czxid === left.czxid && before.aversion === left.aversion && version === left.version;
   }
 
-  /** A deletion that was not chosen. Versions show all other changes of others, but nothing is left of this one. */
+  /**
+   * Records a deletion that was not selected. Versions reveal all other foreign changes, but a deletion leaves no
+   * trace.
+   */
   deletedByOther({ id, path }: StoredChange): void {
     const trail = this.trails.get(path);
     if (trail !== undefined && id > trail.oldest && (trail.after === null || id < trail.newest))
       trail.isOvertaken = true;
   }
 
-  /** The state is null for a znode that is as it was. */
+  /** The state is null if the znode is unchanged. */
   at(path: string): Past<Trail | null> {
     const { coverage, fromMs } = this.options;
     if (coverage.of(path, fromMs) !== 'all') return { level: 'unknown', reasons: ['notWatched'] };
@@ -167,13 +171,13 @@ export class Rewind {
     return pastOf(trail as Trail | null, doubts);
   }
 
-  /** Znodes that were different, or may have been. */
+  /** Yields the paths of znodes that were different, or may have been. */
   *paths(): Generator<string> {
     yield* this.trails.keys();
     for (const path of this.near.keys()) if (!this.trails.has(path)) yield path;
   }
 }
 
-/** Whether at least the value is certain, and that the znode was there. */
+/** Whether at least the existence and the value of the znode are certain. */
 export const isValueKnown = ({ level, reasons }: Past<unknown>): boolean =>
   level !== 'unknown' && reasons.every((reason) => reason === 'acl');

@@ -13,7 +13,7 @@ import type { KeptChange } from '@/lib/services/core/journal/journal-store';
 
 export type UndoView = ChangeResponse['undo'];
 
-/** What stands at the path now, as far as undoing has to know. */
+/** The current state of the znode, as far as undo needs it. */
 export interface Standing {
   readonly version: number;
   readonly aversion: number;
@@ -31,11 +31,11 @@ function keepsValue(image: NodeImage | null): boolean {
   return image !== null && image.dataOmitted === null;
 }
 
-/** `now` is null where the znode does not exist, and `noParent` where it cannot. */
+/** `found` is null if the znode does not exist, and `noParent` if its parent does not exist either. */
 export function planUndo(change: KeptChange, found: Standing | 'noParent' | null): UndoView {
   const now = found === 'noParent' ? null : found;
   const { row, before, after } = change;
-  // A later console may have written kinds that this one does not know.
+  // A newer release may have written kinds that this one does not know.
   const does = (undoOf as Partial<typeof undoOf>)[row.kind] ?? 'noWay';
   if (does === 'wholeJob' || does === 'noWay') return blocked(null, does);
   if (row.outcome !== 'done') return blocked(does, 'notDone');
@@ -65,7 +65,7 @@ export function planUndo(change: KeptChange, found: Standing | 'noParent' | null
   return { does, block: null, loses: now.isReadable ? ['sequence'] : ['sequence', 'value'] };
 }
 
-/** What stands there is of the znode that holds the limits; a quota that was deleted, or none before, has none. */
+/** `now` describes the znode that holds the limits. It and the images are null if there is no quota. */
 function undoQuota({ before, after }: KeptChange, now: Standing | null): UndoView {
   if (before !== null && !keepsValue(before)) return blocked('quota', 'valueNotKept');
   if (after === null && now !== null) return blocked('quota', 'exists');
@@ -74,7 +74,7 @@ function undoQuota({ before, after }: KeptChange, now: Standing | null): UndoVie
   return { does: 'quota', block: null, loses: ['versions'] };
 }
 
-/** An ephemeral lives with its own session, which alone can create it. */
+/** An ephemeral can only be created by its own session. */
 function undoDelete(before: NodeImage | null, now: Standing | null): UndoView {
   if (isEphemeral(BigInt(before?.ephemeralOwner ?? '0x0'))) return blocked('create', 'ephemeral');
   if (!keepsValue(before)) return blocked('create', 'valueNotKept');

@@ -33,7 +33,9 @@ import { toldBy, withSeenClient } from './own-rows';
 import { isOwnSession } from '@/lib/services/core/databases/own-sessions';
 import { planUndo, type Standing, type UndoView } from './undo-plan';
 
-/** Taking a change back: the way it went, over the very version it left, so that nobody's later change is lost. */
+/**
+ * Undoes a change with its inverse, conditional on the version that it left, so that later changes are not overwritten.
+ */
 
 function find(cluster: ClusterSettings, id: number): KeptChange {
   if (!Number.isSafeInteger(id)) throw new ApiError('BAD_REQUEST', 'The id of a change is a whole number.');
@@ -51,7 +53,7 @@ function recordedChange(cluster: ClusterSettings, id: number): KeptChange | null
   if (change === null) return null;
   const undoneBy = journal().undoneBy(cluster.id, id);
   if (!isOwnSession(cluster.id, recorded!.session)) return { ...change, row: { ...change.row, undoneBy } };
-  // A znode of one of the console's own jobs.
+  // It may be an item of one of the console's own jobs.
   const own = toldBy(cluster, change.row)?.row;
   const { name = null, address = null, reason = null } = own ?? {};
   const author = { name, address, reason, undoneBy: undoneBy ?? own?.undoneBy ?? null };
@@ -71,7 +73,7 @@ async function standing(
   return { version, aversion, czxid: formatZxid(czxid), numChildren, isReadable };
 }
 
-/** These block undoing whatever stands at the path, so the cluster is not asked. */
+/** These block an undo regardless of the current state, so the cluster is not queried. */
 const lastingBlocks: ReadonlySet<UndoBlock> = new Set<UndoBlock>([
   ...(['wholeJob', 'noWay', 'notDone', 'alreadyUndone'] as const),
   ...(['ephemeral', 'valueNotKept', 'aclNotKept', 'aclHidden'] as const),
@@ -79,14 +81,14 @@ const lastingBlocks: ReadonlySet<UndoBlock> = new Set<UndoBlock>([
 
 const rightFor = { create: 'edit', set: 'edit', quota: 'edit', acl: 'acl', delete: 'delete' } as const;
 
-/** Undoing needs the right for what it does, whoever made the change. */
+/** An undo needs the permission for its own operation, no matter who made the change. */
 function isGranted(cluster: ClusterSettings, path: string, does: NonNullable<UndoView['does']>): boolean {
   const reach = currentReach(cluster.id);
   if (does === 'quota' && !reach.at('edit', parentPath(path))) return false;
   return reach.at(rightFor[does], path);
 }
 
-/** Why the znode may have been in another state just before the change than its `before` shows. */
+/** Returns why the znode's state just before the change may differ from its `before`. */
 export function doubtsOfChange(cluster: ClusterSettings, { row, before, after }: KeptChange): Doubt[] {
   if (!row.recorded || before === null) return [];
   const isWatched = Coverage.of(clusterHistory(cluster)).isWatchedAt(row.at);
@@ -108,7 +110,7 @@ async function undoView(cluster: ClusterSettings, change: KeptChange): Promise<U
   if (offline.does !== null && !isGranted(cluster, path, offline.does))
     return { ...offline, block: 'notGranted' };
   const now = await standing(cluster, kind === 'quota' ? limitsPath(path) : path);
-  // Asked after the read, which a session to the other cluster may have answered first.
+  // Check this after the read, which may be the first reply from a replaced cluster.
   if (await lineageOf(cluster.id).isOtherSince(change.row.at)) return { ...offline, block: 'otherCluster' };
   if (now === 'hidden') return { ...offline, block: 'hidden' };
   const undo = planUndo(change, now);
@@ -119,7 +121,7 @@ async function undoView(cluster: ClusterSettings, change: KeptChange): Promise<U
   return { ...undo, loses: [...more, ...undo.loses] };
 }
 
-/** Whether its images may have what only a recorder sees. */
+/** Whether its images may contain data that only a recorder can see. */
 function isRecorded({ row }: KeptChange): boolean {
   const { id, undoes, job } = row;
   if (makerOf(id) === 'recorder' || (undoes !== null && makerOf(undoes) === 'recorder')) return true;
@@ -144,22 +146,22 @@ export function readChange(cluster: ClusterSettings, id: number): Promise<Change
 }
 
 const blocks: Record<NonNullable<UndoView['block']>, string> = {
-  notDone: 'it did not happen, or nobody knows whether it did',
+  notDone: 'it failed, or its outcome is unknown',
   alreadyUndone: 'it was undone already',
-  ephemeral: 'an ephemeral can be created only by the session it lives with',
-  valueNotKept: 'the value before it is not kept',
-  aclNotKept: 'the ACL before it is not kept',
+  ephemeral: 'an ephemeral can be created only by its own session',
+  valueNotKept: 'the previous value was not stored',
+  aclNotKept: 'the previous ACL was not stored',
   aclHidden: 'members hid the digests of its ACL from the console',
   valueHidden: 'an ACL hid the value before it, and the current ACL would show it',
   wholeJob: 'it is many changes at once',
-  otherCluster: 'the cluster is another one since, or was set back to older data',
-  noWay: 'this kind of change is not one of a znode',
+  otherCluster: 'the cluster has since been replaced, or reset to older data',
+  noWay: 'it is not a change of a znode',
   changedSince: 'somebody changed the znode since',
   gone: 'the znode is gone',
   exists: 'there is a znode at the path again',
-  hasChildren: 'the znode has children by now',
+  hasChildren: 'the znode now has children',
   noParent: 'its parent does not exist',
-  hidden: 'the console may not look at the znode, and somebody may have changed it',
+  hidden: 'the console may not read the znode, and somebody may have changed it',
   notGranted: 'your roles do not allow what undoing it would do',
 };
 
@@ -182,14 +184,14 @@ export async function undoChange(cluster: ClusterSettings, id: number): Promise<
   }
   const undoneBy = journal().undoneBy(cluster.id, id);
   const done = undoneBy === null ? null : journal().get(cluster.id, undoneBy);
-  // Only a journal that could not be written has no entry of it; the change itself is then told.
+  // The undo has no entry only if the journal could not be written. Then the original change is returned.
   return { change: done?.row ?? change.row };
 }
 
-/** The same undo as a plan, which can wait for a second person. */
+/** Returns the same undo as a job request, which can wait for approval. */
 function planFor({ row: { id, path } }: KeptChange, { does }: UndoView): JobRequest {
   if (does === 'delete') return { kind: 'deleteTree', paths: [path] };
-  // By its id: who asks may not see the value.
+  // Refer to the change by id, because the requester may not be allowed to see the value.
   return { kind: 'change', change: { op: 'undo', path, id } };
 }
 

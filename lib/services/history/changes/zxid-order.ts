@@ -1,8 +1,11 @@
 import type { ChangeRow } from '@/lib/api/changes';
 
-/** Ids follow the time, and the console dates its own change when it sends it. Another client's may be committed first. Pure. */
+/**
+ * Sorts rows by zxid. Ids follow the time, and the console timestamps its own change when it sends it, so another
+ * client's may commit first. Pure.
+ */
 
-/** Rows that are further apart may be of different ensembles. */
+/** Rows that are further apart may belong to different ensembles. */
 const nearMs = 60_000;
 
 function isEarlier(row: ChangeRow, than: ChangeRow): boolean {
@@ -12,7 +15,7 @@ function isEarlier(row: ChangeRow, than: ChangeRow): boolean {
   return BigInt(row.zxid!) < BigInt(than.zxid!);
 }
 
-/** Newest first. Rows without a transaction of their own stay where they are. */
+/** Sorts newest first. Rows without their own transaction keep their position. */
 export function inZxidOrder(rows: readonly ChangeRow[]): ChangeRow[] {
   const sorted: ChangeRow[] = [];
   for (const row of rows) sorted.splice(sorted.findLastIndex((above) => !isEarlier(above, row)) + 1, 0, row);

@@ -5,18 +5,18 @@ import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { type KnownClient, noteClients, sessionKey } from './session-clients';
 
-/** Follows the members' audit logs, where the console can read them: they alone say as which user a session was logged in. */
+/** Tails the members' audit logs, if the console can read them. They are the only source for the user of a session. */
 
 const lookEveryMs = 3_000;
-/** Of a log that is new to the console, only the end is read. */
+/** Only the end of a log is read when the console first sees it. */
 const firstBytesMax = 4 * 1_048_576;
 const bytesPerLook = 4 * 1_048_576;
 const userMax = 300;
 
-/** Fields stand behind each other with tabs between them, and behind whatever the logger writes first. */
+/** The fields are separated by tabs, and follow the logger's prefix. */
 const line = /\bsession=(0x[0-9a-f]+)\s+user=([^\t\n]*?)\s+ip=([^\s]*)/;
 
-/** What one line says of its session; null for one that names none. */
+/** Parses the session and its client from a line. Returns null if it has no session. */
 export function auditedClient(text: string): KnownClient | null {
   const [, id = '', user = '', ip = ''] = line.exec(text) ?? [];
   const session = sessionKey(id);
@@ -24,7 +24,7 @@ export function auditedClient(text: string): KnownClient | null {
   return { session, user: user.slice(0, userMax) || null, address: ip || null };
 }
 
-/** The files of a name whose last part may have `*`. */
+/** Expands a pattern that may have `*` in its file name. */
 async function filesOf(pattern: string): Promise<string[]> {
   const name = path.basename(pattern);
   if (!name.includes('*')) return [pattern];
@@ -60,7 +60,7 @@ export class AuditLogs {
     if (!this.isOver) this.timer = setTimeout(() => void this.look(), this.everyMs).unref();
   }
 
-  /** Says it once, until the file can be read again. */
+  /** Logs the error once, until the file is readable again. */
   private refuse(pattern: string, error: unknown): void {
     if (this.isOver || this.refused.has(pattern)) return;
     this.refused.add(pattern);
@@ -73,12 +73,12 @@ export class AuditLogs {
     try {
       const { size } = await handle.stat();
       const known = this.places.get(file) ?? Math.max(0, size - firstBytesMax);
-      // A shorter file is a new one under the same name.
+      // A shorter file is a new one with the same name.
       const from = known > size ? 0 : known;
       const bytes = Buffer.alloc(Math.min(size - from, bytesPerLook));
       const { bytesRead } = await handle.read(bytes, 0, bytes.length, from);
       const whole = bytes.subarray(0, bytesRead).lastIndexOf(10) + 1;
-      // A line longer than all that is read at once is passed over.
+      // A line that is longer than one read is skipped.
       this.places.set(file, from + (whole === 0 && bytesRead === bytesPerLook ? bytesRead : whole));
       this.note(bytes.toString('utf8', 0, whole));
     } finally {

@@ -6,15 +6,15 @@ import { clusterHistory } from '@/lib/services/core/journal/recorded-history';
 import { Turn } from '@/lib/services/core/meter/turn';
 import { isOwnSession } from '@/lib/services/core/databases/own-sessions';
 
-/** Znodes that an application writes all the time, such as offsets: what is written back there is soon overwritten. */
+/** Finds znodes that an application writes constantly, such as offsets. A restored value would soon be overwritten. */
 
 const lookBackMs = 10 * 60_000;
-/** Writes of others within that time. */
+/** A znode is busy if other clients wrote it this often within that time. */
 const busyWrites = 10;
-/** What was found until then has to do. */
+/** The scan stops after this time, with what it has found. */
 const workMs = 2_000;
 
-/** Those at and below the path, or of the path alone. */
+/** Returns the busy znodes in a subtree, or checks only the path itself. */
 export async function busyPaths(
   cluster: ClusterSettings,
   path: string,

@@ -4,9 +4,9 @@ import type { HistoryReader } from '@/lib/data/history/reader';
 import { isBelow } from '@/lib/data/subtree/roots';
 import { everywhere } from './unreadable';
 
-/** Which znodes a history recorded at which times, and how precisely. Paths are the ensemble's own. Pure. */
+/** Which znodes a history recorded at which times, and how precisely. Paths include the chroot. Pure. */
 
-/** `way`: the znode is not recorded, but some below it are. */
+/** `way`: the znode is not recorded, but some of its descendants are. */
 export type Covered = 'all' | 'way' | 'none';
 
 export class Coverage {
@@ -20,12 +20,12 @@ export class Coverage {
     return new Coverage(history.periods('watch'), history.periods('clock'), history.periods('unreadable'));
   }
 
-  /** By how much the times of changes around this moment may be wrong. */
+  /** Returns the possible error in the timestamps of changes around this time. */
   marginAt(atMs: number): number {
     return marginAt(this.clocks, atMs);
   }
 
-  /** Whether watches could not read some children of the znode, or anything below it, at the moment or later. */
+  /** Whether watches could not read some children or descendants of the znode, at `fromMs` or later. */
   lacksUnreadable(path: string, scope: 'children' | 'below', fromMs: number): boolean {
     return this.unreadable.some(
       ({ key, toMs }) =>
@@ -41,7 +41,7 @@ export class Coverage {
     return this.watches.some((one) => (one.fromMs ?? 0) <= toMs && fromMs <= (one.toMs ?? Infinity));
   }
 
-  /** From a moment until now. Without one, the changes that are there count for themselves. */
+  /** Returns the coverage from `fromMs` until now. Without a time, only the recorded changes matter, so it is `all`. */
   of(path: string, fromMs: number | null): Covered {
     let covered: Covered = 'all';
     for (const watch of this.watches) {

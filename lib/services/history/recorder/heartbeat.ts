@@ -1,8 +1,8 @@
 import type { RecorderStatus } from '@/lib/data/history/recorder-messages';
 
 /**
- * Passes a recorder's status on. A process that hangs, for example on its disk, cannot say that it is behind, so its silence does.
- * Seconds are counted and not measured, so that a stall of the console is not taken for one of the recorder.
+ * Forwards a recorder's status. A process that hangs, for example on its disk, cannot report its lag, so silence counts
+ * as lag. Seconds are counted, not measured, so that a stall of the console is not blamed on the recorder.
  */
 
 const silentSecondsMax = 4;

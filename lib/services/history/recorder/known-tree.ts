@@ -6,8 +6,8 @@ import type { Image } from '@/lib/data/history/changes';
 import { type Db, openDatabase } from '@/lib/store/sqlite/open';
 
 /**
- * What watched znodes were when they were last read. A watch tells that something changed, and this what was there before. On the disk, so that it
- * outlives the console.
+ * The last known state of watched znodes. A watch only reports that a znode changed, and this store has its previous
+ * state. It is on disk, so that it survives a restart.
  */
 
 const migrations: readonly string[] = [
@@ -31,9 +31,9 @@ const readStat = (bytes: ArrayBuffer): Stat => statRecord.read(new JuteReader(Bu
 
 export class KnownTree {
   private readonly db: Db;
-  /** Of the znodes seen in the present walk. */
+  /** The number of the current walk, which marks the znodes that it has seen. */
   private walk: number;
-  /** Not on the disk before the history has their changes: a console that is killed must find these again. */
+  /** Not written until the history has their changes, so that a killed console detects them again. */
   private readonly staged = new Map<string, Image | null>();
 
   constructor(file: string) {
@@ -51,7 +51,7 @@ export class KnownTree {
     this.db.prepare('INSERT OR REPLACE INTO state VALUES (?, ?)').run(name, value);
   }
 
-  /** The last transaction that is known here; null before the first walk has ended. */
+  /** The last transaction that this store includes, or null before the first walk has ended. */
   get position(): bigint | null {
     const text = this.state('position');
     return text === null ? null : BigInt(text);
@@ -61,7 +61,7 @@ export class KnownTree {
     this.staged.set(path, image);
   }
 
-  /** Call it when the history takes the changes so far, and the result when it has them up to a transaction. */
+  /** Call this when passing changes to the history. Call the result once the history has stored them up to a zxid. */
   prepare(): (zxid: bigint) => void {
     const images = [...this.staged];
     return (zxid) =>
@@ -87,7 +87,7 @@ export class KnownTree {
     this.setState('walk', String(this.walk));
   }
 
-  /** Notes that the znode is there; returns the Stat known of it. */
+  /** Marks a znode as seen in this walk, and returns its known Stat. */
   meet(path: string): Stat | null {
     const row = this.db.prepare('SELECT stat FROM znodes WHERE path = ?').get(path) as
       Pick<Row, 'stat'> | undefined;
@@ -96,7 +96,7 @@ export class KnownTree {
     return readStat(row.stat);
   }
 
-  /** Znodes that the present walk has not met. */
+  /** Returns the znodes that the current walk has not seen. */
   unmet(): string[] {
     const rows = this.db.prepare('SELECT path FROM znodes WHERE walk < ? ORDER BY path DESC').all(this.walk);
     return (rows as { path: string }[]).map(({ path }) => path);

@@ -9,7 +9,7 @@ import { belowChroot, fromChroot } from '@/lib/services/core/clusters/chroot';
 import type { ChangeFeed, FeedChange } from '@/lib/services/tree/live/change-feed';
 import type { RecorderProcess } from './process';
 
-/** What a recorder's process tells, in the words of the live stream: paths begin at the chroot. */
+/** Converts the messages of a recorder process for the live stream, whose paths are relative to the chroot. */
 
 const statOf = (packed: string | null): Stat | null =>
   packed === null ? null : statRecord.read(new JuteReader(Buffer.from(packed, 'base64')));

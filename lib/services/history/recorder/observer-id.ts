@@ -4,8 +4,9 @@ import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 
 /**
- * A leader accepts each server id once, so two consoles need different ones, even with the same path and host name. The id comes from a
- * random text in the data folder and from the identity of that file. So it survives restarts, and a restored or copied folder gets another.
+ * A leader accepts each server id once, so two consoles need different ones, even with the same path and host name. The
+ * id is derived from a random seed in the data folder and from the identity of that file. So it survives restarts, and
+ * a restored or copied folder gets a new one.
  */
 
 /** Servers have small ids. */
@@ -19,7 +20,7 @@ function seedOf(dataDir: string): string {
     const { ino, birthtimeNs } = statSync(file, { bigint: true });
     return `${readFileSync(file, 'utf8')} ${ino} ${birthtimeNs}`;
   } catch {
-    // Nothing that is stored depends on the id, so one for this run is enough.
+    // No stored data depends on the id, so a temporary one is enough.
     return randomUUID();
   }
 }

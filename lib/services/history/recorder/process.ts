@@ -16,22 +16,22 @@ import type {
 import { Heartbeat } from './heartbeat';
 import { Relay } from './relay';
 
-/** A recorder's process as the console holds it. It ends with the console, and says by itself how far it is. */
+/** The console's handle for a recorder process. The process ends with the console, and reports its own progress. */
 
 const heapMb = 8_192;
-/** What was not written by then comes from the leader again. */
+/** Changes that are not written within this time are fetched from the leader again. */
 const endWaitMs = 1_000;
 const lastWordsMax = 2_000;
-/** Answers of the console and of members on the same machine come first. */
+/** The console and members on the same machine get the CPU first. */
 const niceness = 10;
 
 export interface RecorderEvents {
   status(status: RecorderStatus): void;
-  /** Sessions began. */
+  /** New sessions were opened. */
   sessions(): void;
-  /** What happened to znodes that `watch` named; `isMissed` if there was more. */
+  /** Reports changes of the znodes passed to `watch`. `isMissed` is set if some were dropped. */
   changed(changes: readonly ToldChange[], isMissed: boolean): void;
-  /** It is gone, and was not told to end. */
+  /** The process exited unexpectedly. */
   ended(reason: string): void;
 }
 
@@ -57,7 +57,7 @@ export class RecorderProcess {
 
   constructor(
     settings: RecorderSettings,
-    /** Opens its connections; null where it opens them by itself. */
+    /** The tunnel for its connections, or null if it connects directly. */
     tunnel: Dialer | null,
     private readonly events: RecorderEvents,
   ) {
@@ -123,7 +123,7 @@ export class RecorderProcess {
     this.tell({ type: 'writes', ...writes });
   }
 
-  /** Changes of these are told from now on; null where the process has ended. */
+  /** Subscribes to changes of these znodes. Returns null if the process has ended. */
   watch(wants: Pick<WatchMessage, 'nodes' | 'subtrees'>): Promise<Watched | null> {
     this.lastAsked += 1;
     const id = this.lastAsked;
@@ -138,7 +138,7 @@ export class RecorderProcess {
     this.tell({ type: 'watch', id: null, nodes: [], subtrees: [], ended });
   }
 
-  /** Lets it write what it has, and insists after a while. */
+  /** Lets the process flush its changes, and kills it after a timeout. */
   async end(): Promise<void> {
     this.isEnding = true;
     if (this.child.connected) this.child.disconnect();

@@ -13,17 +13,17 @@ import { Coverage } from './coverage';
 import { clusterRecorder } from './recorder';
 import type { Checked } from './watch-recorder';
 
-/** How far the recorded history reaches: back to its oldest moment, and up to what the console has seen. */
+/** The time range of the recorded history: from its oldest point in time up to what the console has seen. */
 
-/** The recorder writes what it has every 200 ms. */
+/** How long to wait for the recorder to catch up. It flushes every 200 ms. */
 const levelMs = 3_000;
 const lookEveryMs = 25;
-/** The clock of a browser may be ahead by so much. */
+/** How far a browser's clock may be ahead. */
 const aheadMs = 600_000;
 
 function unknownMoment(atMs: number, oldest: number | null, why: string, more: object = {}): ApiError {
-  const from = oldest === null ? '' : ` The oldest moment is ${new Date(oldest).toISOString()}.`;
-  const message = `What was there at ${new Date(atMs).toISOString()} is not known: ${why}.${from}`;
+  const from = oldest === null ? '' : ` The oldest point in time is ${new Date(oldest).toISOString()}.`;
+  const message = `The state at ${new Date(atMs).toISOString()} is not known: ${why}.${from}`;
   return new ApiError('MOMENT_UNKNOWN', message, { oldest, ...more });
 }
 
@@ -41,17 +41,17 @@ const explanations: Readonly<Record<Doubt, string>> = {
   addresses: 'not all sessions of the client are known',
 };
 
-/** The history has the moment, but not this znode at it. */
+/** Creates the error for a znode whose state is unknown at a point in time that the history covers. */
 export function unknownPast(path: string, atMs: number, reasons: readonly Doubt[]): ApiError {
   const certainty: Certainty = { level: 'unknown', reasons: [...new Set(reasons)] };
   const why = certainty.reasons.map((reason) => explanations[reason]).join('; ');
-  const message = `What ${path} was at ${new Date(atMs).toISOString()} is not known: ${why}.`;
+  const message = `The state of ${path} at ${new Date(atMs).toISOString()} is not known: ${why}.`;
   return new ApiError('MOMENT_UNKNOWN', message, { path, certainty });
 }
 
 /**
- * The oldest moment that can be reached; null without any. Behind a gap that nobody could compare, nobody knows what was changed in it, and so
- * not what was there before.
+ * Returns the oldest point in time that can be reconstructed, or null. Nothing is known from before a gap whose trees
+ * could not be compared.
  */
 async function oldestOf(cluster: ClusterSettings): Promise<number | null> {
   const oldest = clusterHistory(cluster).sinceMs;
@@ -64,9 +64,9 @@ async function oldestOf(cluster: ClusterSettings): Promise<number | null> {
   return oldest;
 }
 
-/** Refuses a moment before the history begins, and one while nobody recorded. */
+/** Rejects a point in time that is before the history, in a gap, or in the future. */
 export async function requireMoment(cluster: ClusterSettings, atMs: number): Promise<void> {
-  await lineageOf(cluster.id).requireSameSince(atMs, 'This moment');
+  await lineageOf(cluster.id).requireSameSince(atMs, 'This point in time');
   const oldest = await oldestOf(cluster);
   if (oldest === null) throw unknownMoment(atMs, null, 'no recorder follows this cluster');
   if (atMs > clock.now() + aheadMs) throw unknownMoment(atMs, oldest, 'it is in the future');
@@ -82,7 +82,7 @@ export async function requireMoment(cluster: ClusterSettings, atMs: number): Pro
   }
 }
 
-/** Also refuses a subtree of which nothing is recorded. */
+/** Also rejects a subtree of which nothing is recorded. */
 export async function requirePast(cluster: ClusterSettings, path: string, at: number): Promise<void> {
   await requireMoment(cluster, at);
   if (Coverage.of(clusterHistory(cluster)).of(fromChroot(cluster, path), at) === 'none')
@@ -95,19 +95,22 @@ const isFirstOfEpoch = (zxid: bigint): boolean => BigInt.asUintN(32, zxid) === 0
 /** A member may lag behind the leader, but not for longer than this. */
 const recentMs = 60_000;
 
-/** Lets the console's member catch up, so that what it answers has all changes before the moment. */
+/** Lets the console's member catch up, so that its replies include all changes before the point in time. */
 export async function syncFor(cluster: ClusterSettings, atMs: number): Promise<void> {
-  // Only what is refused at a glance. The search for gaps comes after the history was read.
+  // Only the cheap check. The search for gaps runs after the history was read.
   if (atMs < (clusterHistory(cluster).sinceMs ?? Infinity)) await requireMoment(cluster, atMs);
   if (atMs > clock.now() - recentMs) await clusterSession(cluster).use().sync('/');
 }
 
-/** Waits until the history has all that the console has seen: a change that is missing would be taken for none. False if it does not. */
+/**
+ * Waits until the history has everything that the console has seen, because a missing change would look like no change.
+ * Returns false on timeout.
+ */
 export async function becomesLevel(cluster: ClusterSettings, checked: Checked): Promise<boolean> {
   const zxid = clusterSession(cluster).use().lastZxid;
   const recorder = clusterRecorder(cluster);
   for (const until = performance.now() + levelMs; ;) {
-    // Not each transaction changes a znode, and a watch tells only of those.
+    // A watch only reports transactions that change a znode, so its position cannot be compared with the zxid.
     if (recorder.isWatching && (await recorder.catchUp(checked))) return true;
     const hasAll = (clusterHistory(cluster).position ?? -1n) >= zxid;
     if (!recorder.isWatching && (hasAll || (recorder.isLevel && isFirstOfEpoch(zxid)))) return true;

@@ -21,9 +21,9 @@ import {
 } from '@/lib/services/ensemble/sessions/watch-reading';
 import { clientOf } from './session-clients';
 
-/** Who has the new value of a znode, judged by who watched it before the change and who watches it since. */
+/** Infers which clients have the new value of a znode, from who watched it before and after the change. */
 
-/** Readings of watches that are kept, so that there is one from before a change. */
+/** Several readings of watches are kept, so that one is from before a change. */
 const keptMax = 6;
 
 const looks = perCluster('watchLooks', (_: ClusterSettings) => new Array<WatchReading>());
@@ -36,10 +36,10 @@ function keep(cluster: ClusterSettings): readonly WatchReading[] {
   return kept;
 }
 
-/** Those who may still have the old value come first. */
+/** Clients that may still have the old value come first. */
 const order: readonly ReaderState[] = ['notified', 'gone', 'again', 'since'];
 
-/** `before` is null where nobody looked before the change. */
+/** `before` is null if there is no reading from before the change. */
 export function readerState(
   before: ReadonlySet<bigint> | null,
   after: ReadonlySet<bigint>,
@@ -86,7 +86,7 @@ function addressOf(cluster: ClusterSettings, connected: ConnectionReading | null
     : hostOf(address);
 }
 
-/** Reads nothing where members would have much to tell. */
+/** Reads nothing if the members' replies would be too large. */
 export async function readReaders(cluster: ClusterSettings, query: ReadersQuery): Promise<ReadersResponse> {
   keep(cluster);
   const counts = await clusterWatchCounts(cluster).fresh(clock.now());

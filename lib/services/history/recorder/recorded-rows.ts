@@ -10,7 +10,7 @@ import { imageOf } from '@/lib/services/core/journal/image';
 import type { KeptChange } from '@/lib/services/core/journal/journal-store';
 import { clientOf, sessionsOf } from './session-clients';
 
-/** Recorded changes in the shape of the console's own, for lists and for undoing. */
+/** Converts recorded changes to the journal's format, for lists and for undo. */
 
 const kindOf: Readonly<Record<RecordedKind, ChangeKind>> = {
   create: 'create',
@@ -23,7 +23,7 @@ const kindOf: Readonly<Record<RecordedKind, ChangeKind>> = {
 
 const known = (id: bigint, format: (id: bigint) => string): string | null => (id === 0n ? null : format(id));
 
-/** Null for a change outside of the cluster's chroot. A gap concerns everything. */
+/** Returns null for a change outside the cluster's chroot. A gap affects all paths. */
 export function rowOf(cluster: ClusterSettings, change: ReadChange): ChangeRow | null {
   const path = change.kind === 'gap' ? '/' : belowChroot(cluster, change.path);
   if (path === null) return null;
@@ -59,7 +59,7 @@ export function rowOf(cluster: ClusterSettings, change: ReadChange): ChangeRow |
 
 const nodeImage = (image: Image | null | undefined): NodeImage | null => (image ? imageOf(image) : null);
 
-/** With what was there before and after. */
+/** Also loads the images from before and after the change. */
 export function keptOf(cluster: ClusterSettings, change: ReadChange): KeptChange | null {
   const row = rowOf(cluster, change);
   if (row === null) return null;

@@ -26,23 +26,23 @@ import { WatchRecorder, type Checked } from './watch-recorder';
 import { speakTls, wayToLeader } from './way-to-leader';
 
 /**
- * One recorder a cluster: runs where somebody wants it, and is told where leaders take learners in. Only who leads listens there, so that
- * the recorder finds the leader by itself. Where no leader can be followed, a recursive watch takes its place.
+ * Manages the recorder of a cluster. The recorder gets all quorum addresses. Only the leader listens on its address, so
+ * the recorder finds it by itself. If no leader can be followed, a recursive watch is used instead.
  */
 
 const lookEveryMs = 10_000;
-/** While nobody says where a leader is. */
+/** The interval while the quorum addresses are unknown. */
 const lookSoonMs = 1_000;
 /** How often members are read during a long sync. */
 const writesEveryMs = 2_000;
 /** A restart costs the leader nothing: the process connects only when its budget allows it. */
 const restartMs = 5_000;
-/** How long a closed port is tried before a watch takes its place, and how soon it is tried again. */
+/** How long to try a closed port before falling back to a watch, and when to try it again. */
 const closedMs = 10_000;
 const closedAgainMs = 600_000;
-/** Znodes that one watch may be for: after each connection all their Stats are compared. */
+/** The most znodes that a watch may cover, because all their Stats are compared after each connection. */
 const watchedMax = 100_000;
-/** A console that only starts and ends again has no use for a recorder. */
+/** A console that exits right after its start needs no recorder. */
 const startAfterMs = 1_500;
 
 interface Fault {
@@ -52,7 +52,7 @@ interface Fault {
 
 export class ClusterRecorder {
   private isOn = false;
-  /** One of them runs at most: both write the same history. */
+  /** At most one of these runs, because both write the same history. */
   private process: RecorderProcess | null = null;
   private watcher: WatchRecorder | null = null;
   private ending: Promise<void> = Promise.resolve();
@@ -62,7 +62,7 @@ export class ClusterRecorder {
   private loop: Loop | null = null;
   private auditLogs: AuditLogs | null = null;
   private explained: string | null = null;
-  /** Since when nobody answers where a leader should be, and until when a watch takes its place. */
+  /** Since when no quorum address has answered, and until when a watch is used instead. */
   private closedSince: number | null = null;
   private watchUntil = -Infinity;
   private ownId: number | null = null;
@@ -70,13 +70,13 @@ export class ClusterRecorder {
 
   constructor(private readonly cluster: ClusterSettings) {}
 
-  /** Called whenever the recorder has more, or its state changed; returns what ends that. */
+  /** Calls the listener when the recorder has new changes or a new state. Returns a function that unsubscribes. */
   onStatus(listener: (status: RecorderStatus) => void): () => void {
     this.listeners.add(listener);
     return () => this.listeners.delete(listener);
   }
 
-  /** It is told of changes alone, and not of each transaction. */
+  /** Whether a watch is used, which reports only changes of znodes and not every transaction. */
   get isWatching(): boolean {
     return this.watcher !== null;
   }
@@ -85,7 +85,7 @@ export class ClusterRecorder {
     return this.status?.phase === 'level';
   }
 
-  /** Has the watch record all that happened until now. False where it cannot. */
+  /** Makes the watch record everything up to now. Returns false if it cannot. */
   async catchUp(checked: Checked): Promise<boolean> {
     return (await this.watcher?.settle(checked)) ?? false;
   }
@@ -107,12 +107,12 @@ export class ClusterRecorder {
     this.loop?.runIn(delayMs);
   }
 
-  /** Where learners are taken in may change with a reconfiguration. */
+  /** Runs periodically, because a reconfiguration can change the quorum addresses. */
   private async look(): Promise<void> {
     const way = await wayToLeader(this.cluster);
     await this.ending;
     if (!this.isOn) return;
-    // While no member answers, the last ones known stay.
+    // While no member answers, keep the last known addresses.
     if (way === null) return this.lookIn(lookSoonMs);
     if (way.fault !== null) this.fault = { fault: way.fault, reason: null };
     if (way.fault === null && !this.isClosed(performance.now())) this.follow(way.addresses);
@@ -183,7 +183,7 @@ export class ClusterRecorder {
     if (this.fault?.fault !== 'ended') this.fault = null;
   }
 
-  /** The status changes each second of a sync, and a long one needs to know how much the leader queues behind it. */
+  /** The status changes every second during a sync. A long sync needs to know how much the leader queues behind it. */
   private async reportWrites(process: RecorderProcess): Promise<void> {
     const prober = clusterProber(this.cluster);
     // Without readings, the recorder limits the sync by time.
@@ -197,15 +197,15 @@ export class ClusterRecorder {
     process.report({ zxid: reading.zxid!, proposalBytes: bytes > 0 ? bytes : null });
   }
 
-  /** The live stream follows a recorder that is level, and sets watches while it is not. */
+  /** The live stream uses the recorder while it is in sync, and sets watches otherwise. */
   private levelled(): void {
     const { cluster, process, isLevel } = this;
     changeFeed(cluster.id).set(isLevel && process !== null ? feedOf(cluster, process) : null);
-    // Sessions that are there already began unseen.
+    // Sessions that already exist were opened unobserved.
     if (isLevel) noteSessions(cluster);
   }
 
-  /** Asks once for each reason: what a leader with TLS does to one without looks like any other end of a connection. */
+  /** Diagnoses each reason once. A leader that requires TLS drops a plain connection like any other disconnect. */
   private async explain(reason: string): Promise<void> {
     if (this.explained === reason) return;
     this.explained = reason;
@@ -228,7 +228,7 @@ export class ClusterRecorder {
     this.lookIn(closedMs);
   }
 
-  /** Between two leaders nobody answers either, but not for so long. */
+  /** No address answers during an election either, but not for this long. */
   private isClosed(now: number): boolean {
     if (this.closedSince !== null && now - this.closedSince >= closedMs) {
       this.closedSince = null;
@@ -240,7 +240,7 @@ export class ClusterRecorder {
   private ended(reason: string): void {
     if (!this.isOn) return;
     const { log } = consoleHost();
-    log.warn({ event: 'recorderEnded', cluster: this.cluster.id, reason }, 'a recorder ended by itself');
+    log.warn({ event: 'recorderEnded', cluster: this.cluster.id, reason }, 'a recorder exited unexpectedly');
     this.fault = { fault: 'ended', reason };
     this.process = this.status = null;
     this.levelled();
@@ -280,7 +280,8 @@ export class ClusterRecorder {
     const { log } = consoleHost();
     this.ending = Promise.all([this.ending, process?.end(), watcher?.end()]).then(
       () => undefined,
-      (error: unknown) => log.warn({ event: 'recorderNotEnded', err: error }, 'a recorder did not end well'),
+      (error: unknown) =>
+        log.warn({ event: 'recorderNotEnded', err: error }, 'a recorder did not shut down cleanly'),
     );
   }
 
@@ -327,7 +328,7 @@ export class ClusterRecorder {
   }
 }
 
-/** What the leader sends first: its whole tree. Members tell its size with their other figures. */
+/** Returns the size of the tree, which the leader sends first. Members report it in their metrics. */
 function costOf(cluster: ClusterSettings): RecorderView['cost'] {
   const readings = clusterProber(cluster)
     .list()
@@ -346,7 +347,7 @@ export const clusterRecorder = perCluster(
   (recorder) => recorder.stop(),
 );
 
-/** For whoever sees a part of the tree: the figures would tell of the rest. */
+/** For a user who sees only part of the tree: the numbers would reveal something about the rest. */
 function withoutFigures(view: RecorderView): RecorderView {
   const cost = { znodes: null, bytes: null };
   const kept = view.kept && { ...view.kept, changes: 0, bytes: 0 };
@@ -358,7 +359,7 @@ export async function seenRecorder(cluster: ClusterSettings): Promise<RecorderVi
   return currentReach(cluster.id).hasAll('read') ? view : withoutFigures(view);
 }
 
-/** Before somebody starts it, what it would cost and where it would connect to. */
+/** For a recorder that is off, also shows where it would connect. */
 async function recorderView(cluster: ClusterSettings): Promise<RecorderView> {
   const view = clusterRecorder(cluster).view();
   if (view.state !== 'off') return view;
@@ -378,13 +379,13 @@ export async function setRecorder(
       `Whether changes of ${cluster.id} are recorded is set in the console's configuration file; change it there.`,
     );
   const recorder = clusterRecorder(cluster);
-  // Others are watched from its next start on.
+  // New subtrees take effect at the next start.
   if (subtrees !== undefined) await recorder.stop();
   choose(cluster, on, subtrees ?? chosenSubtrees(cluster));
   if (on) recorder.start();
   else {
     await recorder.stop();
-    // So an operator who has fixed the cause can end a pause.
+    // This lets an operator end a pause after fixing its cause.
     if (recorder.view().state === 'off') resetBudget(recorderFolder(cluster));
   }
   return recorder.view();

@@ -9,14 +9,15 @@ import type { Dialer } from '@/lib/client/dialer';
 import { consoleHost } from '@/lib/config/host';
 
 /**
- * Lets a recorder's process use the console's tunnel, over a socket file in a private folder. The recorder sends one line, `HOST PORT`.
- * The answer is an empty line once the connection is open, else the reason. `server/recorder/relayed.ts` is the other end.
+ * Lets a recorder process use the console's tunnel, over a socket file in a private folder. The recorder sends one
+ * line, `HOST PORT`. The reply is an empty line once the connection is open, or else the error.
+ * `server/recorder/relayed.ts` is the other end.
  */
 
 const connectMs = 4_000;
 const lineMax = 1_000;
 
-/** A socket's path must be short, which that of the data folder need not be. In a container, nothing else may be writable. */
+/** Prefers the temp folder, because a socket path must be short. In a container, only the data folder may be writable. */
 function privateFolder(): string {
   const within = (parent: string): string => mkdtempSync(`${parent}${path.sep}zoodeck-relay-`);
   try {
@@ -28,7 +29,7 @@ function privateFolder(): string {
 
 export class Relay {
   readonly path: string;
-  /** It connects to nothing else. */
+  /** The only addresses that it connects to. */
   allowed: readonly Member[] = [];
   private readonly folder = privateFolder();
   private readonly server = net.createServer((socket) => this.accept(socket));
@@ -54,7 +55,7 @@ export class Relay {
   private async connect(socket: net.Socket, line: string): Promise<void> {
     try {
       const target = this.allowed.find(({ host, port }) => `${host} ${port}` === line);
-      if (target === undefined) throw new Error('this is no address of a leader');
+      if (target === undefined) throw new Error('this is not the address of a leader');
       const stream = await this.dialer.connect(target, { tls: false, withinMs: connectMs });
       if (socket.destroyed) return void stream.destroy();
       socket.once('close', () => stream.destroy()).write('\n');

@@ -1,19 +1,19 @@
 import type { WatchEvent } from '@/lib/client/session-client';
 import { toleranceMs } from '@/lib/data/history/leader-clock';
 
-/** The znodes that watches reported and that wait to be read. Pure. */
+/** The queue of znodes that watches reported and that have not been read yet. Pure. */
 
 /** All events of one znode since it was last read. */
 export interface Reported {
   readonly count: number;
   readonly hasCreation: boolean;
-  /** The transaction of a deletion, where members report it. */
+  /** The zxid of a deletion, if members report it. */
   readonly deletedBy: bigint;
-  /** The first of these changes was not made before this. */
+  /** A lower bound for the time of the first change. */
   readonly earliestMs: number;
-  /** When the last event came. */
+  /** When the last event arrived. */
   readonly lastMs: number;
-  /** The place of the first event among all. */
+  /** The sequence number of the first event. */
   readonly order: number;
 }
 
@@ -29,17 +29,17 @@ function joined(first: Reported | undefined, later: Reported): Reported {
 }
 
 export class ReportedZnodes {
-  /** Null for one that is to be read though nothing reported it. */
+  /** Null for a znode that must be read although no event reported it. */
   private readonly waiting = new Map<string, Reported | null>();
   private events = 0;
-  /** Events come in the order of their changes, so the time of one change is a bound for all later ones. */
+  /** Events arrive in the order of their changes, so the time of one change is a lower bound for all later ones. */
   private dated = { order: 0, atMs: 0 };
 
   get size(): number {
     return this.waiting.size;
   }
 
-  /** The time of the newest change that is known exactly. */
+  /** The time of the newest change whose time is known exactly. */
   get datedMs(): number {
     return this.dated.atMs;
   }
@@ -66,7 +66,7 @@ export class ReportedZnodes {
     return paths;
   }
 
-  /** Call it before the read, and the result after it: what is reported in between may be in the answer too. */
+  /** Call this before the read, and the result after it: the reply may include events that arrive in between. */
   take(path: string): () => Reported | null {
     const first = this.waiting.get(path) ?? undefined;
     this.waiting.delete(path);

@@ -2,8 +2,8 @@ import type { ChangeDraft, Image } from '@/lib/data/history/changes';
 import type { Reported } from './reported';
 
 /**
- * What must have happened between two looks at a znode. A change has an exact time only if one event reported it and it explains the whole
- * difference. All others get the span of time in which they happened. Pure.
+ * Infers the changes between two reads of a znode. A change has an exact time only if one event reported it and it
+ * explains the whole difference. All others get a time range. Pure.
  */
 
 export interface Look {
@@ -11,15 +11,15 @@ export interface Look {
   readonly before: Image | null;
   readonly after: Image | null;
   readonly readMs: number;
-  /** Null where no watch reported anything. */
+  /** Null if no watch reported anything. */
   readonly reported: Reported | null;
-  /** Behind a gap: when it began. */
+  /** The start of the gap, if this read follows one. */
   readonly gapFromMs: number | null;
   /** The console's clock minus the members'. */
   readonly offsetMs: number;
 }
 
-/** The members' time of the one creation or write that an event reported; null where anything else happened too. */
+/** Returns the members' time of the one create or write that an event reported. Null if anything else happened too. */
 export function soleChangeTime({ before, after, reported, gapFromMs }: Look): number | null {
   if (after === null || reported?.count !== 1 || gapFromMs !== null) return null;
   const { czxid, version, aversion, mtime } = after.stat;
@@ -46,13 +46,13 @@ export function changesBetween(look: Look): ChangeDraft[] {
   const facts = { path, session: 0n, ...timesOf(look) };
   const isOther = before?.stat.czxid !== after?.stat.czxid;
   const changes: ChangeDraft[] = [];
-  // Also a znode that was gone again before it could be read.
+  // This includes a znode that was deleted again before it could be read.
   if (before === null ? after === null && reported?.hasCreation === true : isOther)
     changes.push({ ...facts, kind: 'delete', zxid: reported?.deletedBy ?? 0n, before, after: null });
   if (after === null) return changes;
   const { stat } = after;
   if (before === null || isOther) {
-    // Who owns an ephemeral created it.
+    // The owner of an ephemeral is its creator.
     const made = { kind: 'create', session: stat.ephemeralOwner, zxid: stat.czxid } as const;
     return [...changes, { ...facts, ...made, before: null, after, thinned: stat.version }];
   }
@@ -60,7 +60,7 @@ export function changesBetween(look: Look): ChangeDraft[] {
   let found = before;
   if (before.stat.aversion !== stat.aversion) {
     found = { ...before, acl: after.acl, stat: { ...before.stat, aversion: stat.aversion } };
-    // No watch reports it, so it may be as old as the last value.
+    // Watches do not report ACL changes, so it may be as old as the last value.
     const sinceMs = Math.min(Number(before.stat.mtime) + offsetMs, facts.sinceMs ?? readMs);
     const atMs = isSet ? facts.atMs : readMs;
     changes.push({

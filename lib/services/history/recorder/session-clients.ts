@@ -12,8 +12,8 @@ import { clusterConnections, type ConnectionReading } from '@/lib/services/ensem
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
 
 /**
- * Where the clients of sessions are. Members tell it only while a client is connected, so that it is noted when a session begins: nobody asks
- * before something went wrong.
+ * Stores the client address of each session. Members only report it while the client is connected, and users only ask
+ * after something went wrong, so it is recorded when a session starts.
  */
 
 export interface SessionClient {
@@ -22,19 +22,19 @@ export interface SessionClient {
 }
 
 export interface KnownClient extends SessionClient {
-  /** As `formatSessionId` writes it. */
+  /** In the format of `formatSessionId`. */
   readonly session: string;
 }
 
-/** Members are asked again at the earliest after this time, and the more they have to tell the later. */
+/** The minimum interval between queries. It grows with the size of the members' replies. */
 const soonestMs = 500;
 const bytesPerMs = 50;
-/** Where there are more connections, nobody asks for them unseen. */
+/** Larger connection lists are not read in the background. */
 const readBytesMax = 1_000_000;
 const dayMs = 86_400_000;
 const knownMax = 100_000;
 
-/** Adds what is known of some sessions to what was known before. */
+/** Merges new information about sessions into the stored rows. */
 export function noteClients(cluster: string, clients: readonly KnownClient[], atMs = clock.now()): void {
   const db = journalDatabase();
   const insert = db.prepare(
@@ -48,7 +48,7 @@ export function noteClients(cluster: string, clients: readonly KnownClient[], at
 }
 
 class SessionNotes {
-  /** When each session was last written down. */
+  /** When each session was last stored. */
   private readonly written = new Map<bigint, number>();
   private timer: NodeJS.Timeout | null = null;
   private askedAt = -Infinity;
@@ -56,7 +56,7 @@ class SessionNotes {
 
   constructor(private readonly cluster: ClusterSettings) {}
 
-  /** Some sessions began, or it is unknown which there are. */
+  /** Schedules a read, because sessions were opened or the current ones are unknown. */
   look(): void {
     if (this.timer !== null) return;
     const bytes = connectionsBytes(
@@ -80,11 +80,14 @@ class SessionNotes {
       );
       if (this.isOver) return;
       this.note(reading);
-      // Somebody else had just asked: the newest sessions may have begun since.
+      // The reading was cached, so it may lack the newest sessions.
       if (reading.at < askedAtMs) this.look();
     } catch (error) {
       const { log } = consoleHost();
-      log.warn({ event: 'clientsNotNoted', cluster: cluster.id, err: error }, 'addresses were not noted');
+      log.warn(
+        { event: 'clientsNotNoted', cluster: cluster.id, err: error },
+        'client addresses could not be stored',
+      );
     }
   }
 
@@ -105,7 +108,7 @@ class SessionNotes {
     this.forget(at);
   }
 
-  /** A change is kept for so many days, and who made it as long. */
+  /** Deletes old clients. They are kept as long as their changes. */
   private forget(now: number): void {
     if (now - this.forgotAt < dayMs) return;
     this.forgotAt = now;
@@ -129,7 +132,7 @@ const notesOf = perCluster(
   (notes) => notes.stop(),
 );
 
-/** Asks the members soon who is connected: sessions began, or the recorder has just become level. */
+/** Schedules a read of the connections, because sessions were opened or the recorder has just caught up. */
 export const noteSessions = (cluster: ClusterSettings): void => notesOf(cluster).look();
 
 export function clientOf(cluster: string, session: string): SessionClient | null {
@@ -139,14 +142,14 @@ export function clientOf(cluster: string, session: string): SessionClient | null
   return row === undefined ? null : { address: row.address, user: row.user };
 }
 
-/** `10.0.0.1:4711`, `[::1]:4711` and `::1` without the port and the brackets. */
+/** Strips the port and the brackets from addresses such as `10.0.0.1:4711`, `[::1]:4711` and `::1`. */
 export function withoutPort(client: string): string {
   const bracketed = /^\[(.+)\](?::\d+)?$/.exec(client)?.[1];
   if (bracketed !== undefined) return bracketed;
   return client.split(':').length > 2 ? client : hostOf(client);
 }
 
-/** Sessions of clients at an address, with or without its port. */
+/** Returns the sessions of clients at an address, which may have a port. */
 export function sessionsOf(cluster: string, client: string): string[] {
   const rows = journalDatabase()
     .prepare('SELECT session FROM sessionClients WHERE cluster = ? AND address = ?')
@@ -154,7 +157,7 @@ export function sessionsOf(cluster: string, client: string): string[] {
   return rows.map(({ session }) => session);
 }
 
-/** An id as it is written down here; null for what is none. */
+/** Normalizes a session id to its stored form. Returns null if it is not valid. */
 export function sessionKey(text: string): string | null {
   const id = parseSessionId(text);
   return id === null ? null : formatSessionId(id);

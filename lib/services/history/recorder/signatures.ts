@@ -9,8 +9,8 @@ import { clusterProber } from '@/lib/services/core/probes/prober';
 import { clusterConnections, type ConnectionReading } from '@/lib/services/ensemble/sessions/session-reading';
 
 /**
- * Who made changes that a watch told of. The console knows its own writes. Of others, a member tells each connection's last answer: where
- * that is the write itself, its session made it.
+ * Attributes changes that a watch reported to sessions. The console knows its own writes. For others, members report
+ * each connection's last reply: if that is the write itself, its session made the change.
  */
 
 const writes = /^(CREA|DELE|SETD|SETA|MULT|Create|Remove|Set|Multi)/;
@@ -27,7 +27,7 @@ export async function signed(
   changes: readonly ChangeDraft[],
 ): Promise<readonly ChangeDraft[]> {
   const { writes: own, view } = ownSession(cluster);
-  // A member reports a change before it answers whoever made it.
+  // A member sends the watch event before its reply to the writer.
   await own.answered();
   const session = view === null ? 0n : (parseSessionId(view) ?? 0n);
   const isOpen = ({ session: known, zxid }: ChangeDraft): boolean => known === 0n && zxid !== 0n;

@@ -1,9 +1,9 @@
 import type { HistoryReader, ReadChange } from '@/lib/data/history/reader';
 
-/** Ids that a second gives out at most. */
+/** The maximum number of ids per second. */
 const nearEnough = 2_048_000;
 
-/** The newest block below an id that says when it was: what was found behind a gap has no zxid. */
+/** Returns the newest block below an id that has zxids. Changes found after a gap have none. */
 function blockBelow(history: HistoryReader, before: number): readonly ReadChange[] {
   for (const some of history.find({ before })) {
     const known = some.filter(({ zxid }) => zxid !== 0n);
@@ -13,8 +13,8 @@ function blockBelow(history: HistoryReader, before: number): readonly ReadChange
 }
 
 /**
- * An id above all changes of a transaction, and not far above them. Blocks do not list transactions, but both ids and zxids grow: a few
- * blocks tell where it is.
+ * Returns an id just above all changes of a transaction. Blocks have no index of transactions, but ids and zxids both
+ * increase, so a binary search finds it.
  */
 export function idAfter(history: HistoryReader, zxid: bigint): number {
   let [low, high, next] = [0, Number.MAX_SAFE_INTEGER, Number.MAX_SAFE_INTEGER];

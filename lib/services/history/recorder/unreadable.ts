@@ -3,16 +3,16 @@ import type { Stat } from '@/lib/protocol/data';
 import { parentPath } from '@/lib/protocol/path';
 
 const parentsMax = 500;
-/** No path is empty. */
+/** The key for the whole tree. No real path is empty. */
 export const everywhere = '';
 
 /**
- * Watches cannot record a znode that the console may not read, and newer members do not even report it. This finds the parents of such
- * znodes: by a read that is refused, or by a `cversion` that counts more children than were reported. Pure.
+ * Watches cannot record a znode that the console may not read, and newer members do not even report it. This finds the
+ * parents of such znodes: by a denied read, or by a `cversion` that counts more children than were reported. Pure.
  */
 export class UnreadableZnodes {
   readonly parents = new Set<string>();
-  /** The `cversion` that the last walk and the events since then explain; none is 0. */
+  /** The `cversion` that the last walk and the events since then explain. A missing entry means 0. */
   private readonly explained = new Map<string, number>();
 
   refused(path: string): void {
@@ -30,12 +30,12 @@ export class UnreadableZnodes {
     this.explained.set(parent, (this.explained.get(parent) ?? 0) + 1);
   }
 
-  /** Call it once all events up to this Stat have come. */
+  /** Call this after all events up to this Stat have arrived. */
   check(path: string, { cversion }: Stat): void {
     if (cversion > (this.explained.get(path) ?? 0)) this.add(path);
   }
 
-  /** Each question about the past writes them down, so that very many count as the whole tree. */
+  /** Every query about the past stores these parents, so too many of them count as the whole tree. */
   private add(parent: string): void {
     this.parents.add(this.parents.size < parentsMax || this.parents.has(parent) ? parent : everywhere);
   }

@@ -4,7 +4,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
 import { storedStrings } from '@/lib/services/core/databases/stored-values';
 
-/** Whose changes are recorded, by the configuration file, else by what somebody chose on the page. */
+/** Decides which clusters are recorded: by the configuration file, or else by the choice made in the console. */
 
 interface Row {
   readonly wanted: number;
@@ -16,13 +16,13 @@ function chosen({ id }: ClusterSettings): Row | undefined {
     Row | undefined;
 }
 
-/** The bundled members' changes are recorded unless somebody does not want that; others' only where somebody does. */
+/** Recording is on by default for the bundled members, and off for others. */
 export function isWanted(cluster: ClusterSettings): boolean {
   const row = chosen(cluster);
   return cluster.history.recorder ?? (row === undefined ? cluster.bundled : row.wanted === 1);
 }
 
-/** What is watched where no leader can be followed; empty for everything. Below the chroot. */
+/** Returns the subtrees to watch if no leader can be followed, relative to the chroot. Empty means the whole tree. */
 export function chosenSubtrees(cluster: ClusterSettings): readonly string[] {
   if (cluster.history.subtrees.length > 0) return cluster.history.subtrees;
   return parseStored(storedStrings, chosen(cluster)?.subtrees ?? '[]', 'list of recorded subtrees');

@@ -30,15 +30,16 @@ import { signed } from './signatures';
 import { everywhere, UnreadableZnodes } from './unreadable';
 
 /**
- * Records changes where no leader can be followed: a recursive watch tells which znode changed, and the console reads it. After a lost
- * connection it compares all Stats. It has a session of its own, because the live stream adds and removes watches in the other one.
+ * Records changes if no leader can be followed: a recursive watch reports which znode changed, and the console reads
+ * it. After a lost connection it compares all Stats. It has its own session, because the live stream adds and removes
+ * watches in the shared one.
  */
 
 const readTogether = 32;
-/** So long changes wait for others, and for the question who made them. */
+/** Changes are batched for this long before they are attributed and written. */
 const writeEveryMs = 2_000;
 const tidyEveryMs = 10_000;
-/** Of znodes that wait to be read; with more, all are compared. */
+/** If more znodes wait to be read, the whole tree is compared instead. */
 const waitingMax = 10_000;
 
 export interface WatchRecorderParts {
@@ -49,7 +50,7 @@ export interface WatchRecorderParts {
   readonly failed: (fault: RecorderFault, reason: string) => void;
 }
 
-/** What somebody is about to ask the history for: znodes with their Stats, or a subtree. */
+/** The subject of an upcoming history query: znodes with their Stats, or a subtree. */
 export type Checked =
   | { readonly stats: readonly { readonly path: string; readonly stat: Stat | null }[] }
   | { readonly below: string };
@@ -62,7 +63,7 @@ export class WatchRecorder {
   private readonly unreadable = new UnreadableZnodes();
   private drafts: ChangeDraft[] = [];
   private phase: RecorderPhase = 'connecting';
-  /** Counts connections, so that what belongs to an earlier one ends. */
+  /** Counts connections, so that work for an earlier one can stop. */
   private round = 0;
   private reading: Promise<void> | null = null;
   private writing: Promise<void> = Promise.resolve();
@@ -154,7 +155,7 @@ export class WatchRecorder {
     }
   }
 
-  /** Reads whatever differs from what was known. Without anything known, there is nothing to compare with. */
+  /** Reads every znode that differs from the known tree. The first walk only fills that tree. */
   private async compare(
     client: ZooKeeperClient,
     roots: readonly string[],
@@ -168,7 +169,7 @@ export class WatchRecorder {
     const [sinceMs, position] = [writer.knownMs, writer.position ?? 0n];
     this.isFirstWalk = isFirst;
     if (isFirst) known.clear();
-    // Earlier releases did not note what they watched.
+    // Earlier releases did not record what they watched.
     else if (writer.watched === null) writer.setWatched(watched, 0);
     const from = client.lastZxid;
     const reader = {
@@ -190,7 +191,7 @@ export class WatchRecorder {
           if (before?.mzxid !== stat?.mzxid || before?.aversion !== stat?.aversion) other.push(node);
           if (stat === null) this.unreadable.refused(node);
           else this.unreadable.walked(node, stat);
-          // Children that came and went again leave no other trace.
+          // Children that were created and deleted again leave no other trace.
           if (stat !== null && stat.pzxid > position) found += 1;
         }
       });
@@ -207,7 +208,7 @@ export class WatchRecorder {
     await this.write();
   }
 
-  /** The copy of the tree that a recorder of the leader left is out of date from now on. */
+  /** Deletes the tree copy of a recorder that followed the leader, because it is stale from now on. */
   private takeOver(watched: readonly string[]): void {
     for (const name of ['tree', 'before'])
       rmSync(path.join(this.parts.folder, name), { recursive: true, force: true });
@@ -243,13 +244,13 @@ export class WatchRecorder {
       await this.look(this.session.use(), some, null);
       return true;
     } catch (error) {
-      // After a lost connection, all is compared.
+      // After a lost connection, the whole tree is compared anyway.
       if (!isConnectionFault(error)) this.fail(error);
       return false;
     }
   }
 
-  /** Reads znodes and notes what happened to them; returns how much did. */
+  /** Reads znodes and records their changes. Returns the number of changes. */
   private async look(
     client: ZooKeeperClient,
     nodes: readonly string[],
@@ -260,7 +261,7 @@ export class WatchRecorder {
       Promise.all(nodes.map((node) => imageOf(client, node))),
     );
     if (this.isOver) return 0;
-    // A hidden one is there, and not for us to read.
+    // A hidden znode exists, but the console may not read it.
     const read = nodes.flatMap((node, index) => {
       const after = images[index]!;
       const reported = reports[index]!();
@@ -292,7 +293,10 @@ export class WatchRecorder {
     return changesBetween({ ...look, offsetMs: this.writer.clock.offsetMs });
   }
 
-  /** Members before 3.9 do not tell the transaction of a deletion, but the parent's Stat does until its next child comes or goes. */
+  /**
+   * Members before 3.9 do not report the zxid of a deletion. The parent's `pzxid` has it until its children change
+   * again.
+   */
   private async dated(client: ZooKeeperClient, change: ChangeDraft): Promise<ChangeDraft> {
     if (change.kind !== 'delete' || change.zxid !== 0n) return change;
     const { chroot } = this.parts.cluster;
@@ -305,7 +309,10 @@ export class WatchRecorder {
     if (zxid > this.newestZxid) this.newestZxid = zxid;
   }
 
-  /** Members report changes before they answer a later read: without any that wait, all is known up to its transaction. */
+  /**
+   * Members send events before the reply to a later read. So if none are pending, the history is complete up to its
+   * zxid.
+   */
   private async advance(): Promise<void> {
     const seen = parseZxid(clusterSession(this.parts.cluster).view().zxid) ?? 0n;
     if (this.phase !== 'level' || seen <= this.newestZxid) return;
@@ -324,7 +331,7 @@ export class WatchRecorder {
     this.completeMs = Math.max(this.completeMs, untilMs);
   }
 
-  /** Records all that happened until now, also the changes of ACLs of these znodes. False where that is not possible. */
+  /** Records everything up to now, including ACL changes of these znodes. Returns false if that is not possible. */
   async settle(checked: Checked): Promise<boolean> {
     const { round } = this;
     const isOn = (): boolean => this.phase === 'level' && round === this.round && !this.isOver;
@@ -334,7 +341,7 @@ export class WatchRecorder {
       const reader = treeReader(this.parts.cluster, () => !isOn());
       const batches = 'stats' in checked ? [checked.stats] : walkTree(reader, [checked.below], {});
       for await (const nodes of batches) {
-        // These were read in another session. The events that they reflect come before this answer.
+        // These were read in another session. The events that they reflect arrive before this reply.
         await this.session.use().sync('/');
         if (!isOn()) return false;
         for (const { path: node, stat } of nodes) if (stat !== null) this.check(node, stat);
@@ -344,7 +351,7 @@ export class WatchRecorder {
       if (isConnectionFault(error)) return false;
       throw error;
     }
-    // Not until nothing waits: under constant writes, something always does.
+    // Do not wait for an empty queue: under constant writes, it never is.
     for (let left = Math.ceil(this.waiting.size / readTogether) + 1; left > 0 && isOn(); left -= 1) {
       this.readSoon();
       await this.reading;
@@ -356,7 +363,7 @@ export class WatchRecorder {
     return isOn();
   }
 
-  /** Looks for what no watch reports. */
+  /** Checks for changes that watches do not report. */
   private check(node: string, stat: Stat): void {
     if (!this.roots.some((root) => root === node || isBelow(node, root))) return;
     this.unreadable.check(node, stat);
@@ -375,7 +382,7 @@ export class WatchRecorder {
       });
   }
 
-  /** One at a time: the history is in the order of the changes. */
+  /** Writes are serialized, because the history must be in the order of the changes. */
   private write(): Promise<void> {
     this.writing = this.writing.then(() => this.writeNow()).catch((error: unknown) => this.fail(error));
     return this.writing;
@@ -383,7 +390,7 @@ export class WatchRecorder {
 
   private async writeNow(): Promise<void> {
     await this.advance();
-    // A connection that is silent for a whole timeout is given up.
+    // A connection that is silent for a whole session timeout is dropped, so older events cannot be missing.
     if (this.isIdle)
       this.complete(Math.max(this.waiting.datedMs, clock.now() - this.parts.cluster.sessionTimeoutMs));
     if (this.isOver || this.isFirstWalk || this.phase === 'connecting') return;

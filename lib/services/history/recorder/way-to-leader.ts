@@ -9,7 +9,7 @@ import { type EnsembleServer, serverOfMember } from '@/lib/services/core/probes/
 import { clusterProber } from '@/lib/services/core/probes/prober';
 import { ensembleConfig } from '@/lib/services/core/probes/read-config';
 
-/** Where a cluster's leader takes learners in, from what the console knows anyway, or why there is no such place. */
+/** The quorum addresses at which a cluster's leader accepts learners, from cached data, or why there are none. */
 
 export type Way =
   | { readonly addresses: readonly Member[]; readonly fault: null }
@@ -23,7 +23,7 @@ const anyAddress = new Set(['0.0.0.0', '::', '0:0:0:0:0:0:0:0']);
 
 const none = (fault: 'standalone' | 'keeper' | 'unnamed'): Way => ({ addresses: [], fault });
 
-/** Null while no member says anything. */
+/** Returns null while no member answers. */
 export async function wayToLeader(cluster: ClusterSettings): Promise<Way | null> {
   const { members, history, id } = cluster;
   if (history.quorum.length > 0) return { addresses: history.quorum, fault: null };
@@ -41,7 +41,7 @@ export async function wayToLeader(cluster: ClusterSettings): Promise<Way | null>
   }
   const voters = config.servers.filter(({ role }) => role === 'participant');
   const addresses = voters.flatMap((server) => {
-    // A server may name every address of its own, which is none to others.
+    // A server may be configured with a wildcard address, to which others cannot connect.
     const member = members.find((one) => serverOfMember(config, one) === server);
     return server.quorumAddresses.flatMap((address) => reachable(address, member));
   });
@@ -58,7 +58,7 @@ function reachable(
 
 const askWithinMs = 3_000;
 
-/** Whether somebody speaks TLS at one of these addresses, trusted or not. */
+/** Whether any of these addresses speaks TLS, with a trusted certificate or not. */
 export async function speakTls(cluster: ClusterSettings, addresses: readonly Member[]): Promise<boolean> {
   const answers = await Promise.all(
     addresses.map(async (address) => {
