@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { rights } from '@/lib/access/rights';
 import { loginWays } from './login';
 
-/** GET /api/access: what roles let somebody do, and why. Everybody may ask about themselves; people with the right `audit`, about others. */
+/** GET /api/access: what a user's roles allow, and why. Querying another user needs the `audit` permission. */
 
 const names = z
   .string()
@@ -15,12 +15,12 @@ const names = z
   );
 
 export const accessQuery = z.strictObject({
-  /** Somebody else, as typed. Without `groups`, those that the console last saw. */
+  /** Another user's name. Without `groups`, the groups that the console last saw for that user apply. */
   user: z.string().trim().min(1).max(300).optional(),
   groups: names.optional(),
   cluster: z.string().max(60).optional(),
   right: z.enum(rights).optional(),
-  /** A znode, or `/path/**` with all below it; without it, the whole cluster. */
+  /** A znode, or `/path/**` for its subtree. The default is the whole cluster. */
   path: z.string().max(10_000).optional(),
 });
 
@@ -28,14 +28,14 @@ export const verdict = z.enum(['grants', 'who', 'cluster', 'right', 'path']);
 
 export const accessRole = z.object({
   name: z.string(),
-  /** Entries of `who` that fit: `group:sre`. */
+  /** The entries of `who` that match, such as `group:sre`. */
   by: z.array(z.string()),
-  /** All entries of `who`, for those who may ask about others. */
+  /** All entries of `who`. Null unless the caller may query other users. */
   who: z.array(z.string()).nullable(),
   clusters: z.array(z.string()).nullable(),
   paths: z.array(z.string()).nullable(),
   can: z.array(z.enum(rights)),
-  /** What it lacks for the question; null without one. */
+  /** `grants`, or the part of the role that does not match the query. Null if no permission was queried. */
   verdict: verdict.nullable(),
 });
 export type AccessRole = z.infer<typeof accessRole>;
@@ -46,15 +46,14 @@ export const accessResponse = z.object({
     kind: z.enum(['user', 'token']),
     way: loginWays.nullable(),
     groups: z.array(z.string()),
-    /** What the login brought along, by name. */
+    /** Attributes from the login method, by name. */
     facts: z.record(z.string(), z.string()),
   }),
-  /** Whether the reader may ask about other people. */
   mayAskOthers: z.boolean(),
   roles: z.array(accessRole),
-  /** Null without a question. */
+  /** Null if no permission was queried. */
   isAllowed: z.boolean().nullable(),
-  /** The token that asked has fewer rights than its owner. */
+  /** The caller's token has fewer permissions than its owner. */
   isLimited: z.boolean(),
 });
 export type AccessResponse = z.infer<typeof accessResponse>;

@@ -1,13 +1,13 @@
 import type { AclEntry, PermissionName } from '@/lib/api/common';
 
-/** ACLs as data: what a scheme expects of its id, what a change amounts to, and the usual lists. */
+/** Validation, diffs and presets for ACLs. */
 
 export const schemes = ['world', 'auth', 'digest', 'ip', 'sasl', 'x509'] as const;
 export type Scheme = (typeof schemes)[number];
 
 export const allPermissions: readonly PermissionName[] = ['READ', 'WRITE', 'CREATE', 'DELETE', 'ADMIN'];
 
-/** What is wrong with an entry; each has its sentence in the catalogue. */
+/** Each value has a message in the catalogue. */
 export type EntryFault =
   | 'worldId'
   | 'digestShape'
@@ -25,7 +25,7 @@ export function isScheme(scheme: string): scheme is Scheme {
   return (schemes as readonly string[]).includes(scheme);
 }
 
-/** The fault of the id under its scheme, or null. Other schemes than ZooKeeper's six are the member's own business. */
+/** Validates an id for its scheme. Ids of custom schemes only have to be non-empty: the member validates them. */
 export function idFault(scheme: string, id: string): EntryFault | null {
   switch (scheme) {
     case '':
@@ -47,7 +47,7 @@ export function idFault(scheme: string, id: string): EntryFault | null {
   }
 }
 
-/** `user:base64(sha1(user:password))`: 28 characters of base64 behind the one colon. */
+/** The format is `user:base64(sha1(user:password))`, so 28 base64 characters follow the only colon. */
 function digestFault(id: string): EntryFault | null {
   const parts = id.split(':');
   if (parts.length !== 2 || parts[0] === '') return 'digestShape';
@@ -77,7 +77,7 @@ function isIpv6(text: string): boolean {
   return halves.length === 2 ? groups.length < 8 : groups.length === 8;
 }
 
-/** The first fault of each entry, in the order of the list. */
+/** Returns the first error of each entry, in list order. */
 export function aclFaults(acl: readonly AclEntry[]): (EntryFault | null)[] {
   return acl.map((entry, index) => {
     if (entry.permissions.length === 0) return 'noPermissions';
@@ -108,7 +108,7 @@ export interface AclChange {
   readonly after: readonly PermissionName[];
 }
 
-/** Entry by entry, matched by scheme and id: first those that stay, in their old order, then those that are new. */
+/** Matches entries by scheme and id. Returns the old entries in their order, then the added ones. */
 export function diffAcl(before: readonly AclEntry[], after: readonly AclEntry[]): AclChange[] {
   const left = new Map(before.map((entry) => [identity(entry), entry]));
   const right = new Map(after.map((entry) => [identity(entry), entry]));
@@ -164,7 +164,7 @@ const world = (permissions: readonly PermissionName[]): AclEntry => ({
 });
 const creator: AclEntry = { scheme: 'auth', id: '', permissions: [...allPermissions] };
 
-/** ZooKeeper's own three ready-made lists (OPEN_ACL_UNSAFE, READ_ACL_UNSAFE, CREATOR_ALL_ACL), and the usual fourth. */
+/** ZooKeeper's OPEN_ACL_UNSAFE, READ_ACL_UNSAFE and CREATOR_ALL_ACL, and a common fourth ACL. */
 export const presets: Readonly<Record<PresetName, readonly AclEntry[]>> = {
   open: [world(allPermissions)],
   readOnly: [world(['READ'])],

@@ -1,12 +1,11 @@
 import { z } from 'zod';
 
-/** The audit: who did what with the console. One line of JSON each, the newest last. */
+/** The audit log is JSON Lines, oldest first. */
 
 export const auditLinesMax = 10_000;
 
 export const auditResults = ['done', 'started', 'refused', 'failed', 'unknown'] as const;
 
-/** Epoch milliseconds, or a time such as 2026-01-31T08:00:00Z. */
 const moment = z
   .string()
   .max(40)
@@ -20,8 +19,8 @@ const moment = z
 const word = z.string().min(1).max(1_000);
 
 /**
- * GET /api/audit: the newest lines, or with `after` the next ones after that line: whoever asks again with the `id` of the last line
- * follows the audit. `format=json` puts them into one object. `limit=all` is everything that is kept, as a file.
+ * GET /api/audit: the newest lines, or the lines that follow `after`. To tail the log, pass the `id` of the last line.
+ * `format=json` returns one object. `limit=all` downloads all retained lines.
  */
 export const auditQuery = z.object({
   from: moment.optional(),
@@ -30,7 +29,7 @@ export const auditQuery = z.object({
   who: word.optional(),
   act: word.optional(),
   cluster: word.optional(),
-  /** This znode and all below it. */
+  /** Includes the descendants. */
   path: word.optional(),
   result: z.enum(auditResults).optional(),
   text: word.optional(),
@@ -56,7 +55,7 @@ export const auditLine = z.object({
 });
 export type AuditLineView = z.infer<typeof auditLine>;
 
-/** With `format=json`. */
+/** The response for `format=json`. */
 export interface AuditPage {
   readonly lines: readonly AuditLineView[];
 }

@@ -1,8 +1,8 @@
 import { z } from 'zod';
 
-/** How far an answer about the past can be trusted. Every such answer has one: a read at a moment, a list, a comparison and a plan. */
+/** How reliable a result from the history is. Point-in-time reads, lists, comparisons and plans all report this. */
 
-/** The gravest first. */
+/** Ordered by severity, worst first. */
 export const doubt = z.enum([
   /** Watches merge changes that follow each other closely, and seldom report who made them. */
   'watch',
@@ -10,7 +10,7 @@ export const doubt = z.enum([
   'thinned',
   /** Nothing was recorded for a while. */
   'gap',
-  /** It reaches back further than the history. */
+  /** The request starts before the history does. */
   'beforeHistory',
   /** The recorder does not have the latest changes. */
   'behind',
@@ -29,7 +29,7 @@ export const doubt = z.enum([
 ]);
 export type Doubt = z.infer<typeof doubt>;
 
-/** `approximate`: the best that is known, for these reasons. `unknown`: no state comes with it. */
+/** `approximate`: the state is a best guess, for these reasons. `unknown`: there is no state. */
 export const certainty = z.object({
   level: z.enum(['exact', 'approximate', 'unknown']),
   reasons: z.array(doubt),
@@ -42,7 +42,7 @@ export function certaintyOf(doubts: Iterable<Doubt>): Certainty {
   return { level: reasons.length === 0 ? 'exact' : 'approximate', reasons };
 }
 
-/** A past state. It cannot be had without its certainty. */
+/** A past state, always together with its certainty. */
 export type Past<State> =
   | { readonly level: 'exact' | 'approximate'; readonly reasons: readonly Doubt[]; readonly state: State }
   | { readonly level: 'unknown'; readonly reasons: readonly Doubt[] };

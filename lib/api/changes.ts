@@ -4,23 +4,23 @@ import { aclEntry, base64, epochMs, hexId, znodePath } from './common';
 import { changesPageMax } from './limits';
 
 /**
- * The journal of what was changed through this console: who, when, where, why, before and after. Values up to
- * `keptValueBytes` and ACLs are kept whole, hashes always; beyond `keptBytesMax` in all, the oldest entries are dropped. What jobs
- * did to each znode has room of its own, so that a large job costs nobody else's history. There a job is kept whole or not at all.
+ * The journal of changes made through this console. It stores hashes always, and values and ACLs up to the limits
+ * below. Beyond `keptBytesMax`, the oldest entries are evicted. The per-znode entries of jobs have a separate budget,
+ * so that a large job does not evict other history. They are retained or evicted as a whole job.
  */
 
-/** Bytes of a value, and entries of an ACL, that an entry keeps; of more only length and hash. */
+/** For a larger value or a longer ACL, an entry stores only the length and the hash. */
 export const keptValueBytes = 8 * 1_048_576;
 export const keptAclEntries = 200;
-/** All of the journal, over all clusters. */
+/** For the whole journal, across all clusters. */
 export const keptBytesMax = 268_435_456;
 export const keptEntriesMax = 500_000;
-/** The znodes of all jobs. */
+/** For the per-znode entries of all jobs. */
 export const keptJobBytesMax = 536_870_912;
 
 /**
- * How each kind of change is undone: by another change of the znode, only with its whole job (`wholeJob`), or not at all
- * (`noWay`). A change is of one znode, or the head of several: a job, or a znode created with its parents.
+ * How each kind of change is undone: by another change of the znode, only with its whole job (`wholeJob`), or not at
+ * all (`noWay`). An entry covers one znode, or summarizes several: a job, or a znode created with its parents.
  */
 export const undoOf = {
   create: 'delete',
@@ -41,20 +41,20 @@ export const undoOf = {
   undoChanges: 'wholeJob',
   bringOver: 'wholeJob',
   change: 'wholeJob',
-  /** Nobody knows what happened; recorded changes alone. */
+  /** A period with unknown changes. Only the recorder reports it. */
   gap: 'noWay',
 } as const;
 export type ChangeKind = keyof typeof undoOf;
 export const changeKinds = Object.keys(undoOf) as ChangeKind[];
 
-/** `unknown`: the answer was lost, or the console ended before it came. */
+/** `unknown`: the response was lost, or the console stopped before it arrived. */
 export const changeOutcome = z.enum(['done', 'failed', 'unknown']);
 export type ChangeOutcome = z.infer<typeof changeOutcome>;
 
-/** What a znode was at one time. Hashes are SHA-256 in hex; an ACL's is over its canonical text. */
+/** The state of a znode at one point in time. Hashes are SHA-256 in hex. An ACL is hashed as its canonical text. */
 export const nodeImage = z.object({
   data: base64.nullable(),
-  /** Why `data` is null though the znode had some. */
+  /** Why `data` is null although the znode had data. */
   dataOmitted: z.enum(['tooLarge', 'noAuth', 'masked']).nullable(),
   dataLength: z.int(),
   dataHash: z.string().nullable(),
@@ -68,7 +68,7 @@ export const nodeImage = z.object({
 });
 export type NodeImage = z.infer<typeof nodeImage>;
 
-/** From where a copy or move comes, and the znode that it becomes or (`into`) goes below. */
+/** The source and target of a copy or move. With `into`, `to` is the new parent. */
 export const copyPlaces = z.object({
   from: z.object({ cluster: z.string(), path: znodePath }),
   to: znodePath,
@@ -81,34 +81,34 @@ export const changeRow = z.object({
   at: epochMs,
   path: z.string(),
   kind: z.enum(changeKinds),
-  /** As far as the console can know: the address it was asked from, and the name a proxy gave. */
+  /** The caller's address and name, if known. */
   address: z.string().nullable(),
   name: z.string().nullable(),
   reason: z.string().nullable(),
   outcome: changeOutcome,
   code: z.string().nullable(),
   message: z.string().nullable(),
-  /** The job it was part of, and for a job's head how many znodes it changed. */
+  /** The job that the change belongs to. A job's summary row counts its znodes in `items`. */
   job: z.string().nullable(),
-  /** Of a copy or move as a whole. */
+  /** Set on the summary row of a copy or move. */
   copy: copyPlaces.nullable(),
   items: z.int().nullable(),
   /** The change that this one undoes, and the one that undid this one. */
   undoes: z.int().nullable(),
   undoneBy: z.int().nullable(),
-  /** Of a list of everybody's changes: what a recorder knows (docs/recorder.md). */
+  /** Details from the recorder, in lists that include other clients' changes (docs/recorder.md). */
   client: z.string().nullable().optional(),
   session: hexId.nullable().optional(),
   zxid: hexId.nullable().optional(),
   recorded: z
     .object({
-      /** The znode was an ephemeral, and went with its session. */
+      /** The znode was ephemeral, and was deleted when its session ended. */
       sessionEnded: z.boolean(),
-      /** Changes of the path that were left out just before this one. */
+      /** The number of changes of this path that were omitted just before this one. */
       thinned: z.int(),
-      /** Where the time is not known exactly, as in a gap: it happened between this and `at`. */
+      /** If the exact time is unknown, as in a gap, the change happened between `since` and `at`. */
       since: epochMs.nullable(),
-      /** The user, where members' audit logs tell. */
+      /** The user, if the members' audit logs record one. */
       user: z.string().nullable(),
     })
     .nullable()
@@ -116,21 +116,22 @@ export const changeRow = z.object({
 });
 export type ChangeRow = z.infer<typeof changeRow>;
 
-/** Which of everybody's changes are meant, in lists and for undoing them together. */
+/** Selects recorded changes, to list them or to undo them together. */
 export const changesFilter = {
   /** Made in this session, or by a client at this address. */
   session: hexId.optional(),
   client: z.string().min(1).max(300).optional(),
   zxid: hexId.optional(),
-  /** From this moment on, and before this one. */
+  /** `from` is inclusive, `to` is exclusive. */
   from: z.coerce.number().pipe(epochMs).optional(),
   to: z.coerce.number().pipe(epochMs).optional(),
 };
 export const shownKinds = ['create', 'set', 'acl', 'delete'] as const;
 
 /**
- * GET /changes?path=&below=0|1&job=&before=&limit= : newest first. With a job its znodes, else jobs as one row each. With `by=all` also what
- * others changed, as far as it is recorded, and with `by=others` nothing else. The filters below need `by`.
+ * GET /changes?path=&below=0|1&job=&before=&limit= : newest first. `job` lists the znodes of that job; otherwise each
+ * job is one row. `by=all` adds the recorded changes of other clients, and `by=others` lists only those. The filters
+ * below need `by`.
  */
 export const changesQuery = z.object({
   by: z.enum(['all', 'console', 'others']).optional(),
@@ -153,13 +154,13 @@ export type ChangesQuery = z.output<typeof changesQuery>;
 export const changesResponse = z.object({
   changes: z.array(changeRow),
   more: z.boolean(),
-  /** With `by`: the `before` of the next page. A page may be short, or empty, where looking for more would take long. */
+  /** With `by`: the `before` of the next page. A page may be short or empty if a longer search would be slow. */
   next: z.int().nullable().optional(),
-  /** What is kept in all: `dropped` entries gave way to newer ones. Null for who sees only a part. */
+  /** Totals of the journal. `dropped` counts evicted entries. Null if the caller sees only part of the journal. */
   kept: z.object({ entries: z.int(), bytes: z.int(), bytesMax: z.int(), dropped: z.int() }).nullable(),
-  /** False where the journal lives in memory only, because its file could not be opened. */
+  /** False if the journal is only in memory, because its file could not be opened. */
   durable: z.boolean(),
-  /** With a recorder: whether the history has all the changes that the filter means. */
+  /** With a recorder: whether the history has all changes that match the filter. */
   certainty: certainty.optional(),
 });
 export type ChangesResponse = z.infer<typeof changesResponse>;
@@ -181,20 +182,19 @@ export const undoBlock = z.enum([
   'gone',
   'exists',
   'hasChildren',
-  /** Its parent is gone too. */
   'noParent',
-  /** The console may not look at the znode, so that it cannot tell whether somebody changed it. */
+  /** The console may not read the znode, so it cannot check for later changes. */
   'hidden',
-  /** Whoever asks has no right to do what undoing needs. */
+  /** The caller lacks a permission that the undo needs. */
   'notGranted',
 ]);
 export type UndoBlock = z.infer<typeof undoBlock>;
-/** What an undo does not restore. */
+/** The things that an undo does not restore. */
 export const undoLoss = z.enum([
   ...(['czxid', 'mzxid', 'versions', 'sequence', 'kind', 'children', 'value'] as const),
   /** An application writes the znode all the time, and will soon write it again. */
   'busy',
-  /** Watches recorded it, and the ACL may have been changed after it was last read. */
+  /** The change was recorded by watches, so the ACL may have changed after it was last read. */
   'acl',
 ]);
 export type UndoLoss = z.infer<typeof undoLoss>;
@@ -204,10 +204,10 @@ export const changeResponse = z.object({
   change: changeRow,
   before: nodeImage.nullable(),
   after: nodeImage.nullable(),
-  /** Whether `before` is the znode as this change found it. */
+  /** Whether `before` is exactly the state before this change. */
   certainty,
   undo: z.object({
-    /** What would be done. */
+    /** The operation that the undo would perform. */
     does: z.enum(['create', 'set', 'acl', 'delete', 'quota']).nullable(),
     block: undoBlock.nullable(),
     loses: z.array(undoLoss),
@@ -215,6 +215,6 @@ export const changeResponse = z.object({
 });
 export type ChangeResponse = z.infer<typeof changeResponse>;
 
-/** POST /changes/:id/undo: checked against the version that the change left; answers with the entry of the undoing. */
+/** POST /changes/:id/undo: requires the version that the change produced. Returns the journal entry of the undo. */
 export const undoResponse = z.object({ change: changeRow });
 export type UndoResponse = z.infer<typeof undoResponse>;

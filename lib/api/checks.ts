@@ -9,9 +9,9 @@ import {
 } from './check-grammar';
 import { epochMs } from './common';
 
-/** /checks, and `checks` of a cluster in the configuration: what people expect of their znodes. */
+/** /checks, and a cluster's `checks` in the configuration: user-defined assertions about znodes. */
 
-/** Of a cluster: in the configuration, and again on the page. */
+/** Per cluster. Configured checks and checks created on the page are counted separately. */
 export const checksMax = 100;
 
 const text = z.string().max(4_096);
@@ -71,7 +71,8 @@ export const check = z
       .regex(/^[^\r\n]*$/, { error: 'must be one line' }),
     path: text.superRefine((path, context) => {
       const fault = checkPathFault(path);
-      if (fault !== null) context.addIssue({ code: 'custom', message: `is no path: ${fault}`, input: path });
+      if (fault !== null)
+        context.addIssue({ code: 'custom', message: `is not a valid path: ${fault}`, input: path });
     }),
     expect: expectation,
     severity: z.enum(['note', 'warn', 'danger']).default('warn'),
@@ -83,18 +84,18 @@ export const check = z
   });
 export type Check = z.infer<typeof check>;
 
-/** POST /checks/preview answers with this. */
+/** The response of POST /checks/preview. */
 export const checkResult = z.object({
-  /** `unread`: nothing is known to be wrong, and something could not be read. */
+  /** `unread`: no znode fails, but some could not be read. */
   state: z.enum(['passing', 'failing', 'unread']),
   at: epochMs,
-  /** Znodes that the path matches, and those of them that are wrong or could not be read. */
+  /** The number of znodes that match the path, that fail, and that could not be read. */
   total: z.int(),
   wrong: z.int(),
   unread: z.int(),
-  /** The first of these, in the language of the request. */
+  /** The first failing or unreadable znodes, in the language of the request. */
   findings: z.array(z.object({ path: z.string(), text: z.string() })),
-  /** Requests that it took. */
+  /** The number of requests that the check needed. */
   reads: z.int(),
 });
 export type CheckResult = z.infer<typeof checkResult>;
@@ -102,11 +103,11 @@ export type CheckResult = z.infer<typeof checkResult>;
 export const checkView = z.object({
   id: z.string(),
   check,
-  /** It is in the configuration file, and the page cannot change it. */
+  /** The check comes from the configuration file, and is read-only on the page. */
   isConfigured: z.boolean(),
-  /** Null before it first ran. */
+  /** Null before the first run. */
   result: checkResult.nullable(),
-  /** Since when it has not passed. */
+  /** When the check stopped passing. */
   since: epochMs.nullable(),
 });
 export type CheckView = z.infer<typeof checkView>;
@@ -115,7 +116,7 @@ export const checksResponse = z.object({
   checks: z.array(checkView),
   /** The time between two rounds. */
   everyMs: z.number(),
-  /** The last round did not reach the cluster, so results are older. */
+  /** The last round could not reach the cluster. */
   isStale: z.boolean(),
 });
 export type ChecksResponse = z.infer<typeof checksResponse>;

@@ -3,7 +3,7 @@ import { rights } from '@/lib/access/rights';
 import { epochMs, hexId } from './common';
 import { problem } from './problems';
 
-/** GET /api/clusters: the configured clusters; no credential is ever part of it. */
+/** GET /api/clusters: the configured clusters. The response never contains credentials. */
 export const sessionState = z.enum([
   'connecting',
   'connected',
@@ -30,28 +30,28 @@ export const sessionView = z.object({
 });
 export type SessionView = z.infer<typeof sessionView>;
 
-/** How the members stood when they were last read; nobody is read for it. */
+/** The cached result of the last probes. Requesting it does not probe any member. */
 export const clusterHealth = z.object({
-  /** When the oldest of these readings was made. */
+  /** The time of the oldest of these probes. */
   at: epochMs,
   members: z.int(),
   down: z.array(z.string()),
-  /** Who leads, or stands alone; null where none of those read says so. */
+  /** The leader or standalone server, or null if no probed member reports that role. */
   leader: z.string().nullable(),
-  /** A member that is up looks for a leader. */
+  /** A running member is looking for a leader. */
   looking: z.boolean(),
-  /** The worst of its problems. */
+  /** The most severe problem. */
   problem: problem.nullable(),
 });
 export type ClusterHealth = z.infer<typeof clusterHealth>;
 
 export const clusterColors = ['blue', 'teal', 'violet', 'pink', 'orange', 'red', 'grey'] as const;
 
-/** Why changes are refused: for everybody, or because no role lets whoever asks change anything. */
+/** Why changes are rejected: the cluster is read-only, or the caller has no role that allows changes. */
 export const changeRefusal = z.enum(['readOnly', 'noRight']);
 export type ChangeRefusal = z.infer<typeof changeRefusal>;
 
-/** Rights for these paths, as roles write them; null for the whole cluster. */
+/** Permissions for path patterns as in roles. Null `paths` means the whole cluster. */
 export const grant = z.object({ can: z.array(z.enum(rights)), paths: z.array(z.string()).nullable() });
 export type Grant = z.infer<typeof grant>;
 
@@ -59,31 +59,30 @@ export const clusterView = z.object({
   id: z.string(),
   label: z.string(),
   color: z.enum(clusterColors),
-  /** Production-like: the frame says so loudly. */
+  /** The UI marks production clusters prominently. */
   production: z.boolean(),
   readOnly: z.boolean(),
-  /** Null where changes are allowed. */
+  /** Null if changes are allowed. */
   refusesChanges: changeRefusal.nullable(),
-  /** What whoever asks may do; null for everything, where nobody has to log in. */
+  /** The caller's permissions. Null if the console has no login, so that everything is allowed. */
   grants: z.array(grant).nullable(),
-  /** A change needs a reason. */
   requireReason: z.boolean(),
-  /** True for the server that `npm start` brought up. */
+  /** True for the server that `npm start` launched. */
   bundled: z.boolean(),
   members: z.array(z.string()),
-  /** Those that are ClickHouse Keeper, as far as they were read. */
+  /** The members that are known to be ClickHouse Keeper. */
   keepers: z.array(z.string()),
   chroot: z.string(),
   tls: z.boolean(),
   /** Schemes the console authenticates with, e.g. `digest`; never the secrets. */
   authSchemes: z.array(z.string()),
-  /** As whom it authenticates by SASL; null for nobody. */
+  /** The console's SASL user, or null without SASL. */
   saslUser: z.string().nullable(),
   usesKerberos: z.boolean(),
   session: sessionView,
   /** Null until every member was read once. */
   health: clusterHealth.nullable(),
-  /** Jobs of many changes that are at work, or wait to be run on or given up. */
+  /** `interrupted` jobs wait to be resumed or abandoned, and `waiting` jobs wait for approval. */
   jobs: z.object({ running: z.int(), interrupted: z.int(), waiting: z.int().default(0) }),
 });
 export type ClusterView = z.infer<typeof clusterView>;

@@ -12,21 +12,21 @@ export const commandResponse = z.object({
   tookMs: z.number(),
   raw: z.string(),
   rawBytes: z.int(),
-  /** The answer was longer than 1 MiB and was cut. */
+  /** The response exceeded 1 MiB. */
   truncated: z.boolean(),
-  /** Parsed where the word has structure: a table, or null. Cells are text as the server wrote them. */
+  /** Null if the command's output has no structure. Cells contain the server's text unchanged. */
   table: z.object({ columns: z.array(z.string()), rows: z.array(z.array(z.string())) }).nullable(),
 });
 export type CommandResponse = z.infer<typeof commandResponse>;
 
-/** GET /jobs/:id/commands: the words of each command of zkCli that does what a plan does, or why there are none. */
+/** GET /jobs/:id/commands: the zkCli commands that are equivalent to a plan, as argument lists, or why there are none. */
 export const commandList = z.object({
   commands: z.array(z.array(z.string())),
   why: z.enum(['noText', 'tooLarge', 'acl', 'hidden', 'tooMany', 'twoClusters', 'outdated']).nullable(),
 });
 export type CommandList = z.infer<typeof commandList>;
 
-/** GET /own-session/identities: who the console is to its member. Of a digest it has only the user. */
+/** GET /own-session/identities: the identities of the console's session. A digest identity has only the user name. */
 export const ownIdentities = z.object({
   identities: z.array(z.object({ scheme: z.string(), id: z.string() })),
 });

@@ -18,7 +18,7 @@ export const statView = z.object({
   version: z.int(),
   cversion: z.int(),
   aversion: z.int(),
-  /** `0x0` where the node is not ephemeral. */
+  /** `0x0` if the znode is not ephemeral. */
   ephemeralOwner: hexId,
   dataLength: z.int(),
   numChildren: z.int(),
@@ -34,10 +34,10 @@ export const aclEntry = z.object({
 });
 export type AclEntry = z.infer<typeof aclEntry>;
 
-/** Where an answer comes from: the member that served it, when, and the newest zxid the session had seen then. */
+/** The member that served a response, the time, and the newest zxid that the session had seen by then. */
 export const provenance = z.object({ member: z.string(), at: epochMs, zxid: hexId });
 export type Provenance = z.infer<typeof provenance>;
 
-/** What went wrong with one item of a larger answer, so that the rest still shows. */
+/** The error of one item in a larger response, so that the other items can still be shown. */
 export const partFault = z.object({ code: z.string(), message: z.string() });
 export type PartFault = z.infer<typeof partFault>;

@@ -5,23 +5,23 @@ import { epochMs, partFault, znodePath } from './common';
 import { comparisonRulesMax } from './limits';
 
 /**
- * Comparing two trees of any kind. POST /comparisons reads both sides in the background, GET /comparisons/:id tells how far it is and how many
- * znodes differ, DELETE /comparisons/:id stops it. PUT /comparisons/:id applies other rules to what was read. GET /comparisons/:id/differences
- * lists what differs a page at a time, GET /comparisons/:id/difference shows one in full. Paths are below the roots of both sides.
+ * Compares two trees of any kind. POST /comparisons reads both sides in the background. On /comparisons/:id, GET
+ * returns progress and counts, DELETE stops it, and PUT applies new rules to the data already read. GET …/differences
+ * lists the differences by page, and GET …/difference returns one in full. Paths are relative to the root of each side.
  */
 
-/** Znodes of one side, and bytes of their values. */
+/** Limits per side. */
 export const comparedNodesMax = 2_000_000;
 export const comparedBytesMax = 4 * 1024 ** 3;
 
 const cluster = z.string().min(1).max(100);
-/** Of a file: a znode below its root. */
+/** Relative to the root of the file. */
 const pathInFile = znodePath.default('/');
 
 export const comparedSide = z.discriminatedUnion('kind', [
-  /** A subtree as it is now, or as it was at a moment that the recorded history reaches. */
+  /** A subtree as it is now, or at a point in time within the recorded history. */
   z.strictObject({ kind: z.literal('tree'), cluster, path: znodePath, at: epochMs.optional() }),
-  /** A file of a backup schedule; its newest without a name. */
+  /** A file of a backup schedule. The default is the newest. */
   z.strictObject({
     kind: z.literal('backup'),
     cluster,
@@ -29,7 +29,7 @@ export const comparedSide = z.discriminatedUnion('kind', [
     file: z.string().max(300).optional(),
     path: pathInFile,
   }),
-  /** A file that was uploaded (lib/api/transfer.ts): a backup, or what other programs write. */
+  /** An uploaded file (lib/api/transfer.ts): a backup, or an export from another tool. */
   z.strictObject({
     kind: z.literal('upload'),
     upload: z.string().min(1).max(100),
@@ -41,11 +41,11 @@ export type ComparedSide = z.output<typeof comparedSide>;
 
 const rule = z.string().min(1).max(10_000);
 export const comparisonRules = z.strictObject({
-  /** Patterns of paths as in roles, or with a place inside values: `/app/x#$.server.host`. */
+  /** Path patterns as in roles, optionally with a field of the value: `/app/x#$.server.host`. */
   ignore: z.array(rule).max(comparisonRulesMax).default([]),
   /** Text of the left side to replace: `dev-db=prod-db` in all values, or `/db#$.pool: 5=20` in one field. */
   substitute: z.array(rule).max(comparisonRulesMax).default([]),
-  /** Ephemerals, sequential names and /zookeeper count too. */
+  /** Also compares ephemerals, sequential names and /zookeeper. */
   all: z.boolean().default(false),
 });
 export type ComparisonRules = z.output<typeof comparisonRules>;
@@ -53,7 +53,7 @@ export type ComparisonRules = z.output<typeof comparisonRules>;
 export const comparisonRequest = comparisonRules.extend({ left: comparedSide, right: comparedSide });
 export type ComparisonRequest = z.output<typeof comparisonRequest>;
 
-/** `unread`: one side could not be read there, or whoever asks may not see it. */
+/** `unread`: the znode could not be read on one side, or the caller may not see it. */
 export const comparisonLists = ['left', 'right', 'different', 'unread'] as const;
 export const comparisonList = z.enum(comparisonLists);
 export type ComparisonList = z.infer<typeof comparisonList>;
@@ -73,25 +73,24 @@ const sideView = z.object({
   side: comparedSide,
   /** Znodes read so far. */
   read: z.int(),
-  /** How many there are; null where members cannot count them. */
+  /** The total, or null if the members cannot count znodes. */
   expected: z.int().nullable(),
-  /** Znodes that somebody changed while the side was read. */
+  /** Znodes that changed while the side was being read. */
   changed: z.int(),
-  /** Of a side at a moment. Znodes whose value is not certain are in the list `unread`. */
+  /** Set for a side at a point in time. Znodes with an uncertain value are listed as `unread`. */
   certainty: certainty.optional(),
-  /** False for files that have no ACLs. */
   hasAcls: z.boolean(),
-  /** Of a backup: when it was made, and which znode it has as its root. */
+  /** Set for a side that is a file: its name and root znode. */
   file: z.object({ name: z.string(), root: z.string().nullable() }).nullable(),
 });
 
 export const comparisonView = z.object({
   id: z.string(),
-  /** In which cluster it was asked for. */
+  /** The cluster in which the comparison was started. */
   cluster: z.string(),
   startedAt: epochMs,
   state: z.enum(['running', 'done', 'stopped', 'failed']),
-  /** Both sides are read, and znodes are compared. */
+  /** Both sides have been read, and their znodes are being compared. */
   isComparing: z.boolean(),
   left: sideView,
   right: sideView,
@@ -107,15 +106,15 @@ export const differenceRow = z.object({
   seq: z.int(),
   path: z.string(),
   is: comparisonList,
-  /** In what they differ; empty for a znode that only one side has. */
+  /** The parts that differ. Empty for a znode that only one side has. */
   in: z.array(differencePart),
 });
 export type DifferenceRow = z.infer<typeof differenceRow>;
 
-/** GET /comparisons/:id/differences?is=&text=&after=&limit= : by path, a page after the row `after`. */
+/** GET /comparisons/:id/differences?is=&text=&after=&limit= : the page after row `after`, sorted by path. */
 export const differencesQuery = z.object({
   is: comparisonList.optional(),
-  /** Only paths with this text. */
+  /** Only paths that contain this text. */
   text: z.string().max(1_000).optional(),
   after: z.coerce.number().int().nonnegative().default(0),
   limit: z.coerce.number().int().min(1).max(1_000).default(100),
@@ -124,7 +123,7 @@ export type DifferencesQuery = z.output<typeof differencesQuery>;
 export const differencesResponse = z.object({ differences: z.array(differenceRow), more: z.boolean() });
 export type DifferencesResponse = z.infer<typeof differencesResponse>;
 
-/** A place inside both values where they differ, and the rules that would make them equal there. */
+/** A field in which the two values differ, and the rules that would remove the difference. */
 export const placeRow = z.object({
   place: z.string(),
   left: z.string().nullable(),
@@ -134,7 +133,7 @@ export const placeRow = z.object({
   substitute: z.string().nullable(),
   /** The same for all values; null for numbers and other common words. */
   substituteAll: z.string().nullable(),
-  /** The words of both rules. */
+  /** The texts that both substitution rules replace and insert. */
   words: z.object({ from: z.string(), to: z.string() }).nullable(),
 });
 export type PlaceRow = z.infer<typeof placeRow>;
@@ -147,10 +146,10 @@ export type Substitution = z.infer<typeof substitution>;
 export const differenceQuery = z.object({ node: znodePath });
 export const differenceResponse = z.object({
   difference: differenceRow,
-  /** Null where the side has no such znode. */
+  /** Null if the side has no such znode. */
   left: nodeImage.nullable(),
   right: nodeImage.nullable(),
-  /** Null where a value is no JSON, YAML, XML or .properties. */
+  /** Null if a value is not JSON, YAML, XML or .properties. */
   places: z.array(placeRow).nullable(),
 });
 export type DifferenceResponse = z.infer<typeof differenceResponse>;

@@ -2,9 +2,9 @@ import { z } from 'zod';
 import { sessionState } from './clusters';
 import { epochMs } from './common';
 
-/** GET /api/health, /api/health/ready and /api/console: the console itself, what it costs and whether it works. */
+/** GET /api/console: the console's own status and the load that it causes. */
 
-/** Why the console asks a member something. What keeps its session standing (pings, the handshake) is not counted. */
+/** Why the console sends a request to a member. Pings and the handshake are not counted. */
 export const purposes = ['browse', 'edit', 'live', 'probe', 'job', 'search', 'holds', 'command'] as const;
 export const purpose = z.enum(purposes);
 export type Purpose = z.infer<typeof purpose>;
@@ -23,14 +23,14 @@ export const clusterCost = z.object({
   session: sessionState,
   sessions: z.int(),
   watches: z.int(),
-  /** Browsers connected now, and streams kept for those that may come back. */
+  /** Connected browsers. `streams` includes the streams that are retained for browsers that may reconnect. */
   browsers: z.int(),
   streams: z.int(),
   members: z.int(),
-  /** Jump hosts and proxies on the way, and the SSH channels that are open; null where the console connects directly. */
+  /** The jump hosts, proxies and open SSH channels. Null for a direct connection. */
   tunnel: z.object({ hops: z.array(z.string()), channels: z.int(), works: z.boolean() }).nullable(),
   requests: z.array(requestCost),
-  /** Of the probes of all members since the console started; null before the first. */
+  /** The average probe time of all members since the console started, or null before the first probe. */
   probeMs: z.number().nullable(),
   /** When members were last sampled; null before the first round. */
   sampledAt: epochMs.nullable(),
@@ -38,9 +38,9 @@ export const clusterCost = z.object({
 
 const database = z.object({
   name: z.enum(['metrics', 'changes']),
-  /** With its write-ahead log. */
+  /** Includes the write-ahead log. */
   bytes: z.int(),
-  /** False where the file could not be opened, so that it is kept in memory until the console stops. */
+  /** False if the file could not be opened, so that the data is only in memory. */
   kept: z.boolean(),
 });
 
@@ -52,13 +52,13 @@ export const consoleResponse = z.object({
   process: z.object({
     residentBytes: z.int(),
     heapBytes: z.int(),
-    /** Of one core, over the time since it was last asked for, a few seconds at least. */
+    /** The share of one core since the previous request, measured over at least a few seconds. */
     cpu: z.number(),
-    /** Milliseconds by which the event loop is late, 99th percentile of the last minute or two. */
+    /** The 99th percentile of the event loop's delay in the last minute or two. */
     eventLoopP99Ms: z.number(),
-    /** The longest time in the last ten minutes in which the console answered nobody. */
+    /** The longest time that the event loop was blocked in the last ten minutes. */
     eventLoopLongestMs: z.number(),
-    /** Null where the system does not tell. */
+    /** Null if the operating system does not report it. */
     openFiles: z.int().nullable(),
   }),
   databases: z.array(database),
@@ -76,7 +76,7 @@ export const consoleResponse = z.object({
   retention: z.object({
     samplesMs: z.int(),
     minutesMs: z.int(),
-    /** Rows of five minutes, made from those of one. */
+    /** For five-minute rows, which are aggregated from one-minute rows. */
     coarseMs: z.int(),
     eventsMs: z.int(),
     termsMs: z.int(),

@@ -1,7 +1,7 @@
 import type { LeaderTerm } from '@/lib/api/overview';
 import { formatSpan } from '@/lib/base/format';
 
-/** The figures of a change of leader, in the form that its sentences (`overview.terms` in the catalogue) take. */
+/** Returns the message parameters for a leader change (`overview.terms` in the catalogue). */
 export function departureFigures(
   { silence, withoutWrites }: NonNullable<LeaderTerm['departure']>,
   leader: string,

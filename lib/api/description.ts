@@ -1,4 +1,4 @@
-/** The part of `/api/openapi.json` that the page API reads. */
+/** The part of `/api/openapi.json` that the API page reads. */
 
 export interface SchemaText {
   readonly type?: string | readonly string[];
@@ -24,7 +24,7 @@ type Content = Readonly<Record<string, { readonly schema?: SchemaText; readonly 
 
 export interface OperationText {
   readonly operationId: string;
-  /** What it does, in English. */
+  /** Always in English. */
   readonly summary: string;
   readonly tags: readonly string[];
   readonly 'x-right'?: string;

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 
-/** A browser does not show why a download was refused, so pages ask first. */
+/** Browsers do not show why a download failed, so pages check first. */
 export const downloadQuery = z.object({
-  /** Answers 204 in place of the file, or with the same refusal. */
+  /** Returns 204 instead of the file, or the error that the download would get. */
   check: z.literal('1').optional(),
 });

@@ -1,23 +1,22 @@
 /**
- * The one body of every failed request and the one table of its codes. `code` is what screens branch on; `message` is a
- * sentence in English naming the thing, the limit and the value (screens have their own words per code and show the
- * message as detail). `details` carries what the screen needs to offer the next step.
+ * The error codes and the body of every failed request. The UI branches on `code`, and has its own text for each.
+ * `message` is an English sentence that names the thing, the limit and the value; the UI shows it as a detail.
+ * `details` has the data that the UI needs to offer the next step.
  */
 export const errorStatus = {
   BAD_REQUEST: 400,
   BAD_PATH: 400,
   BAD_ORIGIN: 403,
-  /** Nobody is logged in, or the token has ended. */
+  /** The caller is not logged in, or the token has expired. */
   LOGIN_REQUIRED: 401,
-  /** A login failed. */
   LOGIN_REFUSED: 401,
-  /** The server that checks passwords cannot be asked. */
+  /** The server that checks passwords is unreachable. */
   LOGIN_UNAVAILABLE: 503,
-  /** No role grants it; details.right names what is missing. */
+  /** details.right names the missing permission. */
   FORBIDDEN: 403,
   READ_ONLY_CLUSTER: 403,
   REASON_REQUIRED: 422,
-  /** A second person decides; as a job it can wait for that. */
+  /** The change needs a second person's approval. Submit it as a job to request that. */
   APPROVAL_REQUIRED: 409,
   NO_AUTH: 403,
   LOCKOUT: 409,
@@ -30,7 +29,7 @@ export const errorStatus = {
   UNKNOWN_NOTE: 404,
   UNKNOWN_CHECK: 404,
   UNKNOWN_TOKEN: 404,
-  /** The configuration does not turn this on. */
+  /** The feature is disabled in the configuration. */
   TURNED_OFF: 404,
   NO_NODE: 404,
   NODE_EXISTS: 409,
@@ -39,7 +38,7 @@ export const errorStatus = {
   NO_CHILDREN_FOR_EPHEMERALS: 409,
   VERSION_CONFLICT: 409,
   CANNOT_UNDO: 409,
-  /** The recorded history does not reach that moment; details.oldest is the oldest one that it reaches, or null. */
+  /** The time is outside the recorded history. details.oldest is the oldest available time, or null. */
   MOMENT_UNKNOWN: 410,
   CLUSTER_REPLACED: 409,
   INVALID_ACL: 422,
@@ -53,15 +52,15 @@ export const errorStatus = {
   OUTSIDE_CHROOT: 501,
   /** Not connected: nothing was sent. */
   DISCONNECTED: 503,
-  /** Sent, no answer seen: the write may or may not have happened. */
+  /** The request was sent, but no response arrived. The write may or may not have happened. */
   OUTCOME_UNKNOWN: 504,
   TIMEOUT: 504,
-  /** The member refused the four-letter word; details.enableWith is the line that would allow it. */
+  /** The member rejected the four-letter word. details.enableWith is the configuration line that would allow it. */
   WORD_REFUSED: 502,
   MEMBER_UNREACHABLE: 502,
   /** The history cannot be written, so nothing was changed. */
   NOT_KEPT: 507,
-  /** No room for an import's file where the console keeps its data. */
+  /** The console's data folder has no space for the file to import. */
   DISK_FULL: 507,
   /** The console is being built or started; nothing was done. */
   STARTING: 503,
@@ -81,7 +80,7 @@ export interface ApiErrorBody {
 const messageCharsMax = 2_000;
 const faultsMax = 20;
 
-/** Keeps both ends: a message names its subject first and its advice last. */
+/** Truncates in the middle, because a message starts with its subject and ends with its advice. */
 export function shortened(text: string, charsMax: number): string {
   return text.length <= charsMax ? text : `${text.slice(0, charsMax / 2)}…${text.slice(-charsMax / 2)}`;
 }
@@ -93,7 +92,7 @@ function shortDetail([name, value]: [string, unknown]): [string, unknown] {
   return [name, value.slice(0, faultsMax).map((fault) => shortened(String(fault), 500))];
 }
 
-/** A failure with a code, thrown by services and turned into `ApiErrorBody` in one place; thrown again by the fetcher. */
+/** Services throw this, and one place converts it to `ApiErrorBody`. The browser's fetcher throws it again. */
 export class ApiError extends Error {
   override readonly name = 'ApiError';
   readonly details: Readonly<Record<string, unknown>>;
@@ -109,7 +108,7 @@ export class ApiError extends Error {
   }
 }
 
-/** By name, not by class: one process may hold this module twice, and errors cross between the copies. */
+/** Checks the name, not the class: a process may load this module twice, and errors pass between the copies. */
 export function isApiError(error: unknown, code?: ApiErrorCode): error is ApiError {
   if (!(error instanceof Error) || error.name !== 'ApiError') return false;
   return code === undefined || (error as ApiError).code === code;

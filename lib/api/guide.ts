@@ -3,16 +3,16 @@ import { sceneIds } from '@/lib/base/scenes';
 import { epochMs } from './common';
 
 /**
- * GET /guide: the guided scenes that can be played, and the one that is played or was played last. POST /guide plays one,
- * PUT /guide lets it go on where it waits for the person, DELETE /guide ends it early. They exist for the ensemble that `npm start` started, and for no other.
+ * Guided scenes, only for the ensemble that `npm start` launched. GET /guide returns the available scenes and the
+ * current or last run. POST starts a scene, PUT continues one that waits for the user, and DELETE stops it early.
  */
 export const sceneId = z.enum(sceneIds);
 
-/** Something that the scene led to, seen by the console. */
+/** An event that the console observed during the scene. */
 export const sceneMoment = z.object({
   id: z.string(),
   at: epochMs,
-  /** By the names in the scene's texts; `ms` is a duration. */
+  /** Parameters for the scene's texts. `ms` is a duration. */
   facts: z.record(z.string(), z.string().or(z.number())),
 });
 export type SceneMoment = z.infer<typeof sceneMoment>;
@@ -20,10 +20,9 @@ export type SceneMoment = z.infer<typeof sceneMoment>;
 export const sceneRun = z.object({
   scene: sceneId,
   startedAt: epochMs,
-  /** `ended`: the person ended it before its end. All faults are undone whenever it is not `running`. */
+  /** `ended`: the user stopped it early. In every state except `running`, all injected failures have been undone. */
   state: z.enum(['running', 'done', 'ended', 'failed']),
   moments: z.array(sceneMoment),
-  /** Why it failed. */
   fault: z.string().nullable(),
 });
 export type SceneRun = z.infer<typeof sceneRun>;

@@ -2,10 +2,10 @@ import { z } from 'zod';
 import { sessionState } from './clusters';
 import { epochMs } from './common';
 
-/** GET /api/health, which answers 200 while the process does, and /api/health/ready, which answers 503 until it is ready. */
+/** GET /api/health returns 200 while the process responds. /api/health/ready returns 503 until the console is ready. */
 export const healthResponse = z.object({
   status: z.enum(['ok', 'degraded']),
-  /** Every cluster was sampled once, whether its members answered or not, and the database answers. */
+  /** Every cluster was sampled once, even if its members did not respond, and the database responds. */
   ready: z.boolean(),
   version: z.string(),
   clusters: z.array(
@@ -13,12 +13,12 @@ export const healthResponse = z.object({
       id: z.string(),
       session: sessionState,
       sampledAt: epochMs.nullable(),
-      /** Whether the last round is not overdue. */
+      /** False if the next round is overdue. */
       sampling: z.boolean(),
     }),
   ),
   databases: z.object({
-    /** Whether each is on disk; in memory it is lost with the process. */
+    /** Whether each database is on disk. One in memory is lost when the process exits. */
     metrics: z.boolean(),
     changes: z.boolean(),
     answers: z.boolean(),

@@ -8,16 +8,16 @@ import { comparisonLists, substitution } from './comparisons';
 import { broughtLinesMax, jobRootsMax } from './limits';
 
 /**
- * Changes of many znodes. POST /jobs plans one and changes nothing; the plan is read in the background (`planning`), a
- * bounded number of znodes at a bounded rate. POST /jobs/:id runs it, DELETE /jobs/:id stops it (what is done stays
- * done) or gives up one that was interrupted, GET /jobs/:id tells how it stands. One that was stopped, or that the
- * console's end interrupted, is run on by another POST. All answer with a `jobView`; GET /jobs lists what was not only
- * planned and dropped. GET /jobs/:id/items lists what a job does, GET /jobs/:id/items/:seq shows one of it in full.
+ * Bulk changes. POST /jobs creates a plan and changes nothing. The plan is built in the background (`planning`), with
+ * limits on the number of znodes and the read rate. On /jobs/:id, GET returns the status, POST runs the job or resumes
+ * a stopped or interrupted one, and DELETE stops it (without rollback) or abandons an interrupted one. All return a
+ * `jobView`. GET /jobs omits discarded plans. GET /jobs/:id/items lists the operations, and …/items/:seq returns one in
+ * full.
  */
 
-/** Znodes that one file of an import or export has at most. */
+/** The maximum number of znodes in one import or export file. */
 export const jobNodesMax = 100_000;
-/** Paths, ephemerals and faults that a view lists; the counts tell the rest. */
+/** The maximum length of the lists in a view. The counts include the rest. */
 export const jobListedMax = 100;
 
 export const jobKinds = [
@@ -36,13 +36,13 @@ export const jobOps = ['create', 'set', 'acl', 'delete'] as const;
 export type JobOp = (typeof jobOps)[number];
 
 const paths = z.array(znodePath).min(1).max(jobRootsMax);
-/** What is copied or moved, and where to: one to the path `to`, or (`into`) any number below it, under their own names. */
+/** Without `into`, one znode is copied or moved to `to`. With it, any number become children of `to`. */
 const copying = {
   from: z.object({ cluster: z.string().max(100), paths }),
   to: znodePath,
   into: z.boolean().default(false),
 };
-/** One change of one znode, over the version that the person saw. */
+/** A change of one znode, conditional on the version that the user saw. */
 const plannedChange = z.discriminatedUnion('op', [
   z.object({ op: z.literal('set'), path: znodePath, data: base64.nullable(), version: z.int() }),
   z.object({
@@ -51,9 +51,9 @@ const plannedChange = z.discriminatedUnion('op', [
     acl: z.array(aclEntry).min(1).max(1000),
     aversion: z.int(),
   }),
-  /** What undoes a change of the history, by its id. */
+  /** Undoes the journal entry with this id. */
   z.object({ op: z.literal('undo'), path: znodePath, id: z.int().positive() }),
-  /** A persistent znode, and the parents that it lacks. */
+  /** Creates a persistent znode and its missing parents. */
   z.object({
     op: z.literal('create'),
     path: znodePath,
@@ -69,23 +69,20 @@ export const jobRequest = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('aclTree'), paths, acl: z.array(aclEntry).min(1).max(1000) }),
   z.object({ kind: z.literal('copyTree'), ...copying }),
   z.object({ kind: z.literal('moveTree'), ...copying }),
-  /** Takes a job back, as far as the journal kept what was there before. */
+  /** Undoes a job, as far as the journal has the previous states. */
   z.object({ kind: z.literal('restore'), job: z.string().max(100) }),
   /**
-   * Takes back what was changed at and below the path, by whomever the filter names. What others changed there since stays. Without a filter
-   * but `from`, the subtree becomes what it was then.
+   * Undoes the changes in the subtree that match the filter, and keeps later changes by others. If the only filter is
+   * `from`, the subtree is restored to that time.
    */
   z.object({
     kind: z.literal('undoChanges'),
     path: znodePath,
     ...changesFilter,
-    /** Only such changes: with `delete` alone, what was deleted comes back. */
+    /** Only these kinds. For example, `delete` alone restores deleted znodes. */
     kinds: z.array(z.enum(shownKinds)).optional(),
   }),
-  /**
-   * Makes the right side of a comparison like the left one, as it is now: all lines of some lists, and single ones by their paths below the
-   * sides' roots.
-   */
+  /** Syncs a comparison from the current left side to the right side: whole `lists`, and single relative `paths`. */
   z.object({
     kind: z.literal('bringOver'),
     /** The root of the right side. */
@@ -96,22 +93,24 @@ export const jobRequest = z.discriminatedUnion('kind', [
   }),
   z.object({
     kind: z.literal('import'),
-    /** Where what the file holds goes; ZooNavigator's trees go below it, zkui's absolute paths too. */
+    /** The target of the import. ZooNavigator's trees and zkui's absolute paths are created below it. */
     path: znodePath,
-    /** The file itself, up to what a request may carry; or the id of one of any size that was uploaded (lib/api/transfer.ts). */
+    /**
+     * Either the file itself, within the request size limit, or the id of an upload of any size (lib/api/transfer.ts).
+     */
     file: base64.optional(),
     upload: z.string().max(100).optional(),
-    /** Imports only this znode of the file and what is below it, which then goes to `path`. It is relative to the file's root. */
+    /** Imports only this subtree to `path`. It is relative to the file's root. */
     subtree: znodePath.optional(),
     /** The file's name, for messages. */
     name: z.string().max(1_000).optional(),
-    /** Whether the one folder that holds all others of a zip becomes a znode too. */
+    /** Whether the single top-level folder of a zip also becomes a znode. */
     keepTop: z.boolean().default(false),
-    /** Whether the file becomes one znode with its name, and is not read. */
+    /** Stores the file unparsed, as one znode with the file's name. */
     asItIs: z.boolean().optional(),
     /** Whether a value or an ACL that differs is replaced. */
     overwrite: z.boolean(),
-    /** Whether what the file does not have is deleted below the path. */
+    /** Whether znodes below the path that are not in the file are deleted. */
     prune: z.boolean(),
   }),
 ]);
@@ -125,7 +124,7 @@ export const jobState = z.enum([
   'failed',
   'cancelled',
   'interrupted',
-  /** A second person decides whether it runs. */
+  /** Waiting for approval. */
   'waiting',
   'refused',
 ]);
@@ -136,7 +135,7 @@ export const leftWhy = z.enum([
   'unreadable',
   'ephemeral',
   'aboveEphemeral',
-  /** Something below it stays. */
+  /** One of its descendants is not deleted. */
   'aboveStaying',
   'notKept',
   /** Members hide the digests of its ACL from the console (`alice:x`). */
@@ -145,7 +144,7 @@ export const leftWhy = z.enum([
   'valueHidden',
   'system',
   'differs',
-  /** Its value is masked, and the person who plans may not reveal it. */
+  /** Its value is masked, and the user who plans the job may not reveal it. */
   'notCompared',
   /** Its value cannot be edited so that the ignored fields stay exactly as they are. */
   'onPurpose',
@@ -159,23 +158,23 @@ export const leftWhy = z.enum([
   'kind',
   /** The file has a mask in place of its value. */
   'masked',
-  /** The program that wrote the file took bytes for text. */
+  /** The tool that wrote the file decoded binary data as text. */
   'damaged',
-  /** The export could not read it, so that it is not in the file says nothing. */
+  /** The export could not read it, so its absence from the file means nothing. */
   'unread',
-  /** A file that the operating system or an editor made for itself. */
+  /** A metadata file of the operating system or an editor. */
   'junk',
-  /** A symbolic link, which has no bytes of its own. */
+  /** A symbolic link. */
   'link',
-  /** What others did since stands against taking it back. */
+  /** Later changes by others conflict with the undo. */
   'exists',
   'gone',
   'changed',
-  /** Only what was done after somebody else's change is undone. */
+  /** Another client changed it in between, so only the changes after that are undone. */
   'between',
   'hasChildren',
   'noParent',
-  /** The history does not know for certain what it was. */
+  /** Its earlier state is not known for certain. */
   'uncertain',
   /** Watches do not report when its ACL was changed, so the ACL stays. */
   'aclUncertain',
@@ -188,7 +187,7 @@ export type LostWhy = z.infer<typeof lostWhy>;
 
 const said = z.object({ name: z.string().nullable(), at: epochMs, note: z.string().nullable() });
 
-/** Who asked for a second person, and who decided. In an emergency nobody does. */
+/** The approval request and its decision. An emergency run has no approver. */
 export const approvalView = z.object({
   asked: said,
   decided: said.extend({ how: z.enum(['approved', 'refused', 'emergency']) }).nullable(),
@@ -197,51 +196,49 @@ export type ApprovalView = z.infer<typeof approvalView>;
 
 export const jobView = z.object({
   id: z.string(),
-  /** The cluster that it changes; of a copy or move the one that it goes to. */
+  /** The cluster that the job changes. For a copy or move, this is the target. */
   cluster: z.string(),
   kind: z.enum(jobKinds),
-  /** The one root, or the nearest znode above all of them. */
+  /** The root, or the common ancestor of several roots. */
   path: z.string(),
   roots: z.int(),
   copy: copyPlaces.nullable().default(null),
   state: jobState,
   plannedAt: epochMs,
-  /** Who ran it last, or planned it, as the journal tells it. */
+  /** The user who last ran or planned the job, as recorded in the journal. */
   by: z.object({
     name: z.string().nullable(),
     address: z.string().nullable(),
     reason: z.string().nullable(),
   }),
-  /** It ran, did not come to its end, and may be run on. */
   resumable: z.boolean(),
-  /** Znodes read so far, or in all once planned. */
+  /** The number of znodes read so far. */
   read: z.int(),
-  /** How many there are to read; null where members cannot count them. */
+  /** The total to read, or null if the members cannot count znodes. */
   expected: z.int().nullable().default(null),
-  /** Operations by kind. */
   ops: z.object({ create: z.int(), set: z.int(), acl: z.int(), delete: z.int() }),
   items: z.int(),
-  /** The rest of it runs at least so long, as the console holds back for the sake of others. */
+  /** The minimum remaining run time, given the console's rate limit. */
   leastSeconds: z.int(),
   unchanged: z.int(),
   bytes: z.int(),
   ephemeralCount: z.int(),
   ephemerals: z.array(z.object({ path: z.string(), owner: hexId })),
-  /** The file that is imported has no ACLs: new znodes get the open one. */
+  /** The imported file has no ACLs, so new znodes get the open ACL. */
   lacksAcls: z.boolean().default(false),
   leftCount: z.int(),
   left: z.array(z.object({ path: z.string(), why: leftWhy })),
-  /** Of a plan that is made from the recorded history. */
+  /** Set for a plan that is based on the recorded history. */
   certainty: certainty.optional(),
-  /** Containers and znodes with a TTL that members cannot create, and that become persistent. */
+  /** Containers and TTL znodes that become persistent because the members cannot create them. */
   madePersistent: z.int().default(0),
-  /** New znodes of an import whose sequential children begin at a lower number than where they were saved. */
+  /** Imported znodes whose sequence counter restarts at a lower number than in the source. */
   counterCount: z.int().default(0),
   counters: z.array(z.string()).default([]),
   /** Znodes that an application writes all the time, and will soon write again. */
   busyCount: z.int().default(0),
   busy: z.array(z.string()).default([]),
-  /** Of a sync: the replacements that substitution rules make, and the first znodes that have some. */
+  /** For a sync: the replacements that substitution rules make, and the first znodes that have some. */
   substitutions: z
     .object({
       count: z.int(),
@@ -249,37 +246,36 @@ export const jobView = z.object({
       listed: z.array(z.object({ path: z.string(), count: z.int() })),
     })
     .optional(),
-  /** Of a sync: znodes that get ignored fields from the left side, because the right side has no value yet. */
+  /** For a sync: znodes that get ignored fields from the left side, because the right side has no value yet. */
   ignoredCopied: z.object({ count: z.int(), listed: z.array(z.string()) }).optional(),
-  /** Znodes where the console's identity lacks the permission, as far as ACLs tell. */
+  /** Znodes whose ACLs appear to deny the operation to the console. */
   refusedCount: z.int(),
   refused: z.array(z.string()),
-  /** Hard limits of quotas that the plan would go over, if the members enforce them. */
+  /** Hard quota limits that the plan would exceed, if the members enforce them. */
   quotas: z
     .array(
       z.object({
         path: znodePath,
         what: z.enum(['count', 'bytes']),
         used: z.int(),
-        /** By how much the plan adds to it at its highest. */
+        /** The peak amount that the plan adds. */
         added: z.int(),
         limit: z.int(),
         enforced: inForce,
       }),
     )
-    // Plans that an earlier version made have none.
+    // Plans from earlier versions lack this field.
     .default([]),
-  /** Znodes whose state before the plan the history cannot keep. */
+  /** Znodes whose previous state cannot be stored in the history. */
   lostCount: z.int().default(0),
   lost: z.array(z.object({ path: z.string(), why: lostWhy })).default([]),
-  /** Whether the history can keep what the plan deletes, so that it can be undone. */
+  /** Whether the history can store the deleted data, so that the job can be undone. */
   undo: z
     .object({
-      /** What the history keeps of it, in bytes. */
       bytes: z.int(),
-      /** Too large as a whole: none of its values is kept. */
+      /** The job is too large in total, so none of its values is stored. */
       isTooLarge: z.boolean(),
-      /** Of each znode: everything, all but the values, only that it was changed, or nothing. */
+      /** The detail stored per znode: everything, everything except the value, only the path, or nothing. */
       kept: z.enum(['all', 'versions', 'names', 'nothing']).default('all'),
     })
     .default({ bytes: 0, isTooLarge: false, kept: 'all' }),
@@ -289,26 +285,26 @@ export const jobView = z.object({
   /** It changes znodes that the configuration names under `approval`. */
   needsApproval: z.boolean().default(false),
   approval: approvalView.nullable().default(null),
-  /** An assistant made the plan: with whose token, and why. */
+  /** Set if an assistant made the plan: the token's owner and the reason. */
   proposal: said.optional(),
-  /** Whoever asks for this view may approve or refuse it. */
+  /** The caller may approve or reject the job. */
   mayDecide: z.boolean().default(false),
   done: z.int(),
   faultCount: z.int(),
   faults: z.array(z.object({ path: z.string(), code: z.string(), message: z.string() })),
-  /** What ended it as a whole. */
+  /** The error that ended the whole job. */
   error: z
     .object({
       code: z.string(),
       message: z.string(),
-      /** The file is refused since znodes cannot keep all that it says; as one znode it can be imported. */
+      /** The file was rejected because znodes cannot represent all of it. It can be imported as a single znode. */
       storable: z.literal(true).optional(),
     })
     .nullable(),
 });
 export type JobView = z.infer<typeof jobView>;
 
-/** What is done to one znode, and what became of it. */
+/** The operation on one znode, and its result. */
 export const jobItemRow = z.object({
   seq: z.int(),
   op: z.enum(jobOps),
@@ -319,7 +315,7 @@ export const jobItemRow = z.object({
 });
 export type JobItemRow = z.infer<typeof jobItemRow>;
 
-/** GET /jobs/:id/items?after=&op=&limit= : in the order in which they are done, a page after the item `after`. */
+/** GET /jobs/:id/items?after=&op=&limit= : the page after item `after`, in execution order. */
 export const jobItemsQuery = z.object({
   after: z.coerce.number().int().nonnegative().optional(),
   op: z.enum(jobOps).optional(),
@@ -329,33 +325,30 @@ export type JobItemsQuery = z.output<typeof jobItemsQuery>;
 export const jobItemsResponse = z.object({ items: z.array(jobItemRow), more: z.boolean() });
 export type JobItemsResponse = z.infer<typeof jobItemsResponse>;
 
-/**
- * GET /jobs/:id/items/:seq: the znode before and after. Of an item that is still to be done, as the znode is now and as it will
- * be; of one that was done, as the history keeps it.
- */
+/** GET /jobs/:id/items/:seq: the znode before and after. A pending item uses its live state, a done one the history. */
 export const jobItemResponse = z.object({
   item: jobItemRow,
-  /** False where the history did not keep it. */
+  /** False if the history did not store the states. */
   isKnown: z.boolean(),
-  /** Null where there is no znode. */
+  /** Null if the znode does not exist. */
   before: nodeImage.nullable(),
   after: nodeImage.nullable(),
-  /** Of a sync: the replacements in the value of `after`, if that is shown. */
+  /** For a sync: the replacements in the value of `after`, if that is shown. */
   substitutions: z.array(substitution).optional(),
-  /** Why it could not be done now. */
+  /** Why the operation would fail now. */
   fault: z.object({ code: z.string(), message: z.string() }).nullable(),
 });
 export type JobItemResponse = z.infer<typeof jobItemResponse>;
 
-/** POST /jobs/:id/effects: whom the plan reaches, read from the members now; changes nothing. */
+/** POST /jobs/:id/effects: queries the members for the clients that the plan affects. It changes nothing. */
 export const jobEffects = readingHead.extend({
-  /** Watches of data on znodes that are created, set or deleted: how many, on how many znodes, of how many sessions. */
+  /** Data watches on the znodes that are created, set or deleted. */
   watches: z.int(),
   watchedPaths: z.int(),
   sessions: z.int(),
   /** The most watched first, at most `jobListedMax`. */
   paths: z.array(z.object({ path: z.string(), watchers: z.int() })),
-  /** Whose the listed ephemerals are, and where their clients are, as far as members tell. */
+  /** The sessions that own the listed ephemerals, with their addresses if the members report them. */
   owners: z.array(
     z.object({
       id: hexId,
@@ -367,11 +360,11 @@ export const jobEffects = readingHead.extend({
 });
 export type JobEffects = z.infer<typeof jobEffects>;
 
-/** `confirm` is the name of the root, or the number of roots, as typed by the person; checked for what destroys. */
+/** Destructive jobs need `confirm`: the user types the name of the root, or the number of roots. */
 export const jobRunRequest = z.strictObject({
   confirm: z.string().max(100_000).optional(),
   allowLockout: z.boolean().default(false),
-  /** Of a plan that needs approval: `ask` leaves it to a second person, `emergency` runs it now and alerts the others. */
+  /** For a plan that needs approval: `ask` requests it, and `emergency` runs the plan now and sends an alert. */
   without: z.enum(['ask', 'emergency']).optional(),
 });
 export type JobRunRequest = z.input<typeof jobRunRequest>;
@@ -379,7 +372,7 @@ export type JobRunRequest = z.input<typeof jobRunRequest>;
 export const jobsResponse = z.object({ jobs: z.array(jobView) });
 export type JobsResponse = z.infer<typeof jobsResponse>;
 
-/** POST /jobs/:id/approval, by somebody else than the one who asked. */
+/** POST /jobs/:id/approval. The caller must not be the requester. */
 export const approvalRequest = z.strictObject({
   decision: z.enum(['approve', 'refuse']),
   note: z.string().max(1_000).default(''),

@@ -17,7 +17,7 @@ export class JsonSize {
   /** Set once the body exceeds a limit. */
   refusal: ApiError | null = null;
 
-  /** Leaves the syntax to the parser. */
+  /** Does not validate the syntax. */
   add(bytes: Uint8Array): void {
     for (let at = 0; at < bytes.length && this.refusal === null; at += 1) {
       const byte = bytes[at];

@@ -11,8 +11,8 @@ function partsOf(def: Definition): unknown[] {
 }
 
 /**
- * Makes every text of a schema fail at its maximum length. By default zod goes on, and runs patterns and refinements over the whole
- * text. It already checks the length of a list before its entries.
+ * Makes every string in a schema fail early at its maximum length. By default, zod goes on to run patterns and
+ * refinements over the whole string. It already checks the length of a list before its entries.
  */
 export function lengthsFirst<Schema extends z.ZodType>(schema: Schema): Schema {
   if (prepared.has(schema)) return schema;

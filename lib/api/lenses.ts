@@ -2,16 +2,16 @@ import { z } from 'zod';
 import { epochMs, hexId, znodePath } from './common';
 
 /**
- * What other systems keep in ZooKeeper, and what their state means (docs/lenses.md). Texts are in the language of the request.
+ * Lenses explain the data that other systems store in ZooKeeper (docs/lenses.md). Texts are in the request's language.
  *
- * GET /lenses lists all systems. GET /lenses/report has the tables of one. GET /lenses/names gives readable names for ids in the tree, and
- * GET /lenses/warnings what to know before a znode is changed or deleted.
+ * GET /lenses lists the systems. GET /lenses/report returns the tables of one. GET /lenses/names returns readable names
+ * for ids in the tree. GET /lenses/warnings returns the warnings to show before a znode is changed or deleted.
  */
 
 export const lensTone = z.enum(['note', 'warn', 'danger']);
 
 const suggestedCommand = z.object({
-  /** The system's own command that helps; null where it has none. */
+  /** The system's own command that helps, or null if it has none. */
   command: z.string().nullable(),
   /** Which data the command can destroy. Show it before the command. Null if it can destroy none. */
   dataLoss: z.string().nullable(),
@@ -21,7 +21,7 @@ export type SuggestedCommand = z.infer<typeof suggestedCommand>;
 const finding = z.object({
   tone: lensTone,
   text: z.string(),
-  /** Null where nobody knows. */
+  /** Null if unknown. */
   since: epochMs.nullable(),
   ...suggestedCommand.shape,
 });
@@ -29,18 +29,18 @@ const fact = z.object({
   name: z.string(),
   label: z.string(),
   value: z.string(),
-  /** Since when it has this value, where a znode shows that. */
+  /** When the fact got this value, if a znode shows that. */
   since: epochMs.optional(),
 });
 
 export const lensesResponse = z.object({
   lenses: z.array(
     z.object({
-      /** In small letters: `clickhouse`. */
+      /** In lower case: `clickhouse`. */
       system: z.string(),
       root: z.string(),
       facts: z.array(fact),
-      /** The worst first. */
+      /** Most severe first. */
       findings: z.array(finding),
     }),
   ),
@@ -48,7 +48,7 @@ export const lensesResponse = z.object({
 export type LensesResponse = z.infer<typeof lensesResponse>;
 export type LensView = LensesResponse['lenses'][number];
 
-/** Without a system, the first one at that root. */
+/** `system` defaults to the first system at that root. */
 export const lensQuery = z.object({ system: z.string().optional(), path: znodePath });
 
 const cell = z.object({
@@ -60,7 +60,7 @@ const cell = z.object({
 });
 export const lensReport = z.object({
   system: z.string(),
-  /** As its makers write it. */
+  /** The official product name. */
   name: z.string(),
   root: z.string(),
   title: z.string(),
@@ -80,7 +80,7 @@ export const lensReport = z.object({
 export type LensReport = z.infer<typeof lensReport>;
 export type LensCell = z.infer<typeof cell>;
 
-/** By path. */
+/** Keyed by path. */
 export const lensNames = z.object({ names: z.record(z.string(), z.string()) });
 export type LensNames = z.infer<typeof lensNames>;
 

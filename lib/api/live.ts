@@ -6,15 +6,14 @@ import { watchesPerStreamMax } from './limits';
 /**
  * Live notifications over server-sent events.
  *
- * GET /events opens a stream; its first event, `hello`, names the stream. PUT /events/:stream sets what it watches (the
- * whole list, replacing the last). One watch stands upstream per path and mode however many streams ask for it. Events
- * carry ids; a stream reopened with Last-Event-ID (header, or `lastEventId` in the query) gets what it missed, or a
- * `dropped` event saying that some could not be kept. Pages send a cookie, `zoodeck_browser`, by which the console knows
- * how many streams a browser has open (lib/services/tree/live/held-streams.ts).
+ * GET /events opens a stream, and its first event, `hello`, has the stream's id. PUT /events/:stream replaces its list
+ * of watches. Streams share one upstream watch per path and mode. A stream that reconnects with Last-Event-ID (or the
+ * query parameter `lastEventId`) gets the missed events, or a `dropped` event if some were not retained. The cookie
+ * `zoodeck_browser` lets the console count a browser's open streams (lib/services/tree/live/held-streams.ts).
  *
- * SSE event names: hello, session, watches, znode, dropped, overview. Each `data` is one JSON object, below. `watches`
- * has the shape of PUT's answer and comes when what stands upstream changed by itself: the cluster was away and is back,
- * or its member no longer has such watches.
+ * The events are hello, session, watches, znode, dropped and overview. Each `data` is one JSON object. `watches` has
+ * the shape of the PUT response. It is sent when the upstream watches change without a request: the cluster
+ * reconnected, or its member no longer supports such watches.
  */
 export const watchMode = z.enum(['node', 'subtree']);
 export type WatchMode = z.infer<typeof watchMode>;
@@ -22,7 +21,7 @@ export const watchTarget = z.object({ path: znodePath, mode: watchMode });
 export type WatchTarget = z.infer<typeof watchTarget>;
 export const watchesRequest = z.object({ watches: z.array(watchTarget).max(watchesPerStreamMax) });
 
-/** Per target: whether it stands upstream, or why not (no such mode on this member, the cap, no permission). */
+/** Whether each watch is active upstream, or why not (unsupported mode, limit reached, no permission). */
 export const watchesResponse = z.object({
   watches: z.array(
     z.object({ path: z.string(), mode: watchMode, active: z.boolean(), reason: z.string().nullable() }),
@@ -34,7 +33,7 @@ export const helloEvent = z.object({
   stream: z.string(),
   resumed: z.boolean(),
   session: sessionView,
-  /** The answer ends as soon as it has said what there is, and the browser asks again: it has enough open connections. */
+  /** The browser has too many open streams, so this response ends after the pending events and the browser polls. */
   brief: z.boolean(),
 });
 export type HelloEvent = z.infer<typeof helloEvent>;
@@ -45,13 +44,13 @@ export const znodeEvent = z.object({
   kind: znodeEventKind,
   path: z.string(),
   at: epochMs,
-  /** From the server (3.9+) or the Stat read after it; null where neither told. */
+  /** From the server (3.9+) or from the Stat read after the event. Null if neither has it. */
   zxid: hexId.nullable(),
   /** The node's Stat read after the event; null when deleted, unreadable or not read. */
   stat: statView.nullable(),
-  /** Events for this path that were folded into this one because they came faster than they are shown. */
+  /** The number of events for this path that were merged into this one because they arrived too fast. */
   folded: z.int(),
-  /** All of it was written by this console, whose history has it. */
+  /** This console made all of these changes, so they are in its journal. */
   own: z.boolean(),
 });
 export type ZnodeEvent = z.infer<typeof znodeEvent>;
@@ -62,6 +61,6 @@ export const droppedEvent = z.object({
 });
 export type DroppedEvent = z.infer<typeof droppedEvent>;
 
-/** Overview rows were probed again: screens refetch. */
+/** The members were probed again, so pages should refetch the overview. */
 export const overviewEvent = z.object({ at: epochMs });
 export type OverviewEvent = z.infer<typeof overviewEvent>;

@@ -2,44 +2,44 @@ import { z } from 'zod';
 import { epochMs, hexId } from './common';
 
 /**
- * The living sample: clients that do what ZooKeeper is for, on the bundled ensemble alone.
+ * The sample clients demonstrate typical uses of ZooKeeper. They run only on the bundled ensemble.
  *
- * GET /living tells what they do now, POST starts them with the sample tree, DELETE removes them with everything they made.
- * GET /living/source?role= is the program of one role.
+ * GET /living returns their status, POST starts them and loads the sample tree, and DELETE removes them and their
+ * znodes. GET /living/source?role= returns the source code of one role.
  */
 export const livingRole = z.enum(['worker', 'service', 'subscriber', 'candidate', 'customer', 'visitor']);
 export type LivingRole = z.infer<typeof livingRole>;
 
 export const livingActivity = z.enum([
   'connects',
-  /** Worker: in the queue for the lock, with the lock, between two turns. */
+  /** Worker: queued for the lock, holding it, or pausing between turns. */
   'waits',
   'holds',
   'rests',
-  /** Service: registered, and away as for an update. */
+  /** Service: registered, or stopped as if for an update. */
   'serves',
   'stops',
-  /** Subscriber: `detail` is the version of the configuration that it has. */
+  /** Subscriber: `detail` is its version of the configuration. */
   'has',
   'leads',
   'standsBy',
   /** Customer: `detail` is the number of its last order. */
   'orders',
   'reads',
-  /** It was ended as by a crash, and starts again by itself. */
+  /** It simulated a crash, and restarts automatically. */
   'crashed',
 ]);
 export type LivingActivity = z.infer<typeof livingActivity>;
 
 export const livingActor = z.object({
-  /** `worker-2`; also in the znodes that it makes. */
+  /** For example `worker-2`. The name also appears in the client's znodes. */
   name: z.string(),
   role: livingRole,
   /** The recipe of `lib/recipes` that it uses. */
   recipe: z.string(),
-  /** The znode at which it can be seen. */
+  /** The znode that shows its activity. */
   path: z.string(),
-  /** Null until it has one. After a crash: the session that expires now. */
+  /** Null until it connects. After a crash, this is the session that is about to expire. */
   session: hexId.nullable(),
   doing: livingActivity,
   detail: z.string().nullable(),
@@ -48,7 +48,7 @@ export const livingActor = z.object({
 export type LivingActor = z.infer<typeof livingActor>;
 
 export const livingResponse = z.object({
-  /** False after a restart of the console too, when what the clients made is still there. */
+  /** Also false after a restart of the console, although the clients' znodes remain. */
   running: z.boolean(),
   actors: z.array(livingActor),
 });

@@ -2,13 +2,13 @@ import { z } from 'zod';
 import { epochMs, hexId, znodePath } from './common';
 
 /**
- * Locks and elections, as their recipes' node names tell.
+ * Locks and elections, recognized by the znode names of their recipes.
  *
- * GET /locks?path= reads the children of one znode: who holds what they stand for, and who waits. Sessions' clients and
- * watches are joined from what was last read of them; no member is asked for more than the children and their Stats.
+ * GET /locks?path= returns the holders and waiters among the children of one znode. It reads only the children and
+ * their Stats. Client and watch details come from the last cached reading.
  */
 export const lockChildrenMax = 20_000;
-/** Children whose Stats are read, the first in line first. */
+/** The number of children whose Stats are read, starting at the head of the queue. */
 export const lockEntriesMax = 1_000;
 
 export const lockFamily = z.enum([
@@ -23,52 +23,51 @@ export const lockFamily = z.enum([
 ]);
 export const lockKind = z.enum(['lock', 'readWrite', 'latch', 'leader', 'lease', 'member', 'plain']);
 
-/** Sessions that wait for each other, each at its path for the next one in the circle. */
+/** A deadlock: each session waits at its path for the next one in the cycle. */
 const waitCircle = z.array(z.object({ session: hexId, address: z.string().nullable(), path: z.string() }));
 export type WaitCircle = z.infer<typeof waitCircle>;
 
 export const locksQuery = z.object({ path: znodePath });
-/** Who owns a znode of a lock, from the last reading of sessions. */
+/** The owner of a lock znode, from the last reading of sessions. */
 const lockOwner = z.object({
-  /** `0x0` where it is hidden, and where no session owns the znode. */
+  /** `0x0` if the owner is hidden, or no session owns the znode. */
   session: hexId,
-  /** The znode is persistent: it keeps its place in line until somebody deletes it. */
+  /** The znode is persistent, so it stays in the queue until it is deleted. */
   persists: z.boolean(),
-  /** Its client, the member that serves it and how it stands, from the last reading of sessions. */
   address: z.string().nullable(),
   member: z.string().nullable(),
   /**
-   * `silent`: not heard of for longer than a live client waits between two pings; `gone`: no member that answered has a
-   * connection of it. Both end when the session expires. Null where sessions were not read, or it was not among them.
+   * `silent`: idle for longer than a live client's ping interval. `gone`: no responding member has a connection for it.
+   * Both last until the session expires. Null if sessions were not read, or this one was not among them.
    */
   client: z.enum(['live', 'silent', 'gone']).nullable(),
-  /** At least so long ago it was last answered, when sessions were read. */
+  /** A lower bound for the time since its last response, as of the last reading. */
   idleMs: z.number().nullable(),
   timeoutMs: z.number().nullable(),
-  /** When the session expires unless it is heard of; only the leader knows. */
+  /** When the session expires if it stays idle. Only the leader reports this. */
   expiresAt: epochMs.nullable(),
 });
 export type LockOwner = z.infer<typeof lockOwner>;
 
 export const lockEntry = lockOwner.extend({
   name: z.string(),
-  /** The console may not read its znode: only its place in the queue is known, and `createdAt` is 0. */
+  /** The console may not read the znode, so only its queue position is known and `createdAt` is 0. */
   hidden: z.boolean(),
-  /** The beginning of its value, where that is a short text: by custom the name of its owner. */
+  /** The start of its value, if that is short text. By convention it names the owner. */
   value: z.string().nullable(),
-  /** When its node was created: since then it has been in line, and holds since then at the earliest. */
+  /** When it joined the queue. It may have acquired the lock later. */
   createdAt: epochMs,
   reads: z.boolean(),
   holds: z.boolean(),
-  /** Name of the entry whose end it waits for. */
+  /** The name of the entry that blocks this one. */
   waitsFor: z.string().nullable(),
-  /** Whether its session was seen to watch that entry; null where watches were not read, or it waits for nobody. */
+  /** Whether its session watches that entry. Null if watches were not read, or it is not waiting. */
   watches: z.boolean().nullable(),
-  /** Names of those who get in when the node of this one is deleted. */
+  /** The names of the entries that acquire the lock when this one is deleted. */
   next: z.array(z.string()),
 });
 export type LockEntry = z.infer<typeof lockEntry>;
-/** Since when clients wait, where that is longer than usual for this lock; else null. */
+/** When clients started waiting, or null if the wait is not unusually long for this lock. */
 const longWait = epochMs.nullable();
 export const lockQueue = z.object({
   family: lockFamily,
@@ -81,9 +80,9 @@ export const locksResponse = z.object({
   path: z.string(),
   at: epochMs,
   children: z.int(),
-  /** How many numbers the znode gave to sequential children. */
+  /** The sequence numbers that the znode has assigned to its children. */
   numbersUsed: z.int(),
-  /** Children with a name of a recipe; at most `lockEntriesMax` of them were looked at. */
+  /** The number of children named by a known recipe. At most `lockEntriesMax` of them were inspected. */
   recognised: z.int(),
   queues: z.array(lockQueue),
   sessionsAt: epochMs.nullable(),
@@ -92,21 +91,21 @@ export const locksResponse = z.object({
 export type LocksResponse = z.infer<typeof locksResponse>;
 
 /**
- * GET /lock-list: every lock, election and group of the cluster, from the ephemerals in the last reading of sessions. Of the
- * first `lockListMax` the holder's znode is read too.
+ * GET /lock-list: all locks, elections and groups, derived from the ephemerals in the last reading of sessions. For the
+ * first `lockListMax`, the holder's znode is also read.
  */
 export const lockListMax = 200;
 export const lockListResponse = z.object({
-  /** When ephemerals were read; null where nobody has yet, or no member tells them. */
+  /** When ephemerals were read. Null before the first reading, or if no member reports them. */
   at: epochMs.nullable(),
   total: z.int(),
-  /** Those with trouble first, then those that most wait for. */
+  /** Locks with problems first, then by number of waiters. */
   locks: z.array(
     z.object({
       path: z.string(),
       family: lockFamily,
       kind: lockKind,
-      /** The first of them; `createdAt` is null where its znode was not read. */
+      /** The first holder. `createdAt` is null if its znode was not read. */
       holder: lockOwner.extend({
         name: z.string(),
         value: z.string().nullable(),
@@ -115,9 +114,9 @@ export const lockListResponse = z.object({
       longWait,
       holding: z.int(),
       waiting: z.int(),
-      /** How many numbers the parent gave to sequential children; null where the names show that the end is far. */
+      /** The sequence numbers that the parent has assigned. Null if the names show that overflow is far away. */
       numbersUsed: z.int().nullable(),
-      /** Who gets in when the holder's znode is deleted. */
+      /** The sessions that acquire the lock when the holder's znode is deleted. */
       next: z.array(z.object({ session: hexId, address: z.string().nullable() })),
     }),
   ),
@@ -127,8 +126,8 @@ export type LockListResponse = z.infer<typeof lockListResponse>;
 export type LockRow = LockListResponse['locks'][number];
 
 /**
- * POST /lock-scans {path} looks for locks below a znode: a job that reads at most `scanNodesMax` lists of children, one
- * job a cluster at a time. GET /lock-scans/:id tells how far it is, DELETE /lock-scans/:id ends it.
+ * POST /lock-scans {path} searches a subtree for locks. A scan lists the children of at most `scanNodesMax` znodes, and
+ * each cluster runs one at a time. GET /lock-scans/:id returns the progress, and DELETE cancels the scan.
  */
 export const scanNodesMax = 20_000;
 export const scanFoundMax = 500;
@@ -138,10 +137,10 @@ export const scanView = z.object({
   path: z.string(),
   state: z.enum(['running', 'done', 'cancelled', 'failed']),
   startedAt: epochMs,
-  /** Lists of children read, and known and not read yet. */
+  /** Znodes whose children were listed, and znodes still queued. */
   read: z.int(),
   left: z.int(),
-  /** Reached a limit: there is more below than was looked at. */
+  /** The scan reached a limit before it covered the subtree. */
   limited: z.boolean(),
   /** Znodes that could not be read, or have too many children to be listed. */
   skipped: z.int(),
@@ -152,7 +151,7 @@ export const scanView = z.object({
       kind: lockKind,
       holders: z.int(),
       waiting: z.int(),
-      /** The oldest that waits. */
+      /** When the oldest waiter joined. */
       waitingSince: epochMs.nullable(),
     }),
   ),

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-/** POST /api/login, POST /api/logout and GET /api/me: who asks, and how people log in. */
+/** POST /api/login, POST /api/logout and GET /api/me: the current user and the login methods. */
 
 export const loginRequest = z.strictObject({
   name: z.string().trim().min(1).max(300),
@@ -9,14 +9,14 @@ export const loginRequest = z.strictObject({
 
 export const loginWays = z.enum(['password', 'ldap', 'oidc', 'proxy', 'token']);
 
-/** What every page knows of whoever reads it. */
+/** The login state that every page receives. */
 export const visitor = z.object({
-  /** False where everybody who reaches the console may use it. */
+  /** False if the console has no login. */
   needsLogin: z.boolean(),
-  /** Whoever asks; null for nobody. */
+  /** The current user, or null if not logged in. */
   person: z
     .object({
-      /** `token:…` has rights of its own; everybody else is a user. */
+      /** A `token` has its own permissions. Every other caller is a `user`. */
       kind: z.enum(['user', 'token']),
       name: z.string(),
       way: loginWays,
@@ -27,10 +27,10 @@ export const visitor = z.object({
     password: z.boolean(),
     /** A proxy in front of the console logs people in. */
     proxy: z.boolean(),
-    /** Providers with a page of their own; /api/login/<id> leads there. */
+    /** Providers with their own login page. /api/login/<id> redirects there. */
     providers: z.array(z.object({ id: z.enum(['oidc']), label: z.string() })),
   }),
-  /** The console has no login and listens on more than this machine: everybody who reaches it can change its clusters. */
+  /** The console has no login and accepts remote connections, so anyone who can reach it can change its clusters. */
   isOpenToAll: z.boolean(),
 });
 export type Visitor = z.infer<typeof visitor>;
@@ -39,7 +39,7 @@ export const meResponse = visitor.extend({ groups: z.array(z.string()) });
 export type Me = z.infer<typeof meResponse>;
 
 export const logoutResponse = z.object({
-  /** Where the provider ends its own login; null for the console's page. */
+  /** The provider's logout URL, or null to return to the console's page. */
   next: z.string().nullable(),
 });
 export type LogoutResponse = z.infer<typeof logoutResponse>;

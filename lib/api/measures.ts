@@ -1,20 +1,17 @@
 /**
- * The figures of members, one row each: how they are read, kept and drawn. A new one needs a row here, a chart
- * (components/metrics/shape.ts) and its name in each language.
+ * Defines how each member metric is read, stored and drawn. A new metric needs a row here, a chart
+ * (components/metrics/shape.ts) and a name in each language.
  */
 
 export interface Gauge {
   /** Its key in mntr, without `zk_`; AdminServer's monitor has the same. */
   readonly mntr: string;
   readonly unit: 'ms' | 'count' | 'bytes';
-  /** How several readings become one: a peak must survive being drawn small. */
+  /** How readings are aggregated. Peaks must survive downsampling. */
   readonly merge: 'average' | 'least' | 'most';
-  /**
-   * What a Prometheus server is asked: `[step]` stands for the window of a point, `$` for the label matchers. There is a
-   * p95 from ZooKeeper 3.10 on.
-   */
+  /** The Prometheus query. `[step]` is a point's window, and `$` the label matchers. p95 exists since ZooKeeper 3.10. */
   readonly prometheus?: string;
-  /** Its place in the rows of the database: the next free one, never changed. */
+  /** The index in database rows. Use the next free one, and never change it. */
   readonly place: number;
 }
 
@@ -132,13 +129,13 @@ export const gaugeNames = Object.keys(gauges) as GaugeName[];
 
 export interface Counter {
   readonly mntr: string;
-  /** The chart series of its rises per second. */
+  /** The chart series for its increase per second. */
   readonly rate?: RateName;
   readonly prometheus?: string;
   readonly place: number;
 }
 
-/** Kept as read, never as rates: one that fell means a restart, and a gap in the chart. */
+/** Counters are stored raw, never as rates. A decrease means a restart, and shows as a gap in the chart. */
 export const counters = {
   packetsReceived: {
     mntr: 'packets_received',
@@ -153,7 +150,7 @@ export const counters = {
     prometheus: 'rate(packets_sent{$}[step])',
   },
   uptimeMs: { mntr: 'uptime', place: 19 },
-  // 20 is when they were read.
+  // Index 20 stores the time of the reading.
   fsyncSumMs: { mntr: 'sum_fsynctime', place: 21 },
   fsyncCount: { mntr: 'cnt_fsynctime', place: 22 },
   updateSumMs: { mntr: 'sum_updatelatency', place: 23 },
@@ -171,8 +168,8 @@ export type CounterName = keyof typeof counters;
 export const counterNames = Object.keys(counters) as CounterName[];
 
 /**
- * How long single requests and steps took between two readings: what the member added to a sum, by what it added to a count.
- * Unlike its own averages and percentiles, which are since its statistics were reset, this shows what happens now.
+ * Average durations between two readings: the increase of a sum divided by the increase of a count. These show current
+ * behaviour, whereas a member's own averages and percentiles cover the time since its statistics were reset.
  */
 export const spans = {
   read: { sum: 'readSumMs', count: 'readCount', prometheus: 'readlatency' },
@@ -181,15 +178,15 @@ export const spans = {
   fsync: { sum: 'fsyncSumMs', count: 'fsyncCount', prometheus: 'fsynctime' },
   /** At the leader: until a quorum has a write. */
   quorum: { sum: 'quorumSumMs', count: 'quorumCount', prometheus: 'quorum_ack_latency' },
-  /** At a follower: until it hears that a write is committed. */
+  /** At a follower: until it receives the commit. */
   commit: { sum: 'commitSumMs', count: 'commitCount', prometheus: 'commit_propagation_latency' },
 } as const satisfies Record<string, { sum: CounterName; count: CounterName; prometheus: string }>;
 export type SpanName = keyof typeof spans;
 export const spanNames = Object.keys(spans) as SpanName[];
 
-/** What the console works out when it samples a member, because less of it is left later. */
+/** Metrics that are computed at sampling time, because they cannot be derived from aggregated rows later. */
 export const findings = {
-  /** How long the member took to answer the console, at worst. */
+  /** The member's slowest response to a probe. */
   probeMs: { unit: 'ms', merge: 'most', place: 33 },
   /** The worst average between two readings. */
   readWorst: { unit: 'ms', merge: 'most', place: 34 },
@@ -204,10 +201,9 @@ export const findingNames = Object.keys(findings) as FindingName[];
 const rateNames = ['receivedPerSecond', 'sentPerSecond'] as const;
 export type RateName = (typeof rateNames)[number];
 
-/** Of the intervals within one point: the average over its requests, and the middle one. */
+/** For the intervals within one point: the mean over all requests, and the median interval. */
 export type SpanSeries = `${SpanName}Mean` | `${SpanName}Median`;
 
-/** The series of the charts. */
 export type SeriesName = GaugeName | RateName | FindingName | SpanSeries;
 export const seriesNames: readonly SeriesName[] = [
   'probeMs',

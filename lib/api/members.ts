@@ -4,34 +4,33 @@ import { memberRole } from './overview';
 import { readingHead } from './reading';
 
 /**
- * GET, POST /ensemble: members side by side as last read (POST has them read again; both change nothing). GET
- * /ensemble/restart: in which order members may be restarted, judged now from the probes that run anyway.
+ * GET /ensemble compares the members as last read, and POST reads them again. Neither changes anything.
+ * GET /ensemble/restart returns a safe restart order, based on the regular probes.
  */
 
 export const driftGroup = z.enum(['version', 'config', 'servers', 'runtime', 'own']);
 export type DriftGroup = z.infer<typeof driftGroup>;
 export const driftRow = z.object({
-  /** `own`: what differs by right, such as ports and folders. */
+  /** `own`: settings that are expected to differ, such as ports and folders. */
   group: driftGroup,
   name: z.string(),
-  /** One a member, in the order of `members`; null where it does not tell. Secrets are masked. */
+  /** One value per member, in the order of `members`. Null if not reported. Secrets are masked. */
   values: z.array(z.string().nullable()),
   differs: z.boolean(),
 });
 export type DriftRow = z.infer<typeof driftRow>;
 
-/** What does not fit together beyond values that differ. */
+/** An inconsistency other than differing values. */
 export const memberFinding = z.object({
   /**
-   * `myid`: it is another server than its address is in the ensemble's configuration; `sameId`: two members with one
-   * number; `unlisted`: a server that the connection string leaves out; `foreign`: a member of the connection string that
-   * the ensemble's configuration does not know.
+   * `myid`: the member's id does not match its address in the ensemble's configuration. `sameId`: two members have the
+   * same id. `unlisted`: a server is missing from the connection string. `foreign`: a member of the connection string
+   * is missing from the ensemble's configuration.
    */
   kind: z.enum(['myid', 'sameId', 'unlisted', 'foreign']),
   member: z.string(),
-  /** The number it has, for `myid` and `sameId`. */
+  /** The actual id, for `myid` and `sameId`. */
   is: z.string().nullable(),
-  /** The number it should have. */
   expected: z.string().nullable(),
 });
 export type MemberFinding = z.infer<typeof memberFinding>;
@@ -39,16 +38,16 @@ export type MemberFinding = z.infer<typeof memberFinding>;
 export const digestView = z.object({
   verdict: z.enum(['equal', 'diverged', 'unknown']),
   /**
-   * Why nothing can be said. `none`: a member has logged no digest yet (one each 128 transactions) or has them off;
-   * `noCommon`: no zxid is in the logs of two.
+   * Why the verdict is unknown. `none`: a member has digests disabled, or has not logged one yet (it logs one every 128
+   * transactions). `noCommon`: no two members logged the same zxid.
    */
   why: z.enum(['alone', 'refused', 'none', 'noCommon']).nullable(),
-  /** How many zxids were in the logs of two or more. */
+  /** The number of zxids that two or more members logged. */
   compared: z.int(),
-  /** Of the digests shown: the oldest that differ, else the newest compared. */
+  /** The zxid of `digests`: the oldest with a mismatch, or else the newest compared. */
   zxid: hexId.nullable(),
   digests: z.array(z.object({ member: z.string(), digest: z.string() })),
-  /** Members that do not tell, and the line that would let them. */
+  /** Members that reject the command. `enableWith` is the configuration line that would allow it. */
   refusing: z.array(z.string()),
   enableWith: z.string().nullable(),
 });
@@ -64,29 +63,29 @@ export const paceRow = z.object({
   /** Milliseconds from a proposal of the leader to this follower's acknowledgement, as the leader measures. */
   ackAvg: figure,
   ackP99: figure,
-  /** Packets the leader holds for it. */
+  /** Packets that the leader has queued for it. */
   queueAvg: figure,
   queueMax: figure,
   outstanding: figure,
-  /** Milliseconds behind the newest member, as far as probes saw; 0 in step. */
+  /** The lag behind the most current member, according to the probes. 0 means in sync. */
   behindMs: figure,
 });
 export type PaceRow = z.infer<typeof paceRow>;
 export const blame = z.object({
   member: z.string(),
-  /** `link`: its acknowledgements are slow while its disk is not. */
+  /** `link`: its acknowledgements are slow although its disk is not. */
   what: z.enum(['disk', 'link', 'queue', 'behind', 'outstanding']),
   value: z.number(),
-  /** What the others have; null where it stands for itself. */
+  /** The other members' value, or null if the finding needs no comparison. */
   others: figure,
 });
 export type Blame = z.infer<typeof blame>;
 export const paceView = z.object({
   rows: z.array(paceRow),
-  /** Averages are of the time between the last two readings; null: since each member's counters began. */
+  /** Averages cover the time between the last two readings. Null means since each member's counters started. */
   windowMs: figure,
   blamed: z.array(blame),
-  /** Whether enough was told to judge at all. */
+  /** Whether the members reported enough data for a verdict. */
   judged: z.boolean(),
 });
 export type PaceView = z.infer<typeof paceView>;
@@ -98,14 +97,14 @@ export const balanceView = z.object({
       connections: figure,
       /** Share of all connections, 0 to 1. */
       share: figure,
-      /** Connections that one client address may have; null where it does not tell, 0 for any number. */
+      /** The connection limit per client address. Null if not reported, and 0 if unlimited. */
       perHostMax: figure,
     }),
   ),
   total: z.number(),
-  /** The fullest member's connections over the mean; 1 is even. Null below two members that tell. */
+  /** The busiest member's connections divided by the mean, so 1 is even. Null if fewer than two members report them. */
   skew: figure,
-  /** The addresses nearest to the limit, as sessions were last read; null where nobody has read them. */
+  /** The addresses closest to the limit in the last reading of sessions, or null before the first. */
   hosts: z
     .object({
       at: epochMs,
@@ -119,7 +118,7 @@ export const membersReading = readingHead.extend({
   members: z.array(z.object({ name: z.string(), serverId: z.string().nullable() })),
   drift: z.array(driftRow),
   findings: z.array(memberFinding),
-  /** Members whose number or place in the ensemble's configuration is not told: nothing can be found of them. */
+  /** Members that could not be checked, because their id or their entry in the ensemble's configuration is unknown. */
   unjudged: z.array(z.string()),
   digests: digestView,
   pace: paceView,
@@ -129,7 +128,7 @@ export type MembersView = z.infer<typeof membersReading>;
 export const membersResponse = z.object({ reading: membersReading.nullable() });
 export type MembersResponse = z.infer<typeof membersResponse>;
 
-/** `since`: when the person began restarting, epoch ms; members restarted after it are done. */
+/** `since`: when the user began the restart, in epoch ms. Members restarted after that count as done. */
 export const restartQuery = z.object({ since: z.coerce.number().int().positive().optional() });
 
 export const restartRefusal = z.object({
@@ -153,13 +152,13 @@ export const restartStep = z.object({
   member: z.string(),
   role: z.enum(['observer', 'follower', 'leader']),
   state: z.enum(['done', 'restarting', 'next', 'waiting']),
-  /** When it was seen restarted. */
+  /** When the restart was observed. */
   doneAt: epochMs.nullable(),
 });
 export type RestartStep = z.infer<typeof restartStep>;
 export const restartResponse = z.object({
   since: epochMs.nullable(),
-  /** `hold`: a member is coming back; wait. */
+  /** `hold`: wait for a member that is still starting. */
   state: z.enum(['ready', 'hold', 'refused', 'finished']),
   refusals: z.array(restartRefusal),
   steps: z.array(restartStep),

@@ -3,8 +3,8 @@ import { epochMs } from './common';
 import { seriesNames } from '@/lib/api/measures';
 
 /**
- * GET /metrics?range=5m&to= : samples kept by the console, or the history of a Prometheus server where one is configured
- * and the range begins before them; at most `pointsMax` a series.
+ * GET /metrics?range=5m&to= : the console's samples, at most `pointsMax` per series. If the range starts before them
+ * and a Prometheus server is configured, the data comes from there.
  */
 export const metricRanges = {
   '5m': 300_000,
@@ -33,23 +33,23 @@ export const metricsResponse = z.object({
   members: z.array(
     z.object({
       name: z.string(),
-      /** Series → one value a time; null is a gap and is drawn as one. */
+      /** One value per entry of `times`. Null is drawn as a gap. */
       series: z.partialRecord(z.enum(seriesNames), z.array(z.number().nullable())),
     }),
   ),
-  /** Vertical marks: what happened to members in the range. */
+  /** Member events in the range, drawn as vertical marks. */
   marks: z.array(
     z.object({ at: epochMs, kind: z.string(), member: z.string().nullable(), text: z.string() }),
   ),
-  /** Oldest sample there is, null when none yet. */
+  /** The time of the oldest sample, or null before the first. */
   oldest: epochMs.nullable(),
   sampleEveryMs: z.number(),
   source: z.enum(['console', 'prometheus']),
-  /** Why the Prometheus server, which was to be asked, did not tell. */
+  /** Why the Prometheus query failed. */
   sourceFault: z.string().nullable(),
-  /** What the Prometheus server says of its answer, such as that it is partial. */
+  /** Warnings from the Prometheus server, such as that the result is partial. */
   sourceNotes: z.array(z.string()).default([]),
-  /** Whether a Prometheus server is configured: ranges beyond the console's own samples have something to show. */
+  /** Whether a Prometheus server is configured, so that ranges beyond the console's samples have data. */
   longHistory: z.boolean(),
 });
 export type MetricsResponse = z.infer<typeof metricsResponse>;

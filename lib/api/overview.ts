@@ -23,12 +23,12 @@ export type ProbeSource = z.infer<typeof probeSource>;
 /** Something the console cannot see on a member, and the line of its configuration that would change that. */
 export const blindSpot = z.object({
   what: z.enum([
-    /** The member refuses the word. */
+    /** The member rejects the four-letter word. */
     'mntr',
     'srvr',
-    /** The member answers other words. */
+    /** The member responds to other four-letter words, but not to `mntr`. */
     'mntrUnanswered',
-    /** It closes each connection without an answer. */
+    /** The member closes each connection without a response. */
     'closes',
     'adminServer',
     'ruok',
@@ -45,24 +45,24 @@ export type BlindSpot = z.infer<typeof blindSpot>;
 export const memberView = z.object({
   /** `host:port` as configured; the member's name everywhere. */
   name: z.string(),
-  /** N of `server.N`, as text; null where the ensemble's configuration does not tell which server this is. */
+  /** The N of `server.N`, or null if the member cannot be found in the ensemble's configuration. */
   serverId: z.string().nullable(),
   role: memberRole,
   up: z.boolean(),
-  /** Since when it has been up or down as far as this console saw. */
+  /** When the console first observed the current value of `up`. */
   since: epochMs,
-  /** What it had when it last served, kept while it is down. */
+  /** Its state when it last served requests. This is retained while it is down. */
   lastSeen: z.object({ role: memberRole.nullable(), zxid: hexId.nullable() }),
-  /** When this row was read; old where the last probe is still under way. */
+  /** When this row was read. It is stale while a probe is still pending. */
   probedAt: epochMs,
   source: probeSource,
   version: z.string().nullable(),
-  /** Whether it is Apache's server or the bundled one, where that can be told. */
+  /** Apache's server or the bundled one. Null if unknown. */
   product: z.enum(['apache', 'zoodeck']).nullable(),
-  /** The product by the name its makers gave it, `ClickHouse Keeper` among them; null where it cannot be told. */
+  /** The official product name, such as `ClickHouse Keeper`. Null if unknown. */
   productName: z.string().nullable(),
   zxid: hexId.nullable(),
-  /** How long it was behind the newest when read, as far as probes saw; null while it was not, or cannot be known. */
+  /** The lag behind the most current member, according to the probes. Null if in sync or unknown. */
   lag: z.object({ ms: z.number(), atLeast: z.boolean() }).nullable(),
   latencyMs: z.object({ min: z.number(), avg: z.number(), max: z.number() }).nullable(),
   connections: z.number().nullable(),
@@ -76,7 +76,6 @@ export const memberView = z.object({
   uptimeMs: z.number().nullable(),
   openFiles: z.number().nullable(),
   openFilesMax: z.number().nullable(),
-  /** How long the probe itself took. */
   probeMs: z.number(),
   fault: z.string().nullable(),
   blindSpots: z.array(blindSpot),
@@ -93,7 +92,7 @@ export const clusterEvent = z.object({
     'sessionLost',
     'sessionBack',
     'memberRestarted',
-    /** The cluster's zxid is behind what was seen: `from` and `to` are zxids. */
+    /** The cluster's zxid went backwards. `from` and `to` are zxids. */
     'setBack',
   ]),
   member: z.string().nullable(),
@@ -102,62 +101,64 @@ export const clusterEvent = z.object({
 });
 export type ClusterEvent = z.infer<typeof clusterEvent>;
 
-/** Quorum safety as far as visible: voters known, up, and how many more may be lost. Observers never count. */
+/** Quorum safety, as far as the console can see it. Observers never count. */
 export const quorumView = z.object({
   mode: z.enum(['standalone', 'ensemble', 'unknown']),
   voters: z.int().nullable(),
   votersUp: z.int().nullable(),
-  /** How many voters may be lost, whichever they are; null where voters are out of sight. */
+  /** How many arbitrary voters may fail. Null if some voters cannot be probed. */
   canLose: z.int().nullable(),
-  /** Whether those that are up are a quorum; null where that cannot be known. */
+  /** Whether the running voters form a quorum. Null if unknown. */
   holds: z.boolean().nullable(),
   observers: z.int().nullable(),
   observersUp: z.int().nullable(),
-  /** Votes are weighed, in groups: counting heads says nothing. */
+  /** The quorum is hierarchical (groups and weights), so the number of voters does not decide it. */
   grouped: z.boolean(),
-  /** Servers of the ensemble that the connection string leaves out. */
+  /** Servers of the ensemble that are missing from the connection string. */
   unlisted: z.array(z.string()),
-  /** Version of /zookeeper/config in hexadecimal; null where it could not be read or matched with the members. */
+  /** The version of /zookeeper/config in hex. Null if it could not be read or matched with the members. */
   configVersion: z.string().nullable(),
 });
 
-/** Why a leader stopped leading, as the probes of the console saw it. */
+/** Why a leader stopped leading, according to the console's probes. */
 export const leaderDeparture = z.object({
   cause: z.enum([
-    /** Its process ended and is not back. */
+    /** Its process exited and has not restarted. */
     'ended',
     'restarted',
-    /** Its process ran, and answered nothing. */
+    /** Its process was running, but did not respond. */
     'hung',
-    /** Nothing came back from its address. */
+    /** Its address was unreachable. */
     'cutOff',
-    /** It answered the console all the time: it hung too shortly to be seen, or lost the other members. */
+    /** It responded to every probe. Either it hung too briefly to be noticed, or it lost the other members. */
     'lostQuorum',
   ]),
-  /** How long it did not answer, between probes that it did answer; null where it always did, or still does not. */
+  /**
+   * How long it was unresponsive between two successful probes. Null if it always responded, or is still unresponsive.
+   */
   silence: z.object({ leastMs: z.number(), mostMs: z.number() }).nullable(),
-  /** How long no write was acknowledged. `mostMs` is null where only the least is known. */
+  /** How long no write was acknowledged. `mostMs` is null if only the lower bound is known. */
   withoutWrites: z.object({ leastMs: z.number(), mostMs: z.number().nullable() }).nullable(),
 });
 
-/** One leader's time. What is not exact was seen by probes, and may be off by the time between two of them. */
+/** One leader's term. Inexact times come from probes, and may be off by one probe interval. */
 export const leaderTerm = z.object({
   leader: z.string(),
   epoch: z.int().nullable(),
   from: epochMs,
   fromExact: z.boolean(),
-  /** Null while it leads; else when it ended, or was last seen. */
+  /** When the term ended or the leader was last seen. Null for the current leader. */
   to: epochMs.nullable(),
-  /** Between the leader before and this one; null where nobody looked then. */
+  /** The time between the previous leader and this one. Null if the console was not probing then. */
   withoutLeaderMs: z.number().nullable(),
-  /** Measured by the new leader itself; else an upper bound. */
+  /** True if the new leader measured `withoutLeaderMs`. Otherwise it is an upper bound. */
   withoutExact: z.boolean(),
-  /** Why the leader before it stopped leading; null where nobody looked then. */
+  /** Why the previous leader stopped leading. Null if the console was not probing then. */
   departure: leaderDeparture.nullable(),
 });
 export type LeaderTerm = z.infer<typeof leaderTerm>;
 
-/** What the console itself costs this cluster now. */
+/** The load that the console currently puts on this cluster. */
 export const ownCost = z.object({
   sessions: z.int(),
   watches: z.int(),
@@ -165,7 +166,7 @@ export const ownCost = z.object({
   probesPerMinute: z.number(),
 });
 
-/** When the cluster was last found to be another one, or the same over older data, by its zxid going back. */
+/** The last time that the zxid went backwards, because the cluster was replaced or restored from older data. */
 export const setBack = z.object({ at: epochMs, from: hexId, to: hexId });
 export type SetBack = z.infer<typeof setBack>;
 
@@ -177,17 +178,17 @@ export const overviewResponse = z.object({
   events: z.array(clusterEvent),
   cost: ownCost,
   setBack: setBack.nullable(),
-  /** The worst first. */
+  /** Most severe first. */
   problems: z.array(problem),
-  /** What is worth knowing and needs nobody. */
+  /** Informational findings that need no action. */
   notes: z.array(problem),
-  /** Figures that are far from what they were an hour or a day ago. */
+  /** Metrics that differ strongly from an hour or a day ago. */
   differences: z.array(difference),
-  /** Problems that send no alerts for now; null where the configuration names no target for alerts. */
+  /** Problems whose alerts are silenced. Null if no alert target is configured. */
   silences: z.array(silence).nullable(),
-  /** Backups that failed, are late or have gone. */
+  /** Backups that failed, are overdue or are missing. */
   backups: z.array(backupProblem),
-  /** Whether the tree holds nothing but ZooKeeper's own nodes, and whether the sample tree is loaded. */
+  /** `emptyTree`: the tree has only ZooKeeper's own znodes. */
   emptyTree: z.boolean().nullable(),
   sampleLoaded: z.boolean().nullable(),
   refreshedAt: epochMs,

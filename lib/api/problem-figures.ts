@@ -4,7 +4,7 @@ import { formatBytes, formatDuration, formatNumber } from '@/lib/base/format';
 import { visibleName } from '@/lib/base/visible-name';
 import type { Explained } from '@/lib/base/words';
 
-/** The figures of a problem in the form that its sentence (`problems` in the catalogue) takes. */
+/** Formats the values of a problem as parameters for its message (`problems` in the catalogue). */
 
 type Form = (value: number, locale: string) => string;
 
@@ -20,7 +20,7 @@ const formOf = (kind: ProblemKind): Form => forms[problemKinds[kind].figure];
 const againstFormOf = (kind: ProblemKind): Form =>
   forms[problemKinds[kind].against ?? problemKinds[kind].figure];
 
-/** The `words` of a problem whose sentences the server wrote. The catalogue has them as `finding` and `advice`. */
+/** Returns the `words` of a problem with server-written texts. The catalogue uses them as `finding` and `advice`. */
 export const explainedWords = ({ is, next, line }: Explained): Record<string, string> => ({
   ...is,
   nextEn: next.en,
@@ -48,17 +48,17 @@ export function problemFigures(problem: Problem, locale: string) {
 }
 
 export interface OriginSentence {
-  /** In the catalogue, below `problems.origin`. */
+  /** A catalogue key below `problems.origin`. */
   readonly key: PlaceKey | 'writes' | 'mayWrite' | 'owns' | 'reads';
   readonly values: { readonly count: string; readonly watches: string };
-  /** What the sentence names in its tag `subject`. */
+  /** The content of the message's `subject` tag. */
   readonly subject:
     | { readonly kind: 'znode'; readonly text: string }
     | { readonly kind: 'session'; readonly text: string; readonly session: string }
     | { readonly kind: 'host'; readonly text: string };
 }
 
-/** What members said of a problem's place and client, one sentence each. */
+/** Returns one sentence for the znode and one for the client that caused a problem, if they are known. */
 export function originSentences({ kind, origin }: Problem, locale: string): OriginSentence[] {
   const form = formOf(kind);
   const sentences: OriginSentence[] = [];

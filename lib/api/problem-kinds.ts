@@ -1,6 +1,6 @@
 /**
- * Every kind of problem, in the order in which they are told: what stops everybody comes first, and a cause before its effects.
- * Each row says how its figure is written, which page shows more, and which sentences name its znode and its client.
+ * All kinds of problem, in display order: outages first, and causes before their effects. Each row defines the format
+ * of the value, the page with details, and the message that names the znode.
  */
 
 type Figure = 'millis' | 'duration' | 'count' | 'bytes';
@@ -15,52 +15,49 @@ type Page =
   | 'systems'
   | 'compare'
   | 'checks';
-/** In the catalogue, below `problems.origin`. */
+/** A catalogue key below `problems.origin`. */
 export type PlaceKey = 'changes' | 'newZnodes' | 'newData' | 'at' | 'has';
 
 interface KindFacts {
   readonly figure: Figure;
-  /** How `against` is written, where it is another figure. */
+  /** The format of `against`, if it differs from `figure`. */
   readonly against?: Figure;
   readonly page: Page;
-  /** Null where the sentence itself names its znode, and the host that causes it. */
+  /** Null if the problem's own message already names the znode and the host. */
   readonly place?: PlaceKey | null;
 }
 
-/** What a lens found in the state that a system keeps in ZooKeeper. */
 const ofSystem = { figure: 'count', page: 'systems', place: null } as const;
 
 const kinds = {
-  /** A jump host or proxy fails, so the console does not see the members. */
+  /** A jump host or proxy fails, so the console cannot reach the members. */
   tunnel: { figure: 'duration', page: 'members' },
-  /** The members named are not one ensemble. */
+  /** The configured members do not belong to one ensemble. */
   strangers: { figure: 'count', page: 'members' },
-  /** No member of several answers the console. */
+  /** None of the ensemble's members responds to the console. */
   noneAnswers: { figure: 'count', page: 'members' },
-  /** The members that answer have no leader, because too few voters work or for another reason. */
+  /** The members that respond have no leader, for example because too few voters are up. */
   noLeader: { figure: 'count', page: 'members' },
-  /** Its process ends and is started again and again. */
   crashLoop: { figure: 'count', against: 'duration', page: 'members' },
   memberDown: { figure: 'duration', page: 'members' },
-  /** It was started and does not serve since, while others do. */
+  /** The member has not served requests since it started, while others do. */
   notJoined: { figure: 'duration', page: 'members' },
-  /** It served, and stopped without a restart. */
+  /** The member stopped serving requests without a restart. */
   notServing: { figure: 'duration', page: 'members' },
-  /** The console does not reach a member that takes part in the ensemble. */
+  /** The console cannot reach a member that takes part in the ensemble. */
   outOfReach: { figure: 'duration', page: 'members' },
-  /** A rolling restart stopped, after so many members of all. */
+  /** The value is the number of members already restarted. */
   restartStopped: { figure: 'count', page: 'members' },
-  /** All members answer the console late at once. */
+  /** All members respond slowly to the console at the same time. */
   slowConsole: { figure: 'millis', page: 'metrics' },
-  /** One client reads a large value or list again and again: so many bytes a second. */
+  /** One client repeatedly reads a large value or list. The value is bytes per second. */
   heavyReads: { figure: 'bytes', page: 'tree', place: null },
-  /** One client opens sessions and ends them again: so many a second. */
+  /** One client keeps opening and closing sessions. The value is sessions per second. */
   passingSessions: { figure: 'count', page: 'hosts', place: null },
-  /** A log write takes long to reach this member's disk. */
   slowDisk: { figure: 'millis', page: 'metrics' },
-  /** Each answer of the member is late by the same time, and it needs little of it itself. */
+  /** Every response of the member has the same delay, although its own latency is low. */
   slowNetwork: { figure: 'millis', page: 'metrics' },
-  /** The member answers late, or not at all for seconds. */
+  /** The member responds late, or not at all for seconds. */
   hangs: { figure: 'millis', page: 'metrics' },
   /** Writes or reads are slow, and no member's disk or pause explains it. */
   slowWrites: { figure: 'millis', page: 'metrics' },
@@ -68,21 +65,19 @@ const kinds = {
   filesNearLimit: { figure: 'count', page: 'hosts' },
   /** One change sends very many notifications, or many changes do. */
   watchStorm: { figure: 'count', page: 'watches', place: 'changes' },
-  /** It turned clients away, which have too many connections (maxClientCnxns). */
+  /** The member rejected clients with too many connections (maxClientCnxns). */
   refusesClients: { figure: 'count', page: 'hosts' },
-  /** A client's session comes back over new connections all the time. */
+  /** A client's session keeps reconnecting. */
   breakingConnections: { figure: 'count', page: 'hosts', place: null },
   /** A client and a member do not agree on TLS. */
   failedHandshakes: { figure: 'count', page: 'members' },
-  /** Credentials of a client are wrong. */
   refusedLogins: { figure: 'count', page: 'members' },
-  /** Clients wait for each other's locks in a circle. */
   deadlock: { figure: 'count', page: 'locks', place: null },
-  /** A znode that no session owns stands in the place of a lock's holder, so that nobody ever gets the lock. */
+  /** A persistent znode holds the lock, so it is never released. */
   ownerlessLock: { figure: 'count', page: 'locks', place: null },
   /** One client holds a lock for which others wait longer than usual. */
   stuckLock: { figure: 'count', page: 'locks', place: null },
-  /** Entries are added to a queue, and nobody takes any. */
+  /** Entries are added to a queue, but none are consumed. */
   stuckQueue: { figure: 'count', page: 'tree', place: null },
   clickhouse: ofSystem,
   kafka: ofSystem,
@@ -98,17 +93,17 @@ const kinds = {
   nifi: ofSystem,
   druid: ofSystem,
   flink: ofSystem,
-  /** A check that people wrote fails, or cannot read its znodes. */
+  /** A user-defined check fails, or cannot read its znodes. */
   check: { figure: 'count', page: 'checks', place: null },
-  /** The console was not let into a subtree, nor is an application without the right user. */
+  /** An ACL denies access to a subtree for the console, and for applications without the required user. */
   closedSubtree: { figure: 'count', page: 'tree', place: null },
   /** A saved comparison finds differences that no rule allows. */
   drift: { figure: 'count', page: 'compare' },
   /** A saved comparison could not run. */
   notCompared: { figure: 'count', page: 'compare' },
-  /** A member has another value of a setting that all must share. */
+  /** Members differ in a setting that must be the same on all. */
   settingsDiffer: { figure: 'count', page: 'members' },
-  /** A member's certificate, or without a member the console's own, expires soon. */
+  /** A member's certificate expires soon, or the console's if `member` is null. */
   certificateNearEnd: { figure: 'duration', page: 'members' },
   /** The numbers of sequential children are nearly used up. */
   sequenceNearEnd: { figure: 'count', page: 'tree', place: 'at' },
@@ -120,7 +115,7 @@ const kinds = {
   moreConnections: { figure: 'count', page: 'hosts' },
   moreWatches: { figure: 'count', page: 'watches' },
   moreZnodes: { figure: 'count', page: 'tree', place: 'newZnodes' },
-  /** Within minutes. */
+  /** The number of znodes grew within minutes. */
   newZnodes: { figure: 'count', page: 'tree', place: 'newZnodes' },
   moreData: { figure: 'bytes', page: 'tree', place: 'newData' },
   moreEphemerals: { figure: 'count', page: 'sessions' },
@@ -130,7 +125,7 @@ export type ProblemKind = keyof typeof kinds;
 export const problemKinds: Readonly<Record<ProblemKind, KindFacts>> = kinds;
 export const problemKindNames = Object.keys(kinds) as readonly ProblemKind[];
 
-/** What tells problems of one kind apart: their check, or else their member. */
+/** Distinguishes problems of the same kind: by their check, or else by their member. */
 export const subjectOf = (problem: {
   readonly member: string | null;
   readonly check?: string | undefined;

@@ -2,12 +2,12 @@ import { z } from 'zod';
 import { epochMs, hexId } from './common';
 import { problemKindNames, type ProblemKind } from './problem-kinds';
 
-/** What is wrong with a cluster now, as far as its members' figures show. The worst comes first. */
+/** The current problems of a cluster, derived from its members' metrics. */
 export const problemKind = z.enum(problemKindNames as [ProblemKind, ...ProblemKind[]]);
 
-/** Where a problem comes from and who causes it, as members answered when the console asked them. */
+/** The znode and the client that cause a problem, from queries to the members. */
 export const problemOrigin = z.object({
-  /** The znode that changes, or the one that most of what grew is below. */
+  /** The znode that changes, or the root of the subtree with most of the growth. */
   place: z
     .object({
       path: z.string(),
@@ -19,13 +19,13 @@ export const problemOrigin = z.object({
     .nullable(),
   client: z
     .object({
-      /** `host:port` of one that writes; the host that has most of what grew. */
+      /** The writer's `host:port`, or the host with most of the growth. */
       address: z.string(),
-      /** The session of one that writes. */
+      /** The writer's session. */
       session: hexId.nullable(),
-      /** Requests per second of one that writes; else how many it has. */
+      /** The writer's requests per second, or the host's share of the count that grew. */
       count: z.number().nullable(),
-      /** False where others may be the cause. */
+      /** False if another client may be the cause. */
       isCertain: z.boolean(),
     })
     .nullable(),
@@ -34,30 +34,32 @@ export type ProblemOrigin = z.infer<typeof problemOrigin>;
 
 export const problem = z.object({
   kind: problemKind,
-  /** `note`: worth knowing, and nobody need do anything. */
+  /** A `note` is informational and needs no action. */
   tone: z.enum(['note', 'warn', 'danger']),
-  /** Null where it concerns all members. */
+  /** Null if the problem affects all members. */
   member: z.string().nullable(),
   /** The name of the check, for that kind. */
   check: z.string().optional(),
-  /** Since when, as far as the console's samples reach. */
+  /** When the problem began, within the range of the console's samples. */
   since: epochMs,
-  /** Milliseconds, a count or bytes: the figure that is wrong. */
+  /** The abnormal value: milliseconds, a count or bytes. */
   value: z.number(),
-  /** What it is compared with: the other members' figure, the limit, or the figure of before. */
+  /** The reference value: that of the other members, the limit, or an earlier value. */
   against: z.number().nullable(),
-  /** False where the figures allow another explanation. */
+  /** False if the metrics allow another explanation. */
   isCertain: z.boolean(),
-  /** Names, addresses and settings that its sentence has beside the figures. */
+  /** Text parameters for the message, such as names, addresses and settings. */
   words: z.record(z.string(), z.string()).optional(),
-  /** Absent until members were asked, and where that would cost them too much. */
+  /** Absent until the members have been queried, or if the query would be too expensive. */
   origin: problemOrigin.optional(),
-  /** Of comparisons and checks: the subtrees that they read beside `origin`. A null path stands for the cluster's backups. */
+  /**
+   * For comparisons and checks: the subtrees that they read besides `origin`. A null path means the cluster's backups.
+   */
   sources: z.array(z.object({ cluster: z.string(), path: z.string().nullable() })).optional(),
 });
 export type Problem = z.infer<typeof problem>;
 
-/** A figure of the busiest member, and what it was an hour and a day ago. */
+/** A metric of the busiest member, now, an hour ago and a day ago. */
 export const difference = z.object({
   name: z.enum(['connections', 'watches', 'znodes', 'ephemerals', 'dataBytes']),
   now: z.number(),
@@ -65,7 +67,7 @@ export const difference = z.object({
 });
 export type Difference = z.infer<typeof difference>;
 
-/** POST /silences: no alert of this problem is sent until then; a time in the past ends that. For a check, `member` is its name. */
+/** POST /silences: suppresses a problem's alerts. A past `until` ends the silence. For a check, `member` is its name. */
 export const silence = z.strictObject({ kind: problemKind, member: z.string().nullable(), until: epochMs });
 export type Silence = z.infer<typeof silence>;
 export const silencesResponse = z.object({ silences: z.array(silence) });

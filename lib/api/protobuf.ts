@@ -3,11 +3,11 @@ import { base64, epochMs } from './common';
 import { protoFileBytesMax, protoFilesMax } from './limits';
 
 /**
- * GET /protobuf: what the console knows of the messages in values. POST adds files, PUT says which message a path holds,
- * DELETE ?name= removes a file. They change what all people see, and nothing at the cluster.
+ * GET /protobuf lists the schemas for protobuf values. POST adds files, PUT assigns a message type to a path, and
+ * DELETE ?name= removes a file. These settings apply to all users, and do not change the cluster.
  */
 
-/** A path for itself and all below it. `*` stands for any one name. */
+/** Matches the path and its descendants. `*` matches any one name. */
 export const protobufPath = z
   .string()
   .max(10_000)
@@ -22,7 +22,7 @@ export const messageName = z
 export const protobufFile = z.object({
   name: z.string(),
   messages: z.array(z.string()),
-  /** Why it, or a part of it, is not used. */
+  /** Why the file, or a part of it, is not used. */
   faults: z.array(z.string()),
   /** Null for files that the configuration names. */
   added: z.object({ at: epochMs, by: z.string().nullable() }).nullable(),
@@ -30,11 +30,11 @@ export const protobufFile = z.object({
 export type ProtobufFile = z.infer<typeof protobufFile>;
 
 export const protobufResponse = z.object({
-  /** Changes with the files. */
+  /** Changes whenever the files change. */
   revision: z.string(),
   files: z.array(protobufFile),
   paths: z.array(z.object({ path: z.string(), message: z.string(), isConfigured: z.boolean() })),
-  /** A FileDescriptorSet of all files that work. */
+  /** A FileDescriptorSet of all valid files. */
   set: base64,
 });
 export type ProtobufResponse = z.infer<typeof protobufResponse>;
@@ -54,15 +54,15 @@ export type AddProtobufFiles = z.infer<typeof addProtobufFiles>;
 
 export const removeProtobufFile = z.object({ name: z.string() });
 
-/** Null ends it. */
+/** A null `message` removes the assignment. */
 export const setProtobufPath = z.strictObject({ path: protobufPath, message: messageName.nullable() });
 export type SetProtobufPath = z.infer<typeof setProtobufPath>;
 
-/** What a value is by its path, as a znode's answer tells the page. */
+/** The message type that is assigned to a znode's path. It is part of the znode's response. */
 export const protobufHint = z.object({
   message: z.string(),
   revision: z.string(),
-  /** Why the message is not known. */
+  /** Why the message type cannot be resolved. */
   fault: z.string().nullable(),
 });
 export type ProtobufHint = z.infer<typeof protobufHint>;

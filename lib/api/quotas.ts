@@ -2,8 +2,8 @@ import { z } from 'zod';
 import { provenance, znodePath } from './common';
 
 /**
- * A quota of one path: how many znodes it and all below it may be, and how many bytes their data may have. Members count
- * and log what is above a soft limit; they refuse what would go above a hard one only with `enforceQuota=true`.
+ * A quota limits the number of znodes and the bytes of data in a subtree. Members only log when a soft limit is
+ * exceeded. They reject writes beyond a hard limit only with `enforceQuota=true`.
  */
 
 /** Counts are 32 bits with older members. */
@@ -19,34 +19,34 @@ export const quotaLimits = z.object({
 });
 export type QuotaLimits = z.infer<typeof quotaLimits>;
 
-/** Of a line of zoo.cfg, as far as members tell. */
+/** The state of a zoo.cfg setting, as reported by the members. */
 export const inForce = z.enum(['on', 'off', 'unknown']);
 export type InForce = z.infer<typeof inForce>;
 
-/** Quotas below that an answer lists. */
+/** The number of descendant quotas that a response lists. */
 export const quotasBelowMax = 20;
 
 /** GET /quota?path= */
 export const quotaQuery = z.object({ path: znodePath });
 export const quotaResponse = z.object({
   path: z.string(),
-  /** Null where the path has no quota of its own. */
+  /** Null if the path has no quota of its own. */
   limits: quotaLimits.nullable(),
-  /** Of the znode that holds the limits: what a change is checked against. */
+  /** The version of the znode that stores the limits. Updates are conditional on it. */
   version: z.int().nullable(),
-  /** What the members counted; null where nothing is counted, for want of a quota. */
+  /** The usage that the members counted. Null without a quota. */
   used: z.object({ count: z.int(), bytes: z.int() }).nullable(),
-  /** Members count for the deepest quota only, so a path and one below it must not both have one. */
+  /** Members only count for the deepest quota, so quotas must not be nested. */
   above: z.string().nullable(),
   below: z.array(z.string()),
-  /** Whether hard limits are kept to, and the line of every member's zoo.cfg that has them kept. */
+  /** Whether hard limits are enforced. `enforceWith` is the zoo.cfg line that enables this on each member. */
   enforced: inForce,
   enforceWith: z.string(),
   provenance,
 });
 export type QuotaResponse = z.infer<typeof quotaResponse>;
 
-/** PUT /quota. `limits` null deletes the quota; `version` is the one the form started from, null where there was none. */
+/** PUT /quota. Null `limits` delete the quota. `version` is the one that the form loaded, or null for a new quota. */
 export const setQuotaRequest = z.object({
   path: znodePath,
   limits: quotaLimits.nullable(),

@@ -3,21 +3,20 @@ import { epochMs, hexId, znodePath } from './common';
 import { readingHead } from './reading';
 
 /**
- * Who has the new value of a znode? A member tells which sessions watch it, and a watch ends with the change that it reports. So a session
- * that watched before a change and watches again after it has read the new value. A persistent watch stays, and looks the same.
+ * Finds the clients that have read a znode's new value. A watch fires only once, so a session that watches the znode
+ * both before and after a change has read it again. A persistent watch cannot be distinguished from that.
  *
- * GET /readers?path=/a&at=MS compares the last reading of watches from before the change (`at`: the time of the change) with the newest one. It
- * asks no member.
- * POST /readers?path=/a&at=MS reads the watches first, at most once in `readingEveryMs` for all browsers together. Send it when somebody begins to
- * edit a value, so that there is a reading from before the change, and again after the change.
+ * GET /readers?path=/a&at=MS compares the last reading of watches before the change at `at` with the newest one. It
+ * queries no member. POST reads the watches first, at most once per `readingEveryMs` across all browsers. Send it when
+ * the user starts to edit a value, to get a reading from before the change, and again after the change.
  */
 
 export const readerStates = [
-  /** Watches the znode again, so that it has the new value. */
+  /** Watches the znode again, so it has the new value. */
   'again',
   /** Was notified, and has not read the znode again with a watch. */
   'notified',
-  /** Watches only since the change. */
+  /** Started watching after the change. */
   'since',
   /** Watched before, and its session has ended. */
   'gone',
@@ -31,17 +30,16 @@ export type ReadersQuery = z.infer<typeof readersQuery>;
 
 export const readersResponse = z.object({
   path: z.string(),
-  /** When the watches were read before the change; null where nobody did, so that nobody knows who was notified. */
+  /** When the watches were read before the change. If null, it is unknown who was notified. */
   before: epochMs.nullable(),
-  /** The newest reading, with which members told and why others did not; null where there is none from after the change. */
+  /** The newest reading, with the result for each member. Null if there is none after the change. */
   after: readingHead.nullable(),
-  /** How many sessions are in each state. */
   counts: z.record(z.enum(readerStates), z.int()),
-  /** At most `readersShownMax`, those that have not read it first. */
+  /** At most `readersShownMax`. Sessions that have not read the value come first. */
   readers: z.array(
     z.object({
       session: hexId,
-      /** Its address without the port; null where members did not tell. */
+      /** The address without the port, or null if the members did not report it. */
       client: z.string().nullable(),
       state: z.enum(readerStates),
     }),

@@ -2,23 +2,23 @@ import { z } from 'zod';
 import { epochMs } from './common';
 
 /**
- * What is read from members only when somebody asks, because its cost grows with sessions or watches. One reading serves
- * everybody for `readingEveryMs`; whoever asks sooner is given the last one.
+ * A reading is data that is fetched from the members only on demand, because its cost grows with the number of sessions
+ * or watches. All users share one cached reading for `readingEveryMs`.
  */
 export { readingEveryMs } from '@/lib/base/readings';
 
-/** How one member was asked, and how that went. */
+/** The query sent to one member, and its result. */
 export const readingSource = z.object({
   member: z.string(),
-  /** The four-letter word that answered, or would have to; AdminServer's command with a slash before it. */
+  /** The four-letter word, or the AdminServer command with a leading slash. */
   asked: z.string(),
   tookMs: z.number(),
   bytes: z.int(),
-  /** The answer was longer than the console takes (8 MiB), and what came after that is missing. */
+  /** The response exceeded the console's limit of 8 MiB. */
   truncated: z.boolean(),
-  /** Why there is no answer; null where there is one. */
+  /** The error message, or null on success. */
   fault: z.string().nullable(),
-  /** The line of the member's zoo.cfg that would allow what it refuses. */
+  /** The zoo.cfg line that would allow the rejected command. */
   enableWith: z.string().nullable(),
 });
 export type ReadingSource = z.infer<typeof readingSource>;

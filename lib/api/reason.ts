@@ -1,3 +1,5 @@
-/** Header with the reason of a change, percent-encoded UTF-8. A file of its own, so that the browser gets no parser with it. */
+/**
+ * The header for the reason of a change, as percent-encoded UTF-8. This file is separate so that browsers load no zod.
+ */
 export const reasonHeader = 'x-zoodeck-reason';
 export const reasonLengthMax = 500;

@@ -2,80 +2,80 @@ import { z } from 'zod';
 import { epochMs, znodePath } from './common';
 
 /**
- * GET /recorder tells whether everybody's changes are recorded, PUT /recorder starts or ends it. Both answer with this. Whoever may change
- * members may start it (right `members` for the whole cluster).
+ * GET /recorder returns the recorder's status. PUT /recorder starts or stops it and returns the same. PUT needs the
+ * `members` permission for the whole cluster.
  */
 
-/** How long changes are kept, and on how much disk, unless the configuration file says otherwise. */
+/** The default retention time and disk limit. */
 export const historyDefaults = { days: 30, bytes: 2 * 1024 ** 3 };
 
 export const recorderStates = [
   'off',
   'starting',
-  /** No member says where a leader can be reached. */
+  /** No member reports an address for the leader. */
   'waiting',
   'connecting',
-  /** The leader sends what is missing; the first time its whole tree. */
+  /** The leader is sending the missing changes, or its whole tree on the first connection. */
   'receiving',
   'level',
   /** It is connected, and changes reach the history `behindSeconds` late. */
   'lagging',
-  /** It left the leader until it has written what it has. */
+  /** It disconnected from the leader until it has written its backlog. */
   'behind',
-  /** It stays away to protect the leader; see `pause`. */
+  /** It stays disconnected to protect the leader. See `pause`. */
   'paused',
   'failed',
 ] as const;
 export type RecorderState = (typeof recorderStates)[number];
 
 /**
- * Why no leader is followed, for pages to explain. With `standalone`, `keeper` and `closed` a recursive watch takes its place (`source` is
- * `watch` then).
+ * Why the recorder cannot follow a leader. For `standalone`, `keeper` and `closed`, it falls back to a recursive watch,
+ * and `source` is `watch`.
  */
 export const recorderFaults = [
   /** A single server has no leader. */
   'standalone',
-  /** ClickHouse Keeper takes in no learners. */
+  /** ClickHouse Keeper does not accept learners. */
   'keeper',
-  /** Nobody answers at `addresses`. */
+  /** Nothing responds at `addresses`. */
   'closed',
-  /** No member names these; the configuration file can (`history.quorum`). */
+  /** No member reports the quorum addresses. Set them in `history.quorum`. */
   'unnamed',
-  /** The members' own ports want TLS (`history.tls`), or another certificate. */
+  /** The quorum ports require TLS (`history.tls`), or a different certificate. */
   'tls',
-  /** The leader ended the connection: it may want a login (`history.sasl`). */
+  /** The leader closed the connection. It may require a login (`history.sasl`). */
   'refused',
   /** Too many znodes for a watch. Choose `subtrees`. */
   'tooLarge',
   /** Recursive watches need ZooKeeper 3.6 or ClickHouse Keeper 25.12. */
   'noWatches',
-  /** The recorder ended by itself; `reason` has its words. */
+  /** The recorder exited. `reason` has its message. */
   'ended',
 ] as const;
 export type RecorderFault = (typeof recorderFaults)[number];
 
 export const recorderView = z.object({
   state: z.enum(recorderStates),
-  /** `leader`: every transaction. `watch`: what a recursive watch tells, which may lack some, and does not say who. */
+  /** `leader` records every transaction. `watch` may miss changes, and does not know who made them. */
   source: z.enum(['leader', 'watch']),
   fault: z.enum(recorderFaults).nullable(),
-  /** The same in the words of who found it. */
+  /** The original error message. */
   reason: z.string().nullable(),
   /** How far it is behind the leader while it is `lagging`, or how long it has been `receiving`. */
   behindSeconds: z.int().nullable(),
   /** Why it is `paused`, and when it connects again. `snapshots`: the leader had to send its whole tree too often. */
   pause: z.object({ cause: z.enum(['slowLink', 'snapshots']), until: epochMs }).nullable(),
-  /** The configuration file decides, so that the page cannot. */
+  /** The configuration file controls the recorder, so the page cannot. */
   isConfigured: z.boolean(),
-  /** Where it connects to. */
+  /** The addresses that it connects to. */
   addresses: z.array(z.string()),
-  /** Under this id the leader's log and `mntr` know the console's recorder: an observer that is in no configuration. */
+  /** The recorder's id in the leader's log and in `mntr`. It appears as an observer outside the configuration. */
   serverId: z.int(),
-  /** What is watched where no leader can be followed; empty for everything. */
+  /** The subtrees to watch if no leader can be followed. Empty means the whole tree. */
   subtrees: z.array(z.string()),
-  /** What the first connection costs the leader; null where members do not tell. */
+  /** The size of the snapshot that the first connection needs. Null if the members do not report it. */
   cost: z.object({ znodes: z.int().nullable(), bytes: z.int().nullable() }),
-  /** What is kept: null before the first change. */
+  /** The stored history, or null before the first change. */
   kept: z
     .object({ since: epochMs, changes: z.int(), bytes: z.int(), bytesMax: z.int(), days: z.int() })
     .nullable(),
@@ -84,7 +84,7 @@ export type RecorderView = z.infer<typeof recorderView>;
 
 export const recorderRequest = z.strictObject({
   on: z.boolean(),
-  /** What to watch where no leader can be followed; as before where it is left out. */
+  /** The subtrees to watch if no leader can be followed. If omitted, the previous setting stays. */
   subtrees: z.array(znodePath).max(50).optional(),
 });
 export type RecorderRequest = z.infer<typeof recorderRequest>;

@@ -6,11 +6,11 @@ import { returnSecondsMax } from './limits';
 
 export const returnSeconds = z.int().min(1).max(returnSecondsMax);
 
-/** POST /restarts starts one. POST /restarts/:id continues a stopped one, and keeps the options that it does not name. */
+/** POST /restarts starts a restart. POST /restarts/:id resumes a stopped one, and keeps the options that are omitted. */
 export const restartOptions = z.strictObject({
-  /** The version that members must run afterwards; null for the one that each had. */
+  /** The version that members must run afterwards. Null means that each keeps its version. */
   version: z.string().trim().min(1).max(100).nullable().optional(),
-  /** Whether members may return with other settings. */
+  /** Whether members may come back with different settings. */
   newSettings: z.boolean().optional(),
   returnSeconds: returnSeconds.optional(),
 });
@@ -24,21 +24,21 @@ export type RestartWay = z.infer<typeof restartWay>;
 const plannedStep = z.object({
   member: z.string(),
   role: z.enum(['observer', 'follower', 'leader']),
-  /** As a shell would take it; null where no command restarts the member. */
+  /** Quoted for a shell. Null if the member is not restarted by a command. */
   command: z.string().nullable(),
 });
 
 export const restartView = z.object({
   id: z.string(),
   state: z.enum(['running', 'stopped', 'done']),
-  /** Somebody ended the stopped plan. It cannot continue, and is no problem any more. */
+  /** A user closed the stopped plan. It cannot be resumed, and is no longer reported as a problem. */
   isClosed: z.boolean(),
   way: restartWay,
   options: restartOptions.required(),
   by: z.string().nullable(),
   startedAt: epochMs,
   endedAt: epochMs.nullable(),
-  /** The step under way or next, counted from 1; null when all are done. */
+  /** The current or next step, counted from 1. Null when all are done. */
   step: z.object({ number: z.int(), member: z.string() }).nullable(),
   steps: z.array(
     plannedStep.extend({
@@ -46,15 +46,14 @@ export const restartView = z.object({
       state: z.enum(['waiting', 'restarting', 'checking', 'done']),
       beganAt: epochMs.nullable(),
       doneAt: epochMs.nullable(),
-      /** The end of what the command printed. */
+      /** The tail of the command's output. */
       output: z.string(),
     }),
   ),
-  /** What a running plan waits for. */
   waitsFor: z.string().nullable(),
-  /** Why it stopped, and what to look at. */
+  /** Why the plan stopped, and what to check. */
   why: z.string().nullable(),
-  /** The same as one word, for programs. */
+  /** A machine-readable code for `why`. */
   cause: z.string().nullable(),
 });
 export type RestartView = z.infer<typeof restartView>;
@@ -63,14 +62,14 @@ export type RestartView = z.infer<typeof restartView>;
 export const restartsResponse = z.object({ restarts: z.array(restartView) });
 export type RestartsResponse = z.infer<typeof restartsResponse>;
 
-/** GET /restarts/plan: what a start would do now. */
+/** GET /restarts/plan: a dry run. */
 export const restartPreview = z.object({
   way: restartWay,
   returnSeconds: z.int(),
   steps: z.array(plannedStep),
-  /** Why it would restart nothing. */
+  /** Why the restart cannot begin. */
   refusal: z.string().nullable(),
-  /** What the plan leaves out or cannot check. */
+  /** Things that the plan omits or cannot check. */
   notes: z.array(z.string()),
 });
 export type RestartPreview = z.infer<typeof restartPreview>;

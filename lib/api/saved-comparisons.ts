@@ -4,9 +4,9 @@ import { comparedSide, comparisonCounts, comparisonRules } from './comparisons';
 import { comparisonNameMax } from './limits';
 
 /**
- * Comparisons that were saved with a name. GET /saved-comparisons lists them with what came of the last run; POST saves one, PUT
- * /saved-comparisons/:id changes it, POST /saved-comparisons/:id compares now, DELETE removes it. One with a time runs by itself, and alerts
- * while something differs. It reads with the rights of whoever saved it last.
+ * GET /saved-comparisons lists the saved comparisons with their last results, and POST saves one. On
+ * /saved-comparisons/:id, PUT updates it, POST runs it now, and DELETE removes it. A scheduled comparison alerts while
+ * there are differences. It reads with the permissions of the user who saved it last.
  */
 const oneLine = z
   .string()
@@ -17,7 +17,7 @@ export const savedComparison = comparisonRules.extend({
   name: oneLine.max(comparisonNameMax),
   left: comparedSide,
   right: comparedSide,
-  /** Words as for backups: `daily at 06:00`; null for one that only people run. */
+  /** A schedule as for backups, such as `daily at 06:00`. Null for manual runs only. */
   when: z.string().min(1).max(200).nullable().default(null),
   timeZone: z.string().min(1).max(100).default('UTC'),
 });
@@ -27,7 +27,7 @@ export const savedRun = z.object({
   at: epochMs,
   endedAt: epochMs,
   counts: comparisonCounts.nullable(),
-  /** Why there are no counts. */
+  /** Why the run failed. */
   fault: z.string().nullable(),
 });
 export type SavedRun = z.infer<typeof savedRun>;
@@ -35,7 +35,7 @@ export type SavedRun = z.infer<typeof savedRun>;
 export const savedView = savedComparison.extend({
   id: z.string(),
   last: savedRun.nullable(),
-  /** Since when each run found differences; null where the last one found none. */
+  /** Since when every run has found differences. Null if the last one found none. */
   driftedSince: epochMs.nullable(),
   running: z.boolean(),
   nextAt: epochMs.nullable(),

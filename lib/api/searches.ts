@@ -2,9 +2,9 @@ import { z } from 'zod';
 import { epochMs, partFault, znodePath } from './common';
 
 /**
- * Searching a subtree: POST /searches begins a walk on the server, GET /searches/:id tells how far it is and what was
- * found, DELETE /searches/:id stops it. The walk reads a bounded number of znodes at a bounded rate, and ends at
- * `searchResultsMax` matches. Searching by value reads every value below the path; the screen says so.
+ * POST /searches starts a search of a subtree, GET /searches/:id returns its progress and results, and DELETE stops it.
+ * The number of znodes and the read rate are limited, and the search ends at `searchResultsMax` matches. A search by
+ * value reads every value below the path.
  */
 export const searchResultsMax = 1_000;
 export const searchNodesMax = 200_000;
@@ -23,7 +23,7 @@ export type SearchRequest = z.input<typeof searchRequest>;
 export const searchResult = z.object({
   path: z.string(),
   places: z.array(z.enum(searchPlaces)),
-  /** The value around its first match, on one line; null where the value does not match. */
+  /** One line of the value around its first match. Null if the value does not match. */
   excerpt: z.string().nullable(),
   bytes: z.int(),
   modifiedAt: epochMs,
@@ -34,11 +34,11 @@ export const searchView = z.object({
   id: z.string(),
   path: z.string(),
   state: z.enum(['running', 'done', 'stopped', 'failed']),
-  /** Znodes read, and those of them whose value or children may not be read. */
+  /** `unreadable` counts the znodes whose value or children the console may not read. */
   read: z.int(),
   unreadable: z.int(),
   results: z.array(searchResult),
-  /** It ended because it had found enough. */
+  /** The search ended at `searchResultsMax` matches. */
   full: z.boolean(),
   error: partFault.nullable(),
 });

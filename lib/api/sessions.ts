@@ -3,16 +3,16 @@ import { epochMs, hexId } from './common';
 import { readingHead } from './reading';
 
 /**
- * GET /sessions: the sessions of all members as last read, or null where nobody has asked yet. POST /sessions reads them
- * (`cons` of every member, `dump` of one), at most once in `readingEveryMs` for all browsers together.
+ * GET /sessions returns the last reading of all members' sessions, or null before the first. POST /sessions reads them
+ * (`cons` on every member, `dump` on one), at most once per `readingEveryMs` across all browsers.
  */
 export const sessionsShownMax = 20_000;
-/** Paths told of one session. */
+/** The number of paths listed per session. */
 export const sessionPathsMax = 500;
 
 export const sessionRow = z.object({
   id: hexId,
-  /** `host:port` of the client as its member sees it; null where no member that answered has a connection of it. */
+  /** The client's `host:port` as its member sees it. Null if no responding member has a connection for it. */
   address: z.string().nullable(),
   host: z.string().nullable(),
   member: z.string().nullable(),
@@ -24,26 +24,26 @@ export const sessionRow = z.object({
   connectedAt: epochMs.nullable(),
   avgLatencyMs: z.number().nullable(),
   maxLatencyMs: z.number().nullable(),
-  /** At least so long ago it was last answered. */
+  /** A lower bound for the time since its last response. */
   idleMs: z.number().nullable(),
-  /** It was not answered for longer than the client of a live session waits between two pings. */
+  /** It has been idle for longer than a live client's ping interval. */
   silent: z.boolean(),
-  /** When it expires unless it is heard of; only the leader knows. */
+  /** When it expires if it stays idle. Only the leader reports this. */
   expiresAt: epochMs.nullable(),
-  /** Null where no member tells. */
+  /** Null if no member reports ephemerals. */
   ephemerals: z.int().nullable(),
-  /** Data watches, as of the last reading of watches; null where there was none. */
+  /** Data watches in the last reading of watches, or null before the first. */
   watches: z.int().nullable(),
   local: z.boolean(),
   secure: z.boolean(),
-  /** The console's own. */
+  /** This is the console's own session. */
   own: z.boolean(),
 });
 export type SessionRow = z.infer<typeof sessionRow>;
 
 export const sessionsReading = readingHead.extend({
   sessions: z.array(sessionRow),
-  /** All of them; `sessions` holds at most `sessionsShownMax`. */
+  /** `sessions` has at most `sessionsShownMax` of these. */
   total: z.int(),
   watchesAt: epochMs.nullable(),
 });
@@ -51,18 +51,18 @@ export type SessionsReading = z.infer<typeof sessionsReading>;
 export const sessionsResponse = z.object({ reading: sessionsReading.nullable() });
 export type SessionsResponse = z.infer<typeof sessionsResponse>;
 
-/** Some paths of many; those outside the cluster's chroot are counted, and cannot be opened here. */
+/** A truncated list of paths. `outside` counts those outside the cluster's chroot, which cannot be opened. */
 export const somePaths = z.object({ total: z.int(), outside: z.int(), paths: z.array(z.string()) });
 export type SomePaths = z.infer<typeof somePaths>;
 
-/** GET /sessions/:id (`0x…` or decimal): one session as last read; asks no member. */
+/** GET /sessions/:id (`0x…` or decimal): one session from the last reading. It queries no member. */
 export const sessionResponse = z.object({
   id: hexId,
-  /** Its signed decimal form, as logs of other programs name it. */
+  /** The id as a signed decimal, as it appears in other programs' logs. */
   decimal: z.string(),
   own: z.boolean(),
   head: readingHead.nullable(),
-  /** Null where it is not among the sessions read. */
+  /** Null if the session is not in the last reading. */
   session: sessionRow.nullable(),
   ephemerals: somePaths.nullable(),
   watches: somePaths.nullable(),

@@ -2,16 +2,16 @@ import { z } from 'zod';
 import { epochMs, partFault, znodePath } from './common';
 
 /**
- * What is below a znode: POST /sizes begins to add it up, GET /sizes/:id tells how far it is, DELETE ends it. It reads the
- * Stat of every znode below the path, at the cluster's shared pace.
+ * POST /sizes starts to measure a subtree, GET /sizes/:id returns the progress, and DELETE stops it. It reads the Stat
+ * of every znode below the path, within the cluster's shared rate limit.
  */
 export const sizesRequest = z.object({ path: znodePath });
 
 export const subtreeSize = z.object({
-  /** Znodes, the top one included, and the bytes of their values. */
+  /** Includes the root. `bytes` counts the values. */
   znodes: z.int(),
   bytes: z.int(),
-  /** Those created in the 24 hours before. */
+  /** Created in the last 24 hours. */
   newZnodes: z.int(),
   newBytes: z.int(),
 });
@@ -22,12 +22,12 @@ export const sizesView = z.object({
   path: z.string(),
   state: z.enum(['running', 'done', 'stopped', 'failed']),
   startedAt: epochMs,
-  /** How many there are, where members can count them. */
+  /** The total number of znodes, or null if the members cannot count them. */
   expected: z.int().nullable(),
   /** Znodes whose children the console may not read. */
   unreadable: z.int(),
   total: subtreeSize,
-  /** By the name of each child; empty until all is read. */
+  /** Keyed by child name. Empty until everything is read. */
   children: z.record(z.string(), subtreeSize),
   error: partFault.nullable(),
 });

@@ -7,8 +7,8 @@ import { leaderTerm } from './overview';
 import { problem } from './problems';
 
 /**
- * GET /timeline?range=&to= : what happened to a cluster within a range, newest first. POST /notes adds a note of an operator, PUT
- * /notes/:id corrects it, DELETE removes it, and POST /notes/:id brings it back.
+ * GET /timeline?range=&to= : a cluster's events in a time range, newest first. POST /notes adds an operator's note. On
+ * /notes/:id, PUT edits it, DELETE removes it, and POST restores it.
  */
 export const timelineQuery = metricsQuery;
 
@@ -16,15 +16,17 @@ export const note = z.object({
   id: z.int(),
   at: epochMs,
   text: z.string(),
-  /** Who wrote it, as far as the console can know. */
+  /** The author, if known. */
   name: z.string().nullable(),
   address: z.string().nullable(),
-  /** When it was last corrected; null where it never was. */
+  /** The time of the last edit, or null if there was none. */
   changedAt: epochMs.nullable(),
 });
 export type Note = z.infer<typeof note>;
 
-/** Characters that would disturb the text around them: controls but line breaks, and bidirectional overrides. */
+/**
+ * Rejects bidirectional overrides, and control characters other than line feed and tab. They would garble nearby text.
+ */
 const plain = /^(?:[^\p{Cc}\u202a-\u202e\u2066-\u2069]|[\n\t])*$/u;
 
 export const noteInput = z.strictObject({
@@ -41,9 +43,9 @@ export const noteReply = z.object({ note });
 
 const when = {
   at: epochMs,
-  /** Null for what has no length, and while it lasts. */
+  /** Null for an instantaneous or ongoing event. */
   until: epochMs.nullable(),
-  /** Whether it still lasts. */
+  /** Whether the event is ongoing. */
   lasts: z.boolean(),
 };
 
@@ -52,7 +54,7 @@ export const timelineEntry = z.discriminatedUnion('kind', [
   z.object({
     ...when,
     kind: z.literal('member'),
-    /** `setBack` is of the cluster as a whole. */
+    /** `setBack` applies to the whole cluster. */
     what: z.enum(['away', 'back', 'restarted', 'role', 'setBack']),
     member: z.string().nullable(),
     role: z.string().nullable(),
@@ -85,7 +87,7 @@ export const timelineResponse = z.object({
   from: epochMs,
   to: epochMs,
   entries: z.array(timelineEntry),
-  /** Kinds of which older entries in the range are left out. */
+  /** The kinds whose older entries were truncated. */
   cut: z.array(z.string()),
 });
 export type TimelineResponse = z.infer<typeof timelineResponse>;

@@ -2,36 +2,36 @@ import { z } from 'zod';
 import { epochMs } from './common';
 import { tokenDaysMax, tokenNameMax } from './limits';
 
-/** Tokens with which programs ask: `Authorization: Bearer …`. */
+/** API tokens, which programs send as `Authorization: Bearer …`. */
 
 export const tokenView = z.object({
   id: z.string(),
   name: z.string(),
-  /** Null for one with a name of its own, which roles call `token:…`. */
+  /** Null for a standalone token, which roles refer to as `token:…`. */
   owner: z.string().nullable(),
   isOwn: z.boolean(),
-  /** What it may do at most; null for all that its owner may. */
+  /** The token's permission limit. Null means all of its owner's permissions. */
   can: z.array(z.string()).nullable(),
   clusters: z.array(z.string()).nullable(),
   paths: z.array(z.string()).nullable(),
   made: epochMs,
-  /** Null for one that does not end. */
+  /** The expiry time, or null if it never expires. */
   ends: epochMs.nullable(),
-  /** Within a minute. */
+  /** The time of the last use, accurate to a minute. */
   used: epochMs.nullable(),
   usedFrom: z.string().nullable(),
 });
 export type TokenView = z.infer<typeof tokenView>;
 
-/** GET /api/tokens: one's own, and everybody's for who may do everything. */
+/** GET /api/tokens: the caller's tokens, or all tokens if the caller has every permission. */
 export const tokensResponse = z.object({
   tokens: z.array(tokenView),
-  /** The rights that whoever asks has somewhere: more cannot be given. */
+  /** The permissions that the caller has anywhere. A token cannot get more. */
   rights: z.array(z.string()),
-  /** Where a new token can be limited to. */
+  /** The clusters that a new token can be limited to. */
   clusters: z.array(z.string()),
   seesAll: z.boolean(),
-  /** Why whoever asks can make none. */
+  /** Why the caller cannot create tokens. */
   block: z.enum(['noLogin', 'isToken']).nullable(),
 });
 export type TokensResponse = z.infer<typeof tokensResponse>;
@@ -44,7 +44,7 @@ export const newTokenRequest = z.strictObject({
     .min(1)
     .max(tokenNameMax)
     .regex(/^[^\p{Cc}\u202a-\u202e\u2066-\u2069]+$/u),
-  /** Null for one that does not end. */
+  /** Null for a token that never expires. */
   days: z.int().min(1).max(tokenDaysMax).nullable().default(90),
   can: z.array(z.string().max(20)).min(1).max(20).nullable().default(null),
   clusters: z.array(z.string().max(60)).min(1).max(50).nullable().default(null),
@@ -53,6 +53,6 @@ export const newTokenRequest = z.strictObject({
 });
 export type NewTokenRequest = z.input<typeof newTokenRequest>;
 
-/** `text` is shown this once. */
+/** `text` is the secret. It is returned only once. */
 export const newTokenResponse = z.object({ text: z.string(), token: tokenView });
 export type NewTokenResponse = z.infer<typeof newTokenResponse>;

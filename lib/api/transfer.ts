@@ -8,15 +8,15 @@ export const exportFormats = ['backup', 'jsonl', 'csv', 'zip'] as const;
 export type ExportFormat = (typeof exportFormats)[number];
 
 /**
- * GET /export?path=&format=backup|jsonl|csv|zip: a subtree as a file, or several (`path` again for each) as one whose paths begin
- * at the nearest znode above them all. `backup` and `jsonl` can be imported again, byte for byte; docs/backups.md has both.
- * One that could not be finished ends with the reason, and its connection is cut.
+ * GET /export?path=&format=backup|jsonl|csv|zip downloads a subtree. Repeat `path` for several subtrees; the file is
+ * then rooted at their common ancestor. `backup` and `jsonl` can be imported byte for byte (docs/backups.md). A failed
+ * export ends with the reason, and its connection is aborted.
  */
 export const exportQuery = z
   .object({
     path: exportPaths,
     format: z.enum(exportFormats).default('jsonl'),
-    /** The export that was announced. It knows its paths, which may be too long for an address. */
+    /** The id of an announced export. It replaces the paths, which may be too long for a URL. */
     id: z.string().max(100).optional(),
   })
   .refine(({ path, id }) => path.length > 0 || id !== undefined, 'path is missing');
@@ -29,31 +29,31 @@ export const exportRequest = z.strictObject({ paths: exportPaths.min(1) });
 
 export const exportView = z.object({
   id: z.string(),
-  /** The one root, or the nearest znode above all of them. */
+  /** The root, or the common ancestor of several roots. */
   path: z.string(),
   at: epochMs,
   state: z.enum(['waiting', 'running', 'done', 'stopped', 'failed']),
   nodes: z.int(),
-  /** Znodes that the console may not read; nothing below them is in the file either. */
+  /** Znodes that the console may not read. Their subtrees are missing too. */
   unread: z.int(),
-  /** Of values. */
+  /** The size of the values. */
   bytes: z.int(),
-  /** Why there is no whole file. */
+  /** Why the export did not finish. */
   error: z.object({ code: z.string(), message: z.string() }).nullable(),
 });
 export type ExportView = z.infer<typeof exportView>;
 
 /**
- * A file for an import of any size. POST /uploads takes it, or its beginning, as application/octet-stream; PUT /uploads/:id?at=
- * takes what follows from the byte `at` on, so that it passes proxies and goes on after a lost connection. Then the import is
- * asked for with `upload`. DELETE /uploads/:id drops it at once; it goes by itself an hour after it was last used.
+ * Uploads an import file of any size. POST /uploads takes the file or its first chunk as application/octet-stream. PUT
+ * /uploads/:id?at= appends from offset `at`, so that uploads pass proxies and can resume. An import then refers to the
+ * id in `upload`. DELETE /uploads/:id removes the file; otherwise it expires an hour after its last use.
  */
 export const uploadQuery = z.object({ at: z.coerce.number().int().nonnegative().default(0) });
 export const uploadView = z.object({
   id: z.string(),
   /** Received so far. */
   bytes: z.int(),
-  /** The znode that a backup was made of; null for other files. */
+  /** The root znode of a backup. Null for other files. */
   root: z.string().nullable(),
 });
 export type UploadView = z.infer<typeof uploadView>;

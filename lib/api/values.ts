@@ -1,9 +1,6 @@
 import { z } from 'zod';
 
-/**
- * POST /zstd unpacks Zstandard for a page: the decoder is WebAssembly, which the page's security policy does not allow.
- * Nothing is read or changed.
- */
+/** POST /zstd decompresses a value for a page, because the page's security policy forbids the WebAssembly decoder. */
 const base64 = z.base64().max(8 * 1_048_576);
 
 export const zstdRequest = z.object({ data: base64 });

@@ -3,10 +3,10 @@ import { hexId, znodePath } from './common';
 import { readingHead } from './reading';
 
 /**
- * Who watches what, as far as ZooKeeper tells: data watches (getData, exists), not those on lists of children.
+ * Data watches (getData, exists). ZooKeeper does not report child watches.
  *
- * GET /watches?q= counts them (`wchs`, cheap and shared) and shows the last full reading, or null where nobody has asked.
- * POST /watches reads them all (`wchp` of every member), at most once in `readingEveryMs` for all browsers together.
+ * GET /watches?q= counts them (`wchs`, cheap and shared) and returns the last full reading, or null before the first.
+ * POST /watches reads them all (`wchp` on every member), at most once per `readingEveryMs` across all browsers.
  */
 export const watchRowsMax = 2_000;
 
@@ -14,7 +14,7 @@ export const watchesQuery = z.object({ q: z.string().max(1_000).default('') });
 
 export const watchCounts = readingHead.extend({
   sessions: z.int(),
-  /** Added up over members: a path watched on two of them counts twice. */
+  /** The sum over all members, so a path that is watched on two counts twice. */
   paths: z.int(),
   watches: z.int(),
 });
@@ -29,7 +29,7 @@ export const watchesReading = readingHead.extend({
   /** The most watched first, at most `watchRowsMax` of `pathsMatching`. */
   byPath: z.array(z.object({ path: z.string(), watchers: z.int() })),
   pathsMatching: z.int(),
-  /** Those that watch most first, at most `watchRowsMax` of `sessionsMatching`. */
+  /** The sessions with the most watches first, at most `watchRowsMax` of `sessionsMatching`. */
   bySession: z.array(
     z.object({ id: hexId, address: z.string().nullable(), member: z.string().nullable(), watches: z.int() }),
   ),

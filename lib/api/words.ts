@@ -1,6 +1,6 @@
 /**
- * What a word costs. `expensive` ones cost more with more sessions or watches: never polled, once per 10 s and cluster.
- * `mutating` ones change the server.
+ * The cost of `expensive` commands grows with sessions or watches. They are never polled, and run at most once per 10 s
+ * per cluster. `mutating` commands change the server.
  */
 export type WordCost = 'plain' | 'expensive' | 'mutating';
 
@@ -36,14 +36,14 @@ const words = {
 export type FourLetterWord = keyof typeof words;
 export const fourLetterWords = Object.keys(words) as FourLetterWord[];
 
-/** What the console runs: `stmk` needs an argument. */
+/** Excludes `stmk`, which needs an argument. */
 export const offeredWords: readonly FourLetterWord[] = fourLetterWords.filter((word) => word !== 'stmk');
 
 export const costOf = (word: FourLetterWord): WordCost => words[word].cost;
 /** Whether only ClickHouse Keeper has the word. */
 export const isKeeperWord = (word: FourLetterWord): boolean => words[word].product === 'keeper';
 
-/** Whether ClickHouse Keeper, or Apache's and the bundled server, have the word. */
+/** Whether the server supports the word: ClickHouse Keeper if `isKeeper`, otherwise Apache's or the bundled one. */
 export function isWordOf(isKeeper: boolean, word: FourLetterWord): boolean {
   const { product } = words[word];
   return product === 'any' || (product === 'keeper') === isKeeper;

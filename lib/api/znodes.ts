@@ -4,14 +4,13 @@ import { aclEntry, base64, epochMs, partFault, provenance, statView, version, zn
 import { childrenPageMax, statsPageMax, ttlMsMax } from './limits';
 import { protobufHint } from './protobuf';
 
-/** The tree: reading nodes and their children, and changing them. */
-
-/** Values above this load only when asked for (`full=1`). */
+/** Larger values are only loaded with `full=1`. */
 export const valueBytesEager = 262_144;
 
 /**
- * Answers as of this moment, in ms, from the history that a recorder keeps. Where it does not reach, the answer is MOMENT_UNKNOWN with
- * `details.oldest` or `details.certainty`. The `at` of its `provenance` is the moment, the `member` is empty, and it has a `certainty`.
+ * Reads the state at this time (epoch ms) from the recorded history. A time outside the history fails with
+ * MOMENT_UNKNOWN, and `details.oldest` or `details.certainty`. In the response, `provenance.at` is this time,
+ * `provenance.member` is empty, and `certainty` is set.
  */
 const moment = epochMs.positive();
 const momentInQuery = z.coerce.number().pipe(moment).optional();
@@ -21,34 +20,34 @@ export const nodeQuery = z.object({
   path: znodePath,
   full: z.enum(['0', '1']).default('0'),
   sync: z.enum(['0', '1']).default('0'),
-  /** Also a value that is masked; the audit notes it. */
+  /** Returns a masked value too. The audit log records this. */
   reveal: z.enum(['0', '1']).default('0'),
   at: momentInQuery,
 });
 export const nodeResponse = z.object({
   path: z.string(),
   stat: statView,
-  /** Null data and empty data are different things in ZooKeeper. Null also where `dataOmitted` says why. */
+  /** ZooKeeper distinguishes null data from empty data. This is also null if `dataOmitted` is set. */
   data: base64.nullable(),
   dataOmitted: z.enum(['tooLarge', 'noAuth', 'masked']).nullable(),
   acl: z.array(aclEntry).nullable(),
   /** Why the ACL is null. */
   aclFault: partFault.nullable(),
-  /** One of the members' own, such as /zookeeper: they let nobody delete it. */
+  /** A system znode such as /zookeeper, which cannot be deleted. */
   system: z.boolean(),
-  /** The message that values here are, where somebody said so. */
+  /** The protobuf message type that is assigned to this path. */
   protobuf: protobufHint.nullable(),
   provenance,
   certainty: certainty.optional(),
 });
 export type NodeResponse = z.infer<typeof nodeResponse>;
 
-/** A znode of which somebody sees only that it leads to what their roles grant. It comes too where there is none. */
+/** The response for a path that is only visible as an ancestor of permitted paths, whether or not the znode exists. */
 export const wayResponse = z.object({ path: z.string(), isWay: z.literal(true) });
 export type WayResponse = z.infer<typeof wayResponse>;
 export const nodeOrWay = nodeResponse.or(wayResponse);
 
-/** GET /children?path=&offset=&limit=&filter=&at= : names sorted (sequence suffixes numerically by their text), a page of them. */
+/** GET /children?path=&offset=&limit=&filter=&at= : one page of sorted names. Sequence suffixes sort numerically. */
 export const childrenQuery = z.object({
   path: znodePath,
   offset: z.coerce.number().int().min(0).default(0),
@@ -58,9 +57,9 @@ export const childrenQuery = z.object({
 });
 export const childrenResponse = z.object({
   path: z.string(),
-  /** Null where `isWay`. */
+  /** Null if `isWay` is true. */
   stat: statView.nullable(),
-  /** Only the way to what roles grant: of the znode itself nothing is shown, and of its children those that lead on. */
+  /** The znode is only an ancestor of permitted paths. It is hidden, and only children that lead to them are listed. */
   isWay: z.boolean(),
   /** All children that are shown, before the filter. */
   total: z.int(),
@@ -73,7 +72,7 @@ export const childrenResponse = z.object({
 });
 export type ChildrenResponse = z.infer<typeof childrenResponse>;
 
-/** POST /stats {path, names, at}: what rows on screen show; reads nothing else. */
+/** POST /stats {path, names, at}: reads only the Stats of the rows on screen. */
 export const statsRequest = z.object({
   path: znodePath,
   names: z.array(z.string()).max(statsPageMax),
@@ -81,10 +80,10 @@ export const statsRequest = z.object({
 });
 export const childSummary = z.object({
   name: z.string(),
-  /** Null also of a znode that only leads on; then there is no fault. */
+  /** For a znode that is only an ancestor of permitted paths, both `stat` and `fault` are null. */
   stat: statView.nullable(),
   fault: partFault.nullable(),
-  /** One of the members' own, such as /zookeeper: they let nobody delete it. */
+  /** A system znode such as /zookeeper, which cannot be deleted. */
   system: z.boolean(),
   certainty: certainty.optional(),
 });
@@ -103,22 +102,22 @@ export const createModes = [
 ] as const;
 export type CreateMode = (typeof createModes)[number];
 
-/** POST /node. Ephemerals belong to the console's session and go with it; the screen says so. */
+/** POST /node. Ephemerals belong to the console's session, and are deleted when it ends. */
 export const createNodeRequest = z.object({
   path: znodePath,
   data: base64.nullable(),
   mode: z.enum(createModes),
   ttlMs: z.int().min(1).max(ttlMsMax).nullable().default(null),
-  /** Null: world:anyone:cdrwa. */
+  /** Null means world:anyone:cdrwa. */
   acl: z.array(aclEntry).min(1).nullable(),
-  /** Creates the parents that are missing too: persistent, without data, with the same ACL, in one transaction. */
+  /** Also creates missing parents in the same transaction. They are persistent, without data, and have the same ACL. */
   parents: z.boolean().default(false),
 });
 export type CreateNodeRequest = z.input<typeof createNodeRequest>;
 export const createNodeResponse = z.object({ path: z.string(), stat: statView.nullable(), provenance });
 export type CreateNodeResponse = z.infer<typeof createNodeResponse>;
 
-/** GET /missing-parents?path= , the path of the znode to be created: what would be made above it, the topmost first. */
+/** GET /missing-parents?path= : the ancestors that creating this path would also create, from the top down. */
 export const missingParentsQuery = z.object({ path: znodePath });
 export const missingParentsResponse = z.object({ missing: z.array(z.string()) });
 export type MissingParentsResponse = z.infer<typeof missingParentsResponse>;
@@ -126,7 +125,7 @@ export type MissingParentsResponse = z.infer<typeof missingParentsResponse>;
 /** GET /create-modes?path= , the path of the parent. */
 export const createModesQuery = z.object({ path: znodePath });
 
-/** Which modes the member supports there, with the line that would enable the others. */
+/** The modes that the member supports there, with the configuration line that would enable the others. */
 export const createModesResponse = z.object({
   modes: z.array(
     z.object({ mode: z.enum(createModes), supported: z.boolean(), enableWith: z.string().nullable() }),
@@ -134,7 +133,7 @@ export const createModesResponse = z.object({
 });
 export type CreateModesResponse = z.infer<typeof createModesResponse>;
 
-/** What the console saw after an answer was lost, by which it tells whether the change was made. */
+/** The evidence from which the console decides whether a write with a lost response was applied. */
 const lostReason = z.enum([
   'created',
   'saved',
@@ -155,26 +154,26 @@ const lostReason = z.enum([
 export type LostReason = z.infer<typeof lostReason>;
 
 /**
- * Details of OUTCOME_UNKNOWN, as `details.check`: what the console found when it looked again after the answer to a
- * write was lost. `unclear`: the node changed in a way that is neither; `unreachable`: it could not look.
+ * `details.check` of OUTCOME_UNKNOWN: the result of rereading the znode after a write's response was lost.
+ * `unclear`: the znode's state proves neither outcome. `unreachable`: the console could not read it.
  */
 export const outcomeCheck = z.object({
   found: z.enum(['applied', 'notApplied', 'unclear', 'unreachable']),
   why: lostReason,
   message: z.string(),
-  /** The node it is about, where known: a sequential create that happened has a name of its own. */
+  /** The affected znode, if known. For a sequential create, this is the generated path. */
   path: z.string().nullable(),
   stat: statView.nullable(),
 });
 export type OutcomeCheck = z.infer<typeof outcomeCheck>;
 
-/** PUT /data. `version` is the one the editor started from; -1 (blind) is refused. */
+/** PUT /data. `version` is the one that the editor loaded. -1 (any version) is rejected. */
 export const setDataRequest = z.object({ path: znodePath, data: base64.nullable(), version: version.min(0) });
 export type SetDataRequest = z.infer<typeof setDataRequest>;
 export const setDataResponse = z.object({ path: z.string(), stat: statView, provenance });
 export type SetDataResponse = z.infer<typeof setDataResponse>;
 
-/** Details of VERSION_CONFLICT: what stands there now, so that base, yours and theirs can be shown. */
+/** The details of VERSION_CONFLICT: the znode's current state, for a three-way diff. */
 export const conflictDetails = z.object({
   path: z.string(),
   expectedVersion: z.int(),
@@ -184,7 +183,7 @@ export const conflictDetails = z.object({
 });
 export type ConflictDetails = z.infer<typeof conflictDetails>;
 
-/** PUT /acl. `allowLockout` is the answer to a LOCKOUT error: the change would leave this console without ADMIN or READ. */
+/** PUT /acl. `allowLockout` overrides a LOCKOUT error, which means that the console would lose ADMIN or READ. */
 export const setAclRequest = z.object({
   path: znodePath,
   acl: z.array(aclEntry).min(1).max(1000),
@@ -200,7 +199,7 @@ export const setAclResponse = z.object({
 });
 export type SetAclResponse = z.infer<typeof setAclResponse>;
 
-/** POST /digest {user, password}: the id that the digest scheme stores. Computed, never logged, never kept. */
+/** POST /digest {user, password}: computes the id for the digest scheme. Nothing is logged or stored. */
 export const digestRequest = z.object({
   user: z.string().min(1).max(1000),
   password: z.string().max(10_000),

@@ -1,6 +1,6 @@
 /**
- * Invariants of our own code. Bad input is never asserted on: it becomes a typed error (JuteError, KeeperError, a
- * configuration fault). A failed assertion means the program is wrong, and ends the process.
+ * For invariants of our own code only. Bad input becomes a typed error instead (JuteError, KeeperError, a configuration
+ * error). A failed assertion means a bug, and ends the process.
  */
 
 export class AssertionFailure extends Error {

@@ -1,6 +1,6 @@
 /**
- * When backups are made, in words that people write (`every 6 hours`, `daily at 02:30`, `weekly on sunday at 03:00`) or as a
- * cron line of five fields. Pure: which moments these are is for the calendar to say.
+ * Parses backup schedules: `every 6 hours`, `daily at 02:30`, `weekly on sunday at 03:00`, or a five-field cron line.
+ * lib/config/backup-calendar.ts computes the actual times.
  */
 
 export const weekdays = [
@@ -14,7 +14,7 @@ export const weekdays = [
 ] as const;
 export type Weekday = (typeof weekdays)[number];
 
-/** Hours after which the same clock times come again each day. */
+/** Intervals that divide a day evenly. */
 export const hourSteps = [1, 2, 3, 4, 6, 8, 12] as const;
 export type HourStep = (typeof hourSteps)[number];
 
@@ -29,7 +29,7 @@ const examples =
   'such as "every 6 hours", "daily at 02:30", "weekly on sunday at 03:00" or a cron line "30 2 * * 1-5"';
 const cronFields = 5;
 
-/** `HH:MM`, or null where it is no time of the day. */
+/** Returns `HH:MM`, or null for an invalid time of day. */
 function clockTime(text: string | undefined): string | null {
   if (text === undefined) return '00:00';
   const [, hours = '', minutes = ''] = /^(\d{1,2}):(\d{2})$/.exec(text) ?? [];
@@ -37,16 +37,16 @@ function clockTime(text: string | undefined): string | null {
   return `${hours.padStart(2, '0')}:${minutes}`;
 }
 
-const notATime = (text: string): string => `${text} is no time of the day; write it as 02:30`;
+const notATime = (text: string): string => `${text} is not a valid time of day; write it as 02:30`;
 
 function everyHours(text: string): BackupTimes | string {
   const every = hourSteps.find((step) => String(step) === text);
   if (every !== undefined) return { kind: 'hours', every };
   if (text === '24') return { kind: 'daily', at: '00:00' };
-  return `every ${text} hours does not divide a day; take ${hourSteps.join(', ')} or 24 hours`;
+  return `every ${text} hours does not divide a day; use ${hourSteps.join(', ')} or 24 hours`;
 }
 
-/** What the text means, or a sentence about what is wrong with it. */
+/** Returns the schedule, or an error message. */
 export function parseBackupTimes(text: string): BackupTimes | string {
   const words = text.trim().toLowerCase().replace(/\s+/g, ' ');
   if (words === 'hourly' || words === 'every hour') return { kind: 'hours', every: 1 };
@@ -63,15 +63,15 @@ export function parseBackupTimes(text: string): BackupTimes | string {
   if (weekly !== null) {
     const named = weekly[1] ?? weekly[2] ?? 'sunday';
     const day = weekdays.find((one) => one === named || one.slice(0, 3) === named);
-    if (day === undefined) return `${named} is no day of the week`;
+    if (day === undefined) return `${named} is not a day of the week`;
     const at = clockTime(weekly[3]);
     return at === null ? notATime(weekly[3]!) : { kind: 'weekly', day, at };
   }
   if (words.split(' ').length === cronFields) return { kind: 'cron', line: words };
-  return `must say when, ${examples}`;
+  return `must be a schedule, ${examples}`;
 }
 
-/** The same in its usual words, which `parseBackupTimes` reads again. */
+/** Returns the canonical text, which `parseBackupTimes` accepts. */
 export function backupTimesText(times: BackupTimes): string {
   switch (times.kind) {
     case 'hours':

@@ -1,2 +1,2 @@
-/** A value whose type cannot be mixed up with its carrier's: `Brand<bigint, 'Zxid'>`. */
+/** A nominal type that cannot be confused with its underlying type: `Brand<bigint, 'Zxid'>`. */
 export type Brand<Carrier, Name extends string> = Carrier & { readonly __brand: Name };

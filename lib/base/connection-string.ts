@@ -1,8 +1,8 @@
 import { copiedConnection } from './copied-connection';
 
 /**
- * A ZooKeeper connection string: `host:port,host:port/chroot`. IPv6 addresses stand in brackets. The port may be left
- * out and is 2181 then, as in Apache's clients. Other programs' forms are read too (`copied-connection.ts`).
+ * A ZooKeeper connection string: `host:port,host:port/chroot`. IPv6 addresses are in brackets. The port defaults to
+ * 2181, as in Apache's clients. Other programs' formats are accepted too (`copied-connection.ts`).
  */
 
 export interface Member {
@@ -12,14 +12,14 @@ export interface Member {
 
 export interface ConnectionString {
   readonly members: readonly Member[];
-  /** Empty, or an absolute path without a trailing slash that every path of the session is below. */
+  /** Empty, or an absolute path without a trailing slash. */
   readonly chroot: string;
 }
 
 export const membersMax = 100;
 const defaultPort = 2181;
 const memberPattern = /^(?:\[([0-9A-Fa-f:.%]+)\]|([A-Za-z0-9._][A-Za-z0-9._-]*))(?::(\d{1,5}))?$/;
-/** As `server.1` of zoo.cfg has it. */
+/** Matches the value of a `server.N` line in zoo.cfg. */
 const quorumPorts = /^([A-Za-z0-9._-]+):\d+:\d+(?::\w+)?$/;
 
 /** The member's name everywhere: `host:port`, with brackets around an IPv6 address. */
@@ -36,7 +36,7 @@ function faultOf(text: string): string {
   return `"${text}" is not host:port`;
 }
 
-/** One member, or a sentence saying what is wrong with its text. */
+/** Returns the member, or an error message. */
 export function parseMember(text: string): Member | string {
   const match = memberPattern.exec(text);
   if (match === null) return faultOf(text);
@@ -51,16 +51,16 @@ function chrootFault(chroot: string): string | null {
   return null;
 }
 
-/** A blank alone separates members only where they have ports. */
+/** White space alone is a separator only if the next member has a port. */
 const separator = /\s{0,99}[,;]\s{0,99}|\s{1,99}(?=[^\s,;]+:\d)/;
 
-/** A member's address behind the comma of a chroot; a name of a znode may have a comma too, but hardly a port. */
+/** Matches the separator before the next member after a chroot. A znode name may have a comma, but rarely a port. */
 const nextMember =
   /(?:[,;]\s{0,99}|\s{1,99})(?=(?:\[[0-9A-Fa-f:.%]+\]|[A-Za-z0-9._-]+):\d{1,5}(?:[/,;\s]|$))/;
 
 /**
- * `a:2181/app,b:2181/app` as `a:2181,b:2181/app`: many tools want the chroot behind each member, ZooKeeper's clients behind the
- * last one. A sentence where the chroots differ.
+ * Converts `a:2181/app,b:2181/app` to `a:2181,b:2181/app`. Many tools expect the chroot after each member, but
+ * ZooKeeper's clients only after the last. Returns an error message if the chroots differ.
  */
 function withOneChroot(text: string): { readonly text: string } | string {
   const parts = text.split(nextMember);
@@ -73,10 +73,10 @@ function withOneChroot(text: string): { readonly text: string } | string {
   const [first = ''] = chroots;
   if (chroots.every((chroot) => chroot === first)) return { text: hosts.join(',') + first };
   const right = hosts.join(',') + chroots.find((chroot) => chroot !== '')!;
-  return `the chroot belongs once, at the end: ${right}`;
+  return `the chroot must appear only once, at the end: ${right}`;
 }
 
-/** Parses the whole text, or says in a sentence what is wrong with it. The sentence never has a password. */
+/** Returns the connection, or an error message that never contains a password. */
 export function parseConnectionString(text: string): ConnectionString | string {
   const { text: plain, fault } = copiedConnection(text);
   const connection = parsePlain(plain);
@@ -109,7 +109,7 @@ function parsePlain(text: string): ConnectionString | string {
   return { members, chroot };
 }
 
-/** The text that parses back to the same members and chroot. */
+/** The inverse of `parseConnectionString`. */
 export function formatConnectionString(connection: ConnectionString): string {
   return connection.members.map(memberName).join(',') + connection.chroot;
 }

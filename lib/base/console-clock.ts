@@ -1,14 +1,14 @@
 /**
- * The console's clock as the browser knows it, from the Date of its answers: what the console tells was when it says by
- * its own clock, and a browser whose clock is wrong must not make ages of it that nobody has.
+ * Estimates the console's clock from the Date header of its responses. Timestamps come from that clock, so a browser
+ * with a wrong clock would otherwise show wrong ages.
  */
 
-/** A Date header is cut to the second, and an answer is under way for a moment: less than this is no difference. */
+/** Smaller offsets are ignored, because the Date header has whole seconds and the response takes time to arrive. */
 const toleratedMs = 3_000;
 const halfSecondMs = 500;
 let offsetMs = 0;
 
-/** Takes the Date header of an answer that came `now`, by this clock; one that is missing or no date changes nothing. */
+/** Updates the offset from a response that arrived at `now` (browser time). Ignores a missing or invalid header. */
 export function noteConsoleTime(header: string | null, now: number): void {
   const at = Date.parse(header ?? '');
   if (Number.isNaN(at)) return;
@@ -16,7 +16,7 @@ export function noteConsoleTime(header: string | null, now: number): void {
   offsetMs = Math.abs(difference) < toleratedMs ? 0 : difference;
 }
 
-/** What this clock calls `now`, by the console's; epoch milliseconds. */
+/** Converts browser time to console time, in epoch milliseconds. */
 export function consoleTime(now: number): number {
   return now + offsetMs;
 }

@@ -1,44 +1,44 @@
 /**
- * Connection strings as people copy them from other programs, in ZooKeeper's own form `host:port,host:port/chroot`:
+ * Converts connection strings copied from other programs to ZooKeeper's `host:port,host:port/chroot`:
  *
  *   zk://a:2181,b:2181/mesos                      Mesos; also with `user:password@`
  *   zookeeper://a:2181?backup=b:2181,c:2181       Dubbo
  *   zk:a:2181,b:2181/pulsar                       Pulsar
  *   zk+hierarchical://a:2181;b:2181/ledgers       BookKeeper
- *   a,b,c:2181:/hbase                             HBase, whose port is for all of them
+ *   a,b,c:2181:/hbase                             HBase; the port applies to all hosts
  *   zookeeper.connect=a:2181/kafka                a line of a settings file, also with a colon
- *   zkCli.sh -server a:2181                       an option of a command
+ *   zkCli.sh -server a:2181                       a command-line option
  *   ["a:2181", "b:2181"]                          a list in JSON, Python or YAML
  */
 
 export interface CopiedConnection {
   /** In ZooKeeper's form, and without a password. */
   readonly text: string;
-  /** Why it cannot be taken as it is, such as a password; a sentence without its end. */
+  /** Why the input cannot be used as it is, for example because of a password. The message has no final period. */
   readonly fault: string | null;
 }
 
-/** `zk1: 2181` is a host with its port. */
+/** Must not match `zk1: 2181`, which is a host and its port. */
 const setting = /^(?:export\s+)?[\w.-]+(?:\s*=\s*|:\s+(?!\d+(?:[\s,;/]|$)))/;
 const option = /^(?:[^\s:,;]+\s+)?--?[a-z][\w-]*(?:\s*=\s*|\s+)/i;
 const quoted = /^(?:(["'])(.*)\1|[“‘](.*)[”’])$/s;
 const list = /^\[(\s*["'].*)\]$/s;
 const listItem = /^\s*-\s+/gm;
-/** Typed with a Chinese keyboard. */
+/** Full-width punctuation from Chinese keyboards. */
 const wide: Readonly<Record<string, string>> = { '：': ':', '，': ',', '、': ',', '；': ';' };
-/** `zookeeper:2181` is a host. */
+/** Must not match `zookeeper:2181`, which is a host and its port. */
 const scheme =
   /^(?:metadata-store:)?(?:zk|zookeeper|tcp)(?:\+[a-z]+)?:(?:\/\/|(?=(?:\[[^\]]+\]|[^:,;/\s]+):\d))/i;
 const otherScheme = /^(?:jdbc:[\w+]+:(?:\/\/)?|[a-z][\w+.-]*:\/\/)/i;
-/** Members, and then a chroot, which may have an @ in its names. */
+/** Members followed by a chroot, which may contain an @. */
 const membersAndChroot =
   /^(?:\[[^\]]+\]|[\w.-]+)(?::\d{1,5})?(?:[\s,;]+(?:\[[^\]]+\]|[\w.-]+)(?::\d{1,5})?)*:?\//;
-/** Some write it in front of each member. */
+/** Some users repeat the scheme before each member. */
 const repeatedScheme = /([,;\s])(?:zk|zookeeper|tcp):\/\//gi;
 const clusterKey = /^([^/[]+):(\d{1,5}):(?=\/|$)/;
 const passwordSetting = /^(?:user(?:name)?|password)$/i;
 
-/** What stands before the members: `user:password@`. */
+/** Returns the `user:password@` prefix, or an empty string. */
 function credentialOf(text: string): string {
   const end = text.lastIndexOf('@');
   const before = text.slice(0, Math.max(0, end));
@@ -69,7 +69,7 @@ function unescaped(text: string): string {
   }
 }
 
-/** Dubbo's further members come as a setting behind the first; a chroot may have a question mark. */
+/** Splits off the query, in which Dubbo lists its other members. A chroot may also contain a question mark. */
 function addressOf(text: string, hasScheme: boolean): Address {
   const mark = text.search(/\?[\w.-]+=/);
   const slash = text.indexOf('/');
@@ -79,7 +79,7 @@ function addressOf(text: string, hasScheme: boolean): Address {
   const all = [members, ...settings.flatMap(({ name, value }) => (name === 'backup' ? [value] : []))].join(
     ',',
   );
-  // The name of Dubbo's own service is no znode.
+  // Dubbo's registry service name is not a znode.
   return { text: all + (path.endsWith('.RegistryService') ? '' : path), settings };
 }
 
@@ -91,7 +91,7 @@ const withPortOfAll = (text: string): string =>
       .join(','),
   );
 
-/** The value of a line that was copied as a whole, without marks of its file. */
+/** Extracts the value from a copied line, without its key, quotes or list syntax. */
 function valueIn(given: string): string {
   const line = given.replace(/[\u200b-\u200d\u2060\ufeff]/g, '').trim();
   const value = line.replace(option, '').replace(setting, '').replace(quoted, '$2$3').trim();
@@ -112,11 +112,11 @@ export function copiedConnection(given: string): CopiedConnection {
   const plain = withPortOfAll(text);
   if (isSecret) return { text: plain, fault: 'set the user and password as credentials, not here' };
   if (other === '') return { text: plain, fault: null };
-  // What follows the members is a database or a page.
-  return { text: plain.replace(/[/?].*$/s, ''), fault: `${other} is no address of ZooKeeper` };
+  // The rest is a database name or a page, not a chroot.
+  return { text: plain.replace(/[/?].*$/s, ''), fault: `${other} is not a ZooKeeper address` };
 }
 
-/** The text as messages may show it. */
+/** Returns a text that is safe to show in messages. */
 export function withoutPassword(given: string): string {
   const { text, fault } = copiedConnection(given);
   return fault === null ? given : text;

@@ -1,20 +1,20 @@
 import { formula } from './csv';
 
-/** Texts that spreadsheets write anew when they open a table, and the apostrophe that keeps them. */
+/** Spreadsheets reformat some texts when they open a CSV file. A leading apostrophe prevents that. */
 
-/** More digits than a spreadsheet shows, or zeros in front, which it drops. */
+/** Too many digits for a spreadsheet, or leading zeros, which it drops. */
 const longNumber = /^(0\d+|\d{12,})$/;
-/** Decimals, dates, times, fractions and amounts: what they become depends on the computer's language. */
+/** Decimals, dates, times, fractions and amounts. Their conversion depends on the locale. */
 const figures = /^(?=.*\d)(?=.*\D)[\d\s.,:/\-%$€£¥()年月日时時分秒년월일시분초]+([ap]m?)?$/i;
 const address = /^\d+(\.\d+){3}$/;
 const exponent = /^\d+([.,]\d+)?e[+-]?\d+$/i;
 const truth =
   /^(true|false|wahr|falsch|vrai|faux|verdadero|verdadeiro|vero|falso|waar|onwaar|prawda|fałsz|pravda|nepravda|igaz|hamis|sant|falskt|sand|falsk|tosi|epätosi|doğru|yanlış|истина|ложь)$/i;
 
-/** Of spreadsheets, whose names of months become dates. */
+/** The languages whose month names spreadsheets convert to dates. */
 const languages = 'en de fr es it pt nl pl cs sk hu ro sv da nb fi tr ru uk el bg hr sl et lv lt'.split(' ');
 
-/** A number with the name of a month. A word that only begins like one gets an apostrophe that it does not need. */
+/** Matches a number with a month name. Words that only start like a month also match, which is harmless. */
 function monthForm(): RegExp {
   const days = Array.from({ length: 12 }, (_, month) => new Date(Date.UTC(2024, month, 15)));
   const names = languages.flatMap((language) =>
@@ -30,7 +30,7 @@ function monthForm(): RegExp {
 }
 let month: RegExp | null = null;
 
-/** Whether a spreadsheet writes another text than it read. */
+/** Whether a spreadsheet would change the text. */
 function isRewritten(text: string): boolean {
   if (text.length > 40 && !formula.test(text)) return longNumber.test(text);
   if ([formula, longNumber, exponent, truth].some((form) => form.test(text))) return true;
@@ -38,12 +38,12 @@ function isRewritten(text: string): boolean {
   return (figures.test(text) && !address.test(text)) || (month ??= monthForm()).test(text);
 }
 
-/** A text for a cell that keeps it: an apostrophe is put in front of what a spreadsheet would rewrite. */
+/** Prefixes an apostrophe if a spreadsheet would change the text. */
 export function keptCell(text: string): string {
   return isRewritten(text.replace(/^'+/, '')) ? `'${text}` : text;
 }
 
-/** What `keptCell` was given. */
+/** The inverse of `protectCell`. */
 export function keptText(cell: string): string {
   return cell.startsWith("'") && isRewritten(cell.replace(/^'+/, '')) ? cell.slice(1) : cell;
 }

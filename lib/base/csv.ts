@@ -1,14 +1,14 @@
-/** CSV (RFC 4180) as spreadsheets open it. Znodes' names and values are whatever somebody wrote. */
+/** CSV (RFC 4180) for spreadsheets. Znode names and values are untrusted input. */
 
-/** First in a file: without it Excel reads UTF-8 as the system's old encoding. */
+/** The byte order mark. Without it, Excel reads UTF-8 in the system's legacy encoding. */
 export const csvMark = '\ufeff';
 
-/** One line. A cell that a spreadsheet would run as a formula is given an apostrophe in front, which it shows as text. */
+/** Formats one line. A cell that looks like a formula gets a leading apostrophe, so that it is shown as text. */
 export function csvLine(cells: readonly (string | number)[]): string {
   return `${cells.map(csvCell).join(',')}\r\n`;
 }
 
-/** What a spreadsheet runs as a formula. */
+/** Matches cells that a spreadsheet would run as a formula. */
 export const formula = /^\s*[=+\-@\uff1d\uff0b\uff0d\uff20]|^[\t\r\n]/;
 
 function csvCell(cell: string | number): string {
@@ -19,11 +19,11 @@ function csvCell(cell: string | number): string {
 
 export interface CsvRecord {
   readonly cells: readonly string[];
-  /** Of its first character, from 1. */
+  /** The line on which the record starts, from 1. */
   readonly line: number;
 }
 
-/** A quote that is not closed, or that closes before the end of its cell: nobody knows where the cell ends. */
+/** A quote is not closed, or closes before the end of its cell. */
 export class CsvQuoteError extends Error {
   override readonly name = 'CsvQuoteError';
 
@@ -35,7 +35,7 @@ export class CsvQuoteError extends Error {
   }
 }
 
-/** Behind which quote a cell in quotes ends. */
+/** Returns the index of the quote that closes the cell. */
 function closingQuote(text: string, from: number, line: number): number {
   for (let at = from; ; at += 2) {
     at = text.indexOf('"', at);
@@ -44,7 +44,7 @@ function closingQuote(text: string, from: number, line: number): number {
   }
 }
 
-/** Records with any line ends. A quote counts only as the first character of a cell, also behind blanks. */
+/** Parses records with any line endings. A quote is only special at the start of a cell, after optional spaces. */
 export function* csvRecords(text: string, separator: string): Generator<CsvRecord> {
   const plainEnd = new RegExp(`[\r\n${separator}]`, 'g');
   const opening = / *"/y;

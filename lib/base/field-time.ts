@@ -1,12 +1,12 @@
 import { clockOf, zoneOffsetMs, type Zone } from './format';
 
-/** A field for date and time knows no zone: its text is read in the one that the console shows. Pure. */
+/** Formats a time for a date-time input. The input has no time zone, so its text is in the console's display zone. */
 
 export function fieldText(at: number, zone: Zone): string {
   return clockOf(zone)(at).replace(' ', 'T');
 }
 
-/** Null of what is no time. Of an hour that a clock skips or has twice, a time nearby. */
+/** Returns null for invalid text. For an hour that is skipped or repeated by daylight saving, returns a nearby time. */
 export function fieldTime(text: string, zone: Zone): number | null {
   const asUtc = Date.parse(`${text}Z`);
   if (Number.isNaN(asUtc)) return null;

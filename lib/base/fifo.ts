@@ -1,8 +1,8 @@
-/** A queue that shifts without moving what it holds, for hot paths; also reads from its head on. */
+/** A queue for hot paths, with constant-time `shift` and indexed reads. */
 export class Fifo<Item> {
   private items: (Item | undefined)[] = [];
   private head = 0;
-  /** The array keeps its length: setting it would free and allocate whenever the queue runs empty. */
+  /** Separate from the array's length, because resetting that would reallocate whenever the queue empties. */
   private tail = 0;
 
   get size(): number {
@@ -36,7 +36,6 @@ export class Fifo<Item> {
     return item;
   }
 
-  /** Takes the newest one back. */
   pop(): Item | undefined {
     const { last } = this;
     if (this.size > 0) this.items[--this.tail] = undefined;

@@ -1,6 +1,6 @@
 /**
- * Numbers as people read them. Pure: the locale is an argument, and nothing here knows the time.
- * Binary prefixes for bytes (KiB = 1024), because that is what ZooKeeper's limits count in.
+ * Formats numbers and times for display. The functions are pure: the locale and the time are arguments. Bytes use
+ * binary prefixes (KiB = 1024), like ZooKeeper's limits.
  */
 
 const binaryUnits = ['B', 'KiB', 'MiB', 'GiB', 'TiB'] as const;
@@ -17,7 +17,7 @@ export function formatBytes(bytes: number, locale: string): string {
   return `${formatNumber(value, locale, digits)} ${binaryUnits[unit]}`;
 }
 
-/** They cost much to make. */
+/** Cached, because formatters are expensive to create. */
 const numberFormats = new Map<string, Intl.NumberFormat>();
 
 /** Grouped digits, at most `digits` decimals. */
@@ -31,7 +31,7 @@ export function formatNumber(value: number | bigint, locale: string, digits = 0)
   return format.format(value);
 }
 
-/** Digits that suit the size: 0.42, 4.2, 42, 4,200. */
+/** Chooses the number of decimals by magnitude: 0.42, 4.2, 42, 4,200. */
 export function formatMeasure(value: number, locale: string): string {
   const size = Math.abs(value);
   return formatNumber(value, locale, size >= 10 ? 0 : size >= 1 ? 1 : 2);
@@ -42,7 +42,7 @@ export function formatCompact(value: number, locale: string): string {
   return new Intl.NumberFormat(locale, { notation: 'compact', maximumFractionDigits: 1 }).format(value);
 }
 
-/** Words in a row, with the comma of the language. */
+/** Joins words with the locale's comma. */
 export function formatList(words: readonly string[], locale: string): string {
   return words.join(locale.startsWith('zh') ? '、' : ', ');
 }
@@ -54,7 +54,7 @@ const dayMs = 24 * hourMs;
 
 export type DurationPart = { readonly unit: 'day' | 'hour' | 'minute' | 'second'; readonly value: number };
 
-/** The two largest parts of a duration that say something: 93,784,000 ms → 1 day, 2 hours. */
+/** Returns the largest nonzero unit of a duration and the next one: 93,784,000 ms → 1 day, 2 hours. */
 export function durationParts(ms: number): DurationPart[] {
   const whole = Math.max(0, Math.floor(ms));
   const parts: DurationPart[] = [
@@ -69,8 +69,8 @@ export function durationParts(ms: number): DurationPart[] {
 }
 
 /**
- * Short names of units, the same for how long and how long ago. Those of Intl differ between the two (`3m`, `3 min. ago`),
- * and from what stands in the sentences of the catalogues.
+ * Unit names for both durations and relative times. Intl's names differ between the two (`3m`, `3 min. ago`), and from
+ * those in the catalogues.
  */
 const unitNames = {
   en: { day: 'd', hour: 'h', minute: 'min', second: 's' },
@@ -89,14 +89,14 @@ export function formatDuration(ms: number, locale: string): string {
     .join(' ');
 }
 
-/** `0.35 s`, `2.3 s`, `12 s`, `3 min 20 s`: of what may be short, with its fractions. */
+/** Like `formatDuration`, but with fractions for short times: `0.35 s`, `2.3 s`, `12 s`, `3 min 20 s`. */
 export function formatSpan(ms: number, locale: string): string {
   if (ms >= 10 * secondMs) return formatDuration(ms, locale);
   const name = unitNames[locale.startsWith('zh') ? 'zh' : 'en'].second;
   return `${formatNumber(ms / secondMs, locale, ms < secondMs ? 2 : 1)} ${name}`;
 }
 
-/** `3 min ago`, `in 5 s`, `now`, `yesterday`; whole units, one of them. */
+/** Uses one whole unit: `3 min ago`, `in 5 s`, `now`, `yesterday`. */
 export function formatRelative(at: number, now: number, locale: string): string {
   const delta = at - now;
   const size = Math.abs(delta);
@@ -108,30 +108,30 @@ export function formatRelative(at: number, now: number, locale: string): string 
 
 function relative(value: number, unit: DurationPart['unit'], locale: string): string {
   const isChinese = locale.startsWith('zh');
-  // As part of a sentence, where 现在刷新 would tell one to refresh.
+  // Intl's 现在 would turn "refreshed now" into the command "refresh now" (现在刷新).
   if (isChinese && value === 0) return '刚刚';
   const named = new Intl.RelativeTimeFormat(locale, { numeric: 'auto' }).formatToParts(value, unit);
-  // A word of its own: now, yesterday, tomorrow.
+  // The locale has a single word for it: now, yesterday, tomorrow.
   if (named.every(({ type }) => type === 'literal')) return named.map((part) => part.value).join('');
   const size = inUnit(Math.abs(value), unit, locale);
   if (isChinese) return `${size}${value < 0 ? '前' : '后'}`;
   return value < 0 ? `${size} ago` : `in ${size}`;
 }
 
-/** Clocks that differ by no more than this are taken as one. */
+/** The tolerated clock skew. */
 const aheadMs = 5_000;
 
-/** Whether what has happened lies ahead by this clock: the one that it was told by is wrong, or this one is. */
+/** Whether a past event has a timestamp in the future, which means that one of the two clocks is wrong. */
 export function isAhead(at: number, now: number): boolean {
   return at - now > aheadMs;
 }
 
-/** `3 minutes ago` of what has happened; `in 59 min` where it was told by a clock that is ahead, never a false `now`. */
+/** Formats a past event as `3 min ago`. If its clock is ahead, returns `in 59 min` rather than a false `now`. */
 export function formatAge(at: number, now: number, locale: string): string {
   return formatRelative(isAhead(at, now) ? at : Math.min(at, now), now, locale);
 }
 
-/** The browser's own, UTC, or an IANA name such as `Europe/Berlin`. */
+/** `local` (the browser's zone), `utc`, or an IANA name such as `Europe/Berlin`. */
 export type Zone = string;
 
 /** Whether this names a zone that the runtime knows. */
@@ -162,10 +162,7 @@ export function zoneOffsetMs(at: number, zone: Zone): number {
   return Date.UTC(year!, month! - 1, day, hour, minute, second) - Math.floor(at / secondMs) * secondMs;
 }
 
-/**
- * `2026-11-22 12:00:00.007 UTC`: date and time to the millisecond with the zone's name. The same in every language, year
- * first as logs have it, because 11/12 is two days to two people.
- */
+/** Formats as `2026-11-22 12:00:00.007 UTC`. The year comes first in every language, because 11/12 is ambiguous. */
 export function formatAbsolute(at: number, locale: string, zone: Zone): string {
   const part = clockParts(at, locale, zone);
   const date = `${part('year')}-${part('month')}-${part('day')}`;
@@ -191,11 +188,11 @@ function clockParts(at: number, locale: string, zone: Zone): (type: Intl.DateTim
 
 const clocks = new Map<Zone, (at: number) => string>();
 
-/** `2026-11-22 12:00:00` in a zone, for many times at once. */
+/** Returns a cached formatter for `2026-11-22 12:00:00` in a zone. */
 export function clockOf(zone: Zone): (at: number) => string {
   const known = clocks.get(zone);
   if (known !== undefined) return known;
-  // Swedish writes dates so.
+  // The Swedish locale uses this format.
   const format = new Intl.DateTimeFormat('sv-SE', {
     timeZone: timeZoneOf(zone),
     dateStyle: 'short',
@@ -206,7 +203,7 @@ export function clockOf(zone: Zone): (at: number) => string {
   return clock;
 }
 
-/** The time of day; with the date where `days` asks for it. */
+/** Formats the time of day. `days` adds the month and day. */
 export function formatClock(
   at: number,
   locale: string,

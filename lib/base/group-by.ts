@@ -1,4 +1,4 @@
-/** Items by key, in order of first sight (`Map.groupBy`, which Node 20 lacks). */
+/** Like `Map.groupBy`, which Node 20 lacks. */
 export function groupBy<Key, Item>(items: readonly Item[], keyOf: (item: Item) => Key): Map<Key, Item[]> {
   const groups = new Map<Key, Item[]>();
   for (const item of items) {

@@ -1,6 +1,6 @@
-/** Java's longs kept as two 32-bit halves, so that hot paths need no bigint. */
+/** Java's longs as two 32-bit halves, so that hot paths need no bigint. */
 
-/** One long under two views: arithmetic on bigints would allocate at every step. */
+/** Two views of the same long. Bigint arithmetic would allocate at every step. */
 const whole = BigInt64Array.of(1n);
 const halves = new Int32Array(whole.buffer);
 const lowAt = halves.indexOf(1);
@@ -42,7 +42,7 @@ export function getInt(source: Uint8Array, at: number): number {
   return (source[at]! << 24) | (source[at + 1]! << 16) | (source[at + 2]! << 8) | source[at + 3]!;
 }
 
-/** As `getInt`, for a long. */
+/** Like `getInt`, for a long. */
 export function getLong(source: Uint8Array, at: number): bigint {
   return joinHalves(getInt(source, at), getInt(source, at + 4));
 }

@@ -1,4 +1,4 @@
-/** Numbers and dates as Java prints them, which is what readers of the four-letter words were written for. */
+/** Formats numbers and dates like Java, because parsers of four-letter word output expect that. */
 
 /** Double.toString: at least one decimal, exponent form from 10^7 and below 10^-3. */
 export function javaDouble(value: number): string {
@@ -24,7 +24,7 @@ export function javaDate(ms: number): string {
   return `${days[date.getUTCDay()]} ${months[date.getUTCMonth()]} ${two(date.getUTCDate())} ${time} UTC ${date.getUTCFullYear()}`;
 }
 
-/** Long.toHexString, behind `0x`. */
+/** Long.toHexString with the prefix `0x`. */
 export function javaHex(value: bigint): string {
   return `0x${BigInt.asUintN(64, value).toString(16)}`;
 }

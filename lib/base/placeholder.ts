@@ -1,5 +1,5 @@
 /**
- * Whether a secret is a reference that nothing replaced: `${NAME}`, alone or behind `user:`. Whoever saw the file that it comes
- * from would know the password.
+ * Whether a secret is an unexpanded `${NAME}`, alone or after `user:`. If it were used, anyone who has seen the file
+ * would know the password.
  */
 export const isPlaceholder = (secret: string): boolean => /^(?:[^:]*:)?\$\{[^{}]+\}$/.test(secret.trim());

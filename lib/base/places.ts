@@ -1,20 +1,19 @@
-/** Paths a person comes back to, in one cluster: those looked at last, and those marked to be kept. Pure. */
+/** A user's recent paths and bookmarks in one cluster. */
 
 export const recentMax = 20;
 export const bookmarksMax = 200;
-/** Characters of a bookmark's name. */
 export const bookmarkNameMax = 100;
 
 export interface Bookmark {
   readonly path: string;
-  /** Empty where nobody gave it one. */
+  /** Empty if the bookmark has no name. */
   readonly name: string;
 }
 
 export interface Places {
   /** Newest first. */
   readonly recent: readonly string[];
-  /** In the order of their making. */
+  /** In order of creation. */
   readonly bookmarks: readonly Bookmark[];
 }
 
@@ -30,7 +29,7 @@ export function isBookmarked(places: Places, path: string): boolean {
   return places.bookmarks.some((bookmark) => bookmark.path === path);
 }
 
-/** Null where there are as many as are kept. */
+/** Returns null if the bookmark limit is reached. */
 export function bookmarked(places: Places, path: string): Places | null {
   if (isBookmarked(places, path)) return places;
   if (places.bookmarks.length >= bookmarksMax) return null;
@@ -48,7 +47,7 @@ export function renamed(places: Places, path: string, name: string): Places {
   return { ...places, bookmarks };
 }
 
-/** What was kept as text; whatever else may stand there counts as nothing. */
+/** Parses the stored JSON, and ignores anything invalid. */
 export function parsePlaces(text: string | null): Places {
   try {
     const kept = JSON.parse(text ?? '{}') as { recent?: unknown; bookmarks?: unknown } | null;

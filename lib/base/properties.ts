@@ -8,14 +8,14 @@ interface LogicalLine {
   readonly line: number;
 }
 
-/** Whether a line goes on in the next: it ends in an odd number of backslashes. */
+/** Whether a line continues on the next one: it ends in an odd number of backslashes. */
 export function isContinued(part: string): boolean {
   let at = part.length;
   while (part[at - 1] === '\\') at -= 1;
   return (part.length - at) % 2 === 1;
 }
 
-/** Joins lines that go on with the next, whose leading blanks go. */
+/** Joins continuation lines, without their leading white space. */
 function logicalLines(text: string): LogicalLine[] {
   const lines: LogicalLine[] = [];
   let parts: string[] = [];
@@ -36,10 +36,9 @@ function logicalLines(text: string): LogicalLine[] {
   return lines;
 }
 
-/** What is no .properties text; the message is a sentence without its stop. */
+/** A syntax error in a .properties text. The message has no final period. */
 export class PropertiesError extends Error {
   override readonly name = 'PropertiesError';
-  /** Where it is, once that is known. */
   line: number | null = null;
 }
 
@@ -56,11 +55,11 @@ function unescape(text: string): string {
 function character(hex: string): string {
   if (/^[0-9a-fA-F]{4}$/.test(hex)) return String.fromCharCode(parseInt(hex, 16));
   throw new PropertiesError(
-    `\\u${hex} is no character: four hexadecimal digits stand behind \\u, and a backslash is \\\\`,
+    `\\u${hex} is not a valid escape: \\u needs four hexadecimal digits, and a backslash is \\\\`,
   );
 }
 
-/** Where the key of a line ends: at the first separator without a backslash before it. */
+/** Returns the index of the first unescaped separator. */
 function keyEnd(line: string): number {
   for (let at = 0; at < line.length; at += 1) {
     if (line[at] === '\\') at += 1;
@@ -76,8 +75,8 @@ export interface PropertyLine {
 }
 
 /**
- * Every line, in the order of the file, without the byte order mark that some editors put first. Throws a PropertiesError for
- * a `\\u` without its four digits, as Java does.
+ * Returns the entries in file order, and ignores a byte order mark. Like Java, it throws on a `\u` without four hex
+ * digits.
  */
 export function propertyLines(text: string): PropertyLine[] {
   return logicalLines(text.replace(/^\ufeff/, '')).map(({ text: whole, line }) => {
@@ -105,7 +104,7 @@ export function parseProperties(text: string): Map<string, string> {
   return properties;
 }
 
-/** Keys that stand on more than one line. */
+/** Returns the keys that appear more than once. */
 export function repeatedKeys(pairs: readonly (readonly [key: string, value: string])[]): string[] {
   const seen = new Set<string>();
   const repeated = new Set<string>();
@@ -113,7 +112,7 @@ export function repeatedKeys(pairs: readonly (readonly [key: string, value: stri
   return [...repeated];
 }
 
-/** As every reader of the file takes it: Java's takes it for ISO-8859-1. */
+/** Escapes everything except ASCII, because Java reads the file as ISO-8859-1. */
 export function escapeProperty(text: string): string {
   return text
     .replaceAll('\\', '\\\\')

@@ -1,9 +1,6 @@
-/**
- * Names of znodes as people read them: percent-encoded addresses (Dubbo), HBase's server names, and times as the
- * milliseconds that programs count.
- */
+/** Makes znode names readable: percent-encoded URLs (Dubbo), HBase's server names, and epoch milliseconds. */
 
-/** A time as a text, in the zone of who reads it. */
+/** Formats a time in the user's zone. */
 export type Clock = (at: number) => string;
 
 /** `2026-12-23 13:31:04`, in UTC. */
@@ -14,7 +11,7 @@ const percent = /%[0-9a-f]{2}/i;
 const time = /(?<![\d.])[123]\d{12}(?![\d.])/g;
 const hbaseServer = /^([\w.-]+),(\d{1,5}),(?=\d{13}(?!\d))/;
 
-/** The name itself where it says nothing more. */
+/** Returns the name unchanged if there is nothing to decode. */
 export function readableName(name: string, clock: Clock = utcClock): string {
   const whole = percent.test(name) ? decoded(name) : name;
   if (!/\d{13}/.test(whole)) return whole;
@@ -23,7 +20,7 @@ export function readableName(name: string, clock: Clock = utcClock): string {
 
 const address = /^[a-z][a-z\d+.-]*:\/\//i;
 
-/** What would look like another name, or like a path, stays as it is. */
+/** Leaves the name encoded if the decoded text could be mistaken for another name or a path. */
 function decoded(name: string): string {
   try {
     const text = decodeURIComponent(name);
@@ -34,24 +31,24 @@ function decoded(name: string): string {
   }
 }
 
-/** Whether a name has a text in it, as it is stored or as it reads; `wanted` is in small letters. */
+/** Whether the raw or the readable name contains `wanted`, which must be in lower case. */
 export function nameHas(name: string, wanted: string, clock: Clock = utcClock): boolean {
   return name.toLowerCase().includes(wanted) || readableName(name, clock).toLowerCase().includes(wanted);
 }
 
-/** Where a name parts from those around it that begin alike: the first place of any, and the last. */
+/** The first and the last offset at which a name diverges from neighbours with a common prefix. */
 export interface Difference {
   readonly first: number;
   readonly last: number;
 }
 
-/** Shorter names show whole. */
+/** Shorter names are shown in full. */
 export const shortNameMax = 16;
 
-/** Names that share fewer characters are told apart by their beginning. */
+/** The minimum length of a common prefix. Other names can be distinguished by their start. */
 const alikeMin = 8;
 
-/** Null where none begins alike. */
+/** Returns null if no other name has a common prefix. */
 export function differenceOf(name: string, others: readonly string[]): Difference | null {
   let first = name.length;
   let last = -1;
@@ -66,7 +63,7 @@ export function differenceOf(name: string, others: readonly string[]): Differenc
   return last < 0 ? null : { first: wordStart(name, first), last: wordStart(name, last) };
 }
 
-/** Where the word begins that a place lies in, if that is near. */
+/** Returns the start of the word that contains `at`, if it is close. */
 function wordStart(name: string, at: number): number {
   const before = name.slice(Math.max(0, at - 12), at);
   const word = /[^/?&=,:;@_ -]*$/.exec(before)![0];

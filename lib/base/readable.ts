@@ -1,9 +1,8 @@
 /**
- * Whether decoded text is for people or is bytes that happen to be UTF-8: it may hold white space (tab, line feed,
- * vertical tab, form feed, carriage return) and ESC, which begins a terminal's colours; any other C0 control, NUL first
- * of all, and DEL mean binary.
+ * Whether decoded text is really text, and not binary data that happens to be valid UTF-8. White space and ESC (for
+ * terminal colours) are allowed. Any other C0 control character, or DEL, means binary.
  */
 export function isReadable(text: string): boolean {
-  // eslint-disable-next-line no-control-regex -- control characters are what tells binary from text
+  // eslint-disable-next-line no-control-regex -- control characters indicate binary data
   return !/[\u0000-\u0008\u000e-\u001a\u001c-\u001f\u007f]/.test(text);
 }

@@ -1,6 +1,6 @@
 /**
- * Why something failed, in one line. Some errors only say that it failed ("fetch failed") and keep the reason in `cause`; one
- * about several addresses of a host has no text and keeps an error for each.
+ * Describes an error in one line, including its causes. Some errors are generic ("fetch failed") and have the reason in
+ * `cause`. An AggregateError for a host with several addresses has no message of its own.
  */
 export function reasonText(error: unknown): string {
   const texts: string[] = [];
@@ -18,7 +18,7 @@ function collect(error: unknown, texts: string[], depth: number): void {
     return;
   }
   const text = error.message || String((error as { code?: unknown }).code ?? '');
-  // Some repeat the text of their cause.
+  // Some errors repeat the message of their cause.
   if (text !== '' && !texts.some((one) => one.includes(text))) texts.push(text);
   if (error instanceof AggregateError) collect(error.errors[0], texts, depth + 1);
   collect(error.cause, texts, depth + 1);

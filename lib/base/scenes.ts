@@ -1,25 +1,25 @@
 /**
- * The guided scenes as data: what the person sees, in which order, and where. What they do to the ensemble is in
- * `lib/services/entry/guide`, their words in `lib/i18n/<language>/guide.ts`.
+ * Defines the guided scenes. Their actions are in `lib/services/entry/guide`, and their texts in
+ * `lib/i18n/<language>/guide.ts`.
  */
 
 export interface Scene {
-  /** The page on which it can be watched. */
+  /** The page that shows the scene. */
   readonly page: 'overview' | 'tree' | 'locks';
-  /** Whether it makes sense with one standalone server, too. */
+  /** Whether it also works with a standalone server. */
   readonly standalone: boolean;
-  /** It needs the clients of the living sample. */
+  /** It needs the sample clients. */
   readonly sample?: true;
-  /** What happens, in this order; each is told with its facts when the console has seen it. */
+  /** The events in order. Each is reported when the console observes it. */
   readonly moments: readonly string[];
-  /** The moment that the person causes by another button, when ready. */
+  /** The event that the user triggers with a button. */
   readonly cue?: string;
 }
 
-/** The znode of scenes about one. It is ephemeral, so it is gone with the console at the latest. */
+/** The znode that scenes work on. It is ephemeral, so it cannot outlive the console. */
 export const guidePath = '/zoodeck-guide';
 
-/** In the order in which they teach best. */
+/** In the recommended order. */
 export const scenes = {
   lock: { page: 'locks', standalone: true, sample: true, moments: ['stopped', 'next', 'back'] },
   configuration: {

@@ -1,16 +1,15 @@
 /**
- * The numbers of sequential znodes. Each parent counts its creates in 32 bits. At the end the members give the last number again
- * and again, and to creates that come close together negative ones, which other clients sort first: there is no order any more.
- * Only a new parent begins at 0.
+ * Each parent numbers its sequential children with a 32-bit counter. At the maximum, members repeat the last number,
+ * and assign negative numbers to concurrent creates, so the order is lost. Only a new parent starts at 0 again.
  */
 export const sequenceMax = 2_147_483_647;
 
-/** From here on it is time to move to a new parent: at 100 creates a second two months are left, at 1,000 six days. */
+/** The warning threshold. It leaves two months at 100 creates per second, and six days at 1,000. */
 export const sequenceNearEnd = 1_610_612_736;
 
 /**
- * The number of the next sequential child. A client's cversion counts creates and deletes, and wraps at 32 bits. Of a counter
- * below 0 the sign is lost.
+ * Returns the number of the next sequential child. The cversion that clients see counts creates and deletes, and wraps
+ * at 32 bits. The sign of a negative counter is lost.
  */
 export function nextSequence({
   cversion,

@@ -1,4 +1,4 @@
-/** A text as one argument in a POSIX shell. */
+/** Quotes a text as one argument for a POSIX shell. */
 export const shellWord = (text: string): string =>
   /^[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
 

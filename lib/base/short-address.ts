@@ -1,11 +1,11 @@
 /**
- * Lists in the address of a page. Proxies refuse addresses above 8 KiB, and with them the page itself when it is loaded again.
- * Next also sends the address in a header of its own.
+ * Limits lists in a page's URL. Proxies reject URLs above 8 KiB, which breaks a reload. Next also repeats the URL in a
+ * header.
  */
 
 const encodedMax = 2_000;
 
-/** As many of the first as an address may have. */
+/** Returns the leading items that fit into a URL. */
 export function firstInAddress(texts: readonly string[]): readonly string[] {
   let length = 0;
   const end = texts.findIndex((text) => (length += encodeURIComponent(text).length + 3) > encodedMax);

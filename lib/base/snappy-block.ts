@@ -1,14 +1,14 @@
 /**
- * One block of Snappy, as Google's format description has it: a varint with the length of what comes out, then elements. The
- * low two bits of an element's tag are 0 for a literal, and else name a copy of what came out before, by an offset of 1, 2 or
- * 4 bytes.
+ * Decodes one block in Google's Snappy format: a varint with the uncompressed length, then elements. The low two bits
+ * of an element's tag are 0 for a literal. Other values mean a copy of earlier output, with an offset of 1, 2 or 4
+ * bytes.
  */
 
-/** The beginning of a stream of blocks as snappy-java writes it; two versions of 4 bytes follow. */
+/** Starts a snappy-java stream. Two 4-byte version numbers follow. */
 export const snappyStreamMagic: readonly number[] = [0x82, 0x53, 0x4e, 0x41, 0x50, 0x50, 0x59, 0x00];
 export const snappyStreamHeaderBytes = 16;
 
-/** The varint at the front of a block, and where its elements begin. */
+/** Returns the uncompressed length, and the offset of the first element. */
 function blockLength(block: Uint8Array): { readonly length: number; readonly start: number } {
   let length = 0;
   for (let index = 0; index < Math.min(block.length, 5); index += 1) {
@@ -18,17 +18,18 @@ function blockLength(block: Uint8Array): { readonly length: number; readonly sta
   throw new Error('a snappy block does not begin with its length');
 }
 
-/** Lowest byte first. */
+/** Little-endian. */
 function numberAt(bytes: Uint8Array, at: number, size: number): number {
   let value = 0;
   for (let index = size - 1; index >= 0; index -= 1) value = value * 256 + bytes[at + index]!;
   return value;
 }
 
-/** Throws an Error for a block that is not whole, or claims to become more than `bytesMax`. */
+/** Throws if the block is corrupt, or declares more than `bytesMax` bytes. */
 export function uncompressBlock(block: Uint8Array, bytesMax: number): Uint8Array {
   const { length, start } = blockLength(block);
-  if (length > bytesMax) throw new Error(`a snappy block claims ${length} bytes, ${bytesMax} is the most`);
+  if (length > bytesMax)
+    throw new Error(`a snappy block claims ${length} bytes, but the limit is ${bytesMax}`);
   const out = new Uint8Array(length);
   let at = 0;
   for (let from = start; from < block.length;) {
@@ -58,12 +59,12 @@ export function uncompressBlock(block: Uint8Array, bytesMax: number): Uint8Array
       from += bytes;
       if (offset === 0 || offset > at || at + size > length)
         throw new Error('a snappy copy reaches out of its block');
-      // A copy may overlap what it makes, byte by byte.
+      // A copy that overlaps its own output must proceed byte by byte.
       if (offset >= size) out.copyWithin(at, at - offset, at - offset + size);
       else for (let index = 0; index < size; index += 1) out[at + index] = out[at + index - offset]!;
       at += size;
     }
   }
-  if (at !== length) throw new Error(`a snappy block has ${at} bytes where it claims ${length}`);
+  if (at !== length) throw new Error(`a snappy block has ${at} bytes, but claims ${length}`);
   return out;
 }

@@ -1,4 +1,4 @@
-/** A host as `ssh -J` takes it. The SSH configuration fills in what is null. */
+/** A host in the syntax of `ssh -J`. Null fields come from the SSH configuration. */
 export interface SshTarget {
   readonly user: string | null;
   readonly host: string;

@@ -1,12 +1,12 @@
 /**
- * Faults that guided scenes cause inside a member which `npm start` started. The launcher sends them over the member's own
- * channel, and the member ends them by itself.
+ * Failures that guided scenes inject into a member started by `npm start`. The launcher sends them over the member's
+ * IPC channel, and the member ends them after a timeout.
  */
 
-/** Set by the launcher for members that take such messages. No other member does. */
+/** The launcher sets this variable. Members without it ignore these messages. */
 export const takesFaultsVariable = 'ZOODECK_TAKES_FAULTS';
 
-/** No fault lasts longer, whatever a message asks for. */
+/** Caps the duration that a message requests. */
 export const faultMsMax = 30_000;
 
 /** `cutOff`: no connection to other members. `slowDisk`: each write to the log takes `slowDiskMs` longer. */
@@ -16,11 +16,11 @@ export const slowDiskMs = 400;
 
 export interface FaultMessage {
   readonly fault: MemberFault;
-  /** 0 ends it now. */
+  /** 0 ends the failure immediately. */
   readonly forMs: number;
 }
 
-/** The message as sent, or null for any other. */
+/** Returns the validated message, or null for any other message. */
 export function faultMessage(message: unknown): FaultMessage | null {
   if (typeof message !== 'object' || message === null) return null;
   const { fault, forMs } = message as Partial<FaultMessage>;

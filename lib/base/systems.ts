@@ -1,4 +1,4 @@
-/** Systems that keep their state in ZooKeeper and that the console understands (lib/lenses). Each has a kind of problem of its name. */
+/** The systems that have a lens (lib/lenses). Each name is also a kind of problem. */
 export const systems = [
   'clickhouse',
   'kafka',

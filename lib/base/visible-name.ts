@@ -1,16 +1,15 @@
 /**
- * What shows as nothing, as an ordinary blank though it is none, or turns the direction in which the rest is written: with
- * it a name can look like another one. Blanks at either end are such, too. Joiners and tags stay, which scripts and emoji
- * are made with.
+ * Characters that can make one name look like another: invisible ones, unusual spaces, bidirectional overrides, and
+ * spaces at either end. Joiners and tags are allowed, because scripts and emoji need them.
  */
 export const hiddenCharacters =
   /^ +| +$|[\p{Cc}\p{Zl}\p{Zp}]|(?! )\p{Zs}|(?!\u200c|\u200d|[\u{e0020}-\u{e007f}])\p{Cf}/gu;
 
-/** `U+202E`; of blanks a sign for each. */
+/** Returns a code such as `U+202E`, or one ␣ for each space. */
 export function hiddenCode(found: string): string {
   if (found.startsWith(' ')) return '␣'.repeat(found.length);
   return `U+${found.codePointAt(0)!.toString(16).toUpperCase().padStart(4, '0')}`;
 }
 
-/** A znode's name or path for the middle of a sentence. */
+/** Makes the hidden characters of a znode's name or path visible. */
 export const visibleName = (text: string): string => text.replace(hiddenCharacters, hiddenCode);

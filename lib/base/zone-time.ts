@@ -1,6 +1,6 @@
 /**
- * Between moments and what the clocks of a time zone show. A clock time is written as the milliseconds that it would have in UTC,
- * so that it can be counted with. Pure.
+ * Converts between instants and the wall-clock time of a time zone. A wall-clock time is represented as the epoch
+ * milliseconds that it would have in UTC, so that it supports arithmetic.
  */
 export class ZoneTime {
   private readonly format: Intl.DateTimeFormat;
@@ -20,7 +20,7 @@ export class ZoneTime {
     });
   }
 
-  /** What the clocks show at a moment. */
+  /** Returns the wall-clock time at an instant. */
   clockAt(moment: number): number {
     const parts = new Map(this.format.formatToParts(moment).map(({ type, value }) => [type, Number(value)]));
     const part = (type: Intl.DateTimeFormatPartTypes): number => parts.get(type) ?? 0;
@@ -35,11 +35,11 @@ export class ZoneTime {
     return seconds + (((moment % 1_000) + 1_000) % 1_000);
   }
 
-  /** The first moment at which the clocks show this time, or have gone past it. */
+  /** Returns the first instant at which the wall clock is at or past this time. */
   momentOf(clock: number): number {
-    // No zone is further than this from UTC, and none changes its clocks by more.
+    // No zone is more than a day from UTC, or shifts its clocks by more.
     let [before, from] = [clock - dayMs, clock + dayMs];
-    // The clocks of both ends are known to be before and at or past it. In between they may go back once.
+    // The wall clock is before the target at `before`, and at or past it at `from`. In between, it may go back once.
     const offsets = [before, from].map((moment) => this.clockAt(moment) - moment);
     for (const offset of [Math.max(...offsets), Math.min(...offsets)])
       if (this.clockAt(clock - offset) === clock) return clock - offset;

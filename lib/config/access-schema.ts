@@ -26,7 +26,7 @@ export const publicUrl = webAddress(
   'the address in browsers, such as https://zk.example.org/console',
 ).transform((text) => text.replace(/\/+$/, ''));
 
-/** As the provider writes it: a slash at the end is part of the name. */
+/** Not normalized, because a trailing slash is part of the issuer's name. */
 const issuer = webAddress('the address of the provider, such as https://id.example.org').refine(
   (text) => text.startsWith('https:') || isLoopback(new URL(text).hostname.replace(/^\[|\]$/g, '')),
   {
@@ -95,7 +95,7 @@ export const ldap = z
   })
   .refine((entry) => !entry.startTls || entry.url.startsWith('ldap:'), {
     path: ['startTls'],
-    error: 'works only with ldap://; ldaps:// has TLS from the beginning',
+    error: 'works only with ldap://; ldaps:// already uses TLS',
   })
   .refine(hasOneSecret, oneSecret)
   .refine(
@@ -112,7 +112,7 @@ export const login = z
     ldap: ldap.optional(),
   })
   .refine((entry) => entry.users || [entry.proxy, entry.oidc, entry.ldap].some((way) => way !== undefined), {
-    error: 'must have a way to log in: proxy, users: true, oidc or ldap',
+    error: 'must have a login method: proxy, users: true, oidc or ldap',
   });
 export type LoginEntry = z.output<typeof login>;
 
@@ -139,7 +139,7 @@ const placeOf = ({ clusters, paths }: z.output<typeof place>): Place => ({
   paths: paths ?? null,
 });
 
-/** Where values are masked, or changes need a second person. */
+/** The schema of `masked` and `approval`. */
 export const places = z
   .array(place)
   .max(200)
@@ -167,7 +167,7 @@ const role = z
   })
   .transform(({ name, who: names, on, can }): Role => {
     const granted = new Set(grantedRights(can));
-    // What concerns the whole cluster is never granted for a part.
+    // `members` applies to the whole cluster, so a role with paths never grants it.
     if (on.paths !== undefined) granted.delete('members');
     return { name, who: names, can: granted, clusters: on.clusters ?? null, paths: on.paths ?? null };
   });

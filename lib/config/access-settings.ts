@@ -1,12 +1,12 @@
 import type { Place, Role } from '@/lib/access/roles';
 import type { Secret } from './secret';
 
-/** Who may log in, how, and what they may do: the settings `login`, `roles`, `masked` and `approval` once they are checked. */
+/** The validated `login`, `roles`, `masked` and `approval` settings. */
 
-/** A proxy in front of the console logs people in. Its headers are believed from `trustedProxies` alone; names in lower case. */
+/** Login by a reverse proxy. The headers are only accepted from `trustedProxies`. Header names are in lower case. */
 export interface ProxyLogin {
   readonly userHeader: string;
-  /** Null where it sends no groups. */
+  /** Null if the proxy sends no groups. */
   readonly groupsHeader: string | null;
 }
 
@@ -14,25 +14,25 @@ export interface OidcLogin {
   readonly issuer: string;
   readonly clientId: string;
   readonly secret: Secret | null;
-  /** Where the groups are in the claims; dots lead into objects. */
+  /** The claim with the groups. Dots select nested fields. */
   readonly groupsClaim: string;
   readonly userClaim: string;
   readonly scopes: readonly string[];
-  /** What the button says; null for the issuer's host. */
+  /** The text of the login button. Null uses the issuer's host. */
   readonly label: string | null;
 }
 
 export interface LdapLogin {
   readonly url: string;
   readonly base: string;
-  /** Searches for people and their groups; null to do so as the person who logs in. */
+  /** The account that searches for users and groups. Null searches as the user who logs in. */
   readonly bind: { readonly dn: string; readonly password: Secret } | null;
-  /** `{user}` is replaced by the name that was typed, escaped. */
+  /** `{user}` is replaced by the escaped login name. */
   readonly userFilter: string;
-  /** `{dn}` and `{user}` are replaced; null to read `memberOf` alone. */
+  /** `{dn}` and `{user}` are replaced. Null reads only `memberOf`. */
   readonly groupFilter: string | null;
   readonly ca: string | null;
-  /** Turns an ldap:// connection into one with TLS before anything else is sent. */
+  /** Upgrades an ldap:// connection to TLS before anything else is sent. */
   readonly startTls: boolean;
 }
 
@@ -44,13 +44,13 @@ export interface LoginSettings {
 }
 
 export interface AccessSettings {
-  /** The console's address in browsers, without a slash at the end; null where it is not set. */
+  /** The console's URL in browsers, without a trailing slash. Null if not set. */
   readonly publicUrl: string | null;
-  /** Null where nobody has to log in. */
+  /** Null if login is disabled. */
   readonly login: LoginSettings | null;
   readonly roles: readonly Role[];
-  /** Values that are hidden until somebody reveals them. */
+  /** Values that are hidden until a user reveals them. */
   readonly masked: readonly Place[];
-  /** Where a change needs a second person. */
+  /** Paths whose changes need approval. */
   readonly approval: readonly Place[];
 }

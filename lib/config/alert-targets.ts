@@ -2,11 +2,11 @@ import { z } from 'zod';
 import { secretReference } from './fields';
 import { Secret } from './secret';
 
-/** Where alerts go: `alerts` in the configuration file. Addresses with a secret in them stand in a variable or a file. */
+/** `alerts` in the configuration file. A URL that contains a secret can come from a variable or a file. */
 
 const notUsable = 'must be an http or https URL without a user name or password';
 
-/** `fetch` refuses a URL with a user name or password, and its error would show it. */
+/** `fetch` rejects a URL with a user name or password, and its error would leak them. */
 export function urlFault(text: string): string | null {
   const parsed = /^https?:\/\//i.test(text) && URL.canParse(text) ? new URL(text) : null;
   return parsed?.username === '' && parsed.password === '' ? null : notUsable;
@@ -17,9 +17,9 @@ const url = z
   .max(2_000)
   .refine((text) => urlFault(text) === null, { error: notUsable });
 const common = {
-  /** Ids; all clusters where it is left out. */
+  /** Cluster ids. The default is all clusters. */
   clusters: z.array(z.string()).max(50).optional(),
-  /** `danger` leaves out what is only worth a look. */
+  /** The minimum severity. */
   least: z.enum(['warn', 'danger']).default('warn'),
 };
 const hasOneUrl = (entry: {
@@ -44,7 +44,8 @@ const address = z
 function smtpFault(text: string): string | null {
   const form = 'must be smtp://host:port or smtps://host:port';
   if (!/^smtps?:\/\/[^/?#]/i.test(text)) return form;
-  if (text.includes('@')) return `${form}, without a user name or password; username and secretEnv have them`;
+  if (text.includes('@'))
+    return `${form}, without a user name or password; set them in username and secretEnv`;
   const port = /:(\d+)\/?$/.exec(text)?.[1];
   if (port !== undefined && (Number(port) < 1 || Number(port) > 65_535))
     return `must have a port from 1 to 65535, not ${port}`;
@@ -77,7 +78,7 @@ export const alertEntry = z.discriminatedUnion(
       from: address,
       smtp,
       username: z.string().max(255).optional(),
-      /** False sends a password also to a server that cannot encrypt. */
+      /** False allows sending the password to a server without TLS. */
       requireTls: z.boolean().optional(),
       ...secretReference,
       ...common,
@@ -103,12 +104,12 @@ export type AlertTarget = ForClusters &
         readonly smtp: string;
         readonly username: string | null;
         readonly password: Secret | null;
-        /** Sends nothing to a server that cannot encrypt. */
+        /** Sends nothing to a server without TLS. */
         readonly requireTls: boolean;
       }
   );
 
-/** `secretOf` reads the variable or the file, and reports what is wrong with it. `faultOf` checks the text. */
+/** `secretOf` reads the variable or file, checks the text with `validate`, and reports errors. */
 export function alertTargetOf(
   entry: AlertEntry,
   secretOf: (reference: AlertEntry, faultOf?: (text: string) => string | null) => string | null,

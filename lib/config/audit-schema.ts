@@ -1,10 +1,10 @@
 import { z } from 'zod';
 
-/** `audit` of the configuration file: how long its lines are kept, and where else each goes. */
+/** `audit` in the configuration file: the retention of the audit log, and where it is forwarded. */
 
 const dayMs = 86_400_000;
 
-/** A syslog server, or a socket of this machine such as `/dev/log`. */
+/** A syslog server, or a local socket such as `/dev/log`. */
 export type SyslogAddress =
   | { readonly way: 'udp' | 'tcp' | 'tls'; readonly host: string; readonly port: number }
   | { readonly way: 'socket'; readonly file: string };
@@ -24,7 +24,7 @@ const defaultPorts = { udp: 514, tcp: 514, tls: 6514 } as const;
 function addressOf(text: string): SyslogAddress | null {
   if (text.startsWith('/')) return { way: 'socket', file: text };
   const [, way, rest] = /^(udp|tcp|tls):\/\/([^@/?#]+)\/?$/.exec(text) ?? [];
-  // Only with a scheme that it knows does URL take hosts apart as browsers do.
+  // URL only parses hosts like a browser if it knows the scheme.
   if (way === undefined || !URL.canParse(`http://${rest}`)) return null;
   const { hostname, port } = new URL(`http://${rest}`);
   const known = way as keyof typeof defaultPorts;

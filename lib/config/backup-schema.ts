@@ -41,7 +41,7 @@ export const backupEntries = z
     names.forEach((name, index) => {
       const first = names.indexOf(name);
       if (first === index) return;
-      const message = `is called "${name}" as backups[${first}] is; give each a name of its own`;
+      const message = `"${name}" is also the name of backups[${first}]; names must be unique`;
       context.addIssue({ code: 'custom', path: [index, 'name'], message });
     });
   });

@@ -1,10 +1,10 @@
-/** The sub-path the console stands under where a proxy shares one host among several programs. Pure. */
+/** The base path of the console, for proxies that serve several applications on one host. */
 
 const lengthMax = 200;
-/** First segments of the console's own addresses: below a sub-path of such a name they could not be told apart. */
+/** The first segments of the console's own URLs. A base path that starts with one would be ambiguous. */
 const ownSegments = ['api', 'c', '_next'];
 
-/** `/zk` or `/a/b` without a slash at the end, empty for none; a string in `fault` says why the text is no sub-path. */
+/** Returns a path such as `/zk` without a trailing slash (empty for none), or an error message in `fault`. */
 export function parseBasePath(
   text: string,
 ): { readonly path: string; readonly fault: null } | { readonly fault: string } {
@@ -18,7 +18,7 @@ export function parseBasePath(
   }
   const segments = path.slice(1).split('/');
   if (segments.some((segment) => segment === '.' || segment === '..')) {
-    return { fault: 'must not hold the segments . and ..' };
+    return { fault: 'must not contain the segments . and ..' };
   }
   const own = ownSegments.find((segment) => segment === segments[0]);
   if (own === undefined) return { path, fault: null };

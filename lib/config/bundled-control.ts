@@ -1,17 +1,17 @@
 import type { MemberFault } from '@/lib/base/staged-faults';
 
 /**
- * What guided scenes and rolling restarts may do to the members that this process started, and to no others. The launcher offers it, and
- * Next's copy of this module finds it in the same process. Every fault ends by itself after at most `faultMsMax`.
+ * Lets guided scenes and rolling restarts control the members that this process started. The launcher installs it on
+ * `globalThis`, where Next's copy of this module finds it. Injected failures end after at most `injectedFailureMsMax`.
  */
 export interface BundledControl {
-  /** `host:port` of the members, as the console's pages name them. */
+  /** The `host:port` of each member. */
   readonly members: readonly string[];
-  /** Kills the member's process and starts it again later. False where none runs here now. */
+  /** Kills the member's process and restarts it after `forMs`. Returns false if it is not running. */
   stop(member: string, forMs: number): boolean;
-  /** False where the member does not run here now, or takes no faults. */
+  /** Injects a failure. Returns false if the member is not running or does not accept failures. */
   disturb(member: string, fault: MemberFault, forMs: number): boolean;
-  /** Ends all faults now. */
+  /** Ends all injected failures. */
   restore(): void;
 }
 
@@ -22,7 +22,7 @@ export function installBundledControl(control: BundledControl): void {
   (globalThis as Holder)[key] = control;
 }
 
-/** Null where `npm start` started no members. */
+/** Returns null if `npm start` started no members. */
 export function bundledControl(): BundledControl | null {
   return ((globalThis as Holder)[key] as BundledControl | undefined) ?? null;
 }

@@ -1,31 +1,31 @@
 import type { Member } from '@/lib/base/connection-string';
 
 /**
- * What `npm start` brings up by itself: an ensemble of three voters and an observer, so that a leader can be lost before
- * one's eyes, or one standalone server. Ports follow from two numbers, so that a second set needs two options.
+ * The servers that `npm start` launches: one standalone server, or three voters and an observer, so that users can
+ * watch a failover. All ports derive from two numbers, so a second instance needs only two options.
  */
 
 export const bundledHost = '127.0.0.1';
 const voters = 3;
 const observers = 1;
 const size = voters + observers;
-/** From the first client port to the first quorum port: beyond the last client port, and easy to keep in mind. */
+/** The distance from the first client port to the first quorum port. */
 export const peerPortOffset = 7;
 const electionPortOffset = 1000;
 const portMax = 65_535;
 
 export interface BundledPlan {
   readonly kind: 'ensemble' | 'single';
-  /** Client port of the (first) server; the ensemble's others follow it. */
+  /** The client port of the first server. The others use the next ports. */
   readonly serverPort: number;
-  /** First quorum port; the election ports lie 1000 above. */
+  /** The first quorum port. Election ports are 1000 higher. */
   readonly peerPort: number;
 }
 
 export interface BundledMember {
-  /** `zk1`: its folder below the data folder, and its name to the operator. */
+  /** For example `zk1`. It is also the member's folder in the data folder. */
   readonly name: string;
-  /** Its number in `server.N` and `myid`. */
+  /** Its id in `server.N` and `myid`. */
   readonly serverId: number;
   readonly role: 'participant' | 'observer';
   readonly clientPort: number;
@@ -33,7 +33,7 @@ export interface BundledMember {
   readonly electionPort: number;
 }
 
-/** The ensemble's members by their numbers; the observer is the last. */
+/** Returns the members in id order. The observer is last. */
 export function ensembleMembers({ serverPort, peerPort }: BundledPlan): BundledMember[] {
   return Array.from({ length: size }, (_, index) => ({
     name: `zk${index + 1}`,
@@ -45,23 +45,23 @@ export function ensembleMembers({ serverPort, peerPort }: BundledPlan): BundledM
   }));
 }
 
-/** What the console connects to. */
+/** Returns the client addresses. */
 export function bundledAddresses(plan: BundledPlan): Member[] {
   const ports =
     plan.kind === 'single' ? [plan.serverPort] : ensembleMembers(plan).map(({ clientPort }) => clientPort);
   return ports.map((port) => ({ host: bundledHost, port }));
 }
 
-/** Why the ports cannot be used together, or null. */
+/** Returns an error message if the ports overlap or are out of range. */
 export function planFault(plan: BundledPlan): string | null {
   if (plan.kind === 'single') return null;
   const { serverPort, peerPort } = plan;
   const last = Math.max(serverPort, peerPort + electionPortOffset) + size - 1;
   if (last > portMax)
-    return `the ensemble's ports end at ${last}, and ${portMax} is the last there is; choose lower ones`;
+    return `the ensemble's ports end at ${last}, but the highest port is ${portMax}; choose lower ones`;
   const overlaps = [peerPort, peerPort + electionPortOffset].some(
     (first) => Math.abs(first - serverPort) < size,
   );
   if (!overlaps) return null;
-  return `the client ports ${serverPort}–${serverPort + size - 1} overlap the members' own (--peer-port ${peerPort})`;
+  return `the client ports ${serverPort}–${serverPort + size - 1} overlap the quorum or election ports (--peer-port ${peerPort})`;
 }

@@ -2,7 +2,7 @@ import { parseSameAs } from '@/lib/api/check-grammar';
 import type { ConfigFault } from './faults';
 import type { ClusterEntry } from './file-schema';
 
-/** What no single check shows: a name that is used twice, or a cluster that does not exist. */
+/** Validates checks against each other and the clusters: duplicate names and unknown cluster ids. */
 export function checkFaults(
   source: string,
   entries: readonly ClusterEntry[],

@@ -1,11 +1,11 @@
 import type { z } from 'zod';
 import { type ConfigFault, issueFaults } from './faults';
 
-/** Gathers what is wrong with the configuration, so that all faults are reported at once. */
+/** Collects configuration errors, so that all of them are reported at once. */
 export class Collector {
   readonly faults: ConfigFault[] = [];
 
-  /** The strongest source that gives text, checked by the schema; undefined where none does or it is faulty. */
+  /** Validates the first source that has a value. Returns undefined if none has one, or if it is invalid. */
   pick<Schema extends z.ZodType>(
     schema: Schema,
     sources: readonly (readonly [string, unknown])[],
@@ -18,7 +18,7 @@ export class Collector {
     return undefined;
   }
 
-  /** What `read` gives, or null and a fault with the reason. */
+  /** Returns the result of `read`. If it throws, records an error and returns null. */
   attempt(source: string, field: string, read: () => string): string | null {
     try {
       return read();

@@ -1,12 +1,12 @@
 import type { z } from 'zod';
 
-/** One thing wrong with the configuration. All are told at once, so that nobody mends a file one start at a time. */
+/** One error in the configuration. */
 export interface ConfigFault {
-  /** The file, option or environment variable it stands in. */
+  /** The file, option or environment variable that has the error. */
   readonly source: string;
-  /** `clusters[1].label`; empty for the whole. */
+  /** For example `clusters[1].label`. Empty if the error concerns the whole source. */
   readonly field: string;
-  /** The limit and the value seen. */
+  /** Names the limit and the actual value. */
   readonly message: string;
 }
 
@@ -29,10 +29,10 @@ export function fieldName(path: readonly PropertyKey[]): string {
     .join('');
 }
 
-/** Groups of fields with secrets, or with addresses that may hold one. */
+/** Sections with secrets, or with URLs that may contain one. */
 const secretGroups: ReadonlySet<PropertyKey> = new Set(['auth', 'sasl', 'prometheus', 'alerts', 'webhook']);
 
-/** A value as it may be shown: short, and never one that could be a secret put in the wrong place. */
+/** Formats a value for a message. It truncates long values, and omits any that could be a misplaced secret. */
 function shown(value: unknown, path: readonly PropertyKey[]): string {
   if (path.some((part) => secretGroups.has(part))) return '';
   if (value === null) return ' (it is null)';
@@ -63,7 +63,7 @@ const typeWords: Readonly<Record<string, string>> = {
   object: 'a group of fields',
 };
 
-/** What one issue of a schema says, with the limit and the value seen. */
+/** Converts a zod issue to messages that name the limit and the actual value. */
 export function issueFaults(source: string, issue: z.core.$ZodIssue): ConfigFault[] {
   const at = (message: string, path: readonly PropertyKey[] = issue.path): ConfigFault => ({
     source,

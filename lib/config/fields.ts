@@ -8,5 +8,5 @@ const environmentName = z.string().regex(/^[A-Za-z_][A-Za-z0-9_]*$/, {
   error: 'must be the name of an environment variable, never the secret itself',
 });
 
-/** Where a secret is kept. */
+/** Names the variable or file that contains a secret. */
 export const secretReference = { secretEnv: environmentName.optional(), secretFile: filePath.optional() };

@@ -17,8 +17,8 @@ import { restartEntry } from './restart-schema';
 import { socksEntry, sshEntry } from './tunnel-schema';
 
 /**
- * The configuration file (YAML or JSON) and the settings shared by command line and environment. Secrets never stand in
- * the file: they are referred to by the environment variable or the file that holds them.
+ * The schema of the configuration file (YAML or JSON), and of settings shared with the command line and environment.
+ * The file never contains secrets: it names the environment variable or file that does.
  */
 
 export const port = z.int().min(1).max(65_535);
@@ -45,7 +45,7 @@ export const basePath = z.string().transform((text, context) => {
   return z.NEVER;
 });
 
-/** An address, or a block of them. */
+/** An IP address or a CIDR block. */
 export const proxyAddress = z
   .string()
   .max(100)
@@ -73,7 +73,7 @@ const credential = z
     error: 'must have either secretEnv or secretFile',
   });
 
-/** As whom to authenticate by SASL DIGEST-MD5; the secret is the password alone. */
+/** SASL DIGEST-MD5 credentials. The secret is only the password. */
 const sasl = z
   .strictObject({
     username: z.string().min(1).max(255),
@@ -196,7 +196,7 @@ export const configFile = z
       const earlier = first.get(cluster.id);
       if (earlier === undefined) first.set(cluster.id, index);
       else {
-        const message = `is the id of clusters[${earlier}] too; ids stand in addresses and must differ`;
+        const message = `is the id of clusters[${earlier}] too; ids appear in URLs and must be unique`;
         context.addIssue({ code: 'custom', path: ['clusters', index, 'id'], message, input: cluster.id });
       }
     });

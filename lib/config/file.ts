@@ -4,14 +4,14 @@ import { keepCheckValuesAsWritten } from './check-values';
 import { ConfigError, type ConfigFault, issueFaults } from './faults';
 import { configFile, type ConfigFile } from './file-schema';
 
-/** Parses the text of a configuration file; YAML contains JSON, so one parser reads both. Throws `ConfigError`. */
+/** Parses a configuration file as YAML, which includes JSON. Throws `ConfigError`. */
 export function parseConfigFile(source: string, text: string): ConfigFile {
-  // YAML's parser does not know the line ends of old Macs.
+  // The YAML parser does not accept a lone CR as a line ending.
   const document = parseDocument(text.replaceAll(/\r\n?/g, '\n'), { prettyErrors: true, uniqueKeys: true });
   if (document.errors.length > 0) {
     const hidden = [
-      ['a no-break space is where a blank belongs', noBreakSpaceLine(text)],
-      ['a tab indents it, and YAML needs blanks there', tabIndentLine(text)],
+      ['a no-break space is used instead of a normal space', noBreakSpaceLine(text)],
+      ['a tab is used for indentation, but YAML needs spaces', tabIndentLine(text)],
     ] as const;
     const [found] = hidden.filter(([, line]) => line !== null);
     if (found !== undefined)
@@ -30,16 +30,16 @@ export function parseConfigFile(source: string, text: string): ConfigFile {
   );
 }
 
-/** `tls: true` or a group of fields: the faults of the alternative that came nearest are the useful ones. */
+/** Reports the errors of a union's last alternative, which is the group of fields in a union such as `tls`. */
 function unionFaults(
   source: string,
   issue: Extract<Parameters<typeof issueFaults>[1], { code: 'invalid_union' }>,
 ) {
-  // The schema has a sentence of its own.
+  // The schema has a custom message.
   if (issue.message.startsWith('must ')) return issueFaults(source, issue);
   const alternatives = issue.errors.map((issues) =>
     issues.flatMap((inner) => issueFaults(source, { ...inner, path: [...issue.path, ...inner.path] })),
   );
-  // No alternative has the `type` that the entry names.
+  // There are no alternatives if the entry's `type` is unknown.
   return alternatives.at(-1) ?? issueFaults(source, issue);
 }

@@ -11,7 +11,7 @@ import type { PemTexts } from './tls';
 
 const mebibyte = 1_048_576;
 
-/** A leader's address has no usual port that could be left out. */
+/** The port is required, because quorum addresses have no default port. */
 const quorumAddress = z
   .string()
   .max(300)
@@ -62,19 +62,19 @@ export const historyEntry = z
 export type HistoryEntry = z.output<typeof historyEntry>;
 
 export interface HistorySettings {
-  /** What the file says; null leaves it to the page. */
+  /** Null lets the page turn the recorder on and off. */
   readonly recorder: boolean | null;
   readonly days: number;
   readonly bytes: number;
-  /** Where leaders take learners in; empty to learn it from the members. */
+  /** The members' quorum addresses. If empty, they are discovered from the members. */
   readonly quorum: readonly Member[];
-  /** By which the members' quorum ports are entered; null where these are plain. */
+  /** TLS for the quorum ports, or null for plain connections. */
   readonly tls: (PemTexts & { readonly checksNames: boolean }) | null;
   readonly sasl: { readonly username: string; readonly password: Secret } | null;
   readonly kerberos: KerberosSettings | null;
-  /** What is watched where no leader can be followed; empty for everything. Below the chroot. */
+  /** The subtrees to watch if no leader can be followed, relative to the chroot. Empty means the whole tree. */
   readonly subtrees: readonly string[];
-  /** Absolute names of the members' audit logs; the last part may have `*`. */
+  /** Absolute paths of the members' audit logs. The file name may contain `*`. */
   readonly auditLogs: readonly string[];
 }
 

@@ -2,9 +2,8 @@ import type { ChildProcess, SerializationType } from 'node:child_process';
 import type { ConsoleSettings } from './settings';
 
 /**
- * What the process that serves the console gives to the code Next runs in it: settings, the log, and hooks for the end.
- * The launcher and Next's bundles hold separate copies of this module, so the meeting point is a registered symbol on
- * `globalThis`, which is one per process.
+ * The launcher passes the settings, the log and lifecycle hooks to the code that Next runs. The launcher and Next's
+ * bundles have separate copies of this module, so they share the host through a registered symbol on `globalThis`.
  */
 
 export interface Log {
@@ -15,10 +14,10 @@ export interface Log {
 
 export interface ConsoleHost {
   readonly version: string;
-  /** The folder that Zoodeck is installed in, which has `dist`. */
+  /** The installation folder, which contains `dist`. */
   readonly root: string;
   readonly settings: ConsoleSettings;
-  /** Starts a program of `dist` as a process that ends with this one. Next would bundle what it sees started. */
+  /** Starts a program in `dist` as a child that exits with this process. Next would bundle it if its code started it. */
   readonly startProgram: (
     name: string,
     args: readonly string[],
@@ -26,19 +25,19 @@ export interface ConsoleHost {
     serialization?: SerializationType,
   ) => ChildProcess;
   readonly log: Log;
-  /** Called once when the console begins to listen. The members that were started with it serve by then. */
+  /** Called once when the console starts listening. The bundled members are ready by then. */
   readonly onStart: (() => void)[];
-  /** Called once, together, when the console stops; each must settle within a second or two. */
+  /** Called concurrently when the console stops. Each must settle within a second or two. */
   readonly onStop: (() => void | Promise<void>)[];
 }
 
-/** The console's HTTP server puts the address of who asks here, in place of anything the client sent. */
+/** The client's address. The console's HTTP server sets this header, and overwrites any value from the client. */
 export const remoteAddressHeader = 'x-zoodeck-remote-address';
-/** The sub-path under which the browser sees the console, empty for none; also set by the HTTP server alone. */
+/** The base path that the browser sees, or empty. Only the HTTP server sets it. */
 export const subPathHeader = 'x-zoodeck-sub-path';
-/** The address of a page, without the sub-path. */
+/** The page's URL without the base path. */
 export const pageHeader = 'x-zoodeck-page';
-/** Stands on requests that a trusted proxy passed on, and on no other. */
+/** Set only on requests from a trusted proxy. */
 export const trustedProxyHeader = 'x-zoodeck-trusted-proxy';
 
 const hostKey = Symbol.for('zoodeck.host');
@@ -48,19 +47,19 @@ export function installHost(host: ConsoleHost): void {
   (globalThis as Holder)[hostKey] = host;
 }
 
-/** The installed host; its absence means the code runs outside `npm start` (or a test that installs one). */
+/** Throws if no host is installed, which means that the code runs outside `npm start`. */
 export function consoleHost(): ConsoleHost {
   const host = (globalThis as Holder)[hostKey] as ConsoleHost | undefined;
   if (host === undefined) throw new Error('The console is started with `npm start`, not with `next` itself.');
   return host;
 }
 
-/** Forgets an instance that has ended: whoever asks next gets a new one. */
+/** Removes a closed instance, so that the next call creates a new one. */
 export function dropSingleton(name: string): void {
   delete (globalThis as Holder)[Symbol.for(`zoodeck.${name}`)];
 }
 
-/** One instance a process, made on first use, shared by every copy of the module that asks under the same name. */
+/** Returns one instance per name and process. It is created on first use, and shared by all copies of this module. */
 export function processSingleton<T>(name: string, make: () => T): T {
   const key = Symbol.for(`zoodeck.${name}`);
   const holder = globalThis as Holder;

@@ -9,7 +9,7 @@ import { JaasSyntaxError, parseJaas } from '@/lib/sasl/jaas-file';
 import { isKerberosModule, JaasValueError, kerberosLoginOf, optionsOf } from '@/lib/sasl/jaas-modules';
 import { filePath } from './fields';
 
-/** `kerberos:` of a cluster in the configuration file: who the console is, and what the members are called. */
+/** `kerberos:` of a cluster in the configuration file: the console's credentials and the members' service names. */
 
 const principal = z.string().min(1).max(1000);
 
@@ -17,7 +17,7 @@ export const kerberosEntry = z
   .strictObject({
     principal: principal.optional(),
     keytab: filePath.optional(),
-    /** True for the cache of the user who runs the console. */
+    /** True selects the default cache of the user who runs the console. */
     ticketCache: z.union([z.literal(true), filePath]).optional(),
     jaas: filePath.optional(),
     section: z.string().min(1).max(255).default('Client'),
@@ -40,7 +40,7 @@ export const kerberosEntry = z
 export type KerberosEntry = z.output<typeof kerberosEntry>;
 
 export interface KerberosSettings {
-  /** As it was found; the name that members give it may be shorter. */
+  /** The full principal. Members may map it to a shorter name. */
   readonly principal: string;
   readonly login: KerberosLogin;
   readonly naming: ServiceNaming;
@@ -70,7 +70,7 @@ function loginOf(entry: KerberosEntry, { absolutePath, readText }: Paths): Kerbe
   return named === null ? login : { ...login, principal: named };
 }
 
-/** A ticket cache may come and go; a keytab is there, or the console could never log in. */
+/** A ticket cache may be missing for now, but a missing keytab is an error: the console could never log in. */
 function principalOf({ principal: named, secret, krb5Conf }: KerberosLogin): string {
   if (secret.kind === 'keytab') {
     const { defaultRealm } = loadKrb5Conf(krb5Conf);
@@ -84,7 +84,7 @@ function principalOf({ principal: named, secret, krb5Conf }: KerberosLogin): str
   }
 }
 
-/** A string says what is wrong with what the entry names. */
+/** Returns the settings, or an error message. */
 export function kerberosSettingsOf(entry: KerberosEntry, paths: Paths): KerberosSettings | string {
   const { service, serverPrincipal = null, realm = null, canonicalize = null } = entry;
   try {

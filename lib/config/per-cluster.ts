@@ -1,18 +1,18 @@
 import { consoleHost, dropSingleton, processSingleton } from './host';
 import type { ClusterSettings } from './settings';
 
-/** One object for each cluster and process, made when it is first asked for. */
+/** One object per cluster and process, created on first use. */
 export interface PerCluster<Cluster extends string | ClusterSettings, One> {
   (cluster: Cluster): One;
-  /** The one of a cluster's id, if there is one already. */
+  /** Returns the cluster's object without creating it. */
   made(id: string): One | undefined;
-  /** Whoever asks next gets a new one. */
+  /** Removes the object, so that the next call creates a new one. */
   forget(id: string): void;
 }
 
 /**
- * `name` is unique in the process. `make` gets the cluster's settings or only its id, as the callers have them. When the console
- * stops, `end` is called with each object. It is `forget` for objects that cannot be used any longer than a database.
+ * `name` must be unique in the process. `make` receives what the caller passes: the cluster's settings or its id. When
+ * the console stops, `end` is called for each object. Pass `forget` for objects that must not outlive a database.
  */
 export function perCluster<Cluster extends string | ClusterSettings, One>(
   name: string,

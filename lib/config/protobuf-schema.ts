@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { messageName, protobufPath } from '@/lib/api/protobuf';
 import { filePath } from './fields';
 
-/** `protobuf:` in the configuration file, of all clusters or of one: files with messages, and which paths hold them. */
+/** `protobuf:` in the configuration file, globally or per cluster: schema files, and message types by path. */
 
 const messagesByPath = z.record(z.string(), messageName).superRefine((messages, context) => {
   for (const path of Object.keys(messages))
@@ -18,12 +18,12 @@ export const protobufEntry = z
   .optional();
 
 export interface ProtobufSettings {
-  /** Files, and folders of them, by the names in the configuration. */
+  /** Files or folders. `name` is the text in the configuration. */
   readonly files: readonly { readonly name: string; readonly path: string }[];
   readonly messages: readonly { readonly path: string; readonly message: string }[];
 }
 
-/** Of a cluster: its own part, and that of all clusters. */
+/** Merges the global entry and a cluster's entry. */
 export function protobufSettingsOf(
   entries: readonly z.output<typeof protobufEntry>[],
   absolutePath: (name: string) => string,

@@ -7,7 +7,7 @@ import type { ConfigFile } from './file-schema';
 import { Secret } from './secret';
 import { secretOf, type SecretInputs } from './secrets';
 
-/** Login and roles, with their secrets, and whether they fit the rest of the configuration. */
+/** Resolves login and roles with their secrets, and validates them against the rest of the configuration. */
 
 interface AccessInputs extends SecretInputs {
   readonly file: { readonly name: string; readonly content: ConfigFile } | null;
@@ -39,7 +39,7 @@ export function accessOf(
   ];
   for (const [name, places] of rules) {
     if (content.login === undefined && places.length > 0)
-      fault(name, 'works only with login: without it the console does not know who asks');
+      fault(name, 'works only with login: without it the console cannot identify the user');
     places.forEach((place, index) => {
       const unknown = place.clusters?.find((id) => !clusters.includes(id));
       const field = `${name}[${index}]${name === 'roles' ? '.on' : ''}.clusters`;
@@ -54,9 +54,9 @@ export function accessOf(
       "is missing: nobody could do anything. An example: { name: operators, who: ['*'], can: [all] }",
     );
   if (content.login.proxy !== undefined && !trustsProxy)
-    fault('login.proxy', 'needs trustedProxies: headers of other addresses are not believed');
+    fault('login.proxy', 'needs trustedProxies: headers from other addresses are not trusted');
   if (content.login.oidc !== undefined && publicUrl === null)
-    fault('publicUrl', 'is missing: the provider must know the address to which people come back');
+    fault('publicUrl', 'is missing: the provider needs it to redirect users back');
   return { publicUrl, login: loginOf(content.login, inputs, collect), roles, masked, approval };
 }
 

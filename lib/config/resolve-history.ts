@@ -7,7 +7,7 @@ import { pemOf } from './tls';
 
 type Inputs = SecretInputs & { readonly absolutePath: (name: string, from: 'file') => string };
 
-/** As whom the recorder enters the members' quorum ports. */
+/** Resolves the recorder's Kerberos login for the quorum ports. */
 function ticketOf(
   entry: KerberosEntry,
   field: string,
@@ -22,7 +22,7 @@ function ticketOf(
   return null;
 }
 
-/** What a cluster's `history` in the configuration file means, with its credentials read. */
+/** Resolves a cluster's `history` entry and reads its credentials. */
 export function historyOf(
   entry: HistoryEntry,
   field: string,

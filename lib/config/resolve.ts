@@ -29,11 +29,11 @@ import { socksOf, sshOf } from './resolve-tunnel';
 import { restartSettingsOf, usualRestart } from './restart-schema';
 
 /**
- * Command line, environment and file become the settings, in that order of strength. Pure but for keytabs: what
- * else is on disk and in the environment is handed in. All faults are collected before anything is thrown.
+ * Builds the settings from the command line, the environment and the file, in that order of precedence. Files and
+ * variables come from `ConfigInputs`, except for Kerberos files. All errors are collected before it throws.
  */
 
-/** As given on the command line; all text. */
+/** The unvalidated command-line options. */
 export interface CommandLine {
   readonly port?: string | undefined;
   readonly host?: string | undefined;
@@ -51,17 +51,17 @@ export interface ConfigInputs {
   readonly env: Readonly<Record<string, string | undefined>>;
   /** The parsed file and its name, or null without one. */
   readonly file: { readonly name: string; readonly content: ConfigFile } | null;
-  /** Reads a text file named in the configuration; relative names are relative to the configuration file. */
+  /** Reads a text file. Relative paths start at the configuration file's folder. */
   readonly readText: (path: string) => string;
-  /** Makes a path absolute: from the command line against the working directory, from the file against its folder. */
+  /** Resolves a path against the working directory or the configuration file's folder. */
   readonly absolutePath: (path: string, from: 'workingDirectory' | 'file') => string;
-  /** The data folder where none is named; `./data` where this is not given either. */
+  /** The default data folder. Without this, it is `./data`. */
   readonly defaultDataDir?: (() => string) | undefined;
 }
 
 export interface Resolved {
   readonly settings: ConsoleSettings;
-  /** The servers to start beside the console, or null when none are wanted. */
+  /** The servers to start with the console, or null for none. */
   readonly bundled: BundledPlan | null;
 }
 
@@ -86,7 +86,7 @@ const textSeconds = z
   .transform(Number)
   .pipe(z.int().min(2).max(300));
 
-/** Everything read and checked, or a `ConfigError` that tells all faults at once. */
+/** Returns the validated settings, or throws a `ConfigError` that lists all errors. */
 export function resolveConfig(inputs: ConfigInputs): Resolved {
   const { options, env, file } = inputs;
   const collect = new Collector();
@@ -171,7 +171,7 @@ export function resolveConfig(inputs: ConfigInputs): Resolved {
   return { settings: { ...settings, access }, bundled: withServer ? plan : null };
 }
 
-/** A trusted proxy may name another sub-path than the console has. */
+/** The paths may differ behind a trusted proxy, which can set its own prefix. */
 function publicPathFault(
   publicUrl: URL | null,
   { basePath: own, trustedProxies }: ConsoleSettings,
@@ -191,7 +191,6 @@ function trustedProxiesOf({ env, file }: ConfigInputs, collect: Collector): stri
   return [...(file?.content.trustedProxies ?? []), ...(named ?? [])];
 }
 
-/** Which servers would be started, and on which ports. */
 function planOf({ options, env }: ConfigInputs, collect: Collector): BundledPlan {
   const serverPort =
     collect.pick(textPort, [
@@ -268,7 +267,7 @@ function bundledCluster(plan: BundledPlan, protobuf: ProtobufSettings): ClusterS
   };
 }
 
-/** The connection string has passed its schema, so a fault here would be ours. */
+/** The connection string is already validated, so an error here is a bug. */
 function connectionOf(text: string): ConnectionString {
   const connection = parseConnectionString(text);
   if (typeof connection === 'string') throw new Error(connection);
@@ -351,7 +350,7 @@ function protobufOf(own: ClusterEntry['protobuf'], { file, absolutePath }: Confi
   return protobufSettingsOf([file?.content.protobuf, own], (name) => absolutePath(name, 'file'));
 }
 
-/** A name with a slip would otherwise show only when a value is read. */
+/** Without this check, a misspelled file name would only be noticed when a value is read. */
 function protobufFaults({ file, readText }: ConfigInputs, collect: Collector): void {
   const { protobuf, clusters = [] } = file?.content ?? {};
   const entries = [protobuf, ...clusters.map((cluster) => cluster.protobuf)];

@@ -18,7 +18,7 @@ export type RestartMeans =
 
 export type RestartSettings = RestartMeans & {
   readonly returnSeconds: number;
-  /** How long ago the last election must be. */
+  /** The minimum time since the last election. */
   readonly calmSeconds: number;
 };
 
@@ -28,7 +28,7 @@ export const usualRestart = {
   calmSeconds: 60,
 } as const satisfies RestartSettings;
 
-/** YAML reads `9` and `false` in a list as a number and a truth value. */
+/** YAML reads `9` and `false` in a list as a number and a boolean. */
 const argument = z
   .union([z.string().max(10_000), z.number(), z.boolean()], {
     error: "must be text; write a placeholder in quotes: '{name}'",
@@ -59,7 +59,7 @@ export const restartEntry = z
 
 type Entry = z.output<typeof restartEntry>;
 
-/** Commands beside the console run in `folder`. */
+/** Local commands (`over: console`) run in `folder`. */
 export function restartSettingsOf(
   entry: Entry | undefined,
   folder: string,

@@ -1,6 +1,6 @@
 /**
- * A credential that cannot slip into a log, a reply or an error: printing or serialising it shows a placeholder. Only
- * `reveal()` gives the text, and only the client that authenticates calls it.
+ * A credential that cannot leak into a log, a response or an error, because it prints and serializes as a placeholder.
+ * Only `reveal()` returns the text. Call it only to authenticate.
  */
 export class Secret {
   readonly #text: string;

@@ -4,18 +4,17 @@ import type { ClusterEntry } from './file-schema';
 import { Secret } from './secret';
 import type { ClusterCredential, ClusterSasl, PrometheusSettings } from './settings';
 
-/** What the configuration names by a variable or a file: passwords and tokens. */
+/** Reads the passwords and tokens that the configuration references by variable or file. */
 
 const secretBytesMax = 65_536;
 
-/** Where they are kept. */
 export interface SecretInputs {
   readonly env: Readonly<Record<string, string | undefined>>;
   readonly file: { readonly name: string } | null;
   readonly readText: (path: string) => string;
 }
 
-/** The text of a secret that is named by a variable or a file; null, and a fault, where there is none or it is wrong. */
+/** Returns the text of a referenced secret. If it is missing or invalid, records an error and returns null. */
 export function secretOf(
   reference: { readonly secretEnv?: string | undefined; readonly secretFile?: string | undefined },
   field: string,
@@ -41,7 +40,7 @@ export function secretOf(
     if (text === '') return fault(`${path} is empty`);
   }
   if (Buffer.byteLength(text) > secretBytesMax) return fault(`is longer than ${secretBytesMax} bytes`);
-  if (isPlaceholder(text)) return fault('gives a placeholder such as ${NAME}, which nothing replaced');
+  if (isPlaceholder(text)) return fault('contains a placeholder such as ${NAME} that was not expanded');
   const wrong = faultOf(text);
   return wrong === null ? text : fault(wrong);
 }
@@ -65,7 +64,6 @@ export function prometheusOf(
   return { ...settings, authorization };
 }
 
-/** A user whose password is kept elsewhere. */
 export function passwordOf(
   entry: { readonly username: string } & Parameters<typeof secretOf>[0],
   field: string,

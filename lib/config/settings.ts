@@ -12,43 +12,43 @@ import type { RestartSettings } from './restart-schema';
 import type { Secret } from './secret';
 import type { SocksSettings, SshSettings } from './tunnel-schema';
 
-/** The console's settings once everything is read and checked: what services work from. */
+/** The validated settings that the services use. */
 
 export type ClusterColor = (typeof clusterColors)[number];
 
 export interface ClusterTls {
-  /** PEM texts; null where the system's authorities or no client certificate are meant. */
+  /** PEM texts. Null means the system's certificate authorities, or no client certificate. */
   readonly ca: string | null;
   readonly cert: string | null;
   readonly key: Secret | null;
-  /** The name the members' certificates are checked against; null for the host dialled. */
+  /** The name to verify in the members' certificates. Null uses the member's host. */
   readonly servername: string | null;
 }
 
 export interface ClusterCredential {
-  /** `digest`, or another scheme whose authentication is one packet. */
+  /** `digest`, or another scheme that authenticates with one packet. */
   readonly scheme: string;
   /** `user:password` for digest. */
   readonly secret: Secret;
 }
 
-/** Proven once a connection, before anything is asked on it. */
+/** Each connection authenticates before it sends any request. */
 export interface ClusterSasl {
   readonly username: string;
   readonly password: Secret;
 }
 
-/** A Prometheus server that keeps the members' history. */
+/** A Prometheus server with the members' metrics history. */
 export interface PrometheusSettings {
-  /** Without a slash at the end or `/api/v1`. */
+  /** Without a trailing slash or `/api/v1`. */
   readonly url: string;
   /** The whole Authorization header; null to send none. */
   readonly authorization: Secret | null;
-  /** The label `instance` of a member, with `{host}` in place of its host. */
+  /** A member's `instance` label. `{host}` is replaced by its host. */
   readonly instance: string;
-  /** By `host:port` of the member, where the pattern does not fit. */
+  /** Overrides `instance`, keyed by the member's `host:port`. */
   readonly instances: Readonly<Record<string, string>>;
-  /** Further labels that its series have, such as the job. */
+  /** Additional label matchers, such as the job. */
   readonly labels: Readonly<Record<string, string>>;
   /** Sent with each query, such as `X-Scope-OrgID` for a tenant of Mimir. */
   readonly headers: Readonly<Record<string, string>>;
@@ -57,39 +57,39 @@ export interface PrometheusSettings {
 }
 
 export interface ClusterSettings {
-  /** Stands in URLs. */
+  /** Used in URLs. */
   readonly id: string;
   readonly label: string;
   readonly color: ClusterColor;
   readonly production: boolean;
   readonly readOnly: boolean;
-  /** Changes are taken only with a reason, which the journal keeps. */
+  /** Changes need a reason, which the journal records. */
   readonly requireReason: boolean;
-  /** True for the server that `npm start` brought up. */
+  /** True for the server that `npm start` launched. */
   readonly bundled: boolean;
   readonly members: readonly Member[];
   readonly chroot: string;
   readonly tls: ClusterTls | null;
   readonly credentials: readonly ClusterCredential[];
-  /** As whom to authenticate by SASL DIGEST-MD5; null for nobody. */
+  /** SASL DIGEST-MD5 credentials. */
   readonly sasl: ClusterSasl | null;
-  /** As whom to authenticate by Kerberos, in place of a password. */
+  /** Kerberos credentials, as an alternative to `sasl`. */
   readonly kerberos: KerberosSettings | null;
   readonly ssh: SshSettings | null;
   readonly socks5: SocksSettings | null;
   readonly restart: RestartSettings;
   readonly checks: readonly Check[];
   readonly sessionTimeoutMs: number;
-  /** The largest request that the members take, in bytes; null to learn it from them. */
+  /** The largest request that the members accept, in bytes. Null detects it from the members. */
   readonly juteMaxBuffer: number | null;
-  /** Base URL of each member's AdminServer with `{host}` in place of the host; null to never ask it. */
+  /** The base URL of each member's AdminServer, with a `{host}` placeholder. Null disables it. */
   readonly adminServer: string | null;
-  /** URL of each member's Prometheus endpoint, likewise. */
+  /** The URL of each member's Prometheus endpoint, in the same format. */
   readonly metricsProvider: string | null;
   readonly prometheus: PrometheusSettings | null;
-  /** Backups that the configuration file asks for; folders are absolute. */
+  /** The schedules from the configuration file, with absolute folders. */
   readonly backups: readonly BackupSettings[];
-  /** By which protobuf in values is read, besides what was set up on the page. */
+  /** Protobuf schemas, in addition to those added on the page. */
   readonly protobuf: ProtobufSettings;
   readonly history: HistorySettings;
 }
@@ -97,22 +97,22 @@ export interface ClusterSettings {
 export interface ConsoleSettings {
   readonly host: string;
   readonly port: number;
-  /** Host names, besides loopback's and `host`, that requests may carry. */
+  /** Allowed values of the Host header, in addition to loopback names and `host`. */
   readonly allowedHosts: readonly string[];
-  /** The sub-path browsers see, such as `/zk`; empty for none. */
+  /** The path prefix that browsers see, such as `/zk`. Empty for none. */
   readonly basePath: string;
-  /** Addresses and blocks (`10.0.0.0/8`) of proxies whose X-Forwarded-Prefix, -Host and -For are believed. */
+  /** Addresses and blocks (`10.0.0.0/8`) of proxies whose X-Forwarded-Prefix, -Host and -For are trusted. */
   readonly trustedProxies: readonly string[];
-  /** The request header in which a proxy names the person, in lower case; null to believe none. */
+  /** The lower-case header in which a proxy sends the user name. Null trusts no header. */
   readonly userHeader: string | null;
   readonly access: AccessSettings;
   readonly audit: AuditSettings;
-  /** Whether `/api/mcp` answers assistants. */
+  /** Whether `/api/mcp` is enabled. */
   readonly mcp: boolean;
-  /** Absolute path of the folder everything is kept under. */
+  /** The absolute path of the data folder. */
   readonly dataDir: string;
   readonly sampleEveryMs: number;
-  /** Where backups that are set up on the page may be written, besides the data folder's own place. */
+  /** Folders that schedules created on the page may write to, in addition to the default in the data folder. */
   readonly backupFolders: readonly string[];
   readonly alerts: readonly AlertTarget[];
   readonly clusters: readonly ClusterSettings[];

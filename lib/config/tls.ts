@@ -3,7 +3,7 @@ import { createSecureContext } from 'node:tls';
 import type { Collector } from './collector';
 import { Secret } from './secret';
 
-/** Certificates and keys that the configuration names by their files. */
+/** Loads the certificates and keys that the configuration references. */
 
 const certificateHeader = /-----BEGIN (TRUSTED )?CERTIFICATE-----/;
 const keyHeader = /-----BEGIN ([A-Z]+ )?PRIVATE KEY-----/;
@@ -14,7 +14,7 @@ export interface PemFiles {
   readonly key?: string | undefined;
 }
 
-/** PEM texts; null where the file names none. */
+/** Null for a file that is not configured. */
 export interface PemTexts {
   readonly ca: string | null;
   readonly cert: string | null;
@@ -26,7 +26,7 @@ interface PemInputs {
   readonly readText: (path: string) => string;
 }
 
-/** Reads the files that `field` names, and notes what cannot be used. */
+/** Reads and validates the PEM files of `field`, and records any errors. */
 export function pemOf(files: PemFiles, field: string, inputs: PemInputs, collect: Collector): PemTexts {
   const source = inputs.file?.name ?? '';
   const pem = (name: keyof PemFiles, header: RegExp): string | null => {
@@ -42,11 +42,11 @@ export function pemOf(files: PemFiles, field: string, inputs: PemInputs, collect
   const ca = pem('ca', certificateHeader);
   const cert = pem('cert', certificateHeader);
   try {
-    // An authority's text that is none is passed over in silence by the context alone.
+    // createSecureContext would silently ignore an invalid CA certificate.
     if (ca !== null) new X509Certificate(ca);
     createSecureContext({ cert: cert ?? undefined, key: key ?? undefined });
   } catch (error) {
-    // A damaged text, or the key of another certificate, would otherwise fail at every attempt to dial.
+    // A corrupt file, or a key that does not match the certificate, would otherwise fail every connection attempt.
     const message = `cannot be used (${(error as NodeJS.ErrnoException).code ?? (error as Error).message})`;
     collect.faults.push({ source, field, message });
   }

@@ -4,14 +4,14 @@ import { parseSshTarget, type SshTarget } from '@/lib/base/ssh-target';
 import { filePath, secretReference } from './fields';
 import type { Secret } from './secret';
 
-/** `ssh` and `socks5` of a cluster. Names of files may begin with `~`. */
+/** `ssh` and `socks5` of a cluster. File paths may start with `~`. */
 
 export interface SshSettings {
-  /** Empty where the SSH configuration names the jump hosts, or there are none. */
+  /** Empty if the jump hosts come from the SSH configuration, or there are none. */
   readonly jump: readonly SshTarget[];
   readonly keyFile: string | null;
   readonly passphrase: Secret | null;
-  /** A socket, or whether to use the usual one. Null uses it unless a key is named. */
+  /** A socket path, or whether to use the default agent. Null uses the default agent unless a key file is set. */
   readonly agent: string | boolean | null;
   readonly config: string | null;
   readonly knownHosts: string | null;
@@ -22,7 +22,7 @@ export interface SocksSettings {
   readonly login: { readonly username: string; readonly password: Secret } | null;
 }
 
-/** What `ssh` itself would do. */
+/** The same defaults as the `ssh` command. */
 export const usualSsh: SshSettings = {
   jump: [],
   keyFile: null,

@@ -1,4 +1,4 @@
-// One build at a time in a folder: a second start waits for the first one's build instead of breaking it.
+// Allows one build per folder at a time. A second start waits for the first build instead of corrupting it.
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 
@@ -11,12 +11,12 @@ function readOrEmpty(file) {
 }
 
 /**
- * A process by its id and, on Linux, when it started. The id alone can be another's: a container that was ended while it built
- * gives the same ids again.
+ * Identifies a process by its pid and, on Linux, its start time. A pid alone is ambiguous, because a container that was
+ * killed during a build reuses the same pids.
  */
 function identityOf(pid) {
   const stat = readOrEmpty(`/proc/${pid}/stat`);
-  // The program's name, in brackets, may hold blanks.
+  // The program's name is in parentheses and may contain spaces.
   return `${pid} ${stat.slice(stat.lastIndexOf(')') + 2).split(' ')[19] ?? ''}`;
 }
 
@@ -29,11 +29,11 @@ function isAlive(pid) {
   }
 }
 
-/** Does `work` while no other process does so for the same folder. */
+/** Runs `work` with an exclusive lock on the folder. */
 export async function alone(folder, work) {
   mkdirSync(folder, { recursive: true });
   const lock = path.join(folder, 'build.lock');
-  let told = false;
+  let isAnnounced = false;
   for (;;) {
     try {
       writeFileSync(lock, identityOf(process.pid), { flag: 'wx' });
@@ -47,8 +47,9 @@ export async function alone(folder, work) {
       rmSync(lock, { force: true });
       continue;
     }
-    if (!told) process.stderr.write(`Another start (process ${pid}) is building here; waiting for it.\n`);
-    told = true;
+    if (!isAnnounced)
+      process.stderr.write(`Another start (process ${pid}) is building here; waiting for it.\n`);
+    isAnnounced = true;
     await new Promise((resolve) => setTimeout(resolve, 300));
   }
   try {

@@ -1,5 +1,5 @@
-// Builds what is missing or stale into dist/ and .next/. What was built is known by a fingerprint of the sources'
-// contents, so that neither a fresh clone nor a touched file misleads. `node lib/launch/build.mjs` builds everything.
+// Builds missing or stale outputs into dist/ and .next/. Staleness is based on a hash of the sources' contents, so a
+// fresh clone or a touched file does not affect it. `node lib/launch/build.mjs` builds everything.
 import { spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -11,14 +11,14 @@ import { keepConstants } from './keep-constants.mjs';
 import { nodeFault } from './node-version.mjs';
 
 export const root = fileURLToPath(new URL('../..', import.meta.url));
-/** Where Next runs: in a checkout it has all packages, and its own folder. */
+/** The folder that Next runs in. In a checkout, this is the project root. */
 export const consoleRoot = path.resolve(root);
 export const checkout = true;
 export const start = 'npm start --';
 const dist = path.join(root, 'dist');
 export const launcherUrl = pathToFileURL(path.join(dist, 'launch', 'main.js')).href;
 
-/** Each bundle's source and what it becomes below dist/. */
+/** Maps each output below dist/ to its entry file. */
 const bundles = {
   'launch/main': 'lib/launch/main.ts',
   'launch/follow-parent': 'lib/launch/follow-parent.ts',
@@ -35,8 +35,8 @@ const bundles = {
 };
 
 /**
- * Bundles hold the packages they use, so that an installed Zoodeck needs only libsql, whose native part depends on the
- * platform. Packages in CommonJS call `require`, which modules lack.
+ * Bundles include their dependencies, so an installed Zoodeck needs only libsql, which has native code. The banner
+ * defines `require` for CommonJS packages.
  */
 const bundling = {
   bundle: true,
@@ -54,7 +54,7 @@ const bundling = {
   logLevel: 'silent',
 };
 const bundleSources = ['lib', 'server', 'package.json', 'package-lock.json', 'tsconfig.json'];
-/** What only starts the console, or packs it, is no part of it. */
+/** The launcher and the packaging code do not affect the console's build. */
 const consoleFolders = readdirSync(path.join(root, 'lib')).filter((name) => name !== 'launch');
 export const consoleSources = [
   'app',
@@ -72,7 +72,7 @@ export const consoleSources = [
   'tsconfig.json',
 ];
 
-/** What Next reads first when it starts: a folder that lacks one of these was built half, or cleaned half. */
+/** Next needs these to start. If one is missing, a build or a cleanup was interrupted. */
 const consoleOutputs = [
   'BUILD_ID',
   'routes-manifest.json',
@@ -82,9 +82,9 @@ const consoleOutputs = [
   'standalone',
 ].map((name) => path.join(root, '.next', name));
 
-/** A failure whose message is all there is to say: shown without a stack. */
-class BuildFault extends Error {
-  name = 'BuildFault';
+/** An expected failure, which is shown without a stack trace. */
+class BuildError extends Error {
+  name = 'BuildError';
   expected = true;
 }
 
@@ -95,7 +95,10 @@ function filesBelow(name) {
   return entries.filter((entry) => entry.isFile()).map((entry) => path.join(entry.parentPath, entry.name));
 }
 
-/** A digest of the names and contents of the sources. A build runs on every supported Node, whichever made it. */
+/**
+ * Hashes the names and contents of the sources. The Node version is omitted, because a build runs on all supported
+ * ones.
+ */
 function fingerprint(sources) {
   const hash = createHash('sha256');
   for (const source of sources) {
@@ -119,7 +122,7 @@ function isFresh(name, print, outputs) {
   );
 }
 
-/** Called before building: what a build that was cut off left behind must not pass for one that was finished. */
+/** Called before building, so that an interrupted build is not mistaken for a complete one. */
 function unstamp(name) {
   rmSync(stampFile(name), { force: true });
 }
@@ -129,7 +132,7 @@ function stamp(name, print) {
   writeFileSync(stampFile(name), print);
 }
 
-/** Does `work` unless its outputs are there and the sources are those they were made from. */
+/** Runs `work` unless its outputs exist and its sources are unchanged. */
 export async function whenStale(name, sources, outputs, work) {
   const print = fingerprint(sources);
   if (isFresh(name, print, outputs)) return;
@@ -164,10 +167,10 @@ export async function bundle(sources, options = {}) {
   const lines = (result.errors ?? []).map(
     ({ location, text }) => `${location ? `${location.file}:${location.line}: ` : ''}${text}`,
   );
-  throw new BuildFault(`The build failed.\n${lines.join('\n') || result.message}`);
+  throw new BuildError(`The build failed.\n${lines.join('\n') || result.message}`);
 }
 
-/** Shows that something long is going on: seconds on a terminal, a line now and then elsewhere. */
+/** Shows the elapsed time: in place on a terminal, and otherwise as one line every ten seconds. */
 function showProgress(label) {
   const startedAt = Date.now();
   const seconds = () => Math.round((Date.now() - startedAt) / 1000);
@@ -209,15 +212,15 @@ async function buildWithNext(stop) {
     child.once('close', (exitCode) => resolve(exitCode ?? -1));
   });
   done(code === 0 ? 'built' : 'stopped');
-  if (stop?.aborted) throw new BuildFault('Stopped while building.');
+  if (stop?.aborted) throw new BuildError('Stopped while building.');
   if (code !== 0)
-    throw new BuildFault(`${output.trim()}\nThe build of the console failed; the lines above say why.`);
+    throw new BuildError(`${output.trim()}\nThe build of the console failed; the lines above say why.`);
 }
 
 if (process.argv[1] && path.resolve(process.argv[1]) === fileURLToPath(import.meta.url)) {
   try {
     const fault = nodeFault(process.versions.node);
-    if (fault !== null) throw new BuildFault(fault);
+    if (fault !== null) throw new BuildError(fault);
     await buildBundles();
     await buildConsole();
   } catch (error) {

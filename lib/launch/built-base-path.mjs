@@ -1,5 +1,5 @@
 /**
- * The sub-path the console is built for: no real one. Next writes it into every address it makes, and answers are given
- * the sub-path of their request in its place (rewrite.ts), so that one build serves any. It is unlike anything else.
+ * A unique placeholder for the base path. Next writes it into every URL, and rewrite.ts replaces it with each request's
+ * actual base path, so that one build works under any.
  */
 export const builtBasePath = '/zoodeck-base-path';

@@ -1,4 +1,4 @@
-// Stands in for build.mjs in an installed package, where everything is built (lib/launch/package/pack.mjs).
+// Replaces build.mjs in an installed package, where everything is already built (lib/launch/package/pack.mjs).
 import { fileURLToPath } from 'node:url';
 
 export const root = fileURLToPath(new URL('../..', import.meta.url));

@@ -9,20 +9,20 @@ import { carrySingleData } from './upgrade-data';
 import { memberZooCfg } from './zoo-cfg';
 
 /**
- * `npm start`: three voters and an observer, each a process of its own under this supervisor, with data, myid, zoo.cfg
- * and server.log in `<data>/zk1` … `zk4`. All start together, since none serves before a majority is up. The start is
- * done when every member serves, or has failed while a majority serves without it: that one is then kept trying.
+ * Supervises the ensemble of `npm start`: three voters and an observer, each in its own process, with data, myid,
+ * zoo.cfg and server.log in `<data>/zk1` … `zk4`. They start together, because none serves without a majority. Startup
+ * ends when every member serves or has failed, provided that a majority serves. Failed members are retried.
  */
 
 export interface EnsembleOptions {
   readonly root: string;
   readonly dataDir: string;
   readonly members: readonly BundledMember[];
-  /** One line for the operator. */
-  readonly tell: (line: string) => void;
-  /** Gives up waiting. */
+  /** Prints a line for the operator. */
+  readonly printLine: (line: string) => void;
+  /** Cancels the start. */
   readonly signal: AbortSignal;
-  /** The program that serves a configuration file; our own server where nothing else is named. */
+  /** Returns the server command for a configuration file. The default is the bundled server. */
   readonly command?: (configFile: string) => [string, ...string[]];
 }
 
@@ -31,12 +31,12 @@ interface Started {
   readonly process: ServerProcess;
 }
 
-/** Starts all members and waits until the ensemble serves. Throws a `StartFault` when it does not. */
+/** Starts all members and waits until the ensemble serves. Throws a `StartupError` if it does not. */
 export async function startBundledEnsemble(options: EnsembleOptions): Promise<BundledServers> {
-  await carrySingleData(options.dataDir, options.members, options.tell);
+  await carrySingleData(options.dataDir, options.members, options.printLine);
   for (const member of options.members) prepare(options, member);
   const names = options.members.map(({ name, role }) => (role === 'observer' ? `${name} (observer)` : name));
-  options.tell(`Starting the ensemble: ${names.join(', ')} …`);
+  options.printLine(`Starting the ensemble: ${names.join(', ')} …`);
   const started = options.members.map((member) => ({ member, process: launch(options, member) }));
   const stop = async () => {
     await Promise.all(started.map((one) => one.process.stop()));
@@ -58,7 +58,7 @@ export function memberFolder(dataDir: string, member: BundledMember): string {
   return path.join(dataDir, member.name);
 }
 
-/** The member's folder with its myid and zoo.cfg. */
+/** Creates the member's folder, myid and zoo.cfg. */
 function prepare({ dataDir, members }: EnsembleOptions, member: BundledMember): void {
   const folder = memberFolder(dataDir, member);
   const configFile = path.join(folder, 'zoo.cfg');
@@ -80,7 +80,7 @@ function prepare({ dataDir, members }: EnsembleOptions, member: BundledMember): 
   );
 }
 
-/** A new member begins with the lines an operator gave the standalone server whose data it takes over. */
+/** Returns the existing zoo.cfg. A new member inherits the operator's settings from the standalone server. */
 function configBefore(configFile: string, dataDir: string): string | null {
   if (existsSync(configFile)) return readFileSync(configFile, 'utf8');
   const single = path.join(singleFolder(dataDir), 'zoo.cfg');
@@ -98,12 +98,15 @@ function launch(options: EnsembleOptions, member: BundledMember): ServerProcess 
     dataDir: folder,
     logFile: path.join(folder, 'server.log'),
     command: options.command?.(configFile) ?? serverCommand(options.root, configFile),
-    tell: options.tell,
+    printLine: options.printLine,
   });
 }
 
-/** Settles once the ensemble serves with all members that can; rejects once a majority cannot come about any more. */
-async function untilServing(started: readonly Started[], { tell, signal }: EnsembleOptions): Promise<void> {
+/** Resolves when every member serves or has failed. Rejects as soon as a majority is impossible. */
+async function untilServing(
+  started: readonly Started[],
+  { printLine, signal }: EnsembleOptions,
+): Promise<void> {
   const voters = started.filter(({ member }) => member.role === 'participant').length;
   const spare = voters - (Math.floor(voters / 2) + 1);
   let votersEnded = 0;
@@ -112,7 +115,7 @@ async function untilServing(started: readonly Started[], { tell, signal }: Ensem
   const each = started.map(async ({ member, process }) => {
     const first = await process.firstStart();
     if ('mode' in first) {
-      tell(`  ${member.name} serves on ${bundledHost}:${member.clientPort} as ${first.mode}`);
+      printLine(`  ${member.name} serves on ${bundledHost}:${member.clientPort} as ${first.mode}`);
       return;
     }
     if (member.role === 'participant') votersEnded += 1;
@@ -120,7 +123,7 @@ async function untilServing(started: readonly Started[], { tell, signal }: Ensem
       tooMany(new StartFault(`Member ${member.name} stopped while starting ${first.ended}`));
     }
   });
-  // A member that failed is told of when it is started again.
+  // A failed member is reported when it is restarted.
   const all = await settledWithin(Promise.race([Promise.all(each), impossible]), signal);
   if (all === null)
     throw new StartFault('The ensemble did not serve in time; see server.log of its members.');

@@ -11,13 +11,12 @@ import { zooCfg } from './zoo-cfg';
 
 const readyTimeoutMs = 300_000;
 
-/** What the launcher holds of the servers it started. */
 export interface BundledServers {
-  /** One line for the operator: where they listen. */
+  /** A line for the operator with the servers' addresses. */
   readonly summary: string;
   /** For guided scenes. */
   readonly control: BundledControl;
-  /** Settles when every process has ended. */
+  /** Resolves when every process has exited. */
   stop(): Promise<void>;
 }
 
@@ -25,18 +24,17 @@ export interface BundledOptions {
   readonly root: string;
   readonly dataDir: string;
   readonly port: number;
-  /** One line for the operator. */
-  readonly tell: (line: string) => void;
-  /** Gives up waiting. */
+  /** Prints a line for the operator. */
+  readonly printLine: (line: string) => void;
+  /** Cancels the start. */
   readonly signal: AbortSignal;
 }
 
-/** The folder of the standalone server below the data folder. */
 export function singleFolder(dataDir: string): string {
   return path.join(dataDir, 'server');
 }
 
-/** Starts the server and waits until it serves. Throws a `StartFault` with its last words when it does not. */
+/** Starts the server and waits until it serves. If it does not, throws a `StartupError` with its last output. */
 export async function startBundledServer(options: BundledOptions): Promise<BundledServers> {
   const folder = singleFolder(options.dataDir);
   const configFile = path.join(folder, 'zoo.cfg');
@@ -54,7 +52,7 @@ export async function startBundledServer(options: BundledOptions): Promise<Bundl
     ...address,
     folder,
     logFile,
-    tell: options.tell,
+    printLine: options.printLine,
     command: serverCommand(options.root, configFile),
   });
   try {
@@ -80,7 +78,7 @@ export function folderFault(what: string, folder: string, cause: unknown): Start
   return new StartFault(`${what} ${folder} cannot be used (${code ?? message}).`, { cause });
 }
 
-/** What comes of `work`, or null after the longest a start may take; rejects once the start is given up. */
+/** Returns the result of `work`, or null after the startup timeout. Rejects if the start is cancelled. */
 export async function settledWithin<T>(work: Promise<T>, signal: AbortSignal): Promise<T | null> {
   let timer: NodeJS.Timeout | undefined;
   let giveUp: (() => void) | undefined;

@@ -13,8 +13,8 @@ import type { Admitted, StartProgress } from './start-progress';
 import { StaticFiles } from './static-files';
 
 /**
- * The console's HTTP server: Next behind a plain Node server in this same process, so that sessions, probes and samples
- * live as long as the console does. This file decides which requests are answered and what every answer carries.
+ * The console's HTTP server. Next runs behind a plain Node server in this process, so that sessions, probes and samples
+ * live as long as the console. This file filters requests and sets the headers of every response.
  */
 
 const stopHookTimeoutMs = 3_000;
@@ -57,7 +57,7 @@ export class ConsoleServer {
     const { host, dev } = this;
     const app = await startNext(root, dev, host.settings);
     await mayServe;
-    // Only development's reloading uses sockets. Without a listener, Node answers as if no upgrade were offered.
+    // Only hot reloading in development uses WebSockets. Without a listener, Node ignores upgrade requests.
     if (dev) {
       const upgrade = app.getUpgradeHandler();
       this.http.server.on('upgrade', (request: IncomingMessage, socket: Duplex, head: Buffer) => {
@@ -70,7 +70,7 @@ export class ConsoleServer {
     for (const start of host.onStart) start();
   }
 
-  /** New connections are refused, streams and sessions end, answers under way get a moment, then the rest is cut. */
+  /** Stops accepting connections, runs the stop hooks, gives pending responses a second, and then closes the rest. */
   async stop(): Promise<void> {
     const { http, host } = this;
     if (!http.server.listening) return;
@@ -89,7 +89,7 @@ export class ConsoleServer {
     if (!this.http.server.listening) await this.http.listen(host, port);
   }
 
-  /** Settles who asks and under which sub-path, and refuses foreign host names. */
+  /** Resolves the client's address and the base path, and rejects unknown host names. */
   private async admit(request: IncomingMessage, response: ServerResponse): Promise<void> {
     settleTarget(request);
     let forwarded: Forwarded;
@@ -109,7 +109,7 @@ export class ConsoleServer {
   }
 }
 
-/** Next gets the address that it was built for. */
+/** Rewrites each URL to the base path that Next was built with. */
 function answerWithNext(app: NextApp, root: string, dev: boolean, basePath: string): Answer {
   const handle = app.getRequestHandler();
   const built = dev ? basePath : builtBasePath;
@@ -118,7 +118,7 @@ function answerWithNext(app: NextApp, root: string, dev: boolean, basePath: stri
     if ((await files?.serve(request, response, url, prefix)) === true) return;
     if (!dev && !/^\/api(\/|\?|$)/.test(url)) {
       rewriteAnswer(response, prefix, encodingOf(request.headers['accept-encoding']));
-      // Compressed is what was rewritten, and a part of an answer cannot be.
+      // Rewriting needs the whole, uncompressed response. It is compressed afterwards.
       delete request.headers['accept-encoding'];
       delete request.headers.range;
     }
@@ -129,7 +129,7 @@ function answerWithNext(app: NextApp, root: string, dev: boolean, basePath: stri
   };
 }
 
-/** The host name for which a request is refused, or null. The Host header becomes what the browser sent. */
+/** Returns the host name that is not allowed, or null. Also restores the Host header that the browser sent. */
 function foreignHost(
   request: IncomingMessage,
   url: string,
@@ -151,14 +151,14 @@ function foreignHost(
   return foreign === null || isProbe(request, url, foreign) ? null : foreign;
 }
 
-/** Sets what every answer carries, and keeps anything the client sent in its place from being believed. */
+/** Sets the security headers, and overrides any policy headers from the client. */
 function guard(request: IncomingMessage, response: ServerResponse, policy: string): void {
   // Next reads the nonce for its own script elements from this request header.
   request.headers['content-security-policy'] = policy;
   delete request.headers['content-security-policy-report-only'];
   response.setHeader('content-security-policy', policy);
   for (const [name, value] of Object.entries(fixedHeaders)) response.setHeader(name, value);
-  // A compressed stream of events would sit in the compressor until enough of them came together.
+  // A compressor would buffer the events.
   if (request.headers.accept?.includes('text/event-stream')) delete request.headers['accept-encoding'];
 }
 

@@ -4,8 +4,8 @@ import Database from 'libsql';
 import { StartFault } from './fault';
 
 /**
- * The data folder, held by one console at a time. The hold is a lock of the operating system on a small database file
- * (SQLite's own), which ends with the process however it ends; a file with a pid would outlive a kill -9.
+ * Locks the data folder for this console, and returns the unlock function. It uses SQLite's file lock, which the
+ * operating system releases however the process ends. A pid file would survive kill -9.
  */
 export function holdDataFolder(dataDir: string): () => void {
   const folder = path.join(dataDir, 'console');
@@ -19,7 +19,7 @@ export function holdDataFolder(dataDir: string): () => void {
   } catch (cause) {
     database?.close();
     const { code, message } = cause as NodeJS.ErrnoException;
-    // SQLite's own faults come with an empty code and words for programmers.
+    // SQLite's errors have an empty code, and messages that are not meant for users.
     const reason = code || `${path.join(folder, 'hold.db')} cannot be opened for writing`;
     if (String(code).startsWith('SQLITE_BUSY') || /locked/.test(message)) {
       throw new StartFault(
@@ -44,11 +44,11 @@ export function refuseInterruptedRestore(dataDir: string, start: string): void {
   );
 }
 
-/** Node's own recursive mkdir never returns where the system denies that a parent exists (below /proc). */
+/** Node's recursive mkdir hangs if the system reports an existing parent as missing (below /proc). */
 function makeFolder(folder: string): void {
   if (existsSync(folder)) return;
   const parent = path.dirname(folder);
-  // A drive that Windows does not have is its own parent.
+  // On Windows, a missing drive is its own parent.
   if (parent !== folder) makeFolder(parent);
   mkdirSync(folder);
 }

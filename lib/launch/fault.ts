@@ -1,6 +1,6 @@
-/** A reason not to start that needs one clear line and no stack. */
+/** An expected startup failure, which is shown without a stack trace. */
 export class StartFault extends Error {
-  override readonly name = 'StartFault';
-  /** Read by start.mjs, which holds no copy of this class. */
+  override readonly name = 'StartupError';
+  /** start.mjs checks this flag, because it cannot import the class. */
   readonly expected = true;
 }

@@ -1,7 +1,7 @@
 /**
- * Preloaded into the bundled server's process: when the process that started it is gone, however it went, the channel
- * between them closes and the server stops as on SIGTERM. A server nobody knows of would hold its port and its data.
- * The listeners are called here, since Windows ends a process at once to which a signal is sent.
+ * Preloaded into the bundled server. When the parent exits for any reason, the IPC channel closes and the server stops
+ * as on SIGTERM. An orphan would keep its port and its data locked. The signal is emitted instead of sent, because
+ * Windows kills a process immediately on a signal.
  */
 process.on('disconnect', () => {
   if (!process.emit('SIGTERM', 'SIGTERM')) process.exit(128 + 15);

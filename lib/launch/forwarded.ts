@@ -4,14 +4,13 @@ import { parseBasePath } from '@/lib/config/base-path';
 import { remoteAddressHeader, trustedProxyHeader } from '@/lib/config/host';
 
 /**
- * What a proxy says of the request it passes on, believed only where it comes from an address named as trusted: the
- * sub-path the browser sees (X-Forwarded-Prefix), the host name (X-Forwarded-Host) and who asked (X-Forwarded-For). Proxies that
- * follow RFC 7239 write the last two into one header, Forwarded.
+ * Handles the headers of trusted proxies: the base path (X-Forwarded-Prefix), the host name (X-Forwarded-Host) and the
+ * client (X-Forwarded-For). Proxies that follow RFC 7239 put the last two into the Forwarded header.
  */
 
 export type TrustsAddress = (address: string) => boolean;
 
-/** From addresses and blocks such as `10.0.0.0/8`, which the configuration has checked. */
+/** `entries` are validated addresses and blocks such as `10.0.0.0/8`. */
 export function trustedAddresses(entries: readonly string[]): TrustsAddress {
   const list = new BlockList();
   for (const entry of entries) {
@@ -27,21 +26,21 @@ export function trustedAddresses(entries: readonly string[]): TrustsAddress {
   };
 }
 
-/** A socket that listens on IPv6 too shows an IPv4 address inside of an IPv6 one. */
+/** Unwraps an IPv4-mapped IPv6 address, as dual-stack sockets report it. */
 function plain(address: string): string {
   return address.replace(/^::ffff:(?=\d+\.)/i, '');
 }
 
 export interface Forwarded {
-  /** The sub-path of the answer: `configured` unless a trusted proxy says another. */
+  /** The base path of the response: `configured`, unless a trusted proxy sets another. */
   readonly prefix: string;
-  /** Names for the console by which the request was passed on, besides the one that counts. */
+  /** The host names that proxies used for the console, other than the browser's. */
   readonly innerHosts: readonly string[];
 }
 
 /**
- * Settles who asks and by which host name, in the request's own headers. Throws RangeError where a trusted proxy names a
- * sub-path that is none.
+ * Writes the client's address and the host name into the request's headers. Throws a RangeError if a trusted proxy
+ * sends an invalid prefix.
  */
 export function settleForwarded(
   request: IncomingMessage,
@@ -59,7 +58,7 @@ export function settleForwarded(
   headers[remoteAddressHeader] = trusted ? clientOf(hops.clients, trusts, remote) : plain(remote);
   delete headers[trustedProxyHeader];
   if (trusted) headers[trustedProxyHeader] = '1';
-  // Settled here once; nothing behind this line reads another thing out of them.
+  // Remove the headers, so that later code cannot interpret them differently.
   for (const name of ['x-forwarded-prefix', 'x-forwarded-host', 'x-forwarded-for', 'forwarded'])
     delete headers[name];
   if (said === undefined) return { prefix: configured, innerHosts };
@@ -73,7 +72,9 @@ interface Hops {
   readonly clients: readonly string[];
 }
 
-/** A proxy that writes X-Forwarded headers passes on what a client wrote into Forwarded, so they come first. */
+/**
+ * X-Forwarded headers take precedence, because a proxy that sets them passes on a client's Forwarded header unchanged.
+ */
 function hopsOf(headers: IncomingHttpHeaders): Hops {
   const hosts = listOf(headers['x-forwarded-host']);
   const clients = listOf(headers['x-forwarded-for']);
@@ -81,7 +82,7 @@ function hopsOf(headers: IncomingHttpHeaders): Hops {
   const elements = (headers.forwarded.match(/(?:"(?:[^"\\]|\\.)*"|[^,])+/g) ?? []).map(valuesOf);
   return {
     hosts: elements.flatMap(({ host }) => host ?? []),
-    // One that does not say for whom hides it.
+    // An element without `for` hides its client.
     clients: elements.map((element) => element.for ?? 'unknown'),
   };
 }
@@ -97,7 +98,7 @@ function valuesOf(element: string): Readonly<Record<string, string | undefined>>
   );
 }
 
-/** Each proxy on the way adds its own at the end, so the first is of the one next to the browser. */
+/** Each proxy appends its value, so the first comes from the proxy nearest to the browser. */
 function listOf(value: string | readonly string[] | undefined): readonly string[] {
   const text = typeof value === 'string' ? value : (value?.join(',') ?? '');
   return text
@@ -107,8 +108,8 @@ function listOf(value: string | readonly string[] | undefined): readonly string[
 }
 
 /**
- * The last address that is no trusted proxy's: what stands before it anybody may have written. Where all are trusted, the
- * first, and where one is hidden, the proxy that hid it.
+ * Returns the last untrusted address, because anyone could have forged the ones before it. If all are trusted, returns
+ * the first. If one is hidden, returns the proxy that hid it.
  */
 function clientOf(hops: readonly string[], trusts: TrustsAddress, remote: string): string {
   let client = plain(remote);
@@ -127,7 +128,7 @@ function addressIn(hop: string): string | null {
   return isIP(bare) === 0 ? null : plain(bare);
 }
 
-/** Asked as a proxy, the console gets whole addresses, and their host counts (RFC 9112). */
+/** Handles an absolute URL as the request target. Its host overrides the Host header (RFC 9112). */
 export function settleTarget(request: IncomingMessage): void {
   const [, host, rest = ''] = /^https?:\/\/([^/?#]+)(.*)$/i.exec(request.url ?? '') ?? [];
   if (host === undefined) return;
@@ -135,7 +136,7 @@ export function settleTarget(request: IncomingMessage): void {
   request.url = rest.startsWith('/') ? rest : `/${rest}`;
 }
 
-/** The request's address without the sub-path, which a proxy may have taken off already. */
+/** Removes the base path from a URL, unless a proxy has already removed it. */
 export function withoutPrefix(url: string, prefix: string): string {
   if (prefix === '' || !url.startsWith(prefix)) return url;
   const rest = url.slice(prefix.length);

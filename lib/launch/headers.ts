@@ -1,16 +1,16 @@
 import { randomBytes } from 'node:crypto';
 
-/** What every answer of the console carries. */
+/** The security headers of every response. */
 
-/** Fresh for each request: 144 bits. */
+/** 144 random bits, new for each request. */
 export function newNonce(): string {
   return randomBytes(18).toString('base64');
 }
 
 /**
- * The policy: only scripts that carry this request's nonce run, so bytes of a znode never can. Style attributes are
- * allowed because virtual lists and charts place things with them; style elements are not, without the nonce. In
- * development React needs eval and Next's reloading a socket.
+ * Only scripts with this request's nonce run, so a znode's data never can. Style attributes are allowed, because
+ * virtual lists and charts need them for positioning. Style elements need the nonce. In development, React needs eval
+ * and hot reloading needs a WebSocket.
  */
 export function contentSecurityPolicy(nonce: string, dev: boolean): string {
   return [

@@ -2,14 +2,13 @@ import type { IncomingHttpHeaders } from 'node:http';
 import { isIP } from 'node:net';
 
 /**
- * Which Host headers the console answers. A page of another site can make its own name resolve to the console's address
- * (DNS rebinding) and would then read it as its own origin; the Host header still has that site's name.
+ * Checks the Host header against DNS rebinding. Another site can point its own name at the console's address, and then
+ * read the console as its own origin. The Host header still has that site's name.
  */
 
 const loopbackNames = ['localhost', '127.0.0.1', '::1'];
 const wildcardHosts = ['0.0.0.0', '::'];
 
-/** The host names requests may carry. A page of another site that resolves its own name to this address has none. */
 export function allowedHostNames(host: string, more: readonly string[]): ReadonlySet<string> {
   const own = wildcardHosts.includes(host) ? [] : [host];
   return new Set([...loopbackNames, ...own, ...more].map((name) => bare(name)));
@@ -19,7 +18,7 @@ function bare(name: string): string {
   return name.toLowerCase().replace(/^\[|\]$/g, '');
 }
 
-/** The host name of a Host header, or null where it is none. The port is free, so that a forwarded port works. */
+/** Returns the host name of a Host header, or null if it is invalid. The port is ignored, so port forwarding works. */
 function nameIn(header: string): string | null {
   if (!URL.canParse(`http://${header}`)) return null;
   const { hostname, username, password, pathname } = new URL(`http://${header}`);
@@ -31,10 +30,10 @@ export function isAllowedHost(header: string | undefined, allowed: ReadonlySet<s
   return name !== null && allowed.has(name);
 }
 
-/** Names that only a private network resolves, so that no page on the Internet can have one. */
+/** Names that only resolve in private networks, so no Internet site can have one. */
 const privateNames = /\.(internal|local|lan|home|corp|intranet|private|svc|consul|test|home\.arpa)$/;
 
-/** The part of a name that one owner has: `example.com`, `example.co.uk`. */
+/** Approximates the registrable domain: `example.com`, `example.co.uk`. */
 function siteOf(name: string): string {
   const labels = name.split('.');
   const short = labels.at(-1)!.length === 2 && (labels.at(-2)?.length ?? 0) <= 3;
@@ -42,8 +41,8 @@ function siteOf(name: string): string {
 }
 
 /**
- * Whether a name may be one by which a proxy knows the console, such as `zoodeck:3000`. A browser that a rebinding page sends
- * to a trusted address can claim any X-Forwarded-Host, but its Host header has the page's own name.
+ * Whether a name could be a proxy's internal name for the console, such as `zoodeck:3000`. A rebinding page whose
+ * browser has a trusted address can forge X-Forwarded-Host, but its Host header still has the page's own name.
  */
 export function isInnerHost(header: string | undefined, allowed: ReadonlySet<string>): boolean {
   if (header === undefined || header === '') return true;
@@ -55,9 +54,8 @@ export function isInnerHost(header: string | undefined, allowed: ReadonlySet<str
 }
 
 export interface HostNames {
-  /** All that requests may carry. */
   readonly allowed: ReadonlySet<string>;
-  /** Those of them that the configuration names. */
+  /** The allowed names that come from the configuration. */
   readonly named: ReadonlySet<string>;
 }
 
@@ -66,9 +64,9 @@ export function hostNames(host: string, more: readonly string[]): HostNames {
 }
 
 /**
- * The Host header as the browser sent it. Proxies drop or change the port, and some put in their own name for the console;
- * the Origin of a change still has both. Browsers say over HTTPS whether a request comes from its own origin (`site`, of
- * Sec-Fetch-Site). Without that, another port or another allowed name may be another program.
+ * Reconstructs the Host header that the browser sent. Proxies drop or change the port, or substitute an internal name,
+ * but the Origin header of a write still has both. Over HTTPS, `site` (Sec-Fetch-Site) shows whether the request is
+ * same-origin. Without it, a different port or another allowed name may belong to another application.
  */
 export function hostAsSent(
   host: string,
@@ -90,7 +88,7 @@ export function hostAsSent(
 
 const probes = ['/api/health', '/api/health/ready', '/api/metrics'];
 
-/** A page can set none of these to nothing: browsers add them to what its scripts ask for. */
+/** Browsers add these headers to requests from scripts, and a page cannot remove them. */
 const browserHeaders = [
   ...['accept-language', 'cookie', 'origin', 'referer'],
   ...['sec-fetch-site', 'sec-fetch-mode', 'sec-fetch-dest'],
@@ -104,9 +102,9 @@ function isFromBrowser(headers: IncomingHttpHeaders): boolean {
 }
 
 /**
- * Whether a request by a foreign `name` comes from a program that only asks how the console is. Prometheus, Kubernetes and load
- * balancers know the console by an address or by any name that their network gives it. A rebinding page cannot ask so: its
- * browser sends the page's own name, and headers that programs do not send. `url` has no sub-path any more.
+ * Whether a request with a disallowed host `name` is a health or metrics probe. Prometheus, Kubernetes and load
+ * balancers use an address or an arbitrary internal name. A rebinding page cannot imitate that, because its browser
+ * sends the page's own name and browser-only headers. `url` must not include the base path.
  */
 export function isProbe(
   { method, headers }: { readonly method?: string | undefined; readonly headers: IncomingHttpHeaders },

@@ -5,43 +5,43 @@ import { listenFault } from './ports';
 import { endWhenStalled } from './stalled-uploads';
 
 /**
- * The connections of the console's HTTP server: how long they are kept, and how they end. Node's own limits suit browsers;
- * these suit the proxies in front of the console (docs/proxies.md).
+ * Connection handling for the console's HTTP server. Node's default timeouts suit browsers, but these suit reverse
+ * proxies (docs/proxies.md).
  */
 
-/** Znode paths stand in queries, and may be long. */
+/** Query strings contain znode paths, which may be long. */
 export const headerBytesMax = 262_144;
 
 /**
- * An idle connection must live longer here than in the proxy. Otherwise the proxy may send a request at the moment the
- * console closes, and answers 502. Envoy keeps connections longest of the common ones, for an hour.
+ * Must exceed the proxy's idle timeout. Otherwise the proxy may send a request just as the console closes the
+ * connection, and return 502. Envoy has the longest timeout of the common proxies: one hour.
  */
 export const keptIdleMs = 3_620_000;
 
 const limits = {
   maxHeaderSize: headerBytesMax,
   keepAliveTimeout: keptIdleMs,
-  /** Also ends a connection that a proxy opened ahead of need and has not used yet, so it is as long. */
+  /** Equally long, because it also closes connections that a proxy opened in advance and has not used yet. */
   headersTimeout: keptIdleMs,
-  /** No limit for a whole request: an upload may take as long as it moves (stalled-uploads.ts). */
+  /** No total limit: an upload may continue as long as it makes progress (stalled-uploads.ts). */
   requestTimeout: 0,
-  /** Finds out when the other end of an idle connection is gone, and keeps firewalls between from forgetting it. */
+  /** TCP keepalive detects dead peers, and stops firewalls from dropping idle connections. */
   keepAlive: true,
   keepAliveInitialDelay: 60_000,
-  /** A request without Host reaches the console, which decides by its path. */
+  /** The console decides by the path whether to serve a request without Host. */
   requireHostHeader: false,
 } as const;
 
 export interface HttpServer {
   readonly server: Server;
   listen(host: string, port: number): Promise<void>;
-  /** Takes no new connection from now on, and resolves once all have ended: each does after its current answer. */
+  /** Stops accepting connections, and resolves when all are closed. Each closes after its current response. */
   close(): Promise<void>;
 }
 
 export function createHttpServer(answer: RequestListener): HttpServer {
   const answering = new Set<ServerResponse>();
-  /** Browsers open connections ahead of need; Node does not count these as idle. */
+  /** Connections that browsers opened in advance. Node does not count them as idle. */
   const unused = new Set<Socket>();
   const server = createServer(limits, (request, response) => {
     unused.delete(request.socket);

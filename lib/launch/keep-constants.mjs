@@ -1,10 +1,11 @@
-// esbuild writes each constant and class of a module as `var`, and has no setting against it. V8 then loads and checks them at every
-// use, where it could compile them in. That costs the server about a fifth of the time of a large start.
+// esbuild emits every top-level constant and class as `var`, and has no option to prevent that. V8 then loads and
+// checks them on every use instead of inlining them. That costs the server about a fifth of its startup time with large
+// data.
 import { transform } from 'esbuild';
 
 /**
- * Makes a `const` of each `var` of a bundle's top level that is never assigned again. Values keep their columns, for the source map.
- * @param {string} code a bundle that is not minified, and has no line of a text that begins with `var`
+ * Turns each top-level `var` that is never reassigned into a `const`. Values keep their columns, for the source map.
+ * @param {string} code an unminified bundle in which no line inside a string starts with `var`
  * @returns {Promise<string>}
  */
 export async function keepConstants(code) {

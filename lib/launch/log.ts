@@ -1,8 +1,8 @@
 import { pino } from 'pino';
 
 /**
- * The console's log, on standard error: a readable line on a terminal, JSON elsewhere. Quiet: services write one line a
- * transition and none a request. Secrets never reach it; they are `Secret`s, and names that could hold one are masked.
+ * Creates the console's log on standard error: readable lines on a terminal, JSON otherwise. Services log state
+ * changes, not requests. Secrets are wrapped in `Secret`, and fields that could contain one are redacted.
  */
 export function createLog(env: NodeJS.ProcessEnv) {
   const level = ['debug', 'info', 'warn', 'error'].includes(env.ZOODECK_LOG_LEVEL ?? '')
@@ -27,7 +27,7 @@ function writeReadable(line: string): void {
   process.stderr.write(`${readable(line)}\n`);
 }
 
-/** `12:00:01 warn  member down  member=zk1:2181` from a line of JSON. */
+/** Formats a JSON log line as `12:00:01 warn  member down  member=zk1:2181`. */
 export function readable(line: string): string {
   const { level, time, msg, err, ...fields } = JSON.parse(line) as Record<string, unknown>;
   const rest = Object.entries(fields)
@@ -38,7 +38,7 @@ export function readable(line: string): string {
   return stack === undefined ? words : `${words}\n${stack}`;
 }
 
-/** Text that can neither break the line nor steer the terminal: some of it comes from members. */
+/** Whether text is free of control characters. Some comes from members, and must not affect the terminal. */
 function isPlain(value: unknown): value is string {
   return typeof value === 'string' && !/\p{Cc}/u.test(value);
 }

@@ -5,7 +5,7 @@ import { type BundledPlan, ensembleMembers } from '@/lib/config/bundled';
 import { installBundledControl } from '@/lib/config/bundled-control';
 import { type ConsoleHost, installHost } from '@/lib/config/host';
 import type { ConsoleSettings } from '@/lib/config/settings';
-import { announce, consoleUrl, tell } from './announce';
+import { announce, consoleUrl, printLine } from './announce';
 import { startBundledEnsemble } from './bundled-ensemble';
 import { type BundledServers, startBundledServer } from './bundled-server';
 import { isCommand, runCommand } from './cli/commands';
@@ -22,9 +22,9 @@ import { refuseEnsembleData } from './upgrade-data';
 import { userDataDir } from './user-data';
 
 /**
- * `npm start` after the bundles stand: options and configuration are checked first, then the data folder and the ports,
- * so that every reason not to start is reported before a build. A stale console is built while its port shows the progress.
- * Then the bundled servers are started if wanted, and the console is served until a signal stops all.
+ * The launcher behind `npm start`. It checks the options, the configuration, the data folder and the ports first, so
+ * that every error is reported before a build. While a stale console is built, its port shows the progress. Then it
+ * starts the bundled servers if needed, and serves the console until a signal arrives.
  */
 
 /** build.mjs in a checkout, built.mjs in an installed package. */
@@ -48,10 +48,9 @@ export async function main(argv: readonly string[], builder: Builder): Promise<v
   const options = parseOptions(argv, version, builder);
   const { settings, bundled } = readConfig(options, process.env, workingDir, defaultDataDir);
   const log = createLog(process.env);
-  // Nothing that is started here reports to anyone.
   process.env.NEXT_TELEMETRY_DISABLED = '1';
   const stopping = stopSignal(process.env);
-  // A closed terminal makes every further line fail; that is no reason to fail on the way out.
+  // Writes fail once the terminal is closed. That must not break the shutdown.
   for (const stream of [process.stdout, process.stderr]) stream.on('error', () => undefined);
   const release = holdDataFolder(settings.dataDir);
   refuseInterruptedRestore(settings.dataDir, builder.start);
@@ -64,17 +63,17 @@ export async function main(argv: readonly string[], builder: Builder): Promise<v
   try {
     if (bundled?.kind === 'single') refuseEnsembleData(settings.dataDir, ensembleMembers(bundled));
     await requireFreePorts(settings, bundled, builder.start);
-    tell(`Data:              ${settings.dataDir}`);
+    printLine(`Data:              ${settings.dataDir}`);
     if (!options.dev && !builder.isConsoleBuilt()) {
       await server.showProgress(progress);
-      tell(`Progress:          ${consoleUrl(settings)}  (opens the console when it is ready)`);
+      printLine(`Progress:          ${consoleUrl(settings)}  (opens the console when it is ready)`);
       await builder.buildConsole(stopping.signal);
     }
     if (!stopping.signal.aborted) {
       if (bundled !== null) progress.begin('members');
       const starting = startServers(bundled, builder.root, settings.dataDir, stopping.signal);
       const serving = server.serve(builder.consoleRoot, starting);
-      // Whichever fails, servers that have started are known here and stopped.
+      // Await `starting` first, so that the servers are stopped even if `serving` fails.
       serving.catch(() => undefined);
       servers = await starting;
       if (servers !== undefined) installBundledControl(servers.control);
@@ -89,12 +88,12 @@ export async function main(argv: readonly string[], builder: Builder): Promise<v
     if (!stopping.signal.aborted) throw error;
   } finally {
     progress.end(stopping.signal.aborted ? 'stopped' : 'failed');
-    if (isServing || servers !== undefined) tell('Stopping …');
+    if (isServing || servers !== undefined) printLine('Stopping …');
     await server.stop();
     await servers?.stop();
     release();
   }
-  // Next keeps timers that would hold the process for a while.
+  // Next's timers would keep the process alive for a while.
   process.exit(0);
 }
 
@@ -105,12 +104,12 @@ async function startServers(
   signal: AbortSignal,
 ): Promise<BundledServers | undefined> {
   if (plan === null) return undefined;
-  const common = { root, dataDir, signal, tell };
+  const common = { root, dataDir, signal, printLine };
   if (plan.kind === 'single') return startBundledServer({ ...common, port: plan.serverPort });
   return startBundledEnsemble({ ...common, members: ensembleMembers(plan) });
 }
 
-/** npm changes to the checkout; what the user named is relative to where npm was called. */
+/** npm changes the working directory to the checkout, but the user's paths are relative to where npm was called. */
 function calledFrom(env: NodeJS.ProcessEnv): string {
   const calledByNpm = env.npm_lifecycle_event === 'start' || env.npm_lifecycle_event === 'dev';
   return (calledByNpm ? env.INIT_CWD : undefined) ?? process.cwd();

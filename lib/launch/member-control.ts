@@ -4,7 +4,7 @@ import { bundledHost } from '@/lib/config/bundled';
 import type { BundledControl } from '@/lib/config/bundled-control';
 import type { ServerProcess } from './server-process';
 
-/** The control of guided scenes over these processes, by the ports that they serve. */
+/** Implements `BundledControl` for the given processes, which are keyed by client port. */
 export function memberControl(processes: ReadonlyMap<number, ServerProcess>): BundledControl {
   const byName = new Map(
     [...processes].map(([port, process]) => [memberName({ host: bundledHost, port }), process]),

@@ -24,13 +24,13 @@ function mountsIn(table: string): Mount[] {
   });
 }
 
-/** The type of the network file system that has this real path; null for a local one. */
+/** Returns the type of the network file system at this real path, or null for a local one. */
 export function networkTypeOf(folder: string, mountTable: string): string | null {
   if (folder.startsWith('\\\\')) return 'a network share';
   const above = mountsIn(mountTable).filter(
     ({ point }) => point === '/' || `${folder}/`.startsWith(`${point}/`),
   );
-  // Of several mounts at one point, the last hides the others.
+  // If several mounts share a mount point, the last one hides the others.
   const type = above.sort((one, other) => one.point.length - other.point.length).at(-1)?.type ?? '';
   return networkTypes.test(type) ? type : null;
 }

@@ -8,14 +8,14 @@ import type { ConsoleSettings } from '@/lib/config/settings';
 
 export type NextApp = ReturnType<typeof next>;
 
-/** Next, ready to answer what the console's server hands to it. `root` holds `.next`, and Next among its packages. */
+/** Creates and prepares the Next app. `root` contains `.next` and Next's package. */
 export async function startNext(root: string, dev: boolean, settings: ConsoleSettings): Promise<NextApp> {
-  // What next.config.js builds for; nothing is rewritten in development.
+  // next.config.js reads this, because responses are not rewritten in development.
   if (dev) process.env.ZOODECK_DEV_BASE_PATH = settings.basePath;
   const requireFrom = createRequire(path.join(root, 'package.json'));
   if (!dev) await setBuiltConfig(root, requireFrom);
   const create = requireFrom('next') as typeof next;
-  // Next would take every request to upgrade, and so drop those of clients that offer HTTP/2: it gets a server that is none.
+  // Next would take over all upgrade requests, and drop those that offer HTTP/2. So it gets a dummy server.
   const httpServer = createServer();
   const app = create({
     dev,
@@ -25,7 +25,7 @@ export async function startNext(root: string, dev: boolean, settings: ConsoleSet
     quiet: true,
     httpServer,
   });
-  // Where it was given a server, Next answers only the upgrades that arrive there. Pages in development wait for one.
+  // Next only handles upgrades on the server that it was given. Pages in development need them.
   app.getUpgradeHandler =
     () =>
     async (...upgrade) =>
@@ -34,12 +34,12 @@ export async function startNext(root: string, dev: boolean, settings: ConsoleSet
   return app;
 }
 
-/** Next takes the configuration it was built with from here, as its standalone server does, and reads no next.config.js. */
+/** Passes Next its build-time configuration, as its standalone server does, so that it does not read next.config.js. */
 async function setBuiltConfig(root: string, requireFrom: NodeJS.Require): Promise<void> {
   const file = path.join(root, '.next', 'required-server-files.json');
   const { config } = JSON.parse(readFileSync(file, 'utf8')) as { config: object };
   process.env.__NEXT_PRIVATE_STANDALONE_CONFIG = JSON.stringify(config);
-  // Whoever loads it first decides whether a line about it is printed.
+  // The first load decides whether Next prints a line about the configuration.
   const { default: loadConfig } = requireFrom('next/dist/server/config') as { default: typeof nextConfig };
   await loadConfig('phase-production-server', root);
 }

@@ -1,9 +1,9 @@
-// Read before anything else, by whatever Node there is: the syntax stays old, and nothing is imported.
+// This file is loaded first, by any version of Node, so it uses old syntax and has no imports.
 
-/** The oldest Node that works, as major and minor. Kept equal to package.json's `engines` by a test. */
+/** The minimum Node version as major and minor. A test keeps it equal to `engines` in package.json. */
 export const oldestNode = [20, 19];
 
-/** A sentence when this version of Node (`process.versions.node`) is too old, else null. */
+/** Returns an error message if the Node version (`process.versions.node`) is too old, otherwise null. */
 export function nodeFault(version) {
   const parts = version.split('.');
   const major = Number(parts[0]);

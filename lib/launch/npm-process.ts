@@ -1,9 +1,8 @@
 import { readFileSync } from 'node:fs';
 
 /**
- * The end of the npm that started this process. npm passes SIGTERM and SIGINT to its shell alone. The shell ends without
- * a word to the process below it, and a killed npm passes nothing at all. So the launcher looks from time to time whether
- * all processes from its parent up to npm still run.
+ * Detects when the npm that started this process exits. npm forwards SIGTERM and SIGINT only to its shell, which does
+ * not pass them on, and a killed npm forwards nothing. So the launcher polls all processes from its parent up to npm.
  */
 
 export interface ProcessFacts {
@@ -13,11 +12,11 @@ export interface ProcessFacts {
 
 export interface ProcessTable {
   readonly pid: number;
-  /** As the system says at this moment. On Windows it never changes. */
+  /** The current parent pid. On Windows it never changes. */
   parent(): number;
-  /** null where it has ended, or where the system does not say. */
+  /** Returns null if the process has exited, or the system does not report it. */
   facts(pid: number): ProcessFacts | null;
-  /** A variable that the process was started with. null where it has none, or where the system does not say. */
+  /** Reads a variable from the process's initial environment. Returns null if it is unset or unavailable. */
   variable(pid: number, name: string): string | null;
   isRunning(pid: number): boolean;
 }
@@ -25,8 +24,8 @@ export interface ProcessTable {
 type Environment = Readonly<Record<string, string | undefined>>;
 
 /**
- * Whether npm, or a shell between, has ended. null for a process that nobody expects to end with npm: one that npm did not
- * start, that was set apart from it, or that the script put into the background.
+ * Returns a function that checks whether npm or a shell in between has exited. Returns null if this process should
+ * outlive npm: npm did not start it, it was detached, or the script runs it in the background.
  */
 export function npmWatch(
   env: Environment,
@@ -36,15 +35,15 @@ export function npmWatch(
   if (env.npm_lifecycle_event === undefined || isInBackground(env.npm_lifecycle_script ?? '')) return null;
   if (platform === 'linux') return watchLinux(table);
   const parent = table.parent();
-  // Windows ends the shell with npm.
+  // On Windows, the shell exits with npm.
   if (platform === 'win32') return () => !table.isRunning(parent);
-  // On macOS the shell has become this process. What a daemon tool started has the first process as its parent.
+  // On macOS, the shell has exec'd this process. A daemonized process has pid 1 as its parent.
   return parent === 1 ? null : () => table.parent() !== parent;
 }
 
 /**
- * Whether `nohup` started this process or the npm above it: a closed terminal must not stop it. Node undoes what nohup does
- * to SIGHUP, in npm and here, but shells name the command they start in the variable `_`.
+ * Whether `nohup` started this process or its npm, so that closing the terminal must not stop it. Node resets the
+ * SIGHUP handling of nohup, but shells record the command that they start in the variable `_`.
  */
 export function isUnderNohup(
   env: Environment,
@@ -54,11 +53,11 @@ export function isUnderNohup(
   const isNohup = (command: string | null | undefined) => /(^|\/)nohup$/.test(command ?? '');
   if (isNohup(env._)) return true;
   if (env.npm_lifecycle_event === undefined || platform !== 'linux') return false;
-  // A script's shell may have named its own command, so npm's variable counts, too.
+  // The script's shell may have overwritten `_`, so check npm's too.
   return isNohup(table.variable(linksToNpm(table).at(-1)?.parent ?? table.pid, '_'));
 }
 
-/** `zoodeck &`: the shell ends at once, and the console is to stay. */
+/** With `zoodeck &`, the shell exits immediately and the console must keep running. */
 function isInBackground(script: string): boolean {
   return /(?<![&>])&(?![&>\d])/.test(script);
 }
@@ -68,7 +67,7 @@ interface Link {
   readonly parent: number;
 }
 
-/** From this process up to npm, which is the first one without the script's name. */
+/** Returns the chain from this process up to npm, which is the first ancestor without the script's variables. */
 function linksToNpm(table: ProcessTable): Link[] {
   const scriptOf = (pid: number) =>
     ['npm_lifecycle_event', 'npm_lifecycle_script'].map((name) => table.variable(pid, name)).join('\n');
@@ -86,17 +85,17 @@ function linksToNpm(table: ProcessTable): Link[] {
 
 function watchLinux(table: ProcessTable): (() => boolean) | null {
   const self = table.facts(table.pid);
-  // The first of a session was set apart on purpose, as by setsid.
+  // A session leader was detached on purpose, for example by setsid.
   if (self === null || self.session === table.pid) return null;
   const links = linksToNpm(table);
   const between = links.slice(0, -1).map(({ parent }) => parent);
-  // A terminal that some npm opened, such as an editor's: what runs there is not npm's.
+  // This runs in a terminal opened by a program under npm, such as an editor, and is not npm's script.
   if (between.includes(self.session)) return null;
   const sessions = links.map(({ parent }) => table.facts(parent)?.session);
   // Other users' processes can be hidden.
   if (sessions.includes(undefined)) return null;
   if (sessions.some((session) => session !== self.session)) {
-    // Its parent ended and left it to the system. Daemon tools do that on purpose, and end the session's first process.
+    // The process was orphaned. Daemon tools do that on purpose, and their session leader exits too.
     return table.facts(self.session) === null ? null : () => true;
   }
   return () => links.some(({ child, parent }) => table.facts(child)?.parent !== parent);
@@ -107,7 +106,7 @@ const systemProcesses: ProcessTable = {
   parent: () => process.ppid,
   facts(pid) {
     const stat = readProc(pid, 'stat');
-    // The program's name, in brackets, may hold blanks.
+    // The program's name is in parentheses and may contain spaces.
     const [state, parent, , session] = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
     if (session === undefined || state === 'Z') return null;
     return { parent: Number(parent), session: Number(session) };

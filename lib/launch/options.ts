@@ -9,14 +9,14 @@ export interface StartOptions extends CommandLine {
 export interface Installation {
   /** False in an installed package. */
   readonly checkout: boolean;
-  /** What people type before the options. */
+  /** The command prefix that users type, such as `zoodeck`. */
   readonly start: string;
 }
 
 const environment = (start: string) => `
 Each option has an environment variable: ZOODECK_PORT, ZOODECK_HOST, ZOODECK_DATA, ZOODECK_CONNECT, ZOODECK_CONFIG,
 ZOODECK_SERVER_PORT, ZOODECK_PEER_PORT, ZOODECK_SINGLE (1 or 0), ZOODECK_BASE_PATH. Also ZOODECK_ALLOWED_HOSTS (host names the console answers to, with commas),
-ZOODECK_TRUSTED_PROXIES (addresses whose X-Forwarded-Prefix, -Host and -For are believed),
+ZOODECK_TRUSTED_PROXIES (addresses whose X-Forwarded-Prefix, -Host and -For are trusted),
 ZOODECK_SAMPLE_SECONDS (how often metrics are sampled) and ZOODECK_LOG_LEVEL (warn, info, debug).
 
 Commands for a console with a login, also while it runs: user, token, access, audit (${start} user --help).
@@ -29,7 +29,7 @@ Examples:
   ${start} --connect zk1:2181,zk2:2181,zk3:2181/app
   ${start} --config zoodeck.yaml --port 8000`;
 
-/** Reads the command line. `--help`, `--version` and mistakes end the process with their own words. */
+/** Parses the command line. `--help`, `--version` and usage errors print a message and exit. */
 export function parseOptions(
   argv: readonly string[],
   version: string,

@@ -2,7 +2,7 @@ import { createServer } from 'node:net';
 import { bundledHost, type BundledPlan, ensembleMembers, peerPortOffset } from '@/lib/config/bundled';
 import { StartFault } from './fault';
 
-/** A sentence why nothing can listen there, or null when something can. The port is free again afterwards. */
+/** Returns why the port cannot be used, or null. The port is released again. */
 export async function portFault(host: string, port: number): Promise<string | null> {
   const server = createServer();
   const code = await new Promise<string | null>((resolve) => {
@@ -13,7 +13,6 @@ export async function portFault(host: string, port: number): Promise<string | nu
   return code === null ? null : listenFault(host, port, code);
 }
 
-/** Why listening failed, in words. */
 export function listenFault(
   host: string,
   port: number,
@@ -26,7 +25,7 @@ export function listenFault(
     case 'EACCES':
       return platform === 'win32'
         ? `Port ${port} on ${host} is reserved. \`netsh interface ipv4 show excludedportrange tcp\` lists what Windows reserves.`
-        : `Port ${port} on ${host} needs more rights than this user has.`;
+        : `Port ${port} on ${host} needs privileges that this user does not have.`;
     case 'EADDRNOTAVAIL':
     case 'ENOTFOUND':
       return `${host} is not an address of this machine.`;
@@ -35,7 +34,7 @@ export function listenFault(
   }
 }
 
-/** All ports are looked at before anything is built or started; each that is taken is a line. `start` is what people type. */
+/** Checks all ports before anything is built or started. `start` is the command prefix for hints. */
 export async function requireFreePorts(
   consoleAddress: { host: string; port: number },
   plan: BundledPlan | null,
@@ -64,7 +63,7 @@ async function requireFreeServerPort(port: number, start: string): Promise<void>
   );
 }
 
-/** How far from the taken ports the proposed ones lie. */
+/** The distance of the suggested ports from the taken ones. */
 const elsewhere = 100;
 
 async function requireFreeMemberPorts(plan: BundledPlan, start: string): Promise<void> {

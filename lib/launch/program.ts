@@ -2,8 +2,8 @@ import { spawn, type ChildProcess, type SerializationType } from 'node:child_pro
 import path from 'node:path';
 
 /**
- * Starts `dist/<name>.js` as a process beside the console, with a channel to it. The program must end when the channel closes.
- * Ctrl-C in the terminal reaches the console alone, which then ends the others.
+ * Starts `dist/<name>.js` as a child process with an IPC channel. The program must exit when the channel closes. It is
+ * detached, so Ctrl-C reaches only the console, which then stops it.
  */
 export function startProgram(
   root: string,

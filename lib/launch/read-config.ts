@@ -6,7 +6,7 @@ import { readTextFile } from '@/lib/store/files/text-file';
 import { StartFault } from './fault';
 import type { StartOptions } from './options';
 
-/** What the configuration is made of; a file that cannot be read ends the start. */
+/** Gathers the inputs of the configuration. An unreadable file stops the start. */
 export function configInputs(
   options: Pick<StartOptions, 'config'> & CommandLine,
   env: NodeJS.ProcessEnv,
@@ -26,7 +26,7 @@ export function configInputs(
   };
 }
 
-/** Every fault of the configuration becomes a line of one message. */
+/** Converts a `ConfigError` to a `StartupError`, which is printed without a stack trace. */
 export function withoutStack<T>(read: () => T): T {
   try {
     return read();

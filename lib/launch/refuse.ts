@@ -2,7 +2,7 @@ import type { ServerResponse } from 'node:http';
 import { errorStatus, type ApiErrorBody, type ApiErrorCode } from '@/lib/api/errors';
 import { fixedHeaders } from './headers';
 
-/** Answers a request that never reaches a route, with the API's error body. */
+/** Rejects a request before it reaches a route, with the API's error body. */
 export function refuse(
   response: ServerResponse,
   code: ApiErrorCode,

@@ -4,14 +4,14 @@ import { brotliCompress, constants, gzip } from 'node:zlib';
 import { builtBasePath } from './built-base-path.mjs';
 
 /**
- * Gives an answer of Next's the sub-path of its request in place of the one it was built for. Pages and what they load
- * are short and made at once, so a text is kept until it is whole, rewritten and compressed; everything else passes.
- * Answers of `/api` do not come here: what znodes hold is never rewritten.
+ * Replaces the placeholder base path in Next's responses with the request's actual one. Pages and their assets are
+ * small, so text is buffered, rewritten and compressed. Other content passes through. Responses of `/api` do not come
+ * here, so znode data is never rewritten.
  */
 
 export type Encoding = 'br' | 'gzip' | null;
 
-/** What one address has several answers by, should something between here and the browser keep them. */
+/** The Vary header, for caches between the console and the browser. */
 export const varies = 'accept-encoding, x-forwarded-prefix';
 
 const compressedFromBytes = 1_024;
@@ -22,7 +22,7 @@ const compressedFromBytes = 1_024;
 const brotliQualities = { once: 5, kept: 10 } as const;
 const rewritten = /^(text\/html|text\/x-component|text\/css|(text|application)\/javascript)\b/;
 
-/** What the browser takes, best first. */
+/** Returns the best encoding that the browser accepts. */
 export function encodingOf(accept: string | undefined): Encoding {
   const offers = (accept ?? '').split(',').map((part) => part.trim().toLowerCase());
   const takes = (name: string) =>
@@ -33,7 +33,7 @@ export function encodingOf(accept: string | undefined): Encoding {
   return takes('gzip') ? 'gzip' : null;
 }
 
-/** A link to the very start would be empty without a sub-path, and an empty link means the page it stands on. */
+/** Without a base path, a link to the root would be empty, which means the current page. So it becomes `/`. */
 export function withPrefix(text: string, prefix: string): string {
   const linked = prefix === '' ? text.replaceAll(`href="${builtBasePath}"`, 'href="/"') : text;
   return linked.replaceAll(builtBasePath, prefix);
@@ -50,7 +50,7 @@ export async function compress(
   return promisify(brotliCompress)(body, { params });
 }
 
-/** From now on what is written to the response is treated as above. */
+/** Patches the response so that its text is rewritten and compressed. */
 export function rewriteAnswer(response: ServerResponse, prefix: string, encoding: Encoding): void {
   const originals = {
     writeHead: response.writeHead.bind(response),
@@ -59,7 +59,7 @@ export function rewriteAnswer(response: ServerResponse, prefix: string, encoding
   };
   const kept: Buffer[] = [];
   let keeps: boolean | null = null;
-  /** Decided by the headers, at the first byte or the end; one that passes gets its headers sent. */
+  /** Decides from the headers, at the first write or the end. A pass-through response sends its headers then. */
   const isKept = (): boolean => {
     if (keeps !== null) return keeps;
     for (const name of ['location', 'link']) {
@@ -87,7 +87,7 @@ export function rewriteAnswer(response: ServerResponse, prefix: string, encoding
       }
       return response;
     },
-    // Headers go out with the first byte; until then they may change.
+    // Headers are sent with the first byte, and may change until then.
     flushHeaders: () => undefined,
     write: (...args: unknown[]) => {
       if (!isKept()) return originals.write(...args);

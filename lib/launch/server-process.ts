@@ -15,49 +15,49 @@ import { pathToFileURL } from 'node:url';
 import { takesFaultsVariable, type FaultMessage } from '@/lib/base/staged-faults';
 
 /**
- * One server as a child process, kept running: one that dies is told of with its last words and started again, sooner
- * or later by how long it lived. One that somebody stops in an orderly way (`zkServer stop`) is left to them: that is
- * how a member is handed to another server while the rest goes on. What it prints goes to a file. It has a process group of its own, so that Ctrl-C
- * reaches the launcher alone, which stops the console's session first and the servers after it.
+ * Supervises one server process, whose output goes to a file. A crash is reported with the last log line, and the
+ * server is restarted with backoff. After a clean stop from outside (`zkServer stop`) it is not restarted, so that
+ * another server can take over the member. It has its own process group, so Ctrl-C reaches only the launcher, which
+ * closes the console's session before it stops the servers.
  */
 
 const readyEveryMs = 100;
 const stopTimeoutMs = 15_000;
 const restartDelayMinMs = 1_000;
 const restartDelayMaxMs = 30_000;
-/** A server that lived this long is restarted at once; one that dies sooner, later and later. */
+/** After this uptime, the restart backoff is reset. */
 const steadyMs = 60_000;
 const logTailBytes = 4_000;
-/** Where zkServer looks for the server of a data folder. */
+/** The pid file that zkServer looks for in the data folder. */
 const pidName = 'zookeeper_server.pid';
-/** How a process ends that was asked to: of its own accord, by the signal, or as a JVM says it. */
+/** Exit codes of a clean stop: 0, or 128 plus SIGINT or SIGTERM, as a JVM reports it. */
 const orderlyCodes = [0, 128 + 2, 128 + 15];
 
 export interface ServerProcessOptions {
-  /** As a sentence begins with it: `The bundled server`, `Member zk2`. */
+  /** Starts a sentence: `The bundled server`, `Member zk2`. */
   readonly name: string;
   readonly host: string;
   readonly port: number;
   /** The working directory. */
   readonly folder: string;
-  /** Made where it is missing; the process's id is kept in it as zkServer keeps it. */
+  /** Created if missing. It holds the pid file, as with zkServer. */
   readonly dataDir: string;
   readonly logFile: string;
   readonly command: readonly [program: string, ...args: string[]];
-  /** One line for the operator. */
-  readonly tell: (line: string) => void;
-  /** This system where nothing else is named. */
+  /** Prints a line for the operator. */
+  readonly printLine: (line: string) => void;
+  /** Defaults to `process.platform`. */
   readonly platform?: string;
 }
 
-/** How a first start went: the mode the server names once it serves, or how it ended instead. */
+/** The server's mode once it serves, or how it exited before that. */
 export type FirstStart = { readonly mode: string } | { readonly ended: string };
 
-/** Our own server on a configuration file, following the launcher into its end. */
+/** Returns the command for the bundled server, which exits together with the launcher. */
 export function serverCommand(root: string, configFile: string): [string, ...string[]] {
   const followParent = pathToFileURL(path.join(root, 'dist', 'launch', 'follow-parent.js')).href;
   const main = path.join(root, 'dist', 'server', 'main.js');
-  // The room for young objects is what server/bin/zkServer gives it.
+  // The young generation has the same size as in server/bin/zkServer.
   const flags = ['--max-semi-space-size=32', '--import', followParent, '--enable-source-maps'];
   return [process.execPath, ...flags, main, configFile];
 }
@@ -69,7 +69,7 @@ export class ServerProcess {
   private restartTimer: NodeJS.Timeout | null = null;
   private stopping = false;
   private kept = false;
-  /** For how long `stopFor` wants it to be gone; null where it ended otherwise. */
+  /** The downtime that `stopFor` requested, or null if it did not stop the process. */
   private pauseMs: number | null = null;
 
   constructor(private readonly options: ServerProcessOptions) {
@@ -104,31 +104,31 @@ export class ServerProcess {
     const { exitCode, signalCode } = this.child;
     const orderly = exitCode === null ? signalCode === 'SIGTERM' : orderlyCodes.includes(exitCode);
     if (!orderly) return this.restartLater();
-    const { name, tell } = this.options;
-    tell(`${name} was stopped by somebody else and is left to them; the next start takes it up again.`);
+    const { name, printLine } = this.options;
+    printLine(`${name} was stopped externally, and stays stopped until the next start.`);
   }
 
-  /** Settles when the server serves for the first time, or when it has ended before that. */
+  /** Resolves when the server first serves, or exits before that. */
   async firstStart(): Promise<FirstStart> {
     while (!hasEnded(this.child)) {
       const mode = await servingMode(this.options.host, this.options.port);
       if (mode !== null) return { mode };
       await new Promise((resolve) => setTimeout(resolve, readyEveryMs));
     }
-    const { how, lastWords: words } = this.ending();
-    return { ended: `(${how}): ${words}` };
+    const { how, lastLogLine } = this.ending();
+    return { ended: `(${how}): ${lastLogLine}` };
   }
 
-  /** From now on the process is started again whenever it ends, also if it has ended already. */
+  /** Enables automatic restarts, even if the process has already exited. */
   keep(): void {
     this.kept = true;
     if (hasEnded(this.child)) this.restartLater();
   }
 
-  private ending(): { how: string; lastWords: string } {
+  private ending(): { how: string; lastLogLine: string } {
     const { exitCode, signalCode } = this.child;
     const how = exitCode === null ? `signal ${signalCode ?? 'unknown'}` : `code ${exitCode}`;
-    return { how, lastWords: lastWords(this.options.logFile) };
+    return { how, lastLogLine: lastLogLine(this.options.logFile) };
   }
 
   private restartLater(): void {
@@ -136,9 +136,11 @@ export class ServerProcess {
     this.restartDelayMs = steady
       ? restartDelayMinMs
       : Math.min(restartDelayMaxMs, Math.max(restartDelayMinMs, this.restartDelayMs * 2));
-    const { name, tell } = this.options;
-    const { how, lastWords: words } = this.ending();
-    tell(`${name} stopped (${how}) and is started again in ${this.restartDelayMs / 1000} s: ${words}`);
+    const { name, printLine } = this.options;
+    const { how, lastLogLine } = this.ending();
+    printLine(
+      `${name} stopped (${how}) and is started again in ${this.restartDelayMs / 1000} s: ${lastLogLine}`,
+    );
     this.restartIn(this.restartDelayMs);
   }
 
@@ -153,36 +155,36 @@ export class ServerProcess {
     this.startedAt = Date.now();
   }
 
-  /** Ends the process as a crash would, and starts it again after that time. False where it does not run under this launcher. */
+  /** Kills the process and restarts it after `ms`. Returns false if it is not running under this launcher. */
   stopFor(ms: number): boolean {
     if (!this.kept || this.stopping || hasEnded(this.child) || this.pauseMs !== null) return false;
     this.pauseMs = ms;
     const what = ms === 0 ? 'restarted by the console' : `stopped for ${ms / 1000} s by a guided scene`;
-    this.options.tell(`${this.options.name} is ${what}.`);
+    this.options.printLine(`${this.options.name} is ${what}.`);
     return this.child.kill('SIGKILL');
   }
 
-  /** Ends the pause of `stopFor` now. */
+  /** Ends the downtime of `stopFor` early. */
   startAgain(): void {
     if (this.pauseMs === null || this.stopping) return;
-    // Its end may still be on the way.
+    // The exit event may not have arrived yet.
     if (this.restartTimer === null) this.pauseMs = 0;
     else this.restart();
   }
 
-  /** False where nobody listens. */
+  /** Returns false if the process is not running or not connected. */
   send(message: FaultMessage): boolean {
     return !hasEnded(this.child) && this.child.connected && this.child.send(message, () => undefined);
   }
 
-  /** Asks it to end, insists after a while, and settles when it is gone. */
+  /** Stops the process gracefully, kills it after a timeout, and resolves when it has exited. */
   async stop(): Promise<void> {
     this.stopping = true;
     if (this.restartTimer !== null) clearTimeout(this.restartTimer);
     const { child } = this;
     if (hasEnded(child)) return;
     const ended = new Promise((resolve) => child.once('exit', resolve));
-    // Windows knows no SIGTERM and would end it at once. Without its channel the server stops itself (follow-parent.ts).
+    // On Windows, SIGTERM kills immediately. Closing the channel lets the server stop itself (follow-parent.ts).
     if ((this.options.platform ?? process.platform) !== 'win32') child.kill('SIGTERM');
     else if (child.connected) child.disconnect();
     const timer = setTimeout(() => child.kill('SIGKILL'), stopTimeoutMs);
@@ -191,8 +193,7 @@ export class ServerProcess {
   }
 }
 
-/** The end of the server's log: what it said before it stopped. */
-function lastWords(logFile: string): string {
+function lastLogLine(logFile: string): string {
   if (!existsSync(logFile)) return '';
   const bytes = readFileSync(logFile).subarray(-Math.min(logTailBytes, statSync(logFile).size));
   return bytes.toString('utf8').trimEnd().split('\n').at(-1) ?? '';
@@ -202,7 +203,7 @@ function hasEnded(child: ChildProcess): boolean {
   return child.exitCode !== null || child.signalCode !== null || child.pid === undefined;
 }
 
-/** `srvr` is allowed on every server, and names a mode once it serves. */
+/** Returns the server's mode, or null until it serves. Every server allows `srvr`. */
 function servingMode(host: string, port: number): Promise<string | null> {
   return new Promise((resolve) => {
     let answer = '';

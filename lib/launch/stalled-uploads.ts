@@ -1,11 +1,11 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 
 /**
- * Ends a request whose body no longer arrives. Node can only limit a whole request, which would also end a large file on a
- * slow line.
+ * Aborts a request whose body has stalled. Node can only limit a request's total time, which would also abort a large
+ * upload on a slow connection.
  */
 
-/** TCP sends again after an outage with pauses of up to two minutes. */
+/** After an outage, TCP retransmits at intervals of up to two minutes. */
 export const stalledMs = 180_000;
 
 const timeoutAnswer = 'HTTP/1.1 408 Request Timeout\r\nConnection: close\r\nContent-Length: 0\r\n\r\n';
@@ -15,7 +15,7 @@ export function endWhenStalled(request: IncomingMessage, response: ServerRespons
   if (headers['transfer-encoding'] === undefined && Number(headers['content-length'] ?? 0) === 0) return;
   let received = socket.bytesRead;
   const timer = setInterval(() => {
-    // Bytes that wait here are the console's delay, not the sender's.
+    // Buffered bytes mean that the console is slow, not the sender.
     const isMoving = socket.bytesRead > received || request.readableLength > 0;
     received = socket.bytesRead;
     if (request.complete) clearInterval(timer);

@@ -4,7 +4,7 @@ import { startPage as english } from '@/lib/i18n/en/start-page';
 import { localeCookie, pickLocale, pickTheme, themeCookie } from '@/lib/i18n/locale';
 import { startPage as chinese } from '@/lib/i18n/zh-CN/start-page';
 
-/** The page that shows the progress of a start. Nothing is built yet, so it carries its own style and script. */
+/** The startup progress page. Nothing is built yet, so its style and script are inline. */
 
 export type StartStep = keyof typeof english.steps;
 
@@ -42,7 +42,10 @@ ol + p { display: flex; font-variant-numeric: tabular-nums }
 @keyframes turn { to { rotate: 360deg } }
 @media (prefers-reduced-motion: reduce) { li[data-state=running]::before { border-color: var(--accent); animation: none } }`;
 
-/** The stream ends with `ready` or `failed`. A console that is already serving has no such stream, which closes it for good. */
+/**
+ * The stream ends with `ready` or `failed`. A running console has no such stream, so the EventSource closes
+ * permanently.
+ */
 const script = `
 const { events, states } = JSON.parse(document.body.dataset.settings);
 const show = (id) => {

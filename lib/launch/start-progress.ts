@@ -2,12 +2,12 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { refuse } from './refuse';
 import { elapsedText, startPage, type StartState, type StartStep } from './start-page';
 
-/** Answers all requests until the console serves: pages with the progress of the start, the API with 503. */
+/** Handles all requests until the console is ready: pages show the progress, and the API returns 503. */
 
 const eventsPath = '/api/start-progress';
 const retryAfterSeconds = 2;
 
-/** A request that passed the host check. `url` has no sub-path any more. */
+/** A request that passed the host check. `url` does not include the base path. */
 export interface Admitted {
   readonly url: string;
   readonly prefix: string;
@@ -41,7 +41,7 @@ export class StartProgress {
     response.setHeader('retry-after', retryAfterSeconds);
     if (!isRead || /^\/api(\/|\?|$)/.test(url))
       return refuse(response, 'STARTING', 'The console is starting. Try again in a few seconds.');
-    // Not 200: scripts and load balancers must not take this page for the console.
+    // Not 200, so that scripts and load balancers do not mistake this page for the console.
     response.writeHead(503, { 'content-type': 'text/html; charset=utf-8', 'cache-control': 'no-store' });
     response.end(
       startPage(this.state(), { headers: request.headers, nonce, eventsUrl: prefix + eventsPath }),

@@ -1,6 +1,6 @@
 #!/usr/bin/env node
-// `npm start` and the installed command `zoodeck`: checks Node, bundles what is stale in a checkout, and hands over to
-// main.ts. The syntax stays old enough for an old Node to read as far as its one clear line.
+// The entry point of `npm start` and `zoodeck`. It checks Node, rebuilds stale bundles in a checkout, and calls
+// main.ts. It uses old syntax, so that an old Node can still print the version error.
 import { existsSync } from 'fs';
 import { nodeFault } from './node-version.mjs';
 
@@ -9,7 +9,7 @@ function fail(message) {
   process.exit(1);
 }
 
-/** An installed package was built before it was packed, and leaves build.mjs out. */
+/** An installed package is prebuilt, and has no build.mjs. */
 function installation() {
   return existsSync(new URL('./build.mjs', import.meta.url)) ? import('./build.mjs') : import('./built.mjs');
 }

@@ -6,8 +6,8 @@ import { LRUCache } from 'lru-cache';
 import { compress, encodingOf, varies, withPrefix, type Encoding } from './rewrite';
 
 /**
- * The scripts and styles of the build, whose names change with their contents: rewritten for a sub-path and compressed
- * once, kept in memory, and cached by browsers for good.
+ * Serves the build's scripts and styles. Each is rewritten for the base path and compressed once, then cached in
+ * memory. Their names contain a content hash, so browsers may cache them forever.
  */
 
 const cacheBytesMax = 32 * 1_048_576;
@@ -17,7 +17,7 @@ const types: Readonly<Record<string, string>> = {
 };
 
 export class StaticFiles {
-  /** By address: only what stood there at the start is served, so no address can lead out of the folder. */
+  /** Keyed by URL. Only files listed at startup are served, which rules out path traversal. */
   private readonly files = new Map<string, string>();
   private readonly bodies = new LRUCache<string, Buffer>({
     maxSize: cacheBytesMax,
@@ -33,7 +33,7 @@ export class StaticFiles {
     }
   }
 
-  /** Answers, or returns false for an address that is none of its files'. */
+  /** Serves the file, or returns false if the URL is not a static file. */
   async serve(
     request: IncomingMessage,
     response: ServerResponse,

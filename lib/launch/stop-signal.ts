@@ -1,13 +1,13 @@
-import { tell } from './announce';
+import { printLine } from './announce';
 import { isUnderNohup, npmWatch } from './npm-process';
 
-/** npm passes on a Ctrl-C that the terminal has already delivered, so that one press can arrive twice. */
+/** npm forwards a Ctrl-C that the terminal has already delivered, so one press can arrive twice. */
 const sameSignalMs = 1_000;
 const lookEveryMs = 300;
 
 /**
- * Asks for an orderly stop when a signal comes, or when the npm that started this process ends. A second Ctrl-C ends the
- * process where it is. Other signals do not: service managers send one to every process, and some send it twice.
+ * Requests a graceful stop on a signal, or when the parent npm exits. A second Ctrl-C exits immediately. Other repeated
+ * signals do not, because service managers signal every process, sometimes twice.
  */
 export function stopSignal(env: NodeJS.ProcessEnv): { signal: AbortSignal; requested: Promise<void> } {
   const controller = new AbortController();
@@ -29,21 +29,21 @@ export function stopSignal(env: NodeJS.ProcessEnv): { signal: AbortSignal; reque
   });
   process.on('SIGHUP', () => {
     if (!staysWithoutTerminal) return stop();
-    // npm ends by the same signal.
+    // The same signal terminates npm.
     unfollow();
-    tell('The terminal was closed. Zoodeck continues under nohup.');
+    printLine('The terminal was closed. Zoodeck continues under nohup.');
   });
   return { signal, requested };
 }
 
-/** Returns what ends the watch. */
+/** Calls `stop` when npm exits. Returns a function that stops watching. */
 function followNpm(env: NodeJS.ProcessEnv, stop: () => void): () => void {
   const hasEnded = npmWatch(env);
   if (hasEnded === null) return () => undefined;
   let before = false;
   const timer = setInterval(() => {
     const now = hasEnded();
-    // Seen twice: a signal that reached npm and this process together is handled first.
+    // Wait for a second check, so that a signal sent to both npm and this process is handled first.
     if (now && before) stop();
     before = now;
   }, lookEveryMs).unref();

@@ -7,25 +7,24 @@ import { singleFolder } from './bundled-server';
 import { StartFault } from './fault';
 
 /**
- * A data folder of the standalone server becomes an ensemble's. Every member, the observer too, begins with the same
- * copy of it. Were only the first to have it, two empty voters could form a majority before it joins, and its data would
- * be cut off as what no majority knows. A standalone server writes no epochs, so each member takes its epoch from its
- * last zxid, as Apache's do, and the first election goes one above.
+ * Converts a standalone server's data folder to an ensemble's. Every member, including the observer, starts with the
+ * same copy. If only one had it, two empty voters could form a majority first, and its data would be truncated. A
+ * standalone server writes no epoch files, so each member derives its epoch from its last zxid, as in Apache.
  *
- * A power cut at any moment loses nothing: copies are complete and on disk under another name before the original is set
- * aside, and get their own name only after that; no server runs before all are done.
+ * This is crash-safe. The copies are synced under a temporary name, then the original is moved aside, and only then are
+ * the copies renamed. No server starts before all of that is done.
  */
 
 const copyName = 'version-2.copying';
 const keptName = 'data.before-ensemble';
-/** Says which server runs on a folder, which is not part of its data. */
+/** The server's lock file, which must not be copied. */
 const lockName = 'zoodeck.lock';
 
 function storeOf(dataDir: string, member: BundledMember): string {
   return path.join(dataDir, member.name);
 }
 
-/** Which kind of servers a data folder belongs to, by the data in it. */
+/** Detects whether the data folder has standalone or ensemble data. */
 function dataOf(dataDir: string, members: readonly BundledMember[]) {
   const has = (name: string) =>
     members.filter((member) => existsSync(path.join(storeOf(dataDir, member), name)));
@@ -38,7 +37,7 @@ function dataOf(dataDir: string, members: readonly BundledMember[]) {
   };
 }
 
-/** Before a standalone start: a folder with an ensemble's data is not begun anew beside it. */
+/** Prevents a standalone server from starting empty next to an ensemble's data. */
 export function refuseEnsembleData(dataDir: string, members: readonly BundledMember[]): void {
   const { own, copies } = dataOf(dataDir, members);
   const [first] = [...own, ...copies];
@@ -49,17 +48,17 @@ export function refuseEnsembleData(dataDir: string, members: readonly BundledMem
   );
 }
 
-/** Before the ensemble's start: hands a standalone server's data to all members, unless that is done already. */
+/** Copies a standalone server's data to all members before the ensemble starts, unless that is already done. */
 export async function carrySingleData(
   dataDir: string,
   members: readonly BundledMember[],
-  tell: (line: string) => void,
+  printLine: (line: string) => void,
 ): Promise<void> {
   const { single, hasSingle, copies, own } = dataOf(dataDir, members);
   if (hasSingle && own.length > 0) {
     throw new StartFault(
       `${dataDir} holds both a single server's data (${single}) and an ensemble's (${own[0]!.name} …). ` +
-        'Move one of them away: which is newer cannot be told.',
+        'Move one of them away: it is not known which is newer.',
     );
   }
   if (!hasSingle && copies.length === 0) return;
@@ -74,7 +73,7 @@ export async function carrySingleData(
     });
   }
   const kept = path.join(singleFolder(dataDir), keptName);
-  tell(`The single server's data is now the ensemble's; as it was, it is kept in ${kept}.`);
+  printLine(`The single server's data is now the ensemble's; the original is kept in ${kept}.`);
 }
 
 async function copyToAll(dataDir: string, single: string, members: readonly BundledMember[]): Promise<void> {
@@ -94,7 +93,7 @@ async function copyToAll(dataDir: string, single: string, members: readonly Bund
   syncFolderNow(singleFolder(dataDir));
 }
 
-/** The copy gets its own name. Done before: nothing left to do. */
+/** Renames the copy to its final name. Does nothing if that is already done. */
 async function adopt(folder: string): Promise<void> {
   const copy = path.join(folder, copyName);
   if (!existsSync(copy)) return;
@@ -102,13 +101,13 @@ async function adopt(folder: string): Promise<void> {
   syncFolderNow(folder);
 }
 
-/** Transactions that lie elsewhere would be left behind. */
+/** A transaction log in another folder would not be copied. */
 function refuseSeparateLog(configFile: string): void {
   if (!existsSync(configFile)) return;
   const line = /^\s*dataLogDir\s*[=:].*$/m.exec(readFileSync(configFile, 'utf8'))?.[0].trim();
   if (line === undefined) return;
   throw new StartFault(
-    `${configFile} keeps the log elsewhere (${line}), so its data cannot be handed to an ensemble as it lies. ` +
+    `${configFile} keeps the log elsewhere (${line}), so its data cannot be handed to an ensemble as it is. ` +
       'Go on with --single, or move the log into the data folder and remove that line.',
   );
 }

@@ -2,8 +2,8 @@ import path from 'node:path';
 import { StartFault } from './fault';
 
 /**
- * Where an installed Zoodeck keeps its data when nobody names a folder: where this system's programs keep a user's data.
- * A relative XDG_DATA_HOME does not count, as its specification says.
+ * Returns the default data folder of an installed Zoodeck: the platform's folder for user data. A relative
+ * XDG_DATA_HOME is ignored, as its specification requires.
  */
 export function userDataDir(
   platform: NodeJS.Platform,
@@ -21,7 +21,7 @@ export function userDataDir(
   return path.posix.join(folder, 'zoodeck');
 }
 
-/** A user id without an account, as containers have it, has no home folder. */
+/** A user id without an account, as is common in containers, has no home folder. */
 function homeOf(home: () => string): string {
   try {
     return home();

@@ -2,8 +2,8 @@ import { escapeProperty } from '@/lib/base/properties';
 import { bundledHost, type BundledMember } from '@/lib/config/bundled';
 
 /**
- * A bundled server's zoo.cfg. It is written once and kept, so that lines an operator adds survive; only the lines that
- * follow from the start's own options are set anew at each start. The same file serves `zkServer start`.
+ * Generates a bundled server's zoo.cfg. Each start rewrites only the lines that depend on its options, so an operator's
+ * additions survive. `zkServer start` can use the same file.
  */
 const mark = '# Written by `npm start`.';
 const header = `${mark} Add lines as you like; dataDir, client ports and server lines are set at each start.`;
@@ -13,7 +13,7 @@ const initial = [
   'autopurge.purgeInterval=1',
   '4lw.commands.whitelist=*',
 ];
-/** What a member of an ensemble does not start without; an operator's own values stay. */
+/** Defaults that an ensemble member needs. They do not override an operator's values. */
 const ensembleLines = { initLimit: '10', syncLimit: '5', 'admin.enableServer': 'false' } as const;
 
 export interface BundledAddress {
@@ -45,7 +45,7 @@ function text(kept: readonly string[], owned: readonly Line[]): string {
   return `${[...kept, ...owned.map(([key, value]) => `${key}=${value}`)].join('\n')}\n`;
 }
 
-/** A standalone server's file from what it was (null when there is none yet). */
+/** Returns a standalone server's file. `before` is the current content, or null. */
 export function zooCfg(before: string | null, address: BundledAddress): string {
   const owned = addressLines(address);
   const names = new Set(owned.map(([key]) => key));
@@ -55,7 +55,7 @@ export function zooCfg(before: string | null, address: BundledAddress): string {
   );
 }
 
-/** `server.1=127.0.0.1:2188:3188:participant;127.0.0.1:2181`: with the client part, /zookeeper/config tells it to all. */
+/** Returns `server.1=127.0.0.1:2188:3188:participant;127.0.0.1:2181`. The client part appears in /zookeeper/config. */
 export function serverLine(member: BundledMember): Line {
   const { serverId, role, quorumPort, electionPort, clientPort } = member;
   const value = `${bundledHost}:${quorumPort}:${electionPort}:${role};${bundledHost}:${clientPort}`;
@@ -63,8 +63,8 @@ export function serverLine(member: BundledMember): Line {
 }
 
 /**
- * An ensemble member's file from what it was. Untouched are a file somebody else wrote, and one whose server list has
- * moved to a dynamic file (a reconfiguration does that): then the ensemble itself says who belongs to it.
+ * Returns an ensemble member's file. It stays unchanged if Zoodeck did not write it, or if a reconfiguration has moved
+ * the server list to a dynamic file.
  */
 export function memberZooCfg(
   before: string | null,

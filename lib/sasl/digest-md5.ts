@@ -1,21 +1,21 @@
 import { createHash, randomBytes, timingSafeEqual } from 'node:crypto';
 
 /**
- * SASL DIGEST-MD5 (RFC 2831) as Java's providers speak it with ZooKeeper's names: quality `auth`, algorithm `md5-sess`, one
- * exchange a connection. MD5 is what the protocol has; TLS underneath is what keeps the exchange from eavesdroppers.
+ * SASL DIGEST-MD5 (RFC 2831) as Java implements it for ZooKeeper: qop `auth`, algorithm `md5-sess`, and one exchange
+ * per connection. The protocol requires MD5, so only TLS protects the exchange from eavesdroppers.
  */
 
-/** As whom to connect. */
+/** DIGEST-MD5 credentials. */
 export interface Login {
   readonly username: string;
   readonly password: string;
 }
 
-/** What both sides call the service; the server's name is its realm as well. */
+/** The service's name on both sides. The server name is also the realm. */
 export interface DigestService {
   readonly protocol: string;
   readonly realm: string;
-  /** Whether it matters as whom a user wants to act: clients are who they are, whatever they say there (as Apache's). */
+  /** Whether the authorization id is checked. Like Apache, the server ignores it for clients. */
   readonly readsAuthzid: boolean;
 }
 
@@ -35,7 +35,7 @@ const firstCount = '00000001';
 
 type Directives = ReadonlyMap<string, string>;
 
-/** `name=value,name="quoted, value"`; null where it is something else. */
+/** Parses `name=value,name="quoted, value"`. Returns null for invalid syntax. */
 function directivesOf(text: string): Directives | null {
   const pattern = /\s*([\w-]+)\s*=\s*(?:"((?:[^"\\]|\\.)*)"|([^\s",]*))\s*(?:,|$)/y;
   const found = new Map<string, string>();
@@ -53,7 +53,7 @@ const md5 = (...parts: readonly (string | Buffer)[]): Buffer => {
   for (const part of parts) hash.update(part);
   return hash.digest();
 };
-/** Text that fits ISO 8859-1 is hashed as that, other text as UTF-8 (RFC 2831, section 2.1.2.1). */
+/** Text is hashed as ISO 8859-1 if possible, otherwise as UTF-8 (RFC 2831, section 2.1.2.1). */
 const narrow = (text: string): Buffer =>
   Buffer.from(text, [...text].every((char) => char.codePointAt(0)! < 256) ? 'latin1' : 'utf8');
 
@@ -65,7 +65,7 @@ interface Exchange extends Login {
   readonly authzid: string | undefined;
 }
 
-/** The client's proof, or with an empty `method` the server's. */
+/** Computes the client's response, or the server's if `method` is empty. */
 function proof(exchange: Exchange, method: 'AUTHENTICATE' | ''): string {
   const { username, password, nonce, cnonce, authzid, digestUri } = exchange;
   const secret = md5(narrow(username), ':', narrow(exchange.realm), ':', narrow(password));
@@ -77,17 +77,17 @@ function proof(exchange: Exchange, method: 'AUTHENTICATE' | ''): string {
 const isSame = (one: string, other: string): boolean =>
   one.length === other.length && timingSafeEqual(Buffer.from(one), Buffer.from(other));
 
-/** As long as Java's. */
+/** The same length as in Java. */
 const newNonce = (): string => randomBytes(30).toString('base64');
 
-/** Text that a peer sent, for a sentence. */
+/** Sanitizes text from a peer for an error message. */
 const shown = (text: string | undefined): string =>
   text === undefined ? 'nobody' : `"${text.slice(0, 80).replace(/[^\x20-\x7e]/g, '?')}"`;
 
 export class DigestServer {
   private readonly nonce = newNonce();
 
-  /** `users`: passwords by name. */
+  /** `users` maps names to passwords. */
   constructor(
     private readonly users: ReadonlyMap<string, string>,
     private readonly service: DigestService,
@@ -98,7 +98,7 @@ export class DigestServer {
     return Buffer.from(`realm="${service.realm}",nonce="${nonce}",charset=utf-8,algorithm=md5-sess`);
   }
 
-  /** What to answer a good response with and whose it is, or why it is refused. */
+  /** Verifies a response. Returns the reply and the user, or why it is rejected. */
   judge(response: Buffer): { readonly answer: Buffer; readonly user: string } | { readonly fault: string } {
     const said = directivesOf(response.toString('utf8'));
     if (said === null) return { fault: 'its response cannot be read' };
@@ -107,20 +107,20 @@ export class DigestServer {
     if (fault !== null) return { fault };
     const password = this.users.get(username ?? '');
     if (username === undefined || password === undefined)
-      return { fault: `${shown(username)} is no user here` };
+      return { fault: `${shown(username)} is not a known user` };
     const { nonce, service } = this;
     const cnonce = said.get('cnonce') ?? '';
     const authzid = said.get('authzid');
     const { realm } = service;
     const exchange = { username, password, digestUri: uriOf(service), realm, nonce, cnonce, authzid };
     if (!isSame(said.get('response') ?? '', proof(exchange, 'AUTHENTICATE')))
-      return { fault: `the password of user ${shown(username)} is another` };
+      return { fault: `the password of user ${shown(username)} is wrong` };
     if (service.readsAuthzid && authzid !== undefined && authzid !== username)
       return { fault: `user ${shown(username)} may not act as ${shown(authzid)}` };
     return { answer: Buffer.from(`rspauth=${proof(exchange, '')}`), user: username };
   }
 
-  /** A response made for another connection, server or quality. */
+  /** Rejects a response for another connection, service or qop. */
   private fault(said: Directives): string | null {
     if (said.get('nonce') !== this.nonce || said.get('nc') !== firstCount)
       return 'its response is to another challenge';
@@ -139,7 +139,7 @@ export class DigestClient {
     private readonly service: DigestService,
   ) {}
 
-  /** null where the challenge is none that can be answered. */
+  /** Returns null if the challenge is invalid or unsupported. */
   respond(challenge: Buffer): Buffer | null {
     const said = directivesOf(challenge.toString('utf8'));
     const nonce = said?.get('nonce');
@@ -166,7 +166,7 @@ export class DigestClient {
     return Buffer.from(directives.join(','));
   }
 
-  /** Whether the server knows the password too. */
+  /** Whether the server proved that it also knows the password. */
   isProven(answer: Buffer): boolean {
     const said = directivesOf(answer.toString('utf8'));
     return this.exchange !== null && isSame(said?.get('rspauth') ?? '', proof(this.exchange, ''));

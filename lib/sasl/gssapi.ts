@@ -6,13 +6,13 @@ import { formatPrincipal, type Principal } from './kerberos/principal';
 import type { Credential } from './kerberos/ticket-cache';
 
 /**
- * SASL GSSAPI (RFC 4752) as Java's providers speak it with ZooKeeper: tokens until both sides know each other, then an offer of
- * layers and an answer to it. ZooKeeper uses none of the layers, so the connection is as plain as before.
+ * SASL GSSAPI (RFC 4752) as Java implements it for ZooKeeper. The peers exchange tokens until both are authenticated,
+ * and then negotiate a security layer. ZooKeeper uses none, so the connection stays unencrypted.
  */
 
 const noLayer = 1;
 
-/** Says as a KerberosError what a peer's token has wrong. */
+/** Converts a GssError to a KerberosError. */
 function judged<Result>(work: () => Result): Result {
   try {
     return work();
@@ -25,7 +25,7 @@ function judged<Result>(work: () => Result): Result {
 export class GssapiClient {
   private readonly initiator: Initiator;
   private context: GssContext | null = null;
-  /** Whether everything was said; what follows is the service's consent. */
+  /** Whether the client has sent its last token. Only the server's confirmation remains. */
   isDone = false;
 
   constructor(readonly credential: Credential) {
@@ -60,7 +60,7 @@ export class GssapiClient {
 }
 
 export type GssapiMove =
-  /** The last answer has no token, and the client's principal. */
+  /** The last step has the client's principal and no token. */
   { readonly answer: Buffer | null; readonly client: Principal | null } | { readonly fault: string };
 
 export class GssapiServer {
@@ -68,13 +68,13 @@ export class GssapiServer {
   private hasOffered = false;
   private isOver = false;
 
-  /** `readsAuthzid`: whether it matters as whom a client wants to act; ZooKeeper's clients are who they are. */
+  /** `readsAuthzid`: whether the authorization id is checked. ZooKeeper ignores it for clients. */
   constructor(
     private readonly acceptor: Acceptor,
     private readonly readsAuthzid = true,
   ) {}
 
-  /** A token of the client in, the next move out. */
+  /** Processes one token from the client. */
   step(token: Buffer): GssapiMove {
     try {
       return judged(() => this.move(token));

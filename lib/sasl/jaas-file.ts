@@ -1,6 +1,6 @@
 /**
- * The grammar of a JAAS file, as Java's ConfigFile reads it: `Section { module flag option="value" …; … };`. What Java takes for
- * something else than its writer meant is refused with its line, because the values are passwords.
+ * Parses a JAAS file like Java's ConfigFile: `Section { module flag option="value" …; … };`. Syntax that Java would
+ * silently misread is rejected with its line number, because the values are passwords.
  */
 
 export interface JaasOption {
@@ -36,7 +36,7 @@ const letters: Readonly<Record<string, string>> = {
   v: '\v',
 };
 
-/** `\t` is a tab, `\101` an A; before another character a backslash only protects it. */
+/** `\t` is a tab and `\101` is an A. Before any other character, the backslash is dropped. */
 function unescaped(text: string): string {
   return text.replace(
     /\\(?:([0-3][0-7]{0,2}|[4-7][0-7]?)|([^]))/g,
@@ -49,7 +49,7 @@ function faultAt(rest: string): string {
   if (rest.startsWith('"')) return 'a quote is not closed';
   return rest.startsWith('#')
     ? 'a comment begins with //, not with #'
-    : "a value stands in double quotes, not in single ones (')";
+    : "a value must be in double quotes, not in single ones (')";
 }
 
 function tokensOf(text: string): Token[] {
@@ -77,7 +77,7 @@ function tokensOf(text: string): Token[] {
   return [...tokens, { kind: 'end', text: 'the end of the file', line }];
 }
 
-/** The modules of each section. Throws a JaasSyntaxError. */
+/** Returns the modules of each section. Throws a JaasSyntaxError. */
 export function parseJaas(text: string): ReadonlyMap<string, readonly JaasModule[]> {
   const tokens = tokensOf(text.replaceAll(/\r\n?/g, '\n'));
   let at = 0;

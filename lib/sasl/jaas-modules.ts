@@ -3,7 +3,7 @@ import type { KerberosLogin } from './kerberos/login';
 import type { JaasModule } from './jaas-file';
 import { expandProperties, PropertyNotSet } from './property-expander';
 
-/** What the login modules of a JAAS file say. Sections of others may be in it and are passed over. */
+/** An option of a JAAS login module has an unusable value. */
 
 export class JaasValueError extends Error {
   override readonly name = 'JaasValueError';
@@ -12,8 +12,8 @@ export class JaasValueError extends Error {
 type Options = ReadonlyMap<string, string>;
 
 /**
- * The options of a module with the system properties in place. One that is not set must not become a password that anybody
- * can read in the file. Throws a JaasValueError.
+ * Returns a module's options with system properties expanded. An unset property throws a JaasValueError, because its
+ * placeholder would otherwise become a password that anyone can read in the file.
  */
 export function optionsOf({ options }: JaasModule, properties: ReadonlyMap<string, string>): Options {
   const values = [...options].map(([key, { value, line }]): [string, string] => {
@@ -23,8 +23,7 @@ export function optionsOf({ options }: JaasModule, properties: ReadonlyMap<strin
     try {
       const text = expandProperties(value, properties);
       if (text === '' && value !== '') refuse(`${value} is empty, so ${key} has no value.`);
-      if (text !== value && isPlaceholder(text))
-        refuse(`${value} is a placeholder again, which nothing replaced.`);
+      if (text !== value && isPlaceholder(text)) refuse(`${value} expands to another placeholder.`);
       return [key, text];
     } catch (error) {
       if (!(error instanceof PropertyNotSet)) throw error;
@@ -44,7 +43,7 @@ const isTrue = (options: Options, ...names: readonly string[]): boolean =>
   names.some((name) => options.get(name)?.toLowerCase() === 'true');
 const pathOf = (text: string): string => text.replace(/^(file|FILE):(\/\/(?=\/))?/, '');
 
-/** As whom a Krb5LoginModule logs in: with the keytab where it has one, else with the ticket cache. */
+/** Returns the login of a Krb5LoginModule: by keytab if it has one, otherwise by ticket cache. */
 export function kerberosLoginOf(
   options: Options,
   krb5Conf: string | null,

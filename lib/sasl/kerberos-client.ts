@@ -4,7 +4,7 @@ import { formatPrincipal } from './kerberos/principal';
 import { namesOfHost, serviceNames, type HostNames, type ServiceNaming } from './kerberos/service-names';
 import { GssapiClient } from './gssapi';
 
-/** Logs in to members by Kerberos, with tickets that are kept for the next connection. */
+/** Logs in to members with Kerberos, and caches the tickets for later connections. */
 export class KerberosClient {
   readonly tickets: Tickets;
 
@@ -15,7 +15,7 @@ export class KerberosClient {
     this.tickets = new Tickets(login);
   }
 
-  /** The exchange for one connection. `address`: where it leads, if that is known. Throws a KerberosError. */
+  /** Starts the exchange for one connection. `address` is the peer's IP address, if known. Throws a KerberosError. */
   async begin(host: string, address: string | null = null): Promise<GssapiClient> {
     const names = await namesOfHost(host, address);
     const { client } = await this.tickets.granting();
@@ -39,7 +39,7 @@ export class KerberosClient {
   }
 }
 
-/** Where the name came from, which is what an operator has to mend. */
+/** Explains how the service name was derived, so that an operator knows what to fix. */
 function explained({ host, address, reverse }: HostNames, asked: readonly string[]): string {
   const others = asked.length > 1 ? `, nor ${asked.slice(1).join(', ')}` : '';
   const at = address === null ? 'has no address' : `has the address ${address}`;

@@ -1,9 +1,9 @@
 import os from 'node:os';
 import path from 'node:path';
 
-/** System properties in a text: `${name}`, as Java's PropertyExpander puts them in. */
+/** Expands `${name}` system properties like Java's PropertyExpander. */
 
-/** Those that Java has by itself and that mean something without it. */
+/** Java's built-in properties that are also meaningful outside a JVM. */
 const ownProperties: Readonly<Record<string, () => string>> = {
   '/': () => path.sep,
   'file.separator': () => path.sep,
@@ -22,7 +22,7 @@ export class PropertyNotSet extends Error {
   }
 }
 
-/** `${{name}}` stays as it is, as does a brace that is not closed. Throws a PropertyNotSet. */
+/** Leaves `${{name}}` and unclosed braces unchanged. Throws a PropertyNotSet. */
 export function expandProperties(text: string, properties: ReadonlyMap<string, string>): string {
   return text.replace(/\$\{\{(?:[^]*?\}\}|[^]*)|\$\{([^}]*)\}/g, (all, name?: string) => {
     if (name === undefined) return all;

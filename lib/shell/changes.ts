@@ -8,9 +8,9 @@ import { parseLimits } from '@/lib/protocol/quota';
 import { decodeText, fromBase64 } from '@/lib/data/values/bytes';
 import { wordsOf, type Words } from './lines';
 
-/** A change as commands of zkCli, or why no command would do exactly the same. */
+/** Converts a change to zkCli commands, or reports why no command would do exactly the same. */
 
-/** Linux takes no argument above 128 KiB. */
+/** Linux limits each argument to 128 KiB. */
 export const commandValueBytesMax = 65_536;
 
 export const listOf = (...commands: Words[]): CommandList => ({
@@ -25,7 +25,7 @@ export const joinedLists = (lists: readonly CommandList[]): CommandList =>
 export const bytesOf = (base64: string | null): Uint8Array | null =>
   base64 === null ? null : fromBase64(base64);
 
-/** Control characters do not survive a clipboard and a terminal. */
+/** Rejects control characters, because they do not survive a clipboard and a terminal. */
 function withText(data: Uint8Array | null, make: (text: string) => CommandList): CommandList {
   if (data !== null && data.length > commandValueBytesMax) return without('tooLarge');
   const text = data && decodeText(data);
@@ -40,7 +40,7 @@ function entryText({ scheme, id, permissions }: AclEntry): string {
   return `${scheme}:${id}:${given.map(([, letter]) => letter).join('')}`;
 }
 
-/** zkCli splits an ACL at each comma, also within the name of a certificate. */
+/** zkCli splits an ACL at every comma, even inside a certificate's name. */
 function withAcl(acl: readonly AclEntry[] | null, make: (text: string) => CommandList): CommandList {
   const entries = acl?.map(entryText) ?? [open];
   return entries.some((entry) => /[,\p{Cc}]/u.test(entry)) ? without('acl') : make(entries.join(','));
@@ -61,7 +61,7 @@ export const aclTreeCommands = (path: string, acl: readonly AclEntry[]): Command
 export const deleteCommands = (path: string, version?: Version): CommandList =>
   listOf(wordsOf('delete', checked(version), [path]));
 
-/** `parents` are made first, without data and with the same ACL. */
+/** `parents` are created first, without data and with the same ACL. */
 export function createCommands(
   { path, data, acl, mode, ttlMs }: CreateNodeRequest,
   parents: readonly string[] = [],
@@ -80,7 +80,7 @@ export function createCommands(
         listOf(entries === open ? create(text) : create(text, entries)),
       );
     if (entries === open) return listOf(create());
-    // An ACL can only follow a value.
+    // `create` only accepts an ACL after a value.
     return isSequential ? without('noText') : listOf(create(), wordsOf('setAcl', [], [path, entries]));
   });
   const above = parents.map((parent) =>

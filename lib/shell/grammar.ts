@@ -1,14 +1,14 @@
 import { CommandError, CommandNotFound, readArguments, type Arguments } from './words';
 
-/** The commands of Apache's shell that ask a server, for `zkCli` and the console's terminal. */
+/** The commands of Apache's shell that contact a server. `zkCli` and the console's terminal share them. */
 
 interface Syntax {
   readonly usage: string;
-  /** Letters of the options it takes. */
+  /** The letters of its flags. */
   readonly options?: string;
   /** Options that take a value. */
   readonly valued?: readonly string[];
-  /** At least and at most so many, the forms of ZooKeeper 3.4 included. */
+  /** The minimum and maximum count, including the syntax of ZooKeeper 3.4. */
   readonly operands: readonly [number, number];
 }
 
@@ -59,7 +59,7 @@ export const commands: ReadonlyMap<string, Syntax> = new Map<string, Syntax>(Obj
 
 export const usageOf = (name: CommandName): string => `${name} ${grammar[name].usage}`;
 
-/** What the commands of ZooKeeper 3.4 are called today. */
+/** Maps the commands of ZooKeeper 3.4 to their current form. */
 const oldNames: ReadonlyMap<string, readonly string[]> = new Map([
   ['ls2', ['ls', '-s']],
   ['rmr', ['deleteall']],
@@ -68,11 +68,11 @@ const oldNames: ReadonlyMap<string, readonly string[]> = new Map([
 export interface Command {
   readonly name: CommandName;
   readonly given: Arguments;
-  /** That it was called by an old name. */
+  /** A deprecation notice, if the command was called by its old name. */
   readonly notice?: string;
 }
 
-/** Throws a CommandError for words that are no command. */
+/** Throws a CommandError for an unknown or invalid command. */
 export function readCommand([first = '', ...rest]: readonly string[]): Command {
   const current = oldNames.get(first);
   if (current !== undefined) {

@@ -2,18 +2,18 @@ import { shellLine } from '@/lib/base/shell-line';
 import type { Command, CommandName } from './grammar';
 import { splitLines, splitWords } from './words';
 
-/** From the words of a command to a line: for the terminal, and for a POSIX shell that runs Apache's zkCli.sh. */
+/** Formats commands as lines for the console's terminal, or for a POSIX shell that runs Apache's zkCli.sh. */
 
 export type Words = readonly string[];
 
-/** As `splitWords` reads it again. */
+/** Quotes a word for `splitWords`. */
 export function quoted(word: string): string {
   if (/^[^"'\s]\S*$/.test(word)) return word;
   if (!word.includes("'")) return `'${word}'`;
   return `"${word.includes('"') ? word.replace(/["\\]/g, '\\$&') : word}"`;
 }
 
-/** Null where the lines would be read otherwise: zkCli's quotes cannot always close a word that ends with a backslash. */
+/** Returns null if the lines would not parse back. zkCli cannot always quote a word that ends in a backslash. */
 export function terminalLines(all: readonly Words[]): string | null {
   const text = all.map((words) => words.map(quoted).join(' ')).join('\n');
   try {
@@ -35,12 +35,12 @@ export function zkCliLines({ members, chroot }: Connection, all: readonly Words[
     .join(' &&\n');
 }
 
-/** An operand that begins with a dash would be taken for an option. */
+/** Adds `--` if an operand starts with a dash, which would otherwise be read as an option. */
 export function wordsOf(name: CommandName, options: Words, operands: Words): Words {
   return [name, ...options, ...(operands.some((word) => word.startsWith('-')) ? ['--'] : []), ...operands];
 }
 
-/** The operand that ZooKeeper 3.4 had in the place of an option. */
+/** The index of the operand that ZooKeeper 3.4 used instead of an option. */
 const oldPlaces: Readonly<Partial<Record<CommandName, number>>> = {
   ls: 1,
   get: 1,
@@ -49,7 +49,7 @@ const oldPlaces: Readonly<Partial<Record<CommandName, number>>> = {
   set: 2,
 };
 
-/** A command in the form that Apache's shell takes today. It takes one limit of a quota at a time. */
+/** Converts a command to the current syntax of Apache's shell, which takes only one quota limit per command. */
 export function apacheWords({ name, given }: Command): Words[] {
   const operands = given.operands.slice(0, oldPlaces[name]);
   const old = given.operands[operands.length];

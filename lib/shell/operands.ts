@@ -6,15 +6,13 @@ import { usageOf } from './grammar';
 import { parseAcl } from './text';
 import { CommandError, type Arguments } from './words';
 
-/** What the operands and options of a command mean. */
-
 export function pathOf(given: Arguments): string {
   const path = given.operands[0]!;
   checkPath(path);
   return path;
 }
 
-/** Throws a CommandError in the words of Apache's shell (its PathUtils) for what is no path. */
+/** Throws a CommandError with the wording of Apache's PathUtils for an invalid path. */
 export function checkPath(path: string): void {
   if (path === '') throw new CommandError('Path length must be > 0');
   if (!path.startsWith('/')) throw new CommandError('Path must start with / character');
@@ -28,13 +26,13 @@ export function checkPath(path: string): void {
 const pathFaults = [
   [/\0/, 'null character not allowed', 0],
   [/\/\//, 'empty node name specified', 1],
-  // Found at the last dot.
+  // Apache reports the index of the last dot.
   [/\/\.(?=\/|$)/, 'relative paths not allowed', 1],
   [/\/\.\.(?=\/|$)/, 'relative paths not allowed', 2],
   [forbiddenCharacter, 'invalid character', 0],
 ] as const;
 
-/** The one that stands foremost, and where. */
+/** Returns the error with the lowest index. */
 function firstFault(path: string): { readonly reason: string; readonly at: number } | null {
   const found = pathFaults.flatMap(([pattern, reason, offset]) => {
     const start = path.search(pattern);
@@ -43,7 +41,6 @@ function firstFault(path: string): { readonly reason: string; readonly at: numbe
   return found.sort((one, other) => one.at - other.at)[0] ?? null;
 }
 
-/** A whole number from an operand or the value of an option. */
 export function integerOf(text: string, what: string): number {
   if (!/^-?\d{1,15}$/.test(text)) throw new CommandError(`${what} must be a whole number, not ${text}`);
   return Number(text);
@@ -77,7 +74,7 @@ export interface Creation {
 
 export function creationOf(given: Arguments): Creation {
   const [path = '', data = null, acl] = given.operands;
-  // As it will be with a number behind it: a sequential znode's name may end in a slash.
+  // Validate it with a sequence suffix, because a sequential znode's path may end in a slash.
   checkPath(given.flags.has('s') ? `${path}1` : path);
   const ttl = given.values.get('t');
   if (ttl !== undefined && !/^\d{1,15}$/.test(ttl))
@@ -92,7 +89,7 @@ export function creationOf(given: Arguments): Creation {
   };
 }
 
-/** The value of `-v`, or the operand at which ZooKeeper 3.4 took the version. */
+/** Returns the value of `-v`, or the version operand of ZooKeeper 3.4. */
 export function versionOf({ operands, version }: Arguments, oldPlace: number): number {
   const old = operands[oldPlace];
   return old === undefined ? version : integerOf(old, 'the version');
@@ -107,7 +104,7 @@ export const fieldOf: Readonly<Record<string, keyof Limits>> = {
 
 const countMax = 2 ** 31 - 1;
 
-/** What an option sets: at least one znode, or no bytes and more. */
+/** Parses a quota limit. A count must be at least 1, and bytes at least 0. */
 export function limitOf(letter: string, text: string): number {
   const value = integerOf(text, `-${letter}`);
   const isCount = letter.toLowerCase() === 'n';
@@ -129,7 +126,7 @@ export function watchModeOf(given: Arguments): 'persistent' | 'persistentRecursi
   return mode;
 }
 
-/** Which watches `removewatches` means. */
+/** Returns the watch type for `removewatches`. */
 export function watchKindOf(given: Arguments): 'children' | 'data' | 'any' {
   const wanted = ['c', 'd', 'a'].filter((letter) => given.flags.has(letter));
   if (wanted.length > 1) throw new CommandError('-c, -d and -a exclude each other');

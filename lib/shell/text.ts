@@ -3,7 +3,7 @@ import { isKeeperError } from '@/lib/protocol/errors';
 import { javaDate, javaHex } from '@/lib/base/java-text';
 import { CommandError } from './words';
 
-/** How values look in the shell: as in Apache's, so that scripts that read it go on working. */
+/** Formats output like Apache's shell, so that existing scripts keep working. */
 
 export function statText(stat: Stat): string {
   return [
@@ -25,7 +25,7 @@ export function aclText(acl: readonly Acl[]): string {
   return acl.map(({ scheme, id, perms }) => `'${scheme},'${id}\n: ${permissionText(perms)}`).join('\n');
 }
 
-/** `scheme:id:perms,…`; an id may hold colons, as digests do. */
+/** Parses `scheme:id:perms,…`. An id may contain colons, as digests do. */
 export function parseAcl(text: string): Acl[] {
   return text.split(',').map((entry) => {
     const first = entry.indexOf(':');
@@ -42,7 +42,7 @@ export function parseAcl(text: string): Acl[] {
   });
 }
 
-/** Apache's sentences, to the blank before the colon. */
+/** Apache's exact messages, including the spaces before colons. */
 const keeperTexts: Readonly<Record<string, string>> = {
   NONODE: 'Node does not exist: ',
   NODEEXISTS: 'Node already exists: ',
@@ -63,7 +63,7 @@ const wholeTexts: Readonly<Record<string, string>> = {
     'No quorum of new config is connected and up-to-date with the leader of last commmitted config - try invoking reconfiguration after new servers are connected and synced',
 };
 
-/** What the others are called behind "KeeperErrorCode = ". */
+/** The names of the other codes after "KeeperErrorCode = ". */
 const codeTexts: Readonly<Record<string, string>> = {
   SYSTEMERROR: 'SystemError',
   CONNECTIONLOSS: 'ConnectionLoss',
@@ -78,7 +78,7 @@ const codeTexts: Readonly<Record<string, string>> = {
   THROTTLEDOP: 'Op throttled due to high load',
 };
 
-/** One line for whatever a command failed with. */
+/** Formats a command's error as one line. */
 export function failureText(error: unknown): string {
   if (!isKeeperError(error)) return error instanceof Error ? error.message : String(error);
   const { code, context } = error;

@@ -1,17 +1,17 @@
-/** From a line to its words, and from the words of a command to its options and operands. */
+/** Splits a line into words, and a command's words into options and operands. */
 
-/** In double quotes, with \" for a quote; as it stands in double or single ones; without quotes, where one in it is text. */
+/** In order: double-quoted with escapes, double-quoted literally, single-quoted, and unquoted with literal quotes. */
 const wordForms = [/"((?:[^"\\]|\\[^])*)"(?!\S)/y, /"([^"]*)"(?!\S)/y, /'([^']*)'(?!\S)/y, /([^"'\s]\S*)/y];
 
 /**
- * Splits at blanks; what begins with a quote ends at the next, as in Apache's shell, so that `{"a":1}` needs none. JSON in double
- * quotes may be written as for a system's shell: `"{\"a\": 1}"`. Throws where a quote is left open.
+ * Splits at white space. As in Apache's shell, quotes are only special at the start of a word, so `{"a":1}` needs none.
+ * Double quotes also allow escapes: `"{\"a\": 1}"`. Throws if a quote is not closed.
  */
 export function splitWords(line: string): string[] {
   return [...wordsIn(line)].map(({ word }) => word);
 }
 
-/** The commands of a text of several lines. A line break within quotes is part of its word. */
+/** Splits a text into commands. A line break inside quotes belongs to its word. */
 export function splitLines(text: string): string[] {
   const lines: { from: number; to: number }[] = [];
   for (const { from, to } of wordsIn(text)) {
@@ -31,7 +31,7 @@ export function* wordsIn(line: string): Generator<{ word: string; from: number; 
       form.lastIndex = at;
       word = form.exec(line)?.[1];
       if (word === undefined) continue;
-      // A backslash is text unless one stands before a quote: Windows' paths and patterns have them.
+      // Backslashes are literal unless the word has an escaped quote, because Windows paths and patterns contain them.
       if (form === wordForms[0] && word.includes('\\"')) word = word.replace(/\\(["\\])/g, '$1');
       at = form.lastIndex;
       break;
@@ -43,7 +43,7 @@ export function* wordsIn(line: string): Generator<{ word: string; from: number; 
   }
 }
 
-/** What the user asked for cannot be done as it stands; the message is for them. */
+/** An invalid command. The message is shown to the user. */
 export class CommandError extends Error {
   override readonly name: string = 'CommandError';
 }
@@ -56,14 +56,14 @@ export interface Arguments {
   readonly flags: ReadonlySet<string>;
   /** Value of `-v`. */
   readonly version: number;
-  /** Values of the options that are words of their own. */
+  /** The values of the options listed in `valued`. */
   readonly values: ReadonlyMap<string, string>;
   readonly operands: readonly string[];
 }
 
 /**
- * Reads `-s`, `-e`, `-se` and `-v 3` before and between the operands; `allowed` lists the letters. A word after `--`, or
- * one that does not begin with `-`, is an operand. `valued` lists the options that are words and take a value.
+ * Parses `-s`, `-e`, `-se` and `-v 3` before and between the operands. `allowed` lists the flag letters, and `valued`
+ * the options that take a value. A word after `--`, or without a leading `-`, is an operand.
  */
 export function readArguments(
   words: readonly string[],

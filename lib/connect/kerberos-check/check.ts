@@ -12,8 +12,8 @@ import { defaultCache, loadKeytab, loadTicketCache } from '@/lib/sasl/kerberos/s
 import { KerberosClient } from '@/lib/sasl/kerberos-client';
 
 /**
- * Walks the way of a login by Kerberos step by step and says where it stops: krb5.conf, the key, the KDC and its clock, and for each
- * member its names, the ticket for it, and who the client is there.
+ * Runs a Kerberos login step by step, and reports the step that fails. It checks krb5.conf, the key, and the KDC with
+ * its clock. Then it checks each member's names, its service ticket, and the client's identity on that member.
  */
 
 export interface CheckStep {
@@ -21,7 +21,7 @@ export interface CheckStep {
   /** `host:port`; null for a step that is the same for all members. */
   readonly member: string | null;
   readonly isPassed: boolean;
-  /** What was found, or why the way ends here, with what was asked and what is there. */
+  /** The result of the step, or why it failed. */
   readonly text: string;
 }
 
@@ -29,7 +29,7 @@ export interface CheckOptions extends Dialling {
   readonly login: KerberosLogin;
   readonly naming: ServiceNaming;
   readonly members: readonly Member[];
-  /** Called as each request to a member is made. */
+  /** Called for each request to a member. */
   readonly onRequest?: () => void;
 }
 
@@ -37,7 +37,7 @@ const loginWithinMs = 10_000;
 
 type Finding = string | { readonly fault: string };
 
-/** Each step as it is done. After one that failed, those that need it are left out. */
+/** Yields each step as it completes. Steps that depend on a failed one are skipped. */
 export async function* checkKerberos(options: CheckOptions): AsyncGenerator<CheckStep> {
   const { login, naming, members } = options;
   const client = new KerberosClient(login, naming);
@@ -82,7 +82,7 @@ function settingsText(tickets: Tickets): Finding {
   );
   const dns = looksUpKdcs ? '; others are looked up in DNS' : '';
   if (types.length === 0)
-    return { fault: `${files[0]} permits no encryption type of AES, and others are not served` };
+    return { fault: `${files[0]} permits no AES encryption type, and other types are not supported` };
   return `${files.join(', ')}: default realm ${defaultRealm ?? 'none'}; KDCs of ${known.join('; ') || 'no realm'}${dns}`;
 }
 
@@ -151,7 +151,7 @@ async function* checkMember(
   }
 }
 
-/** Opens a session at this member alone, and asks who it is there. */
+/** Opens a session on this member only, and queries the client's identity. */
 async function loginText(
   sasl: KerberosClient,
   member: Member,
@@ -175,7 +175,7 @@ async function loginText(
   const known = async (): Promise<Finding> => {
     const { value } = await session.whoAmI();
     const ids = value.filter(({ scheme }) => scheme !== 'ip').map(({ scheme, id }) => `${scheme}:${id}`);
-    if (ids.length === 0) return { fault: 'the member took the ticket and gave no identity' };
+    if (ids.length === 0) return { fault: 'the member accepted the ticket but returned no identity' };
     return `The member knows this client as ${ids.join(', ')}; use that in ACLs`;
   };
   session.connect();

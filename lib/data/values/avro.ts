@@ -6,8 +6,8 @@ import { Unreadable, unpackedBytesMax } from './reading';
 import { unpackSnappy } from './snappy';
 
 /**
- * Avro's container files, which carry their schema. Read here and not by a package: those make a program of the schema and
- * run it, which the page's security policy forbids with reason.
+ * Reads Avro container files, which include their schema. Avro packages compile the schema to code, which the page's
+ * security policy forbids.
  */
 
 const magic = [0x4f, 0x62, 0x6a, 1];
@@ -28,7 +28,7 @@ interface SchemaObject {
   readonly size?: number;
 }
 
-/** The records of the file; one alone stands by itself. */
+/** Returns the list of records, or the record itself if there is only one. */
 export function readAvro(bytes: Uint8Array): Plain {
   const reader = new ByteReader(bytes);
   reader.take(magic.length);
@@ -59,7 +59,7 @@ function unpackBlock(bytes: Uint8Array, codec: string, bytesMax: number): Uint8A
   return inflate(bytes, bytesMax, true);
 }
 
-/** A count with a sign, as lengths are written. */
+/** Reads a zigzag varint. */
 function long(reader: ByteReader): number {
   return Number(unzigzag(reader.varint()));
 }
@@ -70,7 +70,7 @@ function text(reader: ByteReader): string {
   return found;
 }
 
-/** Lists and maps come in blocks, the last of which is empty; a negative count is followed by the size in bytes. */
+/** Lists and maps are split into blocks that end with an empty one. A negative count is followed by the byte size. */
 function blocks<T>(reader: ByteReader, part: () => T): T[] {
   const parts: T[] = [];
   for (;;) {

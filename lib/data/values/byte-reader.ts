@@ -1,8 +1,8 @@
 import { Unreadable } from './reading';
 
 /**
- * Reads bytes from the first to the last, and counts what it is asked for: however a broken value claims millions of parts
- * that take no room, reading ends.
+ * A sequential byte reader. It limits the number of parts, so that reading ends even if a corrupt value declares
+ * millions of empty ones.
  */
 export class ByteReader {
   at = 0;
@@ -20,7 +20,7 @@ export class ByteReader {
     return this.bytes.length - this.at;
   }
 
-  /** Reads one part of a whole, which may have parts itself. */
+  /** Reads one part, which may be nested, and enforces the count and depth limits. */
   part<T>(read: () => T): T {
     this.budget.parts -= 1;
     this.depth += 1;
@@ -75,7 +75,7 @@ export class ByteReader {
     return this.view.getFloat64(this.skip(8), littleEndian);
   }
 
-  /** Seven bits a byte, lowest first, as protobuf and Avro write numbers. */
+  /** Seven bits per byte, least significant first, as in protobuf and Avro. */
   varint(): bigint {
     let value = 0n;
     for (let shift = 0n; shift < 70n; shift += 7n) {
@@ -86,7 +86,7 @@ export class ByteReader {
     throw new Unreadable('a number of more than 64 bits');
   }
 
-  /** The same for lengths and tags, which are small: a number is faster. */
+  /** A varint as a number, which is faster for small values such as lengths and tags. */
   count(): number {
     let value = 0;
     for (let factor = 1; factor <= 2 ** 63; factor *= 128) {
@@ -97,7 +97,7 @@ export class ByteReader {
     throw new Unreadable('a number of more than 64 bits');
   }
 
-  /** Where the bytes begin that are passed. */
+  /** Advances by `length` bytes and returns the previous offset. */
   private skip(length: number): number {
     if (!(length >= 0 && length <= this.left)) throw new Unreadable('cut off');
     this.at += length;
@@ -105,12 +105,12 @@ export class ByteReader {
   }
 }
 
-/** Numbers near 0 are small on either side of it. */
+/** Decodes zigzag encoding, which keeps small negative numbers short. */
 export function unzigzag(value: bigint): bigint {
   return (value >> 1n) ^ -(value & 1n);
 }
 
-/** 1.1 in 32 bits is 1.100000023841858 in 64: only the digits that make the difference are meant. */
+/** Returns the shortest decimal for a 32-bit float: 1.1 instead of 1.100000023841858. */
 function shortest(value: number): number {
   for (let digits = 6; digits < 10; digits += 1) {
     const short = Number(value.toPrecision(digits));

@@ -1,6 +1,6 @@
 import { encodeText, joined } from './bytes';
 
-/** Writes bytes from the first to the last, in Java's order: the highest first. */
+/** A sequential byte writer. It is big-endian, like Java. */
 export class ByteWriter {
   private readonly parts: Uint8Array[] = [];
 
@@ -33,7 +33,7 @@ export class ByteWriter {
     return this.raw(new Uint8Array(view.buffer));
   }
 
-  /** Seven bits a byte, lowest first. */
+  /** Seven bits per byte, least significant first. */
   varint(value: bigint): this {
     const found: number[] = [];
     let rest = BigInt.asUintN(64, value);
@@ -41,7 +41,7 @@ export class ByteWriter {
     return this.raw(Uint8Array.of(...found, Number(rest)));
   }
 
-  /** UTF-8 behind its length in four bytes. */
+  /** Writes a four-byte length, then UTF-8. */
   text(value: string): this {
     const bytes = encodeText(value);
     return this.i32(bytes.length).raw(bytes);

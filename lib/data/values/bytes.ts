@@ -1,4 +1,4 @@
-/** Bytes as the console handles them: base64 at the HTTP boundary, text only where UTF-8 decodes without loss. */
+/** Byte helpers. Bytes are base64 in the HTTP API, and are only treated as text if they are valid UTF-8. */
 
 export const noBytes = new Uint8Array(0);
 
@@ -11,7 +11,7 @@ export function fromBase64(text: string): Uint8Array {
 
 export function toBase64(bytes: Uint8Array): string {
   let binary = '';
-  // In slices, because a spread argument list has a bound.
+  // In chunks, because the number of function arguments is limited.
   for (let start = 0; start < bytes.length; start += 8192) {
     binary += String.fromCharCode(...bytes.subarray(start, start + 8192));
   }
@@ -21,7 +21,7 @@ export function toBase64(bytes: Uint8Array): string {
 const strictUtf8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 const utf8 = new TextEncoder();
 
-/** The text of the bytes with any byte order mark kept, or null where they are not UTF-8: never a lossy reading. */
+/** Decodes UTF-8 losslessly, including any byte order mark. Returns null for invalid UTF-8. */
 export function decodeText(bytes: Uint8Array): string | null {
   try {
     return strictUtf8.decode(bytes);
@@ -54,7 +54,7 @@ function hexByte(byte: number): string {
 
 export type Parsed = { readonly bytes: Uint8Array } | { readonly faultAt: number };
 
-/** Hex digits with any white space between them; a fault says at which character reading stopped. */
+/** Parses hex digits and ignores white space. `faultAt` is the offset of the first error. */
 export function parseHex(text: string): Parsed {
   const digits: number[] = [];
   for (let index = 0; index < text.length; index += 1) {
@@ -72,7 +72,7 @@ export function parseHex(text: string): Parsed {
   return { bytes };
 }
 
-/** Base64 with any white space between; a fault says at which character reading stopped. */
+/** Parses base64 and ignores white space. `faultAt` is the offset of the first error. */
 export function parseBase64(text: string): Parsed {
   const bad = text.search(/[^A-Za-z0-9+/=\s]/);
   if (bad >= 0) return { faultAt: bad };
@@ -91,20 +91,20 @@ export function isBase64(text: string): boolean {
   }
 }
 
-/** Base64 in lines of 76, as people paste it. */
+/** Base64 in lines of 76 characters. */
 export function base64Lines(bytes: Uint8Array): string {
   return toBase64(bytes).replace(/(.{76})(?=.)/g, '$1\n');
 }
 
 export interface ByteDifference {
-  /** Length of the equal start and end. */
+  /** The lengths of the common prefix and suffix. */
   readonly prefix: number;
   readonly suffix: number;
   readonly before: number;
   readonly after: number;
 }
 
-/** Where two byte strings differ: the one span between their common start and common end. */
+/** Returns the span between the common prefix and the common suffix. */
 export function differingSpan(before: Uint8Array, after: Uint8Array): ByteDifference {
   const shorter = Math.min(before.length, after.length);
   let prefix = 0;
@@ -125,7 +125,7 @@ export function startsWith(bytes: Uint8Array, start: ArrayLike<number>): boolean
   return true;
 }
 
-/** Four bytes as a whole number from 0, lowest first. Bytes behind the end count as 0. */
+/** Reads an unsigned 32-bit little-endian integer. Bytes past the end count as 0. */
 export function wordAt(bytes: Uint8Array, at: number): number {
   const [a = 0, b = 0, c = 0, d = 0] = bytes.subarray(at, at + 4);
   return (a | (b << 8) | (c << 16) | (d << 24)) >>> 0;

@@ -1,8 +1,8 @@
 import type { Kind, Message } from './protobuf';
 
 /**
- * Protobuf messages from short definitions, one a line: `Ledger: 1 ledgerId int!, 2 entries int`. `!` marks what every such
- * message has, `*` what repeats, `%` a map. `State = OPEN CLOSED` names numbers from 0 on; `-` is a number without a name.
+ * Parses compact protobuf definitions, one per line: `Ledger: 1 ledgerId int!, 2 entries int`. `!` marks a required
+ * field, `*` a repeated one, and `%` a map. `State = OPEN CLOSED` is an enum from 0, in which `-` skips a number.
  */
 export function messagesIn(definitions: string): (name: string) => Message {
   const kinds = new Map<string, Kind>();

@@ -3,8 +3,8 @@ import { joined, startsWith, wordAt } from './bytes';
 import { Unreadable } from './reading';
 
 /**
- * gzip and zlib. pako is zlib itself in JavaScript: with the settings that a value was packed with, it gives the same
- * bytes again, which browsers' own streams do not.
+ * gzip and zlib. pako is a port of zlib, so the original settings reproduce the original bytes. The browsers'
+ * compression streams cannot do that.
  */
 export type DeflateKind = 'gzip' | 'zlib';
 
@@ -37,7 +37,7 @@ export function inflate(bytes: Uint8Array, bytesMax: number, raw = false): Uint8
 
 const levels = [6, 9, 1, 5, 4, 3, 2, 7, 8];
 
-/** Packs other content as this one was packed; null where no settings of zlib give these very bytes. */
+/** Returns a compressor with the settings of `packed`, or null if no zlib settings reproduce these exact bytes. */
 export function deflateLike(
   kind: DeflateKind,
   packed: Uint8Array,
@@ -55,7 +55,7 @@ export function deflateLike(
   };
 }
 
-/** The same without header and checksum, as zip files have it. */
+/** Like `deflateLike`, but without header and checksum, as in zip files. */
 export function rawDeflateLike(
   packed: Uint8Array,
   content: Uint8Array,
@@ -64,7 +64,7 @@ export function rawDeflateLike(
   return settings && ((next) => deflate(next, { ...settings, raw: true }));
 }
 
-/** The checksum that gzip and zip files have. */
+/** Returns the CRC-32 that gzip and zip use. */
 export function checksumOf(content: Uint8Array): number {
   return wordAt(gzip(content, { level: 0 }).subarray(-8), 0);
 }
@@ -77,7 +77,7 @@ function settingsOf(body: Uint8Array, content: Uint8Array): DeflateOptions | nul
   return variants.find((one) => givesBytes(one, content, body)) ?? null;
 }
 
-/** Stops at the first part that differs. */
+/** Stops at the first chunk that differs. */
 function givesBytes(settings: DeflateOptions, content: Uint8Array, body: Uint8Array): boolean {
   const stream = new Deflate({ ...settings, raw: true });
   let at = 0;
@@ -92,7 +92,7 @@ function givesBytes(settings: DeflateOptions, content: Uint8Array, body: Uint8Ar
   }
 }
 
-/** gzip: ten bytes, then by its flags extra fields, a name, a comment and a checksum. */
+/** A gzip header has ten bytes. Its flags add extra fields, a name, a comment and a checksum. */
 function headerLength(kind: DeflateKind, bytes: Uint8Array): number {
   if (kind === 'zlib') return 2;
   const flags = bytes[3]!;

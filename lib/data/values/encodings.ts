@@ -2,9 +2,9 @@ import { isReadable } from '@/lib/base/readable';
 import { decodeText, encodeText } from './bytes';
 import type { Encoding } from './reading';
 
-/** Text in encodings other than UTF-8, by the tables of the browser or of Node, in both directions. */
+/** Decodes and encodes text in other encodings than UTF-8, with the tables of the browser or Node. */
 
-/** Null where the bytes are not of this encoding; `lossy` shows what there is. */
+/** Returns null for invalid bytes, unless `lossy` is set. */
 export function decodeAs(bytes: Uint8Array, encoding: Encoding, lossy = false): string | null {
   if (encoding === 'utf-8' && !lossy) return decodeText(bytes);
   if (encoding === 'windows-1252') return decodeLatin(bytes);
@@ -15,7 +15,7 @@ export function decodeAs(bytes: Uint8Array, encoding: Encoding, lossy = false): 
   }
 }
 
-/** What Windows has where ISO 8859-1 has control characters. Node reads these bytes as the latter. */
+/** The Windows-1252 characters for 0x80 to 0x9f. Node decodes these bytes as the control characters of ISO 8859-1. */
 const windowsMarks = '€\u0081‚ƒ„…†‡ˆ‰Š‹Œ\u008dŽ\u008f\u0090‘’“”•–—˜™š›œ\u009džŸ';
 
 function decodeLatin(bytes: Uint8Array): string {
@@ -25,7 +25,7 @@ function decodeLatin(bytes: Uint8Array): string {
   return parts.join('').replace(/[\u0080-\u009f]/g, (mark) => windowsMarks[mark.charCodeAt(0) - 0x80]!);
 }
 
-/** Null where a character has no place in the encoding. */
+/** Returns null if the encoding lacks a character. */
 export function encodeAs(text: string, encoding: Encoding): Uint8Array | null {
   if (encoding === 'utf-8') return encodeText(text);
   if (encoding === 'utf-16le' || encoding === 'utf-16be') {
@@ -47,7 +47,7 @@ export function encodeAs(text: string, encoding: Encoding): Uint8Array | null {
 
 const tables = new Map<Encoding, ReadonlyMap<string, number>>();
 
-/** Character to bytes, made by reading all that one and two bytes can say. */
+/** Builds the encoding table by decoding every sequence of one and two bytes. */
 function tableOf(encoding: Encoding): ReadonlyMap<string, number> {
   const known = tables.get(encoding);
   if (known !== undefined) return known;
@@ -69,8 +69,8 @@ function tableOf(encoding: Encoding): ReadonlyMap<string, number> {
 const rareLetters = /^[\u0250-\u0377\u03cf-\u03ff]{2,}$/;
 
 /**
- * Some Chinese words in GBK are valid UTF-8 too: 系统 (“system”) reads ϵͳ then. Whether all that is not ASCII in a text are such words,
- * whose every letter has a second byte as common characters of GBK have it.
+ * Some Chinese words in GBK are also valid UTF-8: 系统 ("system") decodes as ϵͳ. Returns whether all non-ASCII words look
+ * like that: they have only rare letters, whose second bytes are in the range of common GBK characters.
  */
 export function isChineseInDisguise(text: string): boolean {
   const words = text.match(/[^\0-\x7f]+/g) ?? [];
@@ -79,7 +79,7 @@ export function isChineseInDisguise(text: string): boolean {
   return words.length > 0 && words.every(isDisguised);
 }
 
-/** Null where the bytes are no text in any of them. A short text may be one in several; then the most common one is taken. */
+/** Returns null if no encoding fits. If several fit a short text, the most common one wins. */
 export function guessEncoding(bytes: Uint8Array): Encoding | null {
   return guessWide(bytes) ?? guessNarrow(bytes);
 }
@@ -89,7 +89,7 @@ function readable(bytes: Uint8Array, encoding: Encoding): boolean {
   return text !== null && isReadable(text) && !/[\u0080-\u009f\ufffe\uffff]/.test(text);
 }
 
-/** UTF-16 by its mark, or by the zeros in Latin text. */
+/** Detects UTF-16 by its byte order mark, or by the zero bytes in Latin text. */
 function guessWide(bytes: Uint8Array): Encoding | null {
   if (bytes.length < 4 || bytes.length % 2 === 1) return null;
   const [first, second] = bytes;
@@ -105,13 +105,13 @@ function guessWide(bytes: Uint8Array): Encoding | null {
 }
 
 interface Pairs {
-  /** Characters of two bytes. */
+  /** The number of two-byte characters. */
   readonly count: number;
-  /** Those among them whose first byte is in a range, and whose second one is 0xa1 or above. */
+  /** The fraction whose first byte is in the range, and whose second byte is at least 0xa1. */
   readonly share: (from: number, to: number) => number;
 }
 
-/** The characters of two bytes, as all East Asian encodings have them: a first byte above 0x80, and any second one. */
+/** Counts two-byte characters as in East Asian encodings: a first byte above 0x80, followed by any byte. */
 function pairsOf(bytes: Uint8Array): Pairs {
   const leads = new Uint32Array(256);
   let count = 0;
@@ -127,10 +127,10 @@ function pairsOf(bytes: Uint8Array): Pairs {
   };
 }
 
-/** By where the common characters of each language stand in its encoding. */
+/** Guesses from the byte ranges in which each encoding has its language's common characters. */
 function guessNarrow(bytes: Uint8Array): Encoding | null {
   const others = bytes.filter((byte) => byte > 0x7f);
-  // Nobody writes long texts of a few letters; fillings look like that.
+  // A long run of few distinct bytes is padding, not text.
   if (others.length === 0 || (others.length > 16 && new Set(others).size < 6)) return null;
   const { count, share } = pairsOf(bytes);
   const kana = (text: string | null) => (text?.match(/[\u3041-\u30fe]/g)?.length ?? 0) / count;
@@ -145,7 +145,7 @@ function guessNarrow(bytes: Uint8Array): Encoding | null {
   return isLetters(bytes, 'windows-1252') ? 'windows-1252' : null;
 }
 
-/** Most Chinese characters in use have a first byte up to 0xc6; those behind are rare. */
+/** Common Chinese characters have a first byte of at most 0xc6. */
 function isBig5(bytes: Uint8Array): boolean {
   const text = decodeAs(bytes, 'big5') ?? '';
   const wide = text.match(/\P{ASCII}/gu)?.length ?? 0;
@@ -158,7 +158,7 @@ function isBig5(bytes: Uint8Array): boolean {
   return common / Math.max(1, wide) > 0.9;
 }
 
-/** Words: what is not ASCII is a letter or a mark of writing, and stands among letters. */
+/** Whether the text looks like words: non-ASCII characters are letters or punctuation, and appear among other letters. */
 function isLetters(bytes: Uint8Array, encoding: 'windows-1251' | 'windows-1252'): boolean {
   if (!readable(bytes, encoding)) return false;
   const text = decodeAs(bytes, encoding) ?? '';

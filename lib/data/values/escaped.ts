@@ -1,7 +1,7 @@
 import { isReadable } from '@/lib/base/readable';
 import { decodeText, encodeText, joined } from './bytes';
 
-/** Text with a few raw bytes in it. Each such byte is shown as `\x80`. */
+/** Decodes UTF-8, and shows each unreadable byte as an escape such as `\x80`. */
 
 export function escapeBytes(bytes: Uint8Array): string {
   const parts: string[] = [];
@@ -19,17 +19,16 @@ export function escapeBytes(bytes: Uint8Array): string {
   return parts.join('');
 }
 
-/** White space and ESC are text, other controls are not; the same as `isReadable` has it. */
 const readableAscii = Array.from({ length: 128 }, (_, code) => isReadable(String.fromCharCode(code)));
 
-/** How many bytes the readable character takes that begins here; 0 where none does. */
+/** Returns the byte length of the readable character at `at`, or 0 if there is none. */
 function characterLength(bytes: Uint8Array, at: number): number {
   const first = bytes[at]!;
   if (first < 0x80) return readableAscii[first] ? 1 : 0;
   const length = first > 0xf4 ? 0 : first >= 0xf0 ? 4 : first >= 0xe0 ? 3 : first >= 0xc2 ? 2 : 0;
   if (length === 0 || at + length > bytes.length) return 0;
   for (let index = at + 1; index < at + length; index += 1) if (bytes[index]! >> 6 !== 2) return 0;
-  // Neither a longer way to write a character, nor half of one, nor one behind the last.
+  // Rejects overlong encodings, surrogates, and code points above U+10FFFF.
   const second = bytes[at + 1]!;
   const isWrong =
     (first === 0xe0 && second < 0xa0) ||
@@ -48,10 +47,10 @@ export function unescapeBytes(text: string): Uint8Array {
   );
 }
 
-/** The beginning tells what the rest is. */
+/** Only the start of a value is inspected. */
 const lookedAtBytes = 65_536;
 
-/** A text as programs in C store it, with the NUL that ends it or the rest of its buffer. */
+/** Whether the bytes are a C string: text followed by one or more NULs. */
 function endsInNul(bytes: Uint8Array): boolean {
   const end = bytes.indexOf(0);
   if (end < 2 || bytes.subarray(end).some((byte) => byte !== 0)) return false;
@@ -59,7 +58,7 @@ function endsInNul(bytes: Uint8Array): boolean {
   return text !== null && isReadable(text) && /[\p{L}\p{N}].*[\p{L}\p{N}]/su.test(text);
 }
 
-/** Whether so much of the bytes is text that the rest is better read between it than all as hex. */
+/** Whether the bytes are better shown as text with escapes than as hex. */
 export function isMostlyText(bytes: Uint8Array): boolean {
   if (endsInNul(bytes)) return true;
   if (bytes.length < 12) return false;

@@ -1,4 +1,4 @@
-/** Lays out text for reading: white space and escapes only. Takes time in proportion to what it writes, which is bounded. */
+/** Pretty-prints text, changing only white space and escapes. The time is linear in the output, which is limited. */
 
 const charactersMax = 4_000_000;
 /** Deeper parts are indented no further. */
@@ -6,7 +6,7 @@ const indentMax = 40;
 
 const jsonPart = /"(?:[^"\\]|\\.)*"|[{}[\],:]|[^\s{}[\],:"]+/g;
 
-/** Valid JSON with a line for each part; null where that would be too long. No number loses a digit. */
+/** Pretty-prints valid JSON without losing digits. Returns null if the result would be too long. */
 export function layOutJson(text: string, lineSeparator = '\n'): string | null {
   // A string of many millions of characters is too long for the pattern.
   if (text.length > charactersMax) return null;
@@ -36,7 +36,7 @@ export interface XmlPart {
   readonly kind: 'open' | 'close' | 'whole' | 'text';
 }
 
-/** XML with a line for each element; a text alone in its element stays beside its tags. Null where that is too long. */
+/** Puts each XML element on a line, with text-only content inline. Returns null if the result would be too long. */
 export function layOutXml(parts: Iterable<XmlPart>): string | null {
   let written = '';
   let depth = 0;
@@ -58,7 +58,7 @@ export function layOutXml(parts: Iterable<XmlPart>): string | null {
 
 const escape = /\\(?:u(d[89ab][0-9a-f]{2})\\u(d[c-f][0-9a-f]{2})|u([0-9a-f]{4})|[^])/gi;
 
-/** `\u7ef4` as the letter it stands for, as far as it shows as one. */
+/** Replaces escapes such as `\u7ef4` with their characters, if those are visible. */
 export function showEscaped(text: string): string {
   if (!text.includes('\\u')) return text;
   return text.replace(escape, (whole, high?: string, low?: string, single?: string) => {

@@ -3,8 +3,8 @@ import { Output } from './output';
 import { Unreadable } from './reading';
 
 /**
- * LZ4 as its frame format, and as the blocks that lz4-java writes. The packages that read it are given up, and trust the
- * lengths in the input.
+ * Reads the LZ4 frame format and lz4-java's blocks. The existing packages are unmaintained, and trust lengths in the
+ * input.
  */
 
 const frameMagic = [0x04, 0x22, 0x4d, 0x18];
@@ -22,14 +22,14 @@ export function unpackLz4(bytes: Uint8Array, bytesMax: number): Uint8Array {
   return output.finish();
 }
 
-/** A block without a frame, as programs keep it that know its size. */
+/** Reads a raw block without a frame. */
 export function unpackLz4Block(bytes: Uint8Array, bytesMax: number): Uint8Array {
   const output = new Output(bytesMax);
   readBlock(bytes, 0, bytes.length, output);
   return output.finish();
 }
 
-/** Magic, flags, block size, perhaps content size and dictionary, checksum; then blocks until one of no size. */
+/** Magic, flags, block size, optional content size and dictionary id, checksum, and then blocks up to an empty one. */
 function readFrame(bytes: Uint8Array, start: number, output: Output): number {
   if (!startsWith(bytes.subarray(start), frameMagic)) throw new Unreadable('no LZ4 frame');
   const flags = bytes[start + 4] ?? 0;
@@ -46,7 +46,7 @@ function readFrame(bytes: Uint8Array, start: number, output: Output): number {
   }
 }
 
-/** Magic, method, packed size, size, checksum; a block of no size ends the stream. */
+/** Magic, method, compressed size, size, checksum. An empty block ends the stream. */
 function readJavaBlock(bytes: Uint8Array, start: number, output: Output): number {
   if (!startsWith(bytes.subarray(start), javaMagic)) throw new Unreadable('no LZ4 block');
   const method = bytes[start + 8]! >> 4;
@@ -57,9 +57,9 @@ function readJavaBlock(bytes: Uint8Array, start: number, output: Output): number
   return at + packed;
 }
 
-/** Literals and a copy, again and again; the last ones have no copy. */
+/** A block is a series of literals, each followed by a copy. The last has no copy. */
 function readBlock(bytes: Uint8Array, start: number, end: number, output: Output): void {
-  if (end > bytes.length) throw new Unreadable('a block ends behind the input');
+  if (end > bytes.length) throw new Unreadable('a block extends past the input');
   let at = start;
   const lengthOf = (short: number): number => {
     let length = short;

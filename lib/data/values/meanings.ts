@@ -1,4 +1,4 @@
-/** What times, sizes and addresses in a text mean to people; pure. */
+/** Finds times, sizes and addresses in a text, so that the UI can explain them. */
 
 export type Meaning =
   | { readonly kind: 'time'; readonly at: number }
@@ -19,7 +19,7 @@ const word = new RegExp(
   `(?<![\\w.-])(?:(${isoTime.source})|(${address.source})|(\\d{4,19}))(?![\\w.-])`,
   'g',
 );
-/** The name that a value has on its line, in JSON, YAML and properties alike. */
+/** Matches the key before a value in JSON, YAML and properties. */
 const nameBefore = /([\w.-]+)["']?\s*[:=]\s*["']?$/;
 const timeName =
   /time|stamp|date|created|modified|updated|start|expir|since|until|_at$|At$|^at$|ctime|mtime/i;
@@ -46,7 +46,7 @@ function timeOf(at: number): Meaning | null {
   return Number.isNaN(at) ? null : { kind: 'time', at };
 }
 
-/** Thirteen digits are milliseconds; fewer and more are a time only where their name says so. */
+/** Thirteen digits are epoch milliseconds. Other lengths only count as a time if the key suggests one. */
 function numberOf(digits: string, name: string): Meaning | null {
   const value = Number(digits);
   if (/^[123]\d{12}$/.test(digits)) return timeOf(value);

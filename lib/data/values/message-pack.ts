@@ -3,7 +3,7 @@ import { decodeText } from './bytes';
 import { wholeNumber, type Plain } from './plain';
 import { Unreadable } from './reading';
 
-/** MessagePack. Read here and not by its package, which makes room for as many parts as a broken value claims to have. */
+/** Reads MessagePack. Its package is not used, because it allocates as many items as a corrupt value declares. */
 export function readMessagePack(bytes: Uint8Array): Plain {
   const reader = new ByteReader(bytes);
   const value = readPart(reader);
@@ -11,7 +11,7 @@ export function readMessagePack(bytes: Uint8Array): Plain {
   return value;
 }
 
-/** Only a map with names, or a list, that takes up the whole value is told by its look. */
+/** Only a non-empty top-level map or list is detected automatically. */
 export function looksLikeMessagePack(bytes: Uint8Array): boolean {
   const first = bytes[0] ?? 0;
   return (
@@ -82,13 +82,13 @@ function map(reader: ByteReader, length: number): Plain {
   const parts = new Map<string, Plain>();
   for (let index = 0; index < length; index += 1) {
     const name = readPart(reader);
-    if (typeof name !== 'string' && typeof name !== 'number') throw new Unreadable('a name that is none');
+    if (typeof name !== 'string' && typeof name !== 'number') throw new Unreadable('an invalid map key');
     parts.set(String(name), readPart(reader));
   }
   return parts;
 }
 
-/** Type -1 is a time, in three lengths. */
+/** Type -1 is a timestamp of 4, 8 or 12 bytes. */
 function extension(reader: ByteReader, length: number): Plain {
   const type = reader.i8();
   const data = reader.take(length);

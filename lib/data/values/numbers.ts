@@ -1,4 +1,4 @@
-/** Whole numbers of four or eight bytes, highest first: how Curator's counters and Java's ByteBuffer write them. */
+/** Big-endian integers of four or eight bytes, as Curator's counters and Java's ByteBuffer write them. */
 
 export function readNumber(bytes: Uint8Array): string | null {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
@@ -6,7 +6,7 @@ export function readNumber(bytes: Uint8Array): string | null {
   return bytes.length === 8 ? String(view.getBigInt64(0)) : null;
 }
 
-/** In as many bytes as before; null where the text is no number, or one too large. */
+/** Encodes the text in `length` bytes. Returns null if it is not an integer or does not fit. */
 export function writeNumber(text: string, length: number): Uint8Array | null {
   if (!/^-?\d{1,20}$/.test(text.trim())) return null;
   const value = BigInt(text.trim());
@@ -17,7 +17,7 @@ export function writeNumber(text: string, length: number): Uint8Array | null {
   return new Uint8Array(view.buffer);
 }
 
-/** Counts and times leave the highest bytes empty, which other bytes rarely do. */
+/** The high bytes of counts and times are all 0 (or 0xff if negative), which is rare in other data. */
 export function looksLikeNumber(bytes: Uint8Array): boolean {
   if (bytes.length !== 4 && bytes.length !== 8) return false;
   const high = bytes.subarray(0, bytes.length / 4);

@@ -1,26 +1,26 @@
 import { Unreadable } from './reading';
 
-/** Bytes that are written piece by piece and repeat earlier ones, as LZ4 and Snappy have it; never more than a bound. */
+/** A size-limited output buffer for LZ4 and Snappy, with back-references. */
 export class Output {
   private bytes = new Uint8Array(4096);
   private length = 0;
 
   constructor(private readonly bytesMax: number) {}
 
-  /** How many bytes it still takes. */
+  /** The remaining capacity. */
   get left(): number {
     return this.bytesMax - this.length;
   }
 
-  /** A stretch of the input as it stands. */
+  /** Copies literal bytes from the input. */
   append(source: Uint8Array, from: number, length: number): void {
-    if (length < 0 || from + length > source.length) throw new Unreadable('a stretch ends behind the input');
+    if (length < 0 || from + length > source.length) throw new Unreadable('a literal extends past the input');
     this.reserve(length);
     this.bytes.set(source.subarray(from, from + length), this.length);
     this.length += length;
   }
 
-  /** What stands `distance` bytes back, again; it may reach into what it writes. */
+  /** Repeats the output from `distance` bytes back. The ranges may overlap. */
   repeat(distance: number, length: number): void {
     if (distance < 1 || distance > this.length) throw new Unreadable('a copy begins before the output');
     this.reserve(length);

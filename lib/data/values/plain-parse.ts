@@ -2,7 +2,7 @@ import { parseTree, type Node, type ParseError } from 'jsonc-parser';
 import { Digits, wholeNumber, type Plain } from './plain';
 import { Unreadable } from './reading';
 
-/** JSON as people edit it, with the order of its names and every digit, both of which `JSON.parse` may change. */
+/** Parses edited JSON, and preserves the key order and every digit, which `JSON.parse` does not. */
 export function parsePlain(text: string): Plain {
   const errors: ParseError[] = [];
   const root = parseTree(text, errors, { disallowComments: true });
@@ -30,7 +30,7 @@ export function asText(value: Plain | undefined): string {
   return value;
 }
 
-/** A whole number of at most so many bits; texts of digits count, as names of a map are texts. */
+/** Requires an integer that fits into `bits`. Digit strings are accepted, because map keys are strings. */
 export function asWhole(value: Plain | undefined, bits: number): bigint {
   const isNumber = typeof value === 'bigint' || typeof value === 'number';
   if (!isNumber && !(typeof value === 'string' && /^-?\d+$/.test(value)))
@@ -40,7 +40,7 @@ export function asWhole(value: Plain | undefined, bits: number): bigint {
   return number;
 }
 
-/** JSON has no name for these, so they are texts. */
+/** NaN and the infinities are strings, because JSON has no literals for them. */
 export function asDouble(value: Plain | undefined): number {
   if (value instanceof Digits) return Number(value.text);
   if (typeof value === 'number' || typeof value === 'bigint') return Number(value);
@@ -58,7 +58,7 @@ export function asList(value: Plain | undefined): readonly Plain[] {
   return value as readonly Plain[];
 }
 
-/** Says which part a fault is in. */
+/** Prefixes errors with the name of the part. */
 export function inPart<T>(name: string, write: () => T): T {
   try {
     return write();

@@ -1,6 +1,6 @@
 import { Unreadable } from './reading';
 
-/** What binary forms hold, shown as JSON: a notation that people read, and that keeps every digit. */
+/** A decoded binary value, in a JSON-like form that preserves every digit. */
 export type Plain =
   | null
   | boolean
@@ -12,12 +12,12 @@ export type Plain =
   | readonly Plain[]
   | ReadonlyMap<string, Plain>;
 
-/** A number written out, where JavaScript's own would drop digits: `19.90`. */
+/** A number as text, for digits that JavaScript would drop: `19.90`. */
 export class Digits {
   constructor(readonly text: string) {}
 }
 
-/** A map whose keys were not all texts. */
+/** A map that also retains its original keys, which may not be strings. */
 export class Entries extends Map<string, Plain> {
   constructor(
     entries: readonly (readonly [string, Plain])[],
@@ -27,7 +27,7 @@ export class Entries extends Map<string, Plain> {
   }
 }
 
-/** A map by the texts of its keys; a list of keys and values where a key has no short text, or two have the same. */
+/** Builds a map with string keys. Returns a list of key-value pairs if a key is not a scalar, or two keys collide. */
 export function entriesOf(pairs: readonly (readonly [Plain, Plain])[]): Plain {
   const named = pairs.map(([key, value]) => [nameOf(key), value] as const);
   const names = new Set(named.map(([name]) => name));
@@ -50,7 +50,9 @@ function nameOf(key: Plain): string | undefined {
 
 const charactersMax = 4_000_000;
 
-/** Bytes are `0x…`. Refuses what would be longer than a bound: few bytes can name the same part again and again. */
+/**
+ * Formats as JSON, with bytes as `0x…`. The length is limited, because a small input can reference one part many times.
+ */
 export function plainText(value: Plain): string {
   let text = '';
   const add = (piece: string): void => {
@@ -93,7 +95,7 @@ function hexOf(bytes: Uint8Array): string {
   return text;
 }
 
-/** A number where it keeps all its digits as one. */
+/** Returns a number if that is lossless, otherwise the bigint. */
 export function wholeNumber(value: bigint): number | bigint {
   const number = Number(value);
   return Number.isSafeInteger(number) ? number : value;

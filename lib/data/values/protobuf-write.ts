@@ -5,7 +5,7 @@ import { asDouble, asList, asMap, asText, asWhole, inPart } from './plain-parse'
 import { pairOf, type Kind, type Message } from './protobuf';
 import { Unreadable } from './reading';
 
-/** A message from what `readMessage` shows of it, its fields in the order of their numbers. */
+/** The inverse of `readMessage`. Fields are written in numeric order. */
 export function writeMessage(value: Plain, message: Message): Uint8Array {
   const found = asMap(value);
   const writer = new ByteWriter();
@@ -65,7 +65,7 @@ function numberOf(value: Plain, kind: Kind): bigint {
   return kind === 'sint' ? (number << 1n) ^ (number >> 63n) : number;
 }
 
-/** Bytes that are no text are shown as `0x…`. */
+/** Parses `0x…` as hex, and anything else as UTF-8. */
 export function bytesOf(text: string): Uint8Array {
   const digits = /^0x((?:[0-9a-f]{2})*)$/.exec(text)?.[1];
   if (digits === undefined) return encodeText(text);

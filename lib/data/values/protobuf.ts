@@ -4,9 +4,9 @@ import { decodeText } from './bytes';
 import { wholeNumber, type Plain } from './plain';
 import { Unreadable, attempt } from './reading';
 
-/** Protobuf by a schema, or by what the wire alone says: numbers of fields, and numbers, texts and messages in them. */
+/** Decodes protobuf with a built-in definition, or without one by field number. */
 
-/** What a field holds; a list of names is an enumeration, by number from 0 on, in which a number may have no name. */
+/** A field's type. A list of names is an enum from 0, with empty names for unused numbers. */
 export type Kind =
   'text' | 'bytes' | 'int' | 'uint' | 'sint' | 'bool' | 'double' | readonly string[] | Message;
 
@@ -25,7 +25,6 @@ const fixed32 = 5;
 interface WireField {
   readonly number: number;
   readonly wire: number;
-  /** The number, or the bytes that the field has. */
   readonly value: bigint | Uint8Array;
 }
 
@@ -54,7 +53,7 @@ function valueOf(reader: ByteReader, wire: number): bigint | Uint8Array {
   throw new Unreadable('no protobuf');
 }
 
-/** The message by its schema. `strict` refuses what the schema does not name, to tell one message from another. */
+/** `strict` rejects unknown and missing fields, which helps to identify the message type. */
 export function readMessage(bytes: Uint8Array, message: Message, strict = false, depth = 0): Plain {
   if (depth > 30) throw new Unreadable('too deep');
   const found = new Map<string, Plain>();
@@ -92,14 +91,14 @@ function fieldValue(value: bigint | Uint8Array, kind: Kind, strict: boolean, dep
   if (typeof value === 'bigint') {
     if (Array.isArray(kind)) {
       const word = (kind as readonly string[])[Number(value)];
-      if (!word && strict) throw new Unreadable('no such word');
+      if (!word && strict) throw new Unreadable('an unknown enum value');
       return word || wholeNumber(value);
     }
     if (kind === 'bool') return value !== 0n;
     if (kind === 'int') return wholeNumber(BigInt.asIntN(64, value));
     if (kind === 'sint') return wholeNumber(unzigzag(value));
     if (kind === 'uint') return wholeNumber(value);
-    throw new Unreadable('a number where none belongs');
+    throw new Unreadable('an unexpected number');
   }
   if (kind === 'double') return new ByteReader(value).double(true);
   if (kind === 'bytes') return readableText(value) ?? value;
@@ -108,11 +107,11 @@ function fieldValue(value: bigint | Uint8Array, kind: Kind, strict: boolean, dep
     if (text === null) throw new Unreadable('not text');
     return text;
   }
-  if (typeof kind === 'string' || Array.isArray(kind)) throw new Unreadable('bytes where none belong');
+  if (typeof kind === 'string' || Array.isArray(kind)) throw new Unreadable('unexpected bytes');
   return readMessage(value, kind as Message, strict, depth);
 }
 
-/** What each entry of a map is on the wire. */
+/** Returns the message type of a map's entries. */
 export function pairOf(kind: Kind): Message {
   return { name: 'Entry', fields: { 1: ['key', 'text', 'one'], 2: ['value', kind, 'one'] } };
 }
@@ -122,7 +121,7 @@ function addEntry(found: Map<string, Plain>, name: string, entry: ReadonlyMap<st
   found.set(name, entries.set(String(entry.get('key')), entry.get('value') ?? null));
 }
 
-/** Fields by their numbers. */
+/** Decodes a message without a schema, keyed by field number. */
 export function readWire(bytes: Uint8Array, depth = 0): ReadonlyMap<string, Plain> {
   if (depth > 30) throw new Unreadable('too deep');
   const found = new Map<string, Plain>();
@@ -143,7 +142,7 @@ export function readableText(bytes: Uint8Array): string | null {
   return text !== null && isReadable(text) ? text : null;
 }
 
-/** What comes more than once is a list. */
+/** Collects the values of a repeated field. */
 class Repeated extends Array<Plain> {}
 
 function add(found: Map<string, Plain>, name: string, value: Plain): void {
@@ -153,7 +152,7 @@ function add(found: Map<string, Plain>, name: string, value: Plain): void {
   else found.set(name, Repeated.of(before, value) as Repeated);
 }
 
-/** Whether unknown bytes are plainly a message: few field numbers, in order, and a text among them. */
+/** Whether the bytes are probably a message: small ascending field numbers, and at least one string. */
 export function looksLikeMessage(bytes: Uint8Array): boolean {
   if (bytes.length < 4 || bytes.length > 1_048_576) return false;
   const fields = attempt(() => fieldsOf(bytes));

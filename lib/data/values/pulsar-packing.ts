@@ -10,7 +10,7 @@ import { Unreadable } from './reading';
 import { unpackSnappy } from './snappy';
 import type { UnpackZstd } from './zstd';
 
-/** How Apache Pulsar packs what it keeps of ledgers and cursors: a mark, the length of a header, the header, and the packed bytes. */
+/** Apache Pulsar's compression of ledger and cursor metadata: magic, header length, header, compressed bytes. */
 
 const magic = [0x47, 0x78, 0, 0];
 const header = messagesIn(`
@@ -40,7 +40,7 @@ export async function unpackPulsar(
 ): Promise<Uint8Array> {
   const { method, size, packed } = partsOf(bytes);
   const content = await unpackBy(method, packed, bytesMax, zstd);
-  if (content.length !== size) throw new Unreadable('another size');
+  if (content.length !== size) throw new Unreadable('the size does not match');
   return content;
 }
 
@@ -59,7 +59,7 @@ async function unpackBy(method: Plain | undefined, packed: Uint8Array, bytesMax:
   }
 }
 
-/** Only zlib gives the same bytes again. */
+/** Only zlib can reproduce the original bytes. */
 export function pulsarLike(
   bytes: Uint8Array,
   content: Uint8Array,

@@ -3,7 +3,7 @@ import { ByteWriter } from './byte-writer';
 import { startsWith } from './bytes';
 import { Unreadable } from './reading';
 
-/** What Curator's queues put around an item: a version, the mark of an item, its length, the item, and the mark of the end. */
+/** The envelope of Curator's queues: version, item marker, length, item, end marker. */
 
 const start = [0, 1, 0, 1, 1];
 const end = 2;

@@ -34,18 +34,18 @@ import { readZipList } from './zip';
 import type { UnpackZstd } from './zstd';
 
 /**
- * Says what a value is, whatever wrote it. The same code serves the page, the search and tests. It takes at most
- * `unpackedBytesMax` for what it unpacks and a small multiple of that for a text, and ends for any bytes.
+ * Detects and decodes the format of a value, for pages and for search. It unpacks at most `unpackedBytesMax`, uses a
+ * small multiple of that for text, and terminates on any input.
  */
 
 export interface ReadOptions {
-  /** Where the value stands: some forms are told apart by it alone. */
+  /** The znode's path. Some formats can only be recognized by it. */
   readonly path?: string;
-  /** The form that a person chose. */
+  /** The format that the user chose. */
   readonly form?: Form | null;
   readonly bytesMax?: number;
   readonly zstd?: UnpackZstd;
-  /** The message that values at this path are, by what users set up. */
+  /** The message type that users assigned to this path. */
   readonly schema?: Schema | null;
 }
 
@@ -55,15 +55,15 @@ export async function readValue(stored: Uint8Array, options: ReadOptions = {}): 
   const bySchema = chosen === null || chosen === 'schema' ? (schema?.read(inner) ?? null) : null;
   if (bySchema !== null) return { layers, inner, stuck: null, form: 'schema', text: bySchema };
   if (chosen !== null) return { layers, inner, stuck, form: chosen, text: textAs(inner, chosen, path) };
-  // A Java object begins as a Java string does.
+  // A Java object can start like a Java string.
   const form = stuck === null || stuck === 'java' ? guessForm(inner, path) : null;
   return { layers, inner, stuck, form, text: form === null ? null : textAs(inner, form, path) };
 }
 
-/** Each of these is known by marks of its own or by its path. */
+/** Each of these is recognized by its own markers or by its path. */
 const products = ['nifi', 'storm', 'bookkeeper', 'pulsar', 'hadoop', 'solr'] as const;
 
-/** The forms in the order in which one rules out the others; null where it is none of them. */
+/** Tries the formats in order of precedence. Returns null if none fits. */
 function guessForm(bytes: Uint8Array, path: string): Form | null {
   const plain = decodeText(bytes);
   if (plain !== null && isReadable(plain)) return isChineseInDisguise(plain) ? 'gb18030' : 'utf-8';
@@ -73,7 +73,7 @@ function guessForm(bytes: Uint8Array, path: string): Form | null {
   if (isAvro(bytes) && fits('avro')) return 'avro';
   if (fits('archive')) return 'archive';
   const product = products.find(fits);
-  // A message of four or eight bytes has small numbers too, but does not begin with 0.
+  // Products come first, because a message of four or eight bytes could also look like a number.
   if (product === undefined && looksLikeNumber(bytes)) return 'number';
   if (product !== undefined) return product;
   if (looksLikeMessagePack(bytes) && fits('messagepack')) return 'messagepack';
@@ -82,7 +82,7 @@ function guessForm(bytes: Uint8Array, path: string): Form | null {
   return guessEncoding(bytes) ?? (isMostlyText(bytes) ? 'escaped' : null);
 }
 
-/** The bytes in a form; null where they are not of it. */
+/** Decodes the bytes in the given format. Returns null if they do not fit. */
 export function textAs(
   bytes: Uint8Array,
   form: Form,
@@ -128,15 +128,15 @@ export function textAs(
   });
 }
 
-/** The binary forms that the bytes can be read in. */
+/** Returns the binary formats that can decode the bytes. */
 export function formsOf(bytes: Uint8Array, path: string, schema: Schema | null = null): Form[] {
   return records.filter((form) => textAs(bytes, form, path, schema) !== null);
 }
 
-/** Bytes for an edited text; null where the form cannot say it. */
+/** Encodes an edited text. Returns null if the format cannot represent it. */
 export type Encode = (text: string) => Uint8Array | null;
 
-/** How a text of this form becomes bytes again; null where the value's own text would not give its own bytes. */
+/** Returns an encoder, or null if encoding the current text would not reproduce the current bytes. */
 export function encoderOf(
   { inner, form, text }: Reading,
   schema: Schema | null = null,
@@ -161,7 +161,6 @@ function writerOf(form: Form, before: Uint8Array, path: string): Encode | null {
   return write === undefined ? null : (text) => attempt(() => write(parsePlain(text), before, path));
 }
 
-/** Bytes from what was read of them and edited since. */
 type Write = (value: Plain, before: Uint8Array, path: string) => Uint8Array;
 
 const writers: Partial<Record<Form, Write>> = {
@@ -174,7 +173,7 @@ const writers: Partial<Record<Form, Write>> = {
   javaObject: writeJavaObject,
 };
 
-/** Why a text cannot be written in the form of a value; null where it can, or where only the place of the fault is known. */
+/** Returns why the text cannot be encoded in the value's format. Returns null if it can, or if there is no message. */
 export function faultOf(text: string, { inner, form }: Reading, path: string): string | null {
   const write = form === null ? undefined : writers[form];
   try {

@@ -1,6 +1,6 @@
-/** What a value can be read as: how its bytes are packed, layer by layer, and what stands inside. */
+/** Types for decoded values: their layers of packing, and the format inside. */
 
-/** Compressions and other wrappings that hold bytes. A string serialised by Java is one too: it holds a text. */
+/** Compressions and other wrappers around bytes. A serialized Java string counts as one. */
 export const packings = [
   'gzip',
   'zlib',
@@ -15,7 +15,7 @@ export const packings = [
 ] as const;
 export type Packing = (typeof packings)[number];
 
-/** Text encodings by the names that browsers know them by. */
+/** Text encodings, named as in browsers. */
 export const encodings = [
   'utf-8',
   'gb18030',
@@ -31,8 +31,8 @@ export const encodings = [
 export type Encoding = (typeof encodings)[number];
 
 /**
- * Forms that are shown as a text made for reading. `schema` is a protobuf message by a descriptor that a user added,
- * `escaped` is text with a few raw bytes in it.
+ * Binary formats that are rendered as text. `schema` is protobuf with a user-defined schema, and `escaped` is text with
+ * a few raw bytes.
  */
 export const records = [
   'schema',
@@ -60,18 +60,17 @@ export function isEncoding(form: Form): form is Encoding {
   return (encodings as readonly string[]).includes(form);
 }
 
-/** A message that a user added. */
+/** A user-defined protobuf message type. */
 export interface Schema {
   readonly name: string;
-  /** Null where the bytes are no such message. */
+  /** Returns null if the bytes are not a message of this type. */
   readonly read: (bytes: Uint8Array) => string | null;
-  /** Throws where the text is none, and says why. */
+  /** Throws if the text is not a valid message. */
   readonly write: (text: string) => Uint8Array;
 }
 
 export interface Layer {
   readonly packing: Packing;
-  /** The bytes as they were packed. */
   readonly packed: Uint8Array;
 }
 
@@ -80,26 +79,26 @@ export interface Reading {
   readonly layers: readonly Layer[];
   /** The bytes inside all layers. */
   readonly inner: Uint8Array;
-  /** Null where nothing is known that these bytes could be. */
+  /** Null if the format is unknown. */
   readonly form: Form | null;
   /** The inner bytes in that form. */
   readonly text: string | null;
-  /** What the inner bytes are packed in by their mark, though they do not unpack: they are damaged, or too large. */
+  /** A packing whose magic number was found, but whose data is corrupt or too large to unpack. */
   readonly stuck: Packing | null;
 }
 
-/** All layers of a value together unpack to no more than this, so a small value cannot fill the memory. */
+/** The limit for all layers together. It protects against decompression bombs. */
 export const unpackedBytesMax = 16 * 1_048_576;
 
-/** Bytes that are not what they were taken for. */
+/** The data does not fit the expected format. */
 export class Unreadable extends Error {}
 
-/** What a reading gives; null where the bytes turn out to be something else. */
+/** Returns the result of `read`, or null if it throws. */
 export function attempt<T>(read: () => T): T | null {
   try {
     return read();
   } catch {
-    // Bytes of others may break a reader in any way, a full stack included.
+    // Untrusted bytes can break a reader in any way, including a stack overflow.
     return null;
   }
 }

@@ -4,8 +4,8 @@ import { Output } from './output';
 import { Unreadable } from './reading';
 
 /**
- * Snappy as its frame format, as snappy-java writes it, and as one bare block. The package that reads blocks goes round
- * for ever on some broken ones.
+ * Reads Snappy's frame format, snappy-java's stream and raw blocks. The existing package loops forever on some corrupt
+ * blocks.
  */
 
 const frameMagic = [0xff, 0x06, 0x00, 0x00, 0x73, 0x4e, 0x61, 0x50, 0x70, 0x59];
@@ -22,7 +22,7 @@ export function unpackSnappy(bytes: Uint8Array, bytesMax: number): Uint8Array {
   return output.finish();
 }
 
-/** Chunks of a type, a length of three bytes, and where they hold data a checksum. */
+/** Each chunk has a type and a three-byte length. Data chunks start with a checksum. */
 function readFrames(bytes: Uint8Array, output: Output): void {
   for (let at = 0; at < bytes.length;) {
     const type = bytes[at]!;

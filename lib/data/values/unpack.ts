@@ -10,14 +10,14 @@ import { isSnappy, unpackSnappy } from './snappy';
 import { isZip, unpackZip, zipLike } from './zip';
 import { isZstd, unpackZstd, type UnpackZstd } from './zstd';
 
-/** Takes off what a value is packed in, layer by layer, and puts it on again. */
+/** Unpacks the layers of a value, and packs them again after an edit. */
 
 const layersMax = 6;
 
 export interface Unpacked {
   readonly layers: readonly Layer[];
   readonly inner: Uint8Array;
-  /** What the inner bytes are packed in by their mark, though they do not unpack: they are damaged, or too large. */
+  /** A packing whose magic number was found, but whose data is corrupt or too large to unpack. */
   readonly stuck: Packing | null;
 }
 
@@ -41,7 +41,7 @@ export async function unpack(
     left -= content.length;
     inner = content;
   }
-  // Many a word is Base64 by its letters alone: only what is plainly something inside was meant so.
+  // Many plain words are valid base64, so such a layer only counts if it contains text.
   while (layers.at(-1)?.packing === 'base64' && !isText(inner)) {
     inner = layers.pop()!.packed;
     stuck = null;
@@ -49,7 +49,7 @@ export async function unpack(
   return { layers, inner, stuck };
 }
 
-/** Their marks are short: other bytes may begin so. */
+/** These packings have short markers, which other data may also start with. */
 function isUncertain(packing: Packing | null): boolean {
   return packing === 'zlib' || packing === 'base64' || packing === 'pulsar' || packing === 'queue';
 }
@@ -73,13 +73,13 @@ function packingOf(bytes: Uint8Array): Packing | null {
 }
 
 function isBase64Text(bytes: Uint8Array): boolean {
-  // Most texts have another character soon.
+  // A quick check: most texts have a non-base64 character near the start.
   if (!/^[\w+/=]*$/.test(String.fromCharCode(...bytes.subarray(0, 64)))) return false;
   const text = decodeText(bytes);
   return text !== null && isBase64(text);
 }
 
-/** A block of Snappy has no mark of its own; one that unpacks without a fault, and to a text, is one. */
+/** A raw Snappy block has no magic number, so it must decompress to text to be recognized. */
 function isBareSnappy(bytes: Uint8Array): boolean {
   if (bytes.length < 8 || isText(bytes)) return false;
   const content = attempt(() => unpackSnappy(bytes, Math.min(unpackedBytesMax, 24 * bytes.length)));
@@ -118,7 +118,9 @@ async function unpackOne(
 
 export type Pack = (content: Uint8Array) => Uint8Array;
 
-/** Packs other content as the value is packed; null where the value's own content would not give its own bytes again. */
+/**
+ * Returns a function that packs new content like the original. Returns null if it cannot reproduce the original bytes.
+ */
 export function packerOf({ layers, inner }: Pick<Unpacked, 'layers' | 'inner'>): Pack | null {
   const packers: Pack[] = [];
   for (let index = layers.length - 1; index >= 0; index -= 1) {
@@ -145,7 +147,7 @@ function packLike({ packing, packed }: Layer, content: Uint8Array): Pack | null 
       return sameBytes(packJavaText(content), packed) ? packJavaText : null;
     case 'base64':
       return (next) => encodeText(toBase64(next));
-    // Their packers have many versions, each with its own bytes.
+    // The output of these compressors differs between versions.
     case 'zstd':
     case 'lz4':
     case 'snappy':

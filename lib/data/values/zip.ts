@@ -4,7 +4,7 @@ import { checksumOf, inflate, rawDeflateLike } from './deflate';
 import type { Plain } from './plain';
 import { Unreadable } from './reading';
 
-/** A zip with one file in it, which programs use as a packing (Java's `ZipOutputStream` makes it in a few lines). */
+/** Programs use single-file zips as a compression format, because Java's `ZipOutputStream` makes that easy. */
 
 const localMagic = [0x50, 0x4b, 3, 4];
 const listMagic = [0x50, 0x4b, 1, 2];
@@ -16,7 +16,7 @@ export function isZip(bytes: Uint8Array): boolean {
 }
 
 interface Entry {
-  /** Where its line of the list begins, and the end. */
+  /** The offsets of the central directory and of its end record. */
   readonly list: number;
   readonly end: number;
   readonly method: number;
@@ -28,7 +28,7 @@ function shortAt(bytes: Uint8Array, at: number): number {
   return wordAt(bytes, at) & 0xffff;
 }
 
-/** Where the end of a zip begins, which a comment may follow; null where there is none. */
+/** Returns the offset of the end record, which a comment may follow, or null. */
 function endOf(bytes: Uint8Array): number | null {
   const last = bytes.length - endBytes;
   for (let end = last; end >= Math.max(0, last - 0xffff); end -= 1)
@@ -36,7 +36,7 @@ function endOf(bytes: Uint8Array): number | null {
   return null;
 }
 
-/** The end names the list, and the list names the file. */
+/** Follows the end record to the central directory, and that to the only file. */
 function oneFile(bytes: Uint8Array): Entry | null {
   const end = endOf(bytes);
   if (end === null || shortAt(bytes, end + 10) !== 1) return null;
@@ -49,7 +49,7 @@ function oneFile(bytes: Uint8Array): Entry | null {
   return isPlain && dataAt + packedBytes <= list ? { list, end, method, dataAt, packedBytes } : null;
 }
 
-/** The files of a zip with their sizes: what several files say together is nothing to read at once. */
+/** Lists the files of a zip with their sizes. Their contents are not shown. */
 export function readZipList(bytes: Uint8Array): Plain {
   const end = startsWith(bytes, localMagic) ? endOf(bytes) : null;
   if (end === null) throw new Unreadable('no zip');
@@ -84,11 +84,12 @@ export function unpackZip(bytes: Uint8Array, bytesMax: number): Uint8Array {
   const data = bytes.subarray(entry.dataAt, entry.dataAt + entry.packedBytes);
   if (entry.method === 0 && data.length > bytesMax) throw new Unreadable(`more than ${bytesMax} bytes`);
   const content = entry.method === 0 ? data : inflate(data, bytesMax, true);
-  if (checksumOf(content) !== wordAt(bytes, entry.list + 16)) throw new Unreadable('another checksum');
+  if (checksumOf(content) !== wordAt(bytes, entry.list + 16))
+    throw new Unreadable('the checksum does not match');
   return content;
 }
 
-/** Another file in the same zip; null where its own content would not give its own bytes. */
+/** Returns a function that replaces the zip's file, or null if it cannot reproduce the original bytes. */
 export function zipLike(
   packed: Uint8Array,
   content: Uint8Array,
@@ -100,7 +101,7 @@ export function zipLike(
   return (next) => {
     const fresh = pack(next);
     const sizes = [checksumOf(next), fresh.length, next.length];
-    // The sizes stand before the data, or behind where they were not known yet.
+    // The sizes are in the local header, or in a data descriptor after the data.
     const areBehind = (shortAt(packed, 6) & 8) !== 0;
     const head = packed.slice(0, entry.dataAt);
     const behind = packed.slice(entry.dataAt + entry.packedBytes, entry.list);
@@ -113,7 +114,7 @@ export function zipLike(
   };
 }
 
-/** Whole numbers, lowest byte first. */
+/** Writes 32-bit little-endian integers. */
 function put(bytes: Uint8Array, at: number, numbers: readonly number[]): void {
   numbers.forEach((number, index) =>
     bytes.set(new ByteWriter().i32(number).finish().reverse(), at + 4 * index),

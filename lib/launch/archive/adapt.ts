@@ -10,7 +10,7 @@ import { sqlText } from '@/lib/store/sqlite/text';
 import { StartFault } from '../fault';
 import type { Manifest } from './format';
 
-/** Checks that this release can use the unpacked data, and adapts it to the folder that it goes to. */
+/** Checks that this release can use the unpacked data, and adapts it to the target folder. */
 
 const journalName = 'console/changes.db';
 const userVersionAt = 60;

@@ -37,7 +37,10 @@ export function namesIn(folder: string): string[] {
   }
 }
 
-/** The lasting files at or below `name`, relative to the root. It follows links, because people move large folders to other disks. */
+/**
+ * Lists the non-temporary files at or below `name`, relative to the root. It follows links, because users move large
+ * folders to other disks.
+ */
 export function filesAt(root: string, name: string): string[] {
   if (temporaryFolders.test(name)) return [];
   const found = statSync(path.join(root, name), { throwIfNoEntry: false });
@@ -117,7 +120,7 @@ function keepsDataElsewhere(folder: string): boolean {
   return existsSync(config) && /^\s*dataLogDir\s*[=:]/m.test(readFileSync(config, 'utf8'));
 }
 
-/** Returns the folders at the top that it copied. Stored backups never change, so they need no copy. */
+/** Returns the top-level folders that it copied. Stored backups never change, so they need no copy. */
 export function captureData(dataDir: string, staging: string): string[] {
   const capture = new Capture(dataDir, staging);
   const recorders = 'console/recorder';
@@ -126,7 +129,7 @@ export function captureData(dataDir: string, staging: string): string[] {
   const files = filesAt(dataDir, 'console').filter((name) => !name.startsWith(`${recorders}/`));
   for (const name of [...files.filter((one) => one !== accounts), accounts]) capture.file(name);
   const servers = namesIn(dataDir).filter(isServerFolder);
-  // Snapshots without their logs would restore an older tree without a word.
+  // Snapshots without their logs would silently restore an older tree.
   if (servers.some((name) => keepsDataElsewhere(path.join(dataDir, name)))) return ['console'];
   for (const name of servers) capture.folder(name);
   return ['console', ...servers];

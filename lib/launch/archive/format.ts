@@ -17,7 +17,7 @@ export const manifestHead = z.object({ format: z.literal(archiveFormat), version
 
 export const manifestSchema = manifestHead.extend({
   at: z.iso.datetime(),
-  /** Where the data was. Some settings have absolute paths below it. */
+  /** The original data folder. Some settings have absolute paths below it. */
   dataDir: z.string().min(1),
   files: z.array(archivedFile).min(1),
 });

@@ -72,7 +72,7 @@ export class Archive {
 const damaged = (file: string, reason: string): StartFault =>
   new StartFault(`The archive ${file} is damaged: ${reason}. Use another copy of it.`);
 
-/** Errors of the operating system are not the archive's. */
+/** Operating system errors do not mean that the archive is damaged. */
 const asDamage = (file: string, error: unknown): unknown =>
   error instanceof StartFault || (error as NodeJS.ErrnoException).syscall !== undefined
     ? error

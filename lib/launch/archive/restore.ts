@@ -20,13 +20,14 @@ import { isLockFile, isOwnFolder, isServerFolder } from './format';
 import type { Archive } from './read';
 
 /**
- * `zoodeck restore`. It unpacks and checks everything beside the present data, and then only renames. The data folder itself stays, because
- * it may be a mount point, and so does `console`, which has the lock. Nothing is deleted: present data moves to a folder of its own.
+ * `zoodeck restore` unpacks and checks everything next to the existing data, and then only renames. The data folder
+ * stays, because it may be a mount point, and so does `console`, which has the lock. Existing data is moved, not
+ * deleted.
  */
 
 export interface RestoreOptions {
   readonly dataDir: string;
-  /** Replaces present data. */
+  /** Replaces existing data. */
   readonly force: boolean;
   readonly signal?: AbortSignal;
 }

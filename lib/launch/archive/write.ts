@@ -40,7 +40,7 @@ const privateMode = 0o600;
 export async function writeArchive(options: BackupOptions): Promise<WrittenArchive> {
   const { dataDir, file, signal } = options;
   checkPlaces(options);
-  // Only its owner can enter it. It is beside the file, because the system's temporary folder may be small.
+  // Only the owner can read this folder. It is next to the file, because the system's temporary folder may be small.
   const staging = mkdtempSync(`${file}.tmp-`);
   try {
     const at = new Date().toISOString();

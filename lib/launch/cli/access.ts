@@ -16,14 +16,17 @@ interface Options {
   readonly cluster: string;
 }
 
-/** `zoodeck access`: what roles allow, by the configuration as it is now. */
+/** `zoodeck access`: checks permissions against the current configuration. */
 export function accessCommand(place: Place): Command {
-  const check = command('check', 'says whether somebody may do something, and why; ends with 0 or 1')
+  const check = command(
+    'check',
+    'checks a permission and explains the result; exits with 0 if allowed, else with 1',
+  )
     .argument('[path]', 'a znode, or /path/** with all below it; without it, the whole cluster')
     .option('--user <name>', 'a user; without --group, with the groups that the console keeps for the name')
-    .option('--group <name>', 'a group of the user; more than once for more', collect)
-    .option('--token <name>', 'a token with rights of its own, instead of a user')
-    .requiredOption('--can <right>', rights.join(', '))
+    .option('--group <name>', 'a group of the user (repeatable)', collect)
+    .option('--token <name>', 'a token with its own permissions, instead of a user')
+    .requiredOption('--can <permission>', rights.join(', '))
     .requiredOption('--cluster <id>', 'a cluster of the configuration')
     .action((path: string | undefined, options: Options) => checkAccess(place, path, options));
   return new Command('access').description('what roles allow').addCommand(check);
@@ -32,7 +35,7 @@ export function accessCommand(place: Place): Command {
 async function claimsOf(options: Options, { dataDir }: Configured): Promise<Claims> {
   const { user, group, token } = options;
   if ((user === undefined && group === undefined) === (token === undefined))
-    throw new StartFault('Name somebody: --user ann --group sre, or --token deploy.');
+    throw new StartFault('Specify a user or a token: --user ann --group sre, or --token deploy.');
   if (token !== undefined) return { user: null, groups: [], token };
   if (group !== undefined || user === undefined)
     return { user: user ?? null, groups: group ?? [], token: null };
@@ -42,19 +45,20 @@ async function claimsOf(options: Options, { dataDir }: Configured): Promise<Clai
 
 function questionOf(path: string | undefined, options: Options, { clusters }: Configured): Question {
   if (!(rights as readonly string[]).includes(options.can))
-    throw new StartFault(`There is no right "${options.can}". There are ${rights.join(', ')}.`);
+    throw new StartFault(`There is no permission "${options.can}". There are ${rights.join(', ')}.`);
   if (!clusters.includes(options.cluster))
     throw new StartFault(`There is no cluster "${options.cluster}". There are ${clusters.join(', ')}.`);
   const asked = { cluster: options.cluster, right: options.can as Right };
   if (path === undefined) return { ...asked, path: null, isDeep: true };
   const fault =
-    patternFault(path) ?? (path.includes('*') && !/^[^*]*\/\*\*$/.test(path) ? 'a * is no name' : null);
-  if (fault !== null) throw new StartFault(`"${path}" is no znode's path: ${fault}.`);
+    patternFault(path) ??
+    (path.includes('*') && !/^[^*]*\/\*\*$/.test(path) ? '* is only allowed in a final /**' : null);
+  if (fault !== null) throw new StartFault(`"${path}" is not a valid znode path: ${fault}.`);
   const { isDeep } = pathPattern(path);
   return { ...asked, path: isDeep ? path.slice(0, -'/**'.length) || '/' : path, isDeep };
 }
 
-/** What a role says to the question, after its name. */
+/** Explains a role's verdict. The text follows the role's name. */
 function wordsFor(role: Role, verdict: Verdict, claims: Claims): string {
   const by = matchedBy(role, claims).join(', ');
   const paths = role.paths?.map(({ text }) => text).join(', ');

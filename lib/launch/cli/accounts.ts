@@ -11,9 +11,8 @@ import { bundledClusterId, connectedClusterId, dataDirOf } from '@/lib/config/re
 import { StartFault } from '../fault';
 import { configInputs, withoutStack } from '../read-config';
 
-/** Where a command was called, as the launcher found it. */
 export interface Place {
-  /** What people type before the command. */
+  /** The command prefix that users type, such as `zoodeck`. */
   readonly start: string;
   readonly workingDir: string;
   readonly defaultDataDir: (() => string) | undefined;
@@ -26,7 +25,7 @@ export interface Configured {
   readonly clusters: readonly string[];
 }
 
-/** With the options by which the console finds its configuration and its data. */
+/** Creates a command with the `--config` and `--data` options. */
 export function command(name: string, description: string): Command {
   return new Command(name)
     .description(description)
@@ -37,7 +36,7 @@ export function command(name: string, description: string): Command {
     .allowExcessArguments(false);
 }
 
-/** Secrets and certificates are not read: the shell of an operator often lacks the variables of the service. */
+/** Does not read secrets or certificates, because an operator's shell often lacks the service's variables. */
 export function configured(
   place: Place,
   options: { readonly config?: string; readonly data?: string },
@@ -59,11 +58,11 @@ export function configured(
 interface Accounts {
   readonly users: Users;
   readonly tokens: Tokens;
-  /** Notes what was changed. */
+  /** Records a change in the audit log. */
   readonly note: (what: string, name: string) => void;
 }
 
-/** Files that root makes in a service's folder would keep the service from writing them. */
+/** Switches from root to the folder's owner. Otherwise the service could not write to the files that are created. */
 export function becomeOwner(dataDir: string): void {
   if (process.getuid?.() !== 0) return;
   const owner = statSync(dataDir, { throwIfNoEntry: false });
@@ -76,7 +75,7 @@ function systemUser(): string | null {
   try {
     return userInfo().username;
   } catch {
-    // An id without an account, as containers have it.
+    // The user id has no account, as is common in containers.
     return null;
   }
 }
@@ -116,17 +115,17 @@ export async function withAccounts<T>(
   }
 }
 
-/** Names as roles write them. What looks the same on a screen must be the same. */
+/** Validates a name for use in roles. Names that look the same on screen must be equal. */
 export function checkedName(what: string, name: string): string {
   if (name === '' || name !== name.trim() || /[\p{Cc}\p{Cf}]/u.test(name))
     throw new StartFault(
-      `${what} must not be empty, and must have no blanks around it and no invisible characters.`,
+      `${what} must not be empty, and must have no spaces around it and no invisible characters.`,
     );
-  if (name.length > 300) throw new StartFault(`${what} has ${name.length} characters; at most 300 work.`);
+  if (name.length > 300) throw new StartFault(`${what} has ${name.length} characters; the limit is 300.`);
   return name;
 }
 
-/** Results are on standard output, for scripts; everything else is said beside them. */
+/** Results go to standard output, for scripts. All other messages go to standard error. */
 export const print = (line: string): void => void process.stdout.write(`${line}\n`);
 export const say = (line: string): void => void process.stderr.write(`${line}\n`);
 

@@ -59,7 +59,7 @@ async function restore(place: Place, file: string, options: Options, signal: Abo
   }
 }
 
-/** A signal stops the work in order, so that it removes its temporary files. */
+/** A signal cancels the work gracefully, so that it removes its temporary files. */
 async function run(name: string, work: (signal: AbortSignal) => Promise<void>): Promise<void> {
   const stop = new AbortController();
   for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, () => stop.abort());

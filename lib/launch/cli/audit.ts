@@ -9,12 +9,15 @@ interface Options {
   readonly has?: readonly string[];
 }
 
-/** `zoodeck audit`: whether the lines of the audit are all there. */
+/** `zoodeck audit`: verifies that the audit log is complete and unmodified. */
 export function auditCommand(place: Place): Command {
-  const verify = command('verify', 'finds lines that were changed or removed; ends with 0 or 1')
-    .option('--has <id>', 'also checks that this line is there; more than once for more', collect)
+  const verify = command(
+    'verify',
+    'finds lines that were changed or removed; exits with 0 if there are none, else with 1',
+  )
+    .option('--has <id>', 'also checks that this line exists (repeatable)', collect)
     .action((options: Options) => verifyAudit(place, options));
-  return new Command('audit').description('who did what with the console').addCommand(verify);
+  return new Command('audit').description("the console's audit log").addCommand(verify);
 }
 
 function verifyAudit(place: Place, options: Options): void {

@@ -8,7 +8,7 @@ import { mcpCommand } from './mcp';
 import { tokenCommand } from './token';
 import { userCommand } from './user';
 
-/** What `zoodeck` does besides starting the console. */
+/** The subcommands of `zoodeck`. Without one, it starts the console. */
 
 const names = ['user', 'token', 'access', 'audit', 'kerberos', 'mcp', 'backup', 'restore'];
 

@@ -22,15 +22,15 @@ interface Options {
   readonly service?: string;
 }
 
-/** `zoodeck kerberos test`: where a login by Kerberos stops, and why. */
+/** `zoodeck kerberos test`: finds the step at which a Kerberos login fails. */
 export function kerberosCommand(place: Place): Command {
-  const test = command('test', 'walks through a login step by step; ends with 0 if it works, else with 1')
+  const test = command('test', 'walks through a login step by step; exits with 0 if it works, else with 1')
     .option('--cluster <id>', 'a cluster of the configuration, with its kerberos settings')
     .option('--connect <members>', 'other members than those of the configuration, as host:port,host:port')
     .option('--keytab <file>', 'logs in with a keytab')
     .option('--ticket-cache [file]', 'logs in with the tickets of kinit')
     .option('--jaas <file>', 'logs in as the section Client of a JAAS file says')
-    .option('--principal <name>', 'as whom; without it, the only one of the keytab')
+    .option('--principal <name>', 'the principal to log in as; by default the only one in the keytab')
     .option('--krb5-conf <file>', 'another file than /etc/krb5.conf')
     .option('--service <name>', 'the first part of the principals of members; by default zookeeper')
     .action((options: Options) => testKerberos(place, options));
@@ -58,7 +58,7 @@ function membersOf(connect: string): readonly Member[] {
   return connection.members;
 }
 
-/** What the flags say alone, without a configuration. */
+/** Builds the test settings from the flags alone. */
 function subjectOfFlags(place: Place, options: Options): Subject {
   const { connect, keytab, ticketCache, jaas, principal, krb5Conf, service } = options;
   if (connect === undefined) throw new StartFault('Name the members: --connect zk1:2181, or --cluster ID.');

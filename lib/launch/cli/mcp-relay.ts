@@ -3,9 +3,9 @@ import { StdioServerTransport } from '@modelcontextprotocol/sdk/server/stdio.js'
 import { ErrorCode, isJSONRPCRequest } from '@modelcontextprotocol/sdk/types.js';
 import type { ApiErrorBody } from '@/lib/api/errors';
 
-/** Passes messages between standard input and output and a console. The tools, and all checks, are the console's. */
+/** Relays MCP messages between stdio and a console. The console implements the tools and all checks. */
 
-/** Longer than any tool waits, and shorter than clients do. */
+/** Longer than any tool's timeout, and shorter than the clients'. */
 const timeoutMs = 50_000;
 
 async function refusalOf(response: Response): Promise<string> {
@@ -16,7 +16,7 @@ async function refusalOf(response: Response): Promise<string> {
   return response.status === 401 ? `${said} Set ZOODECK_TOKEN to a token from "zoodeck token add".` : said;
 }
 
-/** Follows no redirect: the token is for this address alone. */
+/** Does not follow redirects, so that the token is only sent to this URL. */
 async function ask(url: string | URL, init?: RequestInit): Promise<Response> {
   const response = await fetch(url, {
     ...init,
@@ -30,7 +30,7 @@ async function ask(url: string | URL, init?: RequestInit): Promise<Response> {
   throw new Error(await refusalOf(response));
 }
 
-/** The process ends when its input has ended and all answers are written. */
+/** The process exits when its input has ended and all responses are written. */
 export async function relay(endpoint: URL, token: string): Promise<void> {
   const headers: Record<string, string> = token === '' ? {} : { authorization: `Bearer ${token}` };
   const remote = new StreamableHTTPClientTransport(endpoint, { requestInit: { headers }, fetch: ask });
@@ -40,7 +40,7 @@ export async function relay(endpoint: URL, token: string): Promise<void> {
     if (typeof version === 'string') remote.setProtocolVersion(version);
     void local.send(message);
   };
-  local.onerror = () => void process.stderr.write('A line of the input is no JSON-RPC message.\n');
+  local.onerror = () => void process.stderr.write('A line of the input is not a valid JSON-RPC message.\n');
   local.onmessage = (sent) => {
     remote.send(sent).catch(({ message }: Error) => {
       process.stderr.write(`${message}\n`);
@@ -48,7 +48,7 @@ export async function relay(endpoint: URL, token: string): Promise<void> {
         void local.send({ jsonrpc: '2.0', id: sent.id, error: { code: ErrorCode.InternalError, message } });
     });
   };
-  // The assistant has ended.
+  // The assistant has exited.
   process.stdout.on('error', () => process.exit(0));
   await remote.start();
   await local.start();

@@ -4,7 +4,9 @@ import { Command, Option } from 'commander';
 import { StartFault } from '../fault';
 import type { Place } from './accounts';
 
-/** `zoodeck mcp`: for assistants that start a program. The token is no argument, because other users can list those. */
+/**
+ * `zoodeck mcp`, for assistants that launch a program. The token is not an argument, because other users can see those.
+ */
 export function mcpCommand(place: Place): Command {
   return new Command('mcp')
     .description('connects an assistant on standard input and output to a running console')

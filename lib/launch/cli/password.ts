@@ -31,7 +31,7 @@ async function typed(question: string): Promise<string> {
   }
 }
 
-/** Asks twice without showing it. What is piped in is one line. */
+/** Prompts twice without echo. Piped input must be a single line. */
 export async function readPassword(name: string): Promise<string> {
   if (!process.stdin.isTTY) {
     const [line = '', ...more] = (await text(process.stdin)).split(/\r?\n/);

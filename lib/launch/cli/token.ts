@@ -26,22 +26,22 @@ interface Options {
   readonly on?: readonly string[];
 }
 
-/** `zoodeck token`: programs that use the console's API. */
+/** `zoodeck token`: manages API tokens. */
 export function tokenCommand(place: Place): Command {
   const add = command('add', 'makes a token and prints it once')
     .argument('<name>', 'roles name it token:<name>')
-    .option('--ends <when>', 'such as 12h, 30d, 1y, 2027-01-31 or never', '90d')
+    .option('--ends <when>', 'when it expires, such as 12h, 30d, 1y, 2027-01-31 or never', '90d')
     .option(
-      '--can <right>',
-      `only these rights of its roles; more than once for more (${rights.join(', ')})`,
+      '--can <permission>',
+      `limits it to this permission of its roles; repeatable (${rights.join(', ')})`,
       collect,
     )
-    .option('--on <place>', 'only there: cluster or cluster:/path/**; more than once for more', collect)
+    .option('--on <scope>', 'limits it to cluster or cluster:/path/** (repeatable)', collect)
     .action((name: string, options: Options) => addToken(place, name, options));
   const list = command('list', 'shows all tokens, without their text').action((options: Options) =>
     listTokens(place, options),
   );
-  const remove = command('remove', 'ends a token at once')
+  const remove = command('remove', 'revokes a token immediately')
     .argument('<name>')
     .action((name: string, options: Options) => removeToken(place, name, options));
   return new Command('token')
@@ -54,11 +54,11 @@ export function tokenCommand(place: Place): Command {
 export function rightsOf(names: readonly string[]): readonly Right[] {
   const unknown = names.find((name) => name !== 'all' && !(rights as readonly string[]).includes(name));
   if (unknown !== undefined)
-    throw new StartFault(`There is no right "${unknown}". There are ${rights.join(', ')} and all.`);
+    throw new StartFault(`There is no permission "${unknown}". There are ${rights.join(', ')} and all.`);
   return [...grantedRights(names as readonly Granted[])];
 }
 
-/** Limits have clusters and paths of their own, so each cluster must have the same paths. */
+/** Token limits store clusters and paths separately, so every cluster must have the same paths. */
 export function limitsOf(
   can: readonly string[] = [],
   on: readonly string[] = [],
@@ -71,7 +71,8 @@ export function limitsOf(
     if (!clusters.includes(cluster))
       throw new StartFault(`There is no cluster "${cluster}". There are ${clusters.join(', ')}.`);
     const fault = patternFault(path);
-    if (fault !== null) throw new StartFault(`"${path}" is no path such as /app/orders/**: ${fault}.`);
+    if (fault !== null)
+      throw new StartFault(`"${path}" is not a valid path, such as /app/orders/**: ${fault}.`);
     places.set(cluster, [...(places.get(cluster) ?? []), path].sort());
   }
   const [paths, ...others] = new Set([...places.values()].map((list) => JSON.stringify(list)));
@@ -98,11 +99,11 @@ async function addToken(place: Place, given: string, options: Options): Promise<
       );
     note('token add', name);
     print(text);
-    say(`This is shown only once. It ${ends === null ? 'does not end' : `ends ${dayOf(ends)} UTC`}.`);
+    say(`This is shown only once. It ${ends === null ? 'does not expire' : `expires ${dayOf(ends)} UTC`}.`);
   });
   const names = namesFor({ user: null, groups: [], token: name });
   if (!roles.some((role) => isAmong(role, names)))
-    say(`No role is for this token yet. Add to a role of the configuration: who: ['token:${name}']`);
+    say(`No role applies to this token yet. Add to a role of the configuration: who: ['token:${name}']`);
 }
 
 async function listTokens(place: Place, options: Options): Promise<void> {

@@ -20,13 +20,13 @@ interface Options {
   readonly group?: readonly string[];
 }
 
-/** `zoodeck user`: people who log in with a password that the console keeps. */
+/** `zoodeck user`: manages local users and their passwords. */
 export function userCommand(place: Place): Command {
   const add = command('add', 'adds a user, or gives one a new password')
     .argument('<name>')
     .option(
       '--group <name>',
-      'a group for roles; more than once for more. Without it, a user keeps the groups',
+      'a group for roles (repeatable); without it, an existing user keeps their groups',
       collect,
     )
     .action((name: string, options: Options) => addUser(place, name, options));

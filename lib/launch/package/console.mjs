@@ -1,11 +1,11 @@
-// The console as Next built it, with the files of Next's that serve it: `.next/standalone` less what npm installs for each
-// platform, with links as files, since npm packs no links, and without the places of this folder.
+// Copies the built console from `.next/standalone` into the package. It omits platform-specific packages, replaces
+// symbolic links (npm does not pack them), and removes this checkout's absolute paths.
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 
-/** npm installs these beside Zoodeck, because they have a part for each platform. */
+/** npm installs these as dependencies, because they have platform-specific parts. */
 const installedByNpm = ['libsql', '@libsql', '@neon-rs', 'detect-libc'];
-/** Resizes images, which the console never does. */
+/** Only needed to resize images, which the console never does. */
 const unused = ['sharp', '@img', 'semver'];
 
 export function copyConsole(root, target) {
@@ -23,7 +23,7 @@ export function copyConsole(root, target) {
   forgetFolder(root, path.join(target, '.next', 'required-server-files.json'));
 }
 
-/** Next names a package that it did not bundle by a link, whose name ends with a hash. */
+/** Next references each unbundled package through a link whose name ends in a hash. */
 function replaceLinks(links, target) {
   for (const name of existsSync(links) ? readdirSync(links) : []) {
     const original = name.replace(/-[0-9a-f]{16}$/, '');

@@ -1,4 +1,4 @@
-// The types of the client and the recipes, as files that an importing project reads without this one's path aliases.
+// Generates the type declarations of the client and the recipes, without this project's path aliases.
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import ts from 'typescript';
@@ -6,7 +6,7 @@ import ts from 'typescript';
 /** Declares packages that have no types of their own. */
 const untyped = 'lib/client/node-zookeeper-client.d.ts';
 
-/** Writes the declarations of the entries, and of all that these import, below `target`. */
+/** Writes the declarations of the entries and their imports to `target`. */
 export function writeDeclarations(root, entries, target) {
   rmSync(target, { recursive: true, force: true });
   const file = path.join(root, 'tsconfig.json');
@@ -32,7 +32,7 @@ export function writeDeclarations(root, entries, target) {
   for (const [name, text] of packages) write(packageFile(target, name), text);
 }
 
-/** Each `declare module` as a module of its own: declared for all, it would stand in the way of an importer's types. */
+/** Turns each `declare module` into a module of its own. Global declarations could conflict with an importer's types. */
 function declaredPackages(text) {
   const source = ts.createSourceFile('untyped.d.ts', text, ts.ScriptTarget.Latest, true);
   const modules = source.statements.filter((statement) => ts.isModuleDeclaration(statement));
@@ -48,7 +48,7 @@ function packageFile(target, name) {
   return path.join(target, 'packages', `${name.replace(/\.js$/, '')}.d.ts`);
 }
 
-/** The text with every module it names as a relative file, which is what all kinds of resolution find. */
+/** Rewrites imports to relative file paths, which work in every module resolution mode. */
 function withFiles(text, from, target, packages) {
   const { importedFiles } = ts.preProcessFile(text, true, false);
   let result = text;

@@ -1,5 +1,4 @@
-// The licences of the packages whose code is in the npm package: of those that the sources import, and of all that these
-// depend on.
+// Collects the licences of the packages that the sources import, and of their transitive dependencies.
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import ts from 'typescript';
@@ -15,7 +14,7 @@ export function writeLicenses(root, target) {
       for (const { fileName } of importedFiles) names.add(/^(@[^/]+\/)?[^/]+/.exec(fileName)?.[0]);
     }
   }
-  // A set that grows while it is walked comes to its end with the last dependency.
+  // `names` grows during the loop, so it also visits transitive dependencies.
   const texts = new Map();
   for (const name of names) {
     const folder = path.join(root, 'node_modules', name ?? '');

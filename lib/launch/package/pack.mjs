@@ -1,6 +1,6 @@
-// Makes what the npm package holds besides the bundles of lib/launch/build.mjs: the console (dist/console), the client and
-// the recipes with their types, and the licences of all packages whose code is in these. Nothing in it depends on a platform.
-// package.json's `files` lists what is packed. npm runs this before it packs.
+// Builds the rest of the npm package after lib/launch/build.mjs: the console (dist/console), the client and the recipes
+// with their types, and third-party licences. All of it is platform-independent. npm runs this before it packs the
+// `files` of package.json.
 import path from 'node:path';
 import { buildBundles, buildConsole, bundle, consoleSources, root, whenStale } from '../build.mjs';
 import { copyConsole } from './console.mjs';
@@ -18,7 +18,7 @@ async function buildPackage() {
   );
   await whenStale('package', [...consoleSources, 'lib/launch/package'], outputs, async () => {
     copyConsole(root, path.join(dist, 'console'));
-    // One copy of each class for both, so that `instanceof` holds between them.
+    // Both share one copy of each class, so that `instanceof` works across them.
     await bundle(library, { splitting: true, chunkNames: 'client/[name]-[hash]' });
     writeDeclarations(root, Object.values(library), path.join(dist, 'types'));
     writeLicenses(root, path.join(dist, 'LICENSES.txt'));
@@ -26,9 +26,9 @@ async function buildPackage() {
 }
 
 /**
- * npm runs `prepack` for `npm pack` alone, and `preprepare` in each folder where it installs packages: for a git URL in a
- * copy that it then packs, which this variable marks, and else in a checkout, where the first start builds. A script
- * `prepare` would do for both, but npm then warns whoever installs the package of a script that it never runs there.
+ * npm runs `prepack` only for `npm pack`. It runs `preprepare` both in the temporary clone of a git URL, which this
+ * variable marks, and in a checkout, where the first start builds instead. A `prepare` script would cover packing and
+ * git URLs, but npm would then warn about it whenever the package is installed.
  */
 const { npm_lifecycle_event: step, _PACOTE_NO_PREPARE_: forGitUrl } = process.env;
 if (step !== 'preprepare' || forGitUrl !== undefined) await buildPackage();

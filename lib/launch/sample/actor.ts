@@ -7,19 +7,19 @@ import { formatSessionId } from '@/lib/protocol/session-id';
 import { Group } from '@/lib/recipes/membership';
 import type { Part } from './cast';
 
-/** One client of the sample: a session of its own, and its role, which begins anew whenever it ends. */
+/** One sample client with its own session. Its role restarts whenever it ends. */
 
-/** Short, so that one sees what happens when a client dies; not shorter, because members count in ticks of 2 s. */
+/** Short, so that users can watch a session expire. Members count in ticks of 2 s, so it cannot be much shorter. */
 const sessionTimeoutMs = 5_000;
-/** After a crash: its session has expired by then. */
+/** The restart delay after a crash. The session has expired by then. */
 const returnsAfterMs = 10_000;
 const repeatsAfterMs = 1_000;
 
 export interface Surroundings {
-  /** Its chroot is where the clients live: they cannot make or change anything outside. */
+  /** The chroot confines the clients to their own subtree. */
   readonly connection: ConnectionString;
   readonly onChange: () => void;
-  /** Makes what a role needs where somebody deleted it. */
+  /** Recreates the znodes that roles need, if they were deleted. */
   readonly restore: () => Promise<void>;
 }
 
@@ -43,7 +43,7 @@ export class Actor {
     return { name, role, recipe, path: this.around.connection.chroot + path, session, doing, detail, since };
   }
 
-  /** Plays until `end`. */
+  /** Runs the role until `end` is called. */
   async live(): Promise<void> {
     while (!this.isEnding) {
       await this.playOnce();
@@ -53,12 +53,12 @@ export class Actor {
     }
   }
 
-  /** Cuts its connection for good without closing the session, as a process that dies. It starts again later. */
+  /** Simulates a crash: drops the connection without closing the session. The client restarts later. */
   crash(): void {
     if (this.client === null || this.doing === 'crashed') return;
     this.tell('crashed');
     this.socket?.destroy();
-    // The connection is gone, so the members do not hear of this.
+    // The connection is already gone, so the members never receive this close.
     void this.client.close();
   }
 
@@ -73,12 +73,12 @@ export class Actor {
       connection: this.around.connection,
       sessionTimeoutMs,
       dial: ({ host, port }) => (this.socket = net.connect(port, host)),
-      // A role that fails begins anew; there is nobody to tell.
+      // Ignored, because a failed role restarts.
       onListenerFault: () => undefined,
     });
     this.client = client;
     this.tell('connects');
-    // Its role may be in the middle of a pause, and hears of this only after that.
+    // The role may be sleeping, and would only notice the closed client afterwards.
     const closed = new Promise<void>((resolve) => {
       client.onStatus(({ state, sessionId }) => {
         if (state === 'closed') resolve();
@@ -93,15 +93,15 @@ export class Actor {
     try {
       await Promise.race([this.part.play(client, this.part.name, say), closed]);
     } catch {
-      // The members were away, somebody deleted its znodes, or it was ended.
+      // The members were unreachable, its znodes were deleted, or it was stopped.
     }
     await client.close();
   }
 
-  /** Keeps an ephemeral znode with its name, so that those who look at its session see whose it is. */
+  /** Keeps an ephemeral znode with the client's name, so that users can identify its session. */
   private signIn(client: ZooKeeperClient): void {
     const { name, role } = this.part;
-    // One that is closed before that has nothing to say.
+    // This fails if the client is closed first, which is harmless.
     new Group(client, '/clients').join(name, Buffer.from(role)).catch(() => undefined);
   }
 

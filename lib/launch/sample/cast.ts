@@ -7,7 +7,7 @@ import { subscriber } from './roles/subscriber';
 import { visitor } from './roles/visitor';
 import { worker } from './roles/worker';
 
-/** Who is in the living sample. Each role is a program of its own that is also an example to read. */
+/** The sample clients. Each role is a standalone program that also serves as an example. */
 
 /** Runs until its client is closed or something fails. */
 type Play = (
@@ -19,7 +19,7 @@ type Play = (
 interface Role {
   readonly play: Play;
   readonly recipe: string;
-  /** Where it can be seen, below the clients' own znode. */
+  /** The znode that shows its activity, relative to the clients' root. */
   readonly path: string;
   readonly count: number;
 }

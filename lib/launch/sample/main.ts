@@ -5,8 +5,8 @@ import { place, type FromClients, type ToClients } from './messages';
 import { prepareStage } from './stage';
 
 /**
- * The process of the sample's clients: `main.js 127.0.0.1:2181/zoodeck-sample`. The console starts it and hears what they do.
- * It ends with the console, however that ends, and when the sample tree is gone.
+ * The process of the sample clients: `main.js 127.0.0.1:2181/zoodeck-sample`. The console starts it and receives status
+ * updates. It exits when the console does, or when the sample tree is deleted.
  */
 
 const tellEveryMs = 100;
@@ -28,7 +28,7 @@ async function main(text: string): Promise<void> {
   const restore = (): Promise<void> => {
     restoring ??= prepareStage(connection, place)
       .then((isThere) => (isThere ? undefined : end()))
-      // No member answered: the clients wait for one themselves.
+      // No member responded. The clients retry on their own.
       .catch(() => undefined)
       .finally(() => (restoring = null));
     return restoring;

@@ -1,9 +1,9 @@
 import type { LivingActor } from '@/lib/api/living';
 
-/** What the console and the clients' process send each other. */
+/** The IPC messages between the console and the sample clients' process. */
 
 export interface ToClients {
-  /** The name of the one that is to end as by a crash. */
+  /** The name of the client that should simulate a crash. */
   readonly crash: string;
 }
 
@@ -11,5 +11,5 @@ export interface FromClients {
   readonly actors: readonly LivingActor[];
 }
 
-/** Where the clients work, below the sample tree. */
+/** The clients' root, relative to the sample tree. */
 export const place = '/live';

@@ -3,7 +3,7 @@ import { ZooKeeperClient } from '@/lib/client/client';
 import { openAcl } from '@/lib/protocol/data';
 import { isKeeperError } from '@/lib/protocol/errors';
 
-/** The znodes that the clients find when they start. */
+/** The initial znodes of the sample clients. */
 
 const configuration = {
   greeting: 'Change this value and save it: the subscribers learn of it at once.',
@@ -14,7 +14,7 @@ const initial: readonly (readonly [path: string, text: string])[] = [
   ['/configuration', `${JSON.stringify(configuration, null, 2)}\n`],
 ];
 
-/** Makes those that are missing at `place`, below the chroot. False where the chroot itself is gone. */
+/** Creates the missing znodes at `place`, relative to the chroot. Returns false if the chroot does not exist. */
 export async function prepareStage(connection: ConnectionString, place: string): Promise<boolean> {
   const client = new ZooKeeperClient({ connection, sessionTimeoutMs: 10_000 });
   client.connect();

@@ -7,29 +7,29 @@ import { describeKeys, principalsOf, type KeytabEntry } from './keytab';
 import * as records from './messages';
 import { formatPrincipal, isSamePrincipal, type Principal } from './principal';
 
-/** The service's side of a context: judges a client's ticket by the keys of a keytab. Each refusal names its cause. */
+/** The service's side of a GSS context. It verifies a client's ticket with the keys of a keytab. */
 
 const usages = { ticket: 2, authenticator: 11, reply: 12 } as const;
 
 export interface AcceptorKeys {
-  /** The present entries of the keytab; `isStale` where a key was missing, so that its file is to be read again. */
+  /** Returns the keytab's entries. `isStale` means that a key was missing, so the file should be read again. */
   readonly entries: (isStale: boolean) => readonly KeytabEntry[];
-  /** As whom to serve; null for every principal of the keytab. */
+  /** The service principal. Null accepts every principal in the keytab. */
   readonly principal: Principal | null;
-  /** The file, for sentences. */
+  /** The keytab's name, for error messages. */
   readonly name: string;
   readonly clockSkewSeconds: number;
 }
 
 export interface Accepted {
   readonly client: Principal;
-  /** The service's own proof, where the client asked for it. */
+  /** The AP-REP token, if the client requested mutual authentication. */
   readonly reply: Buffer | null;
   readonly context: GssContext;
 }
 
 export class Acceptor {
-  /** Proofs that were used, until they are too old to be used again: when, by their hashes. */
+  /** The replay cache: maps the hash of each recent authenticator to its time of use. */
   private readonly used = new Map<string, number>();
 
   constructor(
@@ -50,7 +50,7 @@ export class Acceptor {
       unseal(content.key, usages.authenticator, request.authenticator.cipher),
     );
     if (plain === null)
-      throw new KerberosError('its proof was made with another key than its ticket has', 'wrongKey');
+      throw new KerberosError('its proof was not encrypted with the key of its ticket', 'wrongKey');
     const proof = reading('its proof', () => records.readAuthenticator(plain));
     this.checkProof(proof, content, request.authenticator.cipher);
     return this.answer(proof, content, request.isMutual);
@@ -88,7 +88,7 @@ export class Acceptor {
       const plain = reading('its ticket', () => unseal(key, usages.ticket, sealed.cipher));
       if (plain !== null) return reading('its ticket', () => records.readTicketContent(plain));
     }
-    throw new KerberosError(`the key of ${asked} in ${name} is another than the KDC's`, 'wrongKey');
+    throw new KerberosError(`the key of ${asked} in ${name} does not match the KDC's`, 'wrongKey');
   }
 
   private checkTimes({ flags, startTime, endTime, client }: records.TicketContent): void {
@@ -97,7 +97,7 @@ export class Acceptor {
     const who = formatPrincipal(client);
     if (endTime + clockSkewSeconds < now)
       throw new KerberosError(
-        `the ticket of ${who} ended at ${shownTime(endTime)}, ${shownSpan(now - endTime)} ago`,
+        `the ticket of ${who} expired at ${shownTime(endTime)}, ${shownSpan(now - endTime)} ago`,
         'expired',
       );
     if (startTime - clockSkewSeconds > now || (flags & records.ticketFlags.invalid) !== 0)
@@ -145,11 +145,11 @@ export class Acceptor {
     const subkey = proof.subkey ?? key;
     if (findType(subkey.type) === undefined)
       throw new KerberosError(
-        `its key is of the type ${typeName(subkey.type)}, which is not served`,
+        `its key is of the type ${typeName(subkey.type)}, which is not supported`,
         'encryptionType',
       );
     const theirs = proof.sequence ?? 0;
-    // A client that wants no proof cannot learn another number.
+    // Without mutual authentication, there is no reply that could carry another sequence number.
     const first = asksProof ? randomNumber() : theirs;
     const context = new GssContext({
       isInitiator: false,

@@ -1,17 +1,17 @@
 import { formatPrincipal, type Principal } from './principal';
 
 /**
- * The rules by which a server makes short names of principals: `DEFAULT` and `RULE:[n:format](pattern)s/from/to/g`, as
- * Hadoop's and Apache ZooKeeper's KerberosName read them.
+ * Rules that map principals to short names: `DEFAULT` and `RULE:[n:format](pattern)s/from/to/g`, as in the KerberosName
+ * class of Hadoop and Apache ZooKeeper.
  */
 
 export type NameRule =
   | { readonly kind: 'default' }
   | {
       readonly kind: 'rule';
-      /** How many names the principal has, its realm not counted. */
+      /** The number of components in the principal, excluding the realm. */
       readonly names: number;
-      /** `$0` is the realm, `$1` the first name. */
+      /** `$0` is the realm, and `$1` the first component. */
       readonly format: string;
       readonly pattern: RegExp | null;
       readonly replace: { readonly from: RegExp; readonly to: string } | null;
@@ -31,7 +31,7 @@ function patternOf(text: string, flags = ''): RegExp {
   }
 }
 
-/** Java writes `$1` and `\\$` where this language has `$1` and `$$`. */
+/** Converts a replacement from Java's syntax, in which a literal dollar sign is `\$` instead of `$$`. */
 const replacementOf = (text: string): string =>
   text.replace(/\\(.)|\$(?!\d)/g, (_all, kept?: string) =>
     kept === undefined || kept === '$' ? '$$' : kept,
@@ -44,7 +44,7 @@ export function parseNameRules(text: string): NameRule[] {
   for (let at = 0; at < all.length; at = rule.lastIndex) {
     rule.lastIndex = at;
     const found = rule.exec(all);
-    if (found === null) throw new NameRuleError(`${all.slice(at).trim()} is no rule`);
+    if (found === null) throw new NameRuleError(`${all.slice(at).trim()} is not a valid rule`);
     const [, isDefault, count, format, pattern, from, to, isGlobal] = found;
     if (isDefault !== undefined) {
       rules.push({ kind: 'default' });
@@ -67,7 +67,7 @@ export function parseNameRules(text: string): NameRule[] {
   return rules;
 }
 
-/** The short name; null where no rule applies, or the result is not short. */
+/** Returns null if no rule applies, or if the result is empty or still contains `/` or `@`. */
 export function shortNameOf(
   principal: Principal,
   rules: readonly NameRule[],
@@ -99,7 +99,7 @@ export interface IdentityRules {
   readonly removesRealm: boolean;
 }
 
-/** The id of ACLs that a principal has, or why it has none. */
+/** Returns the principal's id for ACLs, or why it has none. */
 export function identityOf(
   principal: Principal,
   settings: IdentityRules,

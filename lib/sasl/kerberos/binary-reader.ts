@@ -1,4 +1,4 @@
-/** Numbers and texts one after the other, as keytabs and ticket caches have them. */
+/** Reads the big-endian fields of keytabs and ticket caches. */
 export class BinaryReader {
   at = 0;
 
@@ -18,7 +18,7 @@ export class BinaryReader {
     return this.bytes.subarray(this.at - bytes, this.at);
   }
 
-  /** With its length before it. */
+  /** Reads length-prefixed bytes. */
   data(lengthBytes: 2 | 4): Buffer {
     return this.take(this.number(lengthBytes));
   }

@@ -1,6 +1,6 @@
 /**
- * ASN.1 DER as far as Kerberos needs it: tags below 31 and definite lengths. What a message may contain is fixed by its reader,
- * so nothing here recurses into what a stranger sent.
+ * The subset of ASN.1 DER that Kerberos needs: tags below 31 and definite lengths. Each message's reader fixes its
+ * structure, so untrusted input cannot cause recursion.
  */
 
 export class DerError extends Error {
@@ -19,7 +19,6 @@ const tags = {
   context: 0xa0,
 } as const;
 
-/** How many elements a list may have. */
 const itemsMax = 1000;
 
 // --- writing ------------------------------------------------------------------------------------------------------
@@ -39,7 +38,7 @@ function element(tag: number, parts: readonly Buffer[]): Buffer {
 export const sequence = (...parts: readonly Buffer[]): Buffer => element(tags.sequence, parts);
 export const application = (number: number, content: Buffer): Buffer =>
   element(tags.application | number, [content]);
-/** A numbered field; nothing where the value is null. */
+/** Encodes a context-tagged field, or nothing if the value is null. */
 export const field = (number: number, value: Buffer | null): Buffer =>
   value === null ? Buffer.alloc(0) : element(tags.context | number, [value]);
 export const octets = (value: Buffer): Buffer => element(tags.octetString, [value]);
@@ -54,7 +53,7 @@ export function integer(value: number): Buffer {
   return element(tags.integer, [wide.subarray(from)]);
 }
 
-/** Whether a first byte only repeats the sign of the next one. */
+/** Whether a leading byte only repeats the sign of the next one. */
 const isSpare = (first: number, next: number): boolean =>
   (first === 0 && next < 0x80) || (first === 0xff && next >= 0x80);
 
@@ -88,7 +87,7 @@ export class DerReader {
     return this.at >= this.end;
   }
 
-  /** Where the content of the next element begins and ends. */
+  /** Returns the tag and the content range of the next element. */
   private bounds(): { readonly tag: number; readonly from: number; readonly to: number } {
     const { bytes, end } = this;
     if (this.at + 2 > end) throw new DerError('it ends too early');
@@ -105,11 +104,11 @@ export class DerReader {
     return { tag, from, to: from + length };
   }
 
-  /** The next element, which must have that tag. */
+  /** Enters the next element, which must have this tag. */
   private enter(tag: number): DerReader {
     const next = this.bounds();
     if (next.tag !== tag)
-      throw new DerError(`0x${next.tag.toString(16)} is in the place of 0x${tag.toString(16)}`);
+      throw new DerError(`0x${next.tag.toString(16)} was found instead of 0x${tag.toString(16)}`);
     this.at = next.to;
     return new DerReader(this.bytes, next.from, next.to);
   }
@@ -119,14 +118,13 @@ export class DerReader {
     return this.bytes.subarray(inner.at, inner.end);
   }
 
-  /** The whole next element, tag and length included, and nothing read of it. */
+  /** Returns the next element unparsed, including its tag and length. */
   raw(): Buffer {
     const from = this.at;
     this.at = this.bounds().to;
     return this.bytes.subarray(from, this.at);
   }
 
-  /** Everything that was not read yet. */
   rest(): Buffer {
     const from = this.at;
     this.at = this.end;
@@ -141,7 +139,7 @@ export class DerReader {
     return this.enter(tags.sequence);
   }
 
-  /** The field with that number; null where it was left out. */
+  /** Returns the field with this number, or null if it is absent. */
   optional(number: number): DerReader | null {
     return !this.isAtEnd && this.bytes[this.at] === (tags.context | number)
       ? this.enter(tags.context | number)
@@ -164,7 +162,7 @@ export class DerReader {
     return found;
   }
 
-  /** Of at most 48 bits; Kerberos has none above 32, some of them written with the wrong sign. */
+  /** Reads up to 48 bits. Kerberos uses at most 32, but some are encoded with the wrong sign. */
   integer(): number {
     const content = this.content(tags.integer);
     if (content.length === 0 || content.length > 6) throw new DerError('a number cannot be read');

@@ -8,8 +8,8 @@ import {
 } from 'node:crypto';
 
 /**
- * The encryption types of AES: RFC 3962 (with SHA-1) and RFC 8009 (with SHA-2). Others, such as RC4 and DES, are broken and not
- * served. Each use of a key has a number, from which keys for encryption and checksums are derived.
+ * The AES encryption types: RFC 3962 (SHA-1) and RFC 8009 (SHA-2). Broken types such as RC4 and DES are not supported.
+ * Each key usage has a number, from which the encryption and checksum keys are derived.
  */
 
 export interface Key {
@@ -22,15 +22,15 @@ export interface EncryptionType {
   readonly name: string;
   readonly keyBytes: number;
   readonly macBytes: number;
-  /** The number of the checksum that goes with it. */
+  /** The id of the matching checksum type. */
   readonly checksum: number;
   /** The hash of the derivation and the checksums. */
   readonly hash: 'sha1' | 'sha256' | 'sha384';
-  /** Rounds for a key from a password, where the KDC says nothing else. */
+  /** The default PBKDF2 iteration count. */
   readonly rounds: number;
 }
 
-/** In the order in which they are preferred, as MIT's. */
+/** In order of preference, as in MIT Kerberos. */
 export const encryptionTypes: readonly EncryptionType[] = [
   {
     id: 18,
@@ -91,7 +91,7 @@ export class EncryptionError extends Error {
 
 function typeOf({ type, value }: Key): EncryptionType {
   const found = findType(type);
-  if (found === undefined) throw new EncryptionError(`${typeName(type)} is not served`);
+  if (found === undefined) throw new EncryptionError(`${typeName(type)} is not supported`);
   if (value.length !== found.keyBytes)
     throw new EncryptionError(`a key of ${found.name} has ${value.length} bytes`);
   return found;
@@ -103,7 +103,7 @@ const cipherOf = (key: Buffer, mode: 'cbc' | 'ecb'): string => `aes-${key.length
 
 // --- AES with ciphertext stealing ---------------------------------------------------------------------------------
 
-/** CBC whose last two blocks are exchanged, so that the result is as long as the text, of at least one block. */
+/** CBC with the last two blocks swapped, so that the output is as long as the input, which needs at least one block. */
 export function encryptBlocks(key: Buffer, plain: Buffer): Buffer {
   const blocks = Math.ceil(plain.length / blockBytes);
   const cipher = createCipheriv(cipherOf(key, 'cbc'), key, noVector).setAutoPadding(false);
@@ -143,13 +143,13 @@ export function decryptBlocks(key: Buffer, sealed: Buffer): Buffer {
 const greatestCommonDivisor = (a: number, b: number): number =>
   b === 0 ? a : greatestCommonDivisor(b, a % b);
 
-/** RFC 3961, section 5.1: stretches or folds a text to so many bytes. */
+/** The n-fold function of RFC 3961, section 5.1. */
 export function fold(input: Buffer, bytes: number): Buffer {
   const count = (input.length * bytes) / greatestCommonDivisor(input.length, bytes);
   const bits = input.length * 8;
   const sum = new Array<number>(bytes).fill(0);
   for (let at = 0; at < count; at += 1) {
-    // Each copy is turned right by 13 bits against the one before.
+    // Each copy is rotated right by 13 more bits than the previous one.
     const turn = 13 * Math.floor(at / input.length);
     const first = ((((at % input.length) * 8 - turn) % bits) + bits) % bits;
     let byte = 0;
@@ -159,7 +159,7 @@ export function fold(input: Buffer, bytes: number): Buffer {
     }
     sum[at % bytes]! += byte;
   }
-  // An addition whose carry comes in again at the other end.
+  // Ones' complement addition: the carry wraps around.
   let carry = 0;
   do {
     for (let at = bytes - 1; at >= 0; at -= 1) {
@@ -186,7 +186,6 @@ function derive(type: EncryptionType, base: Buffer, constant: Buffer, bytes: num
 
 const purposes = { encryption: 0xaa, integrity: 0x55, checksum: 0x99 } as const;
 
-/** The key for one use of a key. */
 export function derivedKey(key: Key, usage: number, purpose: keyof typeof purposes): Buffer {
   const type = typeOf(key);
   const constant = Buffer.alloc(5);
@@ -196,7 +195,7 @@ export function derivedKey(key: Key, usage: number, purpose: keyof typeof purpos
   return derive(type, key.value, constant, isLong ? type.keyBytes : type.macBytes);
 }
 
-/** `parameters`: the number of rounds, as the KDC sends it. */
+/** `parameters` is the iteration count as the KDC sends it. */
 export function keyOfPassword(
   id: number,
   password: string,
@@ -204,9 +203,9 @@ export function keyOfPassword(
   parameters: Buffer | null = null,
 ): Key {
   const type = findType(id);
-  if (type === undefined) throw new EncryptionError(`${typeName(id)} is not served`);
+  if (type === undefined) throw new EncryptionError(`${typeName(id)} is not supported`);
   const rounds = parameters?.length === 4 ? parameters.readUInt32BE(0) : type.rounds;
-  // More would only keep this process busy.
+  // A higher count would block this process.
   if (rounds < 1 || rounds > 1_000_000)
     throw new EncryptionError(`${rounds} rounds for a password are refused`);
   const salted = type.hash === 'sha1' ? salt : Buffer.concat([Buffer.from(`${type.name}\0`), salt]);
@@ -224,7 +223,7 @@ const mac = ({ hash, macBytes }: EncryptionType, key: Buffer, ...parts: readonly
   return hmac.digest().subarray(0, macBytes);
 };
 
-/** `confounder`: what makes equal texts differ; random but for tests. */
+/** `confounder` makes equal plaintexts encrypt differently. Only tests pass it. */
 export function seal(
   key: Key,
   usage: number,
@@ -239,7 +238,7 @@ export function seal(
   return Buffer.concat([sealed, sum]);
 }
 
-/** null where another key, or nobody who knows it, made this. */
+/** Returns null if the integrity check fails, because of a wrong key or tampering. */
 export function unseal(key: Key, usage: number, sealed: Buffer): Buffer | null {
   const type = typeOf(key);
   const end = sealed.length - type.macBytes;

@@ -1,11 +1,11 @@
-/** Why Kerberos does not go on. The message is a sentence without its full stop that names what was asked and what is there. */
+/** A Kerberos failure. The message names the expected and the actual value, and has no final period. */
 export class KerberosError extends Error {
   override readonly name = 'KerberosError';
 
   constructor(
     message: string,
     readonly reason: KerberosReason,
-    /** What the KDC answered, as RFC 4120 numbers it. */
+    /** The KDC's error code (RFC 4120). */
     readonly code: number | null = null,
   ) {
     super(message);
@@ -13,7 +13,7 @@ export class KerberosError extends Error {
 }
 
 export type KerberosReason =
-  /** A file cannot be read or has not what it is to have. */
+  /** A file cannot be read, or lacks the required content. */
   | 'file'
   /** No KDC is known or none answers. */
   | 'unreachable'
@@ -22,16 +22,16 @@ export type KerberosReason =
   | 'wrongKey'
   | 'encryptionType'
   | 'clock'
-  /** A ticket or an account ended. */
+  /** A ticket or an account has expired. */
   | 'expired'
   | 'replay'
   /** A ticket for another service. */
   | 'foreign'
   | 'refused'
-  /** What came is no message of Kerberos. */
+  /** The peer sent an invalid Kerberos message. */
   | 'malformed';
 
-/** Text of a peer, for a sentence. */
+/** Sanitizes text from a peer for an error message. */
 export const shown = (text: string): string => text.slice(0, 200).replace(/[^\x20-\x7e]/g, '?');
 
 /** `2026-01-31 12:00:00 UTC`. */

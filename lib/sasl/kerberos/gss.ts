@@ -12,7 +12,7 @@ const mechanism = objectId(Buffer.from('2a864886f712010202', 'hex'));
 
 export const tokenKinds = { request: 0x0100, reply: 0x0200, error: 0x0300 } as const;
 
-/** The frame of the tokens with which a context begins. */
+/** Adds the framing of context establishment tokens. */
 export function framed(kind: number, message: Buffer): Buffer {
   const head = Buffer.alloc(2);
   head.writeUInt16BE(kind);
@@ -27,10 +27,10 @@ export function framed(kind: number, message: Buffer): Buffer {
 /** Throws a DerError or GssError. */
 export function unframed(token: Buffer): { readonly kind: number; readonly message: Buffer } {
   const whole = new DerReader(token);
-  // The frame is a constructed element without a sequence in it.
+  // The frame is a constructed element, but does not contain a sequence.
   const body = whole.application(0);
   const named = body.raw();
-  if (!named.equals(mechanism)) throw new GssError('it is a token of another mechanism than Kerberos');
+  if (!named.equals(mechanism)) throw new GssError('the mechanism of the token is not Kerberos');
   const rest = body.rest();
   if (rest.length < 2) throw new GssError('a token ends too early');
   return { kind: rest.readUInt16BE(0), message: rest.subarray(2) };
@@ -39,7 +39,7 @@ export function unframed(token: Buffer): { readonly kind: number; readonly messa
 export const contextFlags = { mutual: 2, replay: 4, sequence: 8, integrity: 32 } as const;
 export const contextChecksum = 0x8003;
 
-/** The checksum field of the first authenticator, which has the wishes for the context. */
+/** Builds the authenticator's checksum field, which carries the requested context flags. */
 export function wishesOf(flags: number): Buffer {
   const bytes = Buffer.alloc(24);
   bytes.writeUInt32LE(16, 0);
@@ -50,19 +50,19 @@ export function wishesOf(flags: number): Buffer {
 const headBytes = 16;
 const wrapKind = 0x0504;
 const bits = { fromAcceptor: 1, isSealed: 2, hasAcceptorKey: 4 } as const;
-/** Uses of the key by who sends. */
+/** Key usage numbers by sender. */
 const usages = { acceptor: 22, initiator: 24 } as const;
 
 export interface GssKeys {
   readonly isInitiator: boolean;
   readonly key: Key;
-  /** Whether that key is the one that the service chose. */
+  /** Whether the key is the acceptor's subkey. */
   readonly isAcceptorKey: boolean;
   readonly sendFrom: number;
   readonly receiveFrom: number;
 }
 
-/** Two peers that know each other, and the tokens that they wrap for each other. */
+/** An established security context, which wraps and unwraps tokens. */
 export class GssContext {
   private sendNext: bigint;
   private receiveNext: bigint;
@@ -72,7 +72,7 @@ export class GssContext {
     this.receiveNext = BigInt(keys.receiveFrom);
   }
 
-  /** Proves who wrote it, and leaves it readable. */
+  /** Adds an integrity checksum, without encryption. */
   wrap(data: Buffer): Buffer {
     const { key, isInitiator, isAcceptorKey } = this.keys;
     const head = Buffer.alloc(headBytes);
@@ -122,7 +122,7 @@ export class GssContext {
   }
 }
 
-/** What Windows turned to the right by so many bytes, turned back. */
+/** Undoes the right rotation (RRC) that Windows applies. */
 function turned(body: Buffer, by: number): Buffer {
   if (by === 0 || body.length === 0) return body;
   const at = by % body.length;

@@ -6,7 +6,7 @@ import { kdcFault } from './kdc-errors';
 import * as records from './messages';
 import type { Credential } from './ticket-cache';
 
-/** The client's side of a context: proves to a service who it is, and has the service prove itself. */
+/** The client's side of a GSS context, with mutual authentication. */
 
 const usages = { authenticator: 11, reply: 12 } as const;
 
@@ -34,7 +34,7 @@ export class Initiator {
     return framed(tokenKinds.request, request);
   }
 
-  /** The service's answer to the token. Throws a KerberosError, and what `unframed` throws. */
+  /** Verifies the service's reply. Throws a KerberosError, or an error of `unframed`. */
   finish(token: Buffer): GssContext {
     const { key, service, client } = this.credential;
     const { kind, message } = reading('its answer', () => unframed(token));

@@ -23,21 +23,24 @@ import {
 } from './principal';
 import type { Credential } from './ticket-cache';
 
-/** Tickets from a KDC: the first one by a key (AS exchange), and others by that one (TGS exchange). RFC 4120, section 3. */
+/**
+ * Gets tickets from a KDC: the first with a key (AS exchange), and others with that ticket (TGS exchange). See RFC
+ * 4120, section 3.
+ */
 
-/** What proves who a client is. */
+/** The client's long-term keys. */
 export interface ClientSecret {
-  /** null where there is none of that type. The KDC's hints are of use only for a password. */
+  /** Returns null if there is no key of this type. The hint's salt and parameters only matter for passwords. */
   readonly keyOf: (hint: records.KeyHint) => Key | null;
   readonly types: readonly number[];
-  /** For sentences: `the keytab FILE, which has version 2`. */
+  /** For error messages: `the keytab FILE, which has version 2`. */
   readonly text: string;
 }
 
 export interface TicketWishes {
   readonly types: readonly number[];
   readonly seconds: number;
-  /** 0 for a ticket that is not to be renewed. */
+  /** 0 requests a non-renewable ticket. */
   readonly renewSeconds: number;
 }
 
@@ -55,12 +58,12 @@ export function passwordSecret(client: Principal, password: string, types: reado
 
 const usages = { stamp: 1, asReply: 3, askChecksum: 6, askAuthenticator: 7, tgsReply: 8 } as const;
 const proofTypes = { tgsRequest: 1, encryptedStamp: 2, keyHints: 19 } as const;
-/** Realms on the way to another one. */
+/** The maximum number of cross-realm hops. */
 const hopsMax = 10;
 
 const nowSeconds = (): number => Math.floor(Date.now() / 1000);
 
-/** The present moment, never the same twice: services refuse a second authenticator of the same microsecond. */
+/** Keeps timestamps unique, because services reject a second authenticator with the same microsecond. */
 let lastMicros = 0;
 export function newStamp(): records.Stamp {
   lastMicros = Math.max(lastMicros + 1, Date.now() * 1000);
@@ -69,7 +72,7 @@ export function newStamp(): records.Stamp {
 
 const malformed = (what: string): KerberosError => new KerberosError(`${what} cannot be read`, 'malformed');
 
-/** Runs what reads a message of a peer. */
+/** Runs `read`, and converts parsing and encryption errors to a KerberosError. */
 export function reading<Result>(what: string, read: () => Result): Result {
   try {
     return read();
@@ -82,9 +85,9 @@ export function reading<Result>(what: string, read: () => Result): Result {
 }
 
 export class KdcClient {
-  /** The KDC that answered last, for who looks for faults. */
+  /** The KDC that responded last, for diagnostics. */
   answeredBy: string | null = null;
-  /** By how many seconds its clock is ahead; null while it has not said the time. */
+  /** The seconds by which the KDC's clock is ahead, or null until it has reported its time. */
   clockAhead: number | null = null;
 
   constructor(private readonly ask: AskKdc) {}
@@ -101,7 +104,7 @@ export class KdcClient {
     return error ?? answer.bytes;
   }
 
-  /** The first ticket of a client, by its key: for other tickets, or for `service` itself. */
+  /** The AS exchange: gets a ticket-granting ticket, or a ticket for `service`, with the client's key. */
   async login(
     client: Principal,
     secret: ClientSecret,
@@ -148,7 +151,7 @@ export class KdcClient {
     });
   }
 
-  /** The time, sealed with the client's key: with the first type of the KDC's that the client has too. */
+  /** Builds the encrypted timestamp for preauthentication, with the first of the KDC's types that the client has. */
   private stampProof(
     error: records.KdcError,
     secret: ClientSecret,
@@ -169,7 +172,7 @@ export class KdcClient {
     });
   }
 
-  /** A ticket for a service, by the ticket that the client got first; through other realms where they are on the way. */
+  /** Gets a service ticket with the ticket-granting ticket `first`, across realms if necessary. */
   async ticketFor(service: Principal, first: Credential, wishes: TicketWishes): Promise<Credential> {
     let granter = first;
     for (let hop = 0; hop < hopsMax; hop += 1) {
@@ -182,12 +185,12 @@ export class KdcClient {
       granter = next;
     }
     throw new KerberosError(
-      `no way leads from ${first.client.realm} to the realm ${service.realm}`,
+      `no trust path leads from ${first.client.realm} to the realm ${service.realm}`,
       'unknownService',
     );
   }
 
-  /** The same ticket with a later end, where the KDC let it be renewable. */
+  /** Extends a renewable ticket. */
   renew(ticket: Credential, wishes: TicketWishes): Promise<Credential> {
     const { renew, renewable } = records.ticketFlags;
     return this.grant(ticket.service, ticket, wishes, renew | renewable);
@@ -262,5 +265,5 @@ function credentialOf(reply: records.KdcReply, bytes: Buffer, nonce: number, cli
   return { client, service, key, startTime, endTime, renewTill, flags, ticket: Buffer.from(reply.ticket) };
 }
 
-/** For who needs a first sequence number or a token that nobody guesses. */
+/** Returns 30 random bits, for example as an initial sequence number. */
 export const randomNumber = (): number => randomBytes(4).readUInt32BE(0) & 0x3fff_ffff;

@@ -3,7 +3,7 @@ import { KerberosError, shown, shownSpan, shownTime, type KerberosReason } from 
 import type { KdcError } from './messages';
 import { formatPrincipal, type Principal } from './principal';
 
-/** What a KDC's refusals mean, in sentences with what was asked. */
+/** Converts KDC error codes to messages that describe the request. */
 
 export const kdcCodes = {
   preauthenticationFailed: 24,
@@ -15,9 +15,9 @@ export interface Asked {
   readonly client: Principal;
   readonly service: Principal;
   readonly types: readonly number[];
-  /** Seconds of this machine's clock. */
+  /** The local time in epoch seconds. */
   readonly now: number;
-  /** What the key came from, as `keytab FILE, which has version 2`. */
+  /** The source of the key, such as `the keytab FILE, which has version 2`. */
   readonly secret: string;
 }
 
@@ -26,8 +26,8 @@ type Text = (asked: {
 }) => string;
 
 const known: Readonly<Record<number, readonly [KerberosReason, Text]>> = {
-  1: ['expired', ({ client }) => `the entry of ${client} in the KDC has ended`],
-  2: ['expired', ({ service }) => `the entry of ${service} in the KDC has ended`],
+  1: ['expired', ({ client }) => `the entry of ${client} in the KDC has expired`],
+  2: ['expired', ({ service }) => `the entry of ${service} in the KDC has expired`],
   6: ['unknownClient', ({ client, realm }) => `the KDC of ${realm} does not know ${client}`],
   7: ['unknownService', ({ service, realm }) => `the KDC of ${realm} has no service ${service}`],
   12: [
@@ -37,9 +37,12 @@ const known: Readonly<Record<number, readonly [KerberosReason, Text]>> = {
   14: ['encryptionType', ({ types }) => `the KDC has no key of the types ${types}`],
   18: ['refused', ({ client }) => `${client} is locked`],
   23: ['expired', ({ client }) => `the password of ${client} has expired`],
-  24: ['wrongKey', ({ client, secret }) => `the key of ${client} is another in the KDC than in ${secret}`],
+  24: [
+    'wrongKey',
+    ({ client, secret }) => `the key of ${client} in the KDC does not match the one in ${secret}`,
+  ],
   31: ['wrongKey', ({ client }) => `the KDC cannot read what ${client} sent, because its key changed`],
-  32: ['expired', ({ client }) => `the ticket of ${client} has ended`],
+  32: ['expired', ({ client }) => `the ticket of ${client} has expired`],
   33: ['clock', ({ client }) => `the ticket of ${client} is not valid yet`],
   68: ['refused', ({ client, realm }) => `${client} belongs to another realm than ${realm}`],
 };

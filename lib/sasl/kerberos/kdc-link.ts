@@ -4,7 +4,7 @@ import net from 'node:net';
 import { KerberosError } from './fault';
 import type { KdcAddress, Krb5Config } from './krb5-conf';
 
-/** How requests reach the KDCs of a realm: over UDP first, over TCP where they are long or UDP has no answer. */
+/** Sends requests to the KDCs of a realm: over UDP first, and over TCP if they are large or UDP gets no response. */
 
 export interface KdcAnswer {
   readonly bytes: Buffer;
@@ -17,7 +17,7 @@ export type AskKdc = (realm: string, request: Buffer, needsTcp?: boolean) => Pro
 
 const udpWaitMs = 1000;
 const tcpWaitMs = 3000;
-/** Of an answer over TCP. */
+/** The limit for a response over TCP. */
 const replyBytesMax = 1 << 20;
 
 const nameOf = ({ host, port }: KdcAddress): string =>
@@ -37,7 +37,7 @@ function overUdp({ host, port }: KdcAddress, request: Buffer): Promise<Buffer> {
     const timer = setTimeout(() => end(() => reject(new Error('no answer'))), udpWaitMs);
     socket.once('error', (error) => end(() => reject(error)));
     socket.once('message', (message) => end(() => resolve(message)));
-    // Only a connected socket hears that nobody listens there, and nothing from elsewhere.
+    // Only a connected socket reports a closed port, and ignores packets from other hosts.
     socket.connect(port, host, (error?: Error) => {
       if (error !== undefined) end(() => reject(error));
       else if (!isOver) socket.send(request);
@@ -99,7 +99,7 @@ export async function kdcsOf(realm: string, config: Krb5Config): Promise<readonl
   return known.length > 0 || !config.looksUpKdcs ? known : lookedUp(realm);
 }
 
-/** `config` is asked each time, because its file may change. */
+/** Calls `config` for each request, because the file may change. */
 export function kdcLink(config: () => Krb5Config): AskKdc {
   return async (realm, request, needsTcp = false) => {
     const settings = config();

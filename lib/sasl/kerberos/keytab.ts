@@ -28,18 +28,18 @@ function readEntry(record: BinaryReader): KeytabEntry {
   return { principal: { names, realm }, keyVersion, key: { type, value }, addedAt };
 }
 
-/** A string says what is wrong with the file. */
+/** Returns the entries, or an error message. */
 export function readKeytab(bytes: Buffer): KeytabEntry[] | string {
   if (bytes.length < 2) return 'it is empty';
   const reader = new BinaryReader(bytes);
   const version = reader.number(2);
-  if (version !== fileVersion) return 'it is no keytab';
+  if (version !== fileVersion) return 'it is not a keytab';
   const entries: KeytabEntry[] = [];
   try {
     while (reader.left >= 4) {
       const length = reader.number(4) | 0;
       if (length === 0) break;
-      // What was removed leaves a hole of that length.
+      // A negative length marks the hole left by a deleted entry.
       const record = reader.take(Math.abs(length));
       if (length > 0) entries.push(readEntry(new BinaryReader(record)));
     }
@@ -50,7 +50,7 @@ export function readKeytab(bytes: Buffer): KeytabEntry[] | string {
   return entries;
 }
 
-/** As `ktutil` writes it. */
+/** Encodes a keytab like `ktutil`. */
 export function keytabBytes(entries: readonly KeytabEntry[]): Buffer {
   const number = (value: number, bytes: 1 | 2 | 4): Buffer => {
     const buffer = Buffer.alloc(bytes);
@@ -80,7 +80,7 @@ export function keytabBytes(entries: readonly KeytabEntry[]): Buffer {
   ]);
 }
 
-/** The newest keys of a principal that can be used here. */
+/** Returns the principal's newest keys of supported types. */
 export function newestKeys(entries: readonly KeytabEntry[], principal: Principal): KeytabEntry[] {
   const own = entries.filter(
     (entry) => isSamePrincipal(entry.principal, principal) && findType(entry.key.type) !== undefined,
@@ -89,7 +89,7 @@ export function newestKeys(entries: readonly KeytabEntry[], principal: Principal
   return own.filter((entry) => entry.keyVersion === newest);
 }
 
-/** The principals of a keytab, each once. */
+/** Returns the distinct principals. */
 export function principalsOf(entries: readonly KeytabEntry[]): string[] {
   return [...new Set(entries.map((entry) => formatPrincipal(entry.principal)))];
 }

@@ -1,31 +1,31 @@
 import { encryptionTypes } from './encryption';
 
-/** The settings of `krb5.conf` that matter to who asks for tickets. */
+/** Parses the client settings of `krb5.conf`. */
 
 export interface KdcAddress {
   readonly host: string;
   readonly port: number;
-  /** Named as `tcp/host`. */
+  /** The address was written as `tcp/host`. */
   readonly isTcpOnly: boolean;
 }
 
 export interface Krb5Config {
-  /** The files that were read, the first one first. */
+  /** The files that were read, in order. */
   readonly files: readonly string[];
   readonly defaultRealm: string | null;
   readonly kdcs: ReadonlyMap<string, readonly KdcAddress[]>;
-  /** By host name, or with a dot in front by domain. */
+  /** Keyed by host name, or by domain with a leading dot. */
   readonly domainRealm: ReadonlyMap<string, string>;
   /** Whether the KDCs of other realms are looked up in DNS. */
   readonly looksUpKdcs: boolean;
   readonly clockSkewSeconds: number;
-  /** Requests above this go over TCP at once. */
+  /** Larger requests use TCP directly. */
   readonly udpBytesMax: number;
   readonly ticketSeconds: number;
   readonly renewSeconds: number;
   /** Encryption types in order of preference. */
   readonly types: readonly number[];
-  /** What a host name is made of for the name of a service: the canonical name of DNS, and that by reverse lookup. */
+  /** `dns_canonicalize_hostname` and `rdns`: how host names are resolved for service principals. */
   readonly canonicalizes: boolean;
   readonly usesReverseNames: boolean;
 }
@@ -35,7 +35,7 @@ export class Krb5ConfError extends Error {
 }
 
 export interface ConfFiles {
-  /** Throws where there is no such file. */
+  /** Throws if the file does not exist. */
   readText(path: string): string;
   list(folder: string): readonly string[];
 }
@@ -44,7 +44,7 @@ type Section = Map<string, (string | Section)[]>;
 
 const includesMax = 10;
 
-/** The files that may be in a folder of includes. */
+/** The file names that `includedir` reads. */
 const includedName = /^(?:[\w-]+|[^.].*\.conf)$/;
 
 class Reading {
@@ -94,7 +94,7 @@ class Reading {
     try {
       names = this.disk.list(folder);
     } catch {
-      // A folder that is not there has no settings.
+      // A missing folder is ignored.
     }
     for (const name of [...names].sort())
       if (includedName.test(name)) this.read(`${folder}/${name}`, depth + 1);
@@ -118,7 +118,7 @@ const isYes = (value: string): boolean => /^(y|yes|true|t|1|on)$/i.test(value);
 
 const units: Readonly<Record<string, number>> = { d: 86_400, h: 3600, m: 60, s: 1 };
 
-/** `1d 12h`, `36:00`, `600`; null where it is none. */
+/** Parses `1d 12h`, `36:00` or `600`. Returns null for invalid text. */
 export function secondsOf(text: string): number | null {
   if (/^\d+$/.test(text)) return Number(text);
   const clock = /^(\d+):(\d+)(?::(\d+))?$/.exec(text);
@@ -130,7 +130,7 @@ export function secondsOf(text: string): number | null {
   );
 }
 
-/** `host`, `host:port`, `[::1]:88` or `tcp/host`; null for a kind that is not served, such as an HTTPS proxy. */
+/** Parses `host`, `host:port`, `[::1]:88` or `tcp/host`. Returns null for unsupported forms, such as an HTTPS proxy. */
 export function kdcAddressOf(text: string): KdcAddress | null {
   if (text.includes('://')) return null;
   const [, kind = '', rest = ''] = /^(?:(tcp|udp)\/)?(.*)$/.exec(text) ?? [];
@@ -170,7 +170,7 @@ function typesOf(defaults: Section | undefined): number[] {
   return chosen;
 }
 
-/** Several files are read as one, as `KRB5_CONFIG` lists them; what an earlier one says counts. Throws a Krb5ConfError. */
+/** Merges the files as for `KRB5_CONFIG`: earlier ones take precedence. Throws a Krb5ConfError. */
 export function readKrb5Conf(paths: readonly string[], disk: ConfFiles): Krb5Config {
   const reading = new Reading(disk);
   for (const path of paths) reading.read(path);
@@ -215,7 +215,7 @@ export function readKrb5Conf(paths: readonly string[], disk: ConfFiles): Krb5Con
   };
 }
 
-/** By the host itself, else by the nearest domain above it; null where no line fits. */
+/** Looks up the host, and then its nearest parent domain. Returns null if nothing matches. */
 export function realmOfHost({ domainRealm }: Pick<Krb5Config, 'domainRealm'>, host: string): string | null {
   const name = host.toLowerCase().replace(/\.$/, '');
   const exact = domainRealm.get(name);

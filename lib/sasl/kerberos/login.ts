@@ -8,28 +8,28 @@ import { formatPrincipal, isSamePrincipal, parsePrincipal, ticketGranter, type P
 import { defaultCache, loadKeytab, loadKrb5Conf, loadTicketCache } from './sources';
 import type { Credential } from './ticket-cache';
 
-/** Who a client is, and the tickets that it has. They are renewed before they end, so that a reconnect needs no KDC. */
+/** A client's Kerberos credentials. Its tickets are renewed before they expire, so that a reconnect needs no KDC. */
 
 export interface KerberosLogin {
-  /** With or without its realm; null for the only one of the keytab or cache. */
+  /** With or without the realm. Null selects the only principal in the keytab or cache. */
   readonly principal: string | null;
   readonly secret:
     | { readonly kind: 'keytab'; readonly path: string }
-    /** null for the cache of this user. */
+    /** Null selects the current user's cache. */
     | { readonly kind: 'cache'; readonly path: string | null };
-  /** null for the machine's krb5.conf. */
+  /** Null selects the system's krb5.conf. */
   readonly krb5Conf: string | null;
 }
 
-/** At this share of its life a ticket is replaced, as Java's clients do. */
+/** Tickets are replaced after this fraction of their lifetime, as in Java's clients. */
 const renewAt = 0.8;
-/** A ticket that ends sooner is of no use for a new connection. */
+/** The minimum remaining lifetime of a ticket for a new connection. */
 const spareSeconds = 5;
 const retryMs = 60_000;
 
 const nowSeconds = (): number => Date.now() / 1000;
 
-/** Throws a KerberosError where the keytab has no such principal, or several and none was named. */
+/** Throws a KerberosError if the keytab lacks the principal, or has several and none was named. */
 export function keytabSecret(
   path: string,
   named: string | null,
@@ -43,13 +43,13 @@ export function keytabSecret(
     throw fault(`the keytab ${path} has keys of ${all.join(', ')}: name one of them as the principal`);
   const principal = parsePrincipal(named ?? all[0]!, realm ?? '');
   if (principal === null)
-    throw fault(`${named} is no principal, or has no realm and krb5.conf has no default_realm`);
+    throw fault(`${named} is not a valid principal, or has no realm and krb5.conf has no default_realm`);
   const keys = newestKeys(entries, principal);
   if (keys.length === 0) {
     const own = entries.filter((entry) => isSamePrincipal(entry.principal, principal));
     throw own.length > 0
       ? new KerberosError(
-          `the keytab ${path} has only ${describeKeys(own)} of ${formatPrincipal(principal)}, and these types are not served`,
+          `the keytab ${path} has only ${describeKeys(own)} of ${formatPrincipal(principal)}, and these types are not supported`,
           'encryptionType',
         )
       : fault(`the keytab ${path} has no key of ${formatPrincipal(principal)}, only of ${all.join(', ')}`);
@@ -72,7 +72,7 @@ export class Tickets {
 
   constructor(readonly login: KerberosLogin) {}
 
-  /** Read each time, as Kerberos programs do. Throws a KerberosError. */
+  /** Reads the file on each call, like other Kerberos programs. Throws a KerberosError. */
   config(): Krb5Config {
     return loadKrb5Conf(this.login.krb5Conf);
   }
@@ -91,14 +91,14 @@ export class Tickets {
     return this.kdc.clockAhead;
   }
 
-  /** The ticket for other tickets. Throws a KerberosError. */
+  /** Returns the ticket-granting ticket. Throws a KerberosError. */
   async granting(): Promise<Credential> {
     const { first } = this;
     if (first !== null && isFresh(first)) return first;
     try {
       return await this.begin();
     } catch (error) {
-      // What is still valid is of use while the KDC does not answer.
+      // Keep using a valid ticket while the KDC is unavailable.
       if (first !== null && isUsable(first) && error instanceof KerberosError) return first;
       throw error;
     }
@@ -120,7 +120,7 @@ export class Tickets {
     return this.kdc.login(principal, secret, this.wishes());
   }
 
-  /** What `kinit` left there, renewed where that is possible and due. */
+  /** Returns the ticket from `kinit`, and renews it if that is possible and due. */
   private async fromCache(named: string | null): Promise<Credential> {
     const path = named ?? defaultCache();
     const { principal, credentials } = loadTicketCache(path);
@@ -136,7 +136,7 @@ export class Tickets {
     if (endTime <= now) {
       const since = `${shownTime(endTime)}, ${shownSpan(now - endTime)} ago`;
       throw new KerberosError(
-        `the ticket of ${formatPrincipal(principal)} in ${path} ended at ${since}; run kinit, or use a keytab`,
+        `the ticket of ${formatPrincipal(principal)} in ${path} expired at ${since}; run kinit, or use a keytab`,
         'expired',
       );
     }
@@ -146,7 +146,7 @@ export class Tickets {
     return isFresh(renewed) ? renewed : this.kdc.renew(renewed, this.wishes());
   }
 
-  /** Replaces the tickets in use in time; a fault then is told when they are needed. */
+  /** Schedules the renewal of the cached tickets. Errors are only reported when a ticket is needed. */
   private keepFresh({ startTime, endTime }: Credential): void {
     if (this.timer !== null) clearTimeout(this.timer);
     if (this.isClosed) return;
@@ -169,7 +169,7 @@ export class Tickets {
     }
   }
 
-  /** A ticket for a service; one exchange with the KDC at a time. Throws a KerberosError. */
+  /** Returns a service ticket. Exchanges with the KDC run one at a time. Throws a KerberosError. */
   ticketFor(service: Principal): Promise<Credential> {
     const found = this.work.then(() => this.find(service));
     this.work = found.catch(() => {});
@@ -190,7 +190,7 @@ export class Tickets {
     }
   }
 
-  /** A service that refused a ticket may have another key now. */
+  /** Evicts a ticket that the service rejected, because its key may have changed. */
   forget(service: Principal): void {
     this.others.delete(formatPrincipal(service));
   }

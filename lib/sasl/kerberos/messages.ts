@@ -2,7 +2,10 @@ import { application, DerReader, field, flags, integer, octets, sequence, text, 
 import type { Key } from './encryption';
 import type { Principal } from './principal';
 
-/** The records of RFC 4120, section 5, as bytes. A ticket is kept as it came, because only its service can read it. */
+/**
+ * Encodes and decodes the messages of RFC 4120, section 5. Tickets stay opaque, because only their service can read
+ * them.
+ */
 
 const version = 5;
 
@@ -19,7 +22,7 @@ export const messageTypes = {
 
 export interface Sealed {
   readonly type: number;
-  /** Which of the keys that the owner had one after the other; null where nothing is said. */
+  /** The key version number (kvno), or null if absent. */
   readonly keyVersion: number | null;
   readonly cipher: Buffer;
 }
@@ -29,7 +32,7 @@ export interface Preauthentication {
   readonly value: Buffer;
 }
 
-/** A moment, exact to the microsecond. */
+/** A timestamp with microsecond precision. */
 export interface Stamp {
   readonly seconds: number;
   readonly micros: number;
@@ -78,11 +81,11 @@ function readPreauthentication(from: DerReader): Preauthentication {
   return { type: parts.field(1).integer(), value: parts.field(2).octets() };
 }
 
-/** What an error of the KDC says about how to prove a key. */
+/** Reads the preauthentication methods from a KDC error. */
 export const readMethods = (bytes: Buffer): Preauthentication[] =>
   new DerReader(bytes).list(readPreauthentication);
 
-/** How the KDC makes keys of passwords (ETYPE-INFO2), in the order that it prefers. */
+/** How the KDC derives keys from passwords (ETYPE-INFO2). They are listed in its order of preference. */
 export interface KeyHint {
   readonly type: number;
   readonly salt: string | null;
@@ -115,7 +118,7 @@ export const ticketFlags = {
 
 export interface KdcAsk {
   readonly options: number;
-  /** null in a request for a ticket by a ticket. */
+  /** Null in a TGS request. */
   readonly client: Principal | null;
   readonly service: Principal;
   readonly till: number;
@@ -158,7 +161,7 @@ export interface KdcReply {
 
 export interface KdcError {
   readonly code: number;
-  /** The clock of who sent it. */
+  /** The sender's time. */
   readonly time: number;
   readonly service: Principal;
   readonly text: string;
@@ -167,7 +170,7 @@ export interface KdcError {
 
 const isApplication = (bytes: Buffer, number: number): boolean => bytes[0] === (0x60 | number);
 
-/** Null where it is another message. */
+/** Returns null if the message is not an error. */
 export function readError(bytes: Buffer): KdcError | null {
   if (!isApplication(bytes, messageTypes.error)) return null;
   const parts = new DerReader(bytes).application(messageTypes.error).sequence();
@@ -198,7 +201,7 @@ export function readKdcReply(bytes: Buffer, type: 11 | 13): KdcReply {
   return { proofs, client, ticket, sealed: readSealed(parts.field(6)) };
 }
 
-/** What the KDC says to the client about its new ticket. Times are in seconds. */
+/** The decrypted part of the KDC's reply (EncKDCRepPart). Times are in seconds. */
 export interface Grant {
   readonly key: Key;
   readonly nonce: number;
@@ -210,7 +213,7 @@ export interface Grant {
 }
 
 export function readGrant(bytes: Buffer): Grant {
-  // Some KDCs give the answer to an AS request the number of the other one.
+  // Some KDCs use the tag of a TGS reply in an AS reply.
   const number = isApplication(bytes, 25) ? 25 : 26;
   const parts = new DerReader(bytes).application(number).sequence();
   const key = readKey(parts.field(0));
@@ -244,7 +247,7 @@ function readTicketFrom(from: DerReader): Ticket {
 
 export const readTicket = (bytes: Buffer): Ticket => readTicketFrom(new DerReader(bytes));
 
-/** What only the service reads. */
+/** The encrypted part of a ticket, which only the service can read. */
 export interface TicketContent {
   readonly flags: number;
   readonly key: Key;
@@ -343,7 +346,7 @@ export function readApRequest(bytes: Buffer): ApRequest {
   return { isMutual, ticket: readTicketFrom(parts.field(3)), authenticator: readSealed(parts.field(4)) };
 }
 
-/** What the service proves to have read. */
+/** The encrypted part of the service's reply (EncAPRepPart). */
 export interface ApProof {
   readonly stamp: Stamp;
   readonly subkey: Key | null;

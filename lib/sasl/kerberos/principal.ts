@@ -6,7 +6,7 @@ export interface Principal {
 
 const escapes: Readonly<Record<string, string>> = { n: '\n', t: '\t', b: '\b', 0: '\0' };
 
-/** With `realm` where the text has none; null where it is no principal. A backslash protects `/`, `@` and itself. */
+/** `realm` is the default realm. Returns null for invalid text. A backslash escapes `/`, `@` and itself. */
 export function parsePrincipal(text: string, realm: string): Principal | null {
   const names = [''];
   let own: string | null = null;
@@ -39,7 +39,7 @@ export const formatPrincipal = ({ names, realm }: Principal): string =>
 export const isSamePrincipal = (one: Principal, other: Principal): boolean =>
   formatPrincipal(one) === formatPrincipal(other);
 
-/** Who issues tickets for `realm`, as members of the realm `from` know it. */
+/** Returns the principal of the ticket-granting service for `realm`, as registered in the realm `from`. */
 export const ticketGranter = (realm: string, from = realm): Principal => ({
   names: ['krbtgt', realm],
   realm: from,

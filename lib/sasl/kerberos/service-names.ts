@@ -4,19 +4,19 @@ import { KerberosError } from './fault';
 import { realmOfHost, type Krb5Config } from './krb5-conf';
 import { parsePrincipal, type Principal } from './principal';
 
-/** What a member is called in Kerberos, as the Java client builds the name: `zookeeper/` and its canonical host name. */
+/** How a member's service principal is built. As in the Java client, it is `zookeeper/` and the host name. */
 
 export interface ServiceNaming {
-  /** The first part: `zookeeper.sasl.client.username`. */
+  /** The first component: `zookeeper.sasl.client.username`. */
   readonly service: string;
-  /** The whole name, for every member: `zookeeper.server.principal`. */
+  /** The full principal for all members: `zookeeper.server.principal`. */
   readonly principal: string | null;
-  /** `zookeeper.server.realm`; null for the one that krb5.conf gives the host, else the client's. */
+  /** `zookeeper.server.realm`. Null uses the host's realm in krb5.conf, or else the client's. */
   readonly realm: string | null;
   /**
-   * Whether the host is the name that the reverse lookup gives, as in Java's clients before 3.9.5
-   * (`zookeeper.sasl.client.canonicalize.hostname`). Null tries the name of the connection string, as newer ones do, and then that
-   * one, unless krb5.conf says `rdns = false`.
+   * Whether to use the host name from a reverse lookup, like Java's clients before 3.9.5
+   * (`zookeeper.sasl.client.canonicalize.hostname`). Null first tries the name in the connection string, like newer
+   * clients, and then the reverse lookup, unless krb5.conf has `rdns = false`.
    */
   readonly canonicalize: boolean | null;
 }
@@ -31,18 +31,18 @@ export const defaultNaming: ServiceNaming = {
 export interface HostNames {
   readonly host: string;
   readonly address: string | null;
-  /** By reverse lookup; null where there is none, or it does not lead back to the address. */
+  /** The name from a reverse lookup. Null if there is none, or it does not resolve back to the address. */
   readonly canonical: string | null;
-  /** What the reverse lookup gave, even where it does not lead back. */
+  /** The name from a reverse lookup, even if it does not resolve back. */
   readonly reverse: string | null;
 }
 
-/** `connected`: the address of the connection, where there is one; other members may share the host's name. */
+/** `connected` is the connection's remote address, if any. Several members may share one host name. */
 export async function namesOfHost(host: string, connected: string | null = null): Promise<HostNames> {
   const quietly = <Value>(work: Promise<Value>): Promise<Value | null> => work.catch(() => null);
   const addresses = (await quietly(lookup(host, { all: true })))?.map((one) => one.address) ?? [];
   const plain = connected?.replace(/^::ffff:(?=\d+\.)/, '');
-  // A connection through something else, such as a proxy, has an address that is not the host's.
+  // Through a proxy or tunnel, the connection's address is not one of the host's.
   const address = addresses.find((one) => one === plain) ?? addresses[0] ?? null;
   const found = address && (await quietly(lookupService(address, 0)))?.hostname;
   const reverse = !found || isIP(found) !== 0 ? null : found;
@@ -51,7 +51,7 @@ export async function namesOfHost(host: string, connected: string | null = null)
   return { host, address, canonical: leadsBack ? reverse : null, reverse };
 }
 
-/** The names to ask the KDC for, the first one first. */
+/** Returns the principals to request from the KDC, in order. */
 export function serviceNames(
   naming: ServiceNaming,
   { host, canonical }: HostNames,
@@ -61,7 +61,8 @@ export function serviceNames(
   if (naming.principal !== null) {
     const named = naming.principal.replace(/(?<=\/)_HOST(?=@|$)/, host.toLowerCase());
     const whole = parsePrincipal(named, naming.realm ?? clientRealm);
-    if (whole === null) throw new KerberosError(`${naming.principal} is no principal of a service`, 'file');
+    if (whole === null)
+      throw new KerberosError(`${naming.principal} is not a valid service principal`, 'file');
     return [whole];
   }
   const hosts = naming.canonicalize === true ? [canonical ?? host] : [host];

@@ -5,7 +5,7 @@ import { readKeytab, type KeytabEntry } from './keytab';
 import { Krb5ConfError, readKrb5Conf, type Krb5Config } from './krb5-conf';
 import { readTicketCache, type TicketCache } from './ticket-cache';
 
-/** The files of Kerberos on this machine: krb5.conf, keytabs and ticket caches. */
+/** Loads the local Kerberos files: krb5.conf, keytabs and ticket caches. */
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -16,7 +16,7 @@ const disk = {
   list: (folder: string): string[] => readdirSync(folder),
 };
 
-/** The files that are read: `named`, else those of KRB5_CONFIG, else the machine's. */
+/** Returns `named`, or else the files in KRB5_CONFIG, or else the system's default. */
 export function confFiles(named: string | null, environment: Environment = process.env): string[] {
   if (named !== null) return [named];
   const listed = (environment.KRB5_CONFIG ?? '').split(':').filter((path) => path !== '');
@@ -33,11 +33,11 @@ export function loadKrb5Conf(named: string | null, environment: Environment = pr
   }
 }
 
-/** The path behind `FILE:`. */
+/** Removes the `FILE:` prefix. Throws for other storage types. */
 export function plainPath(named: string, what: string): string {
   const [, kind, path] = /^([A-Za-z]{2,}):(.*)$/.exec(named) ?? [null, 'FILE', named];
   if (kind!.toUpperCase() === 'FILE' || kind!.toUpperCase() === 'WRFILE') return path!;
-  throw fault(`${named} cannot be read: only ${what} in files (FILE:) are`);
+  throw fault(`${named} cannot be read: only ${what} in files (FILE:) are supported`);
 }
 
 function readWith<Content>(path: string, what: string, read: (bytes: Buffer) => Content | string): Content {
@@ -61,13 +61,13 @@ function readWith<Content>(path: string, what: string, read: (bytes: Buffer) => 
 export const loadKeytab = (path: string): KeytabEntry[] => readWith(path, 'keytab', readKeytab);
 export const loadTicketCache = (path: string): TicketCache => readWith(path, 'ticket cache', readTicketCache);
 
-/** What `kinit` writes to where nothing else is said. */
+/** Returns the path that `kinit` writes to by default. */
 export function defaultCache(environment: Environment = process.env): string {
   const named = environment.KRB5CCNAME ?? '';
   return named === '' ? `/tmp/krb5cc_${process.getuid?.() ?? 0}` : plainPath(named, 'ticket caches');
 }
 
-/** A keytab that is read again when its file changed. */
+/** A keytab that is reloaded when its file changes. */
 export class WatchedKeytab {
   private entries: readonly KeytabEntry[];
   private changedAt: number;
@@ -82,7 +82,7 @@ export class WatchedKeytab {
     return statSync(this.path, { throwIfNoEntry: false })?.mtimeMs ?? 0;
   }
 
-  /** `isStale`: a key was missing. What cannot be read leaves the keys as they were. */
+  /** `isStale` means that a key was missing. If the reload fails, the previous keys stay. */
   present(isStale: boolean): readonly KeytabEntry[] {
     if (!isStale) return this.entries;
     const time = this.time();

@@ -21,7 +21,7 @@ export interface TicketCache {
   readonly credentials: readonly Credential[];
 }
 
-/** Entries of this realm are notes of the library that wrote the file. */
+/** Entries in this realm are metadata of the library that wrote the file. */
 const notes = 'X-CACHECONF:';
 
 function readPrincipal(reader: BinaryReader): Principal {
@@ -32,7 +32,7 @@ function readPrincipal(reader: BinaryReader): Principal {
   return { names: Array.from({ length: count }, () => reader.data(4).toString('utf8')), realm };
 }
 
-/** Addresses or rights, which nothing here needs. */
+/** Skips a list of addresses or authorization data. */
 function passList(reader: BinaryReader): void {
   for (let left = reader.number(4); left > 0; left -= 1) {
     reader.number(2);
@@ -59,12 +59,12 @@ function readCredential(reader: BinaryReader, isOld: boolean): Credential {
   return { client, service, key, startTime, endTime, renewTill, flags, ticket };
 }
 
-/** A string says what is wrong with the file. */
+/** Returns the cache, or an error message. */
 export function readTicketCache(bytes: Buffer): TicketCache | string {
   if (bytes.length < 2) return 'it is empty';
   const reader = new BinaryReader(bytes);
   const version = reader.number(2);
-  if (version !== 0x0504 && version !== 0x0503) return 'it is no ticket cache';
+  if (version !== 0x0504 && version !== 0x0503) return 'it is not a ticket cache';
   try {
     if (version === 0x0504) reader.data(2);
     const principal = readPrincipal(reader);

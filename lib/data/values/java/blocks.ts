@@ -5,12 +5,12 @@ import { wholeNumber, type Plain } from '../plain';
 import { attempt } from '../reading';
 import { fromModified } from './text';
 
-/** A text as `DataOutput.writeUTF` writes it: its length in two bytes, then Java's own UTF-8. */
+/** Reads the format of `DataOutput.writeUTF`: a two-byte length, then modified UTF-8. */
 export function readUtf(reader: ByteReader): string {
   return fromModified(reader.take(reader.u16()));
 }
 
-/** A host and a port, for example. Null where the bytes are anything else. */
+/** Reads strings followed by a number, such as a host and a port. Returns null for anything else. */
 function textsAndNumber(bytes: Uint8Array): Plain[] | null {
   const reader = new ByteReader(bytes);
   const found: Plain[] = [];
@@ -26,8 +26,8 @@ function textsAndNumber(bytes: Uint8Array): Plain[] | null {
 }
 
 /**
- * Bytes that a class wrote without saying what they are. They are shown as texts only where such texts fill them to the
- * last byte, and as a number only where no other bytes look so.
+ * Guesses the content of untyped bytes that a class wrote. They are shown as strings only if strings cover every byte,
+ * and as a number only if they clearly look like one.
  */
 export function textsIn(bytes: Uint8Array): Plain {
   const texts = attempt(() => {

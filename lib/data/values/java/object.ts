@@ -2,15 +2,15 @@ import { joined } from '../bytes';
 import type { Plain } from '../plain';
 import { textsIn } from './blocks';
 
-/** What one class of an object's line declares and writes; the first parent comes first. */
+/** The data of one class in an object's hierarchy. Superclasses come first. */
 export interface Level {
   readonly name: string;
   readonly fields: ReadonlyMap<string, Plain>;
-  /** What the class wrote by its own method. */
+  /** The output of the class's custom write method. */
   readonly own: readonly Part[];
 }
 
-/** Bytes that a class wrote by itself, unlike an array of bytes, which is a value. Java cuts them into pieces of 1024. */
+/** Raw block data from a custom write method, as opposed to a byte array. Java splits it into chunks of 1024 bytes. */
 export class Block {
   private readonly pieces: Uint8Array[] = [];
 
@@ -26,12 +26,12 @@ export class Block {
 
 export type Part = Plain | Block;
 
-/** What a class wrote, as far as anyone can tell without the class. */
+/** Interprets custom data as far as that is possible without the class. */
 export function shownPart(part: Part): Plain {
   return part instanceof Block ? textsIn(part.bytes) : part;
 }
 
-/** A value that another object holds once more is shown again if it is short. */
+/** A value that is referenced again is repeated only if it has at most this many parts. */
 const repeatedPartsMax = 50;
 
 export function isShort(value: Plain): boolean {

@@ -1,7 +1,7 @@
 import type { Plain } from '../plain';
 import { Unreadable } from '../reading';
 
-/** Addresses and languages, as Java prints them. */
+/** Formats addresses, URLs and locales as Java prints them. */
 
 interface Written {
   readonly fields: ReadonlyMap<string, Plain>;
@@ -28,7 +28,7 @@ export function inet6Text(written: Written): string {
   return `${text(written, 'hostName')}/${parts.join(':')}${scope === '' ? '' : `%${scope}`}`;
 }
 
-/** With the port; an address of IPv6 is in brackets then. */
+/** Formats a host and port. An IPv6 address is in brackets. */
 export function socketText(written: Written): string {
   const port = Number(written.fields.get('port'));
   const address = written.fields.get('addr');

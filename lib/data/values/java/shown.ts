@@ -4,12 +4,15 @@ import { attempt } from '../reading';
 import { shownPart, type Level } from './object';
 import { standard, type Written } from './standard';
 
-/** Bytes that hold a text, such as JSON, show as that text. Two or three may look like one by chance. */
+/** Shows bytes as text if they are readable. Up to three bytes could be readable by chance. */
 export function legible(value: Plain): Plain {
   return value instanceof Uint8Array && value.length > 3 ? (readableText(value) ?? value) : value;
 }
 
-/** An object by what it means if its class is Java's own; else by its fields, and by what it means to a parent class. */
+/**
+ * Renders a standard Java class as its logical value. Other classes show their fields, and the value of a standard
+ * superclass as `content`.
+ */
 export function shown(levels: readonly Level[]): Plain {
   if (levels.some(({ name }) => name === 'java.lang.Throwable')) return failure(levels);
   const known = levels.findLastIndex(({ name }) => standard.has(name));
@@ -28,7 +31,7 @@ function merged(levels: readonly Level[]): Written {
   };
 }
 
-/** A field of a parent that the class hides is named with the parent. */
+/** A shadowed field is qualified with the name of its class. */
 function byFields(levels: readonly Level[]): Map<string, Plain> {
   const found = new Map<string, Plain>([['class', levels.at(-1)!.name]]);
   levels.forEach(({ name, fields }, index) => {
@@ -44,7 +47,7 @@ function byFields(levels: readonly Level[]): Map<string, Plain> {
   return found;
 }
 
-/** An exception without what Java fills in where there is nothing: itself as its cause, and an empty list. */
+/** Omits Java's placeholders: the exception as its own cause, and an empty list of suppressed exceptions. */
 function failure(levels: readonly Level[]): Plain {
   const { fields } = levels.find(({ name }) => name === 'java.lang.Throwable')!;
   const { name } = levels.at(-1)!;

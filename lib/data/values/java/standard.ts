@@ -5,7 +5,7 @@ import { inet4Text, inet6Text, localeText, socketText, urlText } from './places'
 import { Block, shownPart, type Part } from './object';
 import { fraction, timeIn } from './time';
 
-/** Java's own classes, each by what it means instead of its fields. */
+/** Renders standard Java classes as their logical values instead of their fields. */
 
 export interface Written {
   readonly fields: ReadonlyMap<string, Plain>;
@@ -18,12 +18,12 @@ const field =
   ({ fields }) =>
     fields.get(name) ?? null;
 
-/** The parts behind the size, which is written as bytes. */
+/** Returns the parts after the size, which is written as block data. */
 function held({ own }: Written): Plain[] {
   return own.slice(own.findIndex((part) => part instanceof Block) + 1).map(shownPart);
 }
 
-/** These write no size, and end with null. */
+/** For classes that write no size and end with null. */
 const upToNull: Show = ({ own }) => own.slice(0, -1).map(shownPart);
 
 function pairs(parts: readonly Plain[]): Plain {
@@ -72,7 +72,7 @@ const copies: Show = (written) => {
   return Array.from({ length: count }, () => written.fields.get('element') ?? null);
 };
 
-/** A number of many thousand digits takes long to write down. */
+/** Numbers with many thousands of digits are slow to format. */
 const magnitudeBytesMax = 4096;
 
 const bigInteger: Show = ({ fields }) => {
@@ -83,7 +83,7 @@ const bigInteger: Show = ({ fields }) => {
   return wholeNumber(fields.get('signum') === -1 ? -size : size);
 };
 
-/** As Java writes decimals: all digits, and an exponent for the very large and small. */
+/** Like BigDecimal.toString: all digits, with an exponent for very large and very small numbers. */
 const bigDecimal: Show = (written) => {
   const value = written.fields.get('intVal');
   const scale = numberField(written, 'scale');
@@ -163,13 +163,13 @@ const oneEntry: Show = ({ fields }) => {
   return entriesOf([[key ?? null, value ?? null]]);
 };
 
-/** What Google's Guava writes in place of its immutable maps. */
+/** The serialized form of Guava's immutable maps. */
 const guavaMap: Show = (written) => {
   const [keys, values] = [listField(written, 'keys'), listField(written, 'values')];
   return entriesOf(keys.map((key, index) => [key, values[index] ?? null] as const));
 };
 
-/** Classes that show alike, by their names without the package. */
+/** Assigns one renderer to several classes with a common prefix. */
 function each(prefix: string, names: string, show: Show): [string, Show][] {
   return names.split(' ').map((name) => [prefix + name, show]);
 }
@@ -262,7 +262,7 @@ export const standard: ReadonlyMap<string, Show> = new Map<string, Show>([
   ['java.net.InetSocketAddress', socketText],
 ]);
 
-/** Sets that are kept as the keys of a map. */
+/** For sets that are backed by a map. */
 function keysOf(name: string): Show {
   return ({ fields }) => {
     const map = fields.get(name);

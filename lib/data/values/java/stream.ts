@@ -8,27 +8,27 @@ import { legible, shown } from './shown';
 import { fromModified } from './text';
 
 /**
- * Objects that Java serialised, read as data: no class is looked for and nothing of theirs is run. Java's own classes show
- * as what they mean, other objects by their fields.
+ * Reads Java serialization as plain data: no class is loaded and no code runs. Standard classes are shown as their
+ * logical values, and other objects as their fields.
  */
 
 export function isJavaObject(bytes: Uint8Array): boolean {
   return startsWith(bytes, [0xac, 0xed, 0, 5]);
 }
 
-/** Where Apache Flink says who leads: an address and the id of its session. */
+/** The znodes in which Apache Flink stores its leader's address and session id. */
 const flinkLeader = /\/(leader(\/.*)?|connection_info)$/;
 
-/** A text or number, and where it is. */
+/** A string or number, with its byte range. */
 export interface Leaf {
   readonly from: number;
   readonly to: number;
   readonly value: Plain;
-  /** The letter that Java has for its type; `T` for a text. */
+  /** Java's type code, or `T` for a string. */
   readonly type: string;
 }
 
-/** One value by itself, several as a list. `leaves` collects what can be replaced in its place. */
+/** Returns a single value, or a list of several. `leaves` collects the values that can be replaced in place. */
 export function readJavaObject(bytes: Uint8Array, path = '', leaves: Leaf[] | null = null): Plain {
   const reader = new ByteReader(bytes);
   reader.take(4);
@@ -67,11 +67,11 @@ const primitives: Readonly<Record<string, (reader: ByteReader) => Plain>> = {
   Z: (reader) => reader.u8() !== 0,
 };
 
-/** Ends what a class wrote by itself. */
+/** Marks the end of a class's custom data. */
 const end = Symbol('end');
 
 class JavaStream {
-  /** What was read so far, in order: later parts refer to it by number. */
+  /** The handle table: later parts refer to earlier ones by index. */
   private readonly known: (Plain | ClassDescription)[] = [];
 
   constructor(
@@ -91,7 +91,7 @@ class JavaStream {
 
   private value(): Plain {
     const part = this.content();
-    if (part === end || part instanceof Block) throw new Unreadable('an end where a value belongs');
+    if (part === end || part instanceof Block) throw new Unreadable('expected a value');
     return part;
   }
 
@@ -138,12 +138,12 @@ class JavaStream {
     return part;
   }
 
-  /** A place for what begins here; parts of it may refer to it. */
+  /** Reserves a handle for the value that starts here, because its own parts may refer to it. */
   private reserve(name = ''): number {
     return this.known.push(`(the ${name} above)`) - 1;
   }
 
-  /** Short values show again where they are referred to. Long ones are only named, and so is what holds itself. */
+  /** References repeat a short value. For long or cyclic values, they only show the name. */
   private settle(place: number, found: Plain): Plain {
     if (isShort(found)) this.known[place] = found;
     return found;
@@ -181,7 +181,7 @@ class JavaStream {
     });
   }
 
-  /** A class made while the program ran, known by the interfaces that it has. */
+  /** Reads a dynamic proxy class, which is named after its interfaces. */
   private proxy(): ClassDescription {
     const place = this.reserve();
     const names: string[] = [];
@@ -201,7 +201,7 @@ class JavaStream {
     return [name, type];
   }
 
-  /** What a class wrote by its own method, up to the mark of its end. */
+  /** Reads the output of a custom write method, up to its end marker. */
   private ownParts(): Part[] {
     const parts: Part[] = [];
     for (let part = this.content(); part !== end; part = this.content()) add(parts, part);
@@ -233,7 +233,7 @@ class JavaStream {
 
   private object(): Plain {
     const described = this.description();
-    if (described === null) throw new Unreadable('an object of no class');
+    if (described === null) throw new Unreadable('an object without a class');
     const place = this.reserve(described.name);
     const lineage: ClassDescription[] = [];
     for (let one: ClassDescription | null = described; one !== null; one = one.parent) {

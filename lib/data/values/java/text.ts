@@ -1,7 +1,7 @@
 import { decodeText, encodeText, joined, startsWith } from '../bytes';
 import { Unreadable } from '../reading';
 
-/** A string as Java serialises it, and nothing else: zkclient stores its values so unless told otherwise. */
+/** A single serialized Java string. This is zkclient's default value format. */
 
 const shortText = [0xac, 0xed, 0, 5, 0x74];
 const longText = [0xac, 0xed, 0, 5, 0x7c];
@@ -32,7 +32,7 @@ export function packJavaText(content: Uint8Array): Uint8Array {
   return joined([header, modified]);
 }
 
-/** Java's own UTF-8: a NUL takes two bytes, and what lies above U+FFFF is written as two halves of three bytes. */
+/** Decodes modified UTF-8: NUL takes two bytes, and characters above U+FFFF are two surrogates of three bytes each. */
 export function fromModified(bytes: Uint8Array): string {
   const plain = decodeText(bytes);
   if (plain !== null) return plain;
@@ -42,7 +42,7 @@ export function fromModified(bytes: Uint8Array): string {
     const length = first < 0x80 ? 1 : first >> 5 === 6 ? 2 : first >> 4 === 14 ? 3 : 0;
     const rest = bytes.subarray(at + 1, at + length);
     if (length === 0 || rest.length !== length - 1 || rest.some((byte) => byte >> 6 !== 2))
-      throw new Unreadable('not a text of Java');
+      throw new Unreadable('not valid modified UTF-8');
     const high = length === 1 ? first : first & (length === 2 ? 0x1f : 0x0f);
     text += String.fromCharCode(rest.reduce((code, byte) => (code << 6) | (byte & 0x3f), high));
     at += length;

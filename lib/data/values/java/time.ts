@@ -3,7 +3,7 @@ import type { Plain } from '../plain';
 import { Unreadable } from '../reading';
 import { readUtf } from './blocks';
 
-/** Times of `java.time`, which all are written by one class, `Ser`: a byte for the kind, then its parts. Shown as Java prints them. */
+/** All `java.time` values are serialized by the class `Ser`: a type byte, then the fields. They are shown as in Java. */
 
 const kinds: Readonly<Record<number, (reader: ByteReader) => Plain>> = {
   1: (reader) => duration(reader.i64(), reader.i32()),
@@ -49,7 +49,7 @@ function date(reader: ByteReader): string {
   return `${year(reader.i32())}-${two(reader.i8())}-${two(reader.i8())}`;
 }
 
-/** Nanoseconds in three, six or nine digits, whichever is enough. */
+/** Formats nanoseconds with three, six or nine digits, as needed. */
 export function fraction(nanos: number): string {
   if (nanos === 0) return '';
   return `.${String(nanos)
@@ -77,7 +77,7 @@ function dateTime(reader: ByteReader): string {
   return `${date(reader)}T${time(reader)}`;
 }
 
-/** Quarters of an hour, or 127 and then seconds. */
+/** The offset is in quarter hours, or 127 followed by seconds. */
 function zoneOffset(reader: ByteReader): string {
   const short = reader.i8();
   const total = short === 127 ? reader.i32() : short * 900;
@@ -97,7 +97,7 @@ function instant(seconds: bigint, nanos: number): string {
   return `${dateOfDay(days)}T${two(hour)}:${two(minute)}:${two(second)}${fraction(nanos)}Z`;
 }
 
-/** Days from 1970 on, also those that JavaScript's own dates do not reach: the calendar repeats every 400 years. */
+/** Formats days since 1970. The calendar repeats every 400 years, which covers dates beyond JavaScript's range. */
 function dateOfDay(days: number): string {
   const cycleDays = 146_097;
   const cycles = Math.floor(days / cycleDays);

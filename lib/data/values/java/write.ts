@@ -7,14 +7,16 @@ import { readJavaObject, type Leaf } from './stream';
 import { toModified } from './text';
 
 /**
- * Replaces texts and numbers in a serialised object where they are. Each replacement is proved by reading the object again:
- * it is kept only if that brings the object nearer to what was asked for.
+ * Replaces strings and numbers in a serialized object in place. Each replacement is verified by parsing the object
+ * again, and is kept only if it reduces the differences from the requested value.
  */
 
 const bytesMax = 65_536;
 const triesMax = 200;
 
-/** Each letter typed reads the object again. Java trusts the order in which it wrote a sorted set. */
+/**
+ * The size is limited because each keystroke parses the object. TreeSets are excluded because Java trusts their order.
+ */
 export function canReplaceIn(bytes: Uint8Array): boolean {
   return bytes.length <= bytesMax && !String.fromCharCode(...bytes).includes('java.util.TreeSet');
 }
@@ -73,7 +75,7 @@ function partsOf(value: Plain): (readonly [string | number, Plain])[] {
     : [...(value as ReadonlyMap<string, Plain>)];
 }
 
-/** As both are written in JSON. */
+/** Compares the values by their JSON form. */
 function isSame(now: Plain, wanted: Plain): boolean {
   if (typeof now === 'number' && wanted instanceof Digits) return now === Number(wanted.text);
   if (now instanceof Digits) return shownNumber(wanted) === now.text;

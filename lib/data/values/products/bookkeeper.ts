@@ -8,7 +8,7 @@ import { writeMessage } from '../protobuf-write';
 import { Unreadable } from '../reading';
 import { readByForm, writeByForm, type MessageForm } from './message-form';
 
-/** What Apache BookKeeper keeps in binary form: its ledgers, from version 3 of their format on, and what bookies offer. */
+/** Apache BookKeeper's binary values: ledger metadata (format version 3), and the service info of bookies. */
 
 const message = messagesIn(`
   State = - OPEN IN_RECOVERY CLOSED
@@ -24,7 +24,7 @@ const bookie: MessageForm = {
   byLook: [[message('BookieServiceInfo'), (found) => found.has('endpoints')]],
 };
 
-/** In versions 1 and 2 all that follows is text. */
+/** Versions 1 and 2 are plain text. */
 const ledgerMark = encodeText('BookieMetadataFormatVersion\t3\n');
 
 export function readBookkeeper(bytes: Uint8Array, path: string): Plain {

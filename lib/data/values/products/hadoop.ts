@@ -1,7 +1,7 @@
 import { messagesIn } from '../definitions';
 import type { MessageForm } from './message-form';
 
-/** Who is active in HDFS and YARN, as their failover controllers write it, and what YARN's ResourceManager keeps of applications. */
+/** Hadoop's protobuf values: the active node of HDFS and YARN, and the application state of YARN's ResourceManager. */
 
 const message = messagesIn(`
   AppState = - NEW NEW_SAVING SUBMITTED ACCEPTED RUNNING FINAL_SAVING FINISHING FINISHED FAILED KILLED

@@ -5,7 +5,7 @@ import { readWire } from '../protobuf';
 import { Unreadable, attempt } from '../reading';
 import { readByForm, writeByForm, type MessageForm } from './message-form';
 
-/** What Apache HBase keeps in ZooKeeper: protobuf messages by the definitions of its sources, behind a mark. */
+/** Apache HBase stores protobuf messages after a magic prefix. The definitions come from its sources. */
 
 const message = messagesIn(`
   RegionState = OFFLINE PENDING_OPEN OPENING OPEN PENDING_CLOSE CLOSING CLOSED SPLITTING SPLIT FAILED_OPEN FAILED_CLOSE MERGING MERGED SPLITTING_NEW MERGING_NEW ABNORMALLY_CLOSED
@@ -45,7 +45,7 @@ const message = messagesIn(`
   NamespaceDescriptor: 1 name bytes!, 2 configuration Pair*
 `);
 
-/** By the end of the path; the parent's name is the cluster's own. */
+/** Only the end of the path is matched, because the root's name is configurable. */
 const hbase: MessageForm = {
   byPath: [
     [/\/(master|backup-masters\/[^/]+)$/, message('Master')],
@@ -67,7 +67,7 @@ const hbase: MessageForm = {
     [/\/replication\/rs\/.+$/, message('ReplicationHLogPosition')],
     [/\/namespace\/[^/]+$/, message('NamespaceDescriptor')],
   ],
-  // One field alone fits too much.
+  // Messages with a single field would match too many values.
   byLook: [
     [message('Master'), () => true],
     [message('MetaRegionServer'), () => true],
@@ -77,7 +77,7 @@ const hbase: MessageForm = {
 
 const magic = [0x50, 0x42, 0x55, 0x46];
 
-/** Behind the name of who wrote it (0xff, its length, the name), if there is one, and `PBUF`; null for anything else. */
+/** Returns the offset after the optional writer id (0xff, length, name) and `PBUF`, or null for other values. */
 function bodyAt(bytes: Uint8Array): number | null {
   let at = 0;
   if (bytes[0] === 0xff && bytes.length > 5)
@@ -91,7 +91,7 @@ export function isHbase(bytes: Uint8Array): boolean {
 
 export function readHbase(bytes: Uint8Array, path: string): Plain {
   const at = bodyAt(bytes);
-  if (at === null) throw new Unreadable('no value of HBase');
+  if (at === null) throw new Unreadable('not an HBase value');
   const body = bytes.subarray(at);
   return attempt(() => readByForm(body, path, hbase)) ?? readWire(body);
 }

@@ -3,10 +3,10 @@ import { readMessage, type Message } from '../protobuf';
 import { writeMessage } from '../protobuf-write';
 import { Unreadable, attempt } from '../reading';
 
-/** Protobuf messages that a product keeps, told apart by the end of their path or, in a copy elsewhere, by their fields. */
+/** A product's protobuf messages. They are identified by the end of their path, or else by their fields. */
 export interface MessageForm {
   readonly byPath: readonly (readonly [path: RegExp, message: Message])[];
-  /** Those that nothing else looks like. */
+  /** Messages that are distinctive enough to be recognized at any path. */
   readonly byLook: readonly (readonly [
     message: Message,
     isLikely: (found: ReadonlyMap<string, Plain>) => boolean,
@@ -43,7 +43,7 @@ export function readByForm(bytes: Uint8Array, path: string, form: MessageForm): 
   return messageOf(bytes, path, form)[1];
 }
 
-/** In the message that the value is now. */
+/** Encodes the value with the message type of `before`. */
 export function writeByForm(value: Plain, before: Uint8Array, path: string, form: MessageForm): Uint8Array {
   return writeMessage(value, messageOf(before, path, form)[0]);
 }

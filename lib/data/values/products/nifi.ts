@@ -6,27 +6,27 @@ import { entriesOf, type Plain } from '../plain';
 import { asMap, asText, inPart } from '../plain-parse';
 import { Unreadable } from '../reading';
 
-/** The state of a component of Apache NiFi: a version, a count, then keys and values, before each of which stands whether there is one. */
+/** The state of an Apache NiFi component: a version, a count, then keys and values, each after a presence flag. */
 
 const version = 1;
 
 export function readNifi(bytes: Uint8Array, path: string): Plain {
   const reader = new ByteReader(bytes);
-  if (reader.u8() !== version) throw new Unreadable('no state of NiFi');
+  if (reader.u8() !== version) throw new Unreadable('not a NiFi state');
   const count = reader.i32();
-  if (count < 0) throw new Unreadable('no state of NiFi');
+  if (count < 0) throw new Unreadable('not a NiFi state');
   const part = (): Plain => {
     const mark = reader.u8();
-    if (mark > 1) throw new Unreadable('no state of NiFi');
+    if (mark > 1) throw new Unreadable('not a NiFi state');
     return mark === 1 ? readUtf(reader) : null;
   };
   const entries: (readonly [Plain, Plain])[] = [];
   for (let left = count; left > 0; left -= 1) entries.push(reader.part(() => [part(), part()] as const));
   if (reader.left > 0) throw new Unreadable('something follows');
-  // Without names, only the place says what these few bytes are.
+  // Without readable keys, only the path can identify these few bytes.
   const isNamed =
     entries.length > 0 && entries.every(([key]) => typeof key === 'string' && /^[^\p{Cc}]+$/u.test(key));
-  if (!isNamed && !/\/components\/[^/]+$/.test(path)) throw new Unreadable('no state of NiFi');
+  if (!isNamed && !/\/components\/[^/]+$/.test(path)) throw new Unreadable('not a NiFi state');
   return entriesOf(entries);
 }
 

@@ -2,7 +2,7 @@ import { messagesIn } from '../definitions';
 import type { Plain } from '../plain';
 import type { MessageForm } from './message-form';
 
-/** What Apache Pulsar keeps in protobuf: ledgers of topics, cursors of subscriptions, and where schemas are. */
+/** Apache Pulsar's protobuf values: the ledgers of topics, the cursors of subscriptions, and schema locators. */
 
 const message = messagesIn(`
   Position: 1 ledgerId int!, 2 entryId int!
@@ -23,7 +23,7 @@ const message = messagesIn(`
 
 const time = { from: Date.UTC(2010, 0), to: Date.UTC(2100, 0) };
 
-/** A ledger that was closed has the time of that. */
+/** A closed ledger has a timestamp. */
 function hasTime(found: ReadonlyMap<string, Plain>): boolean {
   const ledgers = (found.get('ledgerInfo') ?? []) as readonly ReadonlyMap<string, Plain>[];
   return ledgers.some((ledger) => {

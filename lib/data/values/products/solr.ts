@@ -3,34 +3,34 @@ import { decodeText } from '../bytes';
 import { entriesOf, wholeNumber, type Plain } from '../plain';
 import { Unreadable } from '../reading';
 
-/** Answers of Apache Solr's Overseer, in Solr's own format javabin: a version, then values behind a byte that says what they are. */
+/** Responses of Apache Solr's Overseer in the javabin format: a version, then values that each start with a type tag. */
 
 const version = 2;
 const kinds = { text: 1, int: 2, long: 3, list: 4, orderedMap: 5, namedList: 6, knownText: 7 } as const;
-/** Ends what has no count. */
+/** Ends a list without a count. */
 const end = Symbol('end');
 
-/** Known by its names alone, so it must be a map that fills the value and has a text as each name. */
+/** The format has no magic number, so the whole value must be a map with string keys. */
 export function readSolr(bytes: Uint8Array): Plain {
   const kind = (bytes[1] ?? 0) >> 5;
   if (bytes[0] !== version || (kind !== kinds.orderedMap && kind !== kinds.namedList))
-    throw new Unreadable('nothing of Solr');
+    throw new Unreadable('not a Solr value');
   const walk = new Walk(new ByteReader(bytes.subarray(1)));
   const value = walk.value();
-  if (walk.reader.left > 0 || walk.names === 0) throw new Unreadable('nothing of Solr');
+  if (walk.reader.left > 0 || walk.names === 0) throw new Unreadable('not a Solr value');
   return value;
 }
 
 class Walk {
   names = 0;
-  /** Names are written once; later ones say which it was. */
+  /** Each name is written once, and later referenced by index. */
   private readonly known: string[] = [];
 
   constructor(readonly reader: ByteReader) {}
 
   value(): Plain {
     const found = this.next();
-    if (found === end) throw new Unreadable('an end where a value belongs');
+    if (found === end) throw new Unreadable('expected a value');
     return found;
   }
 
@@ -90,7 +90,7 @@ class Walk {
     }
   }
 
-  /** Each part takes a byte at least. */
+  /** Validates a count: each item takes at least one byte. */
   private counted(count: number): number {
     if (count > this.reader.left) throw new Unreadable('cut off');
     return count;
@@ -114,7 +114,7 @@ class Walk {
   private knownText(place: number): string {
     if (place > 0) {
       const found = this.known[place - 1];
-      if (found === undefined) throw new Unreadable('a name that was not there');
+      if (found === undefined) throw new Unreadable('a reference to an unknown name');
       return found;
     }
     const tag = this.reader.u8();
@@ -127,7 +127,7 @@ class Walk {
   private map(count: number): Plain {
     const entries = Array.from({ length: count }, () => {
       const name = this.value();
-      if (typeof name !== 'string') throw new Unreadable('a name that is none');
+      if (typeof name !== 'string') throw new Unreadable('an invalid map key');
       this.names += 1;
       return [name, this.value()] as const;
     });

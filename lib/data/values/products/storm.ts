@@ -4,7 +4,7 @@ import { readThrift } from '../thrift/read';
 import { structsIn, type Struct } from '../thrift/types';
 import { writeThrift } from '../thrift/write';
 
-/** What Apache Storm keeps in ZooKeeper: structs of Thrift by its own definitions, packed or not. */
+/** Apache Storm stores Thrift structs, optionally compressed. The definitions come from its sources. */
 
 const structs = structsIn(`
   ActionKind = JPROFILE_STOP JPROFILE_START JPROFILE_DUMP JMAP_DUMP JSTACK_DUMP JVM_RESTART
@@ -48,7 +48,7 @@ const byPath: readonly (readonly [path: RegExp, struct: string])[] = [
   [/\/secretkeys\/.+$/, 'PrivateWorkerKey'],
 ];
 
-/** Elsewhere, a copy for example, only these have so many fields that nothing else looks like them. */
+/** Only these structs have enough fields to be recognized at any path. */
 const plain = ['SupervisorInfo', 'StormBase', 'Assignment', 'NimbusSummary', 'ClusterWorkerHeartbeat'];
 
 function readAs(bytes: Uint8Array, path: string): { readonly struct: Struct; readonly value: Plain } {
@@ -59,7 +59,7 @@ function readAs(bytes: Uint8Array, path: string): { readonly struct: Struct; rea
     const found = fitting(bytes, name, true);
     if (found !== null && found.value.size > 3) return found;
   }
-  throw new Unreadable('nothing of Storm');
+  throw new Unreadable('not a Storm value');
 }
 
 function fitting(bytes: Uint8Array, name: string, strict: boolean) {
@@ -71,7 +71,7 @@ export function readStorm(bytes: Uint8Array, path: string): Plain {
   return readAs(bytes, path).value;
 }
 
-/** In the struct that the value has now. */
+/** Encodes the value with the struct type of `before`. */
 export function writeStorm(value: Plain, before: Uint8Array, path: string): Uint8Array {
   return writeThrift(value, readAs(before, path).struct);
 }

@@ -8,9 +8,9 @@ import { wellKnown } from './well-known';
 import { heldOf, scalarOf, wireOf, wires, type Field, type Held } from './wire';
 
 /**
- * A message by its descriptor, in protobuf's own JSON: 64-bit numbers are texts, and so are bytes, in Base64. Fields that
- * the descriptor does not name stand under their numbers. Read here and not by the library, which leaves those out, and
- * makes an object for each of the million empty messages that a broken value may claim to have.
+ * Decodes a message with its descriptor into protobuf's JSON form: 64-bit numbers are strings, and bytes are base64.
+ * Unknown fields appear under their numbers. The library is not used because it omits those, and allocates an object
+ * for each of the millions of empty messages that a corrupt value may declare.
  */
 
 const partsMax = 300_000;
@@ -18,7 +18,7 @@ const depthMax = 60;
 
 export interface Described {
   readonly value: Plain;
-  /** Fields that the descriptor names, and others, in the message and in those inside. */
+  /** Field counts, including nested messages. */
   readonly known: number;
   readonly unknown: number;
 }
@@ -39,7 +39,7 @@ class Walk {
 
   constructor(private readonly registry: Registry) {}
 
-  /** Up to the end of the bytes, or of the group of this number; null for a message of an unknown type. */
+  /** Reads to the end of the input, or of the given group. `message` is null for an unknown type. */
   message(reader: ByteReader, message: DescMessage | null, depth: number, group = 0): Found {
     if (depth > depthMax) throw new Unreadable('too deep');
     const found: Found = new Map();
@@ -130,7 +130,7 @@ class Walk {
     return message.typeName === 'google.protobuf.Any' ? this.any(read, depth) : read;
   }
 
-  /** What names its own type is shown by it, where it is known. */
+  /** Expands a google.protobuf.Any if its type is known. */
   private any(read: Found, depth: number): Plain {
     const [url, packed = ''] = [read.get('type_url'), read.get('value')];
     if (typeof url !== 'string' || typeof packed !== 'string' || read.size > 2) return read;
@@ -167,13 +167,13 @@ function nameOf(field: Field): string {
   return field.kind === 'extension' ? `[${field.typeName}]` : field.name;
 }
 
-/** What stands where nothing was written: types begin with it. */
+/** Returns the default value of a wire type. */
 function zeroOf(wire: number): Held {
   if (wire === wires.varint) return 0n;
   return new Uint8Array(wire === wires.fixed64 ? 8 : wire === wires.fixed32 ? 4 : 0);
 }
 
-/** What comes more than once is a list. */
+/** Collects the values of a repeated field. */
 class Repeated extends Array<Plain> {}
 
 function put(found: Found, name: string, value: Plain, isList: boolean): void {

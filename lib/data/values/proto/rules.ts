@@ -1,10 +1,10 @@
-/** Which message a path holds. */
+/** Assigns a message type to a path. */
 export interface Rule {
   readonly path: string;
   readonly message: string;
 }
 
-/** The rule that names the path most closely; of two alike, the later one. */
+/** Returns the most specific matching rule. On a tie, the later one wins. */
 export function ruleFor<Any extends Rule>(rules: readonly Any[], path: string): Any | null {
   const names = namesOf(path);
   let [best, closeness] = [null as Any | null, -1];
@@ -12,7 +12,7 @@ export function ruleFor<Any extends Rule>(rules: readonly Any[], path: string): 
     const wanted = namesOf(rule.path);
     const fits =
       wanted.length <= names.length && wanted.every((name, index) => name === '*' || name === names[index]);
-    // A name counts more than a star, and a longer path more than any of its names.
+    // A longer path always wins. At equal length, fewer wildcards win.
     const own = 2 * wanted.length * 1_000 + wanted.filter((name) => name !== '*').length;
     if (fits && own >= closeness) [best, closeness] = [rule, own];
   }

@@ -13,14 +13,14 @@ import { plainText } from '../plain';
 import { attempt, type Schema } from '../reading';
 import { readDescribed } from './read';
 
-/** Messages by the descriptors that users added. Loaded when there are any. */
+/** Protobuf support for user-defined schemas. This module is only loaded if there are any. */
 
-/** `set` is what the console's server made of the files: whole, and in the order of their imports. */
+/** `set` is the server's FileDescriptorSet, which is complete and sorted in import order. */
 export function openSchemas(set: Uint8Array): Registry {
   return createFileRegistry(fromBinary(FileDescriptorSetSchema, set));
 }
 
-/** How values of a message are read and written; null where no file defines it. */
+/** Returns the reader and writer of a message type, or null if no file defines it. */
 export function schemaOf(registry: Registry, name: string): Schema | null {
   const message = registry.getMessage(name);
   if (message === undefined) return null;
@@ -30,7 +30,7 @@ export function schemaOf(registry: Registry, name: string): Schema | null {
       attempt(() => {
         const { value, known, unknown } = readDescribed(bytes, message, registry);
         const text = unknown === 0 ? null : decodeText(bytes);
-        // Many a text can be read as fields that no message has.
+        // Plain text often parses as unknown fields.
         return known === 0 || (text !== null && isReadable(text)) ? null : plainText(value);
       }),
     write: (text) => toBinary(message, fromJson(message, parseExact(text), { registry })),

@@ -2,7 +2,7 @@ import { fromBinary, toJson, type DescMessage, type JsonValue } from '@bufbuild/
 import type { Plain } from '../plain';
 import { attempt } from '../reading';
 
-/** Google's own messages that have a notation of their own in JSON, such as a time. */
+/** Google's well-known types with a special JSON form, such as timestamps. */
 const special = new Set(
   [
     ...['Timestamp', 'Duration', 'FieldMask', 'Struct', 'Value', 'ListValue'],
@@ -10,15 +10,15 @@ const special = new Set(
     ...['BoolValue', 'StringValue', 'BytesValue'],
   ].map((name) => `google.protobuf.${name}`),
 );
-/** The library makes an object for each part of them. */
+/** Limits memory, because the library allocates an object for each part. */
 const bytesMax = 65_536;
 
-/** Null where it is none of them, or has no such notation: a time after the year 9999, for example. */
+/** Returns null for other types, and for values without a JSON form, such as a time after the year 9999. */
 export function wellKnown(message: DescMessage, bytes: Uint8Array): { readonly value: Plain } | null {
   if (!special.has(message.typeName) || bytes.length > bytesMax) return null;
   return attempt(() => {
     const read = fromBinary(message, bytes);
-    // Fields that it does not name must not vanish.
+    // The JSON form would hide unknown fields.
     return (read.$unknown?.length ?? 0) > 0 ? null : { value: plainOf(toJson(message, read)) };
   });
 }

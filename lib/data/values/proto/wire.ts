@@ -4,7 +4,7 @@ import { decodeText, toBase64 } from '../bytes';
 import type { Plain } from '../plain';
 import { Unreadable } from '../reading';
 
-/** How the kinds of fields lie on the wire, and what protobuf's JSON makes of them. */
+/** Protobuf's wire types, and their conversion to protobuf's JSON form. */
 
 export const wires = {
   varint: 0,
@@ -16,7 +16,6 @@ export const wires = {
 } as const;
 
 export type Field = DescField | DescExtension;
-/** What a field holds: a number, or bytes. */
 export type Held = bigint | Uint8Array;
 
 export function heldOf(reader: ByteReader, wire: number): Held {
@@ -53,7 +52,7 @@ export function wireOf({ scalar, message }: Pick<Field, 'scalar' | 'message'>): 
   }
 }
 
-/** `held` is of the wire type that the kind has. */
+/** `held` must have the wire type of `kind`. */
 export function scalarOf(kind: ScalarType, held: Held): Plain {
   if (typeof held === 'bigint') {
     switch (kind) {
@@ -94,7 +93,7 @@ export function scalarOf(kind: ScalarType, held: Held): Plain {
   }
 }
 
-/** A number of four bytes with no more digits than it has: 0.1, and not 0.10000000149011612. */
+/** Returns the shortest decimal for a 32-bit float: 0.1 instead of 0.10000000149011612. */
 function shortest(value: number): number {
   for (let digits = 6; digits < 9; digits += 1) {
     const short = Number(value.toPrecision(digits));

@@ -5,9 +5,9 @@ import { entriesOf, wholeNumber, type Plain } from '../plain';
 import { Unreadable, attempt } from '../reading';
 import { elementsOf, wireOf, wires, type Struct, type Type } from './types';
 
-/** Thrift's binary protocol: by the definition of a struct, or by what the wire alone says, with the numbers of fields. */
+/** Reads Thrift's binary protocol with a struct definition, or without one by field number. */
 
-/** `strict` refuses fields that the struct does not name, to recognise one struct among others. */
+/** `strict` rejects unknown fields, which helps to identify the struct. */
 export function readThrift(
   bytes: Uint8Array,
   struct: Struct | null = null,
@@ -95,21 +95,21 @@ class Walk {
     );
   }
 
-  /** Each element takes a byte at least. */
+  /** Each element takes at least one byte. */
   private count(): number {
     const count = this.reader.i32();
     if (count < 0 || count > this.reader.left) throw new Unreadable('cut off');
     return count;
   }
 
-  /** The types of the elements; none where the wire has others. */
+  /** Returns the declared element types, or none if the wire types differ. */
   private elements(type: Type | null, found: readonly number[]): readonly Type[] {
     const declared = type === null ? [] : elementsOf(type);
     return declared.every((one, index) => isWire(one, found[index]!)) ? declared : [];
   }
 }
 
-/** Some numbers have grown from 32 to 64 bits from one version of a product to the next. */
+/** Treats i32 and i64 as compatible, because products have widened some fields between versions. */
 function isWire(type: Type, wire: number): boolean {
   const declared = wireOf(type);
   return declared === wire || (type.kind !== 'enum' && isWhole(declared) && isWhole(wire));
@@ -129,7 +129,7 @@ function readable(bytes: Uint8Array): Plain {
   return text !== null && isReadable(text) ? text : bytes;
 }
 
-/** Whether unknown bytes are plainly a struct: fields in order that end with the value, and a text among them. */
+/** Whether the bytes are probably a struct: ascending fields that fill the value, and at least one string. */
 export function looksLikeThrift(bytes: Uint8Array): boolean {
   if (bytes.length < 8 || bytes[1] !== 0 || bytes.at(-1) !== 0) return false;
   const found = attempt(() => readThrift(bytes));

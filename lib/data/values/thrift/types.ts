@@ -1,5 +1,3 @@
-/** Thrift's types, and structs from definitions as short as Thrift's own. */
-
 export const wires = {
   stop: 0,
   bool: 2,
@@ -45,8 +43,8 @@ export function elementsOf(type: Type): readonly Type[] {
 }
 
 /**
- * Structs from definitions, one a line: `Node: 1 node string!, 2 port set<i64>!`. `!` marks what every such struct has.
- * `Status = ACTIVE INACTIVE` names numbers from 0 on; `-` is a number without a name.
+ * Parses compact struct definitions, one per line: `Node: 1 node string!, 2 port set<i64>!`. `!` marks a required
+ * field. `Status = ACTIVE INACTIVE` is an enum from 0, in which `-` skips a number.
  */
 export function structsIn(definitions: string): ReadonlyMap<string, Struct> {
   const structs = new Map<string, Struct>();
@@ -79,7 +77,7 @@ export function structsIn(definitions: string): ReadonlyMap<string, Struct> {
   return structs;
 }
 
-/** The comma between key and value, outside of inner brackets. */
+/** Returns the index of the first comma outside angle brackets. */
 function topComma(text: string): number {
   let depth = 0;
   return [...text].findIndex((letter) => {

@@ -5,7 +5,7 @@ import { bytesOf } from '../protobuf-write';
 import { Unreadable } from '../reading';
 import { wireOf, wires, type Struct, type Type } from './types';
 
-/** A struct from what `readThrift` shows of it, its fields in the order of their numbers. */
+/** The inverse of `readThrift`. Fields are written in numeric order. */
 export function writeThrift(value: Plain, struct: Struct): Uint8Array {
   const writer = new ByteWriter();
   writeStruct(writer, value, struct);
@@ -69,7 +69,7 @@ function write(writer: ByteWriter, value: Plain, type: Type): void {
   }
 }
 
-/** Maps whose keys are no texts are lists of keys and values. */
+/** A map with non-string keys is represented as a list of key-value pairs. */
 function pairsOf(value: Plain): (readonly [Plain, Plain])[] {
   if (!Array.isArray(value)) return [...asMap(value)];
   return (value as readonly Plain[]).map((one) => {

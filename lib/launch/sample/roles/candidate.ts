@@ -3,8 +3,8 @@ import type { ZooKeeperClient } from '@/lib/client';
 import { LeaderElection } from '@/lib/recipes';
 
 /**
- * One of several processes leads, and the others stand by. When the leader dies, its session ends, and the next candidate
- * takes over. This leader also resigns after half a minute, so that there is something to see.
+ * Leader election: one process leads, and the others stand by. When the leader dies, its session ends and the next
+ * candidate takes over. For the demonstration, this leader also resigns after 30 seconds.
  */
 export function candidate(
   client: ZooKeeperClient,
@@ -16,7 +16,7 @@ export function candidate(
     const lead = async (ends: AbortSignal): Promise<void> => {
       say('leads');
       try {
-        // The leader's work would be here. It must stop when another one may lead.
+        // The leader's work goes here. It must stop when the signal fires, because another process may then lead.
         await pause(30_000, null, { signal: ends });
       } finally {
         say('standsBy');

@@ -2,7 +2,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import type { ZooKeeperClient } from '@/lib/client';
 import { OrderedIds } from '@/lib/recipes';
 
-/** Several programs number their orders, and no number may be given twice. Each order takes the next one from ZooKeeper. */
+/** Unique ids: several programs number their orders. Each takes the next number from ZooKeeper, so none is used twice. */
 export async function customer(
   client: ZooKeeperClient,
   _name: string,

@@ -3,8 +3,8 @@ import type { ZooKeeperClient } from '@/lib/client';
 import { registerInstance } from '@/lib/recipes';
 
 /**
- * An instance of a service. It registers its address when it starts, so that callers find it. Its znode is ephemeral: it
- * disappears when the instance stops or dies. This one stops now and then, as for an update.
+ * Service discovery: an instance registers its address when it starts, so that callers can find it. Its znode is
+ * ephemeral, so it disappears when the instance stops or dies. This instance stops regularly to simulate an update.
  */
 export async function service(
   client: ZooKeeperClient,

@@ -2,8 +2,8 @@ import type { ZooKeeperClient } from '@/lib/client';
 import { Configuration, Group } from '@/lib/recipes';
 
 /**
- * A program that always has the newest configuration without asking again and again: a watch tells it of each change. It
- * writes the version that it has into a znode of its own, so that everybody sees how far a change has come.
+ * Shared configuration: a watch notifies this program of each change, so it does not need to poll. It writes its
+ * current version to its own znode, so that you can see which subscribers have received a change.
  */
 export async function subscriber(
   client: ZooKeeperClient,

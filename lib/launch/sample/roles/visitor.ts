@@ -3,8 +3,8 @@ import type { ZooKeeperClient } from '@/lib/client';
 import { Configuration } from '@/lib/recipes';
 
 /**
- * Makes the load that the charts show: it reads the configuration ten times a second. A real program would subscribe instead
- * (see the subscriber), because a watch costs one read for each change and not ten a second.
+ * Generates the load in the charts by reading the configuration ten times a second. A real program would subscribe
+ * instead (see the subscriber), because a watch needs only one read per change.
  */
 export async function visitor(
   client: ZooKeeperClient,

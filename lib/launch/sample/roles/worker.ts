@@ -3,8 +3,8 @@ import type { ZooKeeperClient } from '@/lib/client';
 import { Lock } from '@/lib/recipes';
 
 /**
- * Several workers could write the nightly report, and only one may at a time. The lock gives each its turn. When a worker
- * dies, its session ends, and the next one gets the lock.
+ * Distributed lock: several workers can write the nightly report, but only one at a time. When the holder dies, its
+ * session ends and the next worker gets the lock.
  */
 export async function worker(
   client: ZooKeeperClient,
@@ -17,10 +17,10 @@ export async function worker(
     await lock.run(
       async ({ lost }) => {
         say('holds');
-        // The real work would be here. It must stop when the lock is lost.
+        // The real work goes here. It must stop when the lock is lost.
         await pause(4_000, null, { signal: lost });
       },
-      // Whoever looks at the queue sees the name.
+      // The lock's queue shows this name.
       { data: Buffer.from(name) },
     );
     say('rests');
