@@ -53,10 +53,7 @@ export async function checkBackup(file: string): Promise<CheckedBackup> {
   return { head, nodes, unread };
 }
 
-/**
- * Writes and verifies a file, and leaves nothing behind on failure. Calls `nameOf` again at the end, because the name
- * depends on whether everything could be read.
- */
+/** Writes and verifies a file, or leaves nothing. Calls `nameOf` again at the end, when completeness is known. */
 export async function writeBackupFile(
   folder: string,
   nameOf: () => string,

@@ -34,7 +34,6 @@ export interface ContentDifference {
   readonly in: readonly DifferencePart[];
 }
 
-/** Whether the value is known on both sides. */
 export const hasValues = (left: Content, right: Content): boolean =>
   [left, right].every(({ isUnknown, isImplied }) => isUnknown !== true && isImplied !== true);
 

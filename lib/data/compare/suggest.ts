@@ -1,7 +1,4 @@
-/**
- * Suggests a substitution from two values of a field: `jdbc://dev-db:1` and `jdbc://prod-db:1` give `dev-db=prod-db`.
- * Pure.
- */
+/** Suggests a substitution: `jdbc://dev-db:1` and `jdbc://prod-db:1` give `dev-db=prod-db`. Pure. */
 
 const wordCharacter = /[\p{L}\p{N}_.-]/u;
 

@@ -4,9 +4,7 @@ import { parseText } from './formats/text';
 import { isZip, parseZip } from './formats/zip';
 import { checkedPath, importFault, type ParsedImport } from './imported';
 
-/**
- * Parses other programs' files, and yields to the event loop during long ones. Backups are streamed (`file-parts.ts`).
- */
+/** Parses other programs' files without blocking the event loop. Backups are streamed (`file-parts.ts`). */
 
 export interface ParseOptions {
   /** The file name. Its extension helps to detect text formats. */
@@ -17,7 +15,6 @@ export interface ParseOptions {
   readonly asItIs?: boolean | undefined;
 }
 
-/** A section of an INI file. */
 const section = /^\[[A-Za-z][^\]\r\n]*\][ \t]*[\r\n]/;
 /** Leading comments, which handwritten JSON may have. */
 const comments = /^(?:\s+|\/\/.*|\/\*[^]*?\*\/)*/;

@@ -1,10 +1,7 @@
 import { isContinued, propertyLines } from '@/lib/base/properties';
 import { lineEndOf, noChildren, withUniqueNames, type Documents, type Field } from '../field';
 
-/**
- * Java's .properties, with `=` after each key. Java reads any text as properties, so other separators do not identify
- * the format. Pure.
- */
+/** Java's .properties, only with `=` after each key: with other separators, Java would accept any text. Pure. */
 
 const assignment = /^([ \t\f]*)(?:[\p{L}\p{N}_.\-[\]/@$*%]|\\.)+[ \t\f]*=[ \t\f]*/u;
 

@@ -33,7 +33,6 @@ export interface Columns {
   readonly name: number;
   readonly bytes: number;
   readonly note: number;
-  /** The number of columns. */
   readonly width: number;
   /** The root of the paths, or null if the table does not name one. */
   readonly root: string | null;

@@ -7,7 +7,6 @@ import { SettingNodes, type Setting } from './setting-nodes';
  * `orders` and `orders,dev`.
  */
 
-/** One part of a file, up to the next `---`. */
 export type SpringDocument = readonly Setting[];
 
 const profileKey = /^spring\.(config\.activate\.onprofile|profiles)(\[\d+\])?$/;

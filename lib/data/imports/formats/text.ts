@@ -23,7 +23,6 @@ const propertyLine = /^[^\s=:]+\s*[=:]/;
 const zkuiLine = /^(-\s*\/|\/[^=]*=[^=]*=)/;
 const exported = /^export\s+\w+=/;
 const variable = /^(export\s+)?[A-Z_][A-Z0-9_]*=/;
-/** A section header of an INI file. */
 const section = /^\[[A-Za-z][^\]]*\]$/;
 const inQuotes = /^[^\s=:]+\s*[=:]\s*(["']).*\1$/;
 

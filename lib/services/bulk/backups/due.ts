@@ -16,7 +16,6 @@ export type NotedRun = BackupRun & {
 };
 
 export interface History {
-  /** The last attempt, or null before the first. */
   readonly last: NotedRun | null;
   /** The number of consecutive failures, up to the last attempt. */
   readonly failures: number;

@@ -22,7 +22,6 @@ export interface Schedule {
   readonly origin: 'file' | 'page';
   readonly settings: BackupSettings;
   readonly calendar: BackupCalendar;
-  /** When it was last changed, or first seen. */
   readonly changedAt: number;
   /** The latest time at which its settings may have changed. For the configuration file, that is the console's start. */
   readonly correctedAt: number;

@@ -19,10 +19,7 @@ import { requireLevel, requireMoment } from '@/lib/services/history/recorder/rea
 import type { SideNode } from './pairs';
 import { placeBelow, placeWithin, tooLarge, type Reading, type SideState } from './side';
 
-/**
- * Builds a side at a past point in time: the current tree, with every znode that changed since replaced from the
- * history.
- */
+/** Builds a side at a point in time: the current tree, with changed znodes replaced from the history. */
 
 export interface PastSide {
   readonly into: Reading;
@@ -57,10 +54,7 @@ export function recordedOnly({ cluster, path }: PastTree, at: number | null) {
     isAll ? nodes : nodes.map((node) => (covered(node.path) === 'all' ? node : unknownNode(node.path)));
 }
 
-/**
- * Returns a past znode as a member would show it to the console. `later` is the znode's latest ACL, because restricting
- * a znode also restricts its older values.
- */
+/** Returns a past znode as the console may see it. `later` is its latest ACL, which also protects older values. */
 async function nodeOf(
   { cluster }: PastTree,
   { path, place, later }: { readonly path: string; readonly place: string; readonly later: KnownAcl },

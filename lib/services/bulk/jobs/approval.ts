@@ -61,9 +61,7 @@ function ask(job: JobRecord, actor: Actor): JobRecord {
   return asked;
 }
 
-/**
- * Applies the approval rule to a request to run a plan: it runs, waits for approval (`held`), or runs as an emergency.
- */
+/** Decides whether a plan runs now, waits for approval (`held`), or runs as an emergency. */
 export function settleWish(
   job: JobRecord,
   run: JobRunRequest,

@@ -175,7 +175,6 @@ export class JobItems {
     return own === undefined ? 0 : first;
   }
 
-  /** Yields all items with their results. */
   *report(job: string): Generator<JobItemRow> {
     for (let after = -1; ;) {
       const rows = this.page(job, { after, limit: pageRows });

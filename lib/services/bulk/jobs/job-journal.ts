@@ -70,9 +70,7 @@ export class JobJournal {
       this.open.set(keyOf({ cluster, op: kind as JobItem['op'], path }), { id, before });
   }
 
-  /**
-   * Opens the entries of a chunk. They replace those of an earlier attempt, which evidently did not apply these items.
-   */
+  /** Opens the entries of a chunk. They replace those of an earlier attempt that did not apply these items. */
   begin(sending: readonly Sending[]): void {
     if (this.kept === 'nothing') return;
     const keys = sending.map(({ item }) => keyOf(item));

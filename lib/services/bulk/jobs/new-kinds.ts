@@ -6,10 +6,7 @@ import { canCreate } from '@/lib/services/tree/edit/create-modes';
 import type { ItemArgs } from './job-items';
 import type { PlanBuilder } from './plan';
 
-/**
- * Containers and TTL znodes that a plan creates. If members do not support them, they become persistent, and the plan
- * reports that.
- */
+/** New containers and TTL znodes become persistent if members do not support them. The plan reports that. */
 export class NewKinds {
   constructor(
     private readonly cluster: ClusterSettings,

@@ -28,10 +28,7 @@ const pageItems = 500;
 
 export const isPlanFile = async (file: ImportFile): Promise<boolean> => (await fileHead(file)).plan !== null;
 
-/**
- * Plans the changes in the file against the versions that it lists. Those that no longer apply are skipped with a
- * reason.
- */
+/** Plans the changes in the file against the versions that it lists. Outdated ones are skipped with a reason. */
 export async function planSaved(
   cluster: ClusterSettings,
   { file, path }: { readonly file: ImportFile; readonly path: string },

@@ -17,10 +17,7 @@ import { NewKinds } from './new-kinds';
 import { zxidsOf, type PlanBuilder } from './plan';
 import { TreeDeletes } from './tree-deletes';
 
-/**
- * Plans operations on subtrees: delete, set ACL, copy and move. Znodes are planned as they are found, not held in
- * memory.
- */
+/** Plans subtree operations: delete, set ACL, copy and move. Znodes are streamed, not held in memory. */
 
 export async function planDelete(
   cluster: ClusterSettings,

@@ -46,7 +46,6 @@ export function listJobs(cluster: ClusterSettings): JobsResponse {
   };
 }
 
-/** Returns a page of a job's items, in order. */
 export function listItems(cluster: ClusterSettings, id: string, query: JobItemsQuery): JobItemsResponse {
   const items = jobs().store.items.page(findJob(cluster, id).id, { ...query, limit: query.limit + 1 });
   return { items: items.slice(0, query.limit), more: items.length > query.limit };
@@ -70,7 +69,6 @@ export function plannedOf(
   };
 }
 
-/** Returns each item of a job with its result. */
 export function reportOf(cluster: ClusterSettings, id: string): Iterable<JobItemRow> {
   return jobs().store.items.report(findJob(cluster, id).id);
 }

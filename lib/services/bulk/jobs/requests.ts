@@ -53,7 +53,6 @@ export function rootsOf(request: JobRequest): string[] {
   }
 }
 
-/** Returns the source and the destination of a copy or a move. */
 export function copyOf(request: JobRequest): JobFacts['copy'] {
   if (request.kind !== 'copyTree' && request.kind !== 'moveTree') return null;
   const { from, to, into } = request;

@@ -1,10 +1,7 @@
 import { importFault, type ImportNode } from '@/lib/data/imports/imported';
 import { isBelow } from '@/lib/data/subtree/roots';
 
-/**
- * Selects the part of a file to import. The resulting paths are relative to the subtree's root, which has an empty
- * path.
- */
+/** Selects the subtree of a file to import. The resulting paths are relative, and empty for its root. */
 export class FileSubtree {
   /** @param root A path below the file's root; `/` for the whole file. */
   constructor(private readonly root: string) {}

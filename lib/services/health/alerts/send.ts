@@ -4,8 +4,6 @@ import { type Refused, sendMail } from './mail';
 import { postJson } from './post';
 import type { Notice } from './rounds';
 
-/** Sends notices to one target. */
-
 const timeoutMs = 10_000;
 
 /** `label` is the cluster's display name. */

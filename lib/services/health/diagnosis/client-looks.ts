@@ -2,9 +2,7 @@ import { hostOf } from '@/lib/services/core/command-output/connections';
 import type { SessionFacts } from '@/lib/services/core/command-output/join';
 import { mainHolder } from './holders';
 
-/**
- * Uses readings of all connections to find the host that reads a lot, opens short sessions or keeps reconnecting. Pure.
- */
+/** Finds the host that reads a lot, opens short sessions or keeps reconnecting, from connection readings. Pure. */
 
 export interface ClientLook {
   readonly at: number;

@@ -10,9 +10,7 @@ const shared = ['tickTime', 'initLimit', 'syncLimit', 'jute.maxbuffer', 'sslQuor
 const settledMs = 120_000;
 const missing = '';
 
-/**
- * Returns null for settings that may differ. Members may know a server by different names, but not in different roles.
- */
+/** Returns null for settings that may differ. A server's host names may differ, but its role may not. */
 function valuesOf({ group, name, values }: DriftRow): readonly (string | null)[] | null {
   if (group !== 'servers') return shared.includes(name) ? values : null;
   if (!name.startsWith('server.')) return name === 'version' ? null : values;

@@ -61,7 +61,6 @@ export interface Facts {
   readonly systems: readonly SystemFinding[];
   /** The latest results of saved comparisons. */
   readonly drifts: readonly DriftFact[];
-  /** The newest rolling restart. */
   readonly restart: Plan | null;
   readonly checks: readonly KnownCheck[];
   /** Subtrees that the console may not read. */

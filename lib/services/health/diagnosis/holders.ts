@@ -21,10 +21,7 @@ export function mainHolder(counts: ReadonlyMap<string, number>): Share<string> |
   return top !== null && top.count >= total * mostShare ? top : null;
 }
 
-/**
- * Returns the deepest subtree with at least half of the total weight, or null if that is the root. `weights` is by
- * path.
- */
+/** Returns the deepest subtree with at least half of the total weight, or null if that is the root. */
 export function mainSubtree(weights: ReadonlyMap<string, number>): Share<string> | null {
   const sums = new Map<string, number>();
   let total = 0;

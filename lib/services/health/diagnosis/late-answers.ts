@@ -14,10 +14,7 @@ import { averagesOf, between, recurring, type Lasting } from '@/lib/services/cor
 
 const lateMs = 100;
 const veryLateMs = 1_000;
-/**
- * A member is the cause if it is this many times slower than the others. The factor is higher if the console's host is
- * busy, because times vary more.
- */
+/** How many times slower than the others a member must be. Higher on a busy host, where times vary more. */
 const lateTimes = 3;
 const lateTimesBusy = 6;
 /** The number of probes to compare, about half a minute. */

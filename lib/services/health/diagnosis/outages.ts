@@ -7,10 +7,7 @@ import { hasLeader, outOfReach } from '@/lib/services/core/probes/witness';
 import { lacksWay } from '@/lib/services/core/probes/silence';
 import type { Facts } from './facts';
 
-/**
- * Diagnoses whether the ensemble works and which members are missing, as the members report it, not by what the console
- * can reach. Pure.
- */
+/** Diagnoses outages of the ensemble and its members. Their reports count, not the console's connectivity. Pure. */
 
 const servingRoles: ReadonlySet<string> = new Set(['leader', 'follower', 'observer', 'standalone']);
 /** During an election, two members can briefly both be read as leaders. */

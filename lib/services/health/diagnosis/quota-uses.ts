@@ -6,8 +6,6 @@ import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { walk } from '@/lib/services/core/clusters/walk';
 import type { QuotaUse } from './limits';
 
-/** Reads the usage of a cluster's quotas. */
-
 const quotaZnodesMax = 500;
 
 /** Returns the usage of each limit of one quota znode. */

@@ -45,7 +45,6 @@ export class NoteStore {
     return (row as { notes: number }).notes;
   }
 
-  /** Newest first. */
   list(cluster: string, { from, to, limit }: { from: number; to: number; limit: number }): Note[] {
     return this.db
       .prepare(

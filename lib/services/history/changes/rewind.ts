@@ -4,10 +4,7 @@ import { isEphemeral } from '@/lib/protocol/owners';
 import type { StoredChange, StoredImage } from '@/lib/data/history/changes';
 import type { Coverage } from '../recorder/coverage';
 
-/**
- * Computes the state of znodes before some changes, and how certain that is. Used by point-in-time reads, comparisons
- * and undo. Pure.
- */
+/** Computes the earlier state of znodes and its certainty, for point-in-time reads, comparisons and undo. Pure. */
 
 /** The minimum that identifies a state of a znode. It is kept small, because there may be very many. */
 export interface Marks extends Pick<Stat, 'czxid' | 'version' | 'aversion'> {
@@ -149,10 +146,7 @@ export class Rewind {
     return before.czxid === left.czxid && before.aversion === left.aversion && version === left.version;
   }
 
-  /**
-   * Records a deletion that was not selected. Versions reveal all other foreign changes, but a deletion leaves no
-   * trace.
-   */
+  /** Records a deletion that was not selected. Unlike other foreign changes, it does not show in versions. */
   deletedByOther({ id, path }: StoredChange): void {
     const trail = this.trails.get(path);
     if (trail !== undefined && id > trail.oldest && (trail.after === null || id < trail.newest))

@@ -33,9 +33,7 @@ import { toldBy, withSeenClient } from './own-rows';
 import { isOwnSession } from '@/lib/services/core/databases/own-sessions';
 import { planUndo, type Standing, type UndoView } from './undo-plan';
 
-/**
- * Undoes a change with its inverse, conditional on the version that it left, so that later changes are not overwritten.
- */
+/** Undoes a change, conditional on the version that it left, so that later changes are not overwritten. */
 
 function find(cluster: ClusterSettings, id: number): KeptChange {
   if (!Number.isSafeInteger(id)) throw new ApiError('BAD_REQUEST', 'The id of a change is a whole number.');

@@ -1,9 +1,6 @@
 import type { ChangeRow } from '@/lib/api/changes';
 
-/**
- * Sorts rows by zxid. Ids follow the time, and the console timestamps its own change when it sends it, so another
- * client's may commit first. Pure.
- */
+/** Sorts rows by zxid. The console timestamps its change when sending it, but another may commit first. Pure. */
 
 /** Rows that are further apart may belong to different ensembles. */
 const nearMs = 60_000;

@@ -102,10 +102,7 @@ export async function syncFor(cluster: ClusterSettings, atMs: number): Promise<v
   if (atMs > clock.now() - recentMs) await clusterSession(cluster).use().sync('/');
 }
 
-/**
- * Waits until the history has everything that the console has seen, because a missing change would look like no change.
- * Returns false on timeout.
- */
+/** Waits until the history has all that the console has seen, so that no change is missed. False on timeout. */
 export async function becomesLevel(cluster: ClusterSettings, checked: Checked): Promise<boolean> {
   const zxid = clusterSession(cluster).use().lastZxid;
   const recorder = clusterRecorder(cluster);

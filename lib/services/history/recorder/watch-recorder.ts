@@ -293,10 +293,7 @@ export class WatchRecorder {
     return changesBetween({ ...look, offsetMs: this.writer.clock.offsetMs });
   }
 
-  /**
-   * Members before 3.9 do not report the zxid of a deletion. The parent's `pzxid` has it until its children change
-   * again.
-   */
+  /** Members before 3.9 omit the zxid of a deletion. The parent's `pzxid` has it until the next child change. */
   private async dated(client: ZooKeeperClient, change: ChangeDraft): Promise<ChangeDraft> {
     if (change.kind !== 'delete' || change.zxid !== 0n) return change;
     const { chroot } = this.parts.cluster;
@@ -309,10 +306,7 @@ export class WatchRecorder {
     if (zxid > this.newestZxid) this.newestZxid = zxid;
   }
 
-  /**
-   * Members send events before the reply to a later read. So if none are pending, the history is complete up to its
-   * zxid.
-   */
+  /** Events precede later replies. So if none are pending, the history is complete up to the reply's zxid. */
   private async advance(): Promise<void> {
     const seen = parseZxid(clusterSession(this.parts.cluster).view().zxid) ?? 0n;
     if (this.phase !== 'level' || seen <= this.newestZxid) return;
