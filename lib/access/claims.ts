@@ -1,4 +1,4 @@
-/** Reads what a provider of logins says about a person. Claims are JSON from outside: any of them may be missing or have another shape. */
+/** Reads a login provider's claims about a user. They are external JSON: any claim may be missing or malformed. */
 
 export type ProviderClaims = Readonly<Record<string, unknown>>;
 
@@ -6,8 +6,8 @@ const isObject = (value: unknown): value is ProviderClaims =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /**
- * The claim that `path` names; undefined where there is none. Dots lead into objects (`realm_access.roles`). Names may have dots of their
- * own (`https://example.org/groups`), so the longest name that exists counts.
+ * Returns the claim at `path`, or undefined. Dots select nested fields (`realm_access.roles`). A name may itself
+ * contain dots (`https://example.org/groups`), so the longest existing name wins.
  */
 export function claimAt(claims: ProviderClaims, path: string): unknown {
   if (Object.hasOwn(claims, path)) return claims[path];
@@ -25,7 +25,7 @@ export function textAt(claims: ProviderClaims, path: string): string | null {
   return typeof value === 'string' && value.trim() !== '' ? value : null;
 }
 
-/** A list, or one name alone; null where the claim is missing or of another shape. */
+/** Accepts a list or a single name. Returns null if the claim is missing or has another shape. */
 export function namesAt(claims: ProviderClaims, path: string): readonly string[] | null {
   const value = claimAt(claims, path);
   if (typeof value === 'string') return value === '' ? [] : [value];
@@ -33,17 +33,17 @@ export function namesAt(claims: ProviderClaims, path: string): readonly string[]
   return value.filter((name): name is string => typeof name === 'string' && name !== '');
 }
 
-/** The provider sends a link instead of the names: Entra ID does so for somebody in more than 200 groups. */
+/** Whether the provider sent a link instead of the names, as Entra ID does for a user in more than 200 groups. */
 export function isLinked(claims: ProviderClaims, path: string): boolean {
   const { _claim_names: names, hasgroups } = claims;
   return (isObject(names) && Object.hasOwn(names, path)) || (path === 'groups' && hasgroups === true);
 }
 
-/** Deeper than this, or more, no provider puts groups. */
+/** Limits of the claim listing. No provider needs more for its groups. */
 const depthMax = 4;
 const namesMax = 200;
 
-/** Names of all claims, as `claimAt` takes them. */
+/** Returns the paths of all claims, in the form that `claimAt` accepts. */
 export function claimNames(claims: ProviderClaims): readonly string[] {
   const names: string[] = [];
   const add = (inner: ProviderClaims, prefix: string, depth: number): void => {

@@ -2,21 +2,21 @@ import { hasPath, hasSubtree } from './path-pattern';
 import type { Right } from './rights';
 import { concerns, namesFor, type Claims, type Role } from './roles';
 
-/** Why somebody may or may not do something. Pages and the command line show the same answer. */
+/** Explains why a user has or lacks a permission. The pages and the command line share this code. */
 
 export interface Question {
   readonly cluster: string;
   readonly right: Right;
   /** Null for the whole cluster. */
   readonly path: string | null;
-  /** The znode with all below it. */
+  /** Includes the znode's descendants. */
   readonly isDeep: boolean;
 }
 
-/** What a role lacks first, in the order in which a person would look; `grants` lacks nothing. */
+/** The first part of a role that does not match, in the order a person would check. `grants` means that all match. */
 export type Verdict = 'grants' | 'who' | 'cluster' | 'right' | 'path';
 
-/** Entries of `who` that fit, so that one sees which group it came from. */
+/** Returns the matching entries of `who`, which show the group that gave the user the role. */
 export function matchedBy(role: Role, claims: Claims): readonly string[] {
   const names = namesFor(claims);
   return role.who.filter((who) => names.has(who));

@@ -1,4 +1,4 @@
-/** What roles grant. Each right has one row; pages, the command line and the configuration read it from here. */
+/** The permissions that roles can grant. The pages, the command line and the configuration all use this list. */
 
 export const rights = [
   'read',
@@ -15,7 +15,7 @@ export const rights = [
 ] as const;
 export type Right = (typeof rights)[number];
 
-/** Nobody can use these without seeing the znodes, so they include `read`. */
+/** These permissions include `read`, because they cannot be used without seeing znodes. */
 export const withRead: ReadonlySet<Right> = new Set([
   'edit',
   'delete',
@@ -24,11 +24,11 @@ export const withRead: ReadonlySet<Right> = new Set([
   'backups',
   'reveal',
   'approve',
-  // Sessions are told by the znodes that they use, and locks by their names.
+  // Sessions are shown with their znodes, and locks with their paths.
   'clients',
 ]);
 
-/** As a role names them; `all` is every right. */
+/** A permission as written in a role. `all` means every permission. */
 export type Granted = Right | 'all';
 
 export function grantedRights(names: readonly Granted[]): ReadonlySet<Right> {

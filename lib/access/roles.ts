@@ -1,9 +1,9 @@
 import { childName, hasPath, hasSubtree, leadsBelow, type PathPattern } from './path-pattern';
 import type { Right } from './rights';
 
-/** Who may do what, and where. A role only grants; what no role grants is refused. */
+/** Roles only grant permissions. Anything that no role grants is denied. */
 
-/** Clusters and paths that a rule concerns; null for all. */
+/** The clusters and paths that a rule applies to. Null means all. */
 export interface Place {
   readonly clusters: readonly string[] | null;
   readonly paths: readonly PathPattern[] | null;
@@ -16,16 +16,16 @@ export interface Role extends Place {
   readonly can: ReadonlySet<Right>;
 }
 
-/** What is known of somebody who asks, as the way to log in gave it. */
+/** The caller's identity, as given by the login method. */
 export interface Claims {
-  /** Null for a token with a name of its own. */
+  /** Null for a service token. */
   readonly user: string | null;
   readonly groups: readonly string[];
-  /** The name of a token that belongs to nobody. */
+  /** The name of a service token. */
   readonly token: string | null;
 }
 
-/** The entries of `who` that fit these claims. Names must be equal, letter by letter: look-alikes are somebody else. */
+/** Returns the `who` entries that match these claims. Names must be exactly equal: a look-alike is another user. */
 export function namesFor(claims: Claims): ReadonlySet<string> {
   const names = new Set(['*', ...claims.groups.map((group) => `group:${group}`)]);
   if (claims.user !== null) names.add(`user:${claims.user}`);
@@ -41,12 +41,12 @@ export function concerns({ clusters }: Place, cluster: string): boolean {
   return clusters === null || clusters.includes(cluster);
 }
 
-/** Whether a rule such as `masked` or `approval` has this znode. */
+/** Whether a rule such as `masked` or `approval` applies to this znode. */
 export function hasZnode(place: Place, cluster: string, path: string): boolean {
   return concerns(place, cluster) && (place.paths?.some((pattern) => hasPath(pattern, path)) ?? true);
 }
 
-/** Whether it has this znode or may have one below it. */
+/** Whether a rule applies to this znode or could apply to a descendant. */
 export function touchesSubtree(place: Place, cluster: string, path: string): boolean {
   return (
     concerns(place, cluster) &&
@@ -54,19 +54,19 @@ export function touchesSubtree(place: Place, cluster: string, path: string): boo
   );
 }
 
-/** What somebody may do with one cluster. */
+/** A caller's permissions in one cluster. */
 export interface Reach {
-  /** Somewhere in the cluster. */
+  /** Granted somewhere in the cluster. */
   has(right: Right): boolean;
-  /** Everywhere in it. */
+  /** Granted in the whole cluster. */
   hasAll(right: Right): boolean;
-  /** With this znode. */
+  /** Granted on this znode. */
   at(right: Right, path: string): boolean;
-  /** With this znode and all that is or will be below it. */
+  /** Granted on this znode and all of its present and future descendants. */
   below(right: Right, path: string): boolean;
-  /** With something below this znode: who may read it finds the way down. */
+  /** Granted on some possible descendant, so the caller must be able to navigate through this znode. */
   leads(right: Right, path: string): boolean;
-  /** Names of the znode's children with which it can be used, or which lead to such znodes; null for any name. */
+  /** The names of the children on or below which the permission is granted, or null for any name. */
   children(right: Right, path: string): ReadonlySet<string> | null;
 }
 
@@ -80,9 +80,9 @@ function childNames(patterns: readonly PathPattern[], path: string): ReadonlySet
   return names;
 }
 
-/** What roles grant together, put in order by right: people who have the same roles can share it. */
+/** Merges roles and indexes them by permission. Users with the same roles can share the result. */
 export function reachOf(roles: readonly Role[]): Reach {
-  // Null stands for the whole cluster.
+  // Null means the whole cluster.
   const granted = new Map<Right, readonly PathPattern[] | null>();
   for (const { can, paths } of roles)
     for (const right of can) {
@@ -115,7 +115,7 @@ function inBoth(
   return new Set([...left].filter((name) => right.has(name)));
 }
 
-/** What both allow: a token may do no more than its owner, and no more than it was made for. */
+/** A token may do no more than its owner, and no more than its own limits allow. */
 export function bothOf(left: Reach, right: Reach): Reach {
   return {
     has: (can) => left.has(can) && right.has(can),
@@ -129,7 +129,7 @@ export function bothOf(left: Reach, right: Reach): Reach {
 
 const yes = (): boolean => true;
 const no = (): boolean => false;
-/** Where nobody has to log in. */
+/** Applies if the console requires no login. */
 export const everything: Reach = {
   has: yes,
   hasAll: yes,

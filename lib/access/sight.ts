@@ -2,23 +2,23 @@ import { joinPath, nodeName, parentPath } from '@/lib/protocol/path';
 import type { Reach } from './roles';
 
 /**
- * What somebody sees of a cluster's tree. A znode that only leads to what they may read is "the way": its name is shown, and nothing
- * else of it. All others look as if they did not exist, in lists, counts, events and errors.
+ * The part of a cluster's tree that a user can see. Of an ancestor that only leads to readable znodes, just the name is
+ * shown. All other unreadable znodes appear not to exist, in lists, counts, events and errors.
  */
 export interface Sight {
-  /** The whole tree: there is nothing to filter, and services may skip it. */
+  /** The whole tree is visible, so services can skip filtering. */
   readonly isWhole: boolean;
-  /** The znode itself: its value, ACL and Stat. Its Stat has figures of its children, so see `seesBelow`. */
+  /** Whether the znode's value, ACL and Stat are visible. A Stat also counts children, so see `seesBelow`. */
   sees(path: string): boolean;
-  /** The znode and all that is or will be below it. */
+  /** Whether the znode and all of its present and future descendants are visible. */
   seesBelow(path: string): boolean;
-  /** Something below the znode, as far as roles say. */
+  /** Whether the roles could make a descendant visible. */
   leads(path: string): boolean;
-  /** The znode's name. */
+  /** Whether the znode's name is visible. */
   shows(path: string): boolean;
-  /** Names of children that are shown where they exist; null for any name. A `*` in a role shows the names that it stands for. */
+  /** The names of the children that are shown if they exist, or null for any name, as with a `*` in a role. */
   children(path: string): ReadonlySet<string> | null;
-  /** Those of a list of children that are shown; the same list where all are. */
+  /** Filters a list of children. Returns the same array if any name is visible. */
   among(path: string, names: readonly string[]): readonly string[];
 }
 
@@ -54,10 +54,7 @@ export function sightOf(reach: Reach): Sight {
   };
 }
 
-/**
- * What to read in place of a subtree of which somebody sees only parts: the topmost znodes that they see, as far as roles name them.
- * Those that do not exist are among them.
- */
+/** Returns the topmost visible znodes of a partly visible subtree, as far as the roles name them. They may not exist. */
 export function rootsBelow(sight: Sight, path: string): string[] {
   if (sight.sees(path)) return [path];
   const names = sight.children(path);
@@ -65,7 +62,8 @@ export function rootsBelow(sight: Sight, path: string): string[] {
 }
 
 /**
- * Where somebody begins who sees only a part: down the way, as long as it leads to one place. Null for who sees the root, or nothing.
+ * Returns the start page of a user who sees part of the tree: descends from the root while only one child is visible.
+ * Returns null if the root is readable, or if no single child is visible.
  */
 export function homeOf(sight: Sight): string | null {
   let path = '/';

@@ -2,17 +2,17 @@ import { everything, type Reach } from './roles';
 
 /** Checks and comparisons of one cluster can name others. So a user's permissions in all clusters decide whether they see one. */
 export interface Viewer {
-  /** In the cluster that they look at. */
+  /** The permissions in the cluster that is being viewed. */
   readonly reach: Reach;
   reachAt(cluster: string): Reach;
-  /** They may read every znode of every cluster. */
+  /** Whether the user may read every znode of every cluster. */
   readonly readsAll: boolean;
 }
 
-/** The console's own work, such as alerts. */
+/** For background work, such as alerts. */
 export const consoleViewer: Viewer = { reach: everything, reachAt: () => everything, readsAll: true };
 
-/** A subtree that something reads. A null path stands for the backups of the cluster. */
+/** A subtree that a check or comparison reads. A null path means the cluster's backups. */
 export interface ReadSource {
   readonly cluster: string;
   readonly path: string | null;

@@ -29,11 +29,11 @@ import { clusterChanged } from '@/lib/services/core/probes/changed';
 import { readBody, releaseBody } from '@/lib/services/core/http/request-body';
 
 /**
- * The one wrapper of every JSON route: what comes in and what goes out passes a schema, requests are refused from
- * other origins and mutations on read-only clusters, failures become the one error body, and the unexpected is logged and hidden.
+ * The wrapper of every JSON route. It validates input and output, rejects other origins and changes to read-only
+ * clusters, and converts failures to the standard error body. Unexpected errors are logged and hidden.
  */
 
-/** A refusal lists this many errors of a request, and counts the rest. */
+/** A response lists this many validation errors, and counts the rest. */
 const listedFaultsMax = 10;
 
 export interface RouteInput<Query, Body> {
@@ -41,31 +41,31 @@ export interface RouteInput<Query, Body> {
   readonly body: Body;
   readonly params: Readonly<Record<string, string>>;
   readonly request: Request;
-  /** Of the answer; the handler may add to them. */
+  /** The response headers. The handler may add to them. */
   readonly headers: Headers;
 }
 
-/** Who may ask: whoever is logged in, if people have to be, or everybody. A route of a cluster asks for a right too. */
+/** `people` requires a login if logins are configured; `everybody` is public. Cluster routes also need a permission. */
 export type Door = 'people' | 'everybody';
 
 export interface RouteOptions<Query extends z.ZodType, Body extends z.ZodType, Reply extends z.ZodType> {
   readonly query?: Query;
   readonly body?: Body;
   readonly reply: Reply;
-  /** True where the handler gives many browsers the same object, never changed: it is checked and written out once. */
+  /** Set this if the handler returns the same immutable object repeatedly, so it is validated and serialized once. */
   readonly isShared?: boolean;
 }
 
-/** What a route takes and answers, as `/api/openapi.json` describes it. */
+/** A route's input and output, as described in `/api/openapi.json`. */
 export interface RouteSpec {
   readonly door: Door;
   readonly query?: z.ZodType;
   readonly body?: z.ZodType;
-  /** Null where the answer is no JSON. */
+  /** Null if the response is not JSON. */
   readonly reply: z.ZodType | null;
-  /** The type of an answer that is no JSON. */
+  /** The content type of a response that is not JSON. */
   readonly type?: string;
-  /** Of a route of a cluster; a function where it depends on the request. */
+  /** The permission that a cluster route needs, or a function if it depends on the request. */
   readonly right?: DescribedRight;
 }
 type DescribedRight = Right | ((input: never) => Right);
@@ -81,10 +81,10 @@ function errorResponse(code: ApiErrorCode, message: string, details: Readonly<Re
   return Response.json(body, { status: errorStatus[code], headers: { 'cache-control': 'no-store' } });
 }
 
-/** Turns anything thrown into the one error body; what is not an `ApiError` is logged and not shown. */
+/** Converts any error to the standard error body. Errors other than `ApiError` are logged and hidden. */
 export function toErrorResponse(error: unknown, request: Request): Response {
   if (error instanceof ApiError) return errorResponse(error.code, error.message, error.details);
-  // Errors cross between copies of this module in one process (route bundles), where instanceof does not reach.
+  // Route bundles have their own copies of this module, so `instanceof` can fail.
   const foreign = error as Partial<ApiError> | null;
   if (foreign?.name === 'ApiError' && foreign.code !== undefined && foreign.code in errorStatus) {
     return errorResponse(foreign.code, foreign.message ?? '', foreign.details ?? {});
@@ -99,9 +99,8 @@ export function toErrorResponse(error: unknown, request: Request): Response {
 }
 
 /**
- * A request must come from the console's own pages: another site's could not read the answer, and still would change
- * things or make the console work. Browsers send Sec-Fetch-Site and Origin and scripts of other sites can forge neither;
- * tools outside a browser send neither and are let through.
+ * Rejects requests from other sites, which could not read the response but could still cause changes or load. Browsers
+ * send Sec-Fetch-Site and Origin, which scripts cannot forge. Other tools send neither and are allowed.
  */
 export function requireSameOrigin(request: Request): void {
   const site = request.headers.get('sec-fetch-site');
@@ -144,7 +143,7 @@ export function parsed<Schema extends z.ZodType>(
 
 const written = new WeakMap<object, string>();
 
-/** The newest zxid that a member had would tell somebody who sees a part of the tree when others write. */
+/** A member's newest zxid would reveal to a user with partial access when others write. */
 function withoutZxid(key: string, value: unknown): unknown {
   return key === 'provenance' && typeof value === 'object' && value !== null
     ? { ...value, zxid: '0x0' }
@@ -169,7 +168,7 @@ function requireLogin({ person }: Actor): void {
   throw new ApiError('LOGIN_REQUIRED', 'Log in first, or send a token: Authorization: Bearer …');
 }
 
-/** What is open to everybody is open to somebody with an old token too. */
+/** A public route also accepts a request with an invalid or expired token. */
 function actorAt(door: Door, request: Request): Actor {
   try {
     return actorOf(request);
@@ -179,7 +178,7 @@ function actorAt(door: Door, request: Request): Actor {
   }
 }
 
-/** Checks where a request comes from, and notes who asks: whatever works for it learns that from `currentActor`. */
+/** Checks the origin, identifies the caller, and runs the work with that caller as `currentActor`. */
 async function answered(request: Request, door: Door, work: () => Promise<Response>): Promise<Response> {
   const asked = newAsked();
   let actor: Actor | null = null;
@@ -196,7 +195,7 @@ async function answered(request: Request, door: Door, work: () => Promise<Respon
   }
 }
 
-/** Wraps a handler that concerns no single cluster. */
+/** Wraps a handler that is not specific to one cluster. */
 export function route<
   Reply extends z.ZodType,
   Query extends z.ZodType = z.ZodUndefined,
@@ -224,19 +223,19 @@ type ClusterHandler<Query, Body, Reply extends z.ZodType> = (
   input: RouteInput<Parsed<Query>, Parsed<Body>>,
 ) => Promise<z.input<Reply>> | z.input<Reply>;
 
-/** What a route of a cluster needs, and where. */
+/** The permission that a cluster route needs, and its scope. */
 export interface Needs<Input> {
   readonly right: Right | ((input: Input) => Right);
   readonly where: Where | ((input: Input) => Where);
 }
 
-/** The audit names the cluster also where whoever asks does not learn that there is one. */
+/** The audit log names the cluster even if it is hidden from the caller. */
 function clusterOf({ cluster = '' }: Readonly<Record<string, string>>): ClusterSettings {
   currentAsked().cluster = cluster;
   return findCluster(cluster);
 }
 
-/** Decides, and tells the audit what was asked for: `paths` are those that the request names. */
+/** Checks the permission, and records it for the audit log together with the `paths` that the request names. */
 function requireNeeds<Input>(
   cluster: ClusterSettings,
   needs: Needs<Input>,
@@ -258,7 +257,7 @@ export function clusterGet<Reply extends z.ZodType, Query extends z.ZodType = z.
   return clusterRoute<Reply, Query>({ ...options, act: 'read' }, handle);
 }
 
-/** Wraps any other method there, which says what it does. The cluster is found, and the act allowed. */
+/** Wraps any method of `/api/clusters/[cluster]/…`. Looks up the cluster and checks that `act` is allowed. */
 export function clusterRoute<
   Reply extends z.ZodType,
   Query extends z.ZodType = z.ZodUndefined,
@@ -266,7 +265,7 @@ export function clusterRoute<
 >(
   options: RouteOptions<Query, Body, Reply> &
     Needs<RouteInput<Parsed<Query>, Parsed<Body>>> & {
-      /** For some only the body tells. */
+      /** A function if the action depends on the body. */
       readonly act: Act | ((body: Parsed<Body>) => Act);
     },
   handle: ClusterHandler<Query, Body, Reply>,
@@ -287,16 +286,16 @@ export function clusterRoute<
       noteEnd(asked, act, input.request, error);
       throw error;
     } finally {
-      // Also after a failure: a write whose answer was lost, or half of several, may have happened.
+      // Also after a failure, because a write may have been applied partly, or with its reply lost.
       if (mutates) clusterChanged(cluster);
     }
   });
 }
 
-/** For the description of the API alone: the handler checks its own input. */
+/** Used only for the API description. The handler validates its own input. */
 type Described = Pick<RouteSpec, 'query' | 'body' | 'type'>;
 
-/** Wraps a handler whose answer is no JSON: a stream, or a file. It only reads. */
+/** Wraps a read-only handler that returns a stream or a file instead of JSON. */
 export function rawRoute(
   door: Door,
   handle: (request: Request, params: Readonly<Record<string, string>>) => Promise<Response> | Response,
@@ -312,8 +311,8 @@ export function rawRoute(
 }
 
 /**
- * Wraps a GET to which another site may send the browser, such as a provider of logins. Such a visit proves nothing about what the
- * person wants, so the handler must check where it began. Scripts and images of other sites are refused as anywhere.
+ * Wraps a GET to which another site, such as a login provider, may redirect the browser. That does not prove the user's
+ * intent, so the handler must verify where the flow began. Other cross-site requests are still rejected.
  */
 export function visitRoute(handle: (request: Request) => Promise<Response> | Response): RouteHandler {
   const handler = async (request: Request): Promise<Response> => {
@@ -327,7 +326,7 @@ export function visitRoute(handle: (request: Request) => Promise<Response> | Res
   return Object.assign(handler, { spec: { door: 'everybody', reply: null, type: 'text/html' } as const });
 }
 
-/** The same for one of `/api/clusters/[cluster]/…`. */
+/** Like `rawRoute`, for `/api/clusters/[cluster]/…`. */
 export function rawClusterRoute(
   needs: Needs<Request> & Described,
   handle: (

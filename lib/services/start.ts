@@ -15,8 +15,7 @@ import { startKeepingProblems } from '@/lib/services/health/timeline/problem-rec
 import { uploads } from '@/lib/services/bulk/transfer/uploads';
 
 /**
- * All that the console does whether or not anybody looks. The process calls this once, when it begins to listen (instrumentation.ts). A new
- * task in the background has its line here.
+ * Starts all background tasks; add new ones here. Called once, when the process starts to listen (instrumentation.ts).
  */
 export function startBackgroundWork(): void {
   startSampler();

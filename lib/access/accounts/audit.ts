@@ -4,9 +4,9 @@ import { hashOf } from './hashes';
 import { storedAuditDetails } from './stored';
 
 /**
- * What people did with the console: logins, refusals, revealed values, downloads and changes. Lines are only added, and each has a
- * hash of itself and of the line before it. So a line that was changed or removed in between shows. The oldest are dropped when there
- * are too many, and the hash of the last dropped one is kept.
+ * The audit log: logins, denied requests, revealed values, downloads and changes. It is append-only, and each line's
+ * hash covers the previous hash, so a changed or removed line can be detected. When the oldest lines are pruned, the
+ * hash of the last pruned line is kept.
  */
 
 export type AuditResult = 'done' | 'started' | 'refused' | 'failed' | 'unknown';
@@ -14,9 +14,9 @@ export type AuditResult = 'done' | 'started' | 'refused' | 'failed' | 'unknown';
 export interface AuditEntry {
   /** Epoch milliseconds. */
   readonly at: number;
-  /** `user:ann`, `token:deploy`; `console` for its own work, null for somebody unknown. */
+  /** `user:ann` or `token:deploy`; `console` for background work; null for an unknown caller. */
   readonly who: string | null;
-  /** The address. */
+  /** The caller's address. */
   readonly from: string | null;
   readonly act: string;
   readonly cluster: string | null;
@@ -27,19 +27,22 @@ export interface AuditEntry {
 }
 
 export interface AuditLine extends AuditEntry {
-  /** Its time and a part of its hash. It does not say how many lines there are: some readers see a part of them. */
+  /**
+   * The line's time and part of its hash. It does not reveal the number of lines, because some readers see only a
+   * subset.
+   */
   readonly id: string;
 }
 
 export interface AuditFilter {
-  /** Epoch milliseconds, the first included and the second not. */
+  /** Epoch milliseconds. `from` is inclusive, `to` is exclusive. */
   readonly from?: number | undefined;
   readonly to?: number | undefined;
   /** `user:ann`, or `ann` for a person or token of that name, or an address. */
   readonly who?: string | undefined;
   readonly act?: string | undefined;
   readonly cluster?: string | undefined;
-  /** This znode and all below it. */
+  /** Matches this znode and its descendants. */
   readonly path?: string | undefined;
   readonly result?: string | undefined;
   readonly text?: string | undefined;
@@ -57,7 +60,7 @@ interface Row extends Omit<AuditEntry, 'from' | 'details'> {
   readonly hash: string;
 }
 
-/** The line that the next one follows. */
+/** The line that the next line is chained to. */
 interface Last {
   readonly seq: number;
   readonly hash: string;
@@ -68,11 +71,11 @@ export interface AuditCheck {
   /** Ids of the oldest and the newest line. */
   readonly first: string | null;
   readonly last: string | null;
-  /** What is wrong, in words; null where the chain is whole. */
+  /** A description of the problem, or null if the hash chain is intact. */
   readonly fault: string | null;
 }
 
-/** Old lines are looked for once in so many new ones, and no more than this are dropped at a time. */
+/** Pruning runs once per `pruneEvery` new lines and removes at most `pruneAtOnce` lines. */
 const pruneEvery = 100;
 const pruneAtOnce = 2_000;
 const hashPartLength = 32;
@@ -104,7 +107,6 @@ function lineOf(row: Row): AuditLine {
   };
 }
 
-/** A condition for each thing that is asked for. */
 function conditionsOf(filter: AuditFilter): { readonly sql: string; readonly values: (string | number)[] } {
   const { from, to, who, act, cluster, path, result, text } = filter;
   const parts: (readonly [string, ...(string | number)[]])[] = [];
@@ -134,7 +136,7 @@ export class Audit {
 
   constructor(
     private readonly db: Db,
-    /** The command line drops nothing: it does not know the settings. */
+    /** Unlimited by default, because the command line does not know the settings and must not prune. */
     private readonly bounds: AuditBounds = { ageMs: Infinity, lines: Infinity },
   ) {}
 
@@ -144,7 +146,7 @@ export class Audit {
       `INSERT INTO audit (seq, at, who, origin, act, cluster, path, reason, result, details, hash)
        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`,
     );
-    // The command line notes lines too: nobody may write between the look at the last line and the next one.
+    // The command line also appends, so hold the write lock from reading the last line until the insert.
     const row = this.db
       .transaction((): Row => {
         const last = this.last();
@@ -176,14 +178,14 @@ export class Audit {
     return this.db.prepare('SELECT seq, hash FROM auditDropped').get() as Last;
   }
 
-  /** Only whole beginnings are dropped, whatever the clock did. */
+  /** Removes only a prefix of the log, even if the clock has jumped. */
   prune(now = Date.now()): void {
     this.sincePrune = 0;
     const { ageMs, lines } = this.bounds;
     this.db
       .transaction(() => {
         const dropped = this.dropped();
-        // In the order of lines, which finds the first one at once; the index by time would sort all that are young.
+        // `+at` avoids the time index, which would sort all recent lines. A scan by `seq` finds the first one at once.
         const young = this.db
           .prepare('SELECT seq FROM audit WHERE +at >= ? ORDER BY seq LIMIT 1')
           .get(now - ageMs) as Pick<Last, 'seq'> | undefined;
@@ -198,12 +200,12 @@ export class Audit {
       .immediate();
   }
 
-  /** The numbers of the lines that are kept: all after the first and up to the second. */
+  /** Returns the sequence numbers of the retained lines as (exclusive start, inclusive end). */
   range(): readonly [number, number] {
     return [this.dropped().seq, this.last().seq];
   }
 
-  /** Where a line is; null where it is not known, or no longer. */
+  /** Returns the line's sequence number, or null if the line is unknown or was pruned. */
   find(id: string): number | null {
     const [time = '', hash = ''] = id.split('-');
     const rows = this.db
@@ -212,7 +214,7 @@ export class Audit {
     return rows.find((row) => row.hash.slice(0, hashPartLength) === hash)?.seq ?? null;
   }
 
-  /** Lines after one number and up to another, the oldest first. */
+  /** Returns the matching lines in (`after`, `upTo`], oldest first. */
   between(after: number, upTo: number, filter: AuditFilter): AuditLine[] {
     const { sql, values } = conditionsOf(filter);
     const rows = this.db
@@ -221,7 +223,7 @@ export class Audit {
     return rows.map(lineOf);
   }
 
-  /** How far a target has the lines; a new one begins with the next. */
+  /** Returns the last sequence number forwarded to a target. A new target starts with the next line. */
   sent(target: string): number {
     const row = this.db.prepare('SELECT seq FROM auditSent WHERE target = ?').get(target) as
       Pick<Last, 'seq'> | undefined;
@@ -235,7 +237,7 @@ export class Audit {
     return seq;
   }
 
-  /** Computes the chain anew. `known` are ids that were noted elsewhere, such as in a syslog. */
+  /** Verifies the hash chain. `known` lists ids that were recorded elsewhere, such as in syslog, and must exist. */
   check(known: readonly string[] = []): AuditCheck {
     const dropped = this.dropped();
     const missing = new Set(known);

@@ -4,8 +4,8 @@ import { openDatabase, type Db } from '@/lib/store/sqlite/open';
 import { disableAutoCheckpoints } from '@/lib/store/sqlite/shared-wal';
 
 /**
- * `<data>/console/access.db`: who may log in, who is logged in, tokens, and what people did. The console and the command line have it
- * open at the same time. Of passwords, session ids and tokens it has hashes alone.
+ * `<data>/console/access.db` stores users, logins, tokens and the audit log. The console and the command line open it
+ * at the same time. Passwords, session ids and tokens are stored only as hashes.
  */
 export const accountMigrations: readonly string[] = [
   `CREATE TABLE users (
@@ -40,7 +40,7 @@ export const accountsFile = (dataDir: string): string => path.join(dataDir, 'con
 export function openAccounts(dataDir: string): Db {
   const file = accountsFile(dataDir);
   mkdirSync(path.dirname(file), { recursive: true });
-  // SQLite gives the files beside it the same mode.
+  // SQLite gives the WAL and shared-memory files the same mode.
   closeSync(openSync(file, 'a', 0o600));
   const db = openDatabase(file, accountMigrations);
   disableAutoCheckpoints(db);

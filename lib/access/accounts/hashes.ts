@@ -9,9 +9,9 @@ import {
   type ScryptOptions,
 } from 'node:crypto';
 
-/** Secrets that the console makes or takes, and the forms in which it keeps them. */
+/** Generates, hashes and encrypts the console's secrets. */
 
-/** About 50 ms and 16 MiB a try. */
+/** Each attempt takes about 50 ms and 16 MiB. */
 const cost: ScryptOptions = { N: 16_384, r: 8, p: 1, maxmem: 64 * 1_048_576 };
 const keyBytes = 32;
 export const passwordLengthMin = 8;
@@ -32,7 +32,7 @@ export async function hashPassword(password: string): Promise<string> {
   return `scrypt$${salt.toString('base64')}$${key.toString('base64')}`;
 }
 
-/** Somebody without an account must wait as long as somebody with one: otherwise the time tells names. */
+/** An unknown user's password is hashed too, so that the response time does not reveal which names exist. */
 const nobodysSalt = Buffer.alloc(16);
 
 export async function isPassword(password: string, stored: string | null): Promise<boolean> {
@@ -41,7 +41,7 @@ export async function isPassword(password: string, stored: string | null): Promi
   return key !== undefined && timingSafeEqual(found, Buffer.from(key, 'base64'));
 }
 
-/** Programs that look for leaked secrets know tokens by this. */
+/** Lets secret scanners recognize leaked tokens. */
 export const tokenPrefix = 'zdk_';
 
 export function newToken(): string {
@@ -52,14 +52,14 @@ export function newLoginId(): string {
   return randomBytes(32).toString('base64url');
 }
 
-/** Of a random text, which needs no salt. */
+/** Only for random secrets, which need no salt. */
 export function hashOf(secret: string): string {
   return createHash('sha256').update(secret).digest('hex');
 }
 
 const sealKey = (secret: string) => Buffer.from(hkdfSync('sha256', secret, '', 'seal', 32));
 
-/** `text` in a form that only who has the random secret can read: the hash of that secret does not open it. */
+/** Encrypts `text` with a key derived from a random secret. The secret's stored hash cannot decrypt it. */
 export function sealed(text: string, secret: string): Buffer {
   const start = randomBytes(12);
   const cipher = createCipheriv('aes-256-gcm', sealKey(secret), start);

@@ -3,14 +3,14 @@ import type { Db } from '@/lib/store/sqlite/open';
 import { hashOf, newLoginId, sealed, unsealed } from './hashes';
 import { storedGroups, storedLoginFacts } from './stored';
 
-/** Who is logged in. Browsers hold a random id alone; groups stay here, so that any number of them works. */
+/** Login sessions. The browser holds only a random id. Groups are stored here, so cookie size does not limit them. */
 
-/** Unused for so long, a login ends; and after the second time in any case. */
+/** A login expires after `idleMs` without use, and after `lifetimeMs` at the latest. */
 const idleMs = 12 * 3_600_000;
 const lastsMs = 7 * 86_400_000;
-/** So long an ended login shows that its browser is known. */
+/** How long an ended login still marks its browser as known. */
 const knownMs = 90 * 86_400_000;
-/** How exact the last use is. */
+/** The precision of the last-use time. */
 const seenEveryMs = 60_000;
 
 export type LoginWay = 'password' | 'oidc' | 'ldap';
@@ -19,7 +19,7 @@ export interface Login {
   readonly name: string;
   readonly groups: readonly string[];
   readonly way: LoginWay;
-  /** What the provider said, for the page that explains rights: names of claims and short values, never a token. */
+  /** Details from the provider for the permissions page: claim names and short values, never a token. */
   readonly facts: Readonly<Record<string, string>>;
   readonly began: number;
   readonly seen: number;
@@ -27,7 +27,7 @@ export interface Login {
 }
 
 export interface NewLogin extends Omit<Login, 'began' | 'seen'> {
-  /** The provider ends its own login only for who shows this. It is kept so that only the login's id opens it. */
+  /** Needed to log out at the provider. It is stored encrypted with the login's id. */
   readonly idToken?: string | undefined;
 }
 
@@ -54,7 +54,7 @@ const loginOf = ({ name, groups, way, facts, began, seen, address }: Row): Login
 export class Logins {
   constructor(private readonly db: Db) {}
 
-  /** The id for the browser's cookie. */
+  /** Returns the id for the browser's cookie. */
   begin(login: NewLogin, now = Date.now()): string {
     const id = newLoginId();
     this.db.prepare('DELETE FROM logins WHERE seen < ?').run(now - knownMs);
@@ -77,7 +77,7 @@ export class Logins {
     return id;
   }
 
-  /** Null where the id is unknown or has ended. */
+  /** Returns null if the id is unknown or the login has ended. */
   find(id: string, now = Date.now()): Login | null {
     const hash = hashOf(id);
     const row = this.db
@@ -89,7 +89,7 @@ export class Logins {
     return loginOf(row);
   }
 
-  /** The newest login of a name that has not ended. */
+  /** Returns the user's newest active login. */
   latestOf(name: string, now = Date.now()): Login | null {
     const row = this.db
       .prepare(
@@ -106,7 +106,7 @@ export class Logins {
     return row === undefined || row.idToken === null ? null : unsealed(row.idToken, id);
   }
 
-  /** The new id opens nothing. It only shows that the browser is known. */
+  /** Returns a new id that grants no access. It only marks the browser as known. */
   end(id: string, now = Date.now()): string {
     const next = newLoginId();
     this.db
@@ -118,12 +118,12 @@ export class Logins {
     return next;
   }
 
-  /** For a browser that gets another id. */
+  /** Deletes the login of a browser that gets a new id. */
   forget(id: string): void {
     this.db.prepare('DELETE FROM logins WHERE hash = ?').run(hashOf(id));
   }
 
-  /** A name for the browser with this id, if this user was logged in there; null otherwise. */
+  /** Returns a key for the browser with this id if this user has logged in there, otherwise null. */
   browserOf(id: string, name: string): string | null {
     const row = this.db.prepare('SELECT name FROM logins WHERE hash = ?').get(hashOf(id)) as
       { readonly name: string } | undefined;

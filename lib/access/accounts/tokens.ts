@@ -5,36 +5,35 @@ import { hashOf, newToken } from './hashes';
 import type { LoginWay } from './logins';
 import { storedGroups, storedTokenLimits } from './stored';
 
-/** Tokens with which programs ask. Each belongs to a person, or to nobody and has rights by its own name. */
+/** API tokens. A personal token belongs to a user. A service token has no owner, and roles refer to it by name. */
 
-/** How exact the last use is. */
+/** The precision of the last-use time. */
 const usedEveryMs = 60_000;
-/** Enough of a hash to find a token by, and no help in guessing it. */
+/** This much of the hash identifies a token but does not help to guess it. */
 const idLength = 16;
 
-/** What a token may do at most; null for everything that its owner may. */
+/** The most that a token may do. A token without limits has all of its owner's permissions. */
 export interface TokenLimits {
   readonly can: readonly Right[];
   readonly clusters: readonly string[] | null;
   readonly paths: readonly string[] | null;
 }
 
-/** How its owner logs in. */
 export type OwnerWay = LoginWay | 'proxy';
 
 export interface TokenRecord {
   readonly id: string;
-  /** No two of one owner are the same. */
+  /** Unique per owner. */
   readonly name: string;
   readonly owner: string | null;
   readonly way: OwnerWay | null;
-  /** What the owner's provider or directory calls the owner, whatever the name is. */
+  /** The owner's stable id at the provider or directory. It survives a rename. */
   readonly subject: string | null;
-  /** The owner's, as of the last login. */
+  /** The owner's groups at the last login. */
   readonly groups: readonly string[];
   readonly limits: TokenLimits | null;
   readonly made: number;
-  /** Null for one that does not end. */
+  /** The expiry time, or null if the token never expires. */
   readonly ends: number | null;
   readonly used: number | null;
   readonly usedFrom: string | null;
@@ -69,7 +68,7 @@ function tokenOf({ hash, groups, limits, ...row }: Row): TokenRecord {
 }
 
 export class Tokens {
-  /** By owner, what their tokens have: each request that comes through a proxy says it again. */
+  /** The login method and groups last written for each owner. Avoids a write for every request through a proxy. */
   private readonly followed = new Map<string, string>();
 
   constructor(private readonly db: Db) {}
@@ -78,7 +77,7 @@ export class Tokens {
     return (this.db.prepare('SELECT * FROM tokens ORDER BY owner, name').all() as Row[]).map(tokenOf);
   }
 
-  /** The token's text, which is told once; null where its owner has one of this name. */
+  /** Returns the token's text, which is available only now, or null if the owner already has a token of this name. */
   add(token: NewToken): string | null {
     const text = newToken();
     const { changes } = this.db
@@ -100,13 +99,13 @@ export class Tokens {
     return changes > 0 ? text : null;
   }
 
-  /** One with a name of its own, or that of a person. */
+  /** Removes a personal token, or a service token if `owner` is null. */
   remove(name: string, owner: string | null = null): boolean {
     const remove = this.db.prepare('DELETE FROM tokens WHERE name = ? AND owner IS ?');
     return remove.run(name, owner).changes > 0;
   }
 
-  /** Also one that has ended, so that the answer can say so. */
+  /** Also returns an expired token, so that the error can say that it has expired. */
   find(text: string, address: string | null, now = Date.now()): TokenRecord | null {
     const row = this.db.prepare('SELECT * FROM tokens WHERE hash = ?').get(hashOf(text)) as Row | undefined;
     if (row === undefined) return null;
@@ -115,7 +114,7 @@ export class Tokens {
     return tokenOf(row);
   }
 
-  /** Somebody logged in: from now on their tokens have the groups that they have now. */
+  /** Updates the groups of a user's tokens after a login. */
   follow(owner: string, way: OwnerWay, groups: readonly string[]): void {
     const text = JSON.stringify(groups);
     if (this.followed.get(owner) === way + text) return;

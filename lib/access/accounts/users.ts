@@ -3,7 +3,7 @@ import type { Db } from '@/lib/store/sqlite/open';
 import { hashPassword, isPassword } from './hashes';
 import { storedGroups } from './stored';
 
-/** People who log in with a password that the console keeps. */
+/** Local users, whose password hashes the console stores. */
 
 export interface LocalUser {
   readonly name: string;
@@ -41,7 +41,7 @@ export class Users {
     return this.db.prepare('SELECT * FROM users WHERE name = ?').get(name) as Row | undefined;
   }
 
-  /** A name that exists gets the new password and groups. Its logins end, so that both hold at once. */
+  /** Adds or updates a user. Ends the user's logins, so that the new password and groups apply immediately. */
   async set(name: string, password: string, groups: readonly string[]): Promise<void> {
     const hash = await hashPassword(password);
     this.db
@@ -55,7 +55,7 @@ export class Users {
       .run(Date.now(), name);
   }
 
-  /** Also ends the logins of this name. */
+  /** Also ends the user's logins. */
   remove(name: string): boolean {
     this.db.prepare("DELETE FROM logins WHERE name = ? AND way = 'password'").run(name);
     return this.db.prepare('DELETE FROM users WHERE name = ?').run(name).changes > 0;

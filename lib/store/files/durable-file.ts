@@ -2,11 +2,11 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 
-/** Files and names that survive a power loss from the moment their call returns. */
+/** File operations whose results survive a power loss once the call returns. */
 
 /**
- * What systems answer that cannot sync a folder: EPERM on Windows, the others on network shares and folders mounted from
- * another system. There the file system alone keeps names in order, and SQLite and PostgreSQL go on as well.
+ * Error codes of systems that cannot sync a folder: EPERM on Windows, the others on network shares and foreign mounts.
+ * They are ignored, as SQLite and PostgreSQL do, which leaves the ordering to the file system.
  */
 const unsupported = ['EPERM', 'EINVAL', 'EBADF', 'EISDIR', 'ENOTSUP', 'EOPNOTSUPP', 'ENOSYS'];
 
@@ -26,7 +26,7 @@ export function syncFolderNow(folder: string): void {
   }
 }
 
-/** As `syncFolderNow`, off the event loop. */
+/** The asynchronous version of `syncFolderNow`. */
 export function syncFolder(folder: string, done: (error: Error | null) => void): void {
   fs.open(folder, 'r', (openError, fd) => {
     if (openError) return done(openError);
@@ -34,7 +34,7 @@ export function syncFolder(folder: string, done: (error: Error | null) => void):
   });
 }
 
-/** Makes what a file holds durable. Windows does that only for who may write to it; elsewhere it may be read-only. */
+/** Makes a file's contents durable. Windows needs write access for that; elsewhere the file may be read-only. */
 export function syncFileNow(file: string, platform: string = process.platform): void {
   const fd = fs.openSync(file, platform === 'win32' ? 'r+' : 'r');
   try {
@@ -44,10 +44,7 @@ export function syncFileNow(file: string, platform: string = process.platform): 
   }
 }
 
-/**
- * Windows refuses to rename a file over one that another program reads at that moment, such as a virus scanner. It allows
- * it a little later.
- */
+/** Windows cannot rename over a file that another program, such as a virus scanner, has open. A retry succeeds. */
 const busy = ['EPERM', 'EACCES', 'EBUSY'];
 const busyMsMax = 2_000;
 const busyPauseMs = 20;
@@ -57,7 +54,7 @@ function mayTryAgain(error: unknown, startedMs: number, platform: string): boole
   return platform === 'win32' && busy.includes(code) && performance.now() - startedMs < busyMsMax;
 }
 
-/** Renames a file over what has that name. Waits for other programs where the system makes it wait. */
+/** Renames a file over any existing one. On Windows, retries while the target is busy. */
 export function moveFileNow(from: string, to: string, platform: string = process.platform): void {
   const startedMs = performance.now();
   for (;;) {
@@ -70,7 +67,7 @@ export function moveFileNow(from: string, to: string, platform: string = process
   }
 }
 
-/** As `moveFileNow`, off the event loop. */
+/** The asynchronous version of `moveFileNow`. */
 export async function moveFile(from: string, to: string, platform: string = process.platform): Promise<void> {
   const startedMs = performance.now();
   for (;;) {
@@ -83,10 +80,7 @@ export async function moveFile(from: string, to: string, platform: string = proc
   }
 }
 
-/**
- * Replaces the file's text by way of `unfinished`: after a crash the file holds the old text or the new one, never a part.
- * Throws the disk's error.
- */
+/** Replaces a file atomically through `unfinished`, so a crash leaves the old or the new text. Throws disk errors. */
 export function replaceFile(file: string, text: string, unfinished = `${file}.tmp`): void {
   const fd = fs.openSync(unfinished, 'w', 0o644);
   try {

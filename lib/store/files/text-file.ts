@@ -1,7 +1,7 @@
 import { isUtf8 } from 'node:buffer';
 import fs from 'node:fs';
 
-/** The text of files that people write, in the encodings that editors save. */
+/** Decodes hand-written files in the encodings that editors use. */
 
 const marks: readonly (readonly [mark: readonly number[], encoding: string])[] = [
   [[0xef, 0xbb, 0xbf], 'utf-8'],
@@ -9,7 +9,7 @@ const marks: readonly (readonly [mark: readonly number[], encoding: string])[] =
   [[0xfe, 0xff], 'utf-16be'],
 ];
 
-/** A byte order mark names the encoding and is no part of the text. Without one it is UTF-8, or what Java takes all files for. */
+/** Uses and strips a byte order mark. Without one, tries UTF-8 and falls back to Latin-1, as Java's properties use. */
 export function decodeText(bytes: Buffer): string {
   const marked = marks.find(([mark]) => mark.every((byte, index) => bytes[index] === byte));
   if (marked !== undefined) return new TextDecoder(marked[1]).decode(bytes);

@@ -1,6 +1,6 @@
 import { ensemblesMigration } from './ensembles-schema';
 
-/** Each entry brings the schema one version up; the version is SQLite's own `user_version`. Entries are only added. */
+/** Each entry raises the schema version, SQLite's `user_version`, by one. Only append to this list. */
 export const metricsMigrations: readonly string[] = [
   `CREATE TABLE samples (
      cluster TEXT NOT NULL, member TEXT NOT NULL, at INTEGER NOT NULL, fields TEXT NOT NULL,
@@ -14,7 +14,7 @@ export const metricsMigrations: readonly string[] = [
      cluster TEXT NOT NULL, at INTEGER NOT NULL, kind TEXT NOT NULL, member TEXT, before TEXT, after TEXT
    );
    CREATE INDEX eventsByTime ON events (cluster, at);`,
-  // Retention and rolling up go by time over all clusters; without these each would read the whole table.
+  // Retention and rollup query by time across all clusters. Without these indexes they would scan the whole table.
   `CREATE INDEX samplesByTime ON samples (at);
    CREATE INDEX minutesByTime ON minutes (at);`,
   `CREATE TABLE terms (
@@ -23,11 +23,11 @@ export const metricsMigrations: readonly string[] = [
      PRIMARY KEY (cluster, started, leader)
    ) WITHOUT ROWID;`,
   ensemblesMigration,
-  // From when to when a cluster had which problem.
+  // The time range of each problem.
   `CREATE TABLE problems (
      cluster TEXT NOT NULL, began INTEGER NOT NULL, kind TEXT NOT NULL, member TEXT NOT NULL, seen INTEGER NOT NULL,
      ended INTEGER, problem TEXT NOT NULL, PRIMARY KEY (cluster, began, kind, member)
    ) WITHOUT ROWID;`,
-  // Why the leader before stopped leading.
+  // Why the previous leader stopped leading.
   'ALTER TABLE terms ADD COLUMN departure TEXT;',
 ];

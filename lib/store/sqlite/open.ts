@@ -5,8 +5,8 @@ import Database from 'libsql';
 export type Db = InstanceType<typeof Database>;
 
 /**
- * Opens a database file and brings it up to date; `:memory:` for one that is not kept. Each migration brings the schema one version
- * up; the version is SQLite's own `user_version`. Migrations are only added.
+ * Opens a database, or `:memory:`, and applies pending migrations. Each raises SQLite's `user_version` by one, so the
+ * list must be append-only.
  */
 export function openDatabase(file: string, migrations: readonly string[]): Db {
   if (file !== ':memory:') mkdirSync(path.dirname(file), { recursive: true });
@@ -28,7 +28,7 @@ function versionOf(db: Db): number {
   return row?.user_version ?? 0;
 }
 
-/** Another process may open the same new file: whoever comes second finds it done. */
+/** Rereads the version under the write lock, because another process may have migrated the file first. */
 function migrate(db: Db, migrations: readonly string[]): void {
   db.exec('BEGIN IMMEDIATE');
   try {
@@ -36,7 +36,7 @@ function migrate(db: Db, migrations: readonly string[]): void {
       db.exec(`${migrations[version]}; PRAGMA user_version = ${version + 1}`);
     db.exec('COMMIT');
   } catch (error) {
-    // The connection would keep the file locked.
+    // An open connection would keep the file locked.
     db.close();
     throw error;
   }

@@ -8,7 +8,7 @@ import type { Db } from './open';
  * lock while it does. The checkpoint of the last connection that closes is safe, because it locks the whole file.
  */
 
-/** Where SQLite would checkpoint by itself. */
+/** The size at which SQLite would checkpoint automatically. */
 export const walBytesMax = 4 * 2 ** 20;
 
 export function disableAutoCheckpoints(db: Db): void {
@@ -26,7 +26,7 @@ export class SharedWal {
     this.lock = new Database(file, { timeout: 0 });
   }
 
-  /** Call it between transactions. It does nothing while the log is small or another process writes. */
+  /** Checkpoints the log, unless it is small or another process is writing. Call it between transactions. */
   limit(): void {
     const bytes = statSync(`${this.file}-wal`, { throwIfNoEntry: false })?.size ?? 0;
     if (bytes <= walBytesMax) this.checkpointedBytes = 0;

@@ -26,7 +26,7 @@ const opened = () =>
     };
   });
 
-/** The console's accounts, opened when the first request needs them. */
+/** Opens the accounts database on first use. */
 export function accounts(): Omit<ReturnType<typeof opened>, 'wal'> {
   const all = opened();
   try {

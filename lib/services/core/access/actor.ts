@@ -8,7 +8,7 @@ import { personOf } from './identify';
 import { oneLine } from './one-line';
 import type { Person } from './person';
 
-/** Whom the history names. */
+/** The author of a change, as shown in the history. */
 export interface Author {
   readonly address: string | null;
   readonly name: string | null;
@@ -16,15 +16,15 @@ export interface Author {
 }
 
 /**
- * Who asks, as far as the console can know: the address its HTTP server saw, who logged in, or else the name that a proxy put into the
- * configured header, and the reason given. It travels with the request to whatever works for it, and a job keeps it.
+ * The caller: the address that the HTTP server saw, the logged-in user (or else the name in the configured proxy
+ * header), and the reason given. It follows the request through async calls, and a job stores it.
  */
 export interface Actor extends Author {
-  /** Null for somebody who did not log in; `console` is its own work, which nobody asked for. */
+  /** Null if the caller is not logged in; `console` for background work. */
   readonly person: Person | 'console' | null;
 }
 
-/** Whoever works without a request. */
+/** The actor of work that no request started. */
 export const nobody: Actor = { address: null, name: null, reason: null, person: 'console' };
 const nameLengthMax = 200;
 
@@ -50,7 +50,7 @@ function reasonOf(request: Request): string | null {
   if (text.length > reasonLengthMax) {
     throw new ApiError(
       'BAD_REQUEST',
-      `A reason has at most ${reasonLengthMax} characters; this one has ${text.length}.`,
+      `A reason can have at most ${reasonLengthMax} characters; this one has ${text.length}.`,
     );
   }
   return text === '' ? null : text;
@@ -72,7 +72,7 @@ export function actorOf(request: Request): Actor {
   };
 }
 
-/** Whoever sent a request that says nothing about them, or nothing that is true. */
+/** The actor of a request with missing or invalid credentials. */
 export function strangerOf(request: Request): Actor {
   return { address: request.headers.get(remoteAddressHeader), name: null, reason: null, person: null };
 }

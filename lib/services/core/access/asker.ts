@@ -6,8 +6,8 @@ import { personOf } from './identify';
 import { needsLogin } from './person';
 
 /**
- * Whoever asks, with all that decides over their rights: equal for two requests only if both may do the same. A narrower token of
- * the same person is somebody else.
+ * Returns a key that is equal for two callers only if they have the same permissions. A more limited token of the same
+ * user has a different key.
  */
 export function askerKey({ person }: Pick<Actor, 'person'> = currentActor()): string {
   if (!needsLogin() || person === null || person === 'console') return '';
@@ -15,8 +15,9 @@ export function askerKey({ person }: Pick<Actor, 'person'> = currentActor()): st
 }
 
 /**
- * For an answer that goes on for long: whether whoever sent the request may still do the same. It is false once their login or token
- * has ended. That a proxy still logs somebody in shows only in a new request, so what can be asked for again ends after `proxyMs`.
+ * For long-running responses: returns a function that checks whether the caller still has the same permissions. It
+ * returns false once the login or token has ended. Only a new request can confirm a proxy's login, so responses that
+ * the client can request again expire after `proxyMs`.
  */
 export function stillAsks(request: Request, proxyMs = Infinity): () => boolean {
   if (!needsLogin()) return () => true;

@@ -7,18 +7,15 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { currentActor, type Actor } from './actor';
 import { needsLogin, reachFor } from './person';
 
-/**
- * The one place that decides what may be done with a cluster, and by whom. Every route asks it, streams and downloads too,
- * and so does a job for each cluster that it touches.
- */
+/** All authorization decisions are made here: for every route, stream and download, and for each cluster of a job. */
 
 /**
- * `prepare` changes nothing yet: it plans a change, or stops one. `arrange` changes what the console keeps for all people,
- * such as how values are read, and nothing at the cluster. So a read-only one allows it.
+ * `prepare` plans or stops a change, but writes nothing yet. `arrange` changes shared console settings, such as how
+ * values are decoded, and does not touch the cluster, so a read-only cluster allows it.
  */
 export type Act = 'read' | 'arrange' | 'prepare' | 'change';
 
-/** Why the console offers no changes there; replies carry it to the pages. */
+/** Returns why the cluster accepts no changes. Responses pass this on to the pages. */
 export function changeRefusal(cluster: ClusterSettings): ChangeRefusal | null {
   return cluster.readOnly ? 'readOnly' : null;
 }
@@ -34,31 +31,31 @@ export function requireAllowed(cluster: ClusterSettings, act: Act, actor: Actor 
   if (act === 'change' && cluster.requireReason && actor.reason === null) {
     throw new ApiError(
       'REASON_REQUIRED',
-      `The cluster ${cluster.id} takes changes only with a reason (requireReason in the console's configuration).`,
+      `The cluster ${cluster.id} requires a reason for every change (requireReason in the console's configuration).`,
     );
   }
 }
 
 /**
- * Where a right is needed: `everywhere` in the cluster; `somewhere`, if what is done looks only at what the person may see; at these
- * znodes; or at these and all below them.
+ * The scope in which a permission is needed: `everywhere` in the cluster; `somewhere`, if the operation reads only
+ * visible znodes; `at` these znodes; or `below`, which means their whole subtrees.
  */
 export type Where =
   'everywhere' | 'somewhere' | { readonly at: readonly string[] } | { readonly below: readonly string[] };
 
-/** What whoever asks may do with the cluster. Answers that concern many znodes are filtered by it. */
+/** Returns the caller's permissions in the cluster. Responses that cover many znodes are filtered by them. */
 export function currentReach(cluster: string, actor: Actor = currentActor()): Reach {
   return reachFor(actor.person, cluster);
 }
 
-/** Whether a role names the cluster for whoever asks. For others it does not exist. */
+/** Whether the caller has any permission in the cluster. To other callers it appears not to exist. */
 export function knowsCluster(cluster: string, actor: Actor = currentActor()): boolean {
   if (!needsLogin()) return true;
   const reach = currentReach(cluster, actor);
   return rights.some((right) => reach.has(right));
 }
 
-/** Where the page that explains rights begins its question. */
+/** Returns the path with which the permissions page prefills its query. */
 function firstPath(reach: Reach, right: Right, where: Where): string | undefined {
   if (typeof where === 'string') return undefined;
   if ('at' in where) return where.at.find((path) => !reach.at(right, path));
@@ -71,10 +68,10 @@ function missingAt(reach: Reach, right: Right, where: Where): string | null {
   if (where === 'somewhere') return reach.has(right) ? null : 'any part of the cluster';
   if ('at' in where) return where.at.find((path) => !reach.at(right, path)) ?? null;
   const missing = where.below.find((path) => !reach.below(right, path));
-  return missing === undefined ? null : `${missing} and all below it`;
+  return missing === undefined ? null : `${missing} and its descendants`;
 }
 
-/** Decides before anything is read, so the answer is the same whether there is such a znode or not. */
+/** Checks before anything is read, so the result does not reveal whether the znode exists. */
 export function requireRight(
   cluster: ClusterSettings,
   right: Right,
@@ -85,7 +82,7 @@ export function requireRight(
   const reach = currentReach(cluster.id, actor);
   const missing = missingAt(reach, right, where);
   if (missing === null) return;
-  throw new ApiError('FORBIDDEN', `No role of yours has the right "${right}" for ${missing}.`, {
+  throw new ApiError('FORBIDDEN', `You don't have the "${right}" permission for ${missing}.`, {
     right,
     cluster: cluster.id,
     path: firstPath(reach, right, where),

@@ -21,7 +21,7 @@ function limited({ can, paths }: Grant, limits: TokenLimits): Grant {
   return { can: can.filter((right) => allowed.has(right)), paths: both?.map(({ text }) => text) ?? null };
 }
 
-/** What somebody may do with a cluster, as a list: pages decide by it what they offer. `reachFor` answers the same questions here. */
+/** Lists a user's permissions in a cluster, so that pages know what to offer. The server uses `permissionsFor`. */
 function grantsOf({ claims, limits }: Person, cluster: string): Grant[] {
   const names = namesFor(claims);
   const grants = consoleHost()
@@ -34,7 +34,7 @@ function grantsOf({ claims, limits }: Person, cluster: string): Grant[] {
     .filter(({ can, paths }) => can.length > 0 && paths?.length !== 0);
 }
 
-/** Null for everything. */
+/** Returns null if everything is allowed. */
 export function currentGrants(cluster: string): Grant[] | null {
   const { person } = currentActor();
   if (!needsLogin() || person === 'console') return null;

@@ -1,18 +1,18 @@
 /**
- * The text of a header that a proxy fills with what people wrote, such as a name. Headers have no charset of their own: most
- * proxies send UTF-8 as it is, others as percent-escapes or as the encoded words of mail (RFC 2047). Older programs send Latin-1, or in China GBK.
+ * Decodes a header in which a proxy sends human text, such as a name. Headers have no charset. Most proxies send raw
+ * UTF-8, others percent-escapes or RFC 2047 encoded words. Older programs send Latin-1, or GBK in China.
  */
 
 const encodedWord = /=\?([\w-]+)(?:\*[\w-]*)?\?([bq])\?([^? ]*)\?=/gi;
-/** Adjacent words are one text, even where one ends within a character. */
+/** Adjacent words are decoded together, because a word can end in the middle of a character. */
 const encodedWords = new RegExp(`${encodedWord.source}(?:\\s+${encodedWord.source})*`, 'gi');
-/** Characters that no encoder escapes. Where they are escaped, somebody wants to pass for another. */
+/** No encoder escapes these characters, so such an escape is an attempt to impersonate another user. */
 const needlessEscape = /%(?:3\d|[46][1-9a-f]|[57][\da]|2d|2e|5f|7e)/i;
 
-/** Chinese characters alone. A name in Latin-1 has plain letters too. */
+/** Matches only text without ASCII letters, because a Latin-1 name would contain some. */
 const gbk = /^(?:[\xb0-\xf7][\xa1-\xfe]|[ -@])+$/;
 
-/** `header` as Node and fetch give it: each character is one byte. */
+/** `header` is as Node and fetch provide it: each character is one byte. */
 export function textOfHeader(header: string): string {
   const bytes = Buffer.from(header, 'latin1');
   const text = decoded(bytes, 'utf-8') ?? (gbk.test(header) ? decoded(bytes, 'gbk') : null) ?? header;
@@ -41,14 +41,14 @@ function textOfWords(words: string): string {
         ),
   );
   const text = decoded(Buffer.concat(bytes), parts[0]![1]!);
-  // Plain letters need no encoding.
+  // ASCII needs no encoding, so encoded ASCII is left as it is.
   return text !== null && /[^\x20-\x7e]/.test(text) ? text : words;
 }
 
 function withoutEscapes(text: string): string {
   if (!/^[!-~]*%[\da-f]{2}[!-~]*$/i.test(text) || needlessEscape.test(text)) return text;
   try {
-    // Forms write a blank as a plus, other encoders as %20.
+    // Forms encode a space as a plus, other encoders as %20.
     return decodeURIComponent(text.includes('%20') ? text : text.replaceAll('+', ' '));
   } catch {
     return text;

@@ -10,12 +10,12 @@ import { textOfHeader } from './header-text';
 import { oneLine } from './one-line';
 import type { Person } from './person';
 
-/** Who asks: a program by its token, somebody whom a trusted proxy logged in, or somebody whom the console did. */
+/** Identifies the caller by a token, by a trusted proxy's headers, or by the console's login cookie. */
 
 const groupsMax = 2_000;
 const nameLengthMax = 300;
 
-/** Whoever comes again is the same object, by which it is remembered what they may do: many groups take a while to compare. */
+/** A returning caller gets the same object, which is the cache key of their permissions. Matching many groups is slow. */
 const people = new LRUCache<string, Person>({ max: 1_000 });
 
 function knownPerson(key: string, make: () => Person): Person {
@@ -27,12 +27,12 @@ function knownPerson(key: string, make: () => Person): Person {
 const sameAgain = (person: Person | null): Person | null =>
   person && knownPerson(JSON.stringify(person), () => person);
 
-/** A request, or what the page that is made for one knows of it. */
+/** A request, or the headers that a server-rendered page has of it. */
 export interface Asked {
   readonly headers: Pick<Headers, 'get'>;
 }
 
-/** One cookie for each console on a host: browsers send them to every port. */
+/** The name is unique per console on a host, because browsers send cookies to every port. */
 export function loginCookie(): string {
   const { port, basePath } = consoleHost().settings;
   return `zoodeck-login-${port}${basePath.replace(/[^A-Za-z0-9-]/g, '-')}`;
@@ -49,12 +49,12 @@ function byToken(request: Asked): Person | null {
   if (token === null)
     throw new ApiError(
       'LOGIN_REQUIRED',
-      'This token is not known here: it was removed, or is of another console.',
+      'This token is not known here: it was removed, or belongs to another console.',
     );
   if (token.ends !== null && token.ends <= clock.now())
     throw new ApiError(
       'LOGIN_REQUIRED',
-      `The token ${token.name} ended at ${new Date(token.ends).toISOString()}.`,
+      `The token ${token.name} expired at ${new Date(token.ends).toISOString()}.`,
     );
   const { name, owner, subject, limits } = token;
   const claims =
@@ -64,7 +64,7 @@ function byToken(request: Asked): Person | null {
   return { claims, limits, way: 'token', facts: { token: name, ...(subject !== null && { subject }) } };
 }
 
-/** Of a token's owner: as set for a local user, else as of the last login. */
+/** Returns the token owner's groups: the current ones for a local user, otherwise those of the last login. */
 function groupsNow({ name, owner, way, groups }: TokenRecord): readonly string[] {
   if (owner === null || way !== 'password') return groups;
   const user = accounts().users.find(owner);
@@ -72,7 +72,7 @@ function groupsNow({ name, owner, way, groups }: TokenRecord): readonly string[]
   throw new ApiError('LOGIN_REQUIRED', `The token ${name} belongs to ${owner}, who was removed.`);
 }
 
-/** The launcher marks requests that came from a trusted proxy; of others it removed the headers. */
+/** The launcher marks requests from a trusted proxy, and strips the proxy headers from all others. */
 function byProxy(request: Asked): Person | null {
   const proxy = consoleHost().settings.access.login?.proxy ?? null;
   if (proxy === null || request.headers.get(trustedProxyHeader) === null) return null;
@@ -85,7 +85,7 @@ function byProxy(request: Asked): Person | null {
   return person;
 }
 
-/** As a proxy names them in its headers; without a user where it names nobody. */
+/** Builds a person from the proxy's headers. `claims.user` is null if they name no user. */
 function personBehind(userHeader: string, sent: readonly (string | null)[]): Person {
   const [user = '', all = ''] = sent.map((text) => oneLine(textOfHeader(text ?? '')));
   const groups = all
@@ -110,7 +110,7 @@ function byLogin(request: Asked): Person | null {
   return { claims: { user: name, groups, token: null }, limits: null, way, facts };
 }
 
-/** Null where nobody is logged in, or nobody has to be. */
+/** Returns null if the caller is not logged in, or if no login is required. */
 export function personOf(request: Asked): Person | null {
   if (consoleHost().settings.access.login === null) return null;
   return sameAgain(byToken(request)) ?? byProxy(request) ?? sameAgain(byLogin(request));

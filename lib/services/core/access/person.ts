@@ -17,22 +17,22 @@ import {
 import type { TokenLimits } from '@/lib/access/accounts/tokens';
 import { consoleHost } from '@/lib/config/host';
 
-/** Somebody who logged in, or a program with a token. */
+/** A logged-in user, or a program with a token. */
 export interface Person {
   readonly claims: Claims;
   readonly way: 'proxy' | 'password' | 'oidc' | 'ldap' | 'token';
-  /** What a token may do at most; null for no less than its claims. */
+  /** A token's limits, or null if the claims apply in full. */
   readonly limits: TokenLimits | null;
-  /** What the way to log in said, for the page that explains rights. */
+  /** Details from the login method, for the permissions page. */
   readonly facts: Readonly<Record<string, string>>;
 }
 
-/** As roles name them: `user:ann`, `token:deploy`. */
+/** Returns the name as written in roles: `user:ann`, `token:deploy`. */
 export function nameOf({ claims }: Person): string {
   return claims.token === null ? `user:${claims.user}` : `token:${claims.token}`;
 }
 
-/** What stays when a person is renamed: the provider's subject or the directory's entry. Null for other ways to log in. */
+/** Returns an id that survives a rename: the OIDC subject or the LDAP DN. Null for other login methods. */
 export function subjectOf({ way, facts }: Person): string | null {
   if (way === 'ldap') return facts['dn'] ?? null;
   return way === 'oidc' || way === 'token' ? (facts['subject'] ?? null) : null;
@@ -51,10 +51,10 @@ function limitsReach(limits: TokenLimits, cluster: string): Reach {
   return concerns(role, cluster) ? reachOf([role]) : nothing;
 }
 
-/** By cluster, roles and limits. People who have the same share one object, by which answers for them are shared too. */
+/** Keyed by cluster, roles and limits. Users with equal keys share one object, and so share cached responses. */
 const reaches = new WeakMap<readonly Role[], LRUCache<string, Reach>>();
 const reachesMax = 2_000;
-/** Each request asks several times, and many are of the same person. */
+/** Cached per person, because each request checks several times and a person sends many requests. */
 const ofPerson = new WeakMap<Person, { readonly roles: readonly Role[]; readonly of: Map<string, Reach> }>();
 
 function findReach({ claims, limits }: Person, cluster: string): Reach {
@@ -72,10 +72,7 @@ function findReach({ claims, limits }: Person, cluster: string): Reach {
   return own;
 }
 
-/**
- * What somebody may do with a cluster. `console` is the console's own work, which no person started. Null is somebody who did not
- * log in.
- */
+/** Returns a person's permissions in a cluster. `console` is background work, and null is an anonymous caller. */
 export function reachFor(person: Person | 'console' | null, cluster: string): Reach {
   if (person === 'console' || !needsLogin()) return everything;
   if (person === null) return nothing;

@@ -6,13 +6,13 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import type { Actor } from './actor';
 import { nameOf, subjectOf, type Person } from './person';
 
-/** Znodes where a change needs a second person: `approval` in the configuration. */
+/** Whether a change of this znode needs a second person's approval (`approval` in the configuration). */
 
 export function needsSecond(cluster: string, path: string): boolean {
   return consoleHost().settings.access.approval.some((place) => hasZnode(place, cluster, path));
 }
 
-/** A change that is made at once has no second person, so it has to be planned there. */
+/** A direct change cannot be approved, so it must be planned as a job instead. */
 export function requireNoSecond(cluster: ClusterSettings, path: string, actor: Actor): void {
   if (actor.person === 'console' || !needsSecond(cluster.id, path)) return;
   throw new ApiError(
@@ -22,7 +22,7 @@ export function requireNoSecond(cluster: ClusterSettings, path: string, actor: A
   );
 }
 
-/** Also a token of the same person. Directories ignore case, so names that differ only in case count as one. */
+/** A personal token counts as its owner. Names are compared case-insensitively, as directories do. */
 export function isSamePerson(one: Person | 'console' | null, other: Person | 'console' | null): boolean {
   if (one === null || other === null || one === 'console' || other === 'console') return one === other;
   const isOneSubject = subjectOf(one) !== null && subjectOf(one) === subjectOf(other);

@@ -5,16 +5,16 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { currentActor, type Actor } from './actor';
 import { currentReach } from './decide';
 
-/** What whoever asks sees of the cluster's tree. Everything, where nobody has to log in. */
+/** Returns the part of the tree that the caller can see. If no login is required, that is the whole tree. */
 export function currentSight(cluster: string, actor: Actor = currentActor()): Sight {
   return sightOf(currentReach(cluster, actor));
 }
 
-/** Refuses before anything is read what is neither seen nor leads to something: the same answer whether there is such a znode or not. */
+/** Rejects a hidden path before anything is read, so the response does not reveal whether the znode exists. */
 export function requireShown(cluster: ClusterSettings, path: string): Sight {
   const sight = currentSight(cluster.id);
   if (sight.shows(path)) return sight;
-  throw new ApiError('FORBIDDEN', `No role of yours has the right "read" for ${path}.`, {
+  throw new ApiError('FORBIDDEN', `You don't have the "read" permission for ${path}.`, {
     right: 'read',
     cluster: cluster.id,
   });

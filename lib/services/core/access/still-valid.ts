@@ -4,8 +4,8 @@ import { accounts } from './accounts';
 import type { Actor } from './actor';
 
 /**
- * Whether the account with which somebody began something still exists: a token, or a user of the console's own. Of others only their
- * provider or proxy knows. Work that goes on without its person asks.
+ * Whether the token or local user that started some background work is still valid. Other accounts count as valid,
+ * because only their provider or proxy knows.
  */
 export function isStillValid({ person }: Actor, now = clock.now()): boolean {
   if (person === null || person === 'console') return true;

@@ -11,7 +11,7 @@ const person = z.looseObject({
   facts: storedLoginFacts.default({}),
 });
 
-/** The author of a job or a saved comparison. One that was stored before there were logins has no permissions. */
+/** The author of a job or a saved comparison. An actor stored before logins existed has no permissions. */
 export const storedActor: z.ZodType<Actor> = z.looseObject({
   address: text,
   name: text,

@@ -4,7 +4,6 @@ import { consoleHost } from '@/lib/config/host';
 import { currentActor } from './actor';
 import { currentReach } from './decide';
 
-/** The caller, as they look at this cluster. */
 export function currentViewer(cluster: string): Viewer {
   const actor = currentActor();
   const reachAt = (id: string) => currentReach(id, actor);

@@ -5,7 +5,7 @@ import { isKeeperError } from '@/lib/protocol/errors';
 import { digestId } from './digest';
 import type { Identity } from './lockout';
 
-/** Who the console is to a cluster. What it knows by itself needs no question to the member. */
+/** Returns the console's identities that it knows without querying a member. */
 export function ownIdentities(cluster: ClusterSettings, client: ZooKeeperClient): Identity[] {
   const identities: Identity[] = [];
   for (const { scheme, secret } of cluster.credentials) {
@@ -20,13 +20,13 @@ export function ownIdentities(cluster: ClusterSettings, client: ZooKeeperClient)
 }
 
 /**
- * What the member itself says: the address as it sees it, a certificate's subject, the superuser. Empty before 3.7, and from
- * ClickHouse Keeper.
+ * Returns the identities that the member reports: the address that it sees, a certificate's subject, the superuser. The
+ * list is empty before 3.7 and for ClickHouse Keeper.
  */
 export async function toldIdentities(client: ZooKeeperClient): Promise<Identity[]> {
   try {
     const { value } = await client.whoAmI();
-    // It tells only the user part of a digest, which says nothing about the password.
+    // The member reports only the user part of a digest, without the password hash.
     return value.filter((identity) => identity.scheme !== 'digest');
   } catch (error) {
     if (!isKeeperError(error, 'UNIMPLEMENTED')) throw error;
@@ -34,7 +34,6 @@ export async function toldIdentities(client: ZooKeeperClient): Promise<Identity[
   }
 }
 
-/** Who the console is there, as far as it is known and the member tells. */
 export async function identitiesOf(cluster: ClusterSettings, client: ZooKeeperClient): Promise<Identity[]> {
   return [...ownIdentities(cluster, client), ...(await toldIdentities(client))];
 }

@@ -2,19 +2,19 @@ import { isIP } from 'node:net';
 import { permissions, type Acl, type PermissionName } from '@/lib/protocol/data';
 
 /**
- * Whether an ACL would shut this console out: evaluated as a member does it (the first entry that has the permission
- * and matches one of the connection's identities allows), against the identities the console is known to have.
+ * Checks whether an ACL would lock the console out. Like a member, it grants access if any entry has the permission and
+ * matches one of the console's known identities.
  */
 
 export interface Identity {
   readonly scheme: string;
-  /** In the form that ACLs hold: for digest `user:hash`. */
+  /** In ACL form: `user:hash` for a digest. */
   readonly id: string;
 }
 
 export type Need = 'ADMIN' | 'READ';
 
-/** Schemes that say who the client is; an `auth` entry stands for each identity of these. */
+/** The schemes that authenticate a client. An `auth` entry expands to every identity with one of them. */
 const authenticating: readonly string[] = ['digest', 'x509', 'sasl'];
 
 function ipv4Bits(address: string): number | null {
@@ -42,18 +42,18 @@ function matches(entry: Acl, identities: readonly Identity[]): boolean {
   });
 }
 
-/** Whether the ACL gives a permission (a bit of its mask) to one of the identities; the superuser may do all. */
+/** Whether the ACL grants a permission bit to one of the identities. The superuser may do everything. */
 export function mayDo(acl: readonly Acl[], permission: number, identities: readonly Identity[]): boolean {
   if (identities.some((identity) => identity.scheme === 'super')) return true;
   return acl.some((entry) => (entry.perms & permission) !== 0 && matches(entry, identities));
 }
 
-/** What the console would no longer be allowed under `acl`. Empty where it keeps both, or is the superuser. */
+/** Returns the permissions that the console would lack under `acl`. */
 export function lostUnder(acl: readonly Acl[], identities: readonly Identity[]): Need[] {
   return (['ADMIN', 'READ'] as const).filter((need) => !mayDo(acl, permissions[need], identities));
 }
 
-/** False only where the ACL is known and gives none of the identities the permission. */
+/** Like `aclGrants`, but an unknown ACL counts as granting the permission. */
 export function mayUnder(
   acl: readonly Acl[] | null,
   permission: PermissionName,

@@ -11,12 +11,12 @@ import { persistently } from '../clusters/walk';
 import { identitiesOf } from './identities';
 import { mayUnder } from './lockout';
 
-/** ACLs kept at a time. Who goes through a tree asks for the same few again and again. */
+/** The size of the ACL cache. A tree walk needs the same few ACLs repeatedly. */
 const knownMax = 50_000;
 
 /**
- * Whether a plan's changes would be refused: creates and deletes ask the parent's ACL, other changes the znode's own. What
- * the plan itself will have put there is noted; what stands there already is read, each once.
+ * Predicts whether ACLs would deny a plan's changes. Creates and deletes depend on the parent's ACL, other changes on
+ * the znode's own. ACLs that the plan will set are recorded; existing ones are read once and cached.
  */
 export class PlannedAcls {
   private readonly known = new LRUCache<string, { readonly acl: readonly Acl[] | null }>({ max: knownMax });
@@ -32,17 +32,17 @@ export class PlannedAcls {
     return new PlannedAcls(cluster, identities, cancelled);
   }
 
-  /** The ACL that a znode has, or will have by the time it is asked; null where it cannot be read. */
+  /** Records the ACL that a znode has or will have. Null means that it is unreadable. */
   note(path: string, acl: readonly Acl[] | null): void {
     this.known.set(path, { acl });
   }
 
-  /** False only where an ACL is known and gives the console's identities no such permission. */
+  /** False only if the ACL is known and does not grant the console this permission. */
   gives(acl: readonly Acl[] | null, permission: PermissionName): boolean {
     return mayUnder(acl, permission, this.identities);
   }
 
-  /** Whether the console may read the value. Where the known ACL does not allow it, the member decides. */
+  /** Whether the console may read the value. If the known ACL does not allow it, the member decides. */
   async mayRead(path: string, acl: readonly Acl[] | null): Promise<boolean> {
     if (acl === null) return false;
     if (this.gives(acl, 'READ')) return true;
@@ -56,17 +56,17 @@ export class PlannedAcls {
     return true;
   }
 
-  /** False only where the parent's ACL is known and gives the console's identities no such permission. */
+  /** False only if the parent's ACL is known and does not grant the console this permission. */
   async allow(path: string, permission: 'CREATE' | 'DELETE'): Promise<boolean> {
     return this.allowAt(parentPath(path), permission);
   }
 
-  /** False only where the znode's own ACL is known and gives no such permission. */
+  /** False only if the znode's own ACL is known and does not grant this permission. */
   async allowAt(path: string, permission: PermissionName): Promise<boolean> {
     return this.gives(await this.at(path), permission);
   }
 
-  /** Null where it cannot be read. */
+  /** Returns null if the ACL cannot be read. */
   async at(path: string): Promise<readonly Acl[] | null> {
     const known = this.known.get(path) ?? { acl: await this.read(path) };
     this.known.set(path, known);

@@ -2,12 +2,12 @@ import 'server-only';
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { processSingleton } from '@/lib/config/host';
 
-/** What the request under way does, as its line in the audit says it. The route's wrapper fills it in. */
+/** Describes the current request for the audit log. The route wrapper fills it in. */
 export interface Asked {
   act: string;
   cluster: string | null;
   paths: readonly string[];
-  /** True once the request has a line, so that nobody adds another one for the same thing. */
+  /** True once the request has been logged, which prevents a duplicate line. */
   isNoted: boolean;
 }
 
@@ -19,17 +19,17 @@ export function asAsked<T>(asked: Asked, work: () => T): T {
   return storage().run(asked, work);
 }
 
-/** Outside of requests nobody reads what is written there. */
+/** Outside a request, returns a throwaway object. */
 export function currentAsked(): Asked {
   return storage().getStore() ?? newAsked();
 }
 
-/** Znodes that the request turns out to concern, where neither its query nor its body names them. */
+/** Sets the affected znodes of a request whose query and body do not name them. */
 export function concernsPaths(paths: readonly string[]): void {
   currentAsked().paths = paths;
 }
 
-/** The znodes that a query or a body names, under the names that all routes use. */
+/** Returns the znodes in the `path` and `paths` fields of a query or body. */
 export function pathsIn(...inputs: readonly unknown[]): readonly string[] {
   for (const input of inputs) {
     if (typeof input !== 'object' || input === null) continue;

@@ -10,18 +10,18 @@ import { jsonLine } from './line-text';
 import { syslogTo, type Send } from './syslog';
 
 /**
- * Sends each line of the audit on. What a target has is kept, so that one that was down gets what it missed, also after the
- * console was restarted. Nobody waits for it.
+ * Forwards audit log lines in the background. Each target's position is stored, so a target that was down receives what
+ * it missed, even after the console restarts.
  */
 
-/** The command line notes lines too, without a word to the console. */
+/** Polling is needed because the command line adds lines without notifying the console. */
 const lookEveryMs = 5_000;
 const linesTogether = 200;
 
 const writeSome = promisify(write);
 const pipeFullMs = 100;
 
-/** Not by `process.stdout`, which holds up the whole process where nobody reads. */
+/** Avoids `process.stdout`, which blocks the whole process if nothing reads the pipe. */
 const toStdout: Send = async (line) => {
   const bytes = Buffer.from(jsonLine(line));
   for (let at = 0; at < bytes.length;) {
@@ -47,7 +47,7 @@ export class Forwarder {
     audit.sent(name);
   }
 
-  /** Sends what the target does not have yet. What fails is tried again when this is called the next time. */
+  /** Sends the lines that the target does not have yet. The next call retries after a failure. */
   async run(): Promise<void> {
     if (this.isAtWork) return;
     this.isAtWork = true;
@@ -57,7 +57,7 @@ export class Forwarder {
       if (!this.isDown)
         this.log.warn(
           { event: 'auditTargetDown', target: this.name, err: error },
-          'lines of the audit wait until this target takes them',
+          'audit log lines are queued until this target is available',
         );
       this.isDown = true;
     } finally {
@@ -79,7 +79,11 @@ export class Forwarder {
     } finally {
       if (sent > after) this.audit.markSent(this.name, sent);
     }
-    if (this.isDown) this.log.info({ event: 'auditTargetBack', target: this.name }, 'it takes lines again');
+    if (this.isDown)
+      this.log.info(
+        { event: 'auditTargetBack', target: this.name },
+        'the audit log target is available again',
+      );
     this.isDown = false;
     return true;
   }

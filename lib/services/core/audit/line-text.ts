@@ -2,7 +2,7 @@ import type { AuditLine } from '@/lib/access/accounts/audit';
 import type { AuditLineView } from '@/lib/api/audit';
 import { csvLine } from '@/lib/base/csv';
 
-/** A line of the audit as others read it. The first eight fields are the same for ever, and in this order. */
+/** The public form of an audit log line. The first eight fields and their order must never change. */
 export function viewOf({ at, details, id, ...line }: AuditLine): AuditLineView {
   const { who, from, act, cluster, path, reason, result } = line;
   return { at: new Date(at).toISOString(), who, from, act, cluster, path, reason, result, details, id };

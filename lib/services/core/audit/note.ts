@@ -9,36 +9,36 @@ import { nameOf } from '../access/person';
 import { currentAsked } from './asked';
 import { forwardLines } from './forward';
 
-/** Adds lines to the audit. Who asks, from where and why come from the request. */
+/** Adds lines to the audit log. The caller, address and reason come from the request. */
 
 export interface Noted {
-  /** One word, by which people search: `login`, `reveal`, `download`, or the kind of a change. */
+  /** One searchable word: `login`, `reveal`, `download`, or the kind of a change. */
   readonly act: string;
   readonly result?: AuditResult;
   readonly cluster?: string | null;
-  /** Of several, the line has the nearest znode above them all: who may not see one of them does not see the line. */
+  /** The line stores their common ancestor, so a reader who may not see one of them does not see the line. */
   readonly paths?: readonly string[];
-  /** Short facts, never a value, a password or a token. Readers of a part of a cluster see them too. */
+  /** Never a value, password or token. Readers with access to only part of a cluster see these too. */
   readonly details?: Readonly<Record<string, unknown>>;
-  /** Where it is not whoever asks now. */
+  /** The author, if it is not the current caller. */
   readonly by?: Author;
 }
 
-/** `user:ann`, as roles name people. */
+/** Returns the actor's name as written in roles, such as `user:ann`. */
 export function whoIs({ person, name, address }: Actor): string | null {
   if (person !== null && person !== 'console') return nameOf(person);
   if (name !== null) return `user:${name}`;
   return person === 'console' && address === null ? 'console' : null;
 }
 
-/** A person's own token is no name of its own, and still worth knowing. */
+/** A personal token is logged under its owner's name, so the token's name goes into the details. */
 function tokenOf({ person }: Actor): { readonly token?: string } {
   if (person === null || person === 'console' || person.way !== 'token' || person.claims.token !== null)
     return {};
   return { token: person.facts.token };
 }
 
-/** A line that cannot be kept costs no request: the log says so. */
+/** A failure is logged and does not fail the request. */
 export function writeLine(entry: AuditEntry): void {
   try {
     accounts().audit.note(entry);
@@ -46,7 +46,7 @@ export function writeLine(entry: AuditEntry): void {
   } catch (error) {
     consoleHost().log.error(
       { event: 'auditFailed', act: entry.act, err: error },
-      'a line of the audit was not kept',
+      'an audit log line could not be stored',
     );
   }
 }
@@ -58,7 +58,7 @@ export function noteAct(noted: Noted, actor: Actor = currentActor()): void {
   const facts = { ...(isActor && tokenOf(actor)), ...details };
   writeLine({
     at: clock.now(),
-    // The history has no more than a name, which may be a person's or a token's.
+    // The history stores only a name, which may be a user's or a token's.
     who: isActor ? whoIs(actor) : by.name,
     from: by.address,
     act,

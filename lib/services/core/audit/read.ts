@@ -6,19 +6,19 @@ import { consoleHost } from '@/lib/config/host';
 import { accounts } from '../access/accounts';
 import { currentReach } from '../access/decide';
 
-/** Lines of the audit for whoever may see them: all, or those of the znodes that a role with `audit` names. */
+/** Reads the audit log, filtered to the clusters and znodes on which the caller has the `audit` permission. */
 
-/** Lines that are looked at together. Others are served in between. */
+/** The number of lines scanned before yielding to the event loop. */
 const windowLines = 5_000;
 
 export type Sees = (line: AuditLine) => boolean;
 
-/** Of whoever asks. */
+/** Returns a predicate for the lines that the caller may see. */
 export function auditSight(): Sees {
   const reaches = new Map(consoleHost().settings.clusters.map(({ id }) => [id, currentReach(id)]));
   const all = [...reaches.values()];
   if (!all.some((reach) => reach.has('audit')))
-    throw new ApiError('FORBIDDEN', 'No role of yours has the right "audit".', { right: 'audit' });
+    throw new ApiError('FORBIDDEN', `You don't have the "audit" permission.`, { right: 'audit' });
   const seesAll = all.every((reach) => reach.hasAll('audit'));
   return ({ cluster, path, details }) => {
     const reach = cluster === null ? undefined : reaches.get(cluster);
@@ -28,7 +28,7 @@ export function auditSight(): Sees {
     if (typeof otherCluster === 'string' && !reaches.get(otherCluster)?.below('audit', String(otherPath)))
       return false;
     if (path === null) return reach.hasAll('audit');
-    // The number of znodes that a job changed concerns all below.
+    // A job's count of changed znodes reveals something about the whole subtree.
     return details?.items === undefined ? reach.at('audit', path) : reach.below('audit', path);
   };
 }
@@ -41,12 +41,12 @@ function placeOf(id: string | undefined): number | null {
   if (place === null)
     throw new ApiError(
       'BAD_REQUEST',
-      `The audit has no line ${id.slice(0, 100)}, or no longer. Ask with from.`,
+      `The audit log has no line ${id.slice(0, 100)}. It may have been pruned; use "from" instead.`,
     );
   return place;
 }
 
-/** The oldest first. An unknown line is refused at once, before a download begins. */
+/** Yields the oldest line first. An unknown line id throws immediately, before a download begins. */
 export function auditLines(query: AuditQuery, sees: Sees): AsyncGenerator<AuditLine> {
   for (const id of [query.after, query.before]) placeOf(id);
   return linesOf(query, sees);

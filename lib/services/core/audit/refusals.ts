@@ -4,14 +4,14 @@ import type { Actor } from '../access/actor';
 import { noteAct, whoIs, type Noted } from './note';
 
 /**
- * Refused requests. A page that asks again and again, or somebody who tries many things, must not fill the audit: the first refusal
- * has a line at once, equal ones within some minutes share another line, which has their number.
+ * Logs denied requests without letting retries or probing flood the audit log. The first denial is logged immediately.
+ * Identical ones within this window share one further line with their count.
  */
 
 const togetherMs = 5 * 60_000;
-/** Different refusals of one person or address that have lines of their own in that time. */
+/** The number of distinct denials per user or address that get their own lines in one window. */
 const ownLinesMax = 50;
-/** People and addresses that are told apart. */
+/** The number of users and addresses that are tracked separately. */
 const sourcesMax = 1_000;
 
 interface Repeated {
@@ -45,7 +45,7 @@ export class Refusals {
       this.note(refused, actor);
       return;
     }
-    // What they were is no longer told apart, and beyond the last bound not even who asked.
+    // Above the first limit, the details are dropped. Above the second, the caller is dropped too.
     const noted: Noted = { act: 'request', result: 'refused' };
     const nobody: Actor = { address: null, name: null, reason: null, person: null };
     this.repeated.set(key, { noted, actor: isKnown ? actor : nobody, times: 1 });
@@ -65,7 +65,7 @@ export class Refusals {
 export function refusals(): Refusals {
   return processSingleton('auditRefusals', () => {
     const kept = new Refusals(noteAct);
-    // Before the accounts close.
+    // Must run before the accounts database closes.
     consoleHost().onStop.unshift(() => {
       dropSingleton('auditRefusals');
       kept.flush();

@@ -7,27 +7,27 @@ import type { Asked } from './asked';
 import { noteAct } from './note';
 import { refusals } from './refusals';
 
-/** What the audit says of requests. The wrapper of all routes calls these, so that a new route has its lines by itself. */
+/** Audits requests. The route wrapper calls these functions, so every new route is audited automatically. */
 
 const codeOf = (error: unknown): string => (isApiError(error) ? error.code : 'INTERNAL');
 
-/** Somebody who may not do this, or did not log in. */
+/** Logs a request that was denied for lack of a permission or a login. */
 export function noteRefusal({ act, cluster, paths }: Asked, error: unknown, actor: Actor): void {
   const isHidden =
     isApiError(error, 'UNKNOWN_CLUSTER') && consoleHost().settings.clusters.some(({ id }) => id === cluster);
   if (!isHidden && !isApiError(error, 'FORBIDDEN') && !isApiError(error, 'LOGIN_REQUIRED')) return;
   if (actor.name === null && actor.address === null) return;
   const { code, message } = error;
-  // The others name znodes, which the line has as its own.
+  // The other messages name znodes, which belong only in the line's path.
   const details = { code, ...(code === 'LOGIN_REQUIRED' && { message }) };
   refusals().add({ act, cluster, paths, result: 'refused', details }, actor);
 }
 
-/** `POST backups/[id]` without the ids, which say nothing to a reader. */
+/** Returns a route such as `POST backups`, without ids, which mean nothing to a reader. */
 const routeOf = ({ method, url }: Request): string =>
   `${method} ${/\/api\/clusters\/[^/]+\/([a-z-]+)/.exec(new URL(url).pathname)?.[1] ?? ''}`;
 
-/** A change has its line from the history, which knows more. What else is changed, such as settings, gets one here. */
+/** The history logs cluster changes in more detail. This logs all other changes, such as settings. */
 export function noteEnd(asked: Asked, act: Act, request: Request, error: unknown): void {
   if (asked.isNoted || act === 'read' || act === 'prepare') return;
   if (isApiError(error, 'FORBIDDEN') || isApiError(error, 'BAD_REQUEST')) return;

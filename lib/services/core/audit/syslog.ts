@@ -8,7 +8,7 @@ import type { AuditLine } from '@/lib/access/accounts/audit';
 import type { SyslogAddress } from '@/lib/config/audit-schema';
 import { jsonLine } from './line-text';
 
-/** Ways to a syslog. Each sends one line, and fails where the line did not go out. */
+/** Syslog transports. Each sends one line, and rejects if it could not be sent. */
 
 export type Send = (line: AuditLine) => Promise<void>;
 
@@ -19,7 +19,7 @@ const answerMs = 5_000;
 
 const priorityOf = ({ result }: AuditLine): number => facility * 8 + severities[result];
 
-/** RFC 5424: names there are printable ASCII without blanks. */
+/** RFC 5424 header fields are printable ASCII without spaces. */
 export function syslogText(line: AuditLine): string {
   const name = (text: string, length: number) => text.replace(/[^!-~]/g, '').slice(0, length) || '-';
   const head = `<${priorityOf(line)}>1 ${new Date(line.at).toISOString()} ${name(hostname(), 255)}`;
@@ -59,7 +59,7 @@ function overStream(open: () => Socket, readyEvent: 'connect' | 'secureConnect')
       });
       socket.on('error', fail);
       socket.on('close', () => fail(new Error('the connection was closed')));
-      // A syslog says nothing; without a reader its end would not be seen.
+      // A syslog server sends nothing, but the socket must be read to notice that it has closed.
       socket.resume();
     });
     return current;
@@ -68,7 +68,7 @@ function overStream(open: () => Socket, readyEvent: 'connect' | 'secureConnect')
     const socket = await connected();
     const text = Buffer.from(syslogText(line));
     await new Promise<void>((resolve, reject) => {
-      const late = setTimeout(() => socket.destroy(new Error('takes no lines')), answerMs);
+      const late = setTimeout(() => socket.destroy(new Error('the write timed out')), answerMs);
       socket.write(Buffer.concat([Buffer.from(`${text.length} `), text]), (error) => {
         clearTimeout(late);
         if (error === null || error === undefined) resolve();
@@ -78,7 +78,7 @@ function overStream(open: () => Socket, readyEvent: 'connect' | 'secureConnect')
   };
 }
 
-/** Node cannot open sockets such as /dev/log, and the system's `logger` can. */
+/** Node cannot open Unix datagram sockets such as /dev/log, so this uses the system's `logger`. */
 function overSocket(file: string): Send {
   let current: ChildProcess | null = null;
   const program = 'logger';

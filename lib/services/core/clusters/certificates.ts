@@ -6,7 +6,7 @@ import { memberName, type Member } from '@/lib/base/connection-string';
 import { processSingleton } from '@/lib/config/host';
 import type { ClusterSettings, ClusterTls } from '@/lib/config/settings';
 
-/** How long the certificates of members and of the console are valid, as each connection shows it anyway. */
+/** The validity periods of the members' and the console's certificates, collected from existing connections. */
 
 export interface Validity {
   readonly from: number;
@@ -20,7 +20,7 @@ function validityOf(from: string, to: string): Validity | null {
   return Number.isNaN(validity.from) || Number.isNaN(validity.to) ? null : validity;
 }
 
-/** Takes what a member showed on a connection that was just made. */
+/** Records the certificate that a member presented on a new connection. */
 export function noteCertificate(member: Member, stream: Duplex): void {
   if (!(stream instanceof TLSSocket)) return;
   const { valid_from: from, valid_to: to } = stream.getPeerCertificate();
@@ -30,7 +30,7 @@ export function noteCertificate(member: Member, stream: Duplex): void {
 
 const own = new WeakMap<ClusterTls, Validity | null>();
 
-/** The certificate that the console shows to members; null where it has none. */
+/** Returns the validity of the console's client certificate, or null if it has none. */
 function ownCertificate(tls: ClusterTls): Validity | null {
   if (tls.cert === null) return null;
   let validity = own.get(tls);
@@ -42,7 +42,7 @@ function ownCertificate(tls: ClusterTls): Validity | null {
   return validity;
 }
 
-/** Of the console (`member` is null), and of each member to which there was a connection over TLS. */
+/** Lists the console's certificate (`member` is null) and that of each member reached over TLS so far. */
 export function certificatesOf({
   tls,
   members,

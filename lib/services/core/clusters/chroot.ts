@@ -1,15 +1,15 @@
 import type { ClusterSettings } from '@/lib/config/settings';
 
-/** Words and AdminServer name paths as the server has them; the console's begin at the cluster's chroot. */
+/** Four-letter words and AdminServer use full server paths. The console's paths are relative to the chroot. */
 
-/** The path below the chroot; null for one outside of it. */
+/** Returns the path relative to the chroot, or null if it is outside. */
 export function belowChroot({ chroot }: Pick<ClusterSettings, 'chroot'>, path: string): string | null {
   if (chroot === '') return path;
   if (path === chroot) return '/';
   return path.startsWith(`${chroot}/`) ? path.slice(chroot.length) : null;
 }
 
-/** A path of the console as members and recorders have it. */
+/** Converts a console path to the full path that members and recorders use. */
 export function fromChroot({ chroot }: Pick<ClusterSettings, 'chroot'>, path: string): string {
   return path === '/' && chroot !== '' ? chroot : `${chroot}${path}`;
 }

@@ -13,11 +13,11 @@ import { noteCertificate } from './certificates';
  * used here and nowhere else.
  */
 
-/** The way to the members that the configuration asks for. */
+/** The configured tunnels to the members. */
 export const clusterTunnels = perCluster(
   'tunnels',
   (cluster: ClusterSettings) => new Tunnels(cluster),
-  // The console's session ends at the same time, and its last request still needs the tunnel.
+  // The console's session closes at the same time, and its last request still needs the tunnel.
   (tunnels) => void setTimeout(() => tunnels.close(), 2_000).unref(),
 );
 
@@ -35,8 +35,8 @@ export const clusterDialer = perCluster('dialers', (cluster: ClusterSettings): D
 );
 
 /**
- * For the Prometheus server that the configuration names. It need not be near the members. Its certificate may come from their
- * authority or from a public one, and the console does not show its own certificate there.
+ * Connects to the configured Prometheus server directly, because it need not be near the members. Its certificate may
+ * come from their CA or a public one. The console presents no client certificate.
  */
 export const prometheusDialer = perCluster('prometheusDialers', ({ tls }: ClusterSettings): Dialer => {
   const ca = tls === null || tls.ca === null ? null : [tls.ca, ...systemAuthorities()].join('\n');

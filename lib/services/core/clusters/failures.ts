@@ -5,7 +5,7 @@ import { isKeeperError, type ErrorName, type KeeperError } from '@/lib/protocol/
 import { isTooLongList } from './long-lists';
 import type { ClusterSession } from './sessions';
 
-/** What members answer, in the words and codes of the HTTP contract. Codes not named here are a defect somewhere. */
+/** Maps ZooKeeper error codes to API errors. Any other code indicates a bug. */
 const answers: Partial<Record<ErrorName, readonly [ApiErrorCode, (path: string) => string]>> = {
   NONODE: ['NO_NODE', (path) => `There is no node ${path}.`],
   NOAUTH: ['NO_AUTH', (path) => `The console's identity has no permission for this on ${path}.`],
@@ -18,12 +18,12 @@ const answers: Partial<Record<ErrorName, readonly [ApiErrorCode, (path: string) 
   ],
   INVALIDACL: ['INVALID_ACL', (path) => `The member does not accept this ACL for ${path}.`],
   QUOTAEXCEEDED: ['QUOTA_EXCEEDED', (path) => `A quota above ${path} does not allow this.`],
-  BADARGUMENTS: ['BAD_PATH', (path) => `The member refuses ${path} as it is not a path it allows here.`],
+  BADARGUMENTS: ['BAD_PATH', (path) => `The member does not allow the path ${path} for this operation.`],
   UNIMPLEMENTED: [
     'UNSUPPORTED',
     () => 'The member does not know this operation, or it is switched off there.',
   ],
-  NOTREADONLY: ['DISCONNECTED', () => 'The member has no quorum and takes no writes; nothing was changed.'],
+  NOTREADONLY: ['DISCONNECTED', () => 'The member has no quorum and accepts no writes; nothing was changed.'],
   SESSIONEXPIRED: ['DISCONNECTED', () => 'The session had expired; nothing was changed.'],
   SESSIONMOVED: ['DISCONNECTED', () => 'The session moved to another member; nothing was changed.'],
   THROTTLEDOP: ['TOO_MANY', () => 'The member is throttling requests and refused this one.'],
@@ -71,7 +71,7 @@ function fromFault(fault: ConnectionFault, session: ClusterSession, path: string
   return new ApiError(faultCodes[fault.kind], `${what}: ${fault.message}.`, details, { cause: fault });
 }
 
-/** The failure as the HTTP contract has it; what is unexpected stays as it is and becomes INTERNAL. */
+/** Converts a failure to an `ApiError`. An unexpected error is returned unchanged and becomes INTERNAL. */
 export function asApiError(error: unknown, session: ClusterSession, path: string): unknown {
   if (isApiError(error)) return error;
   if (isConnectionFault(error)) return fromFault(error, session, path);

@@ -5,11 +5,11 @@ import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { knowsCluster } from '../access/decide';
 
-/** Only configured clusters and their configured members can be dialled: everything starts from these two. */
+/** The console dials only configured clusters and members. All lookups go through this and `findMember`. */
 
 export function findCluster(id: string): ClusterSettings {
   const cluster = consoleHost().settings.clusters.find((candidate) => candidate.id === id);
-  // The same answer, so that nobody learns the names of others' clusters.
+  // A hidden cluster gives the same error as a missing one, so that cluster names do not leak.
   if (cluster === undefined || !knowsCluster(id)) {
     throw new ApiError(
       'UNKNOWN_CLUSTER',
@@ -19,11 +19,10 @@ export function findCluster(id: string): ClusterSettings {
   return cluster;
 }
 
-/** The clusters that exist for whoever asks. */
+/** Returns the clusters that the caller can see. */
 export const knownClusters = (): ClusterSettings[] =>
   consoleHost().settings.clusters.filter(({ id }) => knowsCluster(id));
 
-/** The member with that `host:port`, as configured. */
 export function findMember(cluster: ClusterSettings, name: string): Member {
   const member = cluster.members.find((candidate) => memberName(candidate) === name);
   if (member === undefined) {

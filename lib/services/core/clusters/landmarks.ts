@@ -6,14 +6,15 @@ import { formatZxid } from '@/lib/protocol/zxid';
 import type { Db } from '../databases/db';
 
 /**
- * A few of the oldest znodes at the top of a cluster, with when they were made. Where others stand at their paths, another
- * ensemble answers, even if its zxids are ahead of those that were seen: behind a tunnel all ensembles have one address.
+ * Landmarks are a few of a cluster's oldest top-level znodes, with their creation zxid and time. If different znodes
+ * have these paths, a different ensemble is answering, even if its zxids are ahead. Behind a tunnel, the address proves
+ * nothing.
  */
 
 const landmarksMax = 5;
-/** One znode may have been made anew. */
+/** A single znode may just have been recreated. */
 const othersMin = 2;
-/** Of so many children the oldest are found; longer lists are not read. */
+/** If the root has more children than this, no landmarks are chosen. */
 const childrenMax = 200;
 
 const madeOf = ({ czxid, ctime }: Stat): string => `${formatZxid(czxid)} ${ctime}`;
@@ -29,7 +30,7 @@ export class Landmarks {
     private readonly cluster: string,
   ) {}
 
-  /** True where several stand at their paths and none is the one it was. Remembers new ones where all are gone or others. */
+  /** True if several landmarks exist and none is the original. Picks new landmarks if no original remains. */
   async areOthers(client: ZooKeeperClient): Promise<boolean> {
     const known = this.db
       .prepare('SELECT path, made FROM landmarks WHERE cluster = ?')

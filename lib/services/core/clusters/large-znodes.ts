@@ -5,10 +5,9 @@ import { perCluster } from '@/lib/config/per-cluster';
 import type { Stat } from '@/lib/protocol/data';
 import { knownRequestLimit } from './request-limit';
 
-/** Znodes near a limit, as far as the console reads them anyway: each Stat that the session gets passes here. */
+/** Tracks znodes that are near a limit. It sends no requests, but inspects every Stat that the session receives. */
 
 const nearShare = 0.9;
-/** More say no more. */
 const keptMax = 100;
 
 export interface NearLimit {
@@ -24,12 +23,12 @@ const nearOf = (kind: NearLimit['kind'], limit: number): number =>
 
 export class LargeZnodes {
   private readonly near = new Map<string, NearLimit>();
-  /** Children in each list that is near its limit. */
+  /** The child count of each list that is near its limit. */
   private readonly listed = new Map<string, number>();
 
   constructor(private readonly requestLimit: () => number) {}
 
-  /** `listBytes` is the size of a list of children; null for an answer without one. */
+  /** `listBytes` is the size of the child list, or null if the reply has none. */
   note(path: string, stat: Stat, listBytes: number | null, now = clock.now()): void {
     this.set(path, 'sequence', nextSequence(stat), sequenceMax, now);
     const limit = this.requestLimit();
@@ -41,7 +40,7 @@ export class LargeZnodes {
   }
 
   private set(path: string, kind: NearLimit['kind'], value: number, limit: number, now: number): void {
-    // Nearly always; a walk reads millions of Stats.
+    // The early return is the usual case and must be cheap: a walk reads millions of Stats.
     const isNear = value >= nearOf(kind, limit);
     if (!isNear && this.near.size === 0) return;
     const key = `${kind} ${path}`;
@@ -57,12 +56,12 @@ export class LargeZnodes {
     if (kind === 'children') this.listed.delete(path);
   }
 
-  /** The znode was deleted. */
+  /** Forgets a deleted znode. */
   drop(path: string): void {
     for (const kind of ['sequence', 'value', 'children'] as const) this.forget(path, kind);
   }
 
-  /** Without those that are far from a limit that was learned since. */
+  /** Omits znodes that are far from the current request limit, which may have been learned later. */
   list(): NearLimit[] {
     const limit = this.requestLimit();
     return [...this.near.values()]

@@ -13,10 +13,9 @@ import { journalDatabase } from '../databases/journal-database';
 import type { Db } from '../databases/db';
 
 /**
- * Whether a cluster is still the one it was. ZooKeeper gives an ensemble no name, but its zxids only grow: one whose
- * leader is behind a zxid that was seen before is another ensemble at the same address, or the same over older data.
- * What was kept or planned before that is not about it. One whose zxids happen to be ahead is recognised by its oldest znodes
- * (`landmarks.ts`).
+ * Detects that a cluster was replaced or rolled back. An ensemble has no name, but its zxids only grow. A leader behind
+ * a previously seen zxid belongs to another ensemble or runs on older data, so earlier history and plans do not apply
+ * to it. A replacement with higher zxids is recognised by its oldest znodes (`landmarks.ts`).
  */
 
 interface Row {
@@ -46,22 +45,22 @@ export class Lineage {
     if (at !== null && from !== null && to !== null) this.last = { at, from, to };
   }
 
-  /** When it was last found to be behind what was seen of it, or null. */
+  /** The last detected rollback or replacement, or null. */
   get setBack(): SetBack | null {
     return this.last;
   }
 
-  /** A zxid that the cluster answered with. */
+  /** Records a zxid from a reply. */
   saw(zxid: bigint): void {
     if (zxid > this.newest) this.newest = zxid;
   }
 
-  /** Remembers the newest zxid for the console's next start. */
+  /** Stores the newest zxid for the console's next start. */
   keep(): void {
     if (this.kept !== this.newest) this.write();
   }
 
-  /** For a session that was just opened anew: asks the leader's zxid, and judges it. */
+  /** Checks the leader's zxid and the landmarks. Called for each new session. */
   check(client: ZooKeeperClient): Promise<void> {
     this.checking = client
       .sync('/')
@@ -71,18 +70,18 @@ export class Lineage {
         const areOthers = await this.landmarks.areOthers(client);
         if (areOthers && !isBehind) this.replaced(zxid, clock.now());
       })
-      // The session is lost again; the next one is asked.
+      // The session was lost again. The next session repeats the check.
       .catch(() => undefined);
     return this.checking;
   }
 
-  /** Whether it was set back after that time. Waits for a check under way. */
+  /** Whether the cluster was replaced or rolled back after `at`. Waits for a running check. */
   async isOtherSince(at: number): Promise<boolean> {
     await this.checking;
     return this.otherThanAt(at) !== null;
   }
 
-  /** The same, as far as it is known by now. */
+  /** Like `wasReplacedSince`, but does not wait. */
   isOtherThan(at: number): boolean {
     return this.otherThanAt(at) !== null;
   }
@@ -91,25 +90,25 @@ export class Lineage {
     return this.last !== null && at < this.last.at ? this.last : null;
   }
 
-  /** Throws CLUSTER_REPLACED for what was made at that time, where the cluster is known to be another one since. */
+  /** Throws CLUSTER_REPLACED if the cluster is known to have been replaced since `what` was created at `at`. */
   requireSame(at: number, what: string): void {
     const other = this.otherThanAt(at);
     if (other === null) return;
     throw new ApiError(
       'CLUSTER_REPLACED',
-      `${what} is of before ${new Date(other.at).toISOString()}, when another cluster or older data was found at the address ` +
+      `${what} dates from before ${new Date(other.at).toISOString()}, when another cluster or older data was found at the address ` +
         `of ${this.cluster}: its zxid went from ${other.from} to ${other.to}.`,
       { ...other },
     );
   }
 
-  /** The same, once a check under way has ended. */
+  /** Like `requireSame`, but waits for a running check. */
   async requireSameSince(at: number, what: string): Promise<void> {
     await this.checking;
     this.requireSame(at, what);
   }
 
-  /** True where it is behind what was seen. */
+  /** Records the zxid, and returns true if it is behind the newest one seen. */
   judge(zxid: bigint, now: number): boolean {
     if (zxid < this.newest) this.replaced(zxid, now);
     else {
@@ -126,7 +125,7 @@ export class Lineage {
     this.onSetBack(this.last);
   }
 
-  /** What cannot be kept (a full disk) is known until the console ends. */
+  /** If the write fails (a full disk), the state remains in memory until the console stops. */
   private write(): void {
     this.kept = this.newest;
     const { at = null, from = null, to = null } = this.last ?? {};
@@ -136,12 +135,12 @@ export class Lineage {
         .run(this.cluster, formatZxid(this.newest), at, from, to);
     } catch (error) {
       const fields = { event: 'lineageNotKept', cluster: this.cluster, err: error };
-      consoleHost().log.error(fields, 'the newest zxid could not be kept');
+      consoleHost().log.error(fields, 'the newest zxid could not be stored');
     }
   }
 }
 
-/** The lineage of a configured cluster. It is forgotten with the journal, which has it in its database. */
+/** The lineage is stored in the journal's database, so it is lost with the journal. */
 export const lineageOf = perCluster(
   'lineages',
   (cluster: string) =>

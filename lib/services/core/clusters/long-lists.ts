@@ -3,19 +3,19 @@ import { LRUCache } from 'lru-cache';
 import { ConnectionFault, isConnectionFault } from '@/lib/client/faults';
 
 /**
- * ZooKeeper gives a list of children only whole. One that is too long for a member, or for what lies between, ends the connection and
- * all other requests on it. So all readers share what is known of such lists, and none asks for one again soon.
+ * ZooKeeper cannot page a child list. A list that is too long for a member or a proxy closes the connection and fails
+ * all other requests on it. So all readers share what is known about such lists, and do not retry them soon.
  */
 
-/** Above this many children a list is refused unasked: its reply would pass what the console takes (64 MiB). */
+/** A longer list is not requested, because the reply would exceed the console's limit (64 MiB). */
 const childrenMax = 2_000_000;
-/** A connection that ends while a list of at least this many is read ended because of it, as far as anyone can tell. */
+/** If the connection drops while a list of at least this length is read, the list is assumed to be the cause. */
 const suspectChildren = 20_000;
-/** How long such a list is not asked for again, unless it has become shorter by a tenth. */
+/** How long such a list is not requested again, unless it has shrunk by a tenth. */
 const refusedMs = 60_000;
 const shorterShare = 0.9;
 
-/** Length of a list, by path, for those looked at last. */
+/** The number of cached list lengths. */
 const lengthsMax = 5_000;
 const refusedMax = 1_000;
 
@@ -25,12 +25,12 @@ class TooLongList extends ConnectionFault {
     readonly numChildren: number,
     reason: string,
   ) {
-    const message = `The list of the ${numChildren} children of ${path} ${reason}. ZooKeeper cannot give a list in parts; it is not asked for again`;
+    const message = `The list of the ${numChildren} children of ${path} ${reason}. ZooKeeper cannot return a list in pages, so it is not requested again`;
     super('tooLarge', message, null, childrenMax);
   }
 }
 
-/** By its fields, not by class: one process may hold this module twice. */
+/** Checks fields instead of the class, because a process may load this module twice. */
 export function isTooLongList(error: unknown): error is TooLongList {
   return isConnectionFault(error, 'tooLarge') && 'numChildren' in error;
 }
@@ -38,14 +38,14 @@ export function isTooLongList(error: unknown): error is TooLongList {
 export class LongLists {
   private readonly lengths = new LRUCache<string, number>({ max: lengthsMax, ttl: refusedMs });
   private readonly refused = new LRUCache<string, TooLongList>({ max: refusedMax, ttl: refusedMs });
-  /** Long lists that are being read, in the order in which members answer them. */
+  /** Pending reads of long lists, in the order in which the member answers them. */
   private readonly underWay = new Map<string, Promise<unknown>>();
 
   note(path: string, numChildren: number): void {
     this.lengths.set(path, numChildren);
   }
 
-  /** Whether the length of the list is known, without which `read` cannot tell that it is long. */
+  /** Whether the list's length is known. Without it, `read` cannot recognise a long list. */
   knows(path: string): boolean {
     return this.lengths.has(path);
   }
@@ -54,7 +54,7 @@ export class LongLists {
     const length = this.lengths.get(path) ?? 0;
     if (length < suspectChildren) return ask();
     if (length > childrenMax) throw new TooLongList(path, length, 'is too long to be read');
-    // Its failure is the failure of all who want the list meanwhile. Its answer may be older than what they want to see.
+    // Share a pending read's failure, but not its result, which may be stale for this caller.
     if (this.underWay.has(path)) await this.underWay.get(path);
     const refused = this.refused.get(path);
     if (refused !== undefined && length >= refused.numChildren * shorterShare) throw refused;
@@ -72,14 +72,14 @@ export class LongLists {
       return await ask();
     } catch (error) {
       if (isConnectionFault(error, 'tooLarge')) throw this.refuse(path, length, `has ${error.size} bytes`);
-      // Members answer in order: the lists behind the first one are not to blame.
+      // Members answer in order, so only the first pending list can be the cause.
       const [first] = this.underWay.keys();
       if (!isConnectionFault(error, 'lost') || first !== path) throw error;
       this.underWay.clear();
       throw this.refuse(
         path,
         length,
-        'ended the connection when it was asked for: its reply is probably above jute.maxbuffer',
+        'ended the connection when it was requested: its reply is probably above jute.maxbuffer',
       );
     }
   }

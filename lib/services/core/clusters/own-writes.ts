@@ -2,17 +2,17 @@ import { LRUCache } from 'lru-cache';
 import type { ZnodeEventKind } from '@/lib/api/live';
 
 /**
- * What this console wrote lately. The watches of its own session report these changes too, and its history has them already,
- * with who made them and why: pages show each change once.
+ * Tracks the console's recent writes. Its own watches report them too, but the history already has them with author and
+ * reason, and pages must show each change only once.
  */
 
-/** Far more than a job writes before its first notifications are told. */
+/** Far more than a job writes before its first notifications are delivered. */
 const keptMax = 20_000;
 
 export interface Reported {
   readonly kind: ZnodeEventKind;
   readonly path: string;
-  /** Of each notification that the event stands for; null where the member did not tell. */
+  /** One zxid per notification in this event; null if the member sent none. */
   readonly zxids: readonly (bigint | null)[];
 }
 
@@ -21,7 +21,7 @@ export class OwnWrites {
   private readonly deleted = new LRUCache<string, true>({ max: keptMax });
   private readonly awaited = new Set<Promise<unknown>>();
 
-  /** Remembers the write once it is answered. */
+  /** Records the write's zxid when the reply arrives. */
   follow<T extends { readonly zxid: bigint }>(answer: Promise<T>): Promise<T> {
     const noted = answer
       .then(({ zxid }) => void this.zxids.set(zxid, true))
@@ -31,12 +31,12 @@ export class OwnWrites {
     return answer;
   }
 
-  /** Members before 3.9 report a deletion without its zxid, and there is no Stat left that has it. */
+  /** Members before 3.9 report a deletion without its zxid, and no Stat remains to provide it. */
   noteDeleted(path: string): void {
     this.deleted.set(path, true);
   }
 
-  /** A member reports a deletion before it answers whoever deleted; null where no answer is awaited. */
+  /** Waits for pending writes (null if none), because a member notifies of a deletion before it replies. */
   answered(): Promise<unknown> | null {
     return this.awaited.size === 0 ? null : Promise.all(this.awaited);
   }
@@ -45,7 +45,7 @@ export class OwnWrites {
     return this.zxids.has(zxid);
   }
 
-  /** Whether all of it was written here. What cannot be told apart from the writes of others counts as theirs. */
+  /** Whether the console made all of these changes. Ambiguous changes are attributed to other clients. */
   made({ kind, path, zxids }: Reported): boolean {
     if (kind === 'deleted') {
       const isNoted = this.deleted.delete(path);

@@ -2,9 +2,9 @@ import 'server-only';
 import { perCluster } from '@/lib/config/per-cluster';
 import { Pacer } from '@/lib/data/subtree/pace';
 
-/** Requests a second of all plans, searches and exports on a cluster: a small part of what a member serves. */
+/** The rate limit shared by all plans, searches and exports on a cluster: a small part of a member's capacity. */
 export const readsPerSecond = 8_000;
-/** Znodes changed a second by all jobs on a cluster, in some 40 transactions; each is read first, as fast as above. */
+/** Znodes changed per second by all jobs on a cluster, in about 40 transactions. Each znode is read first. */
 export const writesPerSecond = 4_000;
 
 export interface Paces {

@@ -3,12 +3,12 @@ import { perCluster } from '@/lib/config/per-cluster';
 import { isSystem } from '@/lib/protocol/path';
 import { isBelow } from '@/lib/data/subtree/roots';
 
-/** Znodes that members would not let the console read, as it meets them when people or its own readings open them. */
+/** Tracks znodes that members did not let the console read, as users or background reads encounter them. */
 
 export interface Refusal {
   readonly path: string;
   readonly since: number;
-  /** When something was refused there last, other than to look again. */
+  /** The time of the last denial, not counting rechecks. */
   readonly at: number;
 }
 
@@ -17,12 +17,12 @@ const keptMs = 3_600_000;
 
 export class Refusals {
   private readonly kept = new Map<string, Refusal>();
-  /** What is refused while somebody only looks whether it still is, is no news. */
+  /** The paths that are being rechecked. Their denials are not recorded. */
   private readonly checked = new Set<string>();
 
   note(path: string, now = clock.now()): void {
     if (isSystem(path) || this.checked.has(path)) return;
-    // Below a closed znode there may be many more, and the highest one says enough.
+    // An unreadable znode may have many unreadable descendants. Only the topmost is tracked.
     const above = [...this.kept.values()].find((one) => path === one.path || isBelow(path, one.path));
     if (above !== undefined) return void this.kept.set(above.path, { ...above, at: now });
     for (const below of this.kept.keys()) if (isBelow(below, path)) this.kept.delete(below);
@@ -38,7 +38,7 @@ export class Refusals {
     return [...this.kept.values()];
   }
 
-  /** Looks at a znode again, which does not count as somebody who opens it. */
+  /** Rechecks a znode without counting it as an access. */
   async check<Found>(path: string, look: () => Promise<Found>): Promise<Found> {
     this.checked.add(path);
     try {

@@ -3,28 +3,25 @@ import { jutemaxbufferDefault } from '@/lib/client/session-client';
 import { processSingleton } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 
-/**
- * The largest request that the members of a cluster take (jute.maxbuffer). A member ends the connection on a larger one, so the
- * console does not send it.
- */
+/** The largest request that the members accept (jute.maxbuffer). A larger one would close the connection. */
 export interface RequestLimit {
   readonly bytes: number;
-  /** Where the console has it from, as a part of a message. */
+  /** The source of the limit, phrased for use in a message. */
   readonly from: string;
 }
 
-/** Members take requests up to this size whatever they are set to. Nobody is asked about these. */
+/** Members accept requests up to this size with any setting, so the limit is not looked up for them. */
 export const alwaysTakenBytes = 16_384;
 
 const byDefault: RequestLimit = {
   bytes: jutemaxbufferDefault,
-  from: 'the default of jute.maxbuffer; set juteMaxBuffer in zoodeck.yaml if these members take more or less',
+  from: 'the default of jute.maxbuffer; set juteMaxBuffer in zoodeck.yaml if these members have another limit',
 };
 
 type AskMembers = (cluster: ClusterSettings) => Promise<RequestLimit | null>;
 
 interface Limits {
-  /** Null until the console has started to ask members. */
+  /** Null until `setRequestLimitSource` is called. */
   ask: AskMembers | null;
   readonly known: Map<string, RequestLimit>;
 }
@@ -46,7 +43,7 @@ export async function requestLimit(cluster: ClusterSettings): Promise<RequestLim
   return limit;
 }
 
-/** In bytes, as far as it is known by now. */
+/** Returns the last known limit in bytes, without querying members. */
 export function knownRequestLimit(cluster: string): number {
   return limits().known.get(cluster)?.bytes ?? jutemaxbufferDefault;
 }

@@ -7,7 +7,7 @@ import { requirePath } from './views';
 import { guarded } from './failures';
 import { clusterSession } from './sessions';
 
-/** Refuses before the first byte is sent what would only end in a file cut off. */
+/** Fails before a download starts if the znode is missing, which would otherwise truncate the file. */
 export async function requireReadable(cluster: ClusterSettings, path: string): Promise<void> {
   requirePath(path);
   const session = clusterSession(cluster);
@@ -18,13 +18,13 @@ export async function requireReadable(cluster: ClusterSettings, path: string): P
 }
 
 export interface SeenRoots {
-  /** What was asked for. */
+  /** The requested paths. */
   readonly paths: readonly string[];
   readonly roots: readonly string[];
   readonly sight: Sight;
 }
 
-/** What whoever asks may read of these subtrees, for `walk`. Refuses what they do not see, or what is not there. */
+/** Returns the visible parts of these subtrees, for `walk`. Throws if a path is hidden or missing. */
 export async function seenRoots(cluster: ClusterSettings, paths: readonly string[]): Promise<SeenRoots> {
   const sight = currentSight(cluster.id);
   for (const path of paths) {

@@ -11,13 +11,13 @@ import { currentSight } from '../access/sight';
 import { shownStat } from './shown-stat';
 import { statView } from './views';
 
-/** What is shown of a znode to somebody who sees only some of its children. */
+/** Filters a znode's children and Stat for a user who sees only some of the children. */
 
 const concurrency = 16;
 
 /**
- * The children that roles name, as far as they exist; null where any child is shown. The whole list is never read: it may be long,
- * and how long it is must not show.
+ * Returns the existing children that the roles name, or null if all names are visible. The full list is never read,
+ * because it may be long and its length must not leak.
  */
 export async function namedChildren(
   client: ZooKeeperClient,
@@ -31,8 +31,8 @@ export async function namedChildren(
 }
 
 /**
- * The Stat for whoever asks: figures of the children are of those that they see. A write has its Stat even if the connection is lost
- * before these are counted.
+ * Returns the Stat with only the caller's visible children counted. A write still gets its Stat if the connection is
+ * lost before they are counted.
  */
 export async function seenStat(
   cluster: string,

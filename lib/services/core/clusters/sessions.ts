@@ -23,15 +23,15 @@ import { requestLimit } from './request-limit';
 import { WritingClient } from './writing-client';
 
 /**
- * One session to each cluster, shared by everything the console does: opened by the first use, kept while something
- * holds it (a live stream, the probes) or used it lately, closed after that.
+ * One shared session per cluster. It opens on first use, and stays open while it is held (by a live stream or the
+ * probes) or was used recently.
  */
 
-/** Without a holder, a session unused for this long is closed; ephemerals made through the console go with it. */
+/** A session without holders closes after this idle time, which deletes the ephemerals created through the console. */
 const idleMs = 600_000;
 const sweepEveryMs = 30_000;
 
-/** By name, what is done with each new session on a member with a quorum, once its cluster is known to be the same. */
+/** Named hooks that run when a session attaches to a member with a quorum, after the lineage check. */
 export const whenAttached = () =>
   processSingleton(
     'whenAttached',
@@ -52,7 +52,7 @@ export class ClusterSession {
     this.closeIfIdle(clock.now());
   }, sweepEveryMs).unref();
 
-  /** Its tickets outlive a session, and are renewed meanwhile. */
+  /** Its tickets outlive sessions and are renewed in the background. */
   private readonly kerberos: KerberosClient | null;
 
   constructor(readonly settings: ClusterSettings) {
@@ -60,13 +60,13 @@ export class ClusterSession {
     this.kerberos = kerberos && new KerberosClient(kerberos.login, kerberos.naming);
   }
 
-  /** The client, connecting if it was not; its operations wait for the session as long as they may. */
+  /** Returns the client, and connects it if necessary. Its operations wait for the session until they time out. */
   use(): ZooKeeperClient {
     this.usedAt = clock.now();
     return this.client ?? this.open();
   }
 
-  /** Opens another session and closes it again. These are two transactions that change no znode. Never rejects. */
+  /** Opens and closes another session, which creates two transactions that change no znode. Never rejects. */
   async causeTransactions(): Promise<void> {
     const client = new ZooKeeperClient(this.connecting());
     client.connect();
@@ -108,10 +108,10 @@ export class ClusterSession {
     client.onStatus((status) => this.onStatus(status));
     client.onAttached(({ newSession }) => {
       if (client.status.sessionId !== null) noteOwnSession(settings.id, client.status.sessionId);
-      // One on a member without a quorum says nothing of the leader.
+      // A member without a quorum may not have the leader's zxid.
       if (client.status.state !== 'connected') return;
       const checked = newSession ? lineageOf(settings.id).check(client) : Promise.resolve();
-      // The connection may be lost again; the next one looks.
+      // If the connection is lost again, the next one retries.
       checked
         .then(() => Promise.all([...whenAttached().values()].map((work) => work(settings.id, client))))
         .catch(() => undefined);
@@ -123,10 +123,10 @@ export class ClusterSession {
 
   private logged: string = '';
 
-  /** Tells listeners, and the log once a change of state (not once an attempt). */
+  /** Notifies the listeners. Logs once per state change, not once per attempt. */
   private onStatus(status: SessionStatus): void {
     const view = this.view();
-    // Before it is forgotten with a session that was lost for long.
+    // Record the zxid now, because the client forgets it after a long disconnect.
     if (this.client !== null) lineageOf(this.settings.id).saw(this.client.lastZxid);
     if (this.logged !== status.state) {
       this.logged = status.state;
@@ -156,24 +156,23 @@ export class ClusterSession {
     };
   }
 
-  /** Something needs it to stay open. */
   get isHeld(): boolean {
     return this.holders > 0;
   }
 
-  /** Called on every change of the session's state; returns what ends that. */
+  /** Subscribes to changes of the session's state. Returns a function that unsubscribes. */
   onChange(listener: (view: SessionView) => void): () => void {
     this.listeners.add(listener);
     return () => this.listeners.delete(listener);
   }
 
-  /** Called with each new client, before it connects, and at once with the present one. */
+  /** Calls the listener with the current client, and with each new client before it connects. */
   onOpen(listener: (client: ZooKeeperClient) => void): void {
     this.openListeners.add(listener);
     if (this.client !== null) listener(this.client);
   }
 
-  /** Sessions (0 or 1) and watches this console has on the cluster now. */
+  /** Returns the number of sessions (0 or 1) and watches that the console has on the cluster. */
   cost(): { sessions: number; watches: number } {
     if (this.client === null) return { sessions: 0, watches: 0 };
     const open = this.client.status.sessionId !== null;
@@ -203,7 +202,6 @@ export class ClusterSession {
     };
   }
 
-  /** Has what was seen of the cluster remembered over a restart of the console. */
   private keepLineage(): void {
     if (this.client !== null) lineageOf(this.settings.id).saw(this.client.lastZxid);
     lineageOf(this.settings.id).keep();
@@ -231,7 +229,7 @@ export class ClusterSession {
   }
 }
 
-/** The session of a configured cluster; it dials nothing before it is used. */
+/** The session connects only when it is first used. */
 export const clusterSession = perCluster(
   'sessions',
   (settings: ClusterSettings) => new ClusterSession(settings),

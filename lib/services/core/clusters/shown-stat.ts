@@ -5,8 +5,8 @@ import type { Stat } from '@/lib/protocol/data';
 import { isKeeperError } from '@/lib/protocol/errors';
 
 /**
- * The Stat of a znode, null where there is none. Since 3.8.4 and 3.9.2 members return it only to clients that may read the
- * value. A client that may change the ACL gets it with the ACL. Throws NOAUTH where neither is allowed.
+ * Returns a znode's Stat, or null if it does not exist. Since 3.8.4 and 3.9.2, `exists` needs READ, so this falls back
+ * to `getACL`, which also accepts ADMIN. Throws NOAUTH if neither is granted.
  */
 export async function readStat(client: ZooKeeperClient, path: string): Promise<Answered<Stat | null>> {
   try {
@@ -18,7 +18,7 @@ export async function readStat(client: ZooKeeperClient, path: string): Promise<A
   }
 }
 
-/** As `readStat`, and `hidden` where there is a znode that may not be looked at. */
+/** Like `readStat`, but returns `hidden` instead of throwing NOAUTH. */
 export async function shownStat(client: ZooKeeperClient, path: string): Promise<Stat | null | 'hidden'> {
   try {
     return (await readStat(client, path)).value;

@@ -3,8 +3,8 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 import { processSingleton } from '@/lib/config/host';
 
 /**
- * Whether a write is told in the history anyway, with who asked for it. Work that writes into the history runs `asTold`, and learns there in
- * which session and transaction its last write was made. A recorder has the same writes, and lists must show each once.
+ * Receives the session and zxid of the last write made inside `asJournaled`, which marks writes that the journal
+ * already records. A recorder sees the same writes, and lists must show each only once.
  */
 
 export interface ToldWrite {
@@ -18,5 +18,5 @@ export function asTold<T>(write: ToldWrite, work: () => T): T {
   return storage().run(write, work);
 }
 
-/** Null in work that tells nobody. */
+/** Returns null outside `asJournaled`. */
 export const currentTold = (): ToldWrite | null => storage().getStore() ?? null;

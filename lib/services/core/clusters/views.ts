@@ -7,7 +7,7 @@ import { pathFault } from '@/lib/protocol/path';
 import { formatSessionId } from '@/lib/protocol/session-id';
 import { formatZxid } from '@/lib/protocol/zxid';
 
-/** Records of the protocol in the shapes of the HTTP contract, and back. */
+/** Converts protocol records to the shapes of the HTTP API. */
 
 export function statView(stat: Stat): StatView {
   return {
@@ -33,7 +33,6 @@ export function dataView(data: Uint8Array | null): string | null {
   return data === null ? null : Buffer.from(data.buffer, data.byteOffset, data.byteLength).toString('base64');
 }
 
-/** Refuses what is not a path, with the sentence that says why. */
 export function requirePath(path: string): void {
   const fault = pathFault(path);
   if (fault !== null) throw new ApiError('BAD_PATH', `Not a path: ${fault}.`, { path });

@@ -8,23 +8,23 @@ import { walkTree, type TreeReader, type Walked, type WalkWants } from '@/lib/da
 import { clusterSession } from './sessions';
 import { pacesOf } from './paces';
 
-/** Walks of a cluster's tree, which share its pace and outlast a lost connection. Nothing is walked unasked. */
+/** Tree walks share the cluster's rate limit and survive a lost connection. They run only on request. */
 
 export interface WalkOptions {
-  /** Beyond so many the walk is refused. */
+  /** The walk fails if the tree has more znodes. */
   readonly nodesMax?: number;
   readonly wants: Pick<WalkWants, 'acl' | 'data'>;
   readonly cancelled: () => boolean;
   /** Called with the znodes of each batch, in order. */
   readonly visit: (nodes: readonly Walked[]) => void | Promise<void>;
-  /** What is left out together with all below it. */
+  /** Returns true for a znode to skip together with its descendants. */
   readonly skip?: (path: string) => boolean;
-  /** Of whom it reads for; without it all is read. */
+  /** The user's visibility. Without it, everything is read. */
   readonly sight?: Sight;
   readonly isMasked?: WalkWants['isMasked'];
 }
 
-/** Runs reads, and again when the connection was lost and came back in time. */
+/** Runs reads, and retries them if a lost connection comes back in time. */
 export function persistently<T>(
   cluster: ClusterSettings,
   cancelled: () => boolean,
@@ -34,7 +34,7 @@ export function persistently<T>(
   return untilAnswered(() => work(session.use()), cancelled);
 }
 
-/** How a tree is read: at the cluster's shared pace, and on after a lost connection. */
+/** Returns a reader that uses the cluster's shared rate limit and retries after a lost connection. */
 export function treeReader(cluster: ClusterSettings, cancelled: () => boolean): TreeReader {
   return { run: (work) => persistently(cluster, cancelled, work), reads: pacesOf(cluster).reads };
 }
@@ -42,7 +42,7 @@ export function treeReader(cluster: ClusterSettings, cancelled: () => boolean): 
 export function tooMany(path: string, limit: number): ApiError {
   return new ApiError(
     'TOO_MANY',
-    `There are more than ${limit} znodes below ${path}; take smaller parts of it.`,
+    `There are more than ${limit} znodes below ${path}; choose a smaller subtree.`,
     {
       path,
       limit,
@@ -50,7 +50,7 @@ export function tooMany(path: string, limit: number): ApiError {
   );
 }
 
-/** Walks below and including the roots; those that do not exist are passed over. */
+/** Walks the roots and their descendants. Missing roots are skipped. */
 export async function walk(
   cluster: ClusterSettings,
   roots: readonly string[],

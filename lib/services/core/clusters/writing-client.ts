@@ -14,8 +14,8 @@ import { alwaysTakenBytes, type RequestLimit } from './request-limit';
 import { currentTold } from './told-writes';
 
 /**
- * The client of the console's session, which remembers what it wrote, sends nothing that is too large for the members, and asks for no
- * list that ended the connection.
+ * The client of the console's session. It tracks its writes, rejects requests that are too large for the members, and
+ * does not request a child list that has closed the connection before.
  */
 export class WritingClient extends ZooKeeperClient {
   constructor(
@@ -44,7 +44,7 @@ export class WritingClient extends ZooKeeperClient {
     return this.written.follow(answer);
   }
 
-  /** Whoever writes the history learns where the write is in the ensemble's own; any other is noted as missing there. */
+  /** Passes the write's session and zxid to the journal, or records that the journal does not have this write. */
   private noteWrite(answer: Promise<Answered<unknown>>): void {
     const told = currentTold();
     const session = this.status.sessionId;
@@ -68,7 +68,7 @@ export class WritingClient extends ZooKeeperClient {
     const size = frameBytesOf(asked.body);
     const { bytes, from } = await this.limit();
     if (size <= bytes) return super.request(asked);
-    const message = `the request has ${size} bytes, and members take at most ${bytes} (${from})`;
+    const message = `the request has ${size} bytes, and members accept at most ${bytes} (${from})`;
     throw new ConnectionFault('tooLarge', message, size, bytes);
   }
 
@@ -86,7 +86,7 @@ export class WritingClient extends ZooKeeperClient {
   }
 }
 
-/** What the member has against a look at the znode, it says again of the list. */
+/** If the member rejects `exists`, the list request will report the same error. */
 function ignoreAnswer(error: unknown): void {
   if (!isKeeperError(error)) throw error;
 }

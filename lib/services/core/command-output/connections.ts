@@ -1,6 +1,6 @@
 import { countOf, listOf, recordOf, sessionIdOf, wholeLines } from './text';
 
-/** Who is connected to one member: the word `cons`, or AdminServer's `connections`. */
+/** A client connection of one member, from `cons` or AdminServer's `connections`. */
 
 export interface ConnectionFacts {
   /** `host:port` of the client, as the member sees it. */
@@ -11,23 +11,23 @@ export interface ConnectionFacts {
   readonly queued: number | null;
   readonly received: number | null;
   readonly sent: number | null;
-  /** The newest operation in the four letters of the server: `PING`, `GETD`, `CREA`. */
+  /** The last operation, in the server's four-letter form: `PING`, `GETD`, `CREA`. */
   readonly lastOp: string | null;
-  /** Of its newest answer: of a write, the transaction that it made. */
+  /** The zxid of the last reply. For a write, this is its transaction. */
   readonly lastZxid: bigint | null;
   /** Epoch milliseconds, by the member's clock. */
   readonly connectedAt: number | null;
   readonly timeoutMs: number | null;
-  /** When it was last answered, in milliseconds of a clock of the member's own that only differences mean anything on. */
+  /** The time of the last reply in milliseconds, on the member's monotonic clock. Only differences are meaningful. */
   readonly answeredMs: number | null;
   readonly latencyMs: { readonly last: number; readonly avg: number; readonly max: number } | null;
   readonly secure: boolean;
 }
 
-/** ClickHouse Keeper writes no operations behind the address. */
+/** ClickHouse Keeper omits the `[ops]` after the address. */
 export const connectionPattern = /^\s*\/?(\S+?)(?:\[([0-9a-f]+)\])?\((.*)\)\s*$/;
 
-/** Reads ` /IP:PORT[ops](queued=0,recved=1,sid=0x…,…)`, one connection a line; a line of another shape is left out. */
+/** Parses lines such as ` /IP:PORT[ops](queued=0,recved=1,sid=0x…,…)`, and skips all others. */
 export function parseCons(text: string, truncated = false): ConnectionFacts[] {
   return wholeLines(text, truncated).flatMap((line) => {
     const match = connectionPattern.exec(line);
@@ -39,7 +39,7 @@ export function parseCons(text: string, truncated = false): ConnectionFacts[] {
   });
 }
 
-/** Reads AdminServer's reply, already parsed with its wide integers as text. */
+/** Reads AdminServer's parsed reply, in which 64-bit integers are strings. */
 export function connectionsFromJson(reply: unknown): ConnectionFacts[] {
   const fields = recordOf(reply);
   const read = (list: unknown, secure: boolean) =>
@@ -102,7 +102,7 @@ function factsOf(address: string, field: (name: FieldName) => unknown, secure: b
   };
 }
 
-/** The host in `host:port`, brackets of IPv6 left off. */
+/** Returns the host of `host:port`, without IPv6 brackets. */
 export function hostOf(address: string): string {
   const colon = address.lastIndexOf(':');
   const host = colon < 0 ? address : address.slice(0, colon);

@@ -1,8 +1,8 @@
 import { countOf, listOf, recordOf, sessionIdOf, wholeLines } from './text';
 
 /**
- * What one member knows of all sessions: the word `dump`, or AdminServer's. Ephemerals are part of the tree, so any member
- * tells them all; when a session expires is known to the leader alone, and a learner tells the timeout instead.
+ * One member's view of all sessions, from `dump` or AdminServer. Every member reports all ephemerals, because they are
+ * part of the tree. Only the leader reports expiry times; a learner reports timeouts instead.
  */
 export interface DumpFacts {
   readonly sessions: ReadonlyMap<bigint, DumpedSession>;
@@ -12,15 +12,15 @@ export interface DumpFacts {
 
 export interface DumpedSession {
   readonly timeoutMs: number | null;
-  /** Epoch milliseconds at which it expires unless it is heard of, by the member's clock and to its tick; else null. */
+  /** When it expires without further contact: epoch milliseconds on the member's clock, rounded to a tick. */
   readonly expiresAt: number | null;
-  /** It lives on this member only and the ensemble does not know it. */
+  /** A local session exists only on this member. */
   readonly local: boolean;
 }
 
 type Section = 'sessions' | 'ephemerals' | 'other';
 
-/** Java's `Sat Nov 28 23:42:19 UTC 2026`; null where its zone is an abbreviation that JavaScript does not know. */
+/** Parses Java's `Sat Nov 28 23:42:19 UTC 2026`. Returns null if JavaScript does not know the time zone. */
 function javaDate(text: string): number | null {
   const at = Date.parse(text);
   return Number.isNaN(at) ? null : at;
@@ -60,7 +60,7 @@ function sectionOf(line: string): Section {
   return line === 'ephemeral nodes dump:' ? 'ephemerals' : 'other';
 }
 
-/** AdminServer's times are on a clock of the server's own, so that it cannot be said when a session expires. */
+/** AdminServer's times are on the server's monotonic clock, so the expiry time is unknown. */
 export function dumpFromJson(reply: unknown): DumpFacts {
   const fields = recordOf(reply);
   const sessions = new Map<bigint, DumpedSession>();

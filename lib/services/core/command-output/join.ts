@@ -1,24 +1,21 @@
 import type { ConnectionFacts } from './connections';
 import type { DumpFacts } from './dump';
 
-/** One session as all that was read of it tells. */
+/** One session, merged from all command outputs. */
 export interface SessionFacts {
   /** Unsigned. */
   readonly id: bigint;
-  /** Null where no member that answered has a connection of it: its client is gone, or on a member that did not answer. */
+  /** Null if the client is disconnected, or is connected to a member that did not answer. */
   readonly connection: ConnectionFacts | null;
   readonly member: string | null;
   readonly timeoutMs: number | null;
   readonly expiresAt: number | null;
   readonly local: boolean;
-  /** How long ago it was answered, counted from the newest answer that its member gave to anyone; so at least this. */
+  /** The time from its last reply to the member's newest reply to any client. This is a lower bound. */
   readonly idleMs: number | null;
 }
 
-/**
- * Whether its client was not heard of for longer than one that lives can be: those ping within a third of their timeout,
- * or half of it at the latest.
- */
+/** Whether the client looks dead. A live client pings within a third of its timeout, or half at the latest. */
 export function isSilent({ idleMs, timeoutMs }: Pick<SessionFacts, 'idleMs' | 'timeoutMs'>): boolean {
   return idleMs !== null && timeoutMs !== null && idleMs > timeoutMs / 2;
 }
@@ -28,7 +25,7 @@ export interface MemberConnections {
   readonly connections: readonly ConnectionFacts[];
 }
 
-/** Joins the connections of all members with what one of them knows of all sessions. */
+/** Joins the connections of all members with one member's dump. */
 export function joinSessions(members: readonly MemberConnections[], dump: DumpFacts | null): SessionFacts[] {
   const found = new Map<bigint, SessionFacts>();
   for (const { member, connections } of members) {

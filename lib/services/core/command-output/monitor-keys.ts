@@ -1,15 +1,15 @@
 /**
- * Names of figures as mntr has them by default (`avg_fsynctime`, `cnt_election_time`, `p99_readlatency`). With
- * metricsProvider.className=PrometheusMetricsProvider, the same figures are called `fsynctime_sum`, `election_time_count`
- * and `readlatency{quantile="0.99"}`, in mntr, in AdminServer's monitor and at the metrics endpoint. There, counters end in
- * `_total` from ZooKeeper 3.10 on.
+ * Normalizes metric names to mntr's defaults (`avg_fsynctime`, `cnt_election_time`, `p99_readlatency`). With
+ * metricsProvider.className=PrometheusMetricsProvider, mntr, AdminServer's monitor and the metrics endpoint call them
+ * `fsynctime_sum`, `election_time_count` and `readlatency{quantile="0.99"}`. From ZooKeeper 3.10 on, that provider's
+ * counters end in `_total`.
  */
 
 const percentileOf: Readonly<Record<string, string>> = { '0.5': 'p50', '0.95': 'p95', '0.99': 'p99' };
 
 /**
- * Collects figures under their default names. Members are read all the time, some hundred figures each: there is one map, and
- * expressions are tried only where they can match.
+ * Collects metrics under their default names. Every probe passes hundreds of metrics, so this uses a single map and
+ * runs a regular expression only if it can match.
  */
 export class DefaultNames {
   private readonly values = new Map<string, string>();
@@ -20,7 +20,7 @@ export class DefaultNames {
     if (name.startsWith('sum_')) this.summed.add(name.slice(4));
   }
 
-  /** Takes a figure by its default name or by Prometheus' own. Figures of one key of a set are left out. */
+  /** Accepts a default name or a Prometheus name. Per-key metrics of a set are ignored. */
   add(key: string, value: string): void {
     const [, name = key, labels] = (key.endsWith('}') && /^([^{]+)\{([^}]*)\}$/.exec(key)) || [];
     if (labels === undefined) {
@@ -34,7 +34,7 @@ export class DefaultNames {
     }
   }
 
-  /** All of them, with the averages that follow from sums. */
+  /** Returns all metrics, and derives missing averages from sums and counts. */
   all(): Map<string, string> {
     const { values } = this;
     for (const name of this.summed) {
@@ -46,7 +46,7 @@ export class DefaultNames {
   }
 }
 
-/** Finds the lines of mntr that tell these figures, under the names of either provider. */
+/** Returns a pattern for the mntr lines of these metrics, under either provider's names. */
 export function linesOf(figures: readonly string[]): RegExp {
   const names = figures.flatMap((figure) => {
     const [, kind, name] = /^(sum|cnt|avg|p\d+)_(.+)$/.exec(figure) ?? [];

@@ -1,13 +1,13 @@
 import { numberOf } from './state';
 import { recordOf } from './text';
 
-/** What clients read below each top-level znode since a member started: a part of `mntr`, or of AdminServer's `monitor`. */
+/** Reads below a top-level znode since the member started, from `mntr` or AdminServer's `monitor`. */
 
 export interface ReadSum {
   readonly count: number;
-  /** Of paths, values and lists of children. */
+  /** The total size of the paths, values and child lists. */
   readonly bytes: number;
-  /** The largest of them. */
+  /** The size of the largest read. */
   readonly most: number;
 }
 
@@ -16,7 +16,7 @@ export type NamespaceReads = ReadonlyMap<string, ReadSum>;
 
 const fields = { cnt: 'count', count: 'count', sum: 'bytes', max: 'most' } as const;
 const byDefault = /^(sum|cnt|max)_(.+)_read_per_namespace$/;
-/** With PrometheusMetricsProvider, which has no largest one. */
+/** PrometheusMetricsProvider reports no maximum. */
 const byPrometheus = /^read_per_namespace_(sum|count)\{key="(.*?)",?\}$/;
 
 function collect(figures: Iterable<readonly [string, string]>): NamespaceReads {

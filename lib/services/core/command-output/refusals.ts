@@ -1,6 +1,6 @@
 import { isWordOf, type FourLetterWord } from '@/lib/api/words';
 
-/** What the answer to a word is: an answer, or one of the two texts that servers give instead. */
+/** Distinguishes a real reply to a four-letter word from the two error texts that servers send instead. */
 export type ReplyKind = 'answer' | 'refused' | 'notServing';
 
 export function replyKind(text: string): ReplyKind {
@@ -9,21 +9,21 @@ export function replyKind(text: string): ReplyKind {
   return 'answer';
 }
 
-/** All that the console's pages ask. */
+/** The four-letter words that the console's pages use. */
 const pageWords: readonly FourLetterWord[] = [
   ...(['srvr', 'mntr', 'cons', 'dump', 'wchs', 'wchp'] as const),
   ...(['conf', 'envi', 'hash', 'ruok'] as const),
 ];
 
 /**
- * The line of zoo.cfg to recommend: the same on every page, so that it is added once. `words` are others that somebody ran
- * by hand.
+ * Returns the zoo.cfg line to recommend. It is the same on every page, so users need to add it only once. `words` are
+ * additional words that a user ran by hand.
  */
 export function whitelistLine(...words: readonly FourLetterWord[]): string {
   return `4lw.commands.whitelist=${[...new Set<string>([...pageWords, ...words])].join(', ')}`;
 }
 
-/** What ClickHouse Keeper allows unless its configuration says otherwise. */
+/** ClickHouse Keeper's default allow list. */
 const keeperDefaults = [
   ...['conf', 'cons', 'crst', 'envi', 'ruok', 'srst', 'srvr', 'stat', 'wchs', 'dirs', 'mntr', 'isro'],
   ...['rcvr', 'apiv', 'csnp', 'lgif', 'rqld', 'ydld'],

@@ -1,13 +1,13 @@
 import { DefaultNames } from './monitor-keys';
 
 /**
- * Reads the answers to mntr, srvr and stat, of ZooKeeper 3.4 to 3.9 and of ClickHouse Keeper. A line of another shape is left
- * out, and a value that is not a number is null, because a dashboard must show the rest.
+ * Parses the output of mntr, srvr and stat from ZooKeeper 3.4 to 3.9 and ClickHouse Keeper. Malformed lines are skipped
+ * and invalid numbers become null, so that a dashboard can still show the rest.
  */
 
 const everyLine = /^zk_([^\t\n]+)\t(.*)$/gm;
 
-/** mntr's keys without `zk_`, with their values as written: all, or those of the lines that `linesOf` finds. */
+/** Returns mntr's raw values by key, without `zk_`. Pass a `mntrLinesPattern` to select only some. */
 export function parseMntr(text: string, lines = everyLine): Map<string, string> {
   const names = new DefaultNames();
   for (const [, key, value] of text.matchAll(lines)) names.add(key!, value!.trim());

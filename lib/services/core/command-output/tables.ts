@@ -5,8 +5,8 @@ import { wholeLines } from './text';
 import { parseWchs } from './watches';
 
 /**
- * Answers of four-letter words as tables, where they have structure. Cells are text exactly as the server wrote it; ids
- * stay hexadecimal text. A line that does not fit is left out of the table: the raw answer is shown beside it.
+ * Converts the output of four-letter words to tables. Cells keep the server's exact text, so ids stay hexadecimal.
+ * Lines that do not fit are skipped, because the raw output is shown beside the table.
  */
 
 type Table = NonNullable<CommandResponse['table']>;
@@ -22,7 +22,7 @@ function pairs(text: string, separator: RegExp): Table {
   return { columns: ['name', 'value'], rows };
 }
 
-/** ` /IP:PORT[ops](queued=0,recved=1,…)` of stat and cons; columns are all names that occur, in order of first sight. */
+/** Parses ` /IP:PORT[ops](queued=0,recved=1,…)` from stat and cons. Columns are in order of first appearance. */
 function connections(text: string): Table {
   const found = linesOf(text).flatMap((line) => {
     const match = connectionPattern.exec(line);
@@ -44,7 +44,7 @@ function connections(text: string): Table {
   return { columns: ['address', ...(hasOps ? ['ops'] : []), ...names], rows };
 }
 
-/** Lines at the margin head the indented lines below them: wchc (session, path) and wchp (path, session). */
+/** An unindented line heads the indented lines below it: wchc (session, path) and wchp (path, session). */
 function nested(text: string, columns: [string, string]): Table {
   const rows: string[][] = [];
   let head = '';
@@ -55,7 +55,7 @@ function nested(text: string, columns: [string, string]): Table {
   return { columns, rows };
 }
 
-/** dump: sessions and connections by the time they expire, and who owns which ephemeral. */
+/** Parses dump: sessions and connections by expiry time, and the owners of ephemerals. */
 function dump(text: string): Table {
   const rows: string[][] = [];
   let section = '';
@@ -87,7 +87,7 @@ function watchSummary(text: string): Table | null {
   };
 }
 
-/** The table of an answer, or null where the word has none. */
+/** Returns null if the word's output has no table form. */
 export function tableOf(word: FourLetterWord, text: string): Table | null {
   switch (word) {
     case 'mntr':

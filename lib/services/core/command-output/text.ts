@@ -1,19 +1,18 @@
-/** What the readers of this folder share. Answers are texts of members, so nothing here trusts their shape. */
+/** Helpers for the parsers in this folder. Output comes from members, so its shape is never trusted. */
 
-/** The lines of an answer; of one that was cut, without the last, which may be half a line. */
+/** Splits output into lines. Drops the last line of truncated output, because it may be incomplete. */
 export function wholeLines(text: string, truncated: boolean): string[] {
   const lines = text.split('\n').map((line) => line.replace(/\r$/, ''));
   return truncated ? lines.slice(0, -1) : lines;
 }
 
-/** A session id as words and AdminServer write it: `0x…`, or a decimal, signed as Java's longs are. Null for anything else. */
+/** Parses a session id written as `0x…` or as a signed 64-bit decimal. Returns null for anything else. */
 export function sessionIdOf(value: unknown): bigint | null {
   if (typeof value === 'number' && Number.isSafeInteger(value)) return BigInt.asUintN(64, BigInt(value));
   if (typeof value !== 'string' || !/^(0x[0-9a-f]{1,16}|-?\d{1,20})$/i.test(value)) return null;
   return BigInt.asUintN(64, BigInt(value));
 }
 
-/** A number in a text or in JSON, or null. */
 export function countOf(value: unknown): number | null {
   if (typeof value !== 'string' && typeof value !== 'number') return null;
   if (value === '') return null;

@@ -2,12 +2,12 @@ import { pathsBySession } from './dump';
 import { countOf, listOf, recordOf, sessionIdOf, wholeLines } from './text';
 
 /**
- * Who watches what on one member. Words and AdminServer tell data watches only (getData, exists): watches on a list of
- * children, and those that addWatch set, stand in no answer of a server.
+ * The sessions that watch each path on one member. Four-letter words and AdminServer report only data watches (getData,
+ * exists), never child watches or those set by addWatch.
  */
 export type WatchedPaths = ReadonlyMap<string, readonly bigint[]>;
 
-/** wchp: a path at the margin, the sessions that watch it below. */
+/** wchp lists each path with its watching sessions indented below. */
 export function parseWchp(text: string, truncated = false): WatchedPaths {
   const paths = new Map<string, bigint[]>();
   let sessions: bigint[] = [];
@@ -19,7 +19,7 @@ export function parseWchp(text: string, truncated = false): WatchedPaths {
   return paths;
 }
 
-/** wchc: a session at the margin, the paths it watches below. */
+/** wchc lists each session with its watched paths indented below. */
 export function parseWchc(text: string, truncated = false): WatchedPaths {
   const bySession = new Map<bigint, string[]>();
   let paths: string[] = [];
@@ -66,13 +66,12 @@ function turned(bySession: ReadonlyMap<bigint, readonly string[]>): WatchedPaths
 }
 
 export interface WatchCount {
-  /** Sessions that watch anything. */
+  /** The number of sessions with at least one watch. */
   readonly sessions: number;
   readonly paths: number;
   readonly watches: number;
 }
 
-/** wchs: the numbers alone. */
 export function parseWchs(text: string): WatchCount | null {
   const match = /^(\d+) connections watching (\d+) paths\s+Total watches:\s*(\d+)/.exec(text);
   if (match === null) return null;

@@ -4,12 +4,12 @@ import { savedComparison, savedRun, type SavedComparison, type SavedRun } from '
 import { parseStored, parseStoredOrNull } from '@/lib/base/stored-json';
 import { journalDatabase } from './journal-database';
 
-/** Comparisons that were saved, and what came of each run. */
+/** Stores saved comparisons and the results of their runs. */
 
 export interface StoredComparison {
   readonly id: string;
   readonly settings: SavedComparison;
-  /** Who saved it, as JSON: it reads with these rights. */
+  /** The author as JSON. The comparison runs with this user's permissions. */
   readonly actor: string | null;
   readonly changedAt: number;
 }
@@ -59,7 +59,7 @@ export function removeComparison(cluster: string, id: string): void {
   db.prepare('DELETE FROM comparisonRuns WHERE cluster = ? AND comparison = ?').run(cluster, id);
 }
 
-/** What was found before a comparison was changed says nothing of it now. */
+/** Called when a comparison is edited, because its earlier results no longer apply. */
 export function forgetRuns(cluster: string, id: string): void {
   journalDatabase()
     .prepare('DELETE FROM comparisonRuns WHERE cluster = ? AND comparison = ?')
@@ -95,7 +95,7 @@ export function comparisonRuns(cluster: string, id: string): SavedRun[] {
 export const differencesIn = ({ counts }: SavedRun): number =>
   counts === null ? 0 : counts.left + counts.right + counts.different;
 
-/** Since when every run found differences, as far as runs are kept. One that failed says nothing. */
+/** Returns since when every retained run has found differences. Failed runs are ignored. */
 export function driftedSince(runs: readonly SavedRun[]): number | null {
   let since: number | null = null;
   for (const run of runs) {
@@ -111,12 +111,12 @@ export const comparedSources = ({ left, right }: SavedComparison): ReadSource[] 
     side.kind === 'upload' ? [] : [{ cluster: side.cluster, path: side.kind === 'tree' ? side.path : null }],
   );
 
-/** What a scheduled comparison found last. */
+/** The latest result of a scheduled comparison. */
 export interface DriftFact {
   readonly name: string;
   readonly sources: readonly ReadSource[];
   readonly since: number;
-  /** Znodes that differ; null where it failed. */
+  /** The number of differing znodes, or null if the run failed. */
   readonly differences: number | null;
   readonly fault: string | null;
 }

@@ -4,8 +4,8 @@ import { consoleHost } from '@/lib/config/host';
 import type { Db } from './db';
 
 /**
- * What happened to members and sessions, kept for a while. Writers and readers are in the middle of something that
- * matters more than this memory, so a database that fails (a full disk) costs the event and nothing else.
+ * Stores member and session events. Callers are doing more important work, so a database error (a full disk) loses only
+ * the event.
  */
 
 export const eventsKeptMs = 30 * 86_400_000;
@@ -40,7 +40,7 @@ export class EventStore {
     }
   }
 
-  /** Newest first; none where they cannot be read. */
+  /** Newest first. Returns an empty list after a database error. */
   list(cluster: string, range: EventRange): ClusterEvent[] {
     try {
       const rows = this.db
@@ -62,8 +62,5 @@ export class EventStore {
 }
 
 function logFault(error: unknown): void {
-  consoleHost().log.error(
-    { event: 'eventsFailed', err: error },
-    'what happened to a member could not be kept',
-  );
+  consoleHost().log.error({ event: 'eventsFailed', err: error }, 'member events could not be stored or read');
 }

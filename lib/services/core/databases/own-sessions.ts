@@ -5,8 +5,8 @@ import { formatZxid } from '@/lib/protocol/zxid';
 import { journalDatabase } from './journal-database';
 
 /**
- * The console's own sessions, now and before, and what was written in them without a line in the history (samples, guided scenes). So a
- * recorded change can be told from one that the history has.
+ * The console's current and past sessions, and their writes that have no history entry (samples, guided scenes).
+ * Together they show whether the history already has a recorded change.
  */
 
 interface Own {
@@ -28,12 +28,15 @@ function ownOf(cluster: string): Own {
   return own;
 }
 
-/** A full disk costs only what is remembered over a restart. */
+/** If the disk is full, the id is still known until the console restarts. */
 function remember(table: string, cluster: string, id: string): void {
   try {
     journalDatabase().prepare(`INSERT OR IGNORE INTO ${table} VALUES (?, ?)`).run(cluster, id);
   } catch (error) {
-    consoleHost().log.error({ event: 'ownWritesNotKept', cluster, err: error }, 'a session was not noted');
+    consoleHost().log.error(
+      { event: 'ownWritesNotKept', cluster, err: error },
+      'a session or write of the console could not be stored',
+    );
   }
 }
 
@@ -55,7 +58,7 @@ export function noteUntoldWrite(cluster: string, zxid: bigint): void {
 export const isOwnSession = (cluster: string, session: bigint): boolean =>
   ownOf(cluster).sessions.has(formatSessionId(session));
 
-/** Whether the history has the change, made by this console. */
+/** Whether this console made the change and has it in its history. */
 export function isTold(cluster: string, session: bigint, zxid: bigint): boolean {
   const { sessions, untold } = ownOf(cluster);
   return sessions.has(formatSessionId(session)) && !untold.has(formatZxid(zxid));

@@ -1,11 +1,11 @@
 import { z } from 'zod';
 import { aclEntry } from '@/lib/api/common';
 
-/** Schemas of JSON that several stores have. */
+/** JSON schemas shared by several stores. */
 
 export const storedStrings = z.array(z.string());
 
-/** Members accept entries that the API's limits on input do not. */
+/** Members accept ACL entries that exceed the API's input limits. */
 export const storedAcl = z.array(aclEntry.extend({ scheme: z.string(), id: z.string() }));
 
 export const storedNodeKind = z.union([

@@ -3,7 +3,7 @@ import { parseStoredOrNull } from '@/lib/base/stored-json';
 import { consoleHost } from '@/lib/config/host';
 import type { Db } from './db';
 
-/** Terms of leadership, kept for a while and at most so many a cluster. A database that fails costs the log alone. */
+/** Stores leader terms, limited by age and by count per cluster. A database error loses only the record. */
 
 export const termsKeptMs = 90 * 86_400_000;
 const termsKeptMax = 500;
@@ -20,7 +20,7 @@ interface TermRow {
   readonly departure: string | null;
 }
 
-/** A term with when its leader was last seen leading. */
+/** A term, and the last time that its leader was seen leading. */
 export interface KeptTerm {
   readonly term: LeaderTerm;
   readonly seenAt: number;
@@ -32,7 +32,7 @@ export class TermStore {
     private readonly onFault: (error: unknown) => void = logFault,
   ) {}
 
-  /** Adds a term, or brings up to date the one of the same beginning. */
+  /** Adds a term, or updates the one with the same start and leader. */
   put(cluster: string, { term, seenAt }: KeptTerm): void {
     try {
       this.db
@@ -52,7 +52,7 @@ export class TermStore {
     }
   }
 
-  /** Newest first; none where they cannot be read. */
+  /** Newest first. Returns an empty list after a database error. */
   list(cluster: string, limit: number): KeptTerm[] {
     try {
       const rows = this.db
@@ -94,5 +94,5 @@ function keptTerm({ leader, epoch, started, ended, seen, gap, departure, ...row 
 }
 
 function logFault(error: unknown): void {
-  consoleHost().log.error({ event: 'termsFailed', err: error }, 'who led could not be kept');
+  consoleHost().log.error({ event: 'termsFailed', err: error }, 'leader terms could not be stored or read');
 }

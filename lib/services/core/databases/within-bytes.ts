@@ -1,6 +1,6 @@
 /**
- * How many of the first rows hold at most so many bytes together; the first always counts. The driver reads 100 rows at once, so
- * sizes are read before values.
+ * Returns how many leading rows fit into `bytesMax`. The first row always counts. The driver fetches 100 rows at once,
+ * so callers read the sizes before the values.
  */
 export function countWithin(rows: readonly { readonly bytes: number | null }[], bytesMax: number): number {
   let held = 0;

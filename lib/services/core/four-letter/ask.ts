@@ -8,8 +8,8 @@ import { foreignAnswer } from '@/lib/client/foreign';
 import { countWord } from '../meter/meter';
 
 /**
- * The one place that sends a four-letter word: one connection a word, with one deadline for dialling and answering together, so
- * that a hung member costs a known time and no more.
+ * All four-letter words are sent from here, each on its own connection. One deadline covers connecting and reading, so
+ * a hung member causes only a bounded delay.
  */
 
 export interface AskOptions {
@@ -21,18 +21,18 @@ export interface AskOptions {
 export interface WordAnswer {
   readonly text: string;
   readonly bytes: number;
-  /** The answer was longer than `bytesMax` and was cut there. */
+  /** The reply was cut off at `bytesMax`. */
   readonly truncated: boolean;
 }
 
 /**
- * Why there is no answer. `silent`: the connection was accepted and closed, or reset, without a byte. `foreign`: what
- * answered is no ZooKeeper.
+ * `silent`: the connection was accepted, then closed or reset without any data. `foreign`: the peer is not a ZooKeeper
+ * server.
  */
 export type AskFaultKind = 'unreachable' | 'timeout' | 'silent' | 'foreign';
 
 export class AskFault extends Error {
-  override readonly name = 'AskFault';
+  override readonly name = 'WordError';
 
   constructor(
     readonly kind: AskFaultKind,
@@ -44,14 +44,14 @@ export class AskFault extends Error {
     super(message, options);
   }
 
-  /** Whether the next attempt may well succeed: a packet was lost or a name server or jump host was slow. A refusal is certain. */
+  /** Whether a retry may succeed: a packet was lost, or a name server or jump host was slow. A refusal is final. */
   get passing(): boolean {
     const code = (this.cause as NodeJS.ErrnoException | undefined)?.code;
     return this.kind === 'timeout' || code === 'EAI_AGAIN' || code === 'silent';
   }
 }
 
-/** By the codes of Node; the rest is told with its code. */
+/** Messages by Node error code. Other errors are reported with their code. */
 const reasons: Readonly<Record<string, string>> = {
   ECONNREFUSED: 'refuses connections',
   ENOTFOUND: 'has a host name that does not resolve',
@@ -60,9 +60,9 @@ const reasons: Readonly<Record<string, string>> = {
   ENETUNREACH: 'has no route to it',
 };
 
-/** What TLS reports where the other side does not speak it. */
+/** Whether a TLS error code means that the peer does not speak TLS. */
 export const isNoTls = (code: string): boolean => /^(EPROTO|ERR_SSL_(?!.*ALERT))/.test(code);
-/** What TLS reports where the other side does not accept this one's certificate, or misses it. */
+/** Whether a TLS error code means that the peer rejected our certificate or requires one. */
 export const isOwnCertificate = (code: string): boolean => /ALERT_.*(CERTIFICATE|UNKNOWN_CA)/.test(code);
 
 function unreachable(member: Member, error: NodeJS.ErrnoException): AskFault {
@@ -84,19 +84,19 @@ function unreachable(member: Member, error: NodeJS.ErrnoException): AskFault {
       : isOwnCertificate(code)
         ? `does not accept the console’s certificate (${code})`
         : `cannot be reached (${code || message})`);
-  // The address says more than the name only where it is another one.
+  // Show the address only if it differs from the host name.
   const at = address === null || address === member.host ? '' : ` (${address})`;
   return new AskFault('unreachable', `${name}${at} ${reason}.`, options);
 }
 
 /**
- * A member that looks for a leader accepts connections and closes them. So does one at its maxClientCnxns, and a port for TLS that
- * is asked in plain text.
+ * A member accepts and closes connections while it looks for a leader, when it is at maxClientCnxns, or when its TLS
+ * port receives plain text.
  */
 function silent(member: Member, cause?: NodeJS.ErrnoException): AskFault {
   const isTls = isDialFault(cause) && cause.step === 'tls';
   const message =
-    `${memberName(member)} accepts connections and closes them without an answer: it may look for a leader, have ` +
+    `${memberName(member)} accepts connections and closes them without an answer: it may be looking for a leader, have ` +
     `reached maxClientCnxns, or ${isTls ? 'not speak' : 'expect'} TLS.`;
   return new AskFault('silent', message, { cause }, true);
 }
@@ -109,7 +109,7 @@ function late(member: Member, accepted: boolean, timeoutMs: number, cause?: Dial
   return new AskFault('timeout', `${memberName(member)} ${what}.`, { cause }, accepted);
 }
 
-/** Nobody resets a connection that nobody accepted; the reset may overtake the news that it was opened. */
+/** A reset implies that the connection was accepted, even if it arrives before the connect event. */
 const isCut = (code: string | undefined): boolean => code === 'ECONNRESET' || code === 'EPIPE';
 
 async function open(member: Member, { dialer, timeoutMs }: AskOptions): Promise<Duplex> {
@@ -122,7 +122,7 @@ async function open(member: Member, { dialer, timeoutMs }: AskOptions): Promise<
   }
 }
 
-/** Sends one word and reads the answer to its end. Throws `AskFault`. */
+/** Sends one four-letter word and reads the whole reply. Throws `WordError`. */
 export async function askWord(
   member: Member,
   word: FourLetterWord,
@@ -133,7 +133,7 @@ export async function askWord(
   const stream = await open(member, options);
   const leftMs = Math.max(1, options.timeoutMs - (performance.now() - startedAt));
   return new Promise((resolve, reject) => {
-    // V8 frees a closed socket late, and with it what its listeners hold. So they let go of the answer.
+    // V8 collects a closed socket and its listeners late, so the listeners must release the reply.
     let waiting: { resolve: typeof resolve; reject: typeof reject } | null = { resolve, reject };
     let chunks: Buffer[] = [];
     let bytes = 0;
@@ -168,7 +168,7 @@ export async function askWord(
       if (bytes > 0) return over();
       settle(isCut(error.code) ? silent(member, error) : unreachable(member, error));
     });
-    // A connection that breaks off closes without an end.
+    // An aborted connection emits `close` without `end`.
     stream.once('end', over).once('close', over);
     if (stream.destroyed) over();
     else stream.write(word);

@@ -1,18 +1,18 @@
 import 'server-only';
 import { consoleHost } from '@/lib/config/host';
 
-/** What was written last leaves within this time before the connection is cut: it says why. */
+/** The delay before the connection is aborted, so that the last bytes, which explain the failure, get sent. */
 const lastBytesMs = 500;
 
 export interface DownloadOptions {
-  /** Of the file that the browser saves; plain ASCII. */
+  /** The name of the saved file, in ASCII. */
   readonly name: string;
   readonly type: string;
 }
 
 /**
- * A file sent while it is made, only as fast as the browser takes it; `gone` tells that it no longer does. A failure on
- * the way cuts the connection, so that no program takes the file for a complete one.
+ * Streams a file while it is generated, with backpressure. `gone` returns true once the browser has stopped reading. A
+ * failure aborts the connection, so that no client mistakes the file for a complete one.
  */
 export function downloadOf(
   make: (emit: (part: string | Uint8Array) => Promise<void>, gone: () => boolean) => Promise<void>,

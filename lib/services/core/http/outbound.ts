@@ -3,8 +3,8 @@ import { EnvHttpProxyAgent, fetch, type RequestInit, type Response } from 'undic
 import { systemAuthorities } from '@/lib/client/authorities';
 
 /**
- * Asks an address outside of the ensembles. It goes through the proxy that HTTPS_PROXY, HTTP_PROXY and NO_PROXY name, and trusts the
- * authorities of this system. Node's own `fetch` does neither in Node 20.
+ * Fetches URLs outside the ensembles. It honours HTTPS_PROXY, HTTP_PROXY and NO_PROXY and trusts the system's CAs. In
+ * Node 20, the built-in `fetch` does neither.
  */
 
 let dispatcher: EnvHttpProxyAgent | null = null;

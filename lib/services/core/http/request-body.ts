@@ -5,22 +5,22 @@ import { JsonSize } from '@/lib/api/json-size';
 import { processSingleton } from '@/lib/config/host';
 import { Turn } from '../meter/turn';
 
-/** Reads the bodies of requests, within limits on each and on all together (docs/limits.md). */
+/** Reads request bodies, with limits per request and in total (docs/limits.md). */
 
-/** Largest request body read: a value at ZooKeeper's largest useful size in base64, and room for the rest. */
+/** Fits ZooKeeper's largest practical value in base64, plus the rest of the request. */
 export const requestBytesMax = 16 * 1_048_576;
-/** Bodies up to this size are always read, so that large ones cannot keep ordinary requests out. */
+/** Bodies up to this size are always read, so that large ones cannot block ordinary requests. */
 const smallBytesMax = 262_144;
 const largeMiBMax = 96;
 
-/** The bytes of each large body whose request is not answered yet. */
+/** The size of each large body whose request is still pending. */
 const held = () => processSingleton('largeBodies', () => new Map<Request, number>());
 
 export function releaseBody(request: Request): void {
   held().delete(request);
 }
 
-/** Returns the refusal if there is no room for so many bytes of this body. */
+/** Reserves memory for this body. Returns an error if the total limit is exceeded. */
 function hold(request: Request, bytes: number): ApiError | null {
   if (bytes <= smallBytesMax) return null;
   held().set(request, bytes);
@@ -29,14 +29,14 @@ function hold(request: Request, bytes: number): ApiError | null {
   return new ApiError('TOO_MANY', message);
 }
 
-/** No type that a form can send: other sites then need the preflight that this server never answers. */
+/** A form cannot send these types, so other sites need a CORS preflight, which this server never answers. */
 function requireType(request: Request, wanted: 'application/json' | 'application/octet-stream'): void {
   const type = request.headers.get('content-type') ?? '';
   if (type.toLowerCase().split(';')[0]!.trim() === wanted) return;
   throw new ApiError('BAD_REQUEST', `The body must be ${wanted}, not ${type === '' ? 'untyped' : type}.`);
 }
 
-/** The body of a request as it arrives, of any size. */
+/** Returns the body as a stream, without a size limit. */
 export function requireBytes(request: Request): AsyncIterable<Uint8Array> {
   requireType(request, 'application/octet-stream');
   return (request.body ?? Readable.from([])) as unknown as AsyncIterable<Uint8Array>;
@@ -60,7 +60,7 @@ export async function readBody(request: Request): Promise<unknown> {
     refusal ??= size.refusal ?? hold(request, bytes);
     if (refusal === null) chunks.push(part.value);
     else {
-      // The rest is still read, because many clients lose a reply that comes while they send.
+      // Keep reading, because many clients lose a response that arrives while they are still sending.
       chunks.length = 0;
       releaseBody(request);
     }

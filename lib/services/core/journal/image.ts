@@ -9,24 +9,23 @@ import { aclView } from '@/lib/protocol/acl';
 import { dataView, statView } from '../clusters/views';
 import type { Birthplace, Intended } from './outcome-of';
 
-/** What a znode is at one time, in the form the journal keeps. */
+/** An image is a znode's state at one time, in the form that the journal stores. */
 
 function sha256(bytes: Uint8Array | string): string {
   return createHash('sha256').update(bytes).digest('hex');
 }
 
-/** The same for lists of the same entries, whatever their order. */
+/** The hash does not depend on the order of the entries. */
 export function aclHash(acl: readonly AclEntry[]): string {
   const lines = acl.map((entry) => JSON.stringify([entry.scheme, entry.id, [...entry.permissions].sort()]));
   return sha256(lines.sort().join('\n'));
 }
 
-/** `null` data is hashed as nothing at all: it has no bytes. */
 export function dataHash(data: Uint8Array | null): string | null {
   return data === null ? null : sha256(data);
 }
 
-/** What a change is to leave, by which it is recognised. An ACL for whoever asks (auth) cannot be. */
+/** Returns the hashes that identify a change's result. An `auth` ACL has none, because the server expands it. */
 export function intendedOf(
   data: Uint8Array | null,
   acl: readonly Acl[] | null,
@@ -63,7 +62,7 @@ export function imageOf({ stat, data, acl }: ImageParts): NodeImage {
   };
 }
 
-/** What may not be read is said to be so; everything else that fails, fails. */
+/** Returns `hidden` instead of throwing NOAUTH. */
 async function unlessHidden<T, Hidden>(read: Promise<T>, hidden: Hidden): Promise<T | Hidden> {
   try {
     return await read;
@@ -73,7 +72,7 @@ async function unlessHidden<T, Hidden>(read: Promise<T>, hidden: Hidden): Promis
   }
 }
 
-/** The znode as it stands, with its parts; null where there is none. */
+/** Reads a znode's Stat, value and ACL. Returns null if it does not exist. */
 export async function readParts(client: ZooKeeperClient, path: string): Promise<ImageParts | null> {
   try {
     const [value, acl] = await Promise.all([

@@ -23,8 +23,8 @@ import type { Db } from '../databases/db';
 import { copyFrom, intendedFrom } from './stored-change';
 
 /**
- * The journal's rows. An entry is written before its change is sent, as of unknown outcome, and settled when the answer
- * is there: a console that dies in between leaves an entry that says just that.
+ * Stores the journal. An entry is written with an unknown outcome before its change is sent, and is settled when the
+ * reply arrives. So a crash in between leaves an accurate entry.
  */
 
 export interface NewChange {
@@ -34,15 +34,15 @@ export interface NewChange {
   readonly kind: ChangeKind;
   readonly actor: Author;
   readonly job?: string | null;
-  /** The one row of a job that lists show. */
+  /** The job's summary row, which lists show. */
   readonly isJobHead?: boolean;
-  /** Of a copy or move as a whole. */
+  /** Set on the summary row of a copy or move. */
   readonly copy?: CopyPlaces | null;
   readonly items?: number | null;
   readonly undoes?: number | null;
   readonly before: NodeImage | null;
   readonly after: NodeImage | null;
-  /** Of a single change: what it is to leave. */
+  /** The intended result of a single change. */
   readonly intended?: Intended;
   readonly outcome?: ChangeOutcome;
   readonly code?: string | null;
@@ -56,16 +56,15 @@ export interface Settlement {
   readonly path?: string;
   readonly after?: NodeImage | null;
   readonly items?: number | null;
-  /** Where the ensemble's own history has it. */
+  /** The write's session and zxid. */
   readonly sent?: ToldWrite;
 }
 
-/** What became of the entry of this id. */
 export interface Settled extends Settlement {
   readonly id: number;
 }
 
-/** An entry of a job whose outcome nobody wrote down. */
+/** A job's entry whose outcome was never recorded. */
 export type OpenItem = Pick<ChangeRow, 'id' | 'kind' | 'path'> & {
   readonly cluster: string;
   readonly before: SentChange['before'];
@@ -82,7 +81,7 @@ export interface OpenChange extends KeptChange {
   readonly intended: Intended;
 }
 
-/** Looked at together. */
+/** The number of unsettled changes that are checked at a time. */
 const leftOpenMax = 200;
 
 type StoredImages = Readonly<Record<'before' | 'after', StoredImage | null>>;
@@ -96,11 +95,11 @@ export interface StoredRow extends Omit<ChangeRow, 'undoneBy' | 'copy'> {
 export interface JournalBounds {
   readonly bytes: number;
   readonly entries: number;
-  /** Of the znodes of all jobs. */
+  /** The limit for the per-znode entries of all jobs. */
   readonly jobBytes?: number;
 }
 
-/** A change that lists show, when it starts as a job or ends. */
+/** The event for a listed change that has ended, or a job that has started. */
 export type ToldChange = Pick<
   ChangeRow,
   'id' | 'path' | 'kind' | 'address' | 'name' | 'reason' | 'outcome' | 'code' | 'items' | 'undoes'
@@ -111,24 +110,24 @@ interface Size {
   entries: number;
 }
 
-/** Entries of a job that are dropped at a time; others are served in between. */
+/** The number of a job's entries deleted before yielding to the event loop. */
 const droppedTogether = 200;
 
-/** Of a job's znodes that are read together. */
+/** The size limit for a batch of a job's entries. */
 const heldBytesMax = 16 * 1_048_576;
 
-/** What a row costs besides its texts, roughly, its indexes included. */
+/** The approximate size of a row and its indexes, without its texts. */
 const rowBytes = 300;
-/** Dropping goes down to this share, so that not every new entry drops one. */
+/** Pruning goes down to this share of the limit, so that it does not run for every new entry. */
 const pruneTo = 0.95;
 
 export const columns = `c.id, c.cluster, c.at, c.path, c.kind, c.address, c.name, c.reason, c.outcome, c.code, c.message, c.job,
   c.items, c.undoes, c.copy, (SELECT max(u.id) FROM changes u WHERE u.undoes = c.id AND u.outcome = 'done') AS undoneBy`;
 
 export class JournalStore {
-  /** What lists show: single changes, and jobs as a whole. */
+  /** The listed entries: single changes and job summaries. */
   private readonly heads: Size;
-  /** The znodes of jobs. */
+  /** The per-znode entries of jobs. */
   private readonly items: Size;
   private dropped: number;
   private lastId: number;
@@ -154,7 +153,7 @@ export class JournalStore {
     return this.addAll([change])[0] as number;
   }
 
-  /** All or none; the ids in the same order. */
+  /** Adds the changes atomically, and returns their ids in order. */
   addAll(changes: readonly NewChange[]): number[] {
     const insert = this.db.prepare(
       `INSERT INTO changes (id, cluster, at, path, kind, head, address, name, reason, outcome, code, message, job, items,
@@ -207,7 +206,7 @@ export class JournalStore {
     this.settleAll([{ id, ...settlement }]);
   }
 
-  /** All or none. */
+  /** Updates the entries atomically. */
   settleAll(settled: readonly Settled[]): void {
     const update = this.db.prepare(
       `UPDATE changes SET outcome = ?, code = ?, message = ?, path = coalesce(?, path),
@@ -240,7 +239,6 @@ export class JournalStore {
     for (const id of heads) this.tellOf(id, false);
   }
 
-  /** Removes entries of what turned out not to have been a change. */
   drop(ids: readonly number[]): void {
     const remove = this.db.prepare('DELETE FROM changes WHERE id = ? RETURNING head, bytes');
     this.db.transaction(() => {
@@ -258,7 +256,7 @@ export class JournalStore {
     return row === undefined ? null : keptOf(row);
   }
 
-  /** Newest first; one more than asked for is the sign of a next page. */
+  /** Newest first. Reads one extra row to detect a next page. */
   list(cluster: string, query: ChangesQuery): { changes: ChangeRow[]; more: boolean } {
     const where = ['c.cluster = ?'];
     const values: (string | number)[] = [cluster];
@@ -270,7 +268,7 @@ export class JournalStore {
       where.push('c.path = ?');
       values.push(query.path);
     } else if (query.path !== undefined && query.path !== '/') {
-      // A range instead of LIKE: no character of a path is a wildcard, and the index serves it.
+      // Unlike LIKE, a range treats no character as a wildcard and can use the index.
       where.push('(c.path = ? OR (c.path >= ? AND c.path < ?))');
       values.push(query.path, `${query.path}/`, `${query.path}0`);
     }
@@ -284,7 +282,7 @@ export class JournalStore {
     return { changes: rows.slice(0, query.limit).map(rowOf), more: rows.length > query.limit };
   }
 
-  /** Which change undid this one, also of one that a recorder keeps. */
+  /** Returns the id of the change that undid this one. Also works for a recorder's changes. */
   undoneBy(cluster: string, id: number): number | null {
     const row = this.db
       .prepare(`SELECT max(id) AS id FROM changes WHERE undoes = ? AND cluster = ? AND outcome = 'done'`)
@@ -292,14 +290,14 @@ export class JournalStore {
     return row.id;
   }
 
-  /** In which session and transaction a change was made, where that is known. */
+  /** Returns the session and zxid of a change, if they are known. */
   placeOf(id: number): { readonly session: string | null; readonly zxid: string | null } {
     const row = this.db.prepare('SELECT session, zxid FROM changes WHERE id = ?').get(id) as
       { session: string | null; zxid: string | null } | undefined;
     return { session: row?.session ?? null, zxid: row?.zxid ?? null };
   }
 
-  /** The entry of a job as a whole. */
+  /** Returns the job's summary entry. */
   head(job: string): KeptChange | null {
     const row = this.db
       .prepare(`SELECT ${columns}, c.before, c.after FROM changes c WHERE c.job = ? AND c.head = 1`)
@@ -307,7 +305,7 @@ export class JournalStore {
     return row === undefined ? null : keptOf(row);
   }
 
-  /** Znodes that a job changed, the last first, from before `id` on; as many as are held in memory together. */
+  /** Returns a job's entries with ids below `before`, newest first, up to `limit` and the batch size limit. */
   jobItems(job: string, before: number, limit: number): KeptChange[] {
     const where = 'WHERE c.job = ? AND c.head = 0 AND c.id < ? ORDER BY c.id DESC LIMIT ?';
     const sizes = this.db.prepare(`SELECT c.bytes FROM changes c ${where}`).all(job, before, limit);
@@ -318,7 +316,7 @@ export class JournalStore {
     return rows.map(keptOf);
   }
 
-  /** What a job did to one znode. */
+  /** Returns a job's entry for one znode. */
   ofItem(
     job: string,
     { cluster, op, path }: { cluster: string; op: string; path: string },
@@ -332,7 +330,7 @@ export class JournalStore {
     return row === undefined ? null : keptOf(row);
   }
 
-  /** Single changes of unknown outcome, the newest first. */
+  /** Returns the single changes whose outcome is unknown, newest first. */
   leftOpen(cluster: string): OpenChange[] {
     const rows = this.db
       .prepare(
@@ -346,14 +344,14 @@ export class JournalStore {
     }));
   }
 
-  /** The entries of a job that were opened and never settled: its run was cut short there. */
+  /** Returns the entries of a job that were never settled because its run was interrupted. */
   openItems(job: string): OpenItem[] {
     const rows = this.db
       .prepare(
         `SELECT id, cluster, kind, path FROM changes WHERE job = ? AND head = 0 AND outcome = 'unknown' ORDER BY id`,
       )
       .all(job) as Omit<OpenItem, 'before'>[];
-    // One at a time: their values may be large.
+    // Read the images one at a time, because they may be large.
     const image = this.db.prepare('SELECT before FROM changes WHERE id = ?');
     return rows.map((row) => {
       const { before } = image.get(row.id) as Pick<StoredImages, 'before'>;
@@ -381,7 +379,7 @@ export class JournalStore {
     size.entries += entries;
   }
 
-  /** Makes room for so many bytes of a job's znodes: other jobs lose theirs, the oldest first and each as a whole. */
+  /** Frees space for a job's entries by deleting all per-znode entries of other jobs, oldest job first. */
   async reserve(job: string, bytes: number): Promise<void> {
     while (this.items.bytes + bytes > this.jobBytesMax) {
       const oldest = this.db
@@ -402,7 +400,7 @@ export class JournalStore {
     }
   }
 
-  /** Oldest first, until both bounds hold again. */
+  /** Deletes the oldest entries until both limits are met. */
   private prune(): void {
     if (this.heads.bytes <= this.bounds.bytes && this.heads.entries <= this.bounds.entries) return;
     const { bytes, entries } = this.bounds;
@@ -416,7 +414,7 @@ export class JournalStore {
     for (const row of rows) {
       const fits =
         this.heads.bytes - freed <= bytes * pruneTo && this.heads.entries - count <= entries * pruneTo;
-      // The newest stays whatever its size: it is the one being made.
+      // Always keep the newest entry, because its change is in progress.
       if (fits || count === rows.length - 1) break;
       last = row.id;
       count += 1;

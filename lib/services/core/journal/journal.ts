@@ -17,13 +17,13 @@ import { asTold, type ToldWrite } from '../clusters/told-writes';
 import { JournalStore, type Settlement, type ToldChange } from './journal-store';
 import type { Intended } from './outcome-of';
 
-/** The journal of this process: what is written before and after each change. */
+/** Returns this process's journal, which is written before and after each change. */
 
 export function journal(): JournalStore {
   return processSingleton('journal', () => new JournalStore(journalDatabase(), undefined, noteChange));
 }
 
-/** The line in the audit names the change in the history, which has what was there before and after. */
+/** The audit log line refers to the history entry, which has the state before and after. */
 function noteChange({ isStart, cluster, path, kind, outcome, ...change }: ToldChange): void {
   const { id, code, items, undoes, name, address, reason } = change;
   const isZnode = path.startsWith('/');
@@ -43,7 +43,7 @@ function noteChange({ isStart, cluster, path, kind, outcome, ...change }: ToldCh
   });
 }
 
-/** Writes what a change needs before it may be sent. Where that fails (a full disk), there is no change. */
+/** Writes to the journal before a change is sent. If that fails (a full disk), the change is refused. */
 export function journalFirst<T>(write: (store: JournalStore) => T): T {
   try {
     return write(journal());
@@ -63,7 +63,7 @@ export function journalFirst<T>(write: (store: JournalStore) => T): T {
   }
 }
 
-/** For what is written after a change: a failure is told in the log and costs this alone. */
+/** Writes to the journal after a change. A failure is only logged. */
 export function journalSafely<T>(write: (store: JournalStore) => T): T | null {
   try {
     return write(journal());
@@ -73,7 +73,7 @@ export function journalSafely<T>(write: (store: JournalStore) => T): T | null {
   }
 }
 
-/** The znode that a change left whose answer was lost; a sequential one has its name only now. */
+/** Returns the znode that resulted from a change with a lost reply. Only now is a sequential znode's name known. */
 function leftBy(error: unknown): Pick<Settlement, 'path' | 'after'> {
   if (!(error instanceof LostAnswer) || error.left === null) return {};
   return {
@@ -82,7 +82,7 @@ function leftBy(error: unknown): Pick<Settlement, 'path' | 'after'> {
   };
 }
 
-/** What a failure says of the change: it did not happen, or nobody knows. */
+/** Derives the change's outcome from its error. */
 export function settlementOf(error: unknown): Settlement {
   const message = error instanceof Error ? error.message : String(error);
   if (isApiError(error, 'OUTCOME_UNKNOWN')) {
@@ -108,17 +108,17 @@ export interface Change {
   readonly intended?: Intended;
 }
 
-/** Entries whose answer is awaited. */
+/** The ids of entries whose reply is pending. */
 export const underWay = () => processSingleton('changesUnderWay', () => new Set<number>());
 
-/** Runs one change with its entry: written before, settled after, whatever comes of it. */
+/** Runs a change. Its journal entry is written first, and is settled on success and on failure. */
 export async function journalled<T>(
   cluster: ClusterSettings,
   change: Change,
   work: () => Promise<T>,
   after: (result: T) => Omit<Settlement, 'outcome'>,
 ): Promise<T> {
-  // The others are no changes of a znode.
+  // The other kinds do not change a znode.
   if (['create', 'set', 'acl', 'delete'].includes(change.kind))
     requireNoSecond(cluster, change.path, currentActor());
   const entry = { ...change, cluster: cluster.id, at: clock.now(), actor: currentActor(), after: null };

@@ -10,13 +10,13 @@ import { reasonSentence } from './outcome';
 import { outcomeOf, type Outcome, type SentChange } from './outcome-of';
 
 /**
- * Changes of which nobody knows whether they were made: the console ended before the answer came, or could not look in time. Each
- * new session looks at their znodes, so that the history says it and undo can work.
+ * Resolves changes with an unknown outcome: the console stopped before the reply, or could not check in time. Each new
+ * session reads their znodes, so that the history is correct and undo works.
  */
 
 function sentOf({ row: { kind, path }, before, intended }: OpenChange): SentChange | null {
   const how = { before, intended };
-  // The limits of a quota are a znode of their own.
+  // A quota's limits are stored in their own znode.
   if (kind === 'quota') {
     const isDeleted = intended.dataHash === null;
     return {
@@ -29,7 +29,7 @@ function sentOf({ row: { kind, path }, before, intended }: OpenChange): SentChan
   return { ...how, kind, path };
 }
 
-/** Null where it cannot be told. */
+/** Returns null if the outcome cannot be determined. */
 function settlementOf({ row }: OpenChange, { found, why, node }: Outcome<Found>): Settlement | null {
   if (found === 'unclear') return null;
   if (found === 'notApplied') return { outcome: 'failed', code: 'NOT_MADE', message: reasonSentence(why) };
@@ -37,13 +37,13 @@ function settlementOf({ row }: OpenChange, { found, why, node }: Outcome<Found>)
   return { outcome: 'done', after: node.image, ...(row.kind === 'create' && { path: node.path }) };
 }
 
-/** Settles what was left open of a cluster, as far as its znodes tell. */
+/** Settles a cluster's unsettled changes, as far as the znodes show the outcome. */
 export async function settleLeftOpen(cluster: string, client: ZooKeeperClient): Promise<void> {
   const lineage = lineageOf(cluster);
   const open = journal()
     .leftOpen(cluster)
     .filter(({ row }) => !underWay().has(row.id) && !lineage.isOtherThan(row.at));
-  // The member may be behind the one that took them.
+  // This member may lag behind the one that received the changes.
   if (open.length > 0) await client.sync('/');
   const jobs = new Map<string, boolean>();
   for (const change of open) {
@@ -61,7 +61,6 @@ export async function settleLeftOpen(cluster: string, client: ZooKeeperClient): 
   }
 }
 
-/** From now on each new session settles them. */
 export function settleWithSessions(): void {
   whenAttached().set('leftOpen', settleLeftOpen);
 }

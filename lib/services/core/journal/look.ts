@@ -12,18 +12,18 @@ import { statView } from '../clusters/views';
 import { imageOf, readParts, type ImageParts } from './image';
 import type { Birthplace, Now, Seen, SentChange } from './outcome-of';
 
-/** Reads what `outcomeOf` needs: before a create where it goes, and after any change whose answer was lost what is there. */
+/** Reads the input of `outcomeOf`: the parent's state before a create, and the znode's state after a lost reply. */
 
 export interface Found extends Seen {
   readonly stat: StatView | null;
 }
 
-/** In a znode with more children than this, none is searched for. */
+/** A parent with more children is not searched. */
 const searchedChildrenMax = 20_000;
-/** So many of the newest children of a name are looked at. */
+/** The number of newest children with a matching prefix that are checked. */
 const candidatesMax = 20;
 
-/** Children that were ever created in a znode: its cversion counts these and the deleted ones. */
+/** Returns the number of children ever created. `cversion` counts both creations and deletions. */
 const birthsIn = ({ cversion, numChildren }: Stat): number => (cversion + numChildren) / 2;
 
 export async function readBirthplace(
@@ -66,7 +66,7 @@ async function searchedNames(client: ZooKeeperClient, parent: string): Promise<r
   }
 }
 
-/** The children that a sequential create may have made, the newest first. */
+/** Returns the children that a sequential create may have created, newest first. */
 async function newestOfName(client: ZooKeeperClient, { path, intended }: SentChange): Promise<Found[]> {
   const parent = parentPath(path);
   const start = nodeName(path);

@@ -7,28 +7,28 @@ import { parseSessionId } from '@/lib/protocol/session-id';
 import { parseZxid } from '@/lib/protocol/zxid';
 
 /**
- * Whether a change of which no answer came was made, by what its znode was before and is now. Replies, jobs and the history all ask
- * here. Two changes that leave exactly the same cannot be told apart, so an equal one of somebody else counts as this one.
+ * Decides whether a change with a lost reply was applied, by comparing its znode before and now. Used by responses,
+ * jobs and the history. An identical change by another client cannot be distinguished, so it counts as this one.
  */
 
-/** Where a create was sent, which tells later whether a child was created there and is gone again. */
+/** The state before a create. It later shows whether a child was created and deleted again. */
 export interface Birthplace {
   readonly isSequential: boolean;
-  /** The session that an ephemeral belongs to. */
+  /** The session that will own an ephemeral. */
   readonly owner: string | null;
-  /** The newest zxid that was seen before. */
+  /** The newest zxid seen before the create. */
   readonly since: string;
-  /** The nearest znode above that existed, with the number of children ever created in it; null where it may not be read. */
+  /** The nearest existing ancestor and the number of children ever created in it, or null if it is unreadable. */
   readonly above: { readonly path: string; readonly births: number } | null;
 }
 
-/** What a change is to leave: hashes of the value and the ACL. */
+/** The intended result of a change, as hashes of the value and the ACL. */
 export interface Intended extends Pick<NodeImage, 'dataHash' | 'aclHash'> {
-  /** Of a create. Entries of earlier versions lack it. */
+  /** Only for a create. Entries from earlier versions lack it. */
   readonly birthplace?: Birthplace;
 }
 
-/** What a znode is recognised by. */
+/** The fields that identify a state of a znode. */
 type Marks = Pick<NodeImage, 'czxid' | 'version' | 'aversion' | 'dataHash'>;
 
 export function marksOf(image: NodeImage | null): Marks | null {
@@ -40,7 +40,7 @@ export function marksOf(image: NodeImage | null): Marks | null {
 export interface SentChange {
   readonly kind: 'create' | 'set' | 'acl' | 'delete' | 'reconfig';
   readonly path: string;
-  /** The znode with the versions that the change named; null where there was none. */
+  /** The state that the change expected, or null if the znode did not exist. */
   readonly before: Marks | null;
   readonly intended: Intended;
 }
@@ -48,21 +48,24 @@ export interface SentChange {
 export interface Seen {
   readonly path: string;
   readonly image: NodeImage;
-  /** What no hash tells: the members of an ensemble are as asked for, a znode was created together with its parents. */
+  /**
+   * For checks that hashes cannot express: the ensemble has the requested members, or a znode was created in the same
+   * transaction as its parents.
+   */
   readonly isAsAsked?: boolean;
 }
 
 export interface Now<Node extends Seen = Seen> {
-  /** What is at the path; of a sequential create, the newest children of its name. */
+  /** The znode at the path or, for a sequential create, the newest children with its prefix. */
   readonly nodes: readonly Node[];
-  /** Of a create: children ever created in the znode of `birthplace.above`, read last; null where that is not known. */
+  /** For a create: the number of children ever created in `birthplace.above`, read last. Null if unknown. */
   readonly births: number | null;
 }
 
 export interface Outcome<Node extends Seen = Seen> {
   readonly found: 'applied' | 'notApplied' | 'unclear';
   readonly why: LostReason;
-  /** The znode that tells it. */
+  /** The znode that shows the outcome. */
   readonly node: Node | null;
 }
 
@@ -82,26 +85,26 @@ export function outcomeOf<Node extends Seen>(change: SentChange, now: Now<Node>)
   }
 }
 
-/** Whether a znode is as a change was to leave it; null where its value may not be read, so that nobody can tell. */
+/** Whether a znode matches the intended result. Returns null if its value is unreadable. */
 export function isAsIntended(image: NodeImage, intended: Intended): boolean | null {
   if (hasIntendedAcl(image, intended) === false) return false;
   return image.dataOmitted === 'noAuth' ? null : image.dataHash === intended.dataHash;
 }
 
-/** Null where the ACL was for whoever asks (auth), may not be read, or is shown without its digests. */
+/** Returns null if the ACL used the `auth` scheme, is unreadable, or has masked digests. */
 function hasIntendedAcl({ acl, aclHash }: NodeImage, intended: Intended): boolean | null {
   if (aclHash === null || intended.aclHash === null) return null;
   if (aclHash === intended.aclHash) return true;
   return acl === null || hiddenDigest(acl) !== null ? null : false;
 }
 
-/** Whether a znode that is newer than a create came from it; `changed` and `hidden` ones may have. */
+/** Decides whether a create made this newer znode. `changed` and `hidden` mean that it may have. */
 function makerOf({ image, isAsAsked }: Seen, intended: Intended): 'ours' | 'others' | 'changed' | 'hidden' {
   if (isAsAsked === false) return 'others';
   if (image.czxid === null) return 'hidden';
   const session = intended.birthplace?.owner ?? null;
   const owner = parseSessionId(image.ephemeralOwner ?? '0x0') ?? 0n;
-  // Members do not tell containers and znodes with a TTL from persistent ones.
+  // Members report containers and TTL znodes as persistent ones.
   if (session === null ? isEphemeral(owner) : owner !== parseSessionId(session)) return 'others';
   const isIt = isAsIntended(image, intended);
   if (isIt === null) return session === null ? 'hidden' : 'ours';
@@ -114,7 +117,7 @@ function isNewer({ czxid }: NodeImage, { birthplace }: Intended): boolean {
   return (parseZxid(czxid) ?? 0n) > (parseZxid(birthplace.since) ?? 0n);
 }
 
-/** Whether each child that was created since is among those seen: none was created and is gone again. */
+/** Whether every child created since then was observed, so that none was created and deleted again. */
 function seesAll({ path, intended }: SentChange, { nodes, births }: Now): boolean {
   const above = intended.birthplace?.above ?? null;
   if (above === null || births === null) return false;
@@ -165,7 +168,7 @@ function ofDelete<Node extends Seen>({ before }: SentChange, node: Node | null):
     : { found: 'applied', why: 'deleted', node };
 }
 
-/** A value or an ACL: each write of it counts its version up by one. */
+/** For a write of the value or the ACL, which increments its version by one. */
 function ofWrite<Node extends Seen>(change: SentChange, node: Node | null): Outcome<Node> {
   const { kind, before, intended } = change;
   if (node === null) return { found: 'unclear', why: 'gone', node };
@@ -182,7 +185,7 @@ function ofWrite<Node extends Seen>(change: SentChange, node: Node | null): Outc
   return ours ? { found: 'applied', why: 'saved', node } : { found: 'notApplied', why: 'overtaken', node };
 }
 
-/** Each configuration has the zxid of its change in its text. */
+/** A configuration's text contains the zxid of its change, so every reconfig changes the hash. */
 function ofReconfig<Node extends Seen>({ before }: SentChange, node: Node | null): Outcome<Node> {
   if (node === null || before === null) return { found: 'unclear', why: 'hidden', node };
   if (node.image.dataHash === before.dataHash) return { found: 'notApplied', why: 'notSaved', node };

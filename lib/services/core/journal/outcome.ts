@@ -9,22 +9,22 @@ import { lookAt, type Found } from './look';
 import { outcomeOf, type Now, type Outcome, type SentChange } from './outcome-of';
 
 /**
- * A write whose answer was lost: the console looks what became of it. Before looking it waits for the member to catch
- * up with the leader, so that what it then reads is what was decided.
+ * Finds out what happened to a write whose reply was lost. It syncs the member with the leader first, so that it reads
+ * the committed state.
  */
 
-/** How long the look may take in all; the page is told "unreachable" after that. */
+/** The total time for the check. After that, the result is "unreachable". */
 const checkMs = 6_000;
 const retryEveryMs = 300;
 
-/** OUTCOME_UNKNOWN with what was found out (details.check). */
+/** OUTCOME_UNKNOWN with the result of the check in `details.check`. */
 export class LostAnswer extends ApiError {
   constructor(
     message: string,
     readonly check: OutcomeCheck,
     path: string,
     cause: unknown,
-    /** The znode as the change left it, where it was made and left one. */
+    /** The resulting znode, if the change was applied and left one. */
     readonly left: Found | null,
   ) {
     super('OUTCOME_UNKNOWN', message, { path, check }, { cause });
@@ -32,15 +32,15 @@ export class LostAnswer extends ApiError {
 }
 
 const sentences: Record<OutcomeCheck['found'], string> = {
-  applied: 'The console looked again: the change did happen',
-  notApplied: 'The console looked again: the change did not happen',
-  unclear: 'The console looked again and cannot tell',
-  unreachable: 'The console could not look again',
+  applied: 'The console checked: the change did happen',
+  notApplied: 'The console checked: the change did not happen',
+  unclear: 'The console checked but cannot determine the outcome',
+  unreachable: 'The console could not check the outcome',
 };
 
 const reasons: Record<LostReason, string> = {
   created: 'the node is there',
-  saved: 'it is as it was to be',
+  saved: 'it has the intended content',
   deleted: 'the node is gone',
   notCreated: 'nothing was created there',
   existed: 'there is another node, which this change did not create',
@@ -48,24 +48,24 @@ const reasons: Record<LostReason, string> = {
   overtaken: 'someone else changed that version first',
   notDeleted: 'the node still exists',
   absent: 'there is no such node, but it may have been created and deleted since',
-  alike: 'several new nodes may be the one',
+  alike: 'several new nodes match this change',
   changed: 'it was changed again since',
   gone: 'the node no longer exists',
-  hidden: 'the console may not read what would tell it',
-  replaced: 'the node was deleted and created anew since',
+  hidden: 'the console lacks the permission to read the result',
+  replaced: 'the node was deleted and created again since',
   unreachable: 'there is no connection',
 };
 
 export const reasonSentence = (why: LostReason): string => reasons[why];
 
 export interface Ways {
-  /** Reads what tells the outcome, where that is not the znode itself. */
+  /** A custom reader, for a change whose outcome the znode alone does not show. */
   readonly look?: (client: ZooKeeperClient) => Promise<Now<Found>>;
-  /** What the change is about for its reader, where that is not the znode that it writes. */
+  /** The path to show to the user, if it differs from the znode that is written. */
   readonly about?: string;
 }
 
-/** Its reader knows of no znode that was created or deleted. */
+/** Rephrases the reason as a save, because the user is unaware that a znode was created or deleted. */
 function asSaved({ found, why }: Outcome): LostReason {
   if (found === 'applied') return 'saved';
   if (found === 'unclear') return why === 'hidden' ? why : 'changed';
@@ -90,7 +90,7 @@ async function look(
   }
 }
 
-/** Runs a write; if its answer is lost, throws OUTCOME_UNKNOWN with what became of it (details.check). */
+/** Runs a write. If its reply is lost, throws OUTCOME_UNKNOWN with the result of the check. */
 export async function withOutcome<T>(
   session: ClusterSession,
   change: SentChange,
@@ -113,7 +113,7 @@ export async function withOutcome<T>(
             why,
             message: reasonSentence(why),
             path: ways.about ?? outcome.node?.path ?? path,
-            // It has figures of all children.
+            // The Stat counts all children, including hidden ones.
             stat: currentSight(session.settings.id).seesBelow(path) ? (outcome.node?.stat ?? null) : null,
           };
     const left = outcome instanceof Error || outcome.found !== 'applied' ? null : outcome.node;

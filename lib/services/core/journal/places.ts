@@ -5,11 +5,11 @@ import { journalDatabase } from '../databases/journal-database';
 import { journalSafely } from './journal';
 import { columns, rowOf, type StoredRow } from './journal-store';
 
-/** Where the console's own changes are in the ensemble's history: by session and transaction, so that each is in a list once. */
+/** Matches the console's changes to the ensemble's history by session and zxid, so that lists show each once. */
 
 export interface Placed {
   readonly row: ChangeRow;
-  /** Whether lists show it; others are znodes of a job. */
+  /** Whether lists show this row. The other rows are a job's per-znode entries. */
   readonly isHead: boolean;
 }
 
@@ -22,14 +22,14 @@ function select(where: string, ...values: readonly (string | number)[]): Placed[
   return rows.map(({ head, ...row }) => ({ row: rowOf(row), isHead: head === 1 }));
 }
 
-/** What of a transaction concerns a znode, and what stands for all of it. */
+/** Returns this transaction's rows for the path, plus its summary row. */
 export const placedIn = (cluster: string, zxid: string, path: string): Placed[] =>
   select(`c.cluster = ? AND c.zxid = ? AND (c.path = ? OR c.head = 1)`, cluster, zxid, path);
 
-/** The clocks of the console and a leader may differ by so much. */
+/** The allowed clock skew between the console and a leader. */
 const nearMs = 60_000;
 
-/** The change of which no answer came, so that nobody knows its transaction. */
+/** Finds a change near this time whose zxid is unknown because its reply was lost. */
 export function unplacedAt(
   cluster: string,
   kind: ChangeRow['kind'],
@@ -42,7 +42,7 @@ export function unplacedAt(
   return select(`${lost} AND ${near}`, cluster, path, kind, from, to)[0] ?? null;
 }
 
-/** Changes of a znode within a time, the newest first. */
+/** Returns a znode's successful changes in a time range, newest first. */
 export function madeAt(
   cluster: string,
   kind: ChangeRow['kind'],
@@ -54,13 +54,13 @@ export function madeAt(
   return select(`${where} ORDER BY c.id DESC LIMIT 20`, cluster, path, kind, from, to);
 }
 
-/** Where it cannot be written, as on a full disk, the next look finds it again. */
+/** If the write fails, as on a full disk, the next lookup matches the change again. */
 export function place(id: number, session: string | null, zxid: string | null): void {
   const update = journalDatabase().prepare('UPDATE changes SET session = ?, zxid = ? WHERE id = ?');
   journalSafely(() => update.run(session, zxid, id));
 }
 
-/** Older ones gave way to newer ones. */
+/** Returns the id of the oldest listed change that has not been pruned. */
 export function oldestKept(): number {
   const row = journalDatabase().prepare('SELECT min(id) AS id FROM changes WHERE head = 1').get() as {
     id: number | null;

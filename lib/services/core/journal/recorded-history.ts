@@ -7,11 +7,11 @@ import { HistoryReader } from '@/lib/data/history/reader';
 import { journalSafely } from './journal';
 import { journalDatabase } from '../databases/journal-database';
 
-/** Where a cluster's recorder keeps what it needs, and the history that it writes there. */
+/** The folder of a cluster's recorder, and the reader of the history that it writes there. */
 
 /**
- * An id of the configuration may come to stand for another ensemble (`../store/ensembles.ts`), so that a folder is known by a row that moves
- * with the others.
+ * A configured id can later refer to another ensemble (`databases/ensembles.ts`), so the folder name is stored in a row
+ * that moves with the ensemble's other rows.
  */
 function folderName(id: string): string {
   const db = journalDatabase();

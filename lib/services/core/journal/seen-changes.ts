@@ -5,14 +5,14 @@ import { currentSight } from '../access/sight';
 import { journalIsDurable } from '../databases/journal-database';
 import { journal } from './journal';
 
-/** The history for whoever asks: without lines that name a znode, or the other side of a copy, that they do not see. */
+/** Filters the history for the caller. Hidden znodes and the hidden side of a copy are left out. */
 
-/** Rows looked through before others have their turn. */
+/** The number of rows scanned before yielding to the event loop. */
 const togetherMax = 500;
 
 const seesBelow = (cluster: string, path: string): boolean => currentSight(cluster).seesBelow(path);
 
-/** Of a copy or move between what is seen and what is not, only the side that is. */
+/** If only one side of a copy or move is visible, returns just that side. */
 function seenSide(
   cluster: string,
   row: ChangeRow,
@@ -25,20 +25,20 @@ function seenSide(
 }
 
 /**
- * The line as whoever asks sees it, null for none. Who sees all that a job touched sees it as a whole; others see what it did to
- * single znodes.
+ * Returns the row as the caller may see it, or null. A job's summary is visible only to a caller who sees everything
+ * that the job touched. Others see its changes to single znodes.
  */
 export function seenChange(cluster: string, row: ChangeRow): ChangeRow | null {
   if (row.copy !== null) return seenSide(cluster, row, row.copy);
   const sight = currentSight(cluster);
   if (sight.isWhole) return row;
   const { path, kind, job, message } = row;
-  // Commands name a member. Older copies do not say from where they came.
+  // A command's path is a member. Older copies did not record their source.
   if (!path.startsWith('/') || kind === 'copyTree' || kind === 'moveTree') return null;
   const isTree = undoOf[kind] === 'wholeJob' && kind !== 'createPath';
   if (!(isTree ? sight.seesBelow(path) : sight.sees(path))) return null;
   if (job === null || message === null) return row;
-  // What went wrong with one znode of a job may name others of it.
+  // The error message of one znode in a job may name the job's other znodes.
   const head = row.items === null ? journal().head(job) : null;
   return head === null || seenChange(head.cluster, head.row)?.message === head.row.message
     ? row
@@ -60,6 +60,6 @@ export async function listChanges(cluster: ClusterSettings, query: ChangesQuery)
     before = page.changes.at(-1)?.id;
     await new Promise((resolve) => setImmediate(resolve));
   }
-  // How much is kept is a figure of what they do not see.
+  // The journal's size would reveal something about hidden changes.
   return { changes: changes.slice(0, query.limit), more: changes.length > query.limit, kept: null, durable };
 }

@@ -4,10 +4,10 @@ import { nodeImage, type NodeImage } from '@/lib/api/changes';
 import { parseStored } from '@/lib/base/stored-json';
 import { storedAcl } from '../databases/stored-values';
 
-/** A znode's image as the journal's database has it: as JSON, or deflated where that saves much. */
+/** A znode's image in the journal's database: JSON, deflated if it is large. */
 export type StoredImage = string | Buffer;
 
-/** Shorter texts stay readable in the database, and cost no time. */
+/** Shorter texts stay uncompressed, which is faster and keeps them readable in the database. */
 const plainCharacters = 65_536;
 
 /** A value may have megabytes, so its base64 is not checked. */

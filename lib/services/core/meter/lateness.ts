@@ -1,4 +1,4 @@
-/** For how long at once this process could not take an answer that it waited for, because it or its machine was busy. */
+/** Measures the longest event loop stall during some work, when this process was too busy to read a reply. */
 
 const everyMs = 25;
 

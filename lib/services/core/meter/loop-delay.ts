@@ -1,6 +1,6 @@
-/** How late the event loop was: while it is, the console answers nobody. */
+/** Tracks the event loop delay, during which the console cannot answer any request. */
 
-/** What Node's monitor counts, in nanoseconds. */
+/** The histogram of Node's monitor, in nanoseconds. */
 export interface DelayHistogram {
   readonly count: number;
   readonly max: number;
@@ -16,16 +16,16 @@ interface Minute {
 }
 
 export class LoopDelay {
-  /** Those that are over, the newest last. */
+  /** Completed minutes, newest last. */
   private readonly minutes: Minute[] = [];
 
-  /** The monitor counts the wait between its own ticks in, which is `resolutionMs`; what is above that is delay. */
+  /** The monitor's samples include its own interval, `resolutionMs`. Only the excess is delay. */
   constructor(
     private readonly histogram: DelayHistogram,
     private readonly resolutionMs: number,
   ) {}
 
-  /** To be called once a minute, so that a stall is known although nobody looked, and forgotten in time. */
+  /** Call once a minute, so that a stall is recorded even without a reader, and expires in time. */
   endMinute(): void {
     this.minutes.push(this.present());
     if (this.minutes.length >= minutesTold) this.minutes.shift();

@@ -5,8 +5,8 @@ import { clock } from '@/lib/config/clock';
 import { processSingleton } from '@/lib/config/host';
 
 /**
- * What the console asks of each cluster and why: requests of its session, four-letter words and AdminServer's commands.
- * The purpose travels with the work in an AsyncLocalStorage, so that the one door each goes through can count it.
+ * Counts the console's requests to each cluster by purpose: session requests, four-letter words and AdminServer
+ * commands. An AsyncLocalStorage carries the purpose to the code that sends them.
  */
 
 const windowSeconds = 60;
@@ -40,14 +40,14 @@ class Rate {
 /** Upper bounds in seconds. */
 export const probeBuckets = [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5] as const;
 
-/** Counts of durations at or below each bound of `probeBuckets`, then of all. */
+/** Cumulative counts for the bounds in `probeBuckets`, and the total count. */
 export interface Durations {
   readonly counts: number[];
   count: number;
   sumSeconds: number;
 }
 
-/** What is counted of one process; labels are configured names and fixed words, so their number is bounded. */
+/** This process's counters. Labels are configured names and constants, so their number is bounded. */
 export class Meter {
   private readonly requests = new Map<string, Map<Purpose, Rate>>();
   private readonly probed = new Map<string, Map<string, Durations>>();
@@ -59,7 +59,7 @@ export class Meter {
     this.ratesOf(cluster).get(purpose)!.add(this.now());
   }
 
-  /** Every purpose, also those that nothing was asked for yet. */
+  /** Includes purposes without any requests. */
   requestsOf(cluster: string): { purpose: Purpose; total: number; perSecond: number }[] {
     const now = this.now();
     return [...this.ratesOf(cluster)].map(([purpose, rate]) => ({
@@ -117,17 +117,16 @@ interface Work {
 
 const current = () => processSingleton('purpose', () => new AsyncLocalStorage<Work>());
 
-/** Runs work for a purpose; all that it asks of members, also later and in the background, is counted as that. */
+/** Runs work and counts all of its requests to members under this purpose, including background ones. */
 export function asPurpose<T>(cluster: string, purpose: Purpose, work: () => T): T {
   return current().run({ cluster, purpose }, work);
 }
 
-/** One request of the session to a cluster. */
 export function countRequest(cluster: string): void {
   meter().request(cluster, current().getStore()?.purpose ?? 'browse');
 }
 
-/** One four-letter word or AdminServer command; outside of any work (a test) there is no cluster to count it for. */
+/** Counts a four-letter word or AdminServer command. Does nothing outside `asPurpose`, as in a test. */
 export function countWord(): void {
   const work = current().getStore();
   if (work !== undefined) meter().request(work.cluster, work.purpose);
@@ -151,7 +150,7 @@ const resources: Readonly<Record<string, Purpose>> = {
   events: 'live',
 };
 
-/** By the resource below `/api/clusters/[cluster]`; else a change is an edit, and the rest browsing. */
+/** Derives the purpose from the resource below `/api/clusters/[cluster]`, with `edit` or `browse` as the default. */
 export function purposeOf(pathname: string, mutates: boolean): Purpose {
   const resource = /\/api\/clusters\/[^/]+\/([^/]+)/.exec(pathname)?.[1] ?? '';
   return resources[resource] ?? (mutates ? 'edit' : 'browse');

@@ -4,11 +4,11 @@ import { monitorEventLoopDelay } from 'node:perf_hooks';
 import { processSingleton } from '@/lib/config/host';
 import { LoopDelay } from './loop-delay';
 
-/** The console's own process: what it uses, and how late its event loop is. */
+/** Resource usage and event loop delay of the console's process. */
 
 const minuteMs = 60_000;
 const cpuEveryMs = 3_000;
-/** Each tick of the monitor wakes the process: at 10 ms that alone is half a percent of a core. */
+/** Each tick of the monitor wakes the process. At 10 ms, that alone uses half a percent of a core. */
 const resolutionMs = 50;
 
 class ProcessFigures {
@@ -66,7 +66,7 @@ function openFiles(): number | null {
 export const processFigures = (): ProcessFigures =>
   processSingleton('processFigures', () => new ProcessFigures());
 
-/** Bytes of a database and of its write-ahead log; 0 where it has none. */
+/** Returns the size of a database and its write-ahead log. A missing file counts as 0. */
 export function databaseBytes(file: string): number {
   return [file, `${file}-wal`].reduce(
     (sum, name) => sum + (statSync(name, { throwIfNoEntry: false })?.size ?? 0),

@@ -7,10 +7,10 @@ import type { streams, tasks } from '@/lib/data/parser-process/tasks';
 import { Turn } from '../meter/turn';
 import { parserPool } from './process';
 
-/** How services parse values and files: in another process, within limits on time and memory (docs/limits.md). */
+/** Parses values and files in another process, with time and memory limits (docs/limits.md). */
 
 const valueMs = 20_000;
-/** For each part of a file. Most formats are parsed whole before their first part. */
+/** The timeout for each part of a file. Most formats are parsed completely before their first part is returned. */
 const filePartMs = 120_000;
 const batchItems = 500;
 const batchBytes = 2 * 1_048_576;
@@ -43,7 +43,7 @@ async function ask(task: string, shared: unknown, inputs: readonly unknown[]): P
   }
 }
 
-/** One outcome for each input. If a batch exceeds a limit, its inputs go one by one until the cause is found. */
+/** Yields one outcome per input. If a batch exceeds a limit, its inputs are retried singly to find the cause. */
 async function* outcomesOf<Task extends keyof Tasks>(
   task: Task,
   shared: Shared<Task>,
@@ -76,7 +76,7 @@ export async function parseOne<Task extends keyof Tasks>(
   return (await outcomesOf(task, shared, [input]).next()).value!;
 }
 
-/** The result, or a refusal that names `what`. */
+/** Returns the result, or throws TOO_LARGE with `what` in the message. */
 export function requireParsed<Value>(outcome: Outcome<Value>, what: string): Value {
   if ('value' in outcome) return outcome.value;
   throw new ApiError('TOO_LARGE', `Parsing ${what} ${outcome.exceeded}.`);
@@ -118,7 +118,7 @@ type Streams = typeof streams;
 type Part<Stream extends keyof Streams> =
   ReturnType<Streams[Stream]> extends AsyncIterable<infer Yielded> ? Yielded : never;
 
-/** The parts of a file. Throws a BackupError if the file exceeds a limit. */
+/** Yields the parts of a file. Throws a BackupError if the file exceeds a limit. */
 export async function* parseFile<Stream extends keyof Streams>(
   stream: Stream,
   input: Parameters<Streams[Stream]>[0],

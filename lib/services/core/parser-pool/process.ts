@@ -5,18 +5,18 @@ import { consoleHost, processSingleton } from '@/lib/config/host';
 import type { ParserReply, ParserRequest } from '@/lib/data/parser-process/messages';
 
 /**
- * The parser processes (lib/data/parser-process/main.ts), as the console holds them. They are processes and not threads, because V8 ends the whole
+ * Manages the parser processes (lib/data/parser-process/main.ts). Threads would not do, because V8 aborts the whole
  * process when a thread allocates far beyond its limit.
  */
 
 const heapMiB = 768;
 const idleMs = 30_000;
-/** Files hold a process for long, so values have their own share. */
+/** A file occupies a process for a long time, so values have their own quota. */
 const processesMax = { values: 2, files: 3 };
 export type Lane = keyof typeof processesMax;
 
 export class ParserProcess {
-  /** By task, the shared input that the process has. */
+  /** The shared input that the process has cached, by task. */
   readonly shared = new Map<string, unknown>();
   hasEnded = false;
   idleTimer: NodeJS.Timeout | undefined;

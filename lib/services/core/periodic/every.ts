@@ -7,7 +7,7 @@ import { asActor, nobody } from '../access/actor';
 export type Interval = number | (() => number | null);
 
 export interface Loop {
-  /** Nothing runs, and nothing is scheduled. */
+  /** True if no run is in progress or scheduled. */
   readonly isIdle: boolean;
   /** Replaces the pause before the next run. During a run, the delay counts from its end. */
   runIn(delayMs: number): void;

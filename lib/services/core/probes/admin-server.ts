@@ -10,12 +10,12 @@ import { countWord } from '../meter/meter';
 import { parseJsonExactly } from './json';
 import { readUrl, type UrlLimits } from './read-url';
 
-/** Asks a member's AdminServer. It is another port, so its absence says nothing about the member. */
+/** A client for a member's AdminServer. It has its own port, so a failure does not mean that the member is down. */
 
 const adminTimeoutMs = 2_000;
 const replyBytesMax = 1_048_576;
 
-/** The URL of a command, or null when AdminServer is not to be asked. */
+/** Returns a command's URL, or null if AdminServer is disabled. */
 export function adminUrl(base: string | null, member: Member, command: string): string | null {
   if (base === null) return null;
   const host = memberName(member).replace(/:\d+$/, '');
@@ -26,7 +26,7 @@ export interface AdminTarget {
   readonly member: Member;
   readonly adminServer: string | null;
   readonly dialer: Dialer;
-  /** Whether other members of the cluster have the same address for it, as several on one host do. */
+  /** Whether other members have the same AdminServer URL, as happens when they share a host. */
   readonly isShared?: boolean;
 }
 
@@ -45,14 +45,14 @@ const keptPorts = () =>
     () => new LRUCache<string, readonly string[]>({ max: 1_000, ttl: ownersKeptMs }),
   );
 
-/** The client ports of the one member that answers there. */
+/** Returns the client ports of the member that owns this AdminServer URL. */
 async function portsAt(target: AdminTarget, limits: UrlLimits): Promise<readonly string[]> {
   const url = adminUrl(target.adminServer, target.member, 'configuration');
   if (url === null) return [];
   let ports = keptPorts().get(url);
   if (ports === undefined) {
     const reply = await adminReply({ ...target, isShared: false }, 'configuration', limits);
-    // Not kept: the AdminServer may be starting.
+    // Not cached, because the AdminServer may be starting.
     if (reply === null) return [];
     const fields = flatten(reply.value, '');
     ports = [fields.get('client_port'), fields.get('secure_client_port')].filter(
@@ -69,7 +69,7 @@ export function hasOtherOwner({ member, adminServer }: AdminTarget): boolean {
   return ports !== undefined && !ports.includes(String(member.port));
 }
 
-/** The reply's fields as text, nested ones with a dot; null when there is no AdminServer or it reports an error. */
+/** Returns the reply's fields as strings, with dotted keys if nested. Null if AdminServer is absent or fails. */
 export async function adminCommand(
   target: AdminTarget,
   command: 'monitor' | 'server_stats',
@@ -79,8 +79,8 @@ export async function adminCommand(
 }
 
 /**
- * The reply as it is, wide integers as text; null when there is no AdminServer, it reports an error, or its answer is
- * above the limits: half a JSON text cannot be read.
+ * Returns the parsed reply, with 64-bit integers as strings. Returns null if AdminServer is absent, reports an error,
+ * or exceeds the limits, because truncated JSON cannot be parsed.
  */
 export async function adminReply(
   target: AdminTarget,
@@ -95,7 +95,7 @@ export async function adminReply(
   try {
     const { text, bytes } = await readUrl(new URL(url), target.dialer, limits);
     const value = parseJsonExactly(text) as { readonly command?: unknown; readonly error?: unknown } | null;
-    // Anything may answer with JSON at port 8080; an AdminServer names the command.
+    // Any service could return JSON on port 8080. An AdminServer echoes the command.
     if (typeof value?.command !== 'string') return null;
     const failed = value.error !== undefined && value.error !== null;
     return failed ? null : { value, bytes };
@@ -104,7 +104,7 @@ export async function adminReply(
   }
 }
 
-/** Leaves as text; null leaves are absent. */
+/** Converts leaves to strings, and omits null leaves. */
 export function flatten(value: unknown, prefix: string): Map<string, string> {
   const fields = new Map<string, string>();
   if (typeof value !== 'object' || value === null) return fields;

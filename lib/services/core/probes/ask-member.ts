@@ -10,28 +10,28 @@ import { isKeeper } from '../clusters/member-versions';
 import { adminReply, adminTarget } from './admin-server';
 import { clusterProber } from './prober';
 
-/** Asks one member for one costly thing by whatever way it allows: four-letter words first, then AdminServer. */
+/** Runs an expensive query on one member. Tries four-letter words first, then AdminServer. */
 
-/** Longer than this an answer is not read: ten thousand connections are about 2 MiB. */
+/** Longer replies are truncated. Ten thousand connections take about 2 MiB. */
 const answerBytesMax = 8 * 1_048_576;
 const timeoutMs = 10_000;
-/** For a member that the probes found down, whom all that look would wait for: it may be back since, but need not be. */
+/** A shorter timeout for a member that the probes found down, because every viewer would wait for it. */
 const downTimeoutMs = 2_000;
 
 export interface Question<Answer> {
-  /** In the order they are tried: the next one where a member does not allow the one before. */
+  /** Tried in order, until the member allows one. */
   readonly words: readonly {
     readonly word: FourLetterWord;
     readonly read: (text: string, truncated: boolean) => Answer;
   }[];
   readonly admin: { readonly command: string; readonly read: (reply: unknown) => Answer };
-  /** What it means that a member closes without a byte, where that is an answer. */
+  /** The answer to use if the member closes the connection without data. */
   readonly silence?: Answer;
 }
 
 export interface MemberAnswer<Answer> {
   readonly source: ReadingSource;
-  /** Null where `source.fault` says why. */
+  /** Null after a failure, which `source.fault` explains. */
   readonly answer: Answer | null;
 }
 
@@ -42,7 +42,7 @@ function isSeenDown(cluster: ClusterSettings, member: Member): boolean {
   return row?.reading?.up === false;
 }
 
-/** Never throws: a member that cannot be asked is told as that. */
+/** Never throws if the member cannot be queried, but reports that in `source.fault`. */
 export async function askMember<Answer>(
   cluster: ClusterSettings,
   member: Member,

@@ -3,15 +3,15 @@ import { isSameProcess } from './member-row';
 import type { Reading } from './reading';
 import type { Silence } from './silence';
 
-/** Why a leader stopped leading, and how long nobody acknowledged a write, as its answers to the probes tell. Pure. */
+/** Derives from the probes why a leader stopped leading, and for how long no write was acknowledged. */
 
-/** What is known of one member's answers. */
+/** A member's recent responsiveness. */
 export interface Contact {
   /** The last reading that it answered. */
   readonly last: Reading | null;
-  /** The silence that lasts; `since` is the first probe without an answer. */
+  /** The current outage. `since` is the first unanswered probe. */
   readonly now: { readonly since: number; readonly silence: Silence } | null;
-  /** The last silence that is over; `until` is when it answered. */
+  /** The last finished outage. `until` is when the member answered again. */
   readonly past: {
     readonly since: number;
     readonly until: number;
@@ -36,13 +36,13 @@ type Why = Pick<Departure, 'cause' | 'silence'>;
 const causeOf = (silence: Silence): Why['cause'] =>
   silence === 'refused' ? 'ended' : silence === 'hangs' ? 'hung' : 'cutOff';
 
-/** Whether a new process answers; null where the member does not tell since when it runs. */
+/** Whether the member has restarted, or null if it does not report its uptime. */
 function isNewProcess(before: Reading | null, after: Reading | null): boolean | null {
   if (before === null || after === null || before.uptimeMs === null || after.uptimeMs === null) return null;
   return !isSameProcess(before, after);
 }
 
-/** `led` is the last reading in which it led. Null until it was asked again. */
+/** `led` is the last reading in which the member was leader. Returns null until it has been probed again. */
 function whyOf({ last, now, past }: Contact, led: Reading): Why | null {
   if (now !== null) return { cause: causeOf(now.silence), silence: null };
   if (past !== null && past.since > led.at) {
@@ -56,8 +56,8 @@ function whyOf({ last, now, past }: Contact, led: Reading): Why | null {
 }
 
 /**
- * The next leader measures from when the others noticed. Those of a leader that hangs notice late, so there the time counts from
- * its last answers; it lies between the last one and the first that was missing.
+ * The next leader measures from when the followers noticed the loss. They notice a hung leader late, so in that case
+ * the gap starts between its last answered probe and the first unanswered one.
  */
 function writeGap(
   { now, past }: Contact,
@@ -72,7 +72,7 @@ function writeGap(
   return { leastMs: Math.min(most, Math.max(measured ?? 0, from - since)), mostMs: most };
 }
 
-/** `from` is when the next leader began, and `measured` how long that one was without a leader. */
+/** `from` is when the next leader's term began, and `measured` is the leaderless time that it reports. */
 export function departureOf(
   contact: Contact,
   next: { readonly led: Reading; readonly from: number; readonly measured: number | null },

@@ -1,9 +1,8 @@
 import type { Member } from '@/lib/base/connection-string';
 
 /**
- * What `/zookeeper/config` says of an ensemble: its servers with roles and addresses, groups, weights and version. Every
- * server from 3.5 on keeps the node, whether reconfiguration is enabled or not. Tolerant: a line of another shape is
- * left out. Pure.
+ * Parses `/zookeeper/config`: servers with roles and addresses, groups, weights and version. Every server since 3.5 has
+ * this znode, even if reconfiguration is disabled. Malformed lines are skipped.
  */
 export interface EnsembleServer {
   /** N of `server.N`. */
@@ -11,17 +10,17 @@ export interface EnsembleServer {
   readonly role: 'participant' | 'observer';
   /** The hosts that peers dial. */
   readonly quorumHosts: readonly string[];
-  /** Where it takes learners in while it leads. */
+  /** The addresses on which it accepts learners while it is leader. */
   readonly quorumAddresses: readonly Member[];
-  /** Where clients connect; null where the line does not say. */
+  /** The client address, or null if the line has none. */
   readonly client: Member | null;
 }
 
 export interface EnsembleConfig {
   readonly servers: readonly EnsembleServer[];
-  /** Ids by group; empty where each participant is one vote. */
+  /** Server ids by group. Empty for a simple majority quorum. */
   readonly groups: ReadonlyMap<string, readonly string[]>;
-  /** By id; a server without one weighs 1. */
+  /** By server id. The default weight is 1. */
   readonly weights: ReadonlyMap<string, number>;
   /** Hexadecimal, as written. */
   readonly version: string;
@@ -29,7 +28,7 @@ export interface EnsembleConfig {
 
 export const serverPattern = /^server\.(-?\d+)=([^;]+?)(?::(participant|observer))?(?:;(.+))?$/;
 
-/** Null where the text names no server: a standalone server keeps the node empty. */
+/** Returns null if the text lists no server, as on a standalone server. */
 export function parseEnsembleConfig(text: string): EnsembleConfig | null {
   const servers: EnsembleServer[] = [];
   const groups = new Map<string, readonly string[]>();
@@ -47,7 +46,7 @@ export function parseEnsembleConfig(text: string): EnsembleConfig | null {
 }
 
 function serverOf([, id, quorum, role, client]: RegExpExecArray): EnsembleServer {
-  // Several addresses of one server stand between bars.
+  // Multiple addresses of one server are separated by `|`.
   const addresses = quorum!.split('|');
   const quorumHosts = addresses.map((address) => hostOf(address));
   const ports = addresses.map((address) => Number(/:(\d+):\d+$/.exec(address)?.[1]));
@@ -69,7 +68,7 @@ function hostOf(address: string): string {
   return (/^\[([^\]]+)\]/.exec(address)?.[1] ?? address.split(':')[0] ?? '').toLowerCase();
 }
 
-/** `2181`, `host:2181`; an address that means every one is the server's own. */
+/** Parses `2181` or `host:2181`. A wildcard address is replaced with the server's own host. */
 function clientOf(text: string, ownHost: string): Member | null {
   const port = Number(/(\d+)$/.exec(text)?.[1]);
   if (!Number.isInteger(port)) return null;
@@ -83,7 +82,7 @@ function isSameHost(one: string, other: string): boolean {
   return one === other || (loopbackNames.has(one) && loopbackNames.has(other));
 }
 
-/** The server that a member of the connection string is, or null where that cannot be told. */
+/** Returns the server entry for a member of the connection string, or null if there is no unique match. */
 export function serverOfMember(config: EnsembleConfig, member: Member): EnsembleServer | null {
   const byClient = config.servers.filter(
     ({ client }) => client !== null && client.port === member.port && isSameHost(client.host, member.host),
@@ -97,7 +96,7 @@ export function serverOfMember(config: EnsembleConfig, member: Member): Ensemble
   return byHost.length === 1 ? byHost[0]! : null;
 }
 
-/** Whether these participants decide: more than half of the votes, or of the weight in more than half of the groups. */
+/** A quorum is a majority of the votes or, with groups, a majority of the weight in a majority of the groups. */
 export function isQuorum(config: EnsembleConfig, up: ReadonlySet<string>): boolean {
   const participants = config.servers.filter(({ role }) => role === 'participant').map(({ id }) => id);
   if (config.groups.size === 0) {
@@ -112,10 +111,10 @@ export function isQuorum(config: EnsembleConfig, up: ReadonlySet<string>): boole
   return held.length * 2 > groups.length;
 }
 
-/** Subsets tried before the answer is left open; enough for 12 voters and any number of losses. */
+/** The search gives up after this many subsets. It is enough for 12 voters and any number of failures. */
 const subsetsMax = 4_096;
 
-/** How many of `up` may be lost, whichever they are, with a quorum left; null where there are too many to try. */
+/** Returns how many of `up` can fail, in the worst case, without losing the quorum. Null if the search gives up. */
 export function losable(config: EnsembleConfig, up: readonly string[]): number | null {
   if (!isQuorum(config, new Set(up))) return 0;
   let tried = 0;
@@ -124,7 +123,7 @@ export function losable(config: EnsembleConfig, up: readonly string[]): number |
       tried += 1;
       if (tried > subsetsMax) return null;
       if (!isQuorum(config, new Set(up.filter((id) => !gone.includes(id))))) return lost - 1;
-      // Without groups one loss is like another.
+      // Without groups, all voters are equivalent.
       if (config.groups.size === 0) break;
     }
   }

@@ -6,16 +6,16 @@ import type { Reading } from './reading';
 import { Trail } from './trail';
 import { type TimeLag, ZxidClock } from './zxid-clock';
 
-/** What one cluster's readings tell over time: its leaders, kept over restarts of the console, and who is behind. */
+/** Derives a cluster's leader terms, which are stored across restarts, and each member's lag from its readings. */
 
-/** How often the sighting of a leader that goes on leading is written. */
+/** How often an unchanged leader's last-seen time is stored. */
 const keepEveryMs = 30_000;
 
-/** A leader that stopped leading. It is watched until it answers again, which shows why. */
+/** A former leader. It is tracked until it answers again, which shows why it stopped leading. */
 interface Leaving {
   readonly leader: string;
   readonly led: Reading;
-  /** Of the next term. */
+  /** The start of the next term. */
   readonly from: number;
   readonly measured: number | null;
 }
@@ -26,10 +26,10 @@ export class EnsembleHistory {
   private state: LeadershipState;
   private keptAt = 0;
   private readonly contacts = new Map<string, Contact>();
-  /** The last reading in which a member led. */
+  /** The last reading of a leader. */
   private led: Reading | null = null;
   private leaving: Leaving | null = null;
-  /** What each member counted of its times without a leader, when it was last read. */
+  /** Each member's leaderless-time counters at its last reading. */
   private readonly leaderless = new Map<string, { readonly count: number; readonly sumMs: number }>();
 
   constructor(
@@ -66,12 +66,12 @@ export class EnsembleHistory {
     return this.contacts.get(member) ?? noContact;
   }
 
-  /** Takes in that the newest term began or goes on. */
+  /** Records that the newest term has begun or continues. */
   private noteLeader({ term: last }: LeadershipState, reading: Reading): void {
     const { term } = this.state;
     if (term === null || term.to !== null) return;
     const isNext = last !== null && (last.leader !== term.leader || last.from !== term.from);
-    // Without a time in between, terms were missed, or nobody looked.
+    // The gap is unknown if terms were missed or the console was not probing.
     if (isNext && this.led !== null && term.withoutLeaderMs !== null) {
       const measured = term.withoutExact ? term.withoutLeaderMs : null;
       this.leaving = { leader: last.leader, led: this.led, from: term.from, measured };
@@ -93,7 +93,7 @@ export class EnsembleHistory {
     }
   }
 
-  /** The last minutes of a member. */
+  /** Returns a member's readings of the last minutes. */
   trailOf(member: string): Trail {
     let trail = this.trails.get(member);
     if (trail === undefined) {
@@ -103,7 +103,7 @@ export class EnsembleHistory {
     return trail;
   }
 
-  /** The time without a leader that a member added since it was last read; null where it added none, or several. */
+  /** Returns the length of the member's one new leaderless period, or null if there were none or several. */
   private newlyLeaderless(
     member: string,
     { leaderlessCount, leaderlessSumMs, elections }: Reading,
@@ -111,12 +111,12 @@ export class EnsembleHistory {
     if (leaderlessCount === null || leaderlessSumMs === null) return null;
     const before = this.leaderless.get(member) ?? { count: 0, sumMs: 0 };
     this.leaderless.set(member, { count: leaderlessCount, sumMs: leaderlessSumMs });
-    // The first time of a process that took part in one election only is the time its own start took.
+    // If the process has seen only one election, its first leaderless period is just its startup time.
     if (leaderlessCount === 1 && (elections ?? 0) < 2) return null;
     return leaderlessCount === before.count + 1 ? leaderlessSumMs - before.sumMs : null;
   }
 
-  /** How long behind a reading was; null where it was not, or cannot be known. */
+  /** Returns how far a reading lagged in time, or null if it did not lag or that is unknown. */
   lag({ zxid, at }: Pick<Reading, 'zxid' | 'at'>): TimeLag | null {
     return zxid === null ? null : this.clock.lag(BigInt(zxid), at);
   }

@@ -1,7 +1,7 @@
 import type { CounterName } from '@/lib/api/measures';
 import type { Reading } from './reading';
 
-/** What happened between two readings of a member, and not since it started. Pure. */
+/** Computes values between consecutive readings of a member, as opposed to totals since its start. */
 
 export interface Interval {
   readonly from: number;
@@ -9,15 +9,15 @@ export interface Interval {
   readonly value: number;
 }
 
-/** By how much a counter grew; null across a restart or a reset, and where a member does not tell it. */
+/** Returns a counter's increase, or null after a restart or reset, or if the member does not report it. */
 function growth(before: Reading, after: Reading, counter: CounterName): number | null {
   const [was, is] = [before[counter], after[counter]];
   return was === null || is === null || is < was ? null : is - was;
 }
 
 /**
- * What each two readings that follow each other have between them, where that is known. A plain loop: 30 clusters look through
- * some thousand readings every few seconds.
+ * Applies `valueOf` to each pair of consecutive readings, and skips nulls. This is a plain loop for speed: with 30
+ * clusters it scans thousands of readings every few seconds.
  */
 export function between(
   readings: readonly Reading[],
@@ -36,7 +36,7 @@ export function growthOf(readings: readonly Reading[], counter: CounterName): In
   return between(readings, (before, after) => growth(before, after, counter));
 }
 
-/** The average of what was counted within each interval, such as the time of a log write; idle intervals have none. */
+/** Returns the average per interval, such as the time of a log write. Idle intervals are omitted. */
 export function averagesOf(readings: readonly Reading[], sum: CounterName, count: CounterName): Interval[] {
   return between(readings, (before, after) => {
     const times = growth(before, after, count);
@@ -46,7 +46,7 @@ export function averagesOf(readings: readonly Reading[], sum: CounterName, count
   });
 }
 
-/** A condition that held for less than this is no news. */
+/** A condition that lasted less than this is not reported. */
 const lastsMs = 8_000;
 
 export interface Lasting {
@@ -54,13 +54,13 @@ export interface Lasting {
   readonly value: number;
 }
 
-/** What happens again and again: so often within the last minute, and never longer apart than that. */
+/** A condition is recurring if it occurred this often in the last minute. A longer gap starts a new series. */
 const oftenLeast = 3;
 const apartMostMs = 60_000;
-/** Once it is quiet for longer than before, it is over. */
+/** A condition has ended once it has been absent for longer than its recent gaps. */
 const quietMs = { least: 10_000, more: 5_000 };
 
-/** Whether something is over that was last seen in these intervals. `readAt` is the time of the last reading. */
+/** Whether a condition that held in these intervals has ended. `readAt` is the time of the last reading. */
 function isOver(wrong: readonly Interval[], readAt: number): boolean {
   const last = wrong.slice(-oftenLeast - 1);
   const longest = Math.max(0, ...last.slice(1).map(({ to }, index) => to - last[index]!.to));
@@ -68,7 +68,7 @@ function isOver(wrong: readonly Interval[], readAt: number): boolean {
   return readAt - last.at(-1)!.to > quiet;
 }
 
-/** Since when a condition keeps coming back, such as a process that hangs every second; null where it does not. */
+/** Returns since when a condition has kept recurring, such as a process that stalls every second, or null. */
 export function recurring(
   intervals: readonly Interval[],
   isWrong: (value: number) => boolean,
@@ -85,7 +85,7 @@ export function recurring(
   };
 }
 
-/** Since when a condition holds without a break until now; null where it does not, or only just began. */
+/** Returns since when a condition has held continuously, or null if it does not hold or has only just begun. */
 export function lasting(
   intervals: readonly Interval[],
   isWrong: (value: number) => boolean,

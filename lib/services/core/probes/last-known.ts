@@ -1,38 +1,34 @@
 import { clock } from '@/lib/config/clock';
 
-/**
- * Answers that are read now and then and never waited for long: the last one known is given, and a fresh reading begun
- * where it is old.
- */
+/** A stale-while-revalidate cache: returns the last known value, and starts a refresh if it is old. */
 interface Known<T> {
   readonly at: number;
   readonly value: T;
 }
 
-/** What a look waits for a fresh reading where an older one is there to be given. */
+/** How long to wait for a refresh if a stale value is available. */
 const renewWaitMs = 300;
 
 export class LastKnown<T> {
   private readonly known = new Map<string, Known<T>>();
   private readonly reading = new Map<string, Promise<void>>();
 
-  /** `onFailure` makes an answer of what was known before when a reading fails. */
+  /** `onFailure` derives a value from the previous one when a refresh fails. */
   constructor(
     private readonly everyMs: number,
     private readonly onFailure: (before: T | null) => T,
   ) {}
 
-  /** The next look reads again. */
   forget(key: string): void {
     this.known.delete(key);
   }
 
-  /** What is known, without a reading. */
+  /** Returns the cached value without refreshing it. */
   last(key: string): T | null {
     return this.known.get(key)?.value ?? null;
   }
 
-  /** What is known; the very first reading is awaited for `waitMs` at most, and null is given before it has come. */
+  /** Waits at most `waitMs` for the first value, and returns null if it has not arrived by then. */
   async look(key: string, waitMs: number, read: () => Promise<T>): Promise<T | null> {
     const last = this.known.get(key);
     if (last !== undefined && Math.abs(clock.now() - last.at) < this.everyMs) return last.value;

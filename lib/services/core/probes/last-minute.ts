@@ -1,6 +1,6 @@
 const seconds = 60;
 
-/** How many things happened in the last minute: one count a second, however long nobody asks. */
+/** Counts the events of the last minute in one-second buckets, so its memory is constant. */
 export class LastMinute {
   private readonly counts = new Array<number>(seconds).fill(0);
   private second = 0;
@@ -15,7 +15,7 @@ export class LastMinute {
     return this.counts.reduce((sum, count) => sum + count, 0);
   }
 
-  /** Forgets the seconds that are past; a clock that was put back begins anew. */
+  /** Clears expired buckets, or all of them if the clock went backwards. */
   private turnTo(now: number): void {
     const second = Math.floor(now / 1_000);
     const passed = second < this.second ? seconds : Math.min(seconds, second - this.second);

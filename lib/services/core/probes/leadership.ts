@@ -2,17 +2,17 @@ import type { LeaderTerm } from '@/lib/api/overview';
 import type { Reading } from './reading';
 
 /**
- * Who led from when to when, told from readings. A leader that allows mntr says since when it leads and how long it was
- * without one before; of any other only what the probes saw is known, and marked as that. Pure.
+ * Derives leader terms from readings. A leader that allows mntr reports when its term began and how long the ensemble
+ * was leaderless before. For other leaders, the times come from the probes and are marked as inexact.
  */
 
-/** A gap between sightings longer than this is the console's own absence, not the ensemble's. */
+/** A longer gap between observations means that the console was away, not that the ensemble was leaderless. */
 const gapToldMaxMs = 300_000;
-/** How far apart two tellings of one term's beginning may lie: clocks, and the time a probe takes. */
+/** The tolerance between two reports of a term's start, for clock skew and probe duration. */
 const sameTermMs = 3_000;
 
 export interface LeadershipState {
-  /** The newest term; its `to` is null while its leader is seen leading. */
+  /** The newest term. Its `to` is null while it continues. */
   readonly term: LeaderTerm | null;
   /** When its leader was last seen leading. */
   readonly seenAt: number;
@@ -26,8 +26,8 @@ function epochOf(zxid: string | null): number | null {
 }
 
 /**
- * Takes in one reading. `leaderlessMs` is how long the member says it was without a leader before it led, or null.
- * `closed` is the term before, ended, where this reading begins another.
+ * Processes one reading. `leaderlessMs` is the leaderless time that the member reports before its term, or null. If the
+ * reading starts a new term, `closed` is the previous one with its end time.
  */
 export function observe(
   state: LeadershipState,
@@ -41,7 +41,7 @@ export function observe(
     return { state: { ...state, term: { ...term, to: state.seenAt } }, closed: null };
   }
   const epoch = epochOf(reading.zxid);
-  // One that was cut off and does not know it yet.
+  // A stale leader that was cut off and has not noticed yet.
   if (term !== null && epoch !== null && term.epoch !== null && epoch < term.epoch)
     return { state, closed: null };
   if (term !== null && isSame(term, member, epoch, reading)) {
@@ -69,7 +69,7 @@ function begin(
 ): { readonly state: LeadershipState; readonly closed: LeaderTerm | null } {
   const fromExact = reading.leaderUptimeMs !== null;
   const from = reading.at - (reading.leaderUptimeMs ?? 0);
-  // Terms between may have been missed: then nothing is known of the time before this one.
+  // If terms were missed, the gap before this one is unknown.
   const follows = last !== null && (epoch === null || last.epoch === null || epoch === last.epoch + 1);
   const seenGap = follows && from - seenAt <= gapToldMaxMs ? Math.max(0, from - seenAt) : null;
   const withoutLeaderMs = follows && measured !== null ? measured : seenGap;

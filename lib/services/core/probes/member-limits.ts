@@ -9,8 +9,8 @@ import { LastKnown } from './last-known';
 import { clusterProber } from './prober';
 
 /**
- * Which requests the members take: the smallest jute.maxbuffer of all, because each write goes to every member. It is a system
- * property of the process, which only the AdminServer reports (`system_properties`).
+ * Finds the request size limit: the smallest jute.maxbuffer, because each write goes to every member. It is a Java
+ * system property, which only AdminServer reports (`system_properties`).
  */
 
 const readEveryMs = 60_000;
@@ -18,7 +18,7 @@ const readEveryMs = 60_000;
 const firstWaitMs = 3_000;
 const limits = { timeoutMs: 2_000, bytesMax: 1_048_576 };
 
-/** As Java's Integer.getInteger reads the property: null where it is missing or is no number. */
+/** Parses like Java's Integer.getInteger. Returns null if the property is missing or is not a number. */
 export function javaInteger(text: unknown): number | null {
   const parts = typeof text === 'string' ? /^([+-]?)(0x|#|0(?=.))?([0-9a-f]+)$/i.exec(text) : null;
   if (parts === null) return null;
@@ -29,7 +29,7 @@ export function javaInteger(text: unknown): number | null {
   return Math.abs(value) < 2 ** 31 ? value : null;
 }
 
-/** By cluster and member, as it was last reported: a member that does not answer now has not changed it. */
+/** The last reported limit by cluster and member. It is assumed to be unchanged while a member does not answer. */
 const reported = () => processSingleton('memberLimits', () => new Map<string, number>());
 
 async function limitOf(cluster: ClusterSettings, member: Member): Promise<number | null> {
@@ -42,7 +42,7 @@ async function limitOf(cluster: ClusterSettings, member: Member): Promise<number
   return reported().get(key) ?? null;
 }
 
-/** Null where the default holds, because a member that is up does not report its own. */
+/** Returns null, so that the default applies, if a running member does not report its limit. */
 async function read(cluster: ClusterSettings): Promise<RequestLimit | null> {
   const down = clusterProber(cluster)
     .list()
@@ -63,7 +63,6 @@ async function read(cluster: ClusterSettings): Promise<RequestLimit | null> {
   return smallest;
 }
 
-/** From now on the limits of members are known where they report them. */
 export function startLearningLimits(): void {
   const known = processSingleton(
     'learnedLimits',

@@ -2,30 +2,30 @@ import { memberRole, type BlindSpot, type ClusterEvent, type MemberView } from '
 import { type Reading, unread } from './reading';
 import type { TimeLag } from './zxid-clock';
 
-/** A member over time: the row the overview shows, and what happened between two readings of it. Pure. */
+/** Tracks a member over time: its row in the overview, and the events between two readings. */
 
 export interface MemberRow {
   readonly name: string;
   readonly reading: Reading | null;
-  /** Since when it is up, or down, as far as this console saw. */
+  /** Since when it has been up or down, as observed by this console. */
   readonly since: number;
-  /** The last role a serving member had, kept while it is down, so that its return in another role is seen. */
+  /** The last role in which it served. Retained while it is down, to detect a return in another role. */
   readonly lastRole: string | null;
-  /** Its newest zxid, kept while it is down. */
+  /** Its newest zxid, retained while it is down. */
   readonly lastZxid: string | null;
-  /** The last time it was up, kept while it does not answer. */
+  /** The last period in which it was up, retained while it does not answer. */
   readonly lastUp: { readonly since: number; readonly reading: Reading } | null;
-  /** The last reading that told an uptime, since the member was down: one in an election tells none. */
+  /** The last reading with an uptime since the member came up. A member in an election reports no uptime. */
   readonly lastTimed: Reading | null;
-  /** When new processes of it were first seen, the newest last. */
+  /** When each restart was first seen, newest last. */
   readonly starts: readonly number[];
-  /** When several members were last seen to answer at this one address, behind a proxy or a Kubernetes service. */
+  /** When several members were last seen answering at this address, as behind a proxy or a Kubernetes service. */
   readonly sharedAt: number | null;
-  /** While a jump host fails: the last reading that said something about the member. */
+  /** While a jump host is failing: the last reading that reached the member. */
   readonly beforeHop?: Reading | null;
 }
 
-/** For so long after that, roles and restarts seen here say nothing of any one member. */
+/** For this long after `sharedAt`, roles and restarts cannot be attributed to one member. */
 const sharedMs = 600_000;
 const startsKeptMs = 900_000;
 
@@ -44,20 +44,20 @@ export function firstRow(name: string, now: number): MemberRow {
 }
 
 /**
- * A restart is seen where the time since start fell; the slack covers clocks and the duration of probes. A member that
- * went through an election begins that time anew without having been restarted, and then counts one more of them.
+ * A drop in uptime indicates a restart. The slack covers clock skew and probe duration. An election also resets the
+ * uptime, but increments the election count.
  */
 const uptimeSlackMs = 2_000;
 
 /**
- * When it began to serve, by the console's clock. It tells its uptime at some moment of the probe, which is long where the member
- * pauses.
+ * Returns when the member began to serve, on the console's clock. It is a range, because the uptime was taken at some
+ * point during the probe, which is long if the member pauses.
  */
 function startOf({ at, probeMs, uptimeMs }: Reading): { earliest: number; latest: number } | null {
   return uptimeMs === null ? null : { earliest: at - uptimeMs, latest: at + probeMs - uptimeMs };
 }
 
-/** Whether another process answers than before: one that ran already when the last one did. No restart looks like that. */
+/** Whether a different process answers, one that started before the previous one. A restart cannot cause that. */
 function isAnother(before: Reading, after: Reading): boolean {
   const [was, is] = [startOf(before), startOf(after)];
   return was !== null && is !== null && is.latest + uptimeSlackMs < was.earliest;
@@ -71,19 +71,19 @@ function restarted(before: Reading, after: Reading): boolean {
   return counted(after) <= counted(before);
 }
 
-/** Whether a member that answers again is the process it was: a pause, or a network that was cut, ends no process. */
+/** Whether a member that answers again is still the same process, as after a pause or a network partition. */
 export function isSameProcess(before: Reading, after: Reading): boolean {
   const start = startOf(after);
   if (start === null || before.uptimeMs === null) return false;
   if (start.earliest <= before.at) return true;
-  // It served anew after an election, which a new process would have counted as its first.
+  // An election reset the uptime. A new process would have counted that election as its first.
   return before.elections !== null && (after.elections ?? 0) > before.elections;
 }
 
 /** Whether a new process answers for the first time. */
 function isStart({ reading: before, lastUp, lastTimed, starts }: MemberRow, reading: Reading): boolean {
   if (before === null || reading.silence !== undefined) return false;
-  // No process listened there.
+  // No process was listening before.
   if (before.silence === 'refused') return true;
   if (lastTimed !== null) return (starts.at(-1) ?? 0) < lastTimed.at && restarted(lastTimed, reading);
   const last = before.up ? null : (lastUp?.reading ?? null);
@@ -91,18 +91,18 @@ function isStart({ reading: before, lastUp, lastTimed, starts }: MemberRow, read
   return isTimed && !isSameProcess(last, reading);
 }
 
-/** A member that was down is told as back, and not as restarted once more. */
+/** Resets when the member is down, so that its return is not also reported as a restart. */
 function timed(last: Reading | null, reading: Reading): Reading | null {
   if (!reading.up) return null;
   return reading.uptimeMs === null ? last : reading;
 }
 
-/** Takes a reading into a row, and tells what happened since the last one. */
+/** Applies a reading to a row, and returns the events since the previous reading. */
 export function advance(row: MemberRow, reading: Reading): { row: MemberRow; events: ClusterEvent[] } {
   const events: ClusterEvent[] = [];
   const { reading: before, name: member } = row;
   const event = (kind: ClusterEvent['kind'], from: string | null, to: string | null, agoMs = 0) =>
-    // A new leader says when it was elected, which is before it was asked; never before the last look at it.
+    // A new leader reports when it was elected. Backdate the event, but not beyond the previous reading.
     events.push({ at: Math.max(reading.at - agoMs, before?.at ?? 0), kind, member, from, to });
   const isShared = row.lastTimed !== null && isAnother(row.lastTimed, reading);
   const sharedAt = isShared ? reading.at : row.sharedAt;
@@ -139,7 +139,7 @@ export function advance(row: MemberRow, reading: Reading): { row: MemberRow; eve
   };
 }
 
-/** What is known of a member beside its own answers. */
+/** Facts about a member that do not come from its own replies. */
 export interface Placed {
   /** N of `server.N`. */
   readonly serverId: string | null;
@@ -153,7 +153,6 @@ function sharedAddress(name: string): BlindSpot {
   return { what: 'sharedAddress', message, enableWith: null };
 }
 
-/** The row as browsers see it. */
 export function memberView(row: MemberRow, now: number, { serverId, lag }: Placed): MemberView {
   const { name, since } = row;
   const reading = row.reading ?? { ...unread, at: now };

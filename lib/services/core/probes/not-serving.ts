@@ -1,49 +1,51 @@
 import type { MemberRow } from './member-row';
 import type { Reading } from './reading';
 
-/** Members that run and serve nothing, while others do or did. Pure. */
+/** Detects members that are running but not serving, while other members serve or did so. */
 
 export interface MemberTrail {
   readonly name: string;
-  /** Oldest first, some minutes of them. */
+  /** The readings of the last minutes, oldest first. */
   readonly readings: readonly Reading[];
 }
 
 export interface Idle {
   readonly name: string;
   readonly since: number;
-  /** It served and stopped by itself; it was started and did not join since; or it was never seen to serve. */
+  /**
+   * `serving`: it served and then stopped. `start`: it has not joined since it started. `unknown`: never seen serving.
+   */
   readonly after: 'serving' | 'start' | 'unknown';
 }
 
 const notServingMs = 20_000;
-/** A member that joins gets the data from the leader first. */
+/** A joining member must first fetch the data from the leader. */
 const joinsWithinMs = 30_000;
-/** Not each reading is kept: when the others stop, the last one in which they served may be missing. */
+/** Not every reading is retained, so the last one in which the other members served may be missing. */
 const unkeptMs = 5_000;
-/** A process that gave no answer for longer hangs. */
+/** A process that has not answered for longer is considered hung. */
 const answersWithinMs = 20_000;
 const servingRoles: ReadonlySet<Reading['role']> = new Set(['leader', 'follower', 'observer']);
 
-/** It answers that it serves nothing, and at times closes without an answer. */
+/** Such a member replies that it is not serving, and sometimes closes the connection without a reply. */
 const servesNothing = ({ up, role }: Reading): boolean => up && (role === 'looking' || role === 'unknown');
 const serves = ({ role }: Reading): boolean => servingRoles.has(role);
 
-/** When it was started, where it has not served since. It may close most connections, and then seems to be down. */
+/** Returns its start time if it has not served since. It may close most connections, and then appears to be down. */
 function startedWithout({ readings }: MemberTrail, row: MemberRow | undefined): number | null {
   const startedAt = row?.starts.at(-1);
   const last = readings.at(-1)!;
-  // Of a member that never said its role, nothing follows.
+  // Nothing can be concluded about a member that has never reported its role.
   if (startedAt === undefined || row!.lastRole === null || last.silence === 'refused') return null;
   const since = readings.filter(({ at }) => at >= startedAt);
   const answers = since.some(({ up, at }) => up && last.at - at <= answersWithinMs);
   return answers && !since.some(serves) ? startedAt : null;
 }
 
-/** Since when it answers and serves nothing; null where it serves, or need not tell whether it does. */
+/** Returns since when it has answered without serving, or null if it serves or its state is unknown. */
 function idleSince(readings: readonly Reading[]): number | null {
   if (!servesNothing(readings.at(-1)!)) return null;
-  // A single reading of another kind does not end it: the process hung for a moment, or was elected and failed at once.
+  // One different reading does not end the period: the process stalled briefly, or was elected and failed at once.
   const start =
     readings.findLastIndex((reading, index) => {
       const before = readings[index - 1];
@@ -64,13 +66,13 @@ export function notServing(trails: readonly MemberTrail[], rows: readonly Member
     if (readings.length === 0) return [];
     const row = rows.find((one) => one.name === name);
     const startedAt = startedWithout(trail, row);
-    // In an election nobody serves. Where the others served on, it also counts after they stopped.
+    // No member serves during an election, so count only the time in which others served, even if they stopped later.
     const served = servedUntil(name);
     if (startedAt !== null)
       return served - startedAt < joinsWithinMs ? [] : [{ name, since: startedAt, after: 'start' }];
     const since = idleSince(readings);
     if (since === null || served - since < notServingMs) return [];
-    // Only one that serves tells a zxid.
+    // Only a serving member reports a zxid.
     const hasServed = readings.some(serves) || (row?.lastZxid ?? null) !== null;
     return [{ name, since, after: hasServed ? 'serving' : 'unknown' }];
   });

@@ -15,15 +15,15 @@ import { treeSummary } from './tree-summary';
 
 const eventsShown = 50;
 const termsShown = 20;
-/** A cluster that was replaced is news for so long. */
+/** How long the overview shows that a cluster was replaced. */
 const setBackShownMs = 7 * 86_400_000;
 /**
- * What a first look waits for the tree and the configuration, as long as for the members: what is still being read must
- * not be told as what cannot be read. Later looks take what was known.
+ * How long the first request waits for the tree and the configuration, the same as for the members. Otherwise data that
+ * is still loading would be reported as unreadable. Later requests use cached values.
  */
 const treeWaitMs = 2_500;
 
-/** Everything the overview shows, from what is known: no member is waited for, except before the very first reading. */
+/** Builds the overview from cached data. It waits for members only before the first reading. */
 export async function overview(
   settings: ClusterSettings,
   browsers: number,

@@ -23,10 +23,9 @@ import {
 import { silenceOf } from './silence';
 
 /**
- * Reads one member by the best means it allows: mntr, else AdminServer's monitor, else its
- * Prometheus endpoint beside srvr, else srvr alone, else what the console's own
- * session tells. mntr has no zxid, so srvr, which every server allows, is asked beside it. Words whose cost grows with
- * sessions or watches are never used here.
+ * Probes one member through the best source that it allows: mntr, then AdminServer's monitor, then its Prometheus
+ * endpoint with srvr, then srvr alone, then the state of the console's session. mntr has no zxid, so srvr, which every
+ * server allows, is always sent too. Words whose cost grows with sessions or watches are never used.
  */
 
 export const probeTimeoutMs = 2_000;
@@ -34,7 +33,7 @@ const answerBytesMax = 262_144;
 const probedLines = linesOf(monitorKeys);
 
 export interface ProbeTarget extends AdminTarget {
-  /** URL of its Prometheus endpoint with `{host}`, or null when that is not to be asked. */
+  /** The URL of its Prometheus endpoint with `{host}`, or null if that is disabled. */
   readonly metricsProvider: string | null;
   /** Whether the console's session is on this member now. */
   readonly holdsSession: boolean;
@@ -42,14 +41,13 @@ export interface ProbeTarget extends AdminTarget {
 
 type Asked = { readonly kind: 'answer' | 'refused' | 'notServing'; readonly text: string } | AskFault;
 
-/** What every answer to the word has, from 3.4 to 3.9 and by ClickHouse Keeper. */
+/** Patterns that every genuine reply matches, from ZooKeeper 3.4 to 3.9 and ClickHouse Keeper. */
 const signs = { mntr: /^zk_\w+\t/m, srvr: /^(Zookeeper|ClickHouse Keeper) version: /m } as const;
 
-/** Text, but not of a ZooKeeper server. */
 function strange(member: Member, word: string, text: string): AskFault {
   const shown = JSON.stringify(text.slice(0, 60));
   const message =
-    `${memberName(member)} answers ${word} with ${shown}, as no ZooKeeper server does: something else may listen ` +
+    `${memberName(member)} answers ${word} with ${shown}, which is not a ZooKeeper reply: something else may listen ` +
     'there; name the clientPort instead.';
   return new AskFault('foreign', message);
 }
@@ -68,7 +66,7 @@ async function askOnce(target: ProbeTarget, word: 'mntr' | 'srvr'): Promise<Aske
   }
 }
 
-/** Silence is confirmed by asking again at once: one lost packet must not be told as a member that is down. */
+/** Retries a transient failure immediately, so that one lost packet does not mark a member as down. */
 async function ask(target: ProbeTarget, word: 'mntr' | 'srvr'): Promise<Asked> {
   const first = await askOnce(target, word);
   return first instanceof AskFault && first.passing ? askOnce(target, word) : first;
@@ -79,8 +77,8 @@ function isAnswer(asked: Asked): asked is { kind: 'answer'; text: string } {
 }
 
 /**
- * One reading, in at most twice `probeTimeoutMs`, and as long again where AdminServer is asked. Never throws: a member
- * that cannot be read is a reading too.
+ * Takes at most twice `probeTimeoutMs`, and as long again if AdminServer is queried. Never throws: a failure is
+ * reported in the reading.
  */
 export async function probeMember(target: ProbeTarget): Promise<Reading> {
   const startedAt = clock.now();
@@ -130,7 +128,7 @@ function down(fault: AskFault): ReadingParts {
   };
 }
 
-/** It answers no word in time, yet holds the console's session, which notices by itself when the member is gone. */
+/** The member ignores four-letter words but still holds the console's session, which would notice if it were gone. */
 function sessionOnly(fault: AskFault): ReadingParts {
   return {
     up: true,
@@ -142,9 +140,9 @@ function sessionOnly(fault: AskFault): ReadingParts {
   };
 }
 
-/** mntr gave nothing: because it is refused, which a line of configuration changes, or because it was not answered. */
+/** Explains why mntr failed: it was refused, which a configuration change fixes, or it was not answered. */
 function mntrBlindSpot(name: string, mntr: Asked, productName: string | null): BlindSpot {
-  // Closing the connection is how ClickHouse Keeper refuses.
+  // ClickHouse Keeper refuses a word by closing the connection.
   if (mntr instanceof AskFault && mntr.kind === 'silent' && productName === 'ClickHouse Keeper')
     return { what: 'mntr', message: keeperRefusal(name, ['mntr']).message, enableWith: null };
   if (mntr instanceof AskFault) return { what: 'mntrUnanswered', message: mntr.message, enableWith: null };
@@ -152,7 +150,7 @@ function mntrBlindSpot(name: string, mntr: Asked, productName: string | null): B
   return { what: 'mntr', message, enableWith: whitelistLine() };
 }
 
-/** Without mntr: AdminServer, then the Prometheus endpoint, then srvr, then the bare fact that the member accepts connections. */
+/** Falls back to AdminServer, the Prometheus endpoint, srvr, and finally the fact that connections are accepted. */
 async function withoutMntr(
   target: ProbeTarget,
   srvr: ReturnType<typeof parseSrvr> | null,
@@ -175,7 +173,7 @@ async function withoutMntr(
   };
   const blindSpots = target.adminServer === null ? [noMntr] : [noMntr, noAdmin];
   const scraped = await prometheusMonitor(target);
-  // It says neither role nor zxid: without srvr it is known to be up, and what it counts.
+  // The endpoint reports neither role nor zxid, so these come from srvr if it answered.
   if (scraped !== null) {
     const measured = mergeKnown(fromMonitor(scraped), srvr === null ? null : fromSrvr(srvr));
     const role = roleOf(srvr?.mode);
@@ -186,7 +184,7 @@ async function withoutMntr(
   }
   const known = { up: true, role: 'unknown', source: 'client' } as const;
   if (fault !== null) {
-    // What it does not answer it does not refuse: no line of configuration helps.
+    // The word was not refused but unanswered, so no configuration change is suggested.
     const closes: BlindSpot = { what: 'closes', message: fault.message, enableWith: null };
     return { ...known, fault: fault.message, blindSpots: [closes] };
   }
@@ -198,7 +196,7 @@ async function withoutMntr(
   return { ...known, fault: null, blindSpots: [noSrvr, ...blindSpots] };
 }
 
-/** The first's values, and the second's where the first has none. */
+/** Fills the nulls in `first` from `second`. */
 function mergeKnown(
   first: typeof nothingMeasured,
   second: typeof nothingMeasured | null,
@@ -208,7 +206,7 @@ function mergeKnown(
   return { ...second, ...(Object.fromEntries(known) as Partial<typeof nothingMeasured>) };
 }
 
-/** AdminServer's server_stats names the last zxid as a decimal number of 64 bits. */
+/** AdminServer's server_stats reports the last zxid as a 64-bit decimal. */
 async function adminZxid(target: ProbeTarget): Promise<string | null> {
   const stats = await adminCommand(target, 'server_stats');
   const text = stats?.get('server_stats.last_processed_zxid');

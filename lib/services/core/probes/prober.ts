@@ -22,21 +22,21 @@ import { readingListeners } from './reading-listeners';
 import { adminTarget } from './admin-server';
 
 /**
- * The readings of one cluster's members, shared by everything and everyone that looks: at most one probe a member at a
- * time, and none while the last is fresh. While someone looks at the overview members are read every few seconds; the
- * sampling of metrics reads them at its own, slower, pace all the time.
+ * Probes one cluster's members and shares the readings with all consumers. At most one probe per member runs at a time,
+ * and none while the last reading is fresh. Members are probed every few seconds while the overview is open; the
+ * metrics sampler probes them continuously at a lower rate.
  */
 
 export const probeEveryMs = 5_000;
-/** How long after its last request a screen counts as looking. */
+/** How long a page counts as open after its last request. */
 const lookingMs = 15_000;
-/** What a first look waits for readings, when there is none yet. */
+/** How long the first request waits for readings. */
 const firstLookMs = 2_500;
-/** How soon after a change made through the console members are read again: at most one extra reading in this time. */
+/** The delay of the extra probe after a change through the console. At most one runs in this time. */
 const soonMs = 1_000;
-/** Members that answer within this time of each other are told of together. */
+/** Readings that arrive within this time cause a single notification. */
 const tellMs = 100;
-/** For how long a member that changed, or has no leader, is read every `soonMs`; after that at the regular pace. */
+/** How long members are probed every `soonMs` after one has changed or lost its leader. */
 const unsettledMaxMs = 60_000;
 
 export interface ProberOptions {
@@ -44,9 +44,9 @@ export interface ProberOptions {
   readonly members: readonly Member[];
   readonly probe: (member: Member) => Promise<Reading>;
   readonly onEvents: (events: readonly ClusterEvent[]) => void;
-  /** Each reading, in the order they come in. */
+  /** Called for each reading, in order of arrival. */
   readonly onReading?: (member: string, reading: Reading) => void;
-  /** Members were read: screens may show it. */
+  /** Called after new readings, so that pages can refresh. */
   readonly onRead?: (at: number) => void;
 }
 
@@ -67,12 +67,12 @@ export class Prober {
       this.rows.set(memberName(member), firstRow(memberName(member), now));
   }
 
-  /** The members in configured order, each as last read. */
+  /** Returns each member's latest row, in configured order. */
   list(): MemberRow[] {
     return [...this.rows.values()];
   }
 
-  /** A screen looks: members are read regularly from now on, until none has looked for a while. */
+  /** Returns the rows for a page, and keeps probing regularly until no page has called this for a while. */
   async look(): Promise<MemberRow[]> {
     this.lookedAt = clock.now();
     const unread = this.list().some((row) => row.reading === null);
@@ -93,12 +93,12 @@ export class Prober {
     this.loop = this.early = null;
   }
 
-  /** Something was changed: where a screen looks, members are read again before the next regular reading. */
+  /** Schedules an early probe after a change, if a page is open. */
   soon(): void {
     if (this.loop !== null) this.early ??= this.readEarly();
   }
 
-  /** Something happened to members: they are read again soon, looked at or not, so that an election is timed well. */
+  /** Schedules an early probe even if no page is open, so that an election is timed accurately. */
   hurry(): void {
     if (!this.stopped) this.early ??= this.readEarly();
   }
@@ -110,12 +110,12 @@ export class Prober {
     }, soonMs).unref();
   }
 
-  /** Takes in what no reading of a member shows. */
+  /** Records an event that does not come from a probe. */
   note(event: ClusterEvent): void {
     if (!this.stopped) this.options.onEvents([event]);
   }
 
-  /** Reads on quickly while something is going on, for a while at most. */
+  /** Keeps probing quickly, for a limited time, while the ensemble is unsettled. */
   private followUp(reading: Reading, happened: boolean): void {
     const looking = this.list().some((row) => row.reading?.role === 'looking');
     if (!happened && !looking) {
@@ -126,20 +126,20 @@ export class Prober {
     if (reading.at - this.unsettledSince < unsettledMaxMs) this.hurry();
   }
 
-  /** For the console's end: what a probe under way still finds is not told any more. */
+  /** Stops probing. The results of pending probes are no longer reported. */
   stop(): void {
     this.stopped = true;
     if (this.telling !== null) clearTimeout(this.telling);
     this.pause();
   }
 
-  /** Readings of all members, none older than `ageMaxMs`. */
+  /** Returns a reading of each member that is no older than `ageMaxMs`. */
   async refresh(ageMaxMs: number): Promise<ReadonlyMap<string, Reading>> {
     const readings = await Promise.all(
       this.options.members.map(async (member) => {
         const name = memberName(member);
         const last = this.rows.get(name)?.reading ?? null;
-        // One from the future is of before the clock was put back.
+        // A reading from the future means that the clock was set back.
         const fresh = last !== null && Math.abs(clock.now() - last.at) < ageMaxMs;
         return [name, fresh ? last : await this.probe(name, member)] as const;
       }),
@@ -172,7 +172,7 @@ export class Prober {
     return reading;
   }
 
-  /** Screens hear of members read just now together, but not only after the one that hangs. */
+  /** Batches notifications without waiting for a member that hangs. */
   private tell(): void {
     if (this.stopped || this.telling !== null) return;
     this.telling = setTimeout(() => {
@@ -181,7 +181,6 @@ export class Prober {
     }, tellMs).unref();
   }
 
-  /** Probes started in the last minute. */
   probesPerMinute(): number {
     return this.probes.total(clock.now());
   }
@@ -191,7 +190,6 @@ function delay(ms: number): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, ms));
 }
 
-/** Words for the log; one line a transition. */
 function logEvent(cluster: string, event: ClusterEvent): void {
   const { log } = consoleHost();
   const fields = { event: event.kind, cluster, member: event.member, from: event.from, to: event.to };
@@ -221,7 +219,7 @@ function makeProber(settings: ClusterSettings): Prober {
       asPurpose(settings.id, 'probe', () => probeMember(target(member))),
     );
     meter().probe(settings.id, memberName(member), (performance.now() - startedAt) / 1000);
-    // In place: all readings have one layout.
+    // Assign in place, so that all readings keep the same V8 object shape.
     return Object.assign(answer, { lateMs });
   };
   const history = clusterHistory(settings);
@@ -240,7 +238,7 @@ function makeProber(settings: ClusterSettings): Prober {
   return prober;
 }
 
-/** Tells when the console loses its session, and when it has one again. */
+/** Records an event when the console loses or regains its session. */
 function noteSession(session: ClusterSession, prober: Prober): void {
   let connected: boolean | null = null;
   session.onChange((view) => {
@@ -259,7 +257,6 @@ function noteSession(session: ClusterSession, prober: Prober): void {
   });
 }
 
-/** What a configured cluster's readings tell over time. */
 export const clusterHistory = perCluster(
   'histories',
   ({ id }: ClusterSettings) => new EnsembleHistory(id, new TermStore(consoleDatabase())),
@@ -267,7 +264,7 @@ export const clusterHistory = perCluster(
 
 export const clusterProber = perCluster('probers', makeProber, (prober) => prober.stop());
 
-/** Reads a cluster's members again soon, if any screen shows them. */
+/** Probes a cluster's members again soon, if a page shows them. */
 export function probeSoon(clusterId: string): void {
   clusterProber.made(clusterId)?.soon();
 }

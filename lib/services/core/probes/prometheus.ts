@@ -6,8 +6,8 @@ import { adminUrl } from './admin-server';
 import { readUrl } from './read-url';
 
 /**
- * Reads a member's own metrics endpoint (metricsProvider.className and metricsProvider.httpPort in its zoo.cfg), which
- * tells nearly what mntr does under nearly the same names. It tells neither role nor version nor zxid.
+ * Reads a member's metrics endpoint (metricsProvider.className and metricsProvider.httpPort in its zoo.cfg). It has
+ * nearly the same metrics and names as mntr, but no role, version or zxid.
  */
 
 const timeoutMs = 2_000;
@@ -15,7 +15,7 @@ const bytesMax = 1_048_576;
 
 const samplePattern = /^([a-zA-Z_:][\w:]*(?:\{[^}]*\})?) (\S+)$/;
 
-/** The samples of the text format under mntr's keys without `zk_`. What is no number is left out. */
+/** Parses the Prometheus text format into mntr's keys without `zk_`. Skips values that are not numbers. */
 export function monitorOf(text: string): Map<string, string> {
   const values = new Map<string, string>();
   for (const line of text.split('\n')) {
@@ -28,12 +28,12 @@ export function monitorOf(text: string): Map<string, string> {
 
 interface MetricsTarget {
   readonly member: Member;
-  /** URL with `{host}`, or null when it is not to be asked. */
+  /** The URL with `{host}`, or null if the endpoint is disabled. */
   readonly metricsProvider: string | null;
   readonly dialer: Dialer;
 }
 
-/** Null where nothing answers, or something that is no ZooKeeper. */
+/** Returns null if there is no reply, or if it does not come from ZooKeeper. */
 export async function prometheusMonitor(target: MetricsTarget): Promise<Map<string, string> | null> {
   const url = adminUrl(target.metricsProvider, target.member, '')?.replace(/\/$/, '');
   if (url === undefined) return null;

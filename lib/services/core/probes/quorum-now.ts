@@ -8,7 +8,7 @@ import { clusterHistory, clusterProber } from './prober';
 import { quorumView, type QuorumView } from './quorum';
 import { restartLoop } from './restart-loop';
 
-/** What the last minutes of a cluster's readings tell. */
+/** Returns each member's readings of the last minutes. */
 
 export function trailsOf(cluster: ClusterSettings): MemberTrail[] {
   const history = clusterHistory(cluster);
@@ -26,7 +26,7 @@ export function quorumNow(cluster: ClusterSettings, config: EnsembleConfig | nul
     servesNothing: idle.has(row.name),
   }));
   const view = quorumView(members, config);
-  // A member that ends again and again cannot stand in for one that fails, though it runs at the moment.
+  // A member in a restart loop gives no fault tolerance, even if it is running right now.
   const isUnsteady = (row: MemberRow) =>
     row.reading?.up === true && !idle.has(row.name) && restartLoop(row, rows, clock.now()) !== null;
   const unsteady = rows.filter((row) => row.lastRole !== 'observer' && isUnsteady(row)).length;

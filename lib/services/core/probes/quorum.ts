@@ -11,18 +11,18 @@ import type { MemberRow } from './member-row';
 import { hasLeader, isJustLost, outOfReach } from './witness';
 
 /**
- * Quorum safety as far as it can be known. `/zookeeper/config` says who votes and with what weight; where it could not
- * be read the members' own count does (mntr's quorum_size), else the configured members that are no observers. Voters
- * the console was not told of are known through the leader, which counts its followers (mntr's synced_followers). Pure.
+ * Computes the quorum's health. Voters and weights come from `/zookeeper/config`. If that is unreadable, the voter
+ * count comes from mntr's quorum_size, or else from the configured members that are not observers. Voters missing from
+ * the connection string are counted through the leader's synced_followers.
  */
 export type QuorumView = OverviewResponse['quorum'];
 
 export interface QuorumMember {
   readonly member: Member;
   readonly row: MemberRow;
-  /** It runs, and served nothing while others did (not-serving.ts). */
+  /** It is running, but did not serve while others did (not-serving.ts). */
   readonly servesNothing?: boolean;
-  /** The console does not reach it, and the others know that it takes part (witness.ts). */
+  /** The console cannot reach it, but the other members show that it participates (witness.ts). */
   readonly isWitnessed?: boolean;
 }
 
@@ -60,8 +60,8 @@ function roleOf({ row }: QuorumMember): string | null {
 }
 
 /**
- * It takes part in the quorum, or in an election. One that answers and looks for a leader while there is one (its disk is
- * full, say) serves nothing and does not count.
+ * Whether a member takes part in the quorum or in an election. One that looks for a leader although there is one
+ * (because its disk is full, for example) does not count.
  */
 function votes({ row, servesNothing, isWitnessed }: QuorumMember, isLed: boolean): boolean {
   const { reading } = row;
@@ -76,10 +76,10 @@ function isUp({ row }: QuorumMember): boolean {
   return row.reading?.up === true;
 }
 
-/** No observer, and gone so lately that the leader may count it yet. */
+/** A voter that failed so recently that the leader may still count it. */
 const isLost = (member: QuorumMember): boolean => roleOf(member) !== 'observer' && isJustLost(member.row);
 
-/** Voters that the leader says are with it, itself included; null where it does not say. */
+/** Returns the number of voters in sync with the leader, including the leader, or null if it is not reported. */
 function countedByLeader(members: readonly QuorumMember[]): number | null {
   const leader = members.find(({ row }) => row.reading?.up === true && row.reading.role === 'leader');
   const followers = leader?.row.reading?.syncedFollowers ?? null;
@@ -94,7 +94,7 @@ function fromReadings(members: readonly QuorumMember[], counted: number | null):
   const lost = members.length - observers.length <= voters ? members.filter(isLost).length : 0;
   const votersUp = Math.min(voters - lost, Math.max(seen, countedByLeader(members) ?? 0));
   const needed = Math.floor(voters / 2) + 1;
-  // Voters that are not configured here may be up too; unless the leader counts them, nobody can say.
+  // Voters that are not configured here may also be up. Only the leader's count can show that.
   const allSeen = members.length - observers.length >= voters || countedByLeader(members) !== null;
   return {
     ...nothingKnown,
@@ -121,14 +121,14 @@ function fromConfig(members: readonly QuorumMember[], config: EnsembleConfig): Q
   const unlisted = config.servers.filter(({ id }) => !memberOf.has(id));
   const isLed = isLedNow(members);
   const up = upIds(voters, (member) => votes(member, isLed));
-  // Members that no server line could be matched with: fall back on counting, which needs no names.
+  // Some members match no server line, so fall back to counting, which needs no names.
   if (memberOf.size < members.length)
     return { ...fromReadings(members, voters.length), configVersion: config.version };
   const hidden = unlisted.filter(({ role }) => role === 'participant').length;
   const grouped = config.groups.size > 0;
   const lost = upIds(voters, isLost).length;
   const votersUp = Math.max(up.length, Math.min(voters.length - lost, countedByLeader(members) ?? 0));
-  // Which of those out of sight are up matters only where votes differ in weight.
+  // It matters which of the unlisted voters are up only if votes have different weights.
   const guess = votersUp === up.length ? up : grouped ? null : voters.slice(0, votersUp).map(({ id }) => id);
   const known = hidden === 0 || (!grouped && countedByLeader(members) !== null);
   return {
@@ -145,7 +145,7 @@ function fromConfig(members: readonly QuorumMember[], config: EnsembleConfig): Q
   };
 }
 
-/** `server.4 at zk4:2181`, as far as the configuration says. */
+/** Returns a label such as `server.4 zk4:2181`. */
 function serverName({ id, client, quorumHosts }: EnsembleServer): string {
   const where = client === null ? (quorumHosts[0] ?? '') : `${client.host}:${client.port}`;
   return `server.${id} ${where}`.trim();

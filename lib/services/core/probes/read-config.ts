@@ -7,16 +7,15 @@ import { type EnsembleConfig, parseEnsembleConfig } from './ensemble-config';
 import { LastKnown } from './last-known';
 
 /**
- * The ensemble's configuration as the tree holds it: one small read over the console's session, now and then. It is read
- * by its own path whatever the chroot. While there is no session the last one known stays: a lost quorum changes nothing
- * in it.
+ * Periodically reads the ensemble's configuration znode, ignoring any chroot. Without a session, the last known
+ * configuration is retained, because a lost quorum does not change it.
  */
 
 const readEveryMs = 10_000;
 
 interface ConfigState {
   readonly config: EnsembleConfig | null;
-  /** Whether the node could be read; a standalone server's is readable and names nobody. */
+  /** Whether the znode could be read. On a standalone server it is readable but empty. */
   readonly readable: boolean;
 }
 
@@ -33,7 +32,7 @@ const configs = () =>
     () => new LastKnown<ConfigState>(readEveryMs, (before) => before ?? unread),
   );
 
-/** What is known now; a reading under way is awaited for `waitMs` at most. */
+/** Returns the cached configuration, waiting at most `waitMs` for a refresh. */
 export async function ensembleConfig(settings: ClusterSettings, waitMs: number): Promise<ConfigState> {
   return (
     (await configs().look(settings.id, waitMs, () =>
@@ -42,6 +41,6 @@ export async function ensembleConfig(settings: ClusterSettings, waitMs: number):
   );
 }
 
-/** What was last known: it reads nothing. */
+/** Returns the cached configuration without refreshing it. */
 export const lastEnsembleConfig = ({ id }: ClusterSettings): EnsembleConfig | null =>
   configs().last(id)?.config ?? null;

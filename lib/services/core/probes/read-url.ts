@@ -9,13 +9,13 @@ export interface UrlLimits {
   readonly bytesMax: number;
 }
 
-/** An answer that is none: another status, or longer than is read. */
+/** The response has a status other than 200, or is too long. */
 export class UrlFault extends Error {
-  override readonly name = 'UrlFault';
+  override readonly name = 'UrlReadError';
 
   constructor(
     message: string,
-    /** The beginning of what came with another status: many servers say why there. */
+    /** The start of the error response's body, which often gives the reason. */
     readonly body = '',
   ) {
     super(message);
@@ -24,7 +24,7 @@ export class UrlFault extends Error {
 
 const faultBytesMax = 4_096;
 
-/** The body of a 200; redirects are not followed. */
+/** Returns the body of a 200 response. Redirects are not followed. */
 export async function readUrl(
   url: URL,
   dialer: Dialer,

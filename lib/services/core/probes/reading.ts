@@ -6,48 +6,44 @@ import type { MovedName } from '@/lib/client/dial-fault';
 import { numberOf, type SrvrAnswer } from '../command-output/state';
 import type { Silence } from './silence';
 
-/**
- * One probe of one member, whatever it was read by. Pure: from the keys of mntr (which AdminServer's monitor shares) and
- * the lines of srvr to one record.
- */
+/** The result of one probe of one member, built from mntr's keys (AdminServer's monitor uses the same) and srvr. */
 
 type Measured = Pick<MemberView, 'version' | 'product' | 'productName' | 'zxid' | 'openFilesMax'> & {
   readonly [Figure in GaugeName | CounterName]: number | null;
 };
 
-/** What mntr and AdminServer tell of the member's part in its ensemble; null where they do not. */
+/** The member's view of its ensemble, from mntr or AdminServer. A field is null if it is not reported. */
 export interface EnsemblePart {
-  /** Voters of the ensemble, as the member counts them. */
+  /** The number of voters, according to this member. */
   readonly quorumSize: number | null;
-  /** A leader's followers that are level with it, observers not counted. */
+  /** The number of a leader's followers that are in sync, without observers. */
   readonly syncedFollowers: number | null;
   readonly syncedObservers: number | null;
-  /** All that are connected to a leader, also those that it still brings level. */
+  /** All learners connected to a leader, including those that are still syncing. */
   readonly learners: number | null;
   /** How often its process found that its data differs from the leader's. */
   readonly digestMismatches: number | null;
-  /** How long a leader has led, milliseconds. */
   readonly leaderUptimeMs: number | null;
-  /** How often, and how long together, it was without a leader before it led. */
+  /** The number and total length of the leaderless periods that ended with this member as leader. */
   readonly leaderlessCount: number | null;
   readonly leaderlessSumMs: number | null;
   /** Elections its process took part in. */
   readonly elections: number | null;
-  /** How often its process was brought level as an observer. */
+  /** How often its process has synced as an observer. */
   readonly observerSyncs: number | null;
-  /** The largest answer that its process gave a client. */
+  /** The size of the largest reply that its process has sent to a client. */
   readonly largestAnswer: number | null;
   /** The size of a leader's last proposal; -1 before its first. */
   readonly lastProposalBytes: number | null;
 }
 
-/** What its process counted of its clients since it started. */
+/** Client counters since the member's process started. */
 export interface ClientCounts {
-  /** Bytes of all answers. */
+  /** The total size of all replies. */
   readonly answerBytes: number | null;
-  /** Sessions that were opened or came back. */
+  /** New and resumed sessions. */
   readonly connects: number | null;
-  /** Of these, sessions that came back over a new connection. */
+  /** The subset of `connects` that resumed a session on a new connection. */
   readonly reconnects: number | null;
   readonly failedHandshakes: number | null;
   /** Logins that were refused, and failed handshakes. */
@@ -60,14 +56,14 @@ export interface Reading extends Measured, EnsemblePart, ClientCounts {
   readonly role: MemberRole;
   readonly source: ProbeSource;
   readonly probeMs: number;
-  /** For so much of that time, the console could not have taken an answer. */
+  /** The part of `probeMs` during which the console was too busy to read a reply. */
   readonly lateMs?: number;
   readonly fault: string | null;
-  /** How it did not answer; absent where it did. */
+  /** Why the member did not answer. Absent if it answered. */
   readonly silence?: Silence | undefined;
-  /** Present where its silence is `moved`. */
+  /** Set if `silence` is `moved`. */
   readonly moved?: MovedName | undefined;
-  /** Present where its silence is `hop`. */
+  /** Set if `silence` is `hop`. */
   readonly hop?: Explained | undefined;
   readonly blindSpots: readonly BlindSpot[];
 }
@@ -101,7 +97,7 @@ const otherNumbers = [
 const numbers = [...figures, ...otherNumbers];
 type Numbers = { [Name in (typeof numbers)[number][0]]: number | null };
 
-/** What a probe reads of mntr. */
+/** The mntr keys that a probe reads. */
 export const monitorKeys = ['version', 'server_state', ...numbers.map(([, key]) => key)];
 
 export const nothingMeasured: Measured & EnsemblePart & ClientCounts = {
@@ -125,13 +121,13 @@ export const unread: Reading = {
 };
 
 type Time = 'at' | 'probeMs';
-/** All of a reading but its time; of what is measured, what differs. */
+/** A reading without its times, and with optional measurements. */
 export type ReadingParts = Omit<Reading, Time | keyof typeof nothingMeasured> &
   Partial<typeof nothingMeasured>;
 
 /**
- * Puts what was measured and what else is told together, in a copy of one object: all readings have one layout then. One that
- * is put together field by field gets a layout of its own, and V8 is kept busy with clearing these away.
+ * Builds a reading from a copy of one template, so that all readings share a V8 object shape. Adding fields one by one
+ * would create new shapes, which V8 would have to keep collecting.
  */
 export function readingOf(
   time: Pick<Reading, Time>,
@@ -156,7 +152,7 @@ export function roleOf(mode: string | null | undefined): MemberRole {
   }
 }
 
-/** Apache's version line begins `3.8.4-<commit>`; the bundled server's names itself behind that. */
+/** Apache's version string starts with `3.8.4-<commit>`. The bundled server adds its own name. */
 export function productOf(version: string | null): Reading['product'] {
   if (version === null) return null;
   if (/zoodeck/i.test(version)) return 'zoodeck';
@@ -171,19 +167,19 @@ export function productNameOf(version: string | null): string | null {
   return product && productNames[product];
 }
 
-/** `3.8.4` from `3.8.4-<commit>, built on …`; what a product adds that is no commit stays: `3.8.4-zoodeck-0.1.0`. */
+/** Shortens `3.8.4-<commit>, built on …` to `3.8.4`. Other suffixes remain: `3.8.4-zoodeck-0.1.0`. */
 export function shortVersion(version: string | null): string | null {
   const release = version?.split(',')[0]?.trim() ?? '';
   if (release === '') return null;
   return release.replace(/-([0-9a-f]{40}|\$\{[^}]*\}|)$/, '');
 }
 
-/** A text cut out of an answer keeps the whole answer in memory, for as long as readings are kept. */
+/** A substring would keep the whole reply in memory for as long as the reading is retained. */
 function copied(text: string | null): string | null {
   return text && Buffer.from(text).toString();
 }
 
-/** What mntr's keys (without `zk_`) tell. */
+/** `values` has mntr's keys without `zk_`. */
 export function fromMonitor(values: ReadonlyMap<string, string>): typeof nothingMeasured {
   const version = values.get('version') ?? null;
   const measured = {
@@ -197,7 +193,6 @@ export function fromMonitor(values: ReadonlyMap<string, string>): typeof nothing
   return measured;
 }
 
-/** What srvr's lines tell. */
 export function fromSrvr(answer: SrvrAnswer): typeof nothingMeasured {
   return {
     ...nothingMeasured,

@@ -1,6 +1,6 @@
 import type { MemberRow } from './member-row';
 
-/** A process that ends and is started again and again, by a supervisor for instance. Pure. */
+/** Detects a process that keeps exiting and being restarted, for example by a supervisor. */
 
 interface RestartLoop {
   /** The first of these starts. */
@@ -9,15 +9,15 @@ interface RestartLoop {
 }
 
 const startsLeast = 3;
-/** Kubernetes waits up to five minutes before it starts a container again. */
+/** Kubernetes waits up to five minutes before it restarts a container. */
 const apartMostMs = 360_000;
-/** The member runs, or stays down, for so much longer than ever between two of these starts: then it is over. */
+/** The loop has ended when the time since the last start exceeds its longest gap by this much. */
 const overAfterMs = 12_000;
 
-/** Members that start closer together than this ended together, which nobody plans. */
+/** Members that start closer together than this failed together, so it is not a rolling restart. */
 const oneByOneMs = 3_000;
 
-/** In restarts of all members in order, each of the others starts before this one starts again. */
+/** In repeated rolling restarts, every other member starts before this one starts again. */
 function isInOrder(starts: readonly number[], others: readonly MemberRow[]): boolean {
   return (
     others.length > 0 &&

@@ -3,8 +3,8 @@ import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
 
 /**
- * One reading of something costly, shared by all who ask: at most one is under way, and until `everyMs` after the last
- * began everybody is given that one. So however many ask, members are asked that often.
+ * Shares an expensive read among all callers. At most one runs at a time, and its result is reused until `everyMs`
+ * after it began, which limits the load on the members.
  */
 export class SharedReading<Reading> {
   private last: Reading | null = null;
@@ -16,12 +16,12 @@ export class SharedReading<Reading> {
     private readonly everyMs = readingEveryMs,
   ) {}
 
-  /** The last one, however old. */
+  /** Returns the last result, regardless of its age. */
   current(): Reading | null {
     return this.last;
   }
 
-  /** A new one, or the last where that is young enough. A reading that failed does not count as one. */
+  /** Returns the last result if it is recent enough, or else reads again. Failures are not cached. */
   fresh(now: number): Promise<Reading> {
     if (this.underWay !== null) return this.underWay;
     if (this.last !== null && Math.abs(now - this.startedAt) < this.everyMs)
@@ -34,7 +34,7 @@ export class SharedReading<Reading> {
   }
 }
 
-/** The reading of that name of a configured cluster. */
+/** Returns the cluster's shared reading with this name. */
 export function clusterReading<Reading>(
   name: string,
   cluster: ClusterSettings,

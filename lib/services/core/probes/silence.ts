@@ -3,26 +3,26 @@ import type { DialFault, MovedName } from '@/lib/client/dial-fault';
 import { isHopFault } from '@/lib/connect/tunnel/hop-fault';
 import { isOwnCertificate, type AskFault } from '../four-letter/ask';
 
-/** How a member did not answer. */
+/** The reason why a member did not answer. */
 export type Silence =
-  /** A jump host or proxy fails. Nothing is known about the member. */
+  /** A jump host or proxy is failing, so the member's state is unknown. */
   | 'hop'
-  /** No process listens at its port. */
+  /** No process listens on its port. */
   | 'refused'
-  /** Nothing comes back from its address. */
+  /** Its address does not respond. */
   | 'unreachable'
-  /** A process accepts connections and says nothing. */
+  /** A process accepts connections but does not reply. */
   | 'hangs'
-  /** Its host name leads elsewhere than when it last answered, and nothing answers there. The member may run. */
+  /** Its host name now resolves to another address, where nothing answers. The member may still be running. */
   | 'moved'
-  /** Its host name leads to no address. */
+  /** Its host name does not resolve. */
   | 'noAddress'
   | 'noRoute'
   /** The console does not trust its certificate. */
   | 'certificate'
   /** It does not accept the console's certificate. */
   | 'ownCertificate'
-  /** Something that is no ZooKeeper answers. */
+  /** The reply does not come from ZooKeeper. */
   | 'foreign';
 
 const byCode: Readonly<Record<string, Silence>> = {
@@ -41,7 +41,7 @@ const withoutWay: ReadonlySet<Silence | undefined> = new Set<Silence>([
   'noRoute',
 ]);
 
-/** Whether no new connection reaches a member, which may run and still have older connections. */
+/** Whether new connections cannot reach a member. It may still be running and have older connections. */
 export const lacksWay = ({ silence }: { readonly silence?: Silence | undefined }): boolean =>
   withoutWay.has(silence);
 
@@ -53,7 +53,7 @@ export interface Silent {
 
 export function silenceOf({ kind, accepted, cause }: AskFault): Silent {
   if (isHopFault(cause)) return { silence: 'hop', moved: undefined, hop: cause.explained };
-  // An open connection may also end with an error, which has only a code.
+  // An established connection can also fail, with an error that has only a code.
   const { code = '', step, moved } = (cause ?? {}) as Partial<DialFault>;
   const silence = (): Silence => {
     if (kind === 'foreign') return 'foreign';

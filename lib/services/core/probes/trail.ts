@@ -1,9 +1,9 @@
 import type { Reading } from './reading';
 
-/** The last minutes of a member's readings. They show what changes. */
+/** Retains a member's readings of the last minutes, to detect trends. */
 
 const keptMs = 900_000;
-/** Members are read more often while somebody looks; so many readings say no more. */
+/** Members are probed more often while a page is open. Readings closer together than this are thinned out. */
 const apartMs = 4_000;
 
 export class Trail {
@@ -11,7 +11,7 @@ export class Trail {
 
   add(reading: Reading): void {
     const before = this.readings.at(-2);
-    // The newest always stands at the end; the one before it goes where it is too near its own predecessor.
+    // Always keep the newest reading. Drop the previous one if it is too close to its own predecessor.
     if (before !== undefined && this.readings.at(-1)!.at - before.at < apartMs) this.readings.pop();
     this.readings.push(reading);
     const first = this.readings.findIndex(({ at }) => reading.at - at <= keptMs);

@@ -6,10 +6,7 @@ import { clusterSession } from '../clusters/sessions';
 import { asPurpose } from '../meter/meter';
 import { LastKnown } from './last-known';
 
-/**
- * Whether the tree holds anything yet, for the offer of a sample tree: two small reads over the console's session, at
- * most every few seconds.
- */
+/** Checks whether the tree is empty, to offer a sample tree. It makes a few small reads, at most every few seconds. */
 
 interface Summary {
   readonly emptyTree: boolean | null;
@@ -17,7 +14,7 @@ interface Summary {
 }
 
 const readEveryMs = 3_000;
-/** No session, or no permission: then it is not known, and the session's own state says why. */
+/** Used without a session or permission. The session's state shows the reason. */
 const unknown: Summary = { emptyTree: null, sampleLoaded: null };
 
 async function read(settings: ClusterSettings): Promise<Summary> {
@@ -32,12 +29,12 @@ async function read(settings: ClusterSettings): Promise<Summary> {
 
 const summaries = () => processSingleton('treeSummaries', () => new LastKnown(readEveryMs, () => unknown));
 
-/** The tree was changed: the next look reads again. */
+/** Call this after the tree has changed. */
 export function forgetTreeSummary(clusterId: string): void {
   summaries().forget(clusterId);
 }
 
-/** What is known now; a fresh reading is begun where that is old, and awaited for `waitMs` at most. */
+/** Returns the cached summary, waiting at most `waitMs` for a refresh. */
 export async function treeSummary(settings: ClusterSettings, waitMs: number): Promise<Summary> {
   return (
     (await summaries().look(settings.id, waitMs, () =>

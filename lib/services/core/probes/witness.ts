@@ -1,23 +1,20 @@
 import type { MemberRow } from './member-row';
 import type { Silence } from './silence';
 
-/**
- * Which members take part in the ensemble though the console does not reach them. What the console sees is one witness, and what
- * the members say of each other is another. Pure.
- */
+/** Infers from the reachable members' reports which unreachable members still take part in the ensemble. */
 
-/** For so long the others may count a member that is gone. They notice at once that a process ended, but not that a host did. */
+/** How long the others may still count a lost member. They notice a dead process at once, but not a dead host. */
 const noticedWithinMs = 10_000;
 const hostNoticedWithinMs = 60_000;
 const mayBeHost: ReadonlySet<Silence> = new Set(['hangs', 'unreachable', 'noRoute']);
 
-/** The console's session may still be on one that is. */
+/** A silent member may still count as up, if it holds the console's session. */
 const isSilent = ({ reading }: MemberRow): boolean =>
   reading !== null && (!reading.up || reading.silence !== undefined);
 const isObserver = ({ reading, lastRole }: MemberRow): boolean =>
   reading?.role === 'observer' || lastRole === 'observer';
 
-/** Whether it went so lately that the others need not know yet. */
+/** Whether the member went down so recently that the others may not have noticed. */
 export function isJustLost(row: MemberRow): boolean {
   const { reading, since } = row;
   if (reading === null || reading.up) return false;
@@ -28,17 +25,17 @@ export function isJustLost(row: MemberRow): boolean {
 const rolesOf = (rows: readonly MemberRow[]) =>
   rows.flatMap(({ reading }) => (reading?.up === true ? [reading.role] : []));
 
-/** Who follows has a leader, whether the console sees it or not. */
+/** A follower or observer implies a leader, even if the console cannot reach it. */
 export function hasLeader(rows: readonly MemberRow[]): boolean {
   return rolesOf(rows).some((role) => role === 'leader' || role === 'follower' || role === 'observer');
 }
 
-/** Their names; empty where it cannot be told which ones they are. */
+/** Returns the names of the unreachable members that participate, or none if they cannot be identified. */
 export function outOfReach(rows: readonly MemberRow[]): readonly string[] {
   const voters = rows.filter((row) => !isObserver(row));
   const silent = voters.filter(isSilent);
   const size = Math.max(0, ...rows.map(({ reading }) => reading?.quorumSize ?? 0));
-  // A voter that the connection string leaves out may be the one that the others mean.
+  // The others' counts could refer to a voter that is missing from the connection string.
   if (silent.length === 0 || size > voters.length || silent.some(isJustLost) || !hasLeader(rows)) return [];
   const leader = rows.find(({ reading }) => reading?.up === true && reading.role === 'leader');
   if (leader === undefined) {

@@ -1,29 +1,29 @@
 /**
- * When the ensemble was at which zxid, as far as probes saw: what turns a member's distance in transactions into time.
- * Between two sightings of one epoch the counter is taken to have grown evenly. Pure.
+ * Maps zxids to times from the probes, to convert a member's lag from transactions to time. Between two observations in
+ * one epoch, the counter is interpolated linearly.
  */
 interface Sighting {
   readonly at: number;
   readonly zxid: bigint;
 }
 
-/** Some minutes of probes; a member further behind is told as at least that much. */
+/** A few minutes of probes. A longer lag is reported as a lower bound. */
 const sightingsMax = 240;
 const epochShift = 32n;
 const counterMask = 0xffff_ffffn;
 
 export interface TimeLag {
   readonly ms: number;
-  /** It is behind for longer than was seen. */
+  /** The lag is longer than the retained observations. */
   readonly atLeast: boolean;
 }
 
 export class ZxidClock {
   private readonly sightings: Sighting[] = [];
 
-  /** A member had this zxid at this time; only what is newer than all before moves the clock. */
+  /** Records that a member had this zxid at this time. Only a new maximum advances the clock. */
   see(zxid: bigint, at: number): void {
-    // A new leader's zxid begins its epoch before anything is written in it: nobody is behind for that.
+    // A new leader's zxid starts an epoch without any write, so no member lags because of it.
     if ((zxid & counterMask) === 0n) return;
     const last = this.sightings.at(-1);
     if (last !== undefined && (zxid <= last.zxid || at < last.at)) return;
@@ -31,7 +31,7 @@ export class ZxidClock {
     if (this.sightings.length > sightingsMax) this.sightings.shift();
   }
 
-  /** How long a member that had `zxid` at `at` was behind then; null while nothing newer is known. */
+  /** Returns the lag of a member that had `zxid` at time `at`, or null if no newer zxid is known. */
   lag(zxid: bigint, at: number): TimeLag | null {
     const index = this.sightings.findIndex((sighting) => sighting.zxid > zxid);
     if (index < 0) return null;

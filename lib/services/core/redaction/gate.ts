@@ -14,30 +14,30 @@ import { currentReach } from '../access/decide';
 import { isKnownSecret, SystemSecrets, type HasZnode } from './system-secrets';
 
 /**
- * Every value of a znode passes this gate before it leaves the console. The gate applies roles, masks and ACLs. Members apply ACLs to
- * what the console reads from them, so the gate does that only for what a recorder has. tests/rules/values.test.ts lists the code that
- * reads values without it.
+ * Every znode value passes this gate before it leaves the console. The gate applies roles, masks and ACLs. Members
+ * already apply ACLs to live reads, so the gate applies them only to recorded data. tests/rules/values.test.ts lists
+ * the code that reads values without the gate.
  */
 
 export interface GateOptions {
-  /** The caller's, if it is left out. */
+  /** Defaults to the caller's permissions. */
   readonly reach?: Reach;
   /** The masked values that a caller with the permission `reveal` gets: all, or only the credentials of systems. */
   readonly reveals?: 'all' | 'systems' | undefined;
   /** Called for each masked value that the caller gets. */
   readonly onRevealed?: ((cluster: string, path: string) => void) | undefined;
-  /** Where values come from a file or a plan, which may have a system that the cluster lacks. */
+  /** Set if values come from a file or a plan, which may contain a system that the cluster lacks. */
   readonly sourceHas?: HasZnode;
 }
 
 export interface ImageOrigin {
-  /** It comes from a recorder, which sees what ACLs hide. */
+  /** The image comes from a recorder, which bypasses ACLs. */
   readonly isRecorded: boolean;
-  /** Other ACLs that must allow it too. The default is the last one that the recorder has. */
+  /** Other ACLs that must also allow access. Defaults to the last recorded one. */
   readonly acls?: readonly KnownAcl[];
 }
 
-/** By `masked` in the configuration. Lenses read the credentials of their systems, and not these. */
+/** Whether `masked` in the configuration covers the path. Lenses may read system credentials, but not these values. */
 export const isMaskedByUser = (cluster: string, path: string): boolean =>
   consoleHost().settings.access.masked.some((place) => hasZnode(place, cluster, path));
 
@@ -59,7 +59,7 @@ export class ValueGate {
     this.secrets = new SystemSecrets(cluster, options.sourceHas);
   }
 
-  /** Why the caller does not get the value; null if they do. */
+  /** Returns why the caller may not see the value, or null if they may. */
   async refusal(path: string): Promise<'noAuth' | 'masked' | null> {
     if (!this.reach.at('read', path)) return 'noAuth';
     const reveals = this.reach.at('reveal', path) ? this.options.reveals : undefined;
@@ -74,7 +74,7 @@ export class ValueGate {
 
   readonly hides = async (path: string): Promise<boolean> => (await this.refusal(path)) !== null;
 
-  /** A hidden value loses its hash too, because a short one could be guessed by that. */
+  /** A hidden value's hash is removed too, because a short value could be guessed from it. */
   async image(path: string, whole: NodeImage | null, origin: ImageOrigin): Promise<NodeImage | null> {
     if (whole === null) return null;
     const image = origin.isRecorded ? await this.withinAcls(path, whole, origin) : whole;
@@ -98,7 +98,7 @@ export class ValueGate {
       noteAct({ act: 'reveal', cluster: id, paths: [path] });
   }
 
-  /** Afterwards `isKnownMasked` is right for this path. */
+  /** Call this to make `isKnownMasked` accurate for the path. */
   async recognise(path: string): Promise<void> {
     await this.secrets.has(path);
   }

@@ -5,17 +5,17 @@ import { permissions, type Acl, type PermissionName } from '@/lib/protocol/data'
 import { mayDo, type Identity } from '../acls/lockout';
 
 /**
- * A recorder sees every value and ACL, whatever ACLs say. Of these the console shows what a member would show it: a value needs READ, an ACL
- * needs READ or ADMIN, and the digests in it need ADMIN.
+ * A recorder sees every value and ACL. The console shows only what a member would have let it read: a value needs READ,
+ * an ACL needs READ or ADMIN, and its digests need ADMIN.
  */
 
-/** An ACL that is null may not be read, or is not known. */
+/** Null if the ACL is unreadable or unknown. */
 export type KnownAcl = readonly Acl[] | null;
 
 const hasAll = (acls: readonly KnownAcl[], permission: PermissionName, who: readonly Identity[]): boolean =>
   acls.every((acl) => acl !== null && mayDo(acl, permissions[permission], who));
 
-/** `later` are ACLs that the znode got afterwards: a value that was closed since is not shown either. */
+/** `later` lists the znode's later ACLs. A value that has been restricted since is hidden too. */
 export function shownImage(
   image: NodeImage,
   who: readonly Identity[],

@@ -9,9 +9,7 @@ import { Turn } from '../meter/turn';
 import { clusterHistory } from '../journal/recorded-history';
 import { fromChroot } from '../clusters/chroot';
 
-/**
- * The ACL that a recorded znode has now, or had last: whoever closed it closed its older values too. Empty where nothing is recorded of it.
- */
+/** Returns the last recorded ACL of a znode, if any. Restricting a znode also restricts its older values. */
 export async function laterAcls(cluster: ClusterSettings, path: string): Promise<readonly KnownAcl[]> {
   const turn = new Turn();
   for (const some of clusterHistory(cluster).find({ path: fromChroot(cluster, path) })) {
@@ -26,7 +24,7 @@ export async function laterAcls(cluster: ClusterSettings, path: string): Promise
   return [];
 }
 
-/** Who the console is to members. While they cannot be reached, what it knows by itself. */
+/** Returns the console's identities. If no member is reachable, returns only those known locally. */
 export async function knownIdentities(
   cluster: ClusterSettings,
   client: ZooKeeperClient,

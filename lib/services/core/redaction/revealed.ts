@@ -2,7 +2,7 @@ import 'server-only';
 import { nearest } from '@/lib/data/subtree/roots';
 import { noteAct } from '../audit/note';
 
-/** The masked values in one file. The audit log gets one entry for each cluster, with the nearest znode above them. */
+/** Tracks the masked values revealed in one file. The audit log gets their common ancestor, once per cluster. */
 export class Revealed {
   private readonly roots = new Map<string, string>();
 

@@ -12,8 +12,8 @@ import { fromChroot } from '../clusters/chroot';
 import { journalDatabase } from '../databases/journal-database';
 
 /**
- * Finds the credentials of systems such as Kafka when they are requested, so that nothing depends on a round of the lenses. A root is
- * never forgotten: the history and backups have its credentials after its tree is deleted.
+ * Detects the credentials of systems such as Kafka on demand, without depending on a lens scan. A root is never
+ * forgotten, because the history and backups still contain its credentials after its tree is deleted.
  */
 
 /** Whether a file or a plan has this znode. */
@@ -90,7 +90,7 @@ export class SystemSecrets {
   }
 
   private async check(root: Root): Promise<boolean> {
-    // Not remembered: a plan that never runs must not hide values for good.
+    // Not stored, because a plan that never runs must not hide values permanently.
     if (this.sourceHas !== undefined && (await isSystemAt(root, this.sourceHas))) return true;
     const isSystem = await isSystemAt(root, (path) => everExisted(this.cluster, path));
     if (isSystem) rememberSecretRoots(this.cluster, [root]);

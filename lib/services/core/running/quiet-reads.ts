@@ -3,9 +3,7 @@ import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { asPurpose } from '../meter/meter';
 
-/**
- * Reads of a cluster that nobody waits for, one at a time. A cluster that is down fails every time, so the log has each cause once.
- */
+/** Runs background reads of a cluster, one at a time. A repeated error is logged only once. */
 export class QuietReads {
   private isReading = false;
   private lastFault = '';

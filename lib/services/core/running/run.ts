@@ -9,7 +9,7 @@ import { askerKey } from '../access/asker';
 import { asApiError } from '../clusters/failures';
 import { clusterSession } from '../clusters/sessions';
 
-/** One piece of work on a cluster that a person started. Each kind adds what it finds and how that is shown. */
+/** A task that a user started on a cluster. Subclasses add their results and views. */
 export abstract class Run {
   readonly id = randomUUID();
   readonly startedAt = clock.now();
@@ -23,40 +23,40 @@ export abstract class Run {
     readonly path: string,
   ) {}
 
-  /** What the log says when the console itself fails. */
+  /** The log entry for an internal error. */
   protected abstract readonly failed: { readonly event: string; readonly message: string };
 
   get isRunning(): boolean {
     return this.state === 'running';
   }
 
-  /** Whether whoever asks now may read what it finds: it looked at what somebody else may see. */
+  /** Whether the caller may read the results, which depend on the permissions of the user who started the run. */
   get isOfAsker(): boolean {
     return this.askers.has(askerKey());
   }
 
-  /** For somebody who wants the same and may see all of it. */
+  /** Gives the caller access to this run. The caller must be allowed to see all of its results. */
   share(): this {
     this.askers.add(askerKey());
     return this;
   }
 
-  /** The work looks at `stopAsked` between two batches. What it found until then is kept. */
+  /** The work checks `stopAsked` between batches. Its results so far are kept. */
   stop(): void {
     this.stopAsked = true;
   }
 
-  /** It is no longer kept. What it has on disk goes. */
+  /** Called when the run is evicted, to delete its files. */
   dropped(): void {}
 
-  /** Does the work, with the cluster's session kept open. Throws what ended it early. */
+  /** Runs the work while holding the cluster's session. Rethrows the error that ended it. */
   async follow(work: () => Promise<void>): Promise<void> {
     this.state = 'running';
     this.error = null;
     const release = clusterSession(this.cluster).hold();
     try {
       await work();
-      // Also if it was stopped after its last batch.
+      // Clear the error, even if the run was stopped after its last batch.
       this.error = null;
       this.state = this.stopAsked ? 'stopped' : 'done';
     } catch (error) {
@@ -67,7 +67,7 @@ export abstract class Run {
     }
   }
 
-  /** What ended it. The first failure counts. */
+  /** Records and returns the error that ended the run. The first one wins. */
   failureOf(error: unknown): PartFault {
     if (this.error !== null) return this.error;
     const state = this.stopAsked ? 'stopped' : 'failed';

@@ -5,16 +5,16 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import type { Run } from './run';
 
 /**
- * Work of one kind: what runs now, and the last runs that ended. It is in memory only, because it is cheap to start again.
- * Jobs that change znodes are kept on disk instead (`../jobs`).
+ * Tracks the active and recently finished runs of one kind. They are held only in memory, because they are cheap to
+ * repeat. Jobs that change znodes are stored on disk instead (`lib/services/bulk/jobs`).
  */
 export class Runner<One extends Run> {
   constructor(
     /** Unique in the process. */
     private readonly name: string,
-    /** So many runs are kept. The oldest that ended goes first. */
+    /** The number of runs to retain. The oldest finished run is evicted first. */
     private readonly keptMax: number,
-    /** The message for an id that is not kept any more. */
+    /** The error message for an unknown id. */
     private readonly unknown: string,
   ) {}
 
@@ -23,7 +23,7 @@ export class Runner<One extends Run> {
       const all = new Map<string, One>();
       consoleHost().onStop.push(() => {
         dropSingleton(this.name);
-        // Not `stop()`: a download gets a moment to end (lib/launch/console-server.ts).
+        // Not `stop()`, because a download gets a grace period to finish (lib/launch/console-server.ts).
         for (const run of all.values()) {
           run.stopAsked = true;
           run.dropped();
@@ -33,7 +33,7 @@ export class Runner<One extends Run> {
     });
   }
 
-  /** What runs now on one cluster, or on all. Each kind has its own limit. */
+  /** Returns the active runs on one cluster, or on all. Each kind enforces its own limit. */
   running(cluster?: ClusterSettings): One[] {
     return [...this.all().values()].filter(
       (run) => run.isRunning && (cluster === undefined || run.cluster.id === cluster.id),
@@ -60,12 +60,12 @@ export class Runner<One extends Run> {
   /** Starts the work and does not wait for it. */
   start(run: One, work: () => Promise<void>): One {
     this.keep(run);
-    // The run itself has what ended it.
+    // The run stores its own error.
     run.follow(work).catch(() => undefined);
     return run;
   }
 
-  /** Only those of whoever asks. */
+  /** Returns the run only if the caller may see it. */
   known(cluster: ClusterSettings, id: string): One | undefined {
     const run = this.all().get(id);
     return run?.cluster.id === cluster.id && run.isOfAsker ? run : undefined;

@@ -5,7 +5,7 @@ import { currentSight } from '@/lib/services/core/access/sight';
 import { guarded } from '@/lib/services/core/clusters/failures';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 
-/** What the terminal's `whoami` and `getEphemerals` report of the console's session. */
+/** Implements the terminal's `whoami` and `getEphemerals` for the console's session. */
 
 export function readOwnIdentities(cluster: ClusterSettings): Promise<OwnIdentities> {
   const session = clusterSession(cluster);

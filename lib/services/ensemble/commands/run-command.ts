@@ -16,21 +16,21 @@ import { keeperRefusal, replyKind, whitelistLine } from '@/lib/services/core/com
 import { tableOf } from '@/lib/services/core/command-output/tables';
 import { currentReach, requireAllowed } from '@/lib/services/core/access/decide';
 
-/** Runs one four-letter word on one configured member, on demand; one that changes the member is journalled. */
+/** Runs a four-letter word on a configured member, on request. Words that change the member are journaled. */
 
 export const expensiveEveryMs = 10_000;
 const commandTimeoutMs = 10_000;
 const replyBytesMax = 1_048_576;
-/** Each is a connection of its own; members allow 60 from one address unless told otherwise. */
+/** Each word uses its own connection, and by default members allow 60 per address. */
 const wordsMax = 10;
 
-/** One expensive word a cluster in `everyMs`, over all browsers together. */
+/** Allows one expensive word per cluster every `everyMs`, across all browsers. */
 export class RateLimit {
   private readonly lastAt = new Map<string, number>();
 
   constructor(private readonly everyMs: number) {}
 
-  /** Takes the turn, or says in how many milliseconds the next one is. */
+  /** Takes the slot and returns 0, or returns the milliseconds until the next slot. */
   reserve(key: string, now: number): number {
     const wait = (this.lastAt.get(key) ?? -Infinity) + this.everyMs - now;
     if (wait > 0) return wait;
@@ -46,7 +46,7 @@ function requireTurn(cluster: ClusterSettings, word: FourLetterWord): void {
   if (waitMs === 0) return;
   throw new ApiError(
     'TOO_MANY',
-    `${word} costs a member more the more sessions and watches it has; one such word runs per cluster every ` +
+    `${word} is expensive on a member with many sessions and watches, so only one such word may run per cluster every ` +
       `${expensiveEveryMs / 1000} s. The next may run in ${Math.ceil(waitMs / 1000)} s.`,
     { retryAfterMs: waitMs },
   );
@@ -54,11 +54,14 @@ function requireTurn(cluster: ClusterSettings, word: FourLetterWord): void {
 
 const underWay = perCluster('wordsUnderWay', () => ({ count: 0 }));
 
-/** Runs `work` if fewer than `wordsMax` words are under way on the cluster, over all browsers together. */
+/** Runs `work` if fewer than `wordsMax` words are pending on the cluster, across all browsers. */
 async function bounded<T>(cluster: ClusterSettings, work: () => Promise<T>): Promise<T> {
   const words = underWay(cluster);
   if (words.count >= wordsMax) {
-    throw new ApiError('TOO_MANY', `${wordsMax} words are being asked on this cluster; wait for one.`);
+    throw new ApiError(
+      'TOO_MANY',
+      `${wordsMax} words are already running on this cluster; wait for one to finish.`,
+    );
   }
   words.count += 1;
   try {
@@ -91,7 +94,7 @@ export async function runCommand(
   if (isKeeperWord(word) && !isKeeper(cluster.id, request.member))
     throw new ApiError(
       'UNSUPPORTED',
-      `${word} is a word of ClickHouse Keeper, and ${request.member} is not.`,
+      `${word} works only on ClickHouse Keeper, and ${request.member} does not run it.`,
     );
   if (costOf(word) !== 'mutating') return ask(cluster, member, request);
   requireAllowed(cluster, 'change');
@@ -104,7 +107,7 @@ export async function runCommand(
   );
 }
 
-/** Some figures are counted by the names of top-level znodes, which not everybody sees. */
+/** Removes per-namespace metrics unless the caller may read everything, because they name top-level znodes. */
 function toldOf(cluster: ClusterSettings, text: string): string {
   return currentReach(cluster.id).hasAll('read') ? text : text.replace(/^.*_per_namespace.*\n?/gm, '');
 }
@@ -131,7 +134,7 @@ async function ask(
   const text = toldOf(cluster, answer.text);
   if (replyKind(text) === 'refused') {
     const enableWith = whitelistLine(word);
-    const message = `${request.member} does not allow ${word}. Its zoo.cfg would: ${enableWith}`;
+    const message = `${request.member} does not allow ${word}. To allow it, add this line to its zoo.cfg: ${enableWith}`;
     throw refused({ message, enableWith });
   }
   return {

@@ -23,10 +23,10 @@ import { circlesView, ownersAt } from './owners';
 import { shortValue } from './short-value';
 import { standing } from './standing';
 
-/** Every lock of a cluster without a walk through its tree: the reading of sessions names all ephemerals. */
+/** Lists a cluster's locks without walking its tree, from the ephemerals in the session reading. */
 
 const listEveryMs = 2_000;
-/** Locks looked at together, with four small reads each. */
+/** Each lock takes four small reads. */
 const concurrency = 8;
 
 type Owners = ReturnType<typeof ownersAt>;
@@ -35,10 +35,7 @@ const waitingOf = ({ entries }: Queue) => entries.filter(({ holds }) => !holds);
 
 type LongWaits = ReturnType<typeof longWaits>;
 
-/**
- * The most urgent first: somebody waits longer than usual, or for a client that is gone; then by how many wait; groups, where nobody
- * does, last.
- */
+/** Sorts by urgency: unusually long waits, then waits for a dead client, then the number of waiters. Groups are last. */
 function inOrder(held: readonly HeldLock[], ownerOf: Owners, longWaitOf: LongWaits): HeldLock[] {
   const rank = (lock: HeldLock): number => {
     const { queue } = lock;
@@ -122,7 +119,7 @@ async function readList(
   };
 }
 
-/** All who see the same share one list, and a new reading of sessions begins a new one. */
+/** Callers with the same permissions share one list per session reading. */
 const lists = new WeakMap<SessionReading, WeakMap<Reach, SharedReading<LockListResponse>>>();
 
 export function listLocks(cluster: ClusterSettings): Promise<LockListResponse> {

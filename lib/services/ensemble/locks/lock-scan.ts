@@ -9,11 +9,11 @@ import { isTooLongList } from '@/lib/services/core/clusters/long-lists';
 import { readQueues } from './read-queues';
 
 /**
- * Looks for locks below a znode, breadth first: each list of children is read once, ephemerals have none, and only
- * children with a name of a recipe are looked at one by one.
+ * Searches for locks below a znode, breadth first. Each child list is read once. Ephemerals have no children, and only
+ * children with a recipe's name are examined individually.
  */
 
-/** Lists under way at a time: few, because nobody waits for the last of them. */
+/** Low, because the scan is not urgent. */
 const concurrency = 8;
 const entriesMax = 200;
 
@@ -37,7 +37,7 @@ export class LockScan {
     this.level = [path];
   }
 
-  /** Runs to the end, to a limit, or until cancelled. */
+  /** Runs until it is complete, reaches a limit, or is cancelled. */
   async run(): Promise<void> {
     while (this.level.length > 0 && !this.full()) {
       const paths = this.level;
@@ -62,7 +62,7 @@ export class LockScan {
     return this.progress.limited;
   }
 
-  /** Reads one list; what is below it that may hold locks. */
+  /** Reads one child list, and returns the children that may contain locks. */
   private async lookAt(path: string): Promise<string[]> {
     this.progress.read += 1;
     try {
@@ -80,7 +80,7 @@ export class LockScan {
       return (
         [...new Set([...plain, ...parents])]
           .map((name) => joinPath(path, name))
-          // The members' own znodes hold no locks.
+          // System znodes contain no locks.
           .filter((child) => !this.client.isSystem(child))
       );
     } catch (error) {

@@ -14,12 +14,12 @@ import { LockScan } from './lock-scan';
 import { followLock } from './lock-watch';
 import { circlesView } from './owners';
 
-/** Searches for locks. One a cluster runs at a time. It ends with a reading of sessions, which shows the clients of holders. */
+/** One lock scan runs per cluster at a time. It ends by reading the sessions, to show the holders' clients. */
 
 class Scan extends Run {
   protected readonly failed = { event: 'scanFailed', message: 'lock search failed' };
   private readonly scan = new LockScan(clusterSession(this.cluster).use(), this.path, () => this.stopAsked);
-  /** Among the locks found up to then: many may look, and only new locks change it. */
+  /** Cached deadlocks, recomputed only when new locks are found, because many viewers may poll. */
   private circles: { readonly found: number; readonly steps: ReturnType<typeof deadlocksOf> } = {
     found: 0,
     steps: [],
@@ -57,7 +57,7 @@ class Scan extends Run {
     await this.scan.run();
     for (const { path, queue } of this.scan.progress.found)
       if (queue.entries.some(({ holds }) => !holds)) followLock(this.cluster, path);
-    // Who holds what was found is wanted next; what members do not tell stands in the reading itself.
+    // The user will want the holders next. If a member does not answer, the reading itself records that.
     if (!this.stopAsked) await clusterSessions(this.cluster).fresh(clock.now());
   }
 }
@@ -71,7 +71,7 @@ export function startLockScan(cluster: ClusterSettings, path: string): ScanView 
   const [running] = scans.running(cluster);
   if (running !== undefined) {
     if (!seesScan(running))
-      throw new ApiError('TOO_MANY', 'Somebody else searches for locks on this cluster; wait for it.');
+      throw new ApiError('TOO_MANY', 'Another user is searching for locks on this cluster; try again later.');
     const message = `A search below ${running.path} is running on this cluster; wait for it, or end it.`;
     throw new ApiError('TOO_MANY', message, { id: running.share().id });
   }

@@ -26,25 +26,25 @@ import { shortValue } from './short-value';
 import { standing } from './standing';
 
 /**
- * Follows the locks of a cluster, so that one that is stuck is found though nobody looks at locks. Where sessions are few, one reading
- * of them names all locks, every half minute. Elsewhere only locks are followed that somebody looked at. The znodes of a few locks
- * tell since when clients wait.
+ * Monitors a cluster's locks in the background, to detect stuck ones. With few sessions, one session reading every half
+ * minute lists all locks. Otherwise only locks that a user has viewed are monitored. The znodes of a few locks are read
+ * to find out how long clients have waited.
  */
 
-/** What `cons` of all members and `dump` of one may answer for this: a fifth of what a page may read by itself. */
+/** The size limit for `cons` on all members plus one `dump`: a fifth of what a page may read automatically. */
 export const lockReadBytesMax = 200_000;
 const everyMs = { looking: 30_000, alone: 60_000 };
-/** Locks that seem to be waited for too long are looked at again after this time. */
+/** Suspicious locks are rechecked after this time. */
 const againMs = 5_000;
-/** Locks whose znodes are looked at together, with seven small reads each. */
+/** The number of locks inspected per round. Each takes seven small reads. */
 const looksMax = 20;
 const againMax = 5;
-/** Sessions with a shorter timeout end by themselves before anybody could help. */
+/** Sessions with a shorter timeout expire before an operator could intervene. */
 const endsSoonMs = 60_000;
 const concurrency = 4;
-/** Some clients wait for a while only, and then let go what they have. */
+/** Younger cycles are not reported, because some clients time out and then release their locks. */
 const circleLeastMs = 40_000;
-/** Locks that somebody looked at. */
+/** The number of viewed locks to remember. */
 const knownMax = 20;
 
 export interface WaitedLock {
@@ -52,17 +52,17 @@ export interface WaitedLock {
   readonly path: string;
   readonly wait: LongWait;
   readonly holder: {
-    /** The text in its znode, by custom a name. */
+    /** The value of its znode, by convention a name. */
     readonly value: string | null;
     readonly znode: string;
     readonly owner: bigint | null;
     readonly address: string | null;
-    /** Its client is not heard of any more, and its session ends soon. */
+    /** Its client is unresponsive, and its session will expire soon. */
     readonly isEnding: boolean;
   };
 }
 
-/** Clients that wait for each other, each at its path for the next one. */
+/** A deadlock: each client waits at its path for the next client. */
 export interface StuckCircle {
   readonly since: number;
   readonly paths: readonly string[];
@@ -83,7 +83,7 @@ class LockWatch {
     this.reads = new QuietReads(cluster, { event: 'locksNotFollowed', message: 'locks could not be read' });
   }
 
-  /** Somebody looked at this lock. */
+  /** Records that a user viewed this lock. */
   note(path: string): void {
     this.known.delete(path);
     this.known.add(path);
@@ -94,7 +94,7 @@ class LockWatch {
     return clusterSession(this.cluster).view().state === 'connected';
   }
 
-  /** Reads in the background what is due. */
+  /** Starts any background reads that are due. */
   look(now: number): void {
     if (this.reads.isBusy) return;
     const isEager = this.isConnected || [...this.uses.values()].some((use) => isCrowded(use, this.uses));
@@ -107,7 +107,7 @@ class LockWatch {
   private async readAll(now: number): Promise<void> {
     this.readAt = now;
     const held = (await this.fromSessions(now)) ?? (await this.fromKnown());
-    // Members were not read yet, or there is no session.
+    // The members have not been probed yet, or there is no session.
     if (held === null) return void (this.readAt = -Infinity);
     this.uses = followUses(this.uses, held, clock.now());
     for (const key of this.values.keys()) if (!this.uses.has(key)) this.values.delete(key);
@@ -117,7 +117,7 @@ class LockWatch {
     await this.lookAt(wanted.slice(0, looksMax));
   }
 
-  /** A page may have read sessions that are too many to be read for this. */
+  /** If the sessions are too many to read here, falls back to a recent reading that a page requested. */
   private async sessionsNow(now: number): Promise<SessionReading | null> {
     const figures = clusterProber(this.cluster)
       .list()
@@ -137,7 +137,7 @@ class LockWatch {
     return held.map((lock) => withOwnerless(lock, this.uses));
   }
 
-  /** Null where the console has no session, because this would open one. */
+  /** Returns null if the console has no session, to avoid opening one. */
   private async fromKnown(): Promise<HeldLock[] | null> {
     if (!this.isConnected) return null;
     const client = clusterSession(this.cluster).use();
@@ -145,12 +145,12 @@ class LockWatch {
     return found.flat();
   }
 
-  /** Also where nobody seems to wait: the one that seems to hold may wait for a znode that no session owns. */
+  /** Includes queues without visible waiters, because the apparent holder may be behind a persistent znode. */
   private wantsLook(use: LockUse): boolean {
     const [first] = use.queue.entries;
     if (first === undefined || !(isLine(use.queue) || waitingIn(use.queue).length > 0)) return false;
     if (use.ages?.holder === first.name && use.ages.waiting === firstWaiting(use)) return false;
-    // Without a session, one is opened only for a holder that many wait for and that was seen twice.
+    // Open a session only for a holder that has many waiters and was seen twice.
     return this.isConnected || (use.at > use.heldAt && isCrowded(use, this.uses));
   }
 
@@ -158,7 +158,7 @@ class LockWatch {
     return this.lookAt(this.suspects(now).flatMap((key) => this.uses.get(key) ?? []));
   }
 
-  /** Locks that are told, or soon will be. */
+  /** Returns the locks that are reported, or soon will be. */
   private suspects(now: number): string[] {
     const inCircles = this.circles.flatMap(({ keys }) => keys);
     return [...new Set([...inCircles, ...this.waited(now).map(({ key }) => key)])].slice(0, againMax);
@@ -200,7 +200,7 @@ class LockWatch {
     });
   }
 
-  /** Clients that wait for each other, by their hosts where these are known. */
+  /** Returns lasting deadlocks. Clients are named by address if it is known. */
   listCircles(now: number): StuckCircle[] {
     const ownerOf = ownersAt(this.reading, now);
     return this.circles
@@ -215,7 +215,7 @@ class LockWatch {
       }));
   }
 
-  /** Locks that are waited for longer than usual. */
+  /** Returns the locks with unusually long waits. */
   list(now: number): WaitedLock[] {
     const ownerOf = ownersAt(this.reading, now);
     const steady = this.waited(now).filter(({ wait }) => wait.isSteady);
@@ -251,10 +251,10 @@ async function createdAt(client: ZooKeeperClient, path: string): Promise<number 
 
 const watchOf = perCluster('lockWatches', (cluster: ClusterSettings) => new LockWatch(cluster));
 
-/** Somebody looks at this lock: it is followed also where the locks of the cluster are too many to read. */
+/** Monitors a lock that a user viewed, even if the cluster has too many locks to read them all. */
 export const followLock = (cluster: ClusterSettings, path: string): void => watchOf(cluster).note(path);
 
-/** Since when a lock is waited for longer than usual; null where it is not. */
+/** Returns a lookup for the start of a lock's unusually long wait, or null. */
 export function longWaits(cluster: ClusterSettings, now: number): (lock: HeldLock) => number | null {
   const since = new Map(
     watchOf(cluster)
@@ -264,13 +264,13 @@ export function longWaits(cluster: ClusterSettings, now: number): (lock: HeldLoc
   return (lock) => since.get(keyOf(lock)) ?? null;
 }
 
-/** The locks that are waited for longer than usual, as last read. What is due is read in the background. */
+/** Returns the locks with unusually long waits as last read, and starts any background reads that are due. */
 export function waitedLocks(cluster: ClusterSettings, now: number): WaitedLock[] {
   const watch = watchOf(cluster);
   watch.look(now);
   return watch.list(now);
 }
 
-/** As `waitedLocks`, which reads what is due. */
+/** Relies on `waitedLocks` to start the reads. */
 export const stuckCircles = (cluster: ClusterSettings, now: number): StuckCircle[] =>
   watchOf(cluster).listCircles(now);

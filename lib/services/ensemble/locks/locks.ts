@@ -23,7 +23,7 @@ import { shortValue } from './short-value';
 import { clusterSessions } from '../sessions/session-reading';
 import { clusterWatches } from '../sessions/watch-reading';
 
-/** Who holds what the children of one znode stand for, and who waits for it. */
+/** Shows the holders and waiters among the children of one znode. */
 
 function queueView(
   cluster: ClusterSettings,
@@ -37,7 +37,7 @@ function queueView(
   const watches = ({ owner, waitsFor: name, createdAt }: QueueEntry): boolean | null => {
     if (watched === null || owner === null || name === null) return null;
     const seen = watched.byPath.get(fromChroot(cluster, joinPath(path, name)))?.includes(owner) ?? false;
-    // That it was not seen is a warning, and says nothing of one that came into line after the reading.
+    // A missing watch causes a warning, so report it only for an entry that is older than a recent reading.
     return seen || (mayWarn(watched.at, now) && createdAt !== null && createdAt < watched.at) ? seen : null;
   };
   return {
@@ -61,7 +61,7 @@ function queueView(
   };
 }
 
-/** Values are read of so many, the first in line first. */
+/** Values are read only for this many entries at the front of the queues. */
 const valuesMax = 50;
 
 async function firstValues(gate: ValueGate, client: ZooKeeperClient, path: string, queues: readonly Queue[]) {
@@ -86,7 +86,7 @@ export function readLocks(cluster: ClusterSettings, path: string): Promise<Locks
     if (stat.numChildren > lockChildrenMax) {
       throw new ApiError(
         'TOO_LARGE',
-        `${path} has ${stat.numChildren} children; locks are looked for among at most ${lockChildrenMax}.`,
+        `${path} has ${stat.numChildren} children; the limit for finding locks is ${lockChildrenMax}.`,
         { path, numChildren: stat.numChildren, limit: lockChildrenMax },
       );
     }

@@ -6,7 +6,7 @@ import type { WaitStep } from './model/deadlocks';
 import { formatSessionId } from '@/lib/protocol/session-id';
 import type { SessionReading } from '../sessions/session-reading';
 
-/** Who owns the znodes of locks, as the last reading of sessions tells. */
+/** Describes the owners of lock znodes, from the last session reading. */
 
 function clientOf(facts: SessionFacts, warns: boolean): LockOwner['client'] {
   if (!warns) return facts.connection === null ? null : 'live';
@@ -14,7 +14,7 @@ function clientOf(facts: SessionFacts, warns: boolean): LockOwner['client'] {
   return isSilent(facts) ? 'silent' : 'live';
 }
 
-/** By unsigned id; null is one that is hidden. */
+/** Returns a lookup by unsigned session id. Null means a hidden owner. */
 export function ownersAt(reading: SessionReading | null, now: number): (owner: bigint | null) => LockOwner {
   const warns = reading !== null && mayWarn(reading.at, now);
   return (owner) => {

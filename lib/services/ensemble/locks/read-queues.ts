@@ -8,20 +8,19 @@ import { isKeeperError } from '@/lib/protocol/errors';
 import { joinPath } from '@/lib/protocol/path';
 import { shownStat } from '@/lib/services/core/clusters/shown-stat';
 
-/** The queues below one parent, with as few reads as tell them. */
+/** Reads the queues below one parent with as few requests as possible. */
 
-/** Stats under way at a time. */
 const concurrency = 16;
 
 export interface ReadQueues {
   readonly queues: readonly Queue[];
-  /** Children with a name of a recipe. */
+  /** The number of children whose names match a recipe. */
   readonly recognised: number;
-  /** Of the recognised, those that are not ephemeral and have children. */
+  /** The recognised children that are not ephemeral and have children of their own. */
   readonly parents: readonly string[];
 }
 
-/** Reads the Stats of at most `max` recognised children, the first in line first. One that is gone meanwhile is left out. */
+/** Reads the Stats of the first `max` recognised children. Children deleted in the meantime are omitted. */
 export async function readQueues(
   client: ZooKeeperClient,
   path: string,
@@ -47,10 +46,10 @@ export async function readQueues(
   return { queues: queuesOf(candidates), recognised: recognised.length, parents };
 }
 
-/** A lock that is followed has fewer children, and few of them are looked at. */
+/** Lower limits for locks that are monitored in the background. */
 const followed = { childrenMax: 2_000, entriesMax: 50 };
 
-/** The queues below a parent that is followed; none where it is gone, hidden or large. */
+/** Returns the queues below a monitored parent, or none if it is missing, hidden or too large. */
 export async function lockQueuesAt(client: ZooKeeperClient, path: string): Promise<HeldLock[]> {
   const stat = await shownStat(client, path);
   if (stat === null || stat === 'hidden' || stat.numChildren > followed.childrenMax) return [];

@@ -4,11 +4,11 @@ import type { ZooKeeperClient } from '@/lib/client/client';
 import { isKeeperError } from '@/lib/protocol/errors';
 import type { ValueGate } from '@/lib/services/core/redaction/gate';
 
-/** Longer values are no names of owners, and are not read. */
+/** A longer value is unlikely to be an owner's name, so it is not read. */
 const bytesMax = 4_096;
 const shownMax = 200;
 
-/** The beginning of a short text; null for anything else, and for what is gone or may not be read. */
+/** Returns the start of a short text value, or null if the value is anything else, missing or unreadable. */
 export async function shortValue(
   gate: ValueGate,
   client: ZooKeeperClient,

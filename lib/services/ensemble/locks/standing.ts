@@ -9,21 +9,21 @@ import { isTooLongList } from '@/lib/services/core/clusters/long-lists';
 import { shownStat } from '@/lib/services/core/clusters/shown-stat';
 
 /**
- * A queue as it is now. A reading of sessions may be old, and it lacks what no session owns: a persistent znode in the place of a
- * holder, for which all others wait.
+ * A queue's current state. A session reading may be stale, and it misses a persistent znode at the head of the queue,
+ * which blocks all others.
  */
 
 export interface Standing {
   readonly queue: Queue;
   readonly holder: QueueEntry;
-  /** Null where it is hidden. */
+  /** Null if the holder is hidden. */
   readonly createdAt: number | null;
 }
 
-/** Znodes ahead of the first one known, of which so many are looked at. */
+/** How many unknown znodes ahead of the first known entry are inspected. */
 const aheadMax = 3;
 
-/** One list tells all that are gone: since an old reading that may be thousands. Null where it cannot be read. */
+/** One list shows all deleted entries, which may be thousands after a stale reading. Null if it is unreadable. */
 async function namesBelow(client: ZooKeeperClient, path: string): Promise<ReadonlySet<string> | null> {
   try {
     return new Set((await client.getChildren(path)).value.children);
@@ -40,7 +40,7 @@ async function candidateAt(client: ZooKeeperClient, path: string, name: string):
   return [{ name, owner: BigInt.asUintN(64, stat.ephemeralOwner), createdAt: Number(stat.ctime) }];
 }
 
-/** Without those that left, and with what stands ahead of the first. */
+/** Removes deleted entries, and adds znodes that are ahead of the first known one. */
 async function inLineNow(client: ZooKeeperClient, { path, queue }: HeldLock): Promise<Queue | undefined> {
   const names = await namesBelow(client, path);
   if (names === null) return queue;
@@ -58,7 +58,7 @@ async function inLineNow(client: ZooKeeperClient, { path, queue }: HeldLock): Pr
   return queuesOf([...found.flat(), ...entries])[0];
 }
 
-/** Null where nobody is left in line. */
+/** Returns null if the queue is empty. */
 export async function standing(client: ZooKeeperClient, held: HeldLock): Promise<Standing | null> {
   const { path } = held;
   let left: Queue | undefined = isLine(held.queue) ? await inLineNow(client, held) : held.queue;

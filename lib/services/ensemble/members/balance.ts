@@ -1,6 +1,6 @@
 import type { BalanceView } from '@/lib/api/members';
 
-/** How evenly clients are spread over members, and which address is near to what one may have (maxClientCnxns). Pure. */
+/** Computes how evenly clients are spread over the members, and which hosts are near maxClientCnxns. */
 
 export interface Connected {
   readonly member: string;
@@ -8,7 +8,7 @@ export interface Connected {
   readonly perHostMax: number | null;
 }
 
-/** Connections of sessions last read: one a row. */
+/** One connection from the last session reading. */
 export interface ClientAt {
   readonly host: string;
   readonly member: string;

@@ -2,19 +2,18 @@ import type { DigestView } from '@/lib/api/members';
 import { listOf, recordOf } from '@/lib/services/core/command-output/text';
 
 /**
- * Whether members that were at the same zxid held the same tree then. A member with digests on logs one each 128
- * transactions (`hash`, ZooKeeper 3.6 and newer); equal zxid and another digest means that their trees parted in silence.
- * Pure.
+ * Checks that members had the same tree at the same zxid. With digests enabled, a member logs one every 128
+ * transactions (`hash`, ZooKeeper 3.6 and newer). Different digests for one zxid mean that the trees have diverged.
  */
 
-/** Digest, unsigned decimal, by zxid in hex. */
+/** Maps a hexadecimal zxid to an unsigned decimal digest. */
 export type DigestLog = ReadonlyMap<string, string>;
 
 function entry(zxid: bigint, digest: string): [string, string] {
   return [`0x${BigInt.asUintN(64, zxid).toString(16)}`, BigInt.asUintN(64, BigInt(digest)).toString()];
 }
 
-/** The word's lines: `100000080: 1371985504`, zxid in hex and digest in decimal. */
+/** Parses lines such as `100000080: 1371985504`: a hexadecimal zxid and a decimal digest. */
 export function parseHash(text: string): DigestLog {
   return new Map(
     text.split('\n').flatMap((line) => {
@@ -24,7 +23,7 @@ export function parseHash(text: string): DigestLog {
   );
 }
 
-/** AdminServer's reply, wide integers already text. */
+/** Reads AdminServer's parsed reply, in which 64-bit integers are strings. */
 export function hashFromJson(reply: unknown): DigestLog {
   return new Map(
     listOf(recordOf(reply)['digests']).flatMap((item) => {
@@ -37,13 +36,13 @@ export function hashFromJson(reply: unknown): DigestLog {
 
 export interface DigestsOf {
   readonly member: string;
-  /** Null where it does not tell. */
+  /** Null if the member does not report digests. */
   readonly log: DigestLog | null;
-  /** Whether it answers at all: of one that is down no line of configuration would tell more. */
+  /** Whether it answers at all. No configuration change is suggested for a member that is down. */
   readonly up: boolean;
 }
 
-/** Compares at every zxid that two or more members have; what is told is the oldest that parts them, else the newest. */
+/** Compares every zxid that at least two members have. Reports the oldest divergence, or else the newest zxid. */
 export function compareDigests(members: readonly DigestsOf[], enableWith: string): DigestView {
   const telling = members.filter((member) => member.log !== null);
   const refusing = members.filter(({ log, up }) => log === null && up).map(({ member }) => member);

@@ -1,9 +1,9 @@
 import type { DriftGroup, DriftRow } from '@/lib/api/members';
 import type { MemberFacts } from './member-facts';
 
-/** Members side by side: what must be equal in an ensemble, what a member has of its own, and where they differ. Pure. */
+/** Compares the members' settings, and marks differences in those that must be equal across an ensemble. */
 
-/** Where members run and keep what they keep; what they hold now. */
+/** Settings that normally differ between members: addresses, folders and current sizes. */
 const own = new Set([
   'clientPort',
   'secureClientPort',
@@ -38,7 +38,7 @@ function groupOf(name: string): DriftGroup {
   return runtime.test(name) ? 'runtime' : 'config';
 }
 
-/** Servers by number, then what stands beside them. */
+/** Sorts servers by number, followed by groups, weights and the version. */
 function byMembershipKey(left: string, right: string): number {
   const rank = (key: string) => ['server', 'group', 'weight', 'version'].indexOf(key.split('.')[0] ?? '');
   const number = (key: string) => Number(key.split('.')[1] ?? 0);
@@ -56,8 +56,8 @@ export interface MemberConfiguration {
 }
 
 /**
- * One row a setting, with a value a member in the order given; null where a member does not tell it. Differing rows stand
- * first within their group. A server line that some members lack differs; a setting that only some tell does not.
+ * Returns one row per setting, with each member's value in the given order, or null if it is not reported. Differing
+ * rows come first in their group. A missing server line counts as a difference; a missing setting does not.
  */
 export function driftRows(members: readonly MemberConfiguration[]): DriftRow[] {
   const names = new Set(members.flatMap(({ facts }) => [...(facts?.settings.keys() ?? [])]));
@@ -85,7 +85,7 @@ function serverRows(members: readonly MemberConfiguration[]): DriftRow[] {
   return [...keys].sort(byMembershipKey).map((key) => {
     const values = members.map(({ facts }) => {
       if (facts === null || facts.membership.size === 0) return null;
-      // AdminServer's voting_view, which has no version, tells participants only.
+      // AdminServer's voting_view, which has no version, lists only participants.
       return facts.membership.get(key) ?? (facts.membership.has('version') ? '' : null);
     });
     return rowOf('servers', key, values);

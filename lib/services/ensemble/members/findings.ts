@@ -2,18 +2,18 @@ import type { MemberFinding } from '@/lib/api/members';
 import type { Member } from '@/lib/base/connection-string';
 import { type EnsembleConfig, serverOfMember } from '@/lib/services/core/probes/ensemble-config';
 
-/** The connection string and the members' own numbers against the ensemble's configuration. Pure. */
+/** Checks the connection string and the members' ids against the ensemble's configuration. */
 
 export interface Numbered {
   readonly name: string;
   readonly member: Member;
-  /** Its `myid`, as it tells; null where it does not. */
+  /** Its `myid`, or null if it does not report one. */
   readonly myid: string | null;
 }
 
-/** Members of which `findingsOf` can find nothing: they do not tell their number, or no server line stands beside it. */
+/** Returns the members that `findingsOf` cannot check, because their id or the ensemble's configuration is unknown. */
 export function unjudgedOf(members: readonly Numbered[], config: EnsembleConfig | null): string[] {
-  // A standalone server has the number 0 and no line.
+  // A standalone server has id 0 and no server line.
   return members
     .filter(({ myid }) => myid === null || (config === null && myid !== '0'))
     .map(({ name }) => name);

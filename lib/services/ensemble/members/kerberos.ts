@@ -7,7 +7,7 @@ import { checkKerberos } from '@/lib/connect/kerberos-check/check';
 import { clusterDialer } from '@/lib/services/core/clusters/dialer';
 import { countRequest } from '@/lib/services/core/meter/meter';
 
-/** Whoever asks while a test is under way gets its result. */
+/** Concurrent callers share the result of the running test. */
 class KerberosTest {
   private running: Promise<KerberosResponse> | null = null;
 

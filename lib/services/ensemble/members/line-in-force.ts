@@ -7,8 +7,8 @@ import { fromAdmin } from './members-reading';
 import { fileFromJson, propertiesFromJson } from './member-facts';
 
 /**
- * Whether members were started with a line of zoo.cfg. Only AdminServer tells: `system_properties`, where a line that
- * Apache's parser does not know itself becomes `zookeeper.` and its key, and `initial_configuration`, the file.
+ * Checks whether members were started with a zoo.cfg setting. Only AdminServer reports this: `initial_configuration` is
+ * the file, and `system_properties` has each key that Apache's parser does not know, prefixed with `zookeeper.`.
  */
 
 type Lines = ReadonlyMap<string, string>;
@@ -25,7 +25,7 @@ async function readLines(cluster: ClusterSettings): Promise<readonly Lines[]> {
   );
 }
 
-/** `on` where all members have it, `off` where one is known not to, `unknown` where their AdminServers do not say. */
+/** Returns `on` if all members have it, `off` if one is known not to, and otherwise `unknown`. */
 export async function lineInForce(cluster: ClusterSettings, key: string): Promise<InForce> {
   const members = await clusterReading('lines', cluster, () => readLines(cluster)).fresh(clock.now());
   const told = members.map((lines) =>

@@ -2,29 +2,28 @@ import { listOf, recordOf } from '@/lib/services/core/command-output/text';
 import { jutemaxbufferDefault } from '@/lib/client/session-client';
 
 /**
- * What one member tells of its configuration and its process: the words `conf` and `envi`, or AdminServer's
- * `configuration`, `voting_view`, `environment`, `system_properties` and `initial_configuration`. Pure; tolerant: what
- * has another shape is left out.
+ * Parses a member's configuration and environment from `conf` and `envi`, or from AdminServer's `configuration`,
+ * `voting_view`, `environment`, `system_properties` and `initial_configuration`. Malformed parts are skipped.
  */
 export interface MemberFacts {
-  /** By the name it has in `conf`, in `envi`, in zoo.cfg or as a system property. */
+  /** Keyed by the name in `conf`, `envi`, zoo.cfg or the system properties. */
   readonly settings: ReadonlyMap<string, string>;
-  /** `server.N`, `group.N`, `weight.N` and `version` of the quorum verifier in force; empty for a standalone server. */
+  /** The active `server.N`, `group.N`, `weight.N` and `version` lines. Empty for a standalone server. */
   readonly membership: ReadonlyMap<string, string>;
 }
 
 const secretName = /pass(word|wd|phrase)?|secret|credential|token|(^|[._-])key$|keystore|digest.*super/i;
-/** Longer values are cut: a class path says nothing in a table. */
+/** Longer values, such as a class path, are truncated. */
 const valueCharactersMax = 200;
 export const hiddenValue = '••••••';
 
-/** The value as it may be shown: a secret never leaves the console, whatever the member says. */
+/** Masks secrets, even if the member reports them, and truncates long values. */
 export function shownValue(name: string, value: string): string {
   if (value !== '' && secretName.test(name)) return hiddenValue;
   return value.length > valueCharactersMax ? `${value.slice(0, valueCharactersMax)}…` : value;
 }
 
-/** `key=value` lines; comments and lines of another shape are left out. */
+/** Parses `key=value` lines, and skips comments and other lines. */
 function pairsOf(text: string): [string, string][] {
   return text.split('\n').flatMap((raw): [string, string][] => {
     const line = raw.trim();
@@ -40,7 +39,7 @@ function shown(pairs: readonly (readonly [string, string])[]): ReadonlyMap<strin
 
 const membershipKey = /^((server|group|weight)\.-?\d+|version)$/;
 
-/** The word `conf`: settings, then in an ensemble the lines of its quorum verifier. */
+/** `conf` lists the settings and then, in an ensemble, the lines of the quorum verifier. */
 export function factsFromConf(text: string): MemberFacts {
   const at = text.search(/^membership:/m);
   const [settings, members] = at < 0 ? [text, ''] : [text.slice(0, at), text.slice(at)];
@@ -50,12 +49,12 @@ export function factsFromConf(text: string): MemberFacts {
   };
 }
 
-/** `client_port` is `clientPort` in zoo.cfg; server_id alone is called otherwise. */
+/** Converts `client_port` to `clientPort`, the name used by `conf`. */
 function configName(field: string): string {
   return field.replace(/_([a-z])/g, (_, letter: string) => letter.toUpperCase());
 }
 
-/** The leaves of an AdminServer's reply that are settings, not the reply's own fields. */
+/** Returns the scalar fields of an AdminServer reply, without `command` and `error`. */
 function leaves(reply: unknown, name: (field: string) => string): [string, string][] {
   return Object.entries(recordOf(reply)).flatMap(([field, value]): [string, string][] =>
     field === 'command' || field === 'error' || value === null || typeof value === 'object'
@@ -87,7 +86,7 @@ export function membershipFromView(reply: unknown): ReadonlyMap<string, string> 
 
 const told = /^(java\.(version|vendor)|os\.(name|arch|version|memory\.max)|user\.name|host\.name)$/;
 
-/** The word `envi`: of the process and its machine what can matter; a class path does not. */
+/** Keeps only the relevant process and host properties from `envi`. */
 export function environmentFromWord(text: string): ReadonlyMap<string, string> {
   return shown(pairsOf(text).filter(([name]) => told.test(name)));
 }
@@ -97,21 +96,21 @@ export function environmentFromJson(reply: unknown): ReadonlyMap<string, string>
   return shown(leaves(reply, (field) => field).filter(([name]) => told.test(name)));
 }
 
-/** AdminServer's `system_properties`: ZooKeeper's own, and the limit of what is read and sent. */
+/** Keeps the `zookeeper.*` and `jute.*` properties from AdminServer's `system_properties`. */
 export function propertiesFromJson(reply: unknown): ReadonlyMap<string, string> {
   return shown(
     leaves(reply, (field) => field).filter(([name]) => /^(zookeeper\.(?!server\.\d)|jute\.)/.test(name)),
   );
 }
 
-/** The same with the limit that holds where the property is missing, so that members can be compared. */
+/** Like `propertiesFromJson`, but adds the default jute.maxbuffer if it is unset, so that members can be compared. */
 export function propertiesInForce(reply: unknown): ReadonlyMap<string, string> {
   const isTold = leaves(reply, (field) => field).length > 0;
   const limit: [string, string][] = isTold ? [['jute.maxbuffer', String(jutemaxbufferDefault)]] : [];
   return new Map([...limit, ...propertiesFromJson(reply)]);
 }
 
-/** AdminServer's `initial_configuration`: zoo.cfg as the member was started from it. */
+/** Parses AdminServer's `initial_configuration`: the zoo.cfg that the member was started with. */
 export function fileFromJson(reply: unknown): ReadonlyMap<string, string> {
   const text = recordOf(reply)['initial_configuration'];
   if (typeof text !== 'string') return new Map();

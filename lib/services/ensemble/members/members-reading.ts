@@ -22,9 +22,9 @@ import {
 } from './member-facts';
 import type { Monitor } from './pace';
 
-/** Configuration, process, digests and figures of all members. Read only when somebody asks. */
+/** Reads the configuration, environment, digests and metrics of all members, only on request. */
 
-/** One line for everything that is asked here. */
+/** One whitelist line that allows all the words used here. */
 export const healthLine = whitelistLine();
 
 export const confQuestion: Question<MemberFacts> = {
@@ -38,7 +38,7 @@ const environmentQuestion: Question<ReadonlyMap<string, string>> = {
 const hashQuestion: Question<DigestLog> = {
   words: [{ word: 'hash', read: parseHash }],
   admin: { command: 'hash', read: hashFromJson },
-  // Apache's server that has logged none closes without a byte.
+  // Apache's server closes the connection without data if it has logged no digest.
   silence: new Map(),
 };
 const monitorQuestion: Question<Monitor> = {
@@ -59,11 +59,11 @@ export interface MembersReading {
   readonly at: number;
   readonly sources: readonly ReadingSource[];
   readonly members: readonly MemberReading[];
-  /** The figures of the reading before this one, by member, and when they were read; null where there was none. */
+  /** The previous reading's time and metrics by member, or null for the first reading. */
   readonly before: { readonly at: number; readonly monitors: ReadonlyMap<string, Monitor | null> } | null;
 }
 
-/** What only the AdminServer tells: nothing where it does not answer, which is no fault. */
+/** Runs an AdminServer command. Returns an empty map if there is no reply, which is not an error. */
 export async function fromAdmin<Facts>(
   cluster: ClusterSettings,
   member: Member,
@@ -80,7 +80,7 @@ export async function readFacts(
   member: Member,
 ): Promise<{ facts: MemberFacts | null; sources: ReadingSource[] }> {
   const conf = await askMember(cluster, member, confQuestion);
-  // One that cannot be asked at all would only be waited for again.
+  // Skip the other queries for an unreachable member, because they would also time out.
   if (conf.answer === null && conf.source.enableWith === null) return { facts: null, sources: [conf.source] };
   const environment = await askMember(cluster, member, environmentQuestion);
   const sources = [conf.source, environment.source];

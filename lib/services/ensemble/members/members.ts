@@ -18,9 +18,9 @@ import { findingsOf, unjudgedOf } from './findings';
 import { paceView } from './pace';
 import { restartAdvice } from './restart-advice';
 
-/** Members side by side, and the order to restart them in, in the shapes of the HTTP contract. */
+/** Builds the API responses that compare the members and give their restart order. */
 
-/** A window longer than this says little of now. */
+/** A longer window does not reflect the current state. */
 const windowMaxMs = 3_600_000;
 
 const firstWaitMs = 2_500;
@@ -76,7 +76,7 @@ async function view(cluster: ClusterSettings, reading: MembersReading): Promise<
   };
 }
 
-/** The last reading; asks no member for it. */
+/** Returns the last reading without querying the members again. */
 export async function lastMembers(cluster: ClusterSettings): Promise<EnsembleView | null> {
   const reading = clusterMembers(cluster).current();
   return reading === null ? null : view(cluster, reading);
@@ -88,7 +88,7 @@ export async function readMembers(cluster: ClusterSettings): Promise<EnsembleVie
 
 const eventsMax = 200;
 
-/** Judged from the probes that run while anybody looks. */
+/** Based on the probes, which run while a page is open. */
 export async function restartOrder(cluster: ClusterSettings, since: number | null): Promise<RestartResponse> {
   const { members, quorum, terms } = await overview(cluster, 0);
   const { config } = await ensembleConfig(cluster, firstWaitMs);
@@ -104,7 +104,7 @@ export async function restartOrder(cluster: ClusterSettings, since: number | nul
       if (member === null || (kind !== 'memberRestarted' && kind !== 'memberUp')) continue;
       restartedAt.set(member, Math.max(at, restartedAt.get(member) ?? 0));
     }
-    // A member restarted while someone waits for it is looked at again soon.
+    // The user is waiting for a member to restart, so probe again soon.
     if (members.some(({ up }) => !up)) clusterProber(cluster).hurry();
   }
   return restartAdvice({ members, quorum, config, newestTerm: terms[0] ?? null, restartedAt, since, now });

@@ -3,9 +3,8 @@ import type { MemberRole } from '@/lib/api/overview';
 import { numberOf } from '@/lib/services/core/command-output/state';
 
 /**
- * Which member is slow, and whether its disk or the way to it: from mntr's summaries, the leader's per follower
- * (`ack_latency`, `learner_handler_qp_size`, each with the follower's number in its name) and each member's own
- * (`fsynctime`). Pure.
+ * Finds slow members, and whether the disk or the network is the cause. Uses mntr's summaries: each member's
+ * `fsynctime`, and the leader's `ack_latency` and `learner_handler_qp_size` per follower id.
  */
 
 /** mntr's values by key, without `zk_`. */
@@ -15,23 +14,23 @@ export interface Measured {
   readonly member: string;
   readonly serverId: string | null;
   readonly role: MemberRole;
-  /** Null where it does not tell. */
+  /** Null if the member does not report metrics. */
   readonly monitor: Monitor | null;
-  /** The reading before, to tell what happened between the two. */
+  /** The previous reading, for computing recent averages. */
   readonly before: Monitor | null;
   readonly behindMs: number | null;
 }
 
-/** Below these nobody is slow, whatever the others have. */
+/** A member below these thresholds is never slow. */
 const fsyncSlowMs = 20;
 const ackSlowMs = 20;
-/** And slow is who needs this many times what the others need. */
+/** A member is slow if it takes this many times the median of the others. */
 const slowTimes = 3;
 const behindSlowMs = 2_000;
 const queueLong = 50;
 const outstandingMany = 100;
 
-/** The average between two readings, where anything was counted between them and nothing was reset. */
+/** Returns the average between two readings, or null if nothing was counted or the counters were reset. */
 function recentAverage(key: string, now: Monitor, before: Monitor | null): number | null {
   if (before === null) return null;
   const grown = (name: string) => {
@@ -43,7 +42,7 @@ function recentAverage(key: string, now: Monitor, before: Monitor | null): numbe
   return sum / count;
 }
 
-/** Recent where that is known, else since counting began; null where nothing was counted yet. */
+/** Returns the recent average if it is known, or else the overall one. Null if nothing has been counted. */
 function averageOf(key: string, now: Monitor | null, before: Monitor | null): number | null {
   if (now === null) return null;
   if ((numberOf(now.get(`cnt_${key}`)) ?? 0) === 0) return null;
@@ -79,7 +78,7 @@ function median(values: readonly number[]): number | null {
   return sorted.length % 2 === 1 ? sorted[middle]! : (sorted[middle - 1]! + sorted[middle]!) / 2;
 }
 
-/** What the others have, where this one's value stands out from it; null where it does not. */
+/** Returns the member's value and the others' median if it is an outlier, or else null. */
 function standsOut(
   rows: readonly PaceRow[],
   row: PaceRow,
@@ -108,7 +107,7 @@ function blameOf(rows: readonly PaceRow[], row: PaceRow): Blame[] {
   return blamed;
 }
 
-/** Each member's figures, and who is to blame by them. */
+/** Returns each member's metrics and the likely causes of slowness. */
 export function paceView(members: readonly Measured[], windowMs: number | null): PaceView {
   const leader = members.find(({ role }) => role === 'leader');
   const rows = members.map((member) => rowOf(member, leader));

@@ -26,8 +26,8 @@ import { clusterProber } from '@/lib/services/core/probes/prober';
 import { identitiesOf } from '@/lib/services/core/acls/identities';
 
 /**
- * Members that join, leave or change their part while the ensemble serves. The console says what it can see beforehand;
- * the leader decides, over the version that was looked at.
+ * Dynamic reconfiguration: members join, leave or change role while the ensemble serves. The console checks what it can
+ * in advance. The leader decides, conditional on the version that the user saw.
  */
 
 const configPath = '/zookeeper/config';
@@ -53,7 +53,7 @@ async function readConfig(client: ZooKeeperClient): Promise<Config> {
   }
 }
 
-/** Members with their lines as written, and how those of the connection string stand. */
+/** Returns the configured servers, with the current state of those in the connection string. */
 async function membersOf(cluster: ClusterSettings, text: string): Promise<ConfigMember[]> {
   const config = parseEnsembleConfig(text);
   if (config === null) return [];
@@ -83,13 +83,13 @@ async function membersOf(cluster: ClusterSettings, text: string): Promise<Config
   });
 }
 
-/** A leader whose members may be changed gives the first configuration a version; without that it stays 0. */
+/** If reconfiguration is enabled, the leader gives the first configuration a version. Otherwise it stays 0. */
 async function isEnabled(cluster: ClusterSettings, version: string): Promise<InForce> {
   if (/^0*$/.test(version)) return 'off';
   return (await lineInForce(cluster, 'reconfigEnabled')) === 'off' ? 'off' : 'on';
 }
 
-/** As far as the ACL tells: members started with `skipACL=yes` ask nobody. Null below a chroot, where it is out of reach. */
+/** Judges by the ACL, which members with `skipACL=yes` ignore. Returns null if a chroot hides the znode. */
 async function isPermitted(cluster: ClusterSettings, client: ZooKeeperClient): Promise<boolean | null> {
   if (cluster.chroot !== '') return null;
   const [acl, identities] = await Promise.all([client.getACL(configPath), identitiesOf(cluster, client)]);
@@ -121,7 +121,7 @@ function lineOf({ id, peers, role, client }: Joining): string {
   return `server.${id}=${peers}:${role};${client}`;
 }
 
-/** Whether the members are as asked for, however the leader writes their addresses. */
+/** Whether the configuration matches the request, even if the leader rewrote the addresses. */
 function isAsAsked(text: string, before: string, { joining, leaving }: ReconfigRequest): boolean {
   const servers = new Map(parseEnsembleConfig(text)?.servers.map((server) => [server.id, server]));
   const lineIn = (config: string, id: string) =>
@@ -145,7 +145,7 @@ const refusals: Partial<Record<ErrorName, string>> = {
   MARSHALLINGERROR: 'The leader cannot read this.',
 };
 
-/** What the leader answers, in words of its own; the rest is told as everywhere. */
+/** Maps reconfiguration errors to specific messages, and returns other errors unchanged. */
 function explained(error: unknown): unknown {
   if (!isKeeperError(error)) return error;
   const refusal = refusals[error.code];
@@ -171,7 +171,7 @@ function requireSense({ joining, leaving }: ReconfigRequest): void {
   if (wrong !== undefined) throw new ApiError('BAD_REQUEST', `Server ids are 0 to 255, not ${wrong}.`);
 }
 
-/** Asks the leader for the change, and answers with the configuration that was committed. */
+/** Sends the change to the leader, and returns the committed configuration. */
 export function writeReconfig(cluster: ClusterSettings, request: ReconfigRequest): Promise<ReconfigDone> {
   requireSense(request);
   const session = clusterSession(cluster);

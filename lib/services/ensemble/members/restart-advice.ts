@@ -3,8 +3,8 @@ import type { LeaderTerm, MemberView, OverviewResponse } from '@/lib/api/overvie
 import { type EnsembleConfig, isQuorum } from '@/lib/services/core/probes/ensemble-config';
 
 /**
- * In which order members may be restarted one at a time, and whether the next may be now: observers, then followers, the
- * leader last, so that there is one election at most. Judged from the last probes. Pure.
+ * Advises on a rolling restart, from the last probes: the order, and whether the next member may restart now. Observers
+ * go first, then followers, then the leader, so that there is at most one election.
  */
 
 export interface EnsembleFacts {
@@ -21,14 +21,14 @@ export interface RestartFacts extends EnsembleFacts {
   readonly since: number | null;
 }
 
-/** After an election members settle first: sessions move, followers catch up. */
+/** After an election, sessions need time to move and followers to catch up. */
 const usualSettleMs = 60_000;
 const behindMaxMs = 2_000;
 
 export const restartRank = { observer: 0, follower: 1, leader: 2 } as const;
 type Role = keyof typeof restartRank;
 
-/** A member that is down is placed by what the configuration says of it. */
+/** For a member that is down, the role comes from the configuration. */
 export function restartRole(member: MemberView, config: EnsembleConfig | null): Role {
   if (member.role === 'observer' || member.role === 'leader') return member.role;
   const server = config?.servers.find(({ id }) => id === member.serverId);
@@ -57,7 +57,7 @@ function stepsOf({ members, config, restartedAt, since }: RestartFacts): Restart
   }));
 }
 
-/** Whether those that are up without this one are a quorum; null where that cannot be known. */
+/** Whether the other running members form a quorum without this one, or null if that is unknown. */
 function spares(name: string, { members, quorum, config }: EnsembleFacts): boolean | null {
   const member = members.find((one) => one.name === name)!;
   if (restartRole(member, config) === 'observer') return quorum.holds;
@@ -75,7 +75,7 @@ function ready({ role }: MemberView): boolean {
   return role === 'leader' || role === 'follower';
 }
 
-/** Why the member `next` may not restart now. The last election must be `settleMs` ago. */
+/** Returns why the member `next` may not restart now. The last election must be at least `settleMs` ago. */
 export function restartRefusals(
   facts: EnsembleFacts,
   next: string | undefined,
@@ -119,14 +119,14 @@ export function restartAdvice(facts: RestartFacts): RestartResponse {
     steps.find(({ state }) => state === 'next' || state === 'restarting')?.member,
     usualSettleMs,
   );
-  // The one member that is down or catching up is the one being restarted: that is the course of things.
+  // It is expected that the one member being restarted is down or catching up.
   const expected = refusals.every(({ why, members }) => passing.has(why) && members.length <= 1);
   const underWay = steps.some(({ state }) => state === 'done' || state === 'restarting');
   const state = refusals.length === 0 ? 'ready' : underWay && expected ? 'hold' : 'refused';
   return { ...head, state, refusals };
 }
 
-/** What ends by itself while a member comes back. */
+/** Conditions that clear by themselves while a member comes back. */
 const passing: ReadonlySet<RestartRefusal['why']> = new Set([
   'down',
   'unread',

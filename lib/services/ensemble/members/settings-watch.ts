@@ -11,8 +11,8 @@ import type { MemberFacts } from './member-facts';
 import { readFacts } from './members-reading';
 
 /**
- * The settings of all members, read rarely: when a member is new or was started, else every ten minutes. A difference counts once
- * two readings have it, because members take a new configuration one after the other.
+ * Reads all members' settings when a member appears or restarts, and otherwise every ten minutes. A difference is
+ * reported only after two readings, because members receive a new configuration one at a time.
  */
 
 const everyMs = 600_000;
@@ -21,7 +21,7 @@ const servingRoles: ReadonlySet<string> = new Set(['leader', 'follower', 'observ
 
 export interface SettingsRound {
   readonly at: number;
-  /** Members that served then. The others refuse to say anything. */
+  /** The members that were serving. The others do not answer. */
   readonly asked: ReadonlySet<string>;
   readonly rows: readonly DriftRow[];
 }
@@ -30,7 +30,7 @@ export interface SettingsSeen {
   /** In the order of the values of each row. */
   readonly members: readonly string[];
   readonly rows: readonly DriftRow[];
-  /** Since when the rows are like this. */
+  /** Since when the rows have been unchanged. */
   readonly since: number;
 }
 
@@ -44,7 +44,7 @@ function isSame(left: DriftRow, right: DriftRow): boolean {
 
 const differing = (round: SettingsRound | undefined) => round?.rows.filter(({ differs }) => differs) ?? [];
 
-/** The differences that both rounds have. */
+/** Returns the differences that both rounds have. */
 export const lastingRows = (before: SettingsRound | undefined, last: SettingsRound | undefined): DriftRow[] =>
   differing(last).filter((row) => differing(before).some((one) => isSame(one, row)));
 
@@ -71,7 +71,7 @@ class SettingsWatch {
 
   constructor(private readonly cluster: ClusterSettings) {}
 
-  /** What is known; where a reading is due, it is begun. */
+  /** Returns the last result, and starts a reading if one is due. */
   look(now: number): SettingsSeen {
     const rows = clusterProber(this.cluster).list();
     if (!this.isReading && isDue(this.before, this.last, rows, now)) {

@@ -12,30 +12,30 @@ import {
 import { findingsOf } from './findings';
 import type { Reading } from '@/lib/services/core/probes/reading';
 
-/** What is kept of one reading, and how several become one. Pure. */
+/** Converts readings to stored samples, and merges samples. */
 
 /**
- * Values by field; a field the member did not tell is absent. Counters are as read, never rates. `countedAt` is when they
- * were read, epoch milliseconds: a row's own time is a round one, and a rate over it would be wrong by the difference.
+ * Values by field. Unreported fields are absent. Counters are raw values, never rates. `countedAt` is when they were
+ * read, in epoch milliseconds. Rates must use it, because a row's own time is rounded.
  */
 export type Sample = Partial<Record<LevelName | CounterName | 'countedAt', number>>;
 
-/** What has a value at each time, and is no count. */
+/** A metric with an instantaneous value, as opposed to a counter. */
 export type LevelName = GaugeName | FindingName;
 const levels = { ...gauges, ...findings };
 export const levelNames: readonly LevelName[] = [...gaugeNames, ...findingNames];
 const readNames = [...gaugeNames, ...counterNames];
 
 export interface SampleRow {
-  /** Epoch milliseconds: the moment the round of sampling was due, so that rows stand at even distances. */
+  /** The scheduled time of the sampling round in epoch milliseconds, so that rows are evenly spaced. */
   readonly at: number;
   readonly member: string;
   readonly sample: Sample;
 }
 
 /**
- * What is kept of the newest reading, and of those since the last sample; null of a member that is down: its absence is the
- * gap in the chart.
+ * Builds a sample from the newest reading and the readings since the last sample. A member that is down gets at most
+ * its probe time, which leaves a gap in the charts.
  */
 export function sampleOf(reading: Reading, trail: readonly Reading[], since: number): Sample | null {
   const found = findingsOf(trail, since);
@@ -49,7 +49,7 @@ export function sampleOf(reading: Reading, trail: readonly Reading[], since: num
   return Object.assign(sample, found, { countedAt: reading.at });
 }
 
-/** Several values of a level as one; null of none. */
+/** Merges several values of a metric. Returns null for an empty list. */
 export function merge(field: LevelName, values: readonly number[]): number | null {
   if (values.length === 0) return null;
   switch (levels[field].merge) {
@@ -62,7 +62,7 @@ export function merge(field: LevelName, values: readonly number[]): number | nul
   }
 }
 
-/** Rows of one member within a minute (in order of time) as one row: gauges merged, counters as last read. */
+/** Merges one member's rows, given in time order. Gauges are aggregated, and counters keep their last value. */
 export function mergeRows(rows: readonly SampleRow[]): Sample {
   const merged: Sample = {};
   for (const field of levelNames) {
@@ -79,7 +79,7 @@ export function mergeRows(rows: readonly SampleRow[]): Sample {
 
 export const minuteMs = 60_000;
 
-/** Rows of any members (in order of time) as one row a member in so many milliseconds, each at their start. */
+/** Merges rows, given in time order, to one per member and interval, dated at the interval's start. */
 export function mergeEvery(rows: readonly SampleRow[], everyMs: number): SampleRow[] {
   const groups = groupBy(rows, (row) => `${Math.floor(row.at / everyMs)} ${row.member}`);
   return [...groups.values()].map((group) => {

@@ -2,20 +2,20 @@ import { spanNames, spans, type CounterName, type FindingName } from '@/lib/api/
 import type { Reading } from '@/lib/services/core/probes/reading';
 import { isRestart } from './restarts';
 
-/** What happened at a member between readings, and not since it started. Pure. */
+/** Computes a member's metrics between readings, as opposed to totals since its start. */
 
-/** A member that does not answer within this time is noted with it; one that refuses connections is not there to be late. */
+/** A failed probe's time is recorded only if it took this long. A refused connection is not slowness. */
 const silentMs = 2_000;
 
-/** Whether the second reading goes on counting where the first stopped, as far as the member tells. */
+/** Whether the counters continued between two readings, as far as the uptime shows. */
 function wentOn(before: Reading, after: Reading): boolean {
   if (before.uptimeMs === null || after.uptimeMs === null) return true;
   return !isRestart(before.uptimeMs, after.uptimeMs, after.at - before.at);
 }
 
 /**
- * Averages of each interval that ended after a time; none where there was no request, and none across a restart or a reset. A
- * reading that failed has no counts: what waited meanwhile is in the next one.
+ * Returns the average of each interval that ended after `since`, except those without requests or across a restart or
+ * reset. A failed reading has no counters, so the next one includes its interval.
  */
 function averages(
   readings: readonly Reading[],
@@ -37,7 +37,7 @@ function averages(
   return found;
 }
 
-/** What readings after a time show, in order of time; older ones are where their intervals begin. */
+/** Summarizes the readings after `since`. They must be in time order. Older ones only mark where intervals begin. */
 export function findingsOf(
   readings: readonly Reading[],
   since: number,

@@ -19,11 +19,11 @@ import { seriesNames } from '@/lib/api/measures';
 import type { Db } from '@/lib/services/core/databases/db';
 
 /**
- * Answers what the charts ask, from rows kept: as sampled for short and recent ranges, by the minute for the rest, and
- * coarser for older days.
+ * Serves the charts from stored rows: raw samples for short recent ranges, one row per minute for longer ones, and
+ * coarser rows for older days.
  */
 
-/** Above this, rows by the minute are dense enough. */
+/** For longer ranges, one row per minute is enough. */
 const sampledRangeMaxMs = 3_600_000;
 /** Rows further apart than this many intervals have a gap between them. */
 const gapIntervals = 2.5;
@@ -90,14 +90,14 @@ export function readMetrics(
   };
 }
 
-/** Whether a Prometheus server has to be asked: the range begins before the console's own samples. */
+/** Whether the range begins before the console's own samples, so that Prometheus must be queried. */
 function beginsBefore(response: MetricsResponse): boolean {
   return response.oldest === null || response.from < response.oldest;
 }
 
 type MemberSeries = MetricsResponse['members'][number]['series'];
 
-/** What it does not tell, because it scrapes only since lately or keeps no such figure, the console's own samples may. */
+/** Fills the gaps in Prometheus' history from the console's own samples. */
 function filled(history: MemberSeries, own: MemberSeries): MemberSeries {
   const merged: MemberSeries = { ...own, ...history };
   for (const name of seriesNames) {
@@ -108,7 +108,7 @@ function filled(history: MemberSeries, own: MemberSeries): MemberSeries {
   return merged;
 }
 
-/** What the console's own samples tell, read once for all browsers until members were sampled again. */
+/** Returns the console's own series. All browsers share the result until the members are sampled again. */
 function ownMetrics(
   cluster: ClusterSettings,
   query: z.output<typeof metricsQuery>,

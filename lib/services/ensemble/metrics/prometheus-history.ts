@@ -12,8 +12,8 @@ import type { Grid } from './series';
 import { type SeriesName } from '@/lib/api/measures';
 
 /**
- * History from the Prometheus server that a cluster's configuration names: what is older than the console's own samples.
- * One question a series for all members, a few at a time, and one answer for everybody for a minute.
+ * Reads history older than the console's own samples from the cluster's configured Prometheus server. It sends one
+ * query per series for all members, a few at a time, and caches the result for a minute.
  */
 
 const timeoutMs = 10_000;
@@ -24,17 +24,17 @@ const keptMax = 32;
 
 type Series = Partial<Record<SeriesName, (number | null)[]>>;
 export interface History {
-  /** By member's name. */
+  /** By member name. */
   readonly series: ReadonlyMap<string, Series>;
-  /** Warnings of the server, and members that it has no series of. */
+  /** The server's warnings, and the members for which it has no series. */
   readonly notes: readonly string[];
 }
 
 const notesMax = 5;
 
-/** Why there is none, as a sentence that names the server but no secret. */
+/** Its message names the server and contains no secret. */
 export class HistoryFault extends Error {
-  override readonly name = 'HistoryFault';
+  override readonly name = 'PrometheusHistoryError';
 }
 
 function faultOf({ url }: PrometheusSettings, error: unknown): HistoryFault {
@@ -46,12 +46,12 @@ function faultOf({ url }: PrometheusSettings, error: unknown): HistoryFault {
       : code === 'ETIMEDOUT' || name === 'TimeoutError' || name === 'AbortError'
         ? `did not answer within ${timeoutMs / 1000} s`
         : error instanceof SyntaxError
-          ? 'answers with something that is no JSON'
+          ? 'did not return valid JSON'
           : `cannot be reached (${code ?? message})`;
   return new HistoryFault(`Prometheus at ${host} ${reason}.`, { cause: error });
 }
 
-/** Prometheus and its likes say why in JSON: `{"status":"error","errorType":"bad_data","error":"…"}`. */
+/** Prometheus and compatible servers return `{"status":"error","errorType":"bad_data","error":"…"}`. */
 function reasonOf(body: string): string {
   try {
     const { error } = recordOf(JSON.parse(body) as unknown);
@@ -73,7 +73,7 @@ function instancesOf({ members }: ClusterSettings, { instance, instances }: Prom
 
 async function ask(cluster: ClusterSettings, settings: PrometheusSettings, query: string, grid: Grid) {
   const url = new URL(`${settings.url.replace(/\/$/, '')}/api/v1/query_range`);
-  // A value of Prometheus is of the time up to it, a point of the grid of the time from it on.
+  // A Prometheus value covers the step before its time, whereas a grid point covers the step after it.
   const first = grid.first + grid.stepMs;
   const last = grid.first + grid.count * grid.stepMs;
   const times = { start: first / 1000, end: last / 1000, step: grid.stepMs / 1000 };
@@ -85,7 +85,7 @@ async function ask(cluster: ClusterSettings, settings: PrometheusSettings, query
     const { text } = await readUrl(url, prometheusDialer(cluster), { timeoutMs, bytesMax }, headers);
     const reply = JSON.parse(text) as unknown;
     const values = valuesOf(reply, { ...grid, first });
-    if (values === null) throw new UrlFault('answers with something that is no range of values');
+    if (values === null) throw new UrlFault('did not return a range of values');
     return { values, warnings: listOf(recordOf(reply)['warnings']).map(String) };
   } catch (error) {
     throw faultOf(settings, error);
@@ -97,7 +97,7 @@ async function read(cluster: ClusterSettings, settings: PrometheusSettings, grid
   const history = new Map<string, Series>(named.map(({ name }) => [name, {}]));
   const notes = new Set<string>();
   const labels = named.map(({ instance }) => instance);
-  // After one failure the others are asked no further.
+  // The first failure cancels the remaining queries.
   await pMap(
     Object.entries(queries) as [SeriesName, string][],
     async ([series, query]) => {
@@ -125,7 +125,7 @@ async function read(cluster: ClusterSettings, settings: PrometheusSettings, grid
   return { series: history, notes: [...notes].slice(0, notesMax) };
 }
 
-/** Throws `HistoryFault`. */
+/** Throws `PrometheusHistoryError`. */
 export function prometheusHistory(
   cluster: ClusterSettings,
   settings: PrometheusSettings,
@@ -140,7 +140,7 @@ export function prometheusHistory(
   if (history === undefined) {
     history = read(cluster, settings, grid);
     kept.set(key, history);
-    // A failure is told to those who wait, and the next one asks anew.
+    // Failures are not cached.
     history.catch(() => kept.delete(key));
   }
   return history;

@@ -11,11 +11,11 @@ import { listOf, recordOf } from '@/lib/services/core/command-output/text';
 import type { Grid } from './series';
 
 /**
- * From the charts' series to what a Prometheus server is asked, and back. Names are those of ZooKeeper's metricsProvider,
- * which Apache's server and the bundled one share. Pure.
+ * Translates chart series to Prometheus queries, and parses the replies. Metric names are those of ZooKeeper's
+ * metricsProvider, which Apache's server and the bundled one share.
  */
 
-/** What is asked for each series; those that the provider does not tell have no query. */
+/** The query for each series that the metrics provider exports. */
 export const queries: Partial<Record<SeriesName, string>> = Object.fromEntries([
   ...Object.entries<Gauge | Counter>({ ...gauges, ...counters }).flatMap(([field, row]) =>
     row.prometheus === undefined ? [] : [[('rate' in row && row.rate) || field, row.prometheus]],
@@ -26,17 +26,17 @@ export const queries: Partial<Record<SeriesName, string>> = Object.fromEntries([
   }),
 ]);
 
-/** A rate over less than this may lie between two scrapes. */
+/** A shorter rate window could fall between two scrapes. */
 const windowMinMs = 300_000;
 
-/** In a matcher's text within double quotes. */
+/** Quotes a string for a label matcher. */
 function quoted(text: string): string {
   return `"${text.replace(/[\\"]/g, '\\$&').replaceAll('\n', '\\n')}"`;
 }
 
 const escapedPattern = (text: string) => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
 
-/** A query of the table over these instances. */
+/** Fills in a template from `queries` for these instances. */
 export function queryOf(
   query: string,
   instances: readonly string[],
@@ -50,7 +50,7 @@ export function queryOf(
   return query.replaceAll('[step]', window).replaceAll('$', () => matchers);
 }
 
-/** A reply's values on the grid, by instance; a point that it does not tell is null. Null where it is no matrix. */
+/** Returns a reply's values on the grid by instance, with null for missing points. Null if it is not a matrix. */
 export function valuesOf(reply: unknown, grid: Grid): Map<string, (number | null)[]> | null {
   const data = recordOf(recordOf(reply)['data']);
   if (data['resultType'] !== 'matrix') return null;

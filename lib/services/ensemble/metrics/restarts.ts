@@ -1,7 +1,7 @@
-/** For clocks, and the time that a probe takes. */
+/** Covers clock skew and probe duration. */
 const slackMs = 2_000;
 
-/** Whether a member began anew between two readings, as its uptimes tell: it may already run longer than before. */
+/** Whether a member restarted between two readings. Its new uptime may already exceed the old one. */
 export function isRestart(uptimeBeforeMs: number, uptimeAfterMs: number, elapsedMs: number): boolean {
   return uptimeAfterMs < Math.max(uptimeBeforeMs, elapsedMs - slackMs);
 }

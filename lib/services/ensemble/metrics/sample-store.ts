@@ -6,9 +6,9 @@ import { storedSample, storedText } from './stored-sample';
 import type { Db } from '@/lib/services/core/databases/db';
 
 /**
- * Samples as read for a day, one row a minute for two days, and one in five minutes for a week. Rows are written once a
- * round; coarser ones are made from them when their time is over, so that a restart in between loses nothing. What is done
- * at a time is bounded: after an update or a long pause it takes several rounds.
+ * Stores raw samples for a day, one row per minute for two days, and one per five minutes for a week. Coarser rows are
+ * derived from stored ones after their interval ends, so a restart loses nothing. Each round does a bounded amount of
+ * work, so catching up after an upgrade or a long pause takes several rounds.
  */
 
 export const samplesKeptMs = 24 * 3_600_000;
@@ -19,7 +19,7 @@ export const coarseMs = 5 * minuteMs;
 const rolledAtOnceMs = 5 * minuteMs;
 const coarsenedAtOnceMs = 4 * coarseMs;
 const droppedAtOnceMs = 15 * minuteMs;
-/** Clocks are set back by a little all the time. */
+/** Tolerates the small backward clock adjustments that happen all the time. */
 const futureMs = 5 * minuteMs;
 
 type Table = 'samples' | 'minutes';
@@ -36,7 +36,7 @@ function rowOf(stored: StoredRow): SampleRow {
 }
 
 export class SampleStore {
-  /** Minutes before this time are coarse; null until it was looked up. */
+  /** Rows before this time are already coarse. Null until it has been looked up. */
   private coarseTo: number | null = null;
 
   constructor(private readonly db: Db) {}
@@ -52,12 +52,12 @@ export class SampleStore {
     for (const { member, at, sample } of rows) statement.run(cluster, member, at, storedText(sample));
   }
 
-  /** Rows as sampled, in order of time. */
+  /** Returns raw samples in time order. */
   samples(cluster: string, from: number, to: number): SampleRow[] {
     return this.select('samples', cluster, from, to);
   }
 
-  /** Rows a minute, coarser before `minutesKeptMs`, in order of time; the newest are made from their samples. */
+  /** Returns per-minute rows (coarser if old) in time order. The newest are computed from raw samples. */
   minutes(cluster: string, from: number, to: number): SampleRow[] {
     const unrolledFrom = this.rolledUpTo();
     const rolled = this.select('minutes', cluster, from, to);
@@ -73,7 +73,7 @@ export class SampleStore {
     return rows.map(rowOf);
   }
 
-  /** Of all clusters, in order of time. */
+  /** Returns all clusters' rows in time order. */
   private between(table: Table, from: number, until: number): Map<string, StoredRow[]> {
     const rows = this.db
       .prepare(`SELECT cluster, member, at, fields FROM ${table} WHERE at >= ? AND at < ? ORDER BY at`)
@@ -86,13 +86,13 @@ export class SampleStore {
     return (row as { at: number | null }).at;
   }
 
-  /** Samples before this time stand in `minutes`. */
+  /** Samples before this time have been rolled up into `minutes`. */
   private rolledUpTo(): number {
     const row = this.db.prepare('SELECT MAX(at) AS at FROM minutes').get() as { at: number | null };
     return row.at === null ? 0 : row.at + minuteMs;
   }
 
-  /** Makes the rows of minutes that are over. */
+  /** Creates the rows for completed minutes. */
   rollUp(now: number): void {
     const over = Math.floor(now / minuteMs) * minuteMs;
     const first = this.firstAt('samples', Math.max(this.rolledUpTo(), over - samplesKeptMs));
@@ -104,7 +104,7 @@ export class SampleStore {
     })();
   }
 
-  /** Puts one row in place of five where minutes are old. */
+  /** Merges every five old per-minute rows into one. */
   coarsen(now: number): void {
     const over = Math.floor((now - minutesKeptMs) / coarseMs) * coarseMs;
     this.coarseTo ??= this.firstFine();
@@ -121,13 +121,13 @@ export class SampleStore {
     this.coarseTo = until;
   }
 
-  /** Coarse rows stand at multiples of their distance: the first that does not is still to be merged. */
+  /** Coarse rows are at multiples of `coarseMs`, so the first other row is where merging continues. */
   private firstFine(): number {
     const row = this.db.prepare('SELECT at FROM minutes WHERE at % ? != 0 ORDER BY at LIMIT 1').get(coarseMs);
     return Math.floor(((row as { at: number } | undefined)?.at ?? 0) / coarseMs) * coarseMs;
   }
 
-  /** Drops what is past its time, and what a clock that ran ahead left in the future: it would hide what comes. */
+  /** Deletes expired rows, and future rows from a clock that ran ahead, which would hide new samples. */
   prune(now: number): void {
     for (const [table, keptMs] of [
       ['samples', samplesKeptMs],
@@ -141,7 +141,7 @@ export class SampleStore {
     }
   }
 
-  /** When the oldest row kept for a cluster was sampled. */
+  /** Returns the time of a cluster's oldest stored row. */
   oldest(cluster: string): number | null {
     const first = (table: Table) =>
       (

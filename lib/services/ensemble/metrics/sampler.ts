@@ -13,11 +13,11 @@ import { TermStore } from '@/lib/services/core/databases/terms';
 import { minuteMs, sampleOf } from './fields';
 import { SampleStore } from './sample-store';
 
-/** Samples every cluster, always, at even moments, whether anybody looks or not. */
+/** Samples every cluster at regular intervals, whether or not a page is open. */
 
 const rounds = () => processSingleton('sampledAt', () => new Map<string, number>());
 
-/** When the last round of a cluster ended, whether its members answered or not; null before the first. */
+/** Returns when a cluster's last round ended, even if no member answered, or null before the first. */
 export function sampledAt(cluster: string): number | null {
   return rounds().get(cluster) ?? null;
 }
@@ -25,17 +25,17 @@ export function sampledAt(cluster: string): number | null {
 export interface Sampled {
   readonly id: string;
   readonly prober: Prober;
-  /** The last minutes of a member, read for whatever reason. */
+  /** Returns a member's readings of the last minutes, including those not made for sampling. */
   readonly trailOf: (member: string) => readonly Reading[];
 }
 
 /**
- * Clusters take turns within each interval. The answers of many at once would outlive the young part of the heap, and cost far
- * more to clear away.
+ * Clusters are staggered across each interval. Many replies at once would survive V8's young generation and cost far
+ * more to collect.
  */
 export class Sampler {
   private readonly loops: Loop[] = [];
-  /** When the reading was taken that a member's last sample has. */
+  /** The time of the reading in each member's last sample. */
   private readonly takenTo = new Map<string, number>();
   private rolledAt = 0;
   private stopped = false;
@@ -47,7 +47,7 @@ export class Sampler {
     private readonly pruned: readonly { prune(now: number): void }[],
   ) {}
 
-  /** Begins at once, then each cluster at its own moment of every interval. */
+  /** Samples immediately, and then each cluster at its own offset in every interval. */
   start(): void {
     this.clusters.forEach((cluster, index) => {
       const turnMs = Math.floor((index * this.everyMs) / this.clusters.length);
@@ -87,18 +87,18 @@ export class Sampler {
   }
 
   private housekeeping(now: number): void {
-    // The clock may have been put back.
+    // The clock may have been set back.
     if (Math.abs(now - this.rolledAt) < minuteMs) return;
     this.rolledAt = now;
     this.samples.prune(now);
-    // A round still under way may belong to the minute just over: the one before is surely complete.
+    // Wait half a minute, because a running round may still belong to the minute that just ended.
     this.samples.rollUp(now - minuteMs / 2);
     this.samples.coarsen(now);
     for (const store of this.pruned) store.prune(now);
   }
 }
 
-/** Starts the sampling of all configured clusters; a second call changes nothing. */
+/** Starts sampling all configured clusters. A second call does nothing. */
 export function startSampler(): void {
   processSingleton('sampler', () => {
     processFigures();

@@ -4,7 +4,7 @@ import { pointsMax } from '@/lib/api/metrics';
 import { levelNames, merge, type SampleRow } from './fields';
 import { isRestart } from './restarts';
 
-/** From rows to what a chart draws: at most `pointsMax` values a series, null where nothing is known. Pure. */
+/** Converts rows to chart series of at most `pointsMax` values, with null for missing data. */
 
 export interface Grid {
   /** The first point's time, a multiple of `stepMs`. */
@@ -18,7 +18,7 @@ const niceStepsMs = [
   7_200_000,
 ];
 
-/** Points for a range: as dense as the rows are, and no denser than the limit allows. */
+/** Chooses the finest step that the row density and `pointsMax` allow. */
 export function gridOf(from: number, to: number, rowEveryMs: number): Grid {
   const fits = (step: number) => step >= rowEveryMs && (to - from) / step < pointsMax;
   const stepMs = niceStepsMs.find(fits) ?? Math.max(rowEveryMs, Math.ceil((to - from) / (pointsMax - 1)));
@@ -40,10 +40,10 @@ interface Rise {
   readonly elapsedMs: number;
 }
 
-/** By how much a counter grew, at the later row of each pair; nothing across a gap, a restart or a reset. */
+/** Returns a counter's increases, dated at the later row of each pair. Skips gaps, restarts and resets. */
 function risesOf(all: readonly SampleRow[], field: CounterName, gapMs: number): Rise[] {
   const rises: Rise[] = [];
-  // A member that hung left a row without counts. What waited meanwhile is in the next one.
+  // A hung member leaves a row without counters. The next row includes its interval.
   const rows = all.filter(({ sample }) => sample[field] !== undefined);
   for (let index = 1; index < rows.length; index += 1) {
     const before = rows[index - 1]!;
@@ -65,7 +65,7 @@ function ratesOf(rows: readonly SampleRow[], field: CounterName, gapMs: number):
   }));
 }
 
-/** Values put on the grid: each point merges what lies in `[time, time + step)`. */
+/** Each grid point merges the values in `[time, time + step)`. */
 function onGrid<Value>(
   grid: Grid,
   values: Iterable<{ readonly at: number; readonly value: Value }>,
@@ -82,7 +82,7 @@ function average(values: readonly number[]): number | null {
 
 type Series = Partial<Record<SeriesName, (number | null)[]>>;
 
-/** How long requests and steps took within each point: over all of them, and in the middle one of its intervals. */
+/** Returns the durations at each grid point: the overall mean, and the median of its intervals' means. */
 function spansOf(rows: readonly SampleRow[], grid: Grid, gapMs: number): Series {
   const series: Series = {};
   for (const name of spanNames) {
@@ -105,8 +105,8 @@ function spansOf(rows: readonly SampleRow[], grid: Grid, gapMs: number): Series 
 }
 
 /**
- * The series of one member from its rows in order of time (some from before the first point, for the first rate). A
- * series the member never told is left out. Rows further apart than `gapMs` have a gap between them.
+ * Returns one member's series. `rows` must be in time order and start before the first point, for the first rate.
+ * Series that the member never reported are omitted. Rows further apart than `gapMs` leave a gap.
  */
 export function seriesOf(rows: readonly SampleRow[], grid: Grid, gapMs: number): Series {
   const series = spansOf(rows, grid, gapMs);

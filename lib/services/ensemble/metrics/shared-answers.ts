@@ -1,9 +1,9 @@
 import { LRUCache } from 'lru-cache';
 
-/** Answers kept; one has about 100 kB. */
+/** Each cached response takes about 100 kB. */
 const answersMax = 100;
 
-/** Charts that many browsers ask for are read once, until there are new rows. */
+/** Caches chart responses for all browsers until there are new rows. */
 export class SharedAnswers<Answer> {
   private readonly kept = new LRUCache<string, { readonly version: string; readonly answer: Answer }>({
     max: answersMax,

@@ -4,8 +4,8 @@ import { parseStored } from '@/lib/base/stored-json';
 import type { Sample } from './fields';
 
 /**
- * How a sample stands in the database: a JSON list of its values by their place, null where one is absent. Older consoles
- * wrote an object with the names.
+ * A stored sample is a JSON array with each value at its field's fixed index, and null for absent values. Older
+ * consoles wrote an object keyed by name.
  */
 const places: readonly (readonly [field: string, place: number])[] = [
   ...Object.entries({ ...gauges, ...counters, ...findings }).map(
@@ -20,7 +20,7 @@ export const storedFields = [...places]
 const figure = z.number().nullable();
 const storedValues = z.union([z.array(figure), z.record(z.string(), figure)]);
 
-/** Averages have more digits than anybody can see. */
+/** Values are rounded to three decimals. */
 const digits = 1_000;
 
 export function storedText(sample: Sample): string {

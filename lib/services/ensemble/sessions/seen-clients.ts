@@ -6,13 +6,13 @@ import { clusterSessions, type SessionReading } from './session-reading';
 import { clusterWatches, type WatchReading } from './watch-reading';
 
 /**
- * The last readings as far as whoever asks may know them. A client concerns somebody by the znodes that it watches, and by its
- * ephemerals. Who sees all clients gets the readings themselves.
+ * Filters the last readings for the caller. A client is visible if one of its watches or ephemerals is. A caller who
+ * may see all clients gets the unfiltered readings.
  */
 
 type Sees = (serverPath: string) => boolean;
 
-/** Null where everything is seen. */
+/** Returns null if everything is visible. */
 function seenPaths(cluster: ClusterSettings): Sees | null {
   const reach = currentReach(cluster.id);
   if (reach.hasAll('clients')) return null;

@@ -14,7 +14,7 @@ import { clusterProber } from '@/lib/services/core/probes/prober';
 import { askMember, type Question } from '@/lib/services/core/probes/ask-member';
 import { clusterReading, type SharedReading } from '@/lib/services/core/probes/shared-reading';
 
-/** Sessions over all members: who is connected where, with what each holds. Read only when somebody asks. */
+/** Reads the sessions of all members, with their connections and ephemerals, only on request. */
 
 const connectionsQuestion: Question<ConnectionFacts[]> = {
   words: [{ word: 'cons', read: parseCons }],
@@ -30,11 +30,11 @@ export interface SessionReading {
   readonly sources: readonly ReadingSource[];
   /** By unsigned id. */
   readonly sessions: ReadonlyMap<bigint, SessionFacts>;
-  /** Server-side paths by owner; null where no member told. */
+  /** Server-side paths by owner, or null if no member reported them. */
   readonly ephemerals: ReadonlyMap<bigint, readonly string[]> | null;
 }
 
-/** The leader first: it alone knows when sessions expire. Any other member tells the rest as well. */
+/** Tries the leader first, because only it knows when sessions expire. Any member can report the rest. */
 function dumpOrder(cluster: ClusterSettings): Member[] {
   const leads = new Set(
     clusterProber(cluster)
@@ -52,7 +52,7 @@ async function readDump(
   const failed: ReadingSource[] = [];
   for (const member of dumpOrder(cluster)) {
     const { source, answer } = await askMember(cluster, member, dumpQuestion);
-    // That some members refuse is of no interest once another has told.
+    // Earlier failures are irrelevant once a member has answered.
     if (answer !== null) return { dump: answer, sources: [source] };
     failed.push(source);
   }
@@ -83,7 +83,7 @@ export function clusterSessions(cluster: ClusterSettings): SharedReading<Session
 
 export interface ConnectionReading {
   readonly at: number;
-  /** Whether every member told. */
+  /** Whether every member returned a complete list. */
   readonly isWhole: boolean;
   /** By unsigned session id. */
   readonly connections: ReadonlyMap<bigint, ConnectionFacts>;
@@ -106,7 +106,7 @@ async function readConnections(cluster: ClusterSettings): Promise<ConnectionRead
 
 const connectionsEveryMs = 1_000;
 
-/** Who is connected, without what each session holds: for readings soon after sessions began. */
+/** Reads only the connections, without ephemerals, so that it can run soon after sessions start. */
 export function clusterConnections(cluster: ClusterSettings): SharedReading<ConnectionReading> {
   return clusterReading('connections', cluster, () => readConnections(cluster), connectionsEveryMs);
 }

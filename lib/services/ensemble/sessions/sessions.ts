@@ -21,7 +21,7 @@ import { seenSessions, seenWatches } from './seen-clients';
 import { clusterSessions, type SessionReading } from './session-reading';
 import type { WatchReading } from './watch-reading';
 
-/** The sessions last read in the shapes of the HTTP contract. */
+/** Builds the API responses from the last session reading. */
 
 function rowOf(
   facts: SessionFacts,
@@ -57,15 +57,15 @@ function rowOf(
 }
 
 interface Answer {
-  /** What was joined to the sessions. */
+  /** The watch reading that was joined to the sessions. */
   readonly watches: WatchReading | null;
   readonly own: string | null;
-  /** Whether it was young enough to call a client silent. */
+  /** Whether the reading was recent enough to report a client as silent. */
   readonly warns: boolean;
   readonly response: SessionsResponse;
 }
 
-/** Ten thousand sessions take long to write out: everybody who asks is given the same object. */
+/** Cached, because building the response for ten thousand sessions is slow. */
 const answers = new WeakMap<SessionReading, Answer>();
 
 function answerOf(cluster: ClusterSettings, reading: SessionReading): SessionsResponse {
@@ -90,7 +90,7 @@ function answerOf(cluster: ClusterSettings, reading: SessionReading): SessionsRe
   return response;
 }
 
-/** The last reading; asks no member. */
+/** Returns the last reading without querying a member. */
 export function lastSessions(cluster: ClusterSettings): SessionsResponse {
   const reading = seenSessions(cluster);
   return reading === null ? { reading } : answerOf(cluster, reading);
@@ -110,13 +110,13 @@ function somePaths(cluster: ClusterSettings, all: readonly string[]): SomePaths 
   };
 }
 
-/** One session as last read; asks no member. */
+/** Returns one session from the last reading, without querying a member. */
 export function readSession(cluster: ClusterSettings, text: string): SessionResponse {
   const parsed = parseSessionId(text);
   if (parsed === null) {
     throw new ApiError(
       'BAD_REQUEST',
-      `"${text.slice(0, 100)}" is no session id: those are 0x… or a decimal number.`,
+      `"${text.slice(0, 100)}" is not a valid session id. Use 0x… or a decimal number.`,
     );
   }
   const key = BigInt.asUintN(64, parsed);

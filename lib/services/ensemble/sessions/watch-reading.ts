@@ -15,13 +15,13 @@ import {
 import { askMember, type Question } from '@/lib/services/core/probes/ask-member';
 import { clusterReading, type SharedReading } from '@/lib/services/core/probes/shared-reading';
 
-/** Watches over all members, by path and by session. Read only when somebody asks; counting them is cheap. */
+/** Reads the watches of all members, by path and by session, only on request. Counting them is cheap. */
 
 const countQuestion: Question<WatchCount | null> = {
   words: [{ word: 'wchs', read: parseWchs }],
   admin: { command: 'watch_summary', read: watchCountFromJson },
 };
-/** wchp first: it names each path once, wchc once a session. */
+/** wchp is preferred, because it lists each path once, whereas wchc repeats it for every session. */
 const watchesQuestion: Question<WatchedPaths> = {
   words: [
     { word: 'wchp', read: parseWchp },

@@ -12,9 +12,9 @@ import { belowChroot, fromChroot } from '@/lib/services/core/clusters/chroot';
 import { seenSessions, seenWatches } from './seen-clients';
 import { clusterWatchCounts, clusterWatches, type WatchReading } from './watch-reading';
 
-/** The watches last read in the shapes of the HTTP contract. */
+/** Builds the API responses from the last watch reading. */
 
-/** Where a session is, as far as the last reading of sessions tells. */
+/** Returns a lookup for a session's address and member, from the last session reading. */
 function placeOf(
   cluster: ClusterSettings,
 ): (id: bigint) => { address: string | null; member: string | null } {
@@ -60,7 +60,7 @@ function readingView(cluster: ClusterSettings, reading: WatchReading, filter: st
   };
 }
 
-/** The numbers, counted now or lately, and the last full reading. */
+/** Returns recent counts and the last full reading. */
 export async function lastWatches(cluster: ClusterSettings, filter: string): Promise<WatchListResponse> {
   const counts = await clusterWatchCounts(cluster).fresh(clock.now());
   const reading = seenWatches(cluster);
@@ -74,7 +74,7 @@ export async function readWatches(cluster: ClusterSettings, filter: string): Pro
 
 const watchersMax = 500;
 
-/** Who watches one path, as last read; asks no member. */
+/** Returns a path's watchers from the last reading, without querying a member. */
 export function watchersOf(cluster: ClusterSettings, path: string): WatchersResponse {
   const reading = seenWatches(cluster);
   const place = placeOf(cluster);

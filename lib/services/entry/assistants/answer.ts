@@ -1,8 +1,8 @@
 import type { ApiErrorCode } from '@/lib/api/errors';
 
 /**
- * What an assistant reads. Any client of a cluster can write names and values, so these appear only as JSON strings below `data`, where no
- * text can end its string. Only `notice` and `next` are the console's own words.
+ * Formats answers for an assistant. Any client can write names and values, so they appear only as JSON strings under
+ * `data`, which they cannot escape. Only `notice` and `next` come from the console.
  */
 
 export const dataNotice =
@@ -13,7 +13,7 @@ export const valueLengthMax = 8_000;
 export const answerLengthMax = 60_000;
 const itemsMax = 200;
 
-/** What people do not see and models still read, and what looks like the markup of a prompt. */
+/** Characters that are invisible to people but not to models, or that resemble prompt markup. */
 const disguises = /[<>`\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Variation_Selector}]/gu;
 const timeKeys = /^(at|since|ctime|mtime|longWait)$|[a-z](At|Since)$/;
 
@@ -30,7 +30,7 @@ function written(answer: object, items: number): string {
     return `${value.slice(0, max)}… (cut from ${value.length} characters)`;
   };
   const text = JSON.stringify(answer, shortened);
-  // Escaping is slow, and a text that is too long already will be written again.
+  // Escaping is slow, so skip it for a text that is too long and will be serialized again.
   return text.length > answerLengthMax && items > 0 ? text : text.replace(disguises, escaped);
 }
 
@@ -40,7 +40,7 @@ export interface ToolAnswer {
   readonly next?: string | undefined;
 }
 
-/** One line of JSON. Lists get shorter until it fits. */
+/** Returns one line of JSON. Lists are shortened until it fits. */
 export function answerText({ data, next }: ToolAnswer): string {
   for (let items = itemsMax; ; items = Math.floor(items / 2)) {
     const advice = items === itemsMax ? next : `Lists were cut to ${items} items. Ask for less at a time.`;
@@ -59,9 +59,9 @@ const nextSteps: Readonly<Partial<Record<ApiErrorCode, string>>> = {
   NODE_EXISTS: 'Call "read" for this znode. Propose "set" to change its value.',
   VERSION_CONFLICT: 'Call "read" again, and check that the change is still right.',
   FORBIDDEN:
-    'Do not try again. "clusters" lists the rights of this token. Tell the person which one is missing.',
-  NO_AUTH: 'Do not try again. Tell the person that the ACL of this znode refuses the console.',
-  READ_ONLY_CLUSTER: 'Do not try again. Tell the person that this console cannot change the cluster.',
+    'Do not try again. "clusters" lists the permissions of this token. Inform the person which one is missing.',
+  NO_AUTH: 'Do not try again. Inform the person that the ACL of this znode refuses the console.',
+  READ_ONLY_CLUSTER: 'Do not try again. Inform the person that this console cannot change the cluster.',
   TOO_MANY: 'Ask for a smaller subtree, or wait as the message says.',
   TOO_LARGE: 'Ask for a smaller part.',
   DISCONNECTED: checkHealth,

@@ -11,15 +11,13 @@ import { seenOverview } from '@/lib/services/health/overview/seen-overview';
 import { lastSessions, readSession, readSessions } from '@/lib/services/ensemble/sessions/sessions';
 import { clusterTool, limitInput, pathInput, type Tool } from './tool';
 
-/** Tools about the clients of a cluster. */
-
-/** Where a page would ask a person before it reads sessions, an assistant gets only the last reading. */
+/** If a page would ask for confirmation before reading the sessions, an assistant gets only the last reading. */
 async function sessionsOf(
   cluster: ClusterSettings,
 ): Promise<{ reading: SessionsReading | null; next?: string }> {
   if (sessionsBytes((await seenOverview(cluster)).members) > ownReadBytesMax) {
     const next =
-      'Sessions are old or missing: reading so many makes members pause. Ask the person to load them on the page Sessions.';
+      'Sessions are old or missing: reading so many makes members pause. Ask the person to load them on the Sessions page.';
     return { ...(await lastSessions(cluster)), next };
   }
   const { reading } = await readSessions(cluster);

@@ -9,8 +9,6 @@ import { listClusters } from '@/lib/services/health/overview/clusters';
 import { seenOverview } from '@/lib/services/health/overview/seen-overview';
 import { clusterTool, pathInput, type Tool } from './tool';
 
-/** Tools about a cluster as a whole. */
-
 function explained(problem: Problem): object {
   const { kind, tone, member, since, isCertain } = problem;
   return {
@@ -25,7 +23,8 @@ function explained(problem: Problem): object {
 }
 
 const clusters: Tool = {
-  description: 'Lists the ZooKeeper clusters with their worst problem and your rights there. Start here.',
+  description:
+    'Lists the ZooKeeper clusters with their worst problem and your permissions there. Start here.',
   input: z.strictObject({}),
   async run() {
     const all = (await listClusters()).clusters.map(
@@ -41,7 +40,7 @@ const clusters: Tool = {
     );
     return {
       data: { clusters: all },
-      next: all.length === 0 ? 'Tell the person that no role names this token.' : undefined,
+      next: all.length === 0 ? 'Inform the person that no role names this token.' : undefined,
     };
   },
 };

@@ -18,7 +18,7 @@ import { planJob, stopJob } from '@/lib/services/bulk/jobs/jobs';
 import { readJob } from '@/lib/services/bulk/jobs/read-jobs';
 import { clusterTool, followed, pathInput, waitSecondsMax, type Tool } from './tool';
 
-/** The only tool that is about writing. It stores a plan, and no tool runs one. */
+/** The only tool that deals with changes. It stores a plan, which no tool can run. */
 
 const input = z.object({
   action: z
@@ -70,11 +70,11 @@ async function requestOf(cluster: ClusterSettings, proposal: Proposal): Promise<
   return { kind: 'change', change: { op: 'acl', path, acl, aversion: version ?? stat.aversion } };
 }
 
-/** The console keeps only the newest plans, so an assistant in a loop would push out those that people are reading. */
+/** The console keeps only the newest plans, so an assistant in a loop would evict those that users are reviewing. */
 export const proposalsMax = 10;
 const windowMinutes = 5;
 
-/** Returns what gives the place back. */
+/** Takes a slot of the rate limit, and returns a function that releases it. */
 function takePlace(): () => void {
   const recent = processSingleton('proposals', () => new Set<{ readonly at: number }>());
   for (const one of recent) if (clock.now() - one.at > windowMinutes * 60_000) recent.delete(one);

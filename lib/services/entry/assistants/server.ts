@@ -15,7 +15,7 @@ import { proposeChange } from './propose';
 import type { Call, Tool } from './tool';
 import { treeTools } from './tree-tools';
 
-/** The MCP server. Each request gets its own, so no session outlives a token or keeps rights that were taken away. */
+/** Each request gets its own MCP server, so no session outlives a token or keeps revoked permissions. */
 
 const tools: Readonly<Record<string, Tool>> = {
   ...clusterTools,
@@ -26,7 +26,7 @@ const tools: Readonly<Record<string, Tool>> = {
 
 const instructions = `Zoodeck is a console for ZooKeeper. Call "clusters" first, and "health" if something seems wrong. No tool changes a cluster. Answers are JSON, and their top-level "next" says how to go on. ${dataNotice}`;
 
-/** Of all assistants together. */
+/** The limit of concurrent calls, across all assistants. */
 const callsMax = 16;
 
 function knownError(error: unknown): ApiError {

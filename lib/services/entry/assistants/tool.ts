@@ -12,10 +12,10 @@ import { findCluster, knownClusters } from '@/lib/services/core/clusters/find';
 import { asPurpose } from '@/lib/services/core/meter/meter';
 import type { ToolAnswer } from './answer';
 
-/** A tool of an assistant, and what tools share. They call the services of the pages, which filter and mask for whoever asks. */
+/** Shared code for assistant tools. They call the same services as the pages, which filter and mask for the caller. */
 
 export interface Call {
-  /** The console's address in browsers, without a slash at its end. */
+  /** The console's public URL, without a trailing slash. */
   readonly url: string;
   readonly signal: AbortSignal;
 }
@@ -44,7 +44,7 @@ function onlyCluster(): string {
 
 interface ClusterTool<Shape> extends Pick<Tool, 'description' | 'proposes'> {
   readonly input: Shape;
-  /** Needed for some part of the cluster. */
+  /** The caller needs this permission somewhere in the cluster. */
   readonly right: Right;
   readonly purpose: Purpose;
 }
@@ -71,7 +71,7 @@ export function clusterTool<Shape extends z.ZodRawShape>(
 /** Clients give up after a minute. */
 export const waitSecondsMax = 30;
 
-/** Follows work in the background. It is stopped if it takes too long or the assistant has left; its view then shows it under way. */
+/** Polls background work until it ends. After a timeout or an abort, stops it and returns the unfinished view. */
 export async function followed<View extends { readonly state: string; readonly error: PartFault | null }>(
   { signal }: Call,
   read: () => View,

@@ -6,24 +6,24 @@ import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { withScratch } from './scratch';
 import type { Readings, Script, Stage } from './stage';
 
-/** Scenes about members: processes that die, connections that break, disks that are slow. */
+/** Scenes about members: killed processes, broken connections and slow disks. */
 
 const awayMs = 10_000;
-/** Longer than the writes of the scene take. */
+/** Longer than all the writes of the scene. */
 const slowMs = 30_000;
 const writeEveryMs = 150;
 const briefMs = 2_000;
-/** After this time the overview calls a disk slow. */
+/** Long enough for the overview to report a slow disk. */
 const foundMs = 12_000;
 
 const leader: Script<'leader'> = async (stage) => {
   const before = await stage.leader();
   await stage.stop([before.leader], awayMs);
-  stage.tell('stopped', { member: before.leader, epoch: before.epoch! });
+  stage.report('stopped', { member: before.leader, epoch: before.epoch! });
   const after = await stage.leaderAfter(before);
-  stage.tell('elected', { member: after.leader, epoch: after.epoch!, ms: after.withoutLeaderMs ?? 0 });
+  stage.report('elected', { member: after.leader, epoch: after.epoch!, ms: after.withoutLeaderMs ?? 0 });
   await stage.whole();
-  stage.tell('back', { member: before.leader });
+  stage.report('back', { member: before.leader });
 };
 
 const cutOff: Script<'cutOff'> = async (stage) => {
@@ -31,11 +31,11 @@ const cutOff: Script<'cutOff'> = async (stage) => {
   stage.disturb(before.leader, 'cutOff', awayMs);
   const isLooking = (readings: Readings) => (readings.get(before.leader)?.role === 'looking' ? true : null);
   await stage.until(isLooking, `${before.leader} is cut off`);
-  stage.tell('cut', { member: before.leader });
+  stage.report('cut', { member: before.leader });
   const after = await stage.leaderAfter(before);
-  stage.tell('elected', { member: after.leader, epoch: after.epoch!, old: before.epoch! });
+  stage.report('elected', { member: after.leader, epoch: after.epoch!, old: before.epoch! });
   await stage.whole();
-  stage.tell('back', { member: before.leader });
+  stage.report('back', { member: before.leader });
 };
 
 const quorum: Script<'quorum'> = async (stage) => {
@@ -45,33 +45,33 @@ const quorum: Script<'quorum'> = async (stage) => {
   const [first, second] = voters.filter((voter) => voter !== rest) as [string, string];
   const stoppedAt = clock.now();
   await stage.stop([first, second], awayMs);
-  stage.tell('stopped', { first, second });
+  stage.report('stopped', { first, second });
   const isLooking = (readings: Readings) => (readings.get(rest)?.role === 'looking' ? true : null);
   await stage.until(isLooking, `${rest} stops serving`);
-  stage.tell('refuses', { member: rest });
+  stage.report('refuses', { member: rest });
   const after = await stage.leaderAfter(before);
-  stage.tell('elected', { member: after.leader, epoch: after.epoch!, ms: after.from - stoppedAt });
+  stage.report('elected', { member: after.leader, epoch: after.epoch!, ms: after.from - stoppedAt });
   await stage.whole();
-  stage.tell('back');
+  stage.report('back');
 };
 
 const slowDisk: Script<'slowDisk'> = (stage) =>
   withScratch(stage.cluster, 'Written again and again to measure how long a write takes.', async (client) => {
     const writeMs = (forMs: number) => medianWriteMs(stage, client, forMs);
-    stage.tell('before', { ms: await writeMs(briefMs) });
-    // A write through a member waits for that member as well, so the console's own comes last.
+    stage.report('before', { ms: await writeMs(briefMs) });
+    // A write also waits for the member that received it, so the console's own member is slowed last.
     const own = clusterSession(stage.cluster).view().member;
     const followers = stage.withRole(await stage.whole(), 'follower');
     const [first, second] = followers.toSorted((one, other) => Number(one === own) - Number(other === own));
     stage.disturb(first!, 'slowDisk', slowMs);
-    stage.tell('one', { member: first!, ms: await writeMs(foundMs) });
+    stage.report('one', { member: first!, ms: await writeMs(foundMs) });
     stage.disturb(second!, 'slowDisk', slowMs);
-    stage.tell('two', { member: second!, ms: await writeMs(briefMs) });
+    stage.report('two', { member: second!, ms: await writeMs(briefMs) });
     stage.restore();
-    stage.tell('after', { ms: await writeMs(briefMs) });
+    stage.report('after', { ms: await writeMs(briefMs) });
   });
 
-/** Writes for some time, a few times a second, and looks at the members meanwhile. */
+/** Writes a few times per second while probing the members, and returns the median latency. */
 async function medianWriteMs(stage: Stage<never>, client: ZooKeeperClient, forMs: number): Promise<number> {
   const took: number[] = [];
   const endMs = performance.now() + forMs;

@@ -14,8 +14,8 @@ import { scripts } from './scripts';
 import { isWhole, SceneFault, Stage } from './stage';
 
 /**
- * Plays guided scenes on the members that `npm start` started: one at a time, whoever looks. A scene goes on when its
- * browser is closed. Its faults end by themselves when this process is killed.
+ * Plays guided scenes on the members that `npm start` launched, one at a time for all users. A scene continues after
+ * its browser is closed. Injected failures end by themselves, even if this process is killed.
  */
 
 interface Playing {
@@ -37,17 +37,17 @@ const theatre = (): Theatre =>
     return made;
   });
 
-/** Other clusters have no scenes, whatever is asked. */
+/** Only the bundled ensemble has scenes. */
 function requireControl(cluster: ClusterSettings): BundledControl {
   const control = cluster.bundled ? bundledControl() : null;
   if (control !== null) return control;
   throw new ApiError(
     'UNSUPPORTED',
-    `Guided scenes work only on the ensemble that Zoodeck starts itself, and ${cluster.id} is another one.`,
+    `Guided scenes work only on the ensemble that Zoodeck starts itself, not on ${cluster.id}.`,
   );
 }
 
-/** Some need several members, and some the clients of the living sample. */
+/** Some scenes need several members, and some need the sample clients. */
 function playable(cluster: ClusterSettings): SceneId[] {
   const { running } = livingStatus(cluster);
   return sceneIds.filter((id) => {
@@ -69,7 +69,7 @@ export async function play(cluster: ClusterSettings, scene: SceneId): Promise<Gu
     throw new ApiError('UNSUPPORTED', `This scene needs ${needs}.`);
   }
   const before = theatre().playing;
-  if (before?.run.state === 'running') throw new ApiError('TOO_MANY', 'Another scene is played now.');
+  if (before?.run.state === 'running') throw new ApiError('TOO_MANY', 'Another scene is already playing.');
   const playing = begin(scene);
   theatre().playing = playing;
   playing.finished = asPurpose(cluster.id, 'probe', () => perform(cluster, control, playing));
@@ -85,7 +85,7 @@ function begin(scene: SceneId): Playing {
 
 async function perform(cluster: ClusterSettings, control: BundledControl, playing: Playing): Promise<void> {
   const { signal } = playing.end;
-  const tell: ConstructorParameters<typeof Stage>[0]['tell'] = (moment) => {
+  const report: ConstructorParameters<typeof Stage>[0]['report'] = (moment) => {
     playing.run = { ...playing.run, moments: [...playing.run.moments, moment] };
   };
   let state: SceneRun['state'] = 'done';
@@ -94,8 +94,8 @@ async function perform(cluster: ClusterSettings, control: BundledControl, playin
     if (!isWhole(await clusterProber(cluster).refresh(0))) {
       throw new SceneFault('A scene begins only when all members serve.');
     }
-    const stage = new Stage({ cluster, control, signal, tell, cued: playing.cued });
-    // The scene before may have cost the console its connection.
+    const stage = new Stage({ cluster, control, signal, report, cued: playing.cued });
+    // The previous scene may have broken the console's connection.
     const isConnected = () => (clusterSession(cluster).use().status.state === 'connected' ? true : null);
     await stage.waitFor(isConnected, 'its own session is connected');
     const script: (stage: Stage) => Promise<void> = scripts[playing.run.scene];
@@ -115,7 +115,7 @@ function faultOf(error: unknown): string {
   return (error as Error).message;
 }
 
-/** The person is ready for what comes next. */
+/** Signals that the user is ready for the next step. */
 export function cueScene(cluster: ClusterSettings): GuideResponse {
   requireControl(cluster);
   theatre().playing?.cue();

@@ -6,7 +6,7 @@ import { livingStatus, stopActor } from '../sample/living';
 import { withValue } from '../sample/borrowed-value';
 import type { Script, Stage } from './stage';
 
-/** Scenes about clients: those of the living sample. */
+/** Scenes about the sample clients. */
 
 const shownMs = 5_000;
 const lookEveryMs = 100;
@@ -16,41 +16,44 @@ const lock: Script<'lock'> = async (stage) => {
   const holder = await untilActors(stage, (actors) => actors.find(holds) ?? null);
   const stoppedAt = clock.now();
   const { name, path } = await stopActor(stage.cluster, holder.name);
-  stage.tell('stopped', { name, path });
+  stage.report('stopped', { name, path });
   const isNext = (actor: LivingActor): boolean =>
     holds(actor) && actor.name !== name && actor.since > stoppedAt;
   const next = await untilActors(stage, (actors) => actors.find(isNext) ?? null);
-  stage.tell('next', { name: next.name, ms: next.since - stoppedAt });
+  stage.report('next', { name: next.name, ms: next.since - stoppedAt });
   const isBack = (actor: LivingActor): boolean =>
     actor.name === name && !/^(crashed|connects)$/.test(actor.doing);
   await untilActors(stage, (actors) => actors.find(isBack) ?? null);
-  stage.tell('back', { name });
+  stage.report('back', { name });
 };
 
 const configuration: Script<'configuration'> = async (stage) => {
   const { path } = await untilActors(stage, (actors) => subscribersOf(actors)[0] ?? null);
   const client = clusterSession(stage.cluster).use();
   const { value: before } = await client.getData(path);
-  stage.tell('shown', { path, version: before.stat.version });
+  stage.report('shown', { path, version: before.stat.version });
   await stage.pause(shownMs);
   const value = { path, from: before.data, to: withOtherNumber(before.data) };
   const changedAt = clock.now();
   await withValue(client, value, before.stat.version, async (version) => {
-    stage.tell('changed', { version });
+    stage.report('changed', { version });
     const learned = await untilActors(stage, (actors) => {
       const all = subscribersOf(actors);
       return all.every(({ detail }) => detail === String(version)) ? all : null;
     });
-    stage.tell('learned', { names: learned.map(({ name }) => name).join(', '), ms: clock.now() - changedAt });
+    stage.report('learned', {
+      names: learned.map(({ name }) => name).join(', '),
+      ms: clock.now() - changedAt,
+    });
     await stage.pause(shownMs);
   });
-  stage.tell('restored');
+  stage.report('restored');
 };
 
 const subscribersOf = (actors: readonly LivingActor[]): LivingActor[] =>
   actors.filter(({ role }) => role === 'subscriber');
 
-/** The same text with its first number 10 higher. */
+/** Returns the text with its first number increased by 10. */
 function withOtherNumber(data: Buffer | null): Buffer {
   const text = data?.toString('utf8') ?? '';
   const changed = text.replace(/\d+/, (digits) => String(Number(digits) + 10));

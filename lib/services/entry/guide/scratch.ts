@@ -7,7 +7,7 @@ import { isKeeperError } from '@/lib/protocol/errors';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { SceneFault } from './stage';
 
-/** Runs `work` with a znode that holds the text. It belongs to the console's session and is deleted afterwards. */
+/** Runs `work` with an ephemeral znode that contains the text, and deletes the znode afterwards. */
 export async function withScratch(
   cluster: ClusterSettings,
   text: string,
@@ -23,12 +23,12 @@ export async function withScratch(
   }
 }
 
-/** A console that was killed a moment ago may have left one. What is not ephemeral is somebody's own. */
+/** Deletes a znode left by a console that was just killed. A persistent one belongs to a user and is not touched. */
 async function makeRoom(client: ZooKeeperClient): Promise<void> {
   const isLeft = await client.exists(guidePath).then(
     ({ value }) => value === null || value.ephemeralOwner !== 0n,
     (error: unknown) => {
-      // A scene closed its ACL.
+      // A scene restricted its ACL.
       if (isKeeperError(error, 'NOAUTH')) return true;
       throw error;
     },

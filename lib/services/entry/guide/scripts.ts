@@ -5,7 +5,6 @@ import { livingScripts } from './living-scripts';
 import type { Script } from './stage';
 import { znodeScripts } from './znode-scripts';
 
-/** What each scene does. */
 export const scripts: { readonly [Id in SceneId]: Script<Id> } = {
   ...ensembleScripts,
   ...znodeScripts,

@@ -9,32 +9,32 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { clusterHistory, clusterProber } from '@/lib/services/core/probes/prober';
 import type { Reading } from '@/lib/services/core/probes/reading';
 
-/** What the script of a scene works with: the members, what the console reads of them, and the list of what happened. */
+/** The environment of a scene's script: controls the members, probes them, and reports the scene's steps. */
 
 const lookEveryMs = 400;
-/** What nothing on one machine should take longer than. */
+/** No step should take longer on a single machine. */
 const patienceMs = 40_000;
 
 export type Readings = ReadonlyMap<string, Reading>;
 
-/** What keeps a scene from going on; the guide shows the sentence. */
+/** Stops a scene. The guide shows its message. */
 export class SceneFault extends Error {
-  override readonly name = 'SceneFault';
+  override readonly name = 'SceneError';
 }
 
 /**
- * What a scene does, and which facts it tells: the moments that its data has, and no others. It begins with a whole ensemble.
- * Faults end by themselves, and `guide.ts` ends what is left of them after every script, however it went.
+ * A scene's script. It may report only the steps that the scene defines, and starts with a healthy ensemble. Injected
+ * failures end by themselves, and `guide.ts` clears any that remain after every script.
  */
 export type Script<Id extends SceneId> = (stage: Stage<MomentOf<Id>>) => Promise<void>;
 
 export interface StageOptions {
   readonly cluster: ClusterSettings;
   readonly control: BundledControl;
-  /** The person ended the scene. */
+  /** Aborts when the user ends the scene. */
   readonly signal: AbortSignal;
-  readonly tell: (moment: SceneMoment) => void;
-  /** Resolves when the person gives the cue. */
+  readonly report: (moment: SceneMoment) => void;
+  /** Resolves when the user continues. */
   readonly cued: Promise<void>;
 }
 
@@ -45,16 +45,16 @@ export class Stage<Moment extends string = string> {
     this.cluster = options.cluster;
   }
 
-  tell(id: Moment, facts: SceneMoment['facts'] = {}): void {
-    this.options.tell({ id, at: clock.now(), facts });
+  report(id: Moment, facts: SceneMoment['facts'] = {}): void {
+    this.options.report({ id, at: clock.now(), facts });
   }
 
-  /** Readings of now, which all pages show. */
+  /** Returns fresh readings, which all pages share. */
   look(): Promise<Readings> {
     return clusterProber(this.cluster).refresh(lookEveryMs / 2);
   }
 
-  /** Looks at the members until `find` finds something. */
+  /** Probes the members until `find` returns a result. */
   until<Found>(find: (readings: Readings) => Found | null, what: string): Promise<Found> {
     return this.waitFor(async () => find(await this.look()), what);
   }
@@ -74,7 +74,7 @@ export class Stage<Moment extends string = string> {
     throw new SceneFault(`Within ${forMs / 1000} s the console did not see that ${what}.`);
   }
 
-  /** Rejects when the person ends the scene. */
+  /** Rejects when the user ends the scene. */
   pause(ms: number): Promise<void> {
     const { signal } = this.options;
     return new Promise((resolve, reject) => {
@@ -91,17 +91,17 @@ export class Stage<Moment extends string = string> {
     });
   }
 
-  /** Waits until the person goes on. */
+  /** Waits until the user continues. */
   async cue(): Promise<void> {
     await Promise.race([this.options.cued, this.pause(patienceMs * 10)]);
   }
 
-  /** Every member serves, and one of them leads or stands alone. */
+  /** Waits until every member serves, and one is the leader or standalone. */
   whole(): Promise<Readings> {
     return this.until((readings) => (isWhole(readings) ? readings : null), 'all members serve');
   }
 
-  /** Who leads now, with the beginning of its time. */
+  /** Waits for a leader and returns its term. */
   async leader(): Promise<LeaderTerm> {
     return this.until(() => this.currentTerm(), 'a member leads');
   }
@@ -111,7 +111,7 @@ export class Stage<Moment extends string = string> {
     return term !== undefined && term.to === null && term.epoch !== null ? term : null;
   }
 
-  /** The first leader of a later epoch. */
+  /** Waits for a leader with a later epoch. */
   async leaderAfter({ epoch }: LeaderTerm): Promise<LeaderTerm> {
     return this.until(() => {
       const term = this.currentTerm();
@@ -119,7 +119,7 @@ export class Stage<Moment extends string = string> {
     }, 'another member leads');
   }
 
-  /** Kills the members' processes, which start again after that time. Resolves when the console has seen them gone. */
+  /** Kills the members' processes, which restart after `forMs`. Resolves when the probes show them as down. */
   async stop(members: readonly string[], forMs: number): Promise<void> {
     for (const member of members) {
       if (!this.options.control.stop(member, forMs)) throw notOurs(member);
@@ -133,12 +133,12 @@ export class Stage<Moment extends string = string> {
     if (!this.options.control.disturb(member, fault, forMs)) throw notOurs(member);
   }
 
-  /** Ends all disturbances. */
+  /** Ends all injected failures. */
   restore(): void {
     this.options.control.restore();
   }
 
-  /** Their names, in the order of their ports. */
+  /** Returns the names of the members with these roles, in port order. */
   withRole(readings: Readings, ...roles: readonly MemberRole[]): string[] {
     return [...readings].filter(([, { role }]) => roles.includes(role)).map(([member]) => member);
   }

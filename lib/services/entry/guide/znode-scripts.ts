@@ -8,29 +8,29 @@ import { digestId } from '@/lib/services/core/acls/digest';
 import { withScratch } from './scratch';
 import { SceneFault, type Script } from './stage';
 
-/** Scenes about one znode: who may change it, and what happens when two do. */
+/** Scenes about one znode: ACLs and concurrent changes. */
 
 const shownMs = 8_000;
-/** How long a person may think. */
+/** How long the user has to decide. */
 const decisionMs = 180_000;
 const [user, password] = ['alice', 'secret'] as const;
 
 const versions: Script<'versions'> = async (stage) => {
   const [offered, theirs] = ['price = 10\n', 'price = 12\n'];
   await withScratch(stage.cluster, offered, async (client) => {
-    stage.tell('made', { path: guidePath });
+    stage.report('made', { path: guidePath });
     await stage.cue();
     const { value: saved } = await client.setData(guidePath, Buffer.from(theirs), -1);
-    stage.tell('saved', { text: theirs.trim(), version: saved.version });
+    stage.report('saved', { text: theirs.trim(), version: saved.version });
     const look = async () => {
       const { value } = await client.getData(guidePath);
       return value.stat.version > saved.version ? value : null;
     };
     const decided = await stage.waitFor(look, 'somebody saved the value again', { forMs: decisionMs });
-    stage.tell('decided', { text: firstLine(decided.data), version: decided.stat.version });
+    stage.report('decided', { text: firstLine(decided.data), version: decided.stat.version });
     await stage.pause(shownMs);
   });
-  stage.tell('gone');
+  stage.report('gone');
 };
 
 const shownLength = 40;
@@ -42,17 +42,17 @@ function firstLine(data: Buffer | null): string {
 
 const acl: Script<'acl'> = async (stage) => {
   await withScratch(stage.cluster, 'Only for Alice.\n', async (client) => {
-    stage.tell('made', { path: guidePath });
+    stage.report('made', { path: guidePath });
     await stage.pause(shownMs / 2);
     const onlyHers = [{ perms: permissions.ALL, scheme: 'digest', id: digestId(user, password) }];
     await client.setACL(guidePath, onlyHers, -1);
-    stage.tell('closed', { user });
+    stage.report('closed', { user });
     await requireRefusal(client);
-    stage.tell('refused');
-    stage.tell('allowed', { user, text: await readAs(stage.cluster, `${user}:${password}`) });
+    stage.report('refused');
+    stage.report('allowed', { user, text: await readAs(stage.cluster, `${user}:${password}`) });
     await stage.pause(shownMs);
   });
-  stage.tell('gone');
+  stage.report('gone');
 };
 
 async function requireRefusal(client: ZooKeeperClient): Promise<void> {

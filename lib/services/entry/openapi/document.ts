@@ -4,10 +4,10 @@ import type { RouteSpec } from '@/lib/services/http';
 import { exampleOf, type JsonSchema } from './example';
 import { summaries } from './summaries';
 
-/** The API as OpenAPI 3.1, made from the schemas that check its requests and answers. */
+/** Generates the OpenAPI 3.1 document from the schemas that validate requests and responses. */
 
 export interface DescribedRoute {
-  /** As folders name it: `clusters/[cluster]/node`. */
+  /** The route's folder path, such as `clusters/[cluster]/node`. */
   readonly path: string;
   readonly method: string;
   readonly spec: RouteSpec;
@@ -15,7 +15,7 @@ export interface DescribedRoute {
 
 export interface Surroundings {
   readonly version: string;
-  /** The address in browsers, or the sub-path where that is not known. */
+  /** The public URL, or the base path if that is unknown. */
   readonly url: string;
   readonly needsLogin: boolean;
   readonly cluster: string | undefined;
@@ -64,7 +64,7 @@ function queryOf(query: z.ZodType | undefined): object[] {
 
 const placeholders = (path: string): string[] => [...path.matchAll(/\[(\w+)\]/g)].map(([, name]) => name!);
 
-/** `getClustersNode`, by which generated clients name their functions. */
+/** Returns an id such as `getClustersNode`, which generated clients use as a function name. */
 function idOf({ method, path }: DescribedRoute): string {
   const words = path.split(/[^A-Za-z]+/).filter((word) => word !== '');
   const name = words.map((word) => word[0]!.toUpperCase() + word.slice(1)).join('');
@@ -91,7 +91,7 @@ function operationOf(route: DescribedRoute, around: Surroundings): object {
     operationId: idOf(route),
     summary: summaries[`${route.method} ${path}`],
     tags: [path.startsWith('clusters/[cluster]/') ? (path.split('/')[2] ?? 'clusters') : 'console'],
-    ...(right !== undefined && { description: `Needs the right \`${right}\`.`, 'x-right': right }),
+    ...(right !== undefined && { description: `Requires the \`${right}\` permission.`, 'x-right': right }),
     security: isClosed ? [{ token: [] }] : [],
     parameters: [
       ...placeholders(path).map((name) => ({
@@ -111,8 +111,8 @@ function operationOf(route: DescribedRoute, around: Surroundings): object {
     }),
     responses: {
       200: answerOf(spec),
-      ...(isClosed && { 401: refused('Nobody is logged in, or the token has ended.') }),
-      default: refused('Nothing was done, or not all.'),
+      ...(isClosed && { 401: refused('The caller is not logged in, or the token has expired.') }),
+      default: refused('The request failed completely or in part.'),
     },
   };
 }

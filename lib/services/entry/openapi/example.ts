@@ -1,4 +1,4 @@
-/** Values that fit a JSON schema, for examples that work as they are. Pure. */
+/** Generates values that match a JSON schema, so that examples work unchanged. */
 
 export interface JsonSchema {
   readonly type?: string | readonly string[];
@@ -20,7 +20,7 @@ export interface JsonSchema {
   readonly description?: string;
 }
 
-/** By the names that all routes use. */
+/** Examples for the field names that all routes share. */
 const known: Readonly<Record<string, unknown>> = {
   expect: { exists: true },
   path: '/zoodeck-example',
@@ -54,7 +54,7 @@ function fits(value: unknown, schema: JsonSchema): boolean {
   return types.includes(type) || (type === 'number' && types.includes('integer'));
 }
 
-/** Only what is required: examples are short. */
+/** Includes only required fields, to keep examples short. */
 export function exampleOf(schema: JsonSchema, name = ''): unknown {
   if (schema.const !== undefined) return schema.const;
   if (Object.hasOwn(known, name) && fits(known[name], schema)) return known[name];

@@ -9,16 +9,16 @@ import { isKeeperError } from '@/lib/protocol/errors';
 import { clusterSession, whenAttached } from '@/lib/services/core/clusters/sessions';
 
 /**
- * A value that a scene changes for a while. It is kept on disk meanwhile: a console that was killed in the middle of the scene
- * writes it back after its next start.
+ * A value that a scene changes temporarily. The original is saved on disk, so a console that is killed during the scene
+ * restores it at its next start.
  */
 interface BorrowedValue {
   readonly path: string;
   /** In base64. */
   readonly before: string | null;
-  /** Null where a console that did not keep it left the file. */
+  /** Null in a file from an older console. */
   readonly during: string | null;
-  /** The version that the scene's change makes. */
+  /** The znode's version after the scene's change. */
   readonly version: number;
 }
 
@@ -34,7 +34,7 @@ const storedValue = z.looseObject({
 const file = (): string => path.join(consoleHost().settings.dataDir, 'console', 'guide-value.json');
 const scene = () => processSingleton('guideValue', () => ({ isPlaying: false }));
 
-/** Changes the value for as long as `work` takes. Where somebody else changes it meanwhile, their value stays. */
+/** Changes the value while `work` runs. If another client changes it meanwhile, that value is kept. */
 export async function withValue(
   client: ZooKeeperClient,
   { path: znode, from, to }: { readonly path: string; readonly from: Buffer | null; readonly to: Buffer },
@@ -65,11 +65,11 @@ async function giveBack(client: ZooKeeperClient): Promise<void> {
   const { path: znode, before, during, version } = borrowed;
   try {
     const { value } = await client.getData(znode);
-    // The same version may be somebody else's change, made before the scene came to its own.
+    // Another client may have written this version before the scene could, so compare the value too.
     if (during === null || value.data?.toString('base64') === during)
       await client.setData(znode, before === null ? null : Buffer.from(before, 'base64'), version);
   } catch (error) {
-    // Changed by somebody else, or gone with the sample.
+    // Another client changed the znode, or it was deleted with the sample.
     if (!isKeeperError(error, 'BADVERSION') && !isKeeperError(error, 'NONODE')) throw error;
   }
   rmSync(file(), { force: true });
@@ -80,12 +80,12 @@ function read(): BorrowedValue | null {
     const { base64, ...kept } = parseStored(storedValue, readFileSync(file(), 'utf8'), 'value of a scene');
     return base64 === undefined ? kept : { ...kept, before: base64 };
   } catch {
-    // There is none, or its writing was cut off before the value was changed.
+    // The file is missing, or was only partly written, in which case the value was never changed.
     return null;
   }
 }
 
-/** Gives back what a killed console left changed, with the first session to the bundled ensemble. */
+/** Restores a value that a killed console left changed, once there is a session to the bundled ensemble. */
 export function startGivingBack(): void {
   processSingleton('guideValueBack', () => {
     const cluster = consoleHost().settings.clusters.find(({ bundled }) => bundled);

@@ -4,7 +4,7 @@ import type { LivingActor } from '@/lib/api/living';
 import { consoleHost } from '@/lib/config/host';
 import type { FromClients, ToClients } from '@/lib/launch/sample/messages';
 
-/** The process of the sample's clients (lib/launch/sample/main.ts), as the console holds it. */
+/** Manages the process that runs the sample clients (lib/launch/sample/main.ts). */
 
 const endWaitMs = 2_500;
 const lastWordsMax = 2_000;
@@ -15,7 +15,7 @@ export class ClientsProcess {
   private known: readonly LivingActor[] = [];
   private isEnding = false;
   private lastWords = '';
-  /** Settles when the process is gone. */
+  /** Resolves when the process has exited. */
   readonly ended: Promise<void>;
 
   /** `connection` ends with the path of the sample tree. */
@@ -37,7 +37,7 @@ export class ClientsProcess {
       this.changed([]);
       if (this.isEnding || this.child.exitCode === 0) return;
       const fields = { event: 'sampleClientsEnded', lastWords: this.lastWords };
-      log.warn(fields, 'the clients of the sample ended by themselves');
+      log.warn(fields, 'the sample clients exited unexpectedly');
     });
   }
 
@@ -45,7 +45,7 @@ export class ClientsProcess {
     return this.known;
   }
 
-  /** Resolves with what `look` finds, now or after a change; null after `withinMs` or when the process has ended. */
+  /** Resolves with the first non-null result of `look`, or with null after `withinMs` or when the process exits. */
   until<Found>(
     look: (actors: readonly LivingActor[]) => Found | null,
     withinMs: number,
@@ -71,7 +71,7 @@ export class ClientsProcess {
     if (this.child.connected) this.child.send(message);
   }
 
-  /** Lets the clients close their sessions, and insists after a while. */
+  /** Lets the clients close their sessions, and kills the process after a timeout. */
   async end(): Promise<void> {
     this.isEnding = true;
     if (this.child.connected) this.child.disconnect();

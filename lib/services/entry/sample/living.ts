@@ -10,8 +10,8 @@ import { loadSampleIfMissing, removeSample } from '@/lib/services/tree/edit/samp
 import { ClientsProcess } from './clients';
 
 /**
- * The living sample: clients in a process of their own that use the bundled ensemble as programs do. What they change is not
- * the console's change, and is not in its history.
+ * The sample clients run in their own process and use the bundled ensemble like real programs. Their changes are not
+ * the console's, so they are not in its history.
  */
 
 const startWaitMs = 10_000;
@@ -19,7 +19,7 @@ const crashWaitMs = 2_000;
 
 class Living {
   private clients: ClientsProcess | null = null;
-  /** Starting and removing take turns. */
+  /** Serializes starting and removing. */
   private turn: Promise<unknown> = Promise.resolve();
 
   constructor(private readonly cluster: ClusterSettings) {}
@@ -84,24 +84,24 @@ function livingOf(cluster: ClusterSettings): Living {
   return made(cluster);
 }
 
-/** What the clients do now. Asks no member. */
+/** Returns the clients' current activity, without querying a member. */
 export function livingStatus(cluster: ClusterSettings): LivingResponse {
   return livingOf(cluster).status();
 }
 
-/** Starts the clients, and loads the sample tree where it is missing. Resolves when they have their sessions. */
+/** Loads the sample tree if it is missing, and starts the clients. Resolves when they have their sessions. */
 export function startLiving(cluster: ClusterSettings): Promise<LivingResponse> {
   return livingOf(cluster).start();
 }
 
-/** Ends the clients and removes the sample tree with everything in it, also what clients left behind in an earlier run. */
+/** Stops the clients and removes the whole sample tree, including leftovers of earlier runs. */
 export function removeLiving(cluster: ClusterSettings): Promise<SampleResponse> {
   return livingOf(cluster).remove();
 }
 
 /**
- * Ends one client as by a crash: its session expires about 5 s later, and with it what it held. It starts again 10 s after the
- * crash, with another session. Gives the client with the session that expires.
+ * Simulates a crash of one client, and returns it with its old session. That session expires about 5 s later and
+ * releases what it held. The client restarts with a new session 10 s after the crash.
  */
 export function stopActor(cluster: ClusterSettings, name: string): Promise<LivingActor> {
   return livingOf(cluster).crash(name);

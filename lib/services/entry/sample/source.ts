@@ -4,7 +4,7 @@ import path from 'node:path';
 import type { LivingRole, LivingSourceResponse } from '@/lib/api/living';
 import { consoleHost } from '@/lib/config/host';
 
-/** The program of a role, as somebody writes it who installs Zoodeck's client and recipes as a package. */
+/** Returns a role's source, with imports as a user of Zoodeck's client package would write them. */
 export async function livingSource(role: LivingRole): Promise<LivingSourceResponse> {
   const file = `lib/launch/sample/roles/${role}.ts`;
   const text = await readFile(path.join(/* turbopackIgnore: true */ consoleHost().root, file), 'utf8');

@@ -13,7 +13,7 @@ import { needsLogin, subjectOf, type Person } from '@/lib/services/core/access/p
 import { noteAct } from '@/lib/services/core/audit/note';
 import { knownClusters } from '@/lib/services/core/clusters/find';
 
-/** Tokens of people. A token never has more than its owner, whatever it was made for: each request checks both. */
+/** Manages personal tokens. A token never has more permissions than its owner, because each request checks both. */
 
 const dayMs = 86_400_000;
 
@@ -25,7 +25,7 @@ function personNow(): Person | null {
 const ownRights = (): Right[] =>
   rights.filter((right) => knownClusters().some(({ id }) => currentReach(id).has(right)));
 
-/** Who may do everything everywhere looks after everybody's tokens. */
+/** A user with every permission in every cluster manages all users' tokens. */
 function seesAll(): boolean {
   const reaches = knownClusters().map(({ id }) => currentReach(id));
   return reaches.length > 0 && rights.every((right) => reaches.every((reach) => reach.hasAll(right)));
@@ -69,14 +69,17 @@ export function tokensOf(): TokensResponse {
   };
 }
 
-/** A token that leaks must not be able to outlive its end by another one. */
+/** Tokens cannot manage tokens, so a leaked one cannot create a successor that outlives it. */
 function requirePerson(): Person & { readonly claims: { readonly user: string } } {
   const person = personNow();
   if (person === null)
-    throw new ApiError('UNSUPPORTED', 'Tokens need login: without it every program can ask without one.');
+    throw new ApiError(
+      'UNSUPPORTED',
+      'Tokens are available only if login is configured. Without it, programs need no token.',
+    );
   const { user } = person.claims;
   if (person.way === 'token' || user === null)
-    throw new ApiError('FORBIDDEN', 'A token can neither make nor remove tokens. Log in for that.');
+    throw new ApiError('FORBIDDEN', 'A token cannot create or remove tokens. Log in to do that.');
   return { ...person, claims: { ...person.claims, user } };
 }
 
@@ -86,11 +89,15 @@ function requireOwn(asked: z.output<typeof newTokenRequest>): Right[] | null {
   if (foreign !== undefined)
     throw new ApiError(
       'BAD_REQUEST',
-      `You do not have the right "${foreign}", so a token of yours cannot have it.`,
+      `You don't have the "${foreign}" permission, so your token cannot have it.`,
     );
   const clusters = knownClusters().map(({ id }) => id);
   const unknown = asked.clusters?.find((id) => !clusters.includes(id));
-  if (unknown !== undefined) throw new ApiError('BAD_REQUEST', `There is no cluster "${unknown}" for you.`);
+  if (unknown !== undefined)
+    throw new ApiError(
+      'BAD_REQUEST',
+      `The cluster "${unknown}" does not exist, or you have no access to it.`,
+    );
   for (const path of asked.paths ?? []) {
     const fault = patternFault(path);
     if (fault !== null)

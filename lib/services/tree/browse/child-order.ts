@@ -1,8 +1,8 @@
 import { Turn } from '@/lib/services/core/meter/turn';
 
 /**
- * The order children are shown in: by the text before a number at the end, then by that number, then by the text. So
- * broker 2 stands before broker 10, and sequence suffixes stand in the order they were given, also past ten digits.
+ * Sorts children by the text before a trailing number, then by that number, then by the whole name. So broker 2 comes
+ * before broker 10, and sequence suffixes stay in creation order, even beyond ten digits.
  */
 
 interface Key {
@@ -11,7 +11,7 @@ interface Key {
   readonly number: number;
 }
 
-/** More digits than a double counts exactly are compared as text. */
+/** A double cannot hold more digits exactly, so further ones are compared as text. */
 const digitsMax = 15;
 
 function keyOf(name: string): Key {
@@ -36,10 +36,10 @@ function compareKeys(left: Key, right: Key): number {
   );
 }
 
-/** Names sorted, or merged, before others have their turn: some milliseconds. */
+/** The number of names sorted or merged before yielding to the event loop. It takes a few milliseconds. */
 const partNames = 5_000;
 
-/** A million names take seconds: they are sorted in parts, which are merged two by two, and others are answered meanwhile. */
+/** Sorting a million names takes seconds, so this merge sort yields to the event loop between parts. */
 export async function sortChildren(names: readonly string[]): Promise<string[]> {
   const turn = new Turn();
   let parts: Key[][] = [];

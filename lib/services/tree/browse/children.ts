@@ -22,8 +22,8 @@ import { sortChildren } from './child-order';
 import { provenanceOf, requirePath, statView } from '@/lib/services/core/clusters/views';
 
 /**
- * Children lists. ZooKeeper gives a list only whole, so it is fetched once, sorted, kept as long as the parent's Stat
- * says that it is still the list, and handed out in pages. Every page costs one small read of the Stat.
+ * Pages a znode's children. ZooKeeper returns only whole lists, so a list is fetched once, sorted, and cached while the
+ * parent's Stat shows no change. Each page costs one read of the Stat.
  */
 
 export interface ChildrenOptions {
@@ -33,16 +33,16 @@ export interface ChildrenOptions {
   readonly filter: string;
 }
 
-/** Names kept over all clusters and parents; about 100 bytes each. */
+/** The cache size across all clusters and parents. A name takes about 100 bytes. */
 const cachedNamesMax = 1_500_000;
-/** A list that keeps changing is fetched for at most a fifth of the time, and waited for no longer than this. */
+/** A list that keeps changing is fetched at most a fifth of the time, with a pause of at most `pauseMaxMs`. */
 const pauseFactor = 4;
 const pauseMaxMs = 2_000;
 
 interface Kept {
   readonly names: readonly string[];
   readonly stat: Stat;
-  /** Epoch milliseconds: when it was asked for, and from when on it may be asked for again. */
+  /** Epoch milliseconds: when it was fetched, and when it may be fetched again. */
   readonly askedAt: number;
   readonly againAt: number;
 }
@@ -62,12 +62,12 @@ function shelf(): Shelf {
   }));
 }
 
-/** Creates and deletes of children move both; a node deleted and created anew moves czxid. */
+/** Creating or deleting a child changes `pzxid` and `cversion`. Recreating the parent changes `czxid`. */
 function sameList(left: Stat, right: Stat): boolean {
   return left.pzxid === right.pzxid && left.cversion === right.cversion && left.czxid === right.czxid;
 }
 
-/** A list of the cluster that stood at the same address before is not this one's. */
+/** The key changes if the cluster is replaced, so that the old cluster's lists are not used. */
 function listKey(cluster: string, path: string): string {
   return `${cluster} ${lineageOf(cluster).setBack?.at ?? 0} ${path}`;
 }
@@ -83,8 +83,8 @@ async function fetchList(client: ZooKeeperClient, key: string, path: string): Pr
 }
 
 /**
- * The kept list where the Stat says it still stands, or where it was fetched after this request came; otherwise one
- * fetch, however many ask. A long list that changes all the time would else be fetched anew at each change.
+ * Returns the cached list if the Stat is unchanged, or if it was fetched after this request arrived. Otherwise all
+ * callers share one fetch. This avoids refetching a long, busy list after every change.
  */
 async function currentList(
   session: ClusterSession,
@@ -128,7 +128,7 @@ async function wholeList(session: ClusterSession, path: string): Promise<Listed>
   return { names, stat: statView(stat), provenance: provenanceOf(list) };
 }
 
-/** For whoever sees only some of the children, or only their names. */
+/** For a caller who sees only some of the children, or only their names. */
 async function seenList(session: ClusterSession, sight: Sight, path: string): Promise<Listed> {
   const client = session.use();
   const found = sight.sees(path) ? await readStat(client, path) : null;
@@ -143,7 +143,7 @@ async function seenList(session: ClusterSession, sight: Sight, path: string): Pr
   };
 }
 
-/** Names of children that are there now, as far as they are shown; none where the znode is gone. */
+/** Returns the names of the visible children, or none if the znode does not exist. */
 export async function namesNow(
   session: ClusterSession,
   sight: Sight,
@@ -158,7 +158,7 @@ export async function namesNow(
   }
 }
 
-/** One page of the sorted children that match the filter. */
+/** Returns one page of the sorted children that match the filter. */
 export function readChildren(cluster: ClusterSettings, options: ChildrenOptions): Promise<ChildrenResponse> {
   const { path, offset, limit, filter } = options;
   requirePath(path);
@@ -183,7 +183,7 @@ export function readChildren(cluster: ClusterSettings, options: ChildrenOptions)
   });
 }
 
-/** Called when the console changed who may read a node: a kept list must not outlive the permission. */
+/** Call this after changing a znode's ACL, so that a cached list does not outlive the permission. */
 export function forgetChildren(cluster: ClusterSettings, path: string): void {
   shelf().lists.delete(listKey(cluster.id, path));
 }

@@ -16,17 +16,17 @@ import { dataView, provenanceOf, requirePath } from '@/lib/services/core/cluster
 
 export interface NodeOptions {
   readonly path: string;
-  /** Also a value above `valueBytesEager`. */
+  /** Also reads a value larger than `valueBytesEager`. */
   readonly full: boolean;
-  /** Waits until the member has caught up with the leader first. */
+  /** First waits until the member has caught up with the leader. */
   readonly sync: boolean;
-  /** Also a value that is masked. */
+  /** Also returns a masked value. */
   readonly reveal: boolean;
 }
 
 type Acl = Pick<NodeResponse, 'acl' | 'aclFault'>;
 
-/** The ACL, or why it cannot be read: it needs a permission that reading the rest does not. */
+/** Returns the ACL, or why it cannot be read. It needs its own permission. */
 async function readAcl(client: ZooKeeperClient, path: string): Promise<Acl> {
   try {
     return { acl: aclView((await client.getACL(path)).value.acl), aclFault: null };
@@ -39,7 +39,7 @@ async function readAcl(client: ZooKeeperClient, path: string): Promise<Acl> {
 
 type Value = Pick<NodeResponse, 'stat' | 'data' | 'dataOmitted' | 'provenance'>;
 
-/** The Stat first, so that a large value is not moved unless asked for. The value's own Stat replaces it. */
+/** Reads the Stat first, to avoid transferring a large value unless requested. The value's own Stat then replaces it. */
 async function readValue(
   cluster: ClusterSettings,
   client: ZooKeeperClient,
@@ -49,7 +49,7 @@ async function readValue(
   const valueOf = async (read: Awaited<ReturnType<ZooKeeperClient['getData']>>): Promise<Value> => {
     const { data, stat } = read.value;
     const seen = await seenStat(cluster.id, client, path, stat);
-    // It may have got its value after the Stat was read.
+    // Check again, because the znode may have received its value after the Stat was read.
     const dataOmitted = stat.dataLength > 0 ? await gate.refusal(path) : null;
     const shown = dataOmitted === null ? dataView(data) : null;
     if (dataOmitted === null && stat.dataLength > 0) await gate.noteRevealed(path);
@@ -57,7 +57,7 @@ async function readValue(
   };
   const found = await readStat(client, path);
   if (found.value === null) {
-    // Reading says it in the member's own words, NONODE, and settles the case where it was created meanwhile.
+    // `getData` throws NONODE, or succeeds if the znode was created in the meantime.
     return valueOf(await client.getData(path));
   }
   const stat = await seenStat(cluster.id, client, path, found.value);
@@ -73,7 +73,7 @@ async function readValue(
   }
 }
 
-/** Value, Stat and ACL of one node, read side by side; nothing is read of one that only leads on. */
+/** Reads a znode's value, Stat and ACL in parallel. Reads nothing if only its name is visible. */
 export function readNode(
   cluster: ClusterSettings,
   options: NodeOptions,

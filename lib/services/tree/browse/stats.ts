@@ -15,12 +15,12 @@ import { seenStat } from '@/lib/services/core/clusters/seen-children';
 import { readStat } from '@/lib/services/core/clusters/shown-stat';
 import { requirePath } from '@/lib/services/core/clusters/views';
 
-/** Reads under way at a time: enough to hide the round trip, too few to crowd out anyone else. */
+/** Enough to hide the round trip without crowding out other requests. */
 const concurrency = 16;
 
 /**
- * Whether this session may not read the node: its Stat needs no permission and so does not tell. The ACL is asked for
- * instead of the data, because it is small whatever the value's size; it needs READ or ADMIN.
+ * Checks whether the session may read the znode, which a Stat alone does not show. It requests the ACL instead of the
+ * value, because that is always small. The ACL needs READ or ADMIN.
  */
 export async function readFault(client: ZooKeeperClient, path: string): Promise<PartFault | null> {
   try {
@@ -45,7 +45,7 @@ async function summary(
   try {
     requirePath(path);
     const noNode = { code: 'NO_NODE', message: `There is no node ${path}.` };
-    // What is hidden looks as if it did not exist, and is not read.
+    // A hidden znode appears not to exist, and is not read.
     if (!sight.sees(path)) return { name, stat: null, fault: sight.shows(path) ? null : noNode, system };
     const [{ value }, fault] = await Promise.all([readStat(client, path), readFault(client, path)]);
     if (value === null) return { name, stat: null, fault: noNode, system };
@@ -57,7 +57,7 @@ async function summary(
   }
 }
 
-/** The Stats of the named children; one that cannot be read carries its own fault and the rest still come. */
+/** Returns the Stats of the named children. An unreadable child gets its own error and does not fail the rest. */
 export function readStats(
   cluster: ClusterSettings,
   path: string,

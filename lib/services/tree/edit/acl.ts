@@ -29,7 +29,7 @@ async function guardLockout(
 ): Promise<void> {
   const own = ownIdentities(cluster, client);
   if (lostUnder(acl, own).length === 0) return;
-  // Only where it matters is the member asked: it may see another address, a certificate or the superuser.
+  // Query the member only now. It may see another address, a certificate or the superuser.
   const lost = lostUnder(acl, [...own, ...(await toldIdentities(client))]);
   if (lost.length === 0) return;
   throw new ApiError(
@@ -39,7 +39,7 @@ async function guardLockout(
   );
 }
 
-/** The ACL as it stands after a change; what was asked for where the change took the right to read it away. */
+/** Reads the ACL after a change. Returns the requested one if the change removed the permission to read it. */
 async function standing(
   client: ZooKeeperClient,
   path: string,
@@ -53,7 +53,7 @@ async function standing(
   }
 }
 
-/** Replaces a node's ACL over the aversion the editor started from. `undoes`: the entry that this undoes. */
+/** Replaces a znode's ACL if its aversion is unchanged. `undoes` is the id of the journal entry being undone. */
 export function writeAcl(
   cluster: ClusterSettings,
   request: SetAclRequest,

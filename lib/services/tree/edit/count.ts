@@ -5,10 +5,10 @@ import { pacesOf } from '@/lib/services/core/clusters/paces';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { allHave } from './create-modes';
 
-/** A member looks through its whole tree for each. */
+/** A member scans its whole tree for each root. */
 const countedMax = 10;
 
-/** How many znodes subtrees have, their roots included; null where members cannot count them, or for many roots. */
+/** Counts the znodes of subtrees, including the roots. Null if members cannot count, or there are too many roots. */
 export async function countOf(cluster: ClusterSettings, roots: readonly string[]): Promise<number | null> {
   if (roots.length > countedMax || !allHave(cluster, ops.getAllChildrenNumber)) return null;
   await pacesOf(cluster).reads.wait(roots.length);
@@ -17,7 +17,7 @@ export async function countOf(cluster: ClusterSettings, roots: readonly string[]
     const below = await Promise.all(roots.map((path) => client.getAllChildrenNumber(path)));
     return below.reduce((sum, { value }) => sum + value, roots.length);
   } catch {
-    // Gone, closed to the console, or no answer: reading the subtrees then says which.
+    // Missing, unreadable or no reply. Reading the subtrees will show which.
     return null;
   }
 }

@@ -16,14 +16,13 @@ import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { shownStat } from '@/lib/services/core/clusters/shown-stat';
 import { clusterProber } from '@/lib/services/core/probes/prober';
 
-/** The line of zoo.cfg that lets members create nodes with a time to live: Apache's and ours alike, all of them. */
+/** The zoo.cfg line that enables TTL znodes. Every member needs it, both Apache's and ours. */
 export const enableTtl = 'extendedTypesEnabled=true';
 
 /**
- * A create that no member can carry out, because its name holds a null character. A member that has the kind of node
- * refuses the name, one that has not refuses the kind: that is how the console learns which without leaving anything but
- * a refused transaction in the log. No word tells whether a TTL is taken, so that one is asked so; containers only where
- * a member's version is not known, or lacks them.
+ * Creating this path always fails, because of the null character. A member that supports the mode rejects the name, and
+ * any other rejects the mode, which leaves only a failed transaction in the log. TTL support is always probed, because
+ * no four-letter word reports it. Containers are probed only if a member's version is unknown or too old.
  */
 const impossiblePath = '/\0';
 const rememberedMs = 300_000;
@@ -33,13 +32,13 @@ type Probed = 'container' | 'persistentWithTtl';
 const known = () =>
   processSingleton('createModes', () => new LRUCache<string, boolean>({ max: 500, ttl: rememberedMs }));
 
-/** Whether all members have an operation by their versions. Any of them may be the leader, which decides. */
+/** Whether all members' versions support an operation. Any of them may be the leader, which decides. */
 export function allHave(cluster: ClusterSettings, op: Op): boolean {
   const rows = clusterProber(cluster).list();
   return rows.every(({ reading }) => hasOperation(reading?.version ?? null, op));
 }
 
-/** Whether the release of a member is known to have no such operation. */
+/** Whether some member's version is known to lack the operation. */
 export function someLack(cluster: ClusterSettings, { code }: Op): boolean {
   return clusterProber(cluster)
     .list()
@@ -64,7 +63,6 @@ async function supports(cluster: ClusterSettings, client: ZooKeeperClient, mode:
   return supported;
 }
 
-/** Whether members create znodes of this mode. */
 export async function canCreate(
   cluster: ClusterSettings,
   client: ZooKeeperClient,
@@ -73,7 +71,7 @@ export async function canCreate(
   return (mode === 'container' && allHave(cluster, ops.createContainer)) || supports(cluster, client, mode);
 }
 
-/** Which modes a new child of `path` may have. Nothing is asked of a cluster that is marked read-only. */
+/** Returns the modes that a new child of `path` may have. A read-only cluster is not probed. */
 export function readCreateModes(cluster: ClusterSettings, path: string): Promise<CreateModesResponse> {
   requirePath(path);
   const isSeen = requireShown(cluster, path).sees(path);
@@ -94,7 +92,7 @@ export function readCreateModes(cluster: ClusterSettings, path: string): Promise
       persistentWithTtl: ttl,
       persistentSequentialWithTtl: ttl,
     };
-    // Whoever has no containers is older than that line, too.
+    // A member without containers is also too old for that setting.
     const enableWith = (mode: CreateMode) =>
       container && !isSupported[mode] && mode !== 'container' ? enableTtl : null;
     return {

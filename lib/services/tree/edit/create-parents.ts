@@ -27,11 +27,11 @@ import type { Birthplace, Now, SentChange } from '@/lib/services/core/journal/ou
 import { parentsMax } from '@/lib/api/limits';
 
 /**
- * A znode together with the parents it lacks: one transaction, so that none is left behind where another is refused, and
- * in the journal one job, which is undone as one.
+ * Creates a znode and its missing parents in one transaction, so that a failure leaves none behind. The journal records
+ * them as one job, which is undone as a whole.
  */
 
-/** The znodes above the path that do not exist, the topmost first. */
+/** Returns the missing ancestors of the path, topmost first. */
 async function missingAbove(client: ZooKeeperClient, path: string): Promise<string[]> {
   const missing: string[] = [];
   for (let at = parentPath(path); at !== '/'; at = parentPath(at)) {
@@ -78,8 +78,8 @@ function operationFor({ path, mode, data, acl, ttlMs }: Wanted): MultiOp {
 const birthOf = (stat: Stat): Stat => ({ ...stat, mzxid: stat.czxid, version: 0, aversion: 0 });
 
 /**
- * The Stat that each was made with, which a transaction's answer does not bring: what is read afterwards, with the
- * versions of its birth, where it is the very znode; null where it is gone or cannot be read just now.
+ * Reconstructs each znode's initial Stat, which the reply to a multi lacks, by reading the znode and resetting its
+ * versions. The Stat is null if the znode was deleted, replaced or cannot be read.
  */
 function birthsOf(client: ZooKeeperClient, paths: readonly string[], zxid: bigint): Promise<(Stat | null)[]> {
   return Promise.all(
@@ -95,7 +95,7 @@ interface Made {
   readonly births: readonly (Stat | null)[];
 }
 
-/** Looks for the znode, which is the one that was sent only if one transaction made it and its parents. */
+/** Looks up the znode. It is the one that was sent only if one transaction created it and its parents. */
 async function lookTogether(
   client: ZooKeeperClient,
   sent: SentChange,
@@ -124,7 +124,7 @@ function settleAll(ids: readonly number[], settlements: readonly Settlement[], s
   ids.forEach((id, index) => journalSafely((store) => store.settle(id, { ...settlements[index]!, sent })));
 }
 
-/** The transaction and its entries in the journal; answers with the znode asked for. */
+/** Runs and journals the transaction, and returns the requested znode. */
 export async function createTogether(
   cluster: ClusterSettings,
   wanted: Wanted,
@@ -170,7 +170,7 @@ export async function createTogether(
       { outcome: 'done', path: own },
       ...made.map((at, index): Settlement => {
         const { data, acl } = at === own ? wanted : parent;
-        // It was made whether or not it could be read afterwards.
+        // It was created even if it could not be read afterwards.
         const stat = births[index] ?? createdStat(zxid, data?.byteLength ?? 0);
         return { outcome: 'done', path: at, after: imageOf({ stat, data, acl }) };
       }),

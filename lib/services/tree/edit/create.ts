@@ -26,13 +26,13 @@ const sequential: readonly string[] = [
   'persistentSequentialWithTtl',
 ];
 const withTtl: readonly string[] = ['persistentWithTtl', 'persistentSequentialWithTtl'];
-/** A sequential node's path is a prefix: what must be a valid path is the name it will get. */
+/** A sequential znode's path is only a prefix, so validate it with a suffix. */
 function checkPath(path: string, isSequential: boolean): void {
   const fault = pathFault(isSequential ? `${path}0000000000` : path);
   if (fault !== null) throw new ApiError('BAD_PATH', `Not a path: ${fault}.`, { path });
 }
 
-/** Creates one node. `undoes` is the journal's entry that this undoes. */
+/** Creates one znode. `undoes` is the id of the journal entry being undone. */
 export function createNode(
   cluster: ClusterSettings,
   request: CreateNodeRequest,
@@ -41,7 +41,7 @@ export function createNode(
   const { path, mode } = request;
   const isSequential = sequential.includes(mode);
   checkPath(path, isSequential);
-  // A role may have the prefix, and not the name that the znode gets.
+  // A role may cover the prefix but not the final name.
   if (isSequential) requireRight(cluster, 'edit', { at: [`${path}0000000000`] });
   const ttlMs = request.ttlMs ?? null;
   if (withTtl.includes(mode) && ttlMs === null) {
@@ -83,7 +83,7 @@ export function createNode(
   });
 }
 
-/** Two answers of the member say less than the console knows. */
+/** Gives two of the member's errors a more specific message. */
 function explained(cluster: ClusterSettings, error: unknown, path: string, mode: string): unknown {
   if (isKeeperError(error, 'NONODE')) {
     const parent = parentPath(path);

@@ -13,7 +13,7 @@ import { seenStat } from '@/lib/services/core/clusters/seen-children';
 import { clusterSession, type ClusterSession } from '@/lib/services/core/clusters/sessions';
 import { withOutcome } from '@/lib/services/core/journal/outcome';
 
-/** What stands there now, for the screen that shows theirs beside yours. Parts that cannot be read are null. */
+/** Builds a conflict error with the current state, for the side-by-side view. Unreadable parts are null. */
 export async function conflict(
   session: ClusterSession,
   path: string,
@@ -38,7 +38,7 @@ export async function conflict(
   );
 }
 
-/** Writes a value over the version the editor started from. `undoes` is the journal's entry that this undoes. */
+/** Writes a value if its version is unchanged. `undoes` is the id of the journal entry being undone. */
 export function writeData(
   cluster: ClusterSettings,
   request: SetDataRequest,

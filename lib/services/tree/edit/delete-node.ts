@@ -14,14 +14,14 @@ import { withOutcome } from '@/lib/services/core/journal/outcome';
 export interface NodeDeletion {
   readonly path: string;
   readonly version: number;
-  /** The zxid that created the node meant: a version alone does not tell one that was deleted and created anew. */
+  /** The expected `czxid`, because a version alone cannot detect a recreated znode. */
   readonly czxid: string;
-  /** Of its ACL, where a later one must stop the deletion. ZooKeeper cannot check this itself. */
+  /** The expected ACL version, if a later ACL must prevent the deletion. ZooKeeper cannot check this itself. */
   readonly aversion?: number;
   readonly undoes?: number;
 }
 
-/** Deletes one znode without children, if it is still the one that is meant. */
+/** Deletes one childless znode if it is unchanged. */
 export function deleteNode(cluster: ClusterSettings, deletion: NodeDeletion): Promise<void> {
   const { path, version, czxid, aversion, undoes } = deletion;
   requirePath(path);

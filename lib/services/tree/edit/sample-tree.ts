@@ -7,9 +7,8 @@ import { createFlags } from '@/lib/protocol/proto';
 import { digestId } from '@/lib/services/core/acls/digest';
 
 /**
- * The sample tree: what an empty server can show. Everything lives under one node whose data marks it. The queue of
- * lock contenders is made of sequential nodes that are not ephemeral: real contenders' would go with the console's
- * session, and the sample is to stay until it is removed.
+ * The sample tree for an empty server. Everything is below one znode whose value marks it. Its lock contenders are
+ * persistent, because ephemerals would disappear with the console's session.
  */
 
 export interface SampleNode {
@@ -24,7 +23,6 @@ const marker = {
   note: 'Made by the Zoodeck console; it removes this whole tree in one step.',
 };
 
-/** Whether a node's data is the mark of the sample tree. */
 export function isSampleMarker(data: Uint8Array | null): boolean {
   if (data === null) return false;
   try {
@@ -81,7 +79,7 @@ function services(): SampleNode[] {
   ];
 }
 
-/** One node per way of reading a value. */
+/** One znode per value format. */
 function configuration(): SampleNode[] {
   const features = { darkMode: true, checkout: { retries: 3, timeoutMs: 1500 }, regions: ['eu', 'us', 'ap'] };
   const xml = [
@@ -119,7 +117,7 @@ function configuration(): SampleNode[] {
     node('config/signature.bin', binary),
     node(
       'config/certificate.base64',
-      Buffer.from('The bytes of a certificate would stand here.').toString('base64'),
+      Buffer.from('The bytes of a certificate would be here.').toString('base64'),
     ),
     node(
       'config/catalog.json.gz',

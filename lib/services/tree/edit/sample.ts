@@ -14,10 +14,10 @@ import { readBirthplace } from '@/lib/services/core/journal/look';
 import { withOutcome } from '@/lib/services/core/journal/outcome';
 import { isSampleMarker, sampleNodes, type SampleNode } from './sample-tree';
 
-/** Loading the sample tree and taking it away again. */
+/** Loads and removes the sample tree. */
 
 const chunkNodes = 50;
-/** Whoever put more than this into the sample tree removes it as any other subtree. */
+/** A sample tree that has grown larger must be deleted like any other subtree. */
 const sampleNodesMax = 20_000;
 
 async function createChunk(client: ZooKeeperClient, nodes: readonly SampleNode[]): Promise<void> {
@@ -31,13 +31,13 @@ async function createChunk(client: ZooKeeperClient, nodes: readonly SampleNode[]
   await client.multi(operations);
 }
 
-/** Creates the tree; the marked root first, so that one interrupted half-way can be removed as well. */
+/** Creates the marked root first, so that a partly created tree can also be removed. */
 export function loadSample(cluster: ClusterSettings): Promise<SampleResponse> {
   const change = { kind: 'import', path: samplePath, before: null } as const;
   return journalled(cluster, change, () => createSample(cluster), itemsOf);
 }
 
-/** Loads it unless it is there, also where a part of it was deleted. */
+/** Does nothing if the marked root exists, even if parts of the tree were deleted. */
 export async function loadSampleIfMissing(cluster: ClusterSettings): Promise<void> {
   const session = clusterSession(cluster);
   const isThere = await guarded(session, samplePath, async () => {
@@ -61,7 +61,7 @@ function createSample(cluster: ClusterSettings): Promise<SampleResponse> {
       const chunk = nodes.slice(at, at + chunkNodes);
       const { path, data, acl } = chunk[0]!;
       const intended = intendedOf(data, acl, await readBirthplace(session.use(), path));
-      // One transaction made all or none of a chunk.
+      // Each chunk is one transaction, so its first znode shows the outcome.
       const change = { kind: 'create', path, before: null, intended } as const;
       await withOutcome(session, change, (client) => createChunk(client, chunk), { about: samplePath });
     }
@@ -69,7 +69,7 @@ function createSample(cluster: ClusterSettings): Promise<SampleResponse> {
   });
 }
 
-/** Removes the tree with everything put into it since, if its root carries the mark. */
+/** Removes the tree, including anything added to it, if its root has the marker. */
 export function removeSample(cluster: ClusterSettings): Promise<SampleResponse> {
   const change = { kind: 'deleteTree', path: samplePath, before: null } as const;
   return journalled(cluster, change, () => deleteSample(cluster), itemsOf);
@@ -91,10 +91,7 @@ async function requireMark(client: ZooKeeperClient): Promise<void> {
   throw new ApiError('BAD_REQUEST', message, { path: samplePath });
 }
 
-/**
- * What changes while it is removed is looked at again: sessions of clients that died still end, and somebody may write. So
- * often at most.
- */
+/** Removal is retried this often, because sessions may expire and clients may write while it runs. */
 const passesMax = 10;
 const passEveryMs = 500;
 const changedMeanwhile = ['NONODE', 'NOTEMPTY', 'BADVERSION'] as const;
@@ -117,7 +114,7 @@ async function removeAll(cluster: ClusterSettings, client: ZooKeeperClient): Pro
   }
 }
 
-/** From the leaves up. Some members hide the Stat of the node that only its own user may read: it has its first version. */
+/** Deletes from the leaves up. Some members hide the Stat of the digest-only znode, so version 0 is assumed. */
 async function removePass(
   cluster: ClusterSettings,
   client: ZooKeeperClient,

@@ -4,19 +4,19 @@ import type { RingEntry } from './event-ring';
 import { StreamQueue } from './stream-queue';
 
 /**
- * Who wants which events. One event costs the depth of its path and the streams that watch its znode. Those that watch a
- * subtree share one queue: a burst below it is folded, paced and dropped once for all of them.
+ * Routes events to subscribers. An event's cost depends on its path's depth and the streams that watch its znode.
+ * Subscribers of a subtree share one queue, so a burst is coalesced, paced and dropped once for all of them.
  */
 
 export interface Listener {
-  /** By which of its targets it learns of the event: several may cover it, and it is told once. */
+  /** Returns the target that delivers the event. Several may cover it, but it is delivered only once. */
   readonly learnsBy: (event: ZnodeEvent) => WatchTarget | null;
   readonly offer: (entry: RingEntry) => void;
   readonly offerDropped: (count: number) => void;
 }
 
 const paceMs = 25;
-/** Events times listeners handed over in one turn of the event loop. */
+/** The limit on events times listeners in one turn of the event loop. */
 export const offersPerTurnMax = 2_000;
 
 class SubtreeFeed {
@@ -97,7 +97,7 @@ export class Audience {
     }
   }
 
-  /** No event before this place still waits to be offered to somebody with these targets. */
+  /** Returns the position of the oldest event that is still queued for these targets. */
   waitingFrom(targets: Iterable<WatchTarget>): number {
     let first = Infinity;
     for (const { mode, path } of targets) {

@@ -4,23 +4,23 @@ import { perCluster } from '@/lib/config/per-cluster';
 import type { Acl, Stat } from '@/lib/protocol/data';
 
 /**
- * Where changes come from without watches at the members: a recorder that is level with the leader. Whoever runs it puts its feed here, and takes it
- * away while the recorder is not level. Paths begin at the cluster's chroot.
+ * A source of changes that needs no watches: a recorder that is in sync with the leader. Its owner registers the feed
+ * here, and removes it while the recorder is out of sync. Paths are relative to the cluster's chroot.
  */
 
 export interface FeedChange {
   readonly path: string;
   readonly kind: ZnodeEventKind;
-  /** Of each change that this stands for, oldest first; at least one. */
+  /** One zxid per coalesced change, oldest first. Never empty. */
   readonly zxids: readonly bigint[];
-  /** As the last one left it; null where there is no znode. */
+  /** The Stat after the last change, or null if the znode does not exist. */
   readonly stat: Stat | null;
-  /** Who may read the znode; null where everybody may. */
+  /** The znode's ACL, or null if everyone may read it. */
   readonly acl: readonly Acl[] | null;
 }
 
 export interface ChangeFeed {
-  /** Stats as of the transaction `zxid`; all later changes of these are told. Null where the feed has just ended. */
+  /** Returns the Stats as of `zxid`, after which every change is reported. Null if the feed has just ended. */
   watch(
     targets: readonly WatchTarget[],
   ): Promise<{ readonly zxid: bigint; readonly stats: readonly (Stat | null)[] } | null>;
@@ -29,7 +29,7 @@ export interface ChangeFeed {
 
 export interface FeedListener {
   feed(feed: ChangeFeed | null): void;
-  /** `isMissed`: there were more than can be told one by one. */
+  /** `isMissed` is true if there were too many changes to report individually. */
   changed(changes: readonly FeedChange[], isMissed: boolean): void;
 }
 
@@ -53,5 +53,4 @@ class FeedPlace {
   }
 }
 
-/** By the cluster's id. */
 export const changeFeed = perCluster('changeFeeds', (_: string) => new FeedPlace());

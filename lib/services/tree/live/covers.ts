@@ -1,11 +1,11 @@
 import { parentPath } from '@/lib/protocol/path';
 
-/** Which recursive watch can stand for many single ones. Pure. */
+/** Chooses a cover: one recursive watch that replaces many single ones. */
 
-/** A cover takes the place of at least this share, so that a few are enough for any number. */
+/** A cover replaces at least this share of the watches, so that a few covers are enough for any number. */
 const leastShare = 1 / 8;
 
-/** The deepest znode that is above enough of these paths, or one of them: the less else is below it, the less is told in vain. */
+/** Returns the deepest znode whose subtree has enough of these paths. A deeper one causes fewer unwanted events. */
 export function coverOf(paths: readonly string[]): string {
   const counts = new Map<string, number>();
   for (const path of paths)

@@ -2,26 +2,26 @@ import type { ZnodeEventKind } from '@/lib/api/live';
 import type { Stat } from '@/lib/protocol/data';
 
 /**
- * Between the member's notifications and what browsers see stands one read of the node's Stat. The first notification
- * of a path is read for at once; those that come within `windowMs` of a read wait and are folded, one event a kind.
+ * Turns notifications into events, each with a Stat. The first notification for a path triggers a read at once. Those
+ * within `windowMs` of a read wait, and are coalesced to one event per kind.
  */
 export const windowMs = 200;
-/** Reads a second over all paths of a cluster; beyond that events go out without a Stat. */
+/** The limit across all paths of a cluster. Above it, events are sent without a Stat. */
 export const readsPerSecondMax = 300;
 
 export interface CoalescedEvent {
   readonly path: string;
   readonly kind: ZnodeEventKind;
-  /** One for each notification that this event stands for, the last one last; null where the member gave none. */
+  /** One zxid per coalesced notification, oldest first; null if the member sent none. */
   readonly zxids: readonly (bigint | null)[];
-  /** Null where there is no node, it may not be read, or was not read. */
+  /** Null if the znode is missing, is unreadable, or was not read. */
   readonly stat: Stat | null;
 }
 
 export interface CoalescerPorts {
   readonly now: () => number;
   readonly later: (delayMs: number, run: () => void) => void;
-  /** Null where the node is gone or unreadable; never rejects. */
+  /** Returns null if the znode is missing or unreadable. Never rejects. */
   readonly read: (path: string) => Promise<Stat | null>;
   readonly publish: (event: CoalescedEvent) => void;
 }
@@ -29,10 +29,10 @@ export interface CoalescerPorts {
 interface PathState {
   /** In the order of each kind's latest notification. */
   waiting: Map<ZnodeEventKind, (bigint | null)[]>;
-  /** A read or a timer that will come back to this path. */
+  /** A read or a timer is pending for this path. */
   busy: boolean;
   nextReadAt: number;
-  /** As the newest notification brought it; undefined where it has to be read. */
+  /** The Stat from the newest notification, or undefined if it must be read. */
   stat: Stat | null | undefined;
 }
 
@@ -45,7 +45,7 @@ export class EventCoalescer {
     this.tokensAt = ports.now();
   }
 
-  /** A recorder's notifications come with the Stat, so that nothing is read. */
+  /** A recorder's notifications include the Stat, so no read is needed. */
   push(path: string, kind: ZnodeEventKind, zxid: bigint | null, stat?: Stat | null): void {
     let state = this.paths.get(path);
     if (state === undefined) {

@@ -1,10 +1,10 @@
 import 'server-only';
 import { createCipheriv, createDecipheriv, randomBytes } from 'node:crypto';
 
-/** How the ids of events name their place in the order of all events of the cluster. */
+/** Encodes an event's position in the cluster's event sequence as an id. */
 export interface EventPlaces {
   readonly write: (seq: number) => string;
-  /** Null for what is none. */
+  /** Returns null for an invalid id. */
   readonly read: (text: string) => number | null;
 }
 
@@ -16,7 +16,7 @@ export const plainPlaces: EventPlaces = {
 const cipher = 'aes-128-ecb';
 const blockBytes = 16;
 
-/** For somebody who does not see all events, and must not learn from the ids how many there were in between. */
+/** Encrypts the ids, so that a user with partial access cannot count the hidden events in between. */
 export function hiddenPlaces(): EventPlaces {
   const key = randomBytes(blockBytes);
   return {
@@ -30,7 +30,7 @@ export function hiddenPlaces(): EventPlaces {
       const block = createDecipheriv(cipher, key, null)
         .setAutoPadding(false)
         .update(Buffer.from(text, 'hex'));
-      // Of a text that was not written here, the second half is noise.
+      // An id that was not created here decrypts to a nonzero second half.
       return block.readBigUInt64BE(8) === 0n ? Number(block.readBigUInt64BE()) : null;
     },
   };

@@ -1,12 +1,12 @@
 import type { ZnodeEvent } from '@/lib/api/live';
 
-/** An event and its place in the order of the cluster's events; places count from 1 without gaps. */
+/** An event and its position in the cluster's event sequence. Positions start at 1 and have no gaps. */
 export interface RingEntry {
   readonly seq: number;
   readonly event: ZnodeEvent;
 }
 
-/** The newest events of one cluster, for streams that come back. The oldest give way. */
+/** A ring buffer of one cluster's newest events, for streams that resume. */
 export class EventRing {
   private readonly entries: RingEntry[] = [];
   private start = 0;
@@ -29,7 +29,7 @@ export class EventRing {
     return entry;
   }
 
-  /** What came after `seq`, oldest first; `complete` is false where some of it is no longer kept. */
+  /** Returns the events after `seq`, oldest first. `complete` is false if some were already evicted. */
   since(seq: number): { entries: RingEntry[]; complete: boolean } {
     const missed = this.last - seq;
     const kept = Math.min(missed, this.entries.length);

@@ -9,7 +9,7 @@ import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { readingListeners } from '@/lib/services/core/probes/reading-listeners';
 import { LiveHub } from './hub';
 
-/** One hub a cluster, and what the rest of the console tells it. */
+/** One hub per cluster, and the functions through which other services use it. */
 
 export const liveHub = perCluster(
   'live',
@@ -21,7 +21,7 @@ export const liveHub = perCluster(
   (hub) => hub.stop(),
 );
 
-/** ZooKeeper fires no watch when an ACL changes; what this console changes itself, its browsers still learn. A recorder tells of all. */
+/** ZooKeeper fires no watch for an ACL change, so the console publishes its own, unless a recorder reports them. */
 export function publishAclChange(cluster: ClusterSettings, path: string, stat: Stat, zxid: bigint): void {
   const hub = liveHub.made(cluster.id);
   if (hub === undefined || hub.isRecorded) return;
@@ -36,7 +36,7 @@ export function publishAclChange(cluster: ClusterSettings, path: string, stat: S
   });
 }
 
-/** What this console costs a cluster now: its sessions and watches there, and the browsers they serve. */
+/** Returns the console's current sessions and watches on a cluster, and the browsers that they serve. */
 export function consoleCost(cluster: ClusterSettings): {
   sessions: number;
   watches: number;

@@ -1,18 +1,18 @@
 import 'server-only';
 
 /**
- * Which streams keep their connection. Over HTTP/1.1 a browser opens six connections to one host, all its tabs together: tabs
- * beyond a few get their events in short answers, so that the others leave room for pages and changes.
+ * Limits the long-lived streams per browser. Over HTTP/1.1, all tabs share six connections to a host. Additional tabs
+ * poll with short responses, which leaves connections for pages and changes.
  */
 
-/** Set by the pages; programs that read a stream have none, and always keep their connection. */
+/** Set by the pages. Programs have no such cookie, and always keep their connection. */
 const browserCookie = /(?:^|; )zoodeck_browser=([\w-]{1,64})(?:;|$)/;
 export const heldMax = 3;
 
 export class HeldStreams {
   private readonly byBrowser = new Map<string, number>();
 
-  /** Counts a stream in until the returned function is called; null where its browser has as many as it may have. */
+  /** Counts a stream until the returned function is called. Returns null if its browser is at the limit. */
   hold(cookies: string | null): (() => void) | null {
     const browser = browserCookie.exec(cookies ?? '')?.[1];
     if (browser === undefined) return () => undefined;

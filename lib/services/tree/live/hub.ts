@@ -22,13 +22,13 @@ import { targetKey } from './targets';
 import { UpstreamWatches, type WatchState } from './upstream-watches';
 
 /**
- * The live events of one cluster. On one side a recorder or watches at the members tell of changes, on the other are browsers' streams. Without a
- * recorder, the Stat of each changed node is read once, however many browsers look.
+ * Delivers one cluster's changes, from a recorder or from watches, to the browsers' streams. Without a recorder, the
+ * Stat of each changed znode is read once for all browsers.
  */
 
 const ringEventsMax = 10_000;
 export const streamsMax = 1_000;
-/** How long a stream whose browser went away can be resumed; its watches stand as long. */
+/** How long a disconnected stream can be resumed. Its watches remain for that time. */
 const resumableMs = 60_000;
 const sweepEveryMs = 10_000;
 
@@ -39,7 +39,7 @@ const kinds: Partial<Record<EventName, ZnodeEventKind>> = {
   NodeChildrenChanged: 'childrenChanged',
 };
 
-/** The zxid of the change that a Stat was read after, as far as the Stat tells. */
+/** Infers a change's zxid from the Stat that was read after it. */
 function zxidOf(kind: ZnodeEventKind, stat: Stat | null): bigint | null {
   if (stat === null) return null;
   switch (kind) {
@@ -55,10 +55,10 @@ function zxidOf(kind: ZnodeEventKind, stat: Stat | null): bigint | null {
   }
 }
 
-/** Gets the path of each change, and null where some may have been missed. */
+/** Called with the path of each change, or with null if some may have been missed. */
 export type Follower = (path: string | null) => void;
 
-const hidden: WatchState = { active: false, reason: 'No role of yours shows this znode.' };
+const hidden: WatchState = { active: false, reason: "You don't have permission to view this znode." };
 
 export class LiveHub {
   private readonly ring = new EventRing(ringEventsMax);
@@ -72,7 +72,7 @@ export class LiveHub {
 
   constructor(private readonly session: ClusterSession) {
     this.coalescer = new EventCoalescer({
-      // A clock that is put back would hold events for as long.
+      // Monotonic, because setting the wall clock back would delay events.
       now: () => performance.now(),
       later: (delayMs, run) => void setTimeout(run, delayMs),
       read: (path) => this.readStat(path),
@@ -108,7 +108,7 @@ export class LiveHub {
     if (kind !== undefined) this.coalescer.push(event.path, kind, event.zxid);
   }
 
-  /** For work in the background. False where members cannot watch a subtree; whoever follows holds the session. */
+  /** Watches a subtree for background work. The caller must hold the session. False if members cannot watch it. */
   async follow(path: string, follower: Follower): Promise<boolean> {
     this.followers.add(follower);
     return (await this.upstream.want({ path, mode: 'subtree' }).state).active;
@@ -119,20 +119,20 @@ export class LiveHub {
       const { id } = this.session.settings;
       return (await asPurpose(id, 'live', () => this.session.use().exists(path))).value;
     } catch {
-      // Gone, unreadable or the connection lost: the event still goes out, without a Stat.
+      // Missing, unreadable or disconnected: the event is still sent, without a Stat.
       return null;
     }
   }
 
   private publishCoalesced(event: CoalescedEvent): void {
-    // A member answers the read of a Stat after earlier writes. Deletions need no read, and a recorder tells before a member answers.
+    // A Stat read returns after earlier writes. Without one (a deletion, a recorder), wait for pending writes.
     const isRead = event.kind !== 'deleted' && !this.upstream.isRecorded;
     const answered = isRead ? null : this.session.writes.answered();
     if (answered === null) this.publishKnown(event);
     else void answered.then(() => this.publishKnown(event));
   }
 
-  /** The answers to this console's writes are known by now. */
+  /** The replies to the console's own writes must have arrived by now. */
   private publishKnown({ path, kind, zxids, stat }: CoalescedEvent): void {
     if (kind === 'deleted' || stat !== null) this.upstream.seen(path, stat);
     const zxid = zxids.at(-1) ?? zxidOf(kind, stat);
@@ -147,7 +147,7 @@ export class LiveHub {
     });
   }
 
-  /** Puts an event into the ring and to every stream that asks for it. */
+  /** Adds an event to the ring and delivers it to its subscribers. */
   publish(event: ZnodeEvent): void {
     this.audience.publish(this.ring.push(event));
   }
@@ -156,24 +156,24 @@ export class LiveHub {
     for (const stream of this.streams.values()) stream.offerOverview(at);
   }
 
-  /** A recorder tells of the changes. */
+  /** Whether changes come from a recorder. */
   get isRecorded(): boolean {
     return this.upstream.isRecorded;
   }
 
   // --- streams ----------------------------------------------------------------------------------------------------
 
-  /** Browsers connected now. */
+  /** The number of connected browsers. */
   get browsers(): number {
     return [...this.streams.values()].filter((stream) => stream.isRead).length;
   }
 
-  /** Streams kept, those included whose browser may come back. */
+  /** Includes disconnected streams that can still be resumed. */
   get streamCount(): number {
     return this.streams.size;
   }
 
-  /** Opens a stream for whoever asks, or theirs that `lastEventId` names where it is still kept. */
+  /** Resumes the caller's stream that `lastEventId` names, or opens a new one. */
   open(sink: StreamSink, lastEventId: string | null): LiveStream {
     const [id = '', place = ''] = (lastEventId ?? '').split(':');
     const known = this.streamOf(id);
@@ -185,7 +185,7 @@ export class LiveHub {
     return stream;
   }
 
-  /** Of whoever asks. */
+  /** Returns the stream only if it belongs to the caller. */
   private streamOf(id: string): LiveStream | undefined {
     const stream = this.streams.get(id);
     return stream?.reader.key === askerKey() ? stream : undefined;
@@ -206,7 +206,7 @@ export class LiveHub {
     return stream;
   }
 
-  /** Replaces what a stream watches and tells which of it stands. */
+  /** Replaces a stream's targets, and returns which watches are active. */
   async setWatches(streamId: string, targets: readonly WatchTarget[]): Promise<WatchesResponse> {
     const stream = this.streamOf(streamId);
     if (stream === undefined) {
@@ -220,7 +220,7 @@ export class LiveHub {
     const wanted = added.map((target) => this.want(stream, target));
     for (const target of removed) this.unwant(stream, target);
     const states = await Promise.all(wanted);
-    // What could not even be counted upstream (not a path, the cap) is known only here.
+    // Upstream has no record of targets that it rejected (invalid path, limit reached), so add their states here.
     const refused = new Map(
       added.flatMap((target, index) => {
         const key = targetKey(target);
@@ -230,7 +230,7 @@ export class LiveHub {
     return this.watchesOf(stream, refused);
   }
 
-  /** A thousand streams may have two hundred watches each. */
+  /** Yields to the event loop, because a thousand streams may have two hundred watches each. */
   private async offerStates(): Promise<void> {
     const turn = new Turn();
     for (const stream of this.streams.values()) {
@@ -259,7 +259,7 @@ export class LiveHub {
     if (stream.counted.delete(targetKey(target))) this.upstream.unwant(target);
   }
 
-  /** Forgets streams whose browsers did not come back, and lets the session go when none is left. */
+  /** Drops streams that were not resumed, and releases the session when none is left. */
   private dropStale(now: number): void {
     for (const [id, stream] of this.streams) {
       if (stream.detachedAt === null || now - stream.detachedAt < resumableMs) continue;

@@ -5,15 +5,15 @@ import type { ClusterSession } from '@/lib/services/core/clusters/sessions';
 import { asPurpose } from '@/lib/services/core/meter/meter';
 
 /**
- * A recorder tells of all znodes, and members only of those that the console's session may read. So a member is asked once for each ACL that does
- * not let everybody read.
+ * A recorder reports all znodes, but the console must show only those that its session may read. So it checks each
+ * restrictive ACL once with a member.
  */
 export class ReadableAcls {
   private readonly answers = new LRUCache<string, Promise<boolean>>({ max: 10_000 });
 
   constructor(private readonly session: ClusterSession) {}
 
-  /** A znode that is gone can no longer be asked about: then only what is known of others with the same ACL counts. */
+  /** A deleted znode cannot be checked, so it is allowed only if the same ACL was allowed before. */
   allows(path: string, acl: readonly Acl[], isThere: boolean): Promise<boolean> {
     const key = acl.map(({ perms, scheme, id }) => `${perms} ${scheme} ${id}`).join('\n');
     const known = this.answers.get(key);
@@ -21,7 +21,7 @@ export class ReadableAcls {
     const answer = asPurpose(this.session.settings.id, 'live', () => this.session.use().getACL(path)).then(
       () => true,
       () => {
-        // It may be gone, or the connection lost: the next one asks again.
+        // Do not cache the failure: the znode may have been deleted or the connection lost.
         this.answers.delete(key);
         return false;
       },

@@ -10,12 +10,12 @@ import { coverOf } from './covers';
 import { newUpstream, type Upstream } from './upstream';
 
 /**
- * The watches that stand at the members: one a znode, and beyond a bound a few recursive ones that stand for many. A path wanted both as a node and
- * as a subtree has one recursive watch, which tells of both (members of 3.8 keep one mode a path).
+ * Manages the watches on the members: one per znode and, above a limit, a few recursive ones that cover many. A path
+ * wanted both as a znode and as a subtree gets one recursive watch, because 3.8 keeps only one mode per path.
  */
 
 export const upstreamWatchesMax = 500;
-/** A one-time watch on the children of a longer list would fetch that list again at every change. */
+/** A one-time child watch on a longer list would refetch that list after every change. */
 const fallbackChildrenMax = 5_000;
 
 export async function statOf(client: ZooKeeperClient, path: string): Promise<Stat | null | undefined> {
@@ -39,16 +39,16 @@ export class MemberWatches {
     private readonly arm: (upstream: Upstream) => Promise<void>,
   ) {}
 
-  /** Members before 3.6, and older releases of ClickHouse Keeper, have one-time watches alone. */
+  /** Members before 3.6, and older releases of ClickHouse Keeper, have only one-time watches. */
   get persistent(): boolean {
     return this.client?.lacks('addWatch') !== true;
   }
 
-  /** A new connection, or a member that has forgotten them. */
+  /** Marks all watches as lost, after a new connection or when a member has dropped them. */
   lost(): void {
     for (const upstream of this.upstreams.values()) {
-      if (upstream.standing === 'recorded') continue;
-      upstream.standing = null;
+      if (upstream.watchKind === 'recorded') continue;
+      upstream.watchKind = null;
       this.disown(upstream);
     }
   }
@@ -68,23 +68,23 @@ export class MemberWatches {
     const { path } = upstream;
     try {
       if (await this.isCovered(upstream)) {
-        upstream.standing = 'covered';
+        upstream.watchKind = 'covered';
         upstream.stat = await statOf(client, path);
       } else {
         this.own(upstream);
         const isRecursive = upstream.wants.subtree > 0 || upstream.isCover;
         const mode = isRecursive ? 'persistentRecursive' : 'persistent';
         if (this.persistent && (await this.setPersistent(client, path, mode))) {
-          upstream.standing = mode;
+          upstream.watchKind = mode;
           upstream.stat = await statOf(client, path);
         } else {
           await this.setOneTime(client, upstream);
-          upstream.standing = 'oneTime';
+          upstream.watchKind = 'oneTime';
         }
       }
       upstream.reason = null;
     } catch (error) {
-      upstream.standing = null;
+      upstream.watchKind = null;
       this.disown(upstream);
       upstream.reason = isConnectionFault(error)
         ? `There is no connection to the cluster: ${error.message}.`
@@ -92,7 +92,7 @@ export class MemberWatches {
     }
   }
 
-  /** False where the member has no such watches. */
+  /** Returns false if the member does not support persistent watches. */
   private async setPersistent(
     client: ZooKeeperClient,
     path: string,
@@ -125,7 +125,7 @@ export class MemberWatches {
     await this.client?.removeWatches(upstream.path).catch(ignoreLost);
   }
 
-  // --- one for many -----------------------------------------------------------------------------------------------
+  // --- covers -----------------------------------------------------------------------------------------------------
 
   private async isCovered(upstream: Upstream): Promise<boolean> {
     if (!this.persistent || upstream.isCover) return false;
@@ -136,7 +136,7 @@ export class MemberWatches {
     const cover = this.coverAbove(upstream.path);
     if (cover === null || cover === upstream) return false;
     await this.arm(cover);
-    return cover.standing === 'persistentRecursive';
+    return cover.watchKind === 'persistentRecursive';
   }
 
   private coverAbove(path: string): Upstream | null {
@@ -156,31 +156,31 @@ export class MemberWatches {
     cover.isCover = true;
     this.covers.add(cover);
     const below = own.filter((upstream) => upstream !== cover && this.coverAbove(upstream.path) === cover);
-    // They count no more, so that whoever comes next need not wait.
+    // Stop counting them now, so that the next caller does not have to wait.
     for (const upstream of below) this.disown(upstream);
     void this.arm(cover).then(() => this.takePlaceOf(below, cover));
   }
 
   private async takePlaceOf(below: readonly Upstream[], cover: Upstream): Promise<void> {
-    if (cover.standing === null) {
-      // The member refused it: they keep what they have.
-      for (const upstream of below) if (upstream.standing !== null) this.own(upstream);
+    if (cover.watchKind === null) {
+      // The member rejected the cover, so they keep their own watches.
+      for (const upstream of below) if (upstream.watchKind !== null) this.own(upstream);
       return;
     }
     for (const upstream of below) {
       while (upstream.arming !== null) await upstream.arming;
       if (upstream.hasOwnWatch) continue;
-      if (upstream.standing !== null && upstream.standing !== 'recorded') upstream.standing = 'covered';
+      if (upstream.watchKind !== null && upstream.watchKind !== 'recorded') upstream.watchKind = 'covered';
       await this.client?.removeWatches(upstream.path).catch(ignoreLost);
     }
   }
 
-  /** Covers that nobody needs any more, ready to be settled. */
+  /** Releases and returns the covers that are no longer needed. */
   idleCovers(): Upstream[] {
     if (this.covers.size === 0) return [];
     const used = new Set(
       [...this.upstreams.values()]
-        .filter(({ standing }) => standing === 'covered' || standing === null)
+        .filter(({ watchKind }) => watchKind === 'covered' || watchKind === null)
         .map(({ path }) => this.coverAbove(path)),
     );
     const idle = [...this.covers].filter((cover) => !used.has(cover));
@@ -191,7 +191,7 @@ export class MemberWatches {
     return idle;
   }
 
-  /** A cover tells of much that nobody wants. */
+  /** A cover also reports changes that have no subscriber. */
   isWanted(path: string): boolean {
     if (this.covers.size === 0) return true;
     if ((this.upstreams.get(path)?.wants.node ?? 0) > 0) return true;
@@ -202,7 +202,7 @@ export class MemberWatches {
   }
 }
 
-/** Watches end with their connection: where that is gone there is nothing left to remove. */
+/** Watches end with their connection, so after a disconnect there is nothing to remove. */
 function ignoreLost(error: unknown): void {
   if (isConnectionFault(error) || isKeeperError(error)) return;
   consoleHost().log.error({ event: 'removeWatchesFailed', err: error }, 'a watch could not be removed');

@@ -8,8 +8,8 @@ import type { ChangeFeed, FeedChange } from './change-feed';
 import { ReadableAcls } from './may-read';
 
 /**
- * What a recorder tells, in step with what pages read. The recorder may be ahead of the member that the console's session is on. A page that
- * heard of a change too early would read the old value.
+ * Delays a recorder's changes until the console's member has them. The recorder may be ahead of that member, and a page
+ * that is notified too early would read the old value.
  */
 
 interface Asked {
@@ -26,7 +26,7 @@ export class RecordedZnodes {
     this.readable = new ReadableAcls(session);
   }
 
-  /** Resolves with the Stat since which all is told; undefined where the feed has ended. Asks for all of one moment at once. */
+  /** Returns the Stat after which the feed reports every change, or undefined if it has ended. Calls are batched. */
   watch(feed: ChangeFeed, target: WatchTarget): Promise<Stat | null | undefined> {
     return new Promise((answer) => {
       this.asked.push({ target, answer });
@@ -42,14 +42,14 @@ export class RecordedZnodes {
     asked.forEach(({ answer }, index) => answer(told === null ? undefined : (told.stats[index] ?? null)));
   }
 
-  /** Waits until the console's member has this transaction. Without a connection nobody can read an old value. */
+  /** Waits until the console's member has this transaction. Without a connection, no stale read is possible. */
   private async reach(zxid: bigint): Promise<void> {
     const client = this.session.use();
     if (client.lastZxid >= zxid) return;
     await asPurpose(this.session.settings.id, 'live', () => client.sync('/')).catch(() => undefined);
   }
 
-  /** Calls `tell` with each change that may be told, in order, and `missed` behind them where there were more. */
+  /** Calls `report` with each permitted change in order, and then `missed` if some were lost. */
   pass(
     changes: readonly FeedChange[],
     isNamed: (path: string) => boolean,
@@ -62,14 +62,17 @@ export class RecordedZnodes {
       if (newest > 0n) await this.reach(newest);
       for (const change of changes) {
         const { path, acl, stat } = change;
-        // Whoever names a znode may learn of it, as with a watch of ZooKeeper.
+        // As with a ZooKeeper watch, a subscriber that names a znode is notified regardless of its ACL.
         if (acl === null || isNamed(path) || (await this.readable.allows(path, acl, stat !== null)))
           tell(change);
       }
       if (isMissed) missed();
     });
     this.telling = told.catch((error: unknown) => {
-      consoleHost().log.error({ event: 'changesNotTold', err: error }, 'recorded changes were not told');
+      consoleHost().log.error(
+        { event: 'changesNotTold', err: error },
+        'recorded changes could not be delivered',
+      );
       missed();
     });
   }

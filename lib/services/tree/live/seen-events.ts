@@ -2,11 +2,11 @@ import type { Sight } from '@/lib/access/sight';
 import type { WatchTarget, ZnodeEvent } from '@/lib/api/live';
 import { joinPath } from '@/lib/protocol/path';
 
-/** What of a cluster's events passes to somebody who sees only a part of its tree. Pure. */
+/** Filters events and watch targets for a user who sees only part of the tree. */
 
 /**
- * The event as they may see it, null for none. Of a znode that only leads on they learn that it came or went. A change of a list that
- * has hidden children would tell of these.
+ * Returns the event as the user may see it, or null. If only a znode's name is visible, only its creation and deletion
+ * are reported. Changes of a list with hidden children are dropped, because they would reveal those.
  */
 export function seenEvent(sight: Sight, event: ZnodeEvent): ZnodeEvent | null {
   const { path, kind } = event;
@@ -19,8 +19,8 @@ export function seenEvent(sight: Sight, event: ZnodeEvent): ZnodeEvent | null {
 }
 
 /**
- * What to watch in place of a target of which they see only a part: the children that roles name tell themselves when they come or
- * go. None for what is hidden.
+ * Replaces a partly visible target with targets for the children that the roles name, which report their own creation
+ * and deletion. Returns nothing for a hidden target.
  */
 export function seenTargets(sight: Sight, target: WatchTarget): WatchTarget[] {
   const { path, mode } = target;

@@ -5,14 +5,14 @@ import { liveHub } from './feeds';
 import { HeldStreams } from './held-streams';
 import type { LiveStream, StreamSink } from './stream';
 
-/** Bytes that may wait in one response before its browser counts as slow. */
+/** A browser counts as slow if its response has this many buffered bytes. */
 const unreadBytesMax = 65_536;
-/** Browsers open the next stream by themselves. */
+/** A stream authenticated by a proxy ends after this time. Browsers reconnect automatically. */
 const proxyMs = 600_000;
-/** Of all clusters: they share the browser's connections. */
+/** Shared by all clusters, because they share the browser's connections. */
 const heldStreams = new HeldStreams();
 
-/** The response of GET /events: server-sent events until either side ends it. */
+/** Returns the response of GET /events: server-sent events until either side closes it. */
 export function eventStream(
   cluster: ClusterSettings,
   request: Request,
@@ -55,7 +55,7 @@ export function eventStream(
         stream?.drain();
       },
       cancel() {
-        // The response is already over: closing it again would be an error.
+        // The response has already ended, and closing it again would throw.
         open = false;
         release?.();
         detach();
@@ -66,7 +66,7 @@ export function eventStream(
   return new Response(body, {
     headers: {
       'content-type': 'text/event-stream; charset=utf-8',
-      // No proxy may keep, change or hold back the stream.
+      // Proxies must not cache, modify or buffer the stream.
       'cache-control': 'no-cache, no-transform',
       'x-accel-buffering': 'no',
     },

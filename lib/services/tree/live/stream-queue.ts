@@ -2,12 +2,12 @@ import type { DroppedEvent } from '@/lib/api/live';
 import type { RingEntry } from './event-ring';
 
 /**
- * What waits to be sent to one browser: bounded, and no faster than a person can follow. Events of one path and kind
- * that wait together are folded into the newest; when too many still wait, the oldest are dropped and counted.
+ * A bounded, rate-limited queue of events for one browser. Queued events with the same path and kind are coalesced into
+ * the newest. On overflow, the oldest are dropped and counted.
  */
 export const eventsPerSecondMax = 50;
 export const waitingMax = 1_000;
-/** Events that may go out at once after a quiet time. */
+/** The number of events that may be sent at once after an idle period. */
 const burstMax = 50;
 
 export class StreamQueue {
@@ -16,7 +16,7 @@ export class StreamQueue {
   private tokensAt: number;
   private droppedCount = 0;
   private newest = 0;
-  /** The first place that came late, after a newer one. */
+  /** The lowest position that arrived out of order. */
   private late = Infinity;
 
   constructor(private readonly now: () => number) {
@@ -27,7 +27,7 @@ export class StreamQueue {
     return this.waiting.size;
   }
 
-  /** No event before this place waits here. */
+  /** No queued event has a lower position. */
   get waitingFrom(): number {
     const next = this.waiting.values().next();
     return next.done === true ? Infinity : Math.min(next.value.seq, this.late);
@@ -48,7 +48,7 @@ export class StreamQueue {
     this.droppedCount += 1;
   }
 
-  /** The next event that may go out now, in order; null where none waits or the pace does not allow it yet. */
+  /** Returns the next event, or null if the queue is empty or the rate limit is reached. */
   take(): RingEntry | null {
     const next = this.waiting.entries().next();
     if (next.done === true || !this.takeToken()) return null;
@@ -57,12 +57,12 @@ export class StreamQueue {
     return entry;
   }
 
-  /** Counts events that were dropped before they came here. */
+  /** Counts events that were dropped before they reached this queue. */
   drop(count: number): void {
     this.droppedCount += count;
   }
 
-  /** What was dropped since the last call, to be told before the next event. */
+  /** Returns the drops since the last call, to be reported before the next event. */
   takeDropped(slow: boolean): DroppedEvent | null {
     if (this.droppedCount === 0) return null;
     const dropped = { count: this.droppedCount, reason: slow ? ('slow' as const) : ('rate' as const) };

@@ -18,29 +18,29 @@ import { StreamQueue } from './stream-queue';
 import { learnsBy, targetKey } from './targets';
 
 /**
- * One browser's stream. It outlives its connection for a while, so that a browser that comes back finds its watches
- * standing and gets what it missed from the ring. While a browser reads slowly, events wait in a bounded queue.
+ * One browser's stream. It outlives its connection for a while, so that a reconnecting browser keeps its watches and
+ * gets the missed events from the ring. Events for a slow browser wait in a bounded queue.
  */
 
 export const heartbeatMs = 15_000;
-/** A browser that has taken nothing for this many heartbeats is gone, although its connection never ended. */
+/** A browser that has read nothing for this many heartbeats is considered gone, even if its connection is open. */
 const heartbeatsMissedMax = 4;
 const paceMs = 25;
-/** A brief answer ends when nothing waits, and at the latest after this time. */
+/** A brief response ends when the queue is empty, or after this time at the latest. */
 const briefMs = 1_000;
 const retryMs = 1_000;
-/** Before a browser asks for the next brief answer. */
+/** The delay before a browser requests the next brief response. */
 const briefRetryMs = 2_000;
 const lostResume: DroppedEvent = { count: null, reason: 'resume' };
 const lostSession: DroppedEvent = { count: null, reason: 'session' };
 
-/** Where bytes go: one HTTP response. */
+/** One HTTP response. */
 export interface StreamSink {
-  /** The connection is not kept: the response ends once it has said what there is. */
+  /** The response ends once all queued events are sent. */
   readonly isBrief: boolean;
-  /** Whether its reader still has the rights that it began with; the response ends once they do not. */
+  /** Whether the reader still has the same permissions. If not, the response ends. */
   readonly mayRead?: () => boolean;
-  /** False while the browser has not taken what was sent before. */
+  /** False while the browser has not read the previous data. */
   readonly ready: () => boolean;
   readonly write: (text: string) => void;
   readonly close: () => void;
@@ -55,7 +55,7 @@ function messageOf(name: string, json: string, id: string | null): string {
   return `event: ${name}\n${idLine}data: ${json}\n\n`;
 }
 
-/** One event goes to many browsers, and is written out once. */
+/** An event goes to many browsers but is serialized only once. */
 const written = new WeakMap<ZnodeEvent, string>();
 
 function jsonOf(event: ZnodeEvent): string {
@@ -64,7 +64,7 @@ function jsonOf(event: ZnodeEvent): string {
   return json;
 }
 
-/** Whose stream it is. Another person, or the same with other rights, gets one of their own. */
+/** The owner of a stream. Another user, or the same one with other permissions, gets a separate stream. */
 export interface Reader {
   readonly key: string;
   readonly sight: Sight;
@@ -74,9 +74,9 @@ const everybody: Reader = { key: '', sight: wholeSight };
 
 export class LiveStream implements Listener {
   private wanted: ReadonlyMap<string, WatchTarget> = new Map();
-  /** What was asked for, with what is watched for it. */
+  /** Each requested target, with the targets that are actually watched for it. */
   asked: readonly { readonly target: WatchTarget; readonly parts: readonly WatchTarget[] }[] = [];
-  /** Whether all that is watched is theirs, so that counts of it tell of nothing else. */
+  /** Whether everything watched is visible, so that counts of dropped events reveal nothing hidden. */
   private isTheirs = true;
   readonly places;
   /** The targets that are counted upstream for this stream, by key. */
@@ -92,10 +92,10 @@ export class LiveStream implements Listener {
   private overviewAt: number | null = null;
   private gap = false;
   private slow = false;
-  /** Events up to here came from the ring, or before the browser did. */
+  /** Events up to this position were replayed from the ring, or predate the connection. */
   private replayedTo = 0;
 
-  /** `heldFrom` tells the first event that is still on its way to this stream. */
+  /** `heldFrom` returns the position of the first event that is still on its way to this stream. */
   constructor(
     readonly id: string,
     private readonly ring: EventRing,
@@ -109,7 +109,7 @@ export class LiveStream implements Listener {
     return [...this.wanted.values()];
   }
 
-  /** A browser reads it, or will ask for its next brief answer in a moment. */
+  /** Whether a browser is connected, or will soon request its next brief response. */
   get isRead(): boolean {
     return this.sink !== null || (this.isBrief && clock.now() - (this.detachedAt ?? 0) < 2 * briefRetryMs);
   }
@@ -118,20 +118,20 @@ export class LiveStream implements Listener {
     return `${this.id}:${this.places.write(seq)}`;
   }
 
-  /** From where a browser that saw all events up to this one has to go on: older ones may still wait. */
+  /** Returns the id from which to resume after this event. It is lower if older events are still queued. */
   private resumeId(seq: number): string {
     const held = Math.max(this.heldFrom(), this.replayedTo + 1);
     return this.eventId(Math.min(seq, held - 1, this.queue.waitingFrom - 1));
   }
 
-  /** The newest zxid would tell somebody who sees a part of the tree when others write. */
+  /** The newest zxid would reveal to a user with partial access when others write. */
   private seenSession(session: SessionView): SessionView {
     return this.reader.sight.isWhole ? session : { ...session, zxid: '0x0' };
   }
 
   /**
-   * Starts sending to a browser. `since` is the last event it saw, where it resumes; `lost` that it asked to resume and
-   * cannot, because its stream is no longer kept.
+   * Starts sending to a browser. `since` is the last event that a resuming browser saw. `lost` means that it asked to
+   * resume a stream that no longer exists.
    */
   attach(sink: StreamSink, session: SessionView, since: number | null, lost: boolean): void {
     this.detach();
@@ -171,7 +171,7 @@ export class LiveStream implements Listener {
     if (seen !== null) this.queue.push({ seq, event: seen });
   }
 
-  /** The browser is gone; the stream waits for it to come back. A response already replaced detaches nothing. */
+  /** Disconnects the browser, and keeps the stream resumable. Does nothing if `of` has already been replaced. */
   detach(of?: StreamSink): void {
     const { sink } = this;
     if (sink === null || (of !== undefined && of !== sink)) return;
@@ -188,7 +188,7 @@ export class LiveStream implements Listener {
     return learnsBy(this.wanted, event);
   }
 
-  /** Replaces what the stream watches; returns what is new and what is no longer wanted. */
+  /** Replaces the stream's targets, and returns the added and removed ones. */
   retarget(targets: readonly WatchTarget[]): { added: WatchTarget[]; removed: WatchTarget[] } {
     const before = this.wanted;
     const asked = new Map(targets.map((target) => [targetKey(target), target]));
@@ -201,13 +201,12 @@ export class LiveStream implements Listener {
     this.wanted = after;
     this.isTheirs = all.every(({ mode, path }) => mode === 'node' || this.reader.sight.seesBelow(path));
     return {
-      // What could not be counted when it was asked for (the cap) is tried again.
+      // Targets that were rejected earlier because of the limit are retried.
       added: [...after].filter(([key]) => !this.counted.has(key)).map(([, target]) => target),
       removed: [...before].filter(([key]) => !after.has(key)).map(([, target]) => target),
     };
   }
 
-  /** Takes an event that it asked for. */
   offer(entry: RingEntry): void {
     if (this.sink === null || entry.seq <= this.replayedTo) return;
     this.queueSeen(entry);
@@ -219,7 +218,7 @@ export class LiveStream implements Listener {
     else if (this.sink !== null) this.queue.drop(count);
   }
 
-  /** Only the newest state counts, so these wait at most once each. */
+  /** Only the newest state matters, so at most one of each is queued. */
   offerSession(session: SessionView): void {
     this.session = this.seenSession(session);
     this.drain();
@@ -242,7 +241,7 @@ export class LiveStream implements Listener {
     this.drain();
   }
 
-  /** Sends what may be sent now; called again when the browser has read, and while the pace holds events back. */
+  /** Sends what it can. Called again when the browser has read, and while the rate limit holds events back. */
   drain(): void {
     const { sink } = this;
     if (sink === null) return;
@@ -251,7 +250,7 @@ export class LiveStream implements Listener {
       return;
     }
     this.sendNews(sink);
-    // Asked only where there is something to send: it reads the login.
+    // Checked only if there is something to send, because it reads the login.
     let mayRead: boolean | undefined;
     while (sink.ready()) {
       const entry = this.queue.take();

@@ -2,9 +2,8 @@ import type { WatchTarget, ZnodeEvent } from '@/lib/api/live';
 import { parentPath } from '@/lib/protocol/path';
 
 /**
- * The target by which somebody with these targets learns of an event: the node itself, else the nearest subtree; null where
- * none asks for it. As with ZooKeeper's recursive watches, a subtree tells of a child by the child's own event and never by
- * childrenChanged.
+ * Returns the target that delivers an event: the znode itself, or else the nearest subtree, or null. As with
+ * ZooKeeper's recursive watches, a subtree reports a child's own events but never childrenChanged.
  */
 export function learnsBy(
   targets: ReadonlyMap<string, WatchTarget>,

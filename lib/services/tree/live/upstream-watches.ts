@@ -14,14 +14,15 @@ import { RecordedZnodes } from './recorded-znodes';
 import { eventsBetween, isNewer, newUpstream, targetsOf, type Upstream } from './upstream';
 
 /**
- * The znodes that streams want to hear of, each once however many want it. A recorder tells of them where one is level with the leader, else watches
- * at the members do. Wants are counted; what nobody wants stays for a grace period, because people go back and forth.
+ * Tracks the znodes that streams subscribe to, each once. Changes come from a recorder if one is in sync with the
+ * leader, and otherwise from watches on the members. Subscriptions are reference-counted. Unused ones remain for a
+ * grace period, because users navigate back and forth.
  */
 
-/** Where one recursive watch can stand for many, and where a recorder tells. */
+/** The limit if recursive watches or a recorder are available. */
 const wantedMax = 20_000;
 export const graceMs = 10_000;
-/** Stats read side by side when a new connection makes it necessary to look what was missed. */
+/** Parallel Stat reads when checking for missed changes after a reconnect. */
 const rereadConcurrency = 16;
 
 const noPersistent =
@@ -32,21 +33,21 @@ export interface WatchState {
   readonly reason: string | null;
 }
 
-/** A want is counted at once, so that it can be taken back before it is known whether the watch stands. */
+/** A subscription is counted immediately, so that it can be cancelled while its watch is still being set. */
 export interface Want {
-  /** False where there is nothing to take back with `unwant`. */
+  /** False if there is nothing to cancel with `unwant`. */
   readonly counted: boolean;
   readonly state: Promise<WatchState>;
 }
 
 export interface UpstreamPorts {
-  /** A change, told by the member or found by looking again. */
+  /** A change that the member reported, or that a reread found. */
   readonly onEvent: (event: WatchEvent) => void;
-  /** A change with its Stat, told by a recorder. */
+  /** A change with its Stat, from a recorder. */
   readonly onRecorded?: (change: FeedChange) => void;
   /** Changes below a watched subtree may have been missed. */
   readonly onGap: () => void;
-  /** Which watches stand has changed without anyone asking. */
+  /** The set of active watches changed without a request. */
   readonly onStates: () => void;
 }
 
@@ -55,7 +56,7 @@ export class UpstreamWatches {
   private readonly members: MemberWatches;
   private readonly recorded: RecordedZnodes;
   private feed: ChangeFeed | null = null;
-  /** The recorder tells of everything, so that what members still tell is known. */
+  /** The recorder reports every target, so the members' notifications are duplicates. */
   isRecorded = false;
 
   constructor(
@@ -87,7 +88,7 @@ export class UpstreamWatches {
     });
   }
 
-  /** Counts one want; its state resolves once the watch stands or it is known why not. */
+  /** Adds a subscription. Its state resolves when the watch is active or has failed. */
   want(target: WatchTarget): Want {
     const refused = (reason: string) => ({
       counted: false,
@@ -111,16 +112,16 @@ export class UpstreamWatches {
 
   stateOf(target: WatchTarget): WatchState {
     const upstream = this.upstreams.get(target.path);
-    if (upstream === undefined || upstream.standing === null) {
+    if (upstream === undefined || upstream.watchKind === null) {
       return { active: false, reason: upstream?.reason ?? 'not watched' };
     }
-    const isSingle = upstream.standing === 'persistent' || upstream.standing === 'oneTime';
+    const isSingle = upstream.watchKind === 'persistent' || upstream.watchKind === 'oneTime';
     return target.mode === 'subtree' && isSingle
       ? { active: false, reason: noPersistent }
       : { active: true, reason: null };
   }
 
-  /** Takes one want back. */
+  /** Removes one subscription. */
   unwant(target: WatchTarget): void {
     const upstream = this.upstreams.get(target.path);
     if (upstream === undefined || upstream.wants[target.mode] === 0) return;
@@ -130,10 +131,10 @@ export class UpstreamWatches {
     upstream.release.unref();
   }
 
-  /** After the grace period: ends a watch nobody wants, or narrows one whose subtree nobody wants. */
+  /** After the grace period, removes an unused watch, or narrows one whose subtree has no subscriber. */
   private async settle(upstream: Upstream): Promise<void> {
     upstream.release = null;
-    // A watch that is still being set would stand for ever once its entry here is gone.
+    // A watch that is still being set would leak if its entry were removed now.
     while (upstream.arming !== null) await upstream.arming;
     const { wants, path, recorded, isCover } = upstream;
     const ended = [...recorded].filter((mode) => wants[mode] === 0);
@@ -145,20 +146,20 @@ export class UpstreamWatches {
       for (const cover of this.members.idleCovers()) await this.settle(cover);
       return;
     }
-    if (wants.subtree > 0 || isCover || upstream.standing !== 'persistentRecursive') return;
+    if (wants.subtree > 0 || isCover || upstream.watchKind !== 'persistentRecursive') return;
     await this.members.remove(upstream);
-    upstream.standing = null;
+    upstream.watchKind = null;
     await this.arm(upstream);
   }
 
-  /** A watch is set and looked at again in the middle of whatever let the connection come back. */
+  /** Counts the requests as `live`, whichever work caused the reconnect. */
   private asLive<T>(work: () => T): T {
     return asPurpose(this.session.settings.id, 'live', work);
   }
 
-  // --- setting them -----------------------------------------------------------------------------------------------
+  // --- setting watches --------------------------------------------------------------------------------------------
 
-  /** One attempt at a time for each path; a want that came during it looks again afterwards. */
+  /** One attempt at a time per path. A subscription that arrives during an attempt checks again afterwards. */
   private async arm(upstream: Upstream): Promise<void> {
     while (upstream.arming !== null) await upstream.arming;
     if (this.suffices(upstream)) return;
@@ -172,32 +173,32 @@ export class UpstreamWatches {
     await upstream.arming;
   }
 
-  private suffices({ standing, wants, recorded, isCover }: Upstream): boolean {
-    if (standing === 'recorded')
+  private suffices({ watchKind, wants, recorded, isCover }: Upstream): boolean {
+    if (watchKind === 'recorded')
       return (wants.node === 0 || recorded.has('node')) && (wants.subtree === 0 || recorded.has('subtree'));
-    if (standing === null || this.feed !== null) return false;
-    if (standing === 'persistentRecursive' || standing === 'covered') return true;
+    if (watchKind === null || this.feed !== null) return false;
+    if (watchKind === 'persistentRecursive' || watchKind === 'covered') return true;
     return (wants.subtree === 0 && !isCover) || !this.members.persistent;
   }
 
-  /** False where the recorder has just ended. */
+  /** Returns false if the recorder has just stopped. */
   private async record(upstream: Upstream, feed: ChangeFeed): Promise<boolean> {
     const targets = targetsOf(upstream);
     const stats = await Promise.all(targets.map((target) => this.recorded.watch(feed, target)));
     if (feed !== this.feed || stats.includes(undefined)) return false;
-    const before = upstream.standing === null ? undefined : upstream.stat;
+    const before = upstream.watchKind === null ? undefined : upstream.stat;
     const [now = null] = stats;
-    upstream.standing = 'recorded';
+    upstream.watchKind = 'recorded';
     upstream.recorded = new Set(targets.map(({ mode }) => mode));
     if (targets.length > 0) this.noteChanges(upstream, before, now);
-    // All that it had to tell has come: the member has what the recorder has.
+    // The member has caught up with the recorder, so its watch has delivered all its events.
     await this.members.remove(upstream);
     return true;
   }
 
   // --- a recorder -------------------------------------------------------------------------------------------------
 
-  /** A recorder is level and tells from now on; null when it no longer is, and watches have to take over. */
+  /** Switches to a recorder that is in sync, or back to watches if `feed` is null. */
   async follow(feed: ChangeFeed | null): Promise<void> {
     this.feed = feed;
     this.isRecorded = false;
@@ -205,11 +206,11 @@ export class UpstreamWatches {
     if (feed !== null) {
       await Promise.all(all.map((upstream) => this.arm(upstream)));
       for (const cover of this.members.idleCovers()) await this.settle(cover);
-      this.isRecorded = this.feed === feed && all.every(({ standing }) => standing === 'recorded');
+      this.isRecorded = this.feed === feed && all.every(({ watchKind }) => watchKind === 'recorded');
       return;
     }
-    const left = all.filter(({ standing }) => standing === 'recorded');
-    for (const upstream of left) upstream.standing = null;
+    const left = all.filter(({ watchKind }) => watchKind === 'recorded');
+    for (const upstream of left) upstream.watchKind = null;
     await pMap(left, (upstream) => this.takeOver(upstream), { concurrency: rereadConcurrency });
     if (left.length > 0) this.ports.onStates();
     if (left.some(({ wants }) => wants.subtree > 0)) this.ports.onGap();
@@ -219,10 +220,9 @@ export class UpstreamWatches {
     const before = upstream.stat;
     upstream.recorded = new Set();
     await this.arm(upstream);
-    if (upstream.standing !== null) this.noteChanges(upstream, before, upstream.stat);
+    if (upstream.watchKind !== null) this.noteChanges(upstream, before, upstream.stat);
   }
 
-  /** Passes on what a recorder tells. */
   recordedChanges(changes: readonly FeedChange[], isMissed: boolean): void {
     this.recorded.pass(
       changes,
@@ -233,23 +233,23 @@ export class UpstreamWatches {
     );
   }
 
-  // --- what members tell ------------------------------------------------------------------------------------------
+  // --- notifications from members ---------------------------------------------------------------------------------
 
   private onWatch(event: WatchEvent): void {
     if (this.members.isWanted(event.path)) this.ports.onEvent(event);
     const upstream = this.upstreams.get(event.path);
-    if (upstream !== undefined && (upstream.standing === 'oneTime' || upstream.settingAgain))
+    if (upstream !== undefined && (upstream.watchKind === 'oneTime' || upstream.settingAgain))
       void this.setAgain(upstream);
-    // A recursive watch does not tell of a node's children as such: those who want the node learn it from the child.
+    // A recursive watch sends no NodeChildrenChanged, so derive it from the child's event.
     if (event.path === '/' || (event.type !== 'NodeCreated' && event.type !== 'NodeDeleted')) return;
     const parent = parentPath(event.path);
     const above = this.upstreams.get(parent);
     if (above === undefined || above.wants.node === 0) return;
-    if (above.standing !== 'persistentRecursive' && above.standing !== 'covered') return;
+    if (above.watchKind !== 'persistentRecursive' && above.watchKind !== 'covered') return;
     this.ports.onEvent({ type: 'NodeChildrenChanged', path: parent, zxid: event.zxid });
   }
 
-  /** Sets one-time watches again, as often as one fires meanwhile: what fired and was not set again tells no more. */
+  /** Sets one-time watches again, and repeats if one fires meanwhile, because a fired watch reports nothing more. */
   private async setAgain(upstream: Upstream): Promise<void> {
     upstream.fired = true;
     if (upstream.settingAgain) return;
@@ -257,11 +257,11 @@ export class UpstreamWatches {
     while (upstream.fired && this.upstreams.get(upstream.path) === upstream) {
       while (upstream.arming !== null) await upstream.arming;
       upstream.fired = false;
-      upstream.standing = null;
+      upstream.watchKind = null;
       await this.arm(upstream);
     }
     upstream.settingAgain = false;
-    // By then the event that fired has gone out with its Stat; what the watch was set at and is newer went unseen.
+    // By then the event has been sent with its Stat. If the watch was set at a newer Stat, a change was missed.
     setTimeout(() => {
       const { stat, armed } = upstream;
       if (stat !== undefined && armed !== undefined && isNewer(armed, stat))
@@ -269,25 +269,24 @@ export class UpstreamWatches {
     }, windowMs).unref();
   }
 
-  /** After every connection: sets what does not stand, and looks what the persistent ones may have missed. */
+  /** After each reconnect, sets the missing watches and checks what the persistent ones may have missed. */
   private async onAttached(client: ZooKeeperClient): Promise<void> {
-    const watched = [...this.upstreams.values()].filter(({ standing }) => standing !== 'recorded');
-    const standing = watched.filter((upstream) => upstream.standing !== null);
-    const missing = watched.filter((upstream) => upstream.standing === null);
-    const gap =
-      standing.some((upstream) => upstream.standing === 'persistentRecursive') || missing.length > 0;
+    const watched = [...this.upstreams.values()].filter(({ watchKind }) => watchKind !== 'recorded');
+    const active = watched.filter((upstream) => upstream.watchKind !== null);
+    const missing = watched.filter((upstream) => upstream.watchKind === null);
+    const gap = active.some((upstream) => upstream.watchKind === 'persistentRecursive') || missing.length > 0;
     await Promise.all(missing.map((upstream) => this.arm(upstream)));
     if (missing.length > 0) this.ports.onStates();
     if (gap) this.ports.onGap();
     const again = (upstream: Upstream) => this.asLive(() => this.lookAgain(client, upstream));
-    await pMap(standing, again, { concurrency: rereadConcurrency });
+    await pMap(active, again, { concurrency: rereadConcurrency });
   }
 
   private async lookAgain(client: ZooKeeperClient, upstream: Upstream): Promise<void> {
     try {
       this.noteChanges(upstream, upstream.stat, await statOf(client, upstream.path));
     } catch {
-      // The connection is gone again; the next one comes back here.
+      // The connection was lost again. The next one retries.
     }
   }
 
@@ -300,7 +299,7 @@ export class UpstreamWatches {
     for (const event of eventsBetween(path, before, now)) this.ports.onEvent(event);
   }
 
-  /** The Stat that went out with an event is what later looks compare with. */
+  /** Records the Stat that was sent with an event, for later rereads to compare with. */
   seen(path: string, stat: Stat | null): void {
     const upstream = this.upstreams.get(path);
     if (upstream !== undefined) upstream.stat = stat;

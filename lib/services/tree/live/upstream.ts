@@ -2,26 +2,26 @@ import type { WatchMode, WatchTarget } from '@/lib/api/live';
 import type { WatchEvent } from '@/lib/client/session-client';
 import type { Stat } from '@/lib/protocol/data';
 
-/** One znode that streams want to hear of, and how the console hears of it. */
+/** One znode that streams subscribe to, and how the console learns of its changes. */
 export interface Upstream {
   readonly path: string;
   readonly wants: Record<WatchMode, number>;
-  /** It stands for single watches below it, besides what is wanted of it. */
+  /** Its recursive watch replaces single watches below it, in addition to serving its own subscribers. */
   isCover: boolean;
-  /** A watch of its own is at the member, or about to be. */
+  /** It has its own watch on the member, or one is being set. */
   hasOwnWatch: boolean;
-  /** Null where nobody tells of it. `covered`: a recursive watch further up does; `recorded`: a recorder does. */
-  standing: 'persistent' | 'persistentRecursive' | 'oneTime' | 'covered' | 'recorded' | null;
-  /** What a recorder tells of it. */
+  /** Null if it is not watched. `covered`: by an ancestor's recursive watch. `recorded`: by a recorder. */
+  watchKind: 'persistent' | 'persistentRecursive' | 'oneTime' | 'covered' | 'recorded' | null;
+  /** The modes that a recorder reports. */
   recorded: ReadonlySet<WatchMode>;
   reason: string | null;
   arming: Promise<void> | null;
   release: NodeJS.Timeout | null;
-  /** The Stat last seen, to recognise after a lost connection what changed meanwhile; null where there is no node. */
+  /** The last Stat seen, to detect changes after a lost connection. Null if the znode does not exist. */
   stat: Stat | null | undefined;
-  /** The Stat that one-time watches were last set at. */
+  /** The Stat at which the one-time watches were last set. */
   armed: Stat | null | undefined;
-  /** A one-time watch fired and was not set again yet. */
+  /** A one-time watch has fired and has not been set again yet. */
   fired: boolean;
   settingAgain: boolean;
 }
@@ -32,7 +32,7 @@ export function newUpstream(path: string): Upstream {
     wants: { node: 0, subtree: 0 },
     isCover: false,
     hasOwnWatch: false,
-    standing: null,
+    watchKind: null,
     recorded: new Set(),
     reason: null,
     arming: null,
@@ -48,7 +48,7 @@ export function targetsOf({ path, wants }: Upstream): WatchTarget[] {
   return (['node', 'subtree'] as const).flatMap((mode) => (wants[mode] > 0 ? [{ path, mode }] : []));
 }
 
-/** What must have happened between two Stats of a znode. */
+/** Returns the events that must have happened between two Stats of a znode. */
 export function eventsBetween(path: string, before: Stat | null, now: Stat | null): WatchEvent[] {
   const created = now !== null && before?.czxid !== now.czxid;
   const event = (type: WatchEvent['type'], zxid: bigint | null): WatchEvent => ({ type, path, zxid });

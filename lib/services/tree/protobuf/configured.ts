@@ -6,7 +6,7 @@ import type { ProtobufSettings } from '@/lib/config/protobuf-schema';
 import type { ProtoFault } from '@/lib/data/protobuf/fault';
 import type { ProtoFile } from '@/lib/data/protobuf/read-file';
 
-/** The files that the configuration names; of a folder, its `.proto` files and those of its folders. */
+/** Reads the configured files. A folder is searched recursively for `.proto` files. */
 export function configuredFiles({ files }: ProtobufSettings, faults: ProtoFault[]): ProtoFile[] {
   const found: ProtoFile[] = [];
   const add = (name: string, file: string): void => {
@@ -14,7 +14,7 @@ export function configuredFiles({ files }: ProtobufSettings, faults: ProtoFault[
       if (found.length >= protoFilesMax) throw new Error(`only ${protoFilesMax} files are read`);
       const { size } = statSync(file);
       if (size > protoFileBytesMax)
-        throw new Error(`it has ${size} bytes, and ${protoFileBytesMax} are read`);
+        throw new Error(`it has ${size} bytes; the limit is ${protoFileBytesMax}`);
       found.push({ name, bytes: readFileSync(file) });
     } catch (error) {
       const reason = (error as NodeJS.ErrnoException).code ?? (error as Error).message;

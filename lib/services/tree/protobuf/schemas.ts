@@ -17,8 +17,8 @@ import { ruleFor, type Rule } from '@/lib/data/values/proto/rules';
 import { forgetFile, storeFiles, storeRule, storedFiles, storedRules } from './store';
 
 /**
- * What users added to read protobuf by names: files with messages, and which paths hold which message. The configuration
- * names some, others were set up on the page. They are read when they are first needed, and again when one changes.
+ * The protobuf schemas that users added, in the configuration or on the page, and the message type for each path. They
+ * are loaded on first use and reloaded after a change.
  */
 
 interface Known {
@@ -62,12 +62,12 @@ const knownTo = perCluster(
   'forget',
 );
 
-/** Those of the page come last, so that they win over the configuration's for the same path. */
+/** Rules from the page come last, so that they override the configuration for the same path. */
 function rulesOf({ id, protobuf }: ClusterSettings): Rule[] {
   return [...protobuf.messages, ...storedRules(id)];
 }
 
-/** What the value at a path is by its path; null where nobody said. */
+/** Returns the message type for a path, or null if no rule matches. */
 export async function protobufAt(cluster: ClusterSettings, path: string): Promise<ProtobufHint | null> {
   const rule = ruleFor(rulesOf(cluster), path);
   if (rule === null) return null;
@@ -84,7 +84,7 @@ export interface Schemas {
   readonly messageAt: (path: string) => string | null;
 }
 
-/** Finds the message of each path, for reading many values. */
+/** Returns a lookup from path to message type, for decoding many values. */
 export async function schemasByPath(cluster: ClusterSettings): Promise<Schemas> {
   const rules = rulesOf(cluster);
   if (rules.length === 0) return { set: null, messageAt: () => null };
@@ -97,7 +97,7 @@ export async function schemasByPath(cluster: ClusterSettings): Promise<Schemas> 
   return { set, messageAt };
 }
 
-/** Whoever sees a part of the tree is told of the messages that may be there. */
+/** A user with partial access gets only the messages that may occur in their part of the tree. */
 export async function protobufOf(cluster: ClusterSettings): Promise<ProtobufResponse> {
   const all = await allProtobuf(cluster);
   const reach = currentReach(cluster.id);
@@ -134,7 +134,7 @@ async function allProtobuf(cluster: ClusterSettings): Promise<ProtobufResponse> 
   };
 }
 
-/** Takes all of them, or none: a file that cannot be used would be missed only later. */
+/** Adds all files or none, so that an invalid file is noticed immediately. */
 export async function addFiles(
   cluster: ClusterSettings,
   { files }: AddProtobufFiles,

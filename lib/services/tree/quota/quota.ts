@@ -30,8 +30,8 @@ import {
 } from './tree';
 
 /**
- * The quota of one path: read, set and deleted in the tree's own znodes, the same bytes as Apache's shell writes, so that
- * each reads the other's. A new one is one transaction.
+ * Reads, sets and deletes a path's quota. It writes the same znodes and bytes as Apache's shell, so the two are
+ * compatible. A new quota is created in one transaction.
  */
 
 const enforceQuota = 'enforceQuota=true';
@@ -75,12 +75,12 @@ export function readQuota(cluster: ClusterSettings, path: string): Promise<Quota
   });
 }
 
-/** As Apache's shell: a quota within another would take its znodes out of the outer one's count. */
+/** Rejects nested quotas as Apache's shell does, because the inner one would take znodes out of the outer count. */
 async function requireAlone(cluster: ClusterSettings, client: ZooKeeperClient, path: string): Promise<void> {
   const [above, below] = await Promise.all([quotaAbove(client, path), quotasBelow(cluster, path)]);
   if (above === null && below.length === 0) return;
   const where = above === null ? `${below[0]} below it has` : `${above} above it has`;
-  throw new ApiError('NESTED_QUOTA', `${path} can have no quota, because ${where} one.`, {
+  throw new ApiError('NESTED_QUOTA', `${path} cannot have a quota, because ${where} one.`, {
     path,
     above,
     below,
@@ -91,7 +91,7 @@ function changedSince(path: string): ApiError {
   return new ApiError('VERSION_CONFLICT', `The quota of ${path} was changed since it was read.`, { path });
 }
 
-/** Parents, limits and usage, which the member counts as it takes it in. */
+/** Creates the parents, the limits and the usage znode, which the member fills in when it is created. */
 async function createQuota(client: ZooKeeperClient, path: string, limits: Buffer): Promise<Stat | null> {
   const parents = await missingParents(client, path);
   const create = (at: string, data: Buffer | null): MultiOp => ({
@@ -110,7 +110,7 @@ async function createQuota(client: ZooKeeperClient, path: string, limits: Buffer
   return statOf(client, limitsPath(path), zxid);
 }
 
-/** A transaction is answered without Stats. Null where somebody wrote since, or it cannot be read any more. */
+/** The reply to a multi has no Stats. Returns null if the znode was changed since, or cannot be read. */
 async function statOf(client: ZooKeeperClient, path: string, mzxid: bigint): Promise<Stat | null> {
   const stat = await client.exists(path).then(
     ({ value }) => value,
@@ -119,7 +119,7 @@ async function statOf(client: ZooKeeperClient, path: string, mzxid: bigint): Pro
   return stat?.mzxid === mzxid ? stat : null;
 }
 
-/** The znode of the limits after the write; null where there is none, or nothing is known of it. */
+/** Returns the Stat of the limits znode after the write, or null if it was deleted or is unknown. */
 async function write(client: ZooKeeperClient, request: SetQuotaRequest): Promise<Stat | null> {
   const { path, limits, version } = request;
   if (limits === null) {
@@ -135,7 +135,7 @@ async function write(client: ZooKeeperClient, request: SetQuotaRequest): Promise
   return (await client.setData(limitsPath(path), data, version)).value;
 }
 
-/** The limits are a znode of their own, which a change creates, sets or deletes. */
+/** The limits are stored in their own znode, which the change creates, sets or deletes. */
 async function sentOf(
   client: ZooKeeperClient,
   { path, limits, version }: SetQuotaRequest,
@@ -150,10 +150,13 @@ async function sentOf(
 
 function requireSense(limits: QuotaLimits | null, version: number | null): void {
   if (limits === null ? version !== null : Object.values(limits).some((limit) => limit !== null)) return;
-  throw new ApiError('BAD_REQUEST', 'A quota has at least one limit; without any, delete the one there is.');
+  throw new ApiError(
+    'BAD_REQUEST',
+    'A quota needs at least one limit. To remove all limits, delete the quota.',
+  );
 }
 
-/** Sets, changes or deletes a path's quota over the version that was read. `undoes`: the entry that this undoes. */
+/** Sets or deletes a quota if its version is unchanged. `undoes` is the id of the journal entry being undone. */
 export function writeQuota(
   cluster: ClusterSettings,
   request: SetQuotaRequest,
@@ -161,7 +164,7 @@ export function writeQuota(
 ): Promise<SetQuotaResponse> {
   const { path, limits, version } = request;
   requireQuotaPath(cluster, path);
-  // Nobody lifts the quota that others gave them.
+  // Require the permission on the parent, so that users cannot lift the quota on their own subtree.
   requireRight(cluster, 'edit', { at: [parentPath(path)] });
   requireSense(limits, version);
   const session = clusterSession(cluster);
@@ -186,7 +189,7 @@ export function writeQuota(
       if (!isKeeperError(error) || !['BADVERSION', 'NODEEXISTS'].includes(error.code)) throw error;
       throw changedSince(path);
     }
-    // Empty znodes that stay do nothing, and the quota is gone.
+    // Ignore a failure: the quota is gone, and leftover empty znodes are harmless.
     if (limits === null) await trimParents(session.use(), path).catch(() => undefined);
     return { path, limits };
   });

@@ -11,12 +11,12 @@ import { isKeeper } from '@/lib/services/core/clusters/member-versions';
 import { requirePath } from '@/lib/services/core/clusters/views';
 import { walk } from '@/lib/services/core/clusters/walk';
 
-/** Where quotas stand in the tree, and which of them are in each other's way. */
+/** Finds quotas in the tree, including those that would be nested. */
 
-/** Znodes below /zookeeper/quota that are looked through for quotas further down. */
+/** The number of znodes below /zookeeper/quota that are searched for nested quotas. */
 const walkedMax = 2_000;
 
-/** Refuses paths that can have none. */
+/** Throws if the path cannot have a quota. */
 export function requireQuotaPath(cluster: ClusterSettings, path: string): void {
   requirePath(path);
   if (path === '/' || isSystem(path)) {
@@ -32,7 +32,6 @@ export function requireQuotaPath(cluster: ClusterSettings, path: string): void {
   );
 }
 
-/** The nearest quota above a path. */
 export async function quotaAbove(client: ZooKeeperClient, path: string): Promise<string | null> {
   const above: string[] = [];
   for (let at = parentPath(path); at !== '/'; at = parentPath(at)) above.push(at);
@@ -40,7 +39,7 @@ export async function quotaAbove(client: ZooKeeperClient, path: string): Promise
   return above[found.findIndex((stat) => stat !== null)] ?? null;
 }
 
-/** Quotas of paths below one, `/` for all there are, at most so many. Without a bound all are looked for. */
+/** Returns up to `most` quotas below a path. With `Infinity`, the walk is unlimited too. */
 export async function quotasBelow(
   cluster: ClusterSettings,
   path: string,
@@ -61,7 +60,7 @@ export async function quotasBelow(
   return below.slice(0, most);
 }
 
-/** Parents that a new quota needs and are not there yet, from the top. */
+/** Returns the missing parents that a new quota needs, topmost first. */
 export async function missingParents(client: ZooKeeperClient, path: string): Promise<string[]> {
   const parents: string[] = [];
   for (let at = path; at !== '/'; at = parentPath(at)) parents.unshift(`${quotaRoot}${at}`);
@@ -69,7 +68,7 @@ export async function missingParents(client: ZooKeeperClient, path: string): Pro
   return parents.filter((_, index) => found[index] === null);
 }
 
-/** Removes what is left empty between a quota that went and the root of quotas, as Apache's shell does. */
+/** Deletes the empty parents of a removed quota, as Apache's shell does. */
 export async function trimParents(client: ZooKeeperClient, path: string): Promise<void> {
   for (let at = path; at !== '/'; at = parentPath(at)) {
     try {

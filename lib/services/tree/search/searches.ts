@@ -13,7 +13,7 @@ import { matchOf, type Wanted } from '@/lib/data/parser-process/match';
 
 /** Searches below a znode, by name, path or value. */
 
-/** On all clusters together. */
+/** The limit across all clusters. */
 const runningMax = 4;
 
 class Search extends Run {
@@ -63,7 +63,7 @@ class Search extends Run {
   }
 }
 
-const searches = new Runner<Search>('searches', 20, 'This search is not known any more; begin it anew.');
+const searches = new Runner<Search>('searches', 20, 'This search is not known any more; start it again.');
 
 export async function startSearch(
   cluster: ClusterSettings,

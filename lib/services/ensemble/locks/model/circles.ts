@@ -2,13 +2,13 @@ import { deadlocksOf, type WaitStep } from './deadlocks';
 import { isGate, isLock } from './long-waits';
 import { keyOf, waitedSince, type LockUses } from './uses';
 
-/** Clients that wait for each other for so long that they will not stop by themselves. Pure. */
+/** A deadlock among the monitored locks, with the time when it began. */
 
 export interface LastingCircle {
   readonly steps: readonly WaitStep[];
-  /** Since when the last of them waits. */
+  /** When the last of the clients began to wait. */
   readonly since: number;
-  /** The locks as they are followed. */
+  /** The keys of the monitored locks. */
   readonly keys: readonly string[];
 }
 

@@ -1,13 +1,13 @@
 import { isOwnerless, type Queue, type QueueEntry } from './queue';
 
-/** Sessions that wait for each other in a circle: none of them will ever get what it waits for. */
+/** Detects deadlocks: cycles of sessions that wait for each other. */
 
 export interface HeldLock {
   readonly path: string;
   readonly queue: Queue;
 }
 
-/** One step of a circle: this session waits at `path` for the session of the next step, which is before it there. */
+/** One step of a cycle: this session waits at `path` for the session of the next step. */
 export interface WaitStep {
   readonly session: bigint;
   readonly path: string;
@@ -24,18 +24,18 @@ interface Wait {
 }
 
 /**
- * The circles among the locks given, each once, with the step of its smallest session first. Only locks count: who leads
- * one election and is a candidate in another waits for nobody. (Curator's LeaderSelector is a lock by name, and counts.)
+ * Returns each cycle once, starting at its smallest session. Only locks count, because a candidate in an election is
+ * not blocked. Curator's LeaderSelector uses a lock's names, so it counts.
  */
 export function deadlocksOf(locks: readonly HeldLock[]): WaitStep[][] {
   const waits = new Map<bigint, Wait[]>();
   for (const { path, queue } of locks) {
     if (queue.kind !== 'lock' && queue.kind !== 'readWrite') continue;
-    // The owner of a hidden entry is not known, nor what else its session waits for. One without a session waits for nobody.
+    // Skip hidden entries, whose owner is unknown, and persistent ones, which wait for nothing.
     const entries = queue.entries.filter(isShown);
     const byName = new Map<string | null, ShownEntry>(entries.map((entry) => [entry.name, entry]));
     const holders = entries.filter(({ holds }) => holds);
-    // Both may be thousands, so all that wait share one list of holders.
+    // There may be thousands of holders and waiters, so all waiters share one list of holders.
     const forHolders: Wait = { path, for: holders.map(({ owner }) => owner) };
     // Readers do not wait for readers.
     const forWriters: Wait = { path, for: holders.filter(({ reads }) => !reads).map(({ owner }) => owner) };
@@ -44,7 +44,7 @@ export function deadlocksOf(locks: readonly HeldLock[]): WaitStep[][] {
       const own = waits.get(entry.owner) ?? [];
       waits.set(entry.owner, own);
       own.push(entry.reads ? forWriters : forHolders);
-      // Also for the one right before it, which leads on to all others in between.
+      // It also waits for its predecessor, which links it to all entries in between.
       const next = byName.get(entry.waitsFor);
       if (next?.holds === false) own.push({ path, for: [next.owner] });
     }
@@ -53,8 +53,8 @@ export function deadlocksOf(locks: readonly HeldLock[]): WaitStep[][] {
 }
 
 /**
- * The waits without the sessions that are free at some time, if every session goes on once it has what it waits for. The rest
- * waits in a circle, or for such a circle. It takes time in proportion to the entries, not to who waits for whom.
+ * Removes the sessions that will eventually get their locks. The rest are in a cycle or wait for one. The running time
+ * is linear in the number of entries, not of waiter-holder pairs.
  */
 function stuckOf(waits: ReadonlyMap<bigint, readonly Wait[]>): Map<bigint, Wait[]> {
   const waiters = new Map<Wait, bigint[]>();
@@ -83,7 +83,7 @@ function stuckOf(waits: ReadonlyMap<bigint, readonly Wait[]>): Map<bigint, Wait[
     }
   };
   for (const [wait, left] of holdersLeft) if (left === 0) end(wait);
-  // Sessions that are added meanwhile are reached too.
+  // The loop also visits sessions that are added while it runs.
   for (const session of free)
     for (const wait of heldBy.get(session) ?? []) {
       const left = holdersLeft.get(wait)! - 1;
@@ -103,13 +103,13 @@ function stuckOf(waits: ReadonlyMap<bigint, readonly Wait[]>): Map<bigint, Wait[
   );
 }
 
-/** Circles reported. More of them would repeat the same few sessions. */
+/** More cycles would only repeat the same few sessions. */
 const circlesMax = 20;
 
 function circlesOf(waits: ReadonlyMap<bigint, readonly Wait[]>): WaitStep[][] {
   const found = new Map<string, WaitStep[]>();
   const done = new Set<bigint>();
-  // A trail may be as long as a queue, which is longer than a function can call itself.
+  // Iterative, because a trail can be as long as a queue and would overflow the call stack.
   const trail: { readonly session: bigint; path: string; wait: number; next: number }[] = [];
   const places = new Map<bigint, number>();
   const enter = (session: bigint): void => {
@@ -149,7 +149,7 @@ function circlesOf(waits: ReadonlyMap<bigint, readonly Wait[]>): WaitStep[][] {
   return withoutDetours([...found.values()]);
 }
 
-/** A circle with all sessions of a shorter one says nothing more: it only passes by somebody who waits there too. */
+/** Drops a cycle that contains all sessions of a shorter one, because it only adds bystanders. */
 function withoutDetours(circles: readonly WaitStep[][]): WaitStep[][] {
   const kept: WaitStep[][] = [];
   for (const circle of [...circles].sort((left, right) => left.length - right.length)) {

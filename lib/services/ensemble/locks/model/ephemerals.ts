@@ -2,10 +2,10 @@ import type { HeldLock } from './deadlocks';
 import { recognise } from './names';
 import { type Candidate, queuesOf } from './queue';
 
-/** All locks, elections and groups among a cluster's ephemerals, which one member lists with their owners. */
+/** Finds all locks, elections and groups in a member's list of ephemerals by owner. */
 export function locksAmong(
   ephemerals: ReadonlyMap<bigint, readonly string[]>,
-  /** The path as the console has it; null for one that it does not show. */
+  /** Maps a server path to a console path, or to null if the console does not show it. */
   shown: (path: string) => string | null,
 ): HeldLock[] {
   const parents = new Map<string, Candidate[]>();

@@ -4,18 +4,18 @@ import { isLine, isOwnerless } from './queue';
 import { waitedSince, waitingIn, type LockUse, type LockUses } from './uses';
 
 /**
- * Which locks are waited for longer than is usual there. Elections and semaphores look like locks, and others stand by for weeks:
- * that is ordinary. Pure.
+ * Detects unusually long waits for locks. Elections and semaphores look like locks, but their standbys normally wait
+ * for weeks.
  */
 
 export interface LongWait {
   readonly since: number;
   readonly waiting: number;
-  /** So many clients that they hardly stand by. */
+  /** Too many waiters to be the standbys of an election. */
   readonly isCrowd: boolean;
-  /** What is first in line is a persistent znode. */
+  /** The head of the queue is a persistent znode. */
   readonly isOwnerless: boolean;
-  /** The holder was seen for a while. One that was not may be one of many that take turns. */
+  /** The same holder has been seen for a while, so the lock is not just changing hands quickly. */
   readonly isSteady: boolean;
 }
 
@@ -23,18 +23,18 @@ const crowdLeast = 5;
 const waitLeastMs = 50_000;
 const steadyMs = 20_000;
 const usualTimes = 3;
-/** Averages above this are of locks that are rarely used, and say nothing of one turn. */
+/** A higher average indicates a rarely used lock, and does not show how long it is held. */
 const averageMaxMs = 600_000;
 const turnsLeast = 3;
 const numbersLeast = 10;
-/** Where the usual turn is not known, those who wait for longer than this stand by for a leader. */
+/** If the usual hold time is unknown, clients that wait longer than this are assumed to be election standbys. */
 const standsByMs = { few: 3_600_000, crowd: 12 * 3_600_000 };
 
 const electionName =
   /leader(?!board)|election|elector|failover|standby|(?:^|[-_.])(?:elect|master|primary|coordinator|scheduler|controller)$/i;
 const lockName = /(?:^|[^a-z])(?:locks?|mutex(?:es)?)(?:[^a-z]|$)/i;
 
-/** By the names of the recipe and of the znodes above. */
+/** Decides by the recipe and by the names in the path. */
 export function isLock({ path, queue }: Pick<LockUse, 'path' | 'queue'>): boolean {
   if (path.split('/').some((name) => electionName.test(name))) return false;
   if (queue.kind === 'plain') return lockName.test(path);
@@ -42,8 +42,8 @@ export function isLock({ path, queue }: Pick<LockUse, 'path' | 'queue'>): boolea
 }
 
 /**
- * Semaphores have a lock for those who wait for a seat: its holder is the next to get one. kazoo's is beside the seats, Curator's
- * and the seats have one parent.
+ * Whether this is a semaphore's internal lock, whose holder gets the next lease. kazoo puts it beside the leases'
+ * parent; Curator puts `locks` and `leases` under one znode.
  */
 export function isGate(path: string, uses: LockUses): boolean {
   return (
@@ -52,7 +52,7 @@ export function isGate(path: string, uses: LockUses): boolean {
   );
 }
 
-/** For how long a holder usually keeps the lock: as the last ones did, or as the numbers of its znodes say. */
+/** Estimates the usual hold time from the last holders, or else from the sequence numbers. */
 function usualTurnMs({ turns, ages, queue }: LockUse): number | null {
   if (turns.length >= turnsLeast) return median(turns);
   const sequence = queue.entries[0]?.sequence ?? null;
@@ -63,7 +63,7 @@ function usualTurnMs({ turns, ages, queue }: LockUse): number | null {
   return average <= averageMaxMs ? average : null;
 }
 
-/** Whether this is longer than usual, for so many who wait. */
+/** Whether the wait is unusually long for this number of waiters. */
 function isLong(use: LockUse, waiting: number, waitedMs: number, now: number): boolean {
   if (waitedMs < waitLeastMs) return false;
   const usual = usualTurnMs(use);
@@ -74,7 +74,7 @@ function isLong(use: LockUse, waiting: number, waitedMs: number, now: number): b
   return Math.max(use.longestMs, inLineMs) < bound;
 }
 
-/** Null where those who wait do so as usual, and where that is not known yet. */
+/** Returns null if the wait is normal, or if that is not known yet. */
 export function longWaitOf(use: LockUse, uses: LockUses, now: number): LongWait | null {
   const { queue, ages, at, heldAt } = use;
   const holder = queue.entries[0];
@@ -88,6 +88,6 @@ export function longWaitOf(use: LockUse, uses: LockUses, now: number): LongWait 
   return isLong(use, waiting, now - since, now) ? wait : null;
 }
 
-/** Many wait, so that it matters soon whether this is usual. */
+/** With many waiters, it is urgent to find out whether the wait is normal. */
 export const isCrowded = (use: LockUse, uses: LockUses): boolean =>
   waitingIn(use.queue).length >= crowdLeast && isLock(use) && !isGate(use.path, uses);

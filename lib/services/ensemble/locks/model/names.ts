@@ -1,24 +1,22 @@
 /**
- * Recognises by their names the children that lock and election recipes make. Names are all there is: recipes write
- * nothing else down.
+ * Recognises the znodes of lock and election recipes by name, because recipes store nothing else.
  *
- * Curator (`LockInternals`, `LeaderLatch`, `InterProcessReadWriteLock`, `InterProcessSemaphoreV2`) and the clients that
- * copied it: `_c_<uuid>-lock-0000000001`, `-latch-`, `-__READ__`, `-__WRIT__`, `-lease-`; without protection the same
- * without `_c_<uuid>-`. Its LeaderSelector is an InterProcessMutex, hence a lock by name.
- * kazoo (`kazoo.recipe.lock`, `.party`): `<uuid>__lock__0000000001`, `__rlock__`, a semaphore's seat `<uuid>`, and a
- * party's member `<uuid>__party__`.
- * Our own (lib/recipes): `<token>-exclusive-lock-0000000001` and `-shared-lock-`, for locks and elections.
- * Programs that elect without a queue: the one ephemeral that all of them try to create (`leader`).
- * Registries: HiveServer2, Kyuubi and Spark's Thrift server describe the instance in its name (`serverUri=…;sequence=…`),
- * and Hive's LLAP daemons are `worker-…`; all of them serve, and none waits.
- * Plain: any other ephemeral with ZooKeeper's sequence number at its end.
+ * - Curator (`LockInternals`, `LeaderLatch`, `InterProcessReadWriteLock`, `InterProcessSemaphoreV2`) and its ports:
+ *   `_c_<uuid>-lock-0000000001`, `-latch-`, `-__READ__`, `-__WRIT__`, `-lease-`. The `_c_<uuid>-` prefix is optional.
+ *   LeaderSelector is an InterProcessMutex, so it looks like a lock.
+ * - kazoo (`kazoo.recipe.lock`, `.party`): `<uuid>__lock__0000000001`, `__rlock__`, a semaphore's lease `<uuid>`, and a
+ *   party's member `<uuid>__party__`.
+ * - Zoodeck (lib/recipes): `<token>-exclusive-lock-0000000001` and `-shared-lock-`, for locks and elections.
+ * - Elections without a queue: one ephemeral that all candidates try to create (`leader`).
+ * - Registries, in which no entry waits: HiveServer2, Kyuubi and Spark's Thrift server (`serverUri=…;sequence=…`), and
+ *   Hive's LLAP daemons (`worker-…`).
+ * - Plain: any other ephemeral that ends in a sequence number.
  */
 export type RecipeFamily = 'curator' | 'kazoo' | 'zoodeck' | 'hadoop' | 'kafka' | 'hbase' | 'hive' | 'plain';
 
 /**
- * What holders of such nodes share: `lock` and `latch` let one in at a time, `plain` may be either; of `readWrite`
- * readers share; a `lease` is a seat of several; a `member` waits for nothing;
- * who owns a `leader` leads.
+ * `lock` and `latch` admit one holder at a time, and `plain` may be either. `readWrite` admits several readers. A
+ * `lease` is one of several slots, a `member` never waits, and the owner of a `leader` znode leads.
  */
 export type RecipeKind = 'lock' | 'readWrite' | 'latch' | 'leader' | 'lease' | 'member' | 'plain';
 
@@ -26,14 +24,14 @@ export interface RecognisedName {
   readonly name: string;
   readonly family: RecipeFamily;
   readonly kind: RecipeKind;
-  /** Of `readWrite`: whether it wants to read only. */
+  /** For `readWrite`: whether it is a reader. */
   readonly reads: boolean;
-  /** Its place in line; null for names without a sequence number, which stand in none. */
+  /** Its position in the queue, or null for a name without a sequence number. */
   readonly sequence: number | null;
 }
 
 const protection = '(?:_c_[0-9a-fA-F-]{32,36}-)?';
-/** ZooKeeper pads to ten digits; past 2^31 the counter goes on below zero, which is a sign and up to ten digits. */
+/** ZooKeeper pads to ten digits. After 2^31 the counter wraps to negative numbers, which have a sign. */
 const number = '(\\d{10}|-\\d{9,10})';
 
 interface Pattern {
@@ -65,7 +63,7 @@ const patterns: readonly Pattern[] = [
   { pattern: new RegExp(`^.+-shared-lock-${number}$`), family: 'zoodeck', kind: 'readWrite', reads: true },
   { pattern: /^[0-9a-f]{32}__party__$/, family: 'kazoo', kind: 'member' },
   { pattern: /^[0-9a-f]{32}$/, family: 'kazoo', kind: 'lease' },
-  // A name of properties describes an instance of a service, as HiveServer2's do: all of them serve.
+  // A list of properties describes a service instance, as in HiveServer2. All instances are active.
   { pattern: /^(?:[\w.]+=[^;=]*;)+[\w.]+=(\d{10})$/, family: 'plain', kind: 'member' },
   { pattern: /^ActiveStandbyElectorLock$/, family: 'hadoop', kind: 'leader' },
   { pattern: /^controller$/, family: 'kafka', kind: 'leader' },
@@ -73,12 +71,12 @@ const patterns: readonly Pattern[] = [
   { pattern: new RegExp(`^worker-${number}$`), family: 'hive', kind: 'member' },
 ];
 /**
- * Ten digits and no more: a longer number is a time, as in HBase's `host,16020,1764460000000`. Before them a dash is as
- * likely a separator as a sign.
+ * Exactly ten digits, because a longer number is a time, as in HBase's `host,16020,1764460000000`. A preceding dash
+ * could be a separator, so it is not read as a sign.
  */
 const plain = /(?<!\d)(\d{10})$/;
 
-/** The part a name has in a recipe, or null for a name that has none. */
+/** Returns the role that a name has in a recipe, or null if it matches none. */
 export function recognise(name: string): RecognisedName | null {
   for (const { pattern, family, kind, reads = false } of patterns) {
     const match = pattern.exec(name);
@@ -91,7 +89,7 @@ export function recognise(name: string): RecognisedName | null {
   return { name, family: 'plain', kind: 'plain', reads: false, sequence: Number(digits) };
 }
 
-/** Places in line as the counter gave them: after its largest number it goes on with its smallest. */
+/** Compares in creation order, allowing for the counter's wrap to negative numbers. */
 export function compareSequence(left: number | null, right: number | null): number {
   if (left === null || right === null) return Number(left === null) - Number(right === null);
   return left < 0 !== right < 0 ? right - left : left - right;

@@ -1,13 +1,13 @@
 import { sequenceNearEnd } from '@/lib/base/sequence-numbers';
 import { compareSequence, type RecipeFamily, type RecipeKind, recognise, type RecognisedName } from './names';
 
-/** Who holds what a parent's children stand for, and who waits in which order. */
+/** Builds the queues of holders and waiters from a znode's children. */
 
 export interface Candidate {
   readonly name: string;
-  /** Unsigned session id; 0 for a node that is not ephemeral, null for one whose Stat may not be read. */
+  /** The unsigned session id: 0 for a znode that is not ephemeral, null if its Stat is unreadable. */
   readonly owner: bigint | null;
-  /** Epoch milliseconds: when it was created. */
+  /** Epoch milliseconds. */
   readonly createdAt: number | null;
 }
 
@@ -15,20 +15,20 @@ export interface QueueEntry extends Candidate {
   readonly reads: boolean;
   readonly sequence: number | null;
   readonly holds: boolean;
-  /** The entry whose end it waits for, and which its recipe watches; null for one that holds, or is not known to wait. */
+  /** The entry that its recipe watches and waits for. Null for a holder, or if it is not known to wait. */
   readonly waitsFor: string | null;
 }
 
 export interface Queue {
   readonly family: RecipeFamily;
   readonly kind: RecipeKind;
-  /** In the order they get their turn. */
+  /** In queue order. */
   readonly entries: readonly QueueEntry[];
 }
 
 /**
- * Whether the numbers of the parent may come to their end. The names alone do not say for certain: some programs end them with a
- * time in seconds.
+ * Whether the parent's sequence counter may be near overflow. The names alone are not proof, because some programs end
+ * them with a time in seconds.
  */
 export function mayEndNumbers({ entries }: Pick<Queue, 'entries'>): boolean {
   return entries.some(({ sequence }) => sequence !== null && (sequence < 0 || sequence >= sequenceNearEnd));
@@ -38,17 +38,17 @@ type Recognised = Candidate & RecognisedName;
 
 const lines: ReadonlySet<RecipeKind> = new Set(['lock', 'readWrite', 'latch']);
 
-/** Whether each waits for the one before it, as the recipe's names say for certain. */
+/** Whether the names prove that each entry waits for its predecessor. */
 export const isLine = ({ family, kind }: Pick<Queue, 'family' | 'kind'>): boolean =>
   family !== 'plain' && lines.has(kind);
 
-/** No session owns it, so that it never goes by itself. */
+/** No session owns it, so it is never deleted automatically. */
 export const isOwnerless = ({ owner }: Pick<Candidate, 'owner'>): boolean => owner === 0n;
 
 /**
- * The queues below one parent: one a family and kind; kazoo's readers and locks below one parent are one queue, since a
- * `__lock__` among `__rlock__` is the writer. Nodes that are not ephemeral are jobs or records, not holders, and left out. Only
- * among the ephemerals of a known recipe such a node takes a place in line: those behind it wait for ever.
+ * Returns one queue per family and kind. kazoo's `__lock__` is the writer among `__rlock__` readers, so they share a
+ * queue. Persistent znodes are usually jobs or records and are omitted. But among the ephemerals of a known recipe, a
+ * persistent znode takes a position and blocks those behind it forever.
  */
 export function queuesOf(candidates: readonly Candidate[]): Queue[] {
   const found = candidates.flatMap((candidate): Recognised[] => {
@@ -85,12 +85,12 @@ function inLine(kind: RecipeKind, entries: readonly Recognised[]): QueueEntry[] 
   });
 }
 
-/** Who gets in once the node of `name` is gone, with everybody else still in line. */
+/** Returns the entries that acquire the lock when `name` is deleted, if all others keep waiting. */
 export function nextAfter({ entries }: Pick<Queue, 'entries'>, name: string): string[] {
   const gone = entries.findIndex((entry) => entry.name === name);
   if (gone < 0 || entries[gone]!.holds === false) return [];
   const rest = entries.filter((_, index) => index !== gone);
-  // Readers before the first writer come in together; a writer comes in alone, at the front.
+  // The readers before the first writer acquire it together. A writer acquires it alone, at the front.
   const firstWriter = rest.findIndex((entry) => !entry.reads);
   const allowed = (entry: QueueEntry, index: number) =>
     entry.reads ? firstWriter < 0 || index < firstWriter : index === 0;

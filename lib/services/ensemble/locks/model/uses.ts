@@ -1,9 +1,9 @@
 import type { HeldLock } from './deadlocks';
 import { isOwnerless, queuesOf, type Queue, type QueueEntry } from './queue';
 
-/** How each lock is used while the console looks: who holds it since when, and how long others waited for each turn. Pure. */
+/** Tracks each lock's usage over time: who has held it since when, and how long others waited for each holder. */
 
-/** When the first in line, the one behind it and their parent were created; null where that is hidden. */
+/** The creation times of the holder, the first waiter and their parent. A time is null if the znode is hidden. */
 export interface Ages {
   readonly holder: string;
   readonly waiting: string | null;
@@ -15,24 +15,24 @@ export interface Ages {
 export interface LockUse extends HeldLock {
   /** When it was last read. */
   readonly at: number;
-  /** When its holder was first seen to hold. */
+  /** When its current holder was first seen holding it. */
   readonly heldAt: number;
-  /** Others were in line when its holder got in, so that it did not hold from the time it came into line. */
+  /** The holder had to wait, so it has not held the lock since its znode was created. */
   readonly tookOver: boolean;
-  /** Since when somebody is seen to wait, whoever that is. */
+  /** Since when the lock has continuously had waiters. */
   readonly waitedAt: number | null;
-  /** For how long others waited for each of the last holders that left. */
+  /** How long others waited for each of the previous holders. */
   readonly turns: readonly number[];
-  /** The longest time for which one client was seen to wait. */
+  /** The longest observed wait of one client. */
   readonly longestMs: number;
-  /** Null until the znodes were looked at. */
+  /** Null until the znodes have been inspected. */
   readonly ages: Ages | null;
 }
 
 export type LockUses = ReadonlyMap<string, LockUse>;
 
 const turnsMax = 9;
-/** A job that runs once a week is remembered until the next time. */
+/** Long enough to remember a weekly job until its next run. */
 const keptMs = 8 * 86_400_000;
 const usesMax = 2_000;
 
@@ -40,7 +40,7 @@ export const keyOf = ({ path, queue: { family, kind } }: HeldLock): string => `$
 
 export const waitingIn = ({ entries }: Queue): QueueEntry[] => entries.filter(({ holds }) => !holds);
 
-/** Since when the present holder is waited for. */
+/** Returns since when clients have waited for the current holder. */
 export function waitedSince({ ages, heldAt, tookOver, waitedAt }: LockUse): number {
   const held = tookOver ? heldAt : (ages?.holderSince ?? heldAt);
   return Math.max(held, ages?.waitingSince ?? waitedAt ?? heldAt);
@@ -52,7 +52,7 @@ function firstUse({ path, queue }: HeldLock, at: number): LockUse {
   return { path, queue, ...times, tookOver: false, turns: [], ages: null };
 }
 
-/** The use after another reading of the queue; without one, nobody was in line. */
+/** Applies a new reading of the queue. Null means that the queue is empty. */
 export function advance(before: LockUse, queue: Queue | null, at: number): LockUse {
   const entries = queue?.entries ?? [];
   const isSame = entries[0] !== undefined && entries[0].name === before.queue.entries[0]?.name;
@@ -73,13 +73,13 @@ export function advance(before: LockUse, queue: Queue | null, at: number): LockU
   return { ...next, heldAt: at, tookOver: wasWaited, turns, ages: null };
 }
 
-/** A reading of sessions lacks znodes without a session, which stay in line as they were seen there. */
+/** A session reading lists only ephemerals, so this adds the persistent entries that were seen earlier. */
 export function withOwnerless(lock: HeldLock, uses: LockUses): HeldLock {
   const kept = uses.get(keyOf(lock))?.queue.entries.filter(isOwnerless) ?? [];
   return kept.length === 0 ? lock : { ...lock, queue: queuesOf([...kept, ...lock.queue.entries])[0]! };
 }
 
-/** All uses after a reading of all locks. */
+/** Applies a reading of all locks. */
 export function followUses(before: LockUses, held: readonly HeldLock[], at: number): Map<string, LockUse> {
   const found = new Map(held.map((lock) => [keyOf(lock), lock]));
   const next = new Map<string, LockUse>();
@@ -92,7 +92,7 @@ export function followUses(before: LockUses, held: readonly HeldLock[], at: numb
     const use = before.get(key);
     next.set(key, use === undefined ? firstUse(lock, at) : advance(use, lock.queue, at));
   }
-  // Those that were used last are at the end.
+  // The most recently used locks are at the end.
   for (const key of next.keys()) {
     if (next.size <= usesMax) break;
     next.delete(key);
