@@ -2,11 +2,11 @@ import { JuteError } from './error';
 import { JuteReader } from './reader';
 import { JuteWriter } from './writer';
 
-/** One type of the wire: how it is written, how it is read, and the fewest bytes it can take (bounds vector counts). */
+/** A wire type: how to write it, how to read it, and its minimum size (which limits vector counts). */
 export interface Codec<Value> {
   readonly name: string;
   readonly bytesMin: number;
-  /** What a vector holds; absent for every other type. */
+  /** The element type of a vector. Absent for all other types. */
   readonly element?: Codec<unknown>;
   write(writer: JuteWriter, value: Value): void;
   read(reader: JuteReader): Value;
@@ -56,7 +56,7 @@ export const buffer: Codec<Buffer | null> = {
   read: (reader) => reader.buffer(),
 };
 
-/** A string that the protocol never sends as null (a path, a scheme); null from outside is a decoding error. */
+/** A string that must not be null (a path, a scheme). Reading null is a decoding error. */
 export const text: Codec<string> = {
   name: 'ustring',
   bytesMin: 4,
@@ -89,7 +89,7 @@ export function vector<Value>(element: Codec<Value>): Codec<Value[] | null> {
   };
 }
 
-/** A vector read as empty where the sender wrote null. */
+/** A vector that reads null as empty. */
 export function list<Value>(element: Codec<Value>): Codec<Value[]> {
   const inner = vector(element);
   return { ...inner, write: inner.write, read: (reader) => inner.read(reader) ?? [] };
@@ -100,9 +100,9 @@ type RecordValue<F> = { -readonly [Key in keyof F]: F[Key] extends Codec<infer V
 /** A record: its fields in wire order, with no tags and no padding. */
 export interface RecordCodec<Value> extends Codec<Value> {
   readonly fields: readonly (readonly [string, Codec<unknown>])[];
-  /** The record's bytes, in a buffer of their own. */
+  /** Encodes the record into a new buffer. */
   encode(value: Value): Buffer;
-  /** Reads the record from the start of `bytes`; bytes that follow it are left alone. */
+  /** Reads the record from the start of `bytes` and ignores any trailing bytes. */
   decode(bytes: Buffer): Value;
 }
 

@@ -1,4 +1,4 @@
-/** Bytes that are not the record they should be: names the record, the field and the offset where decoding stopped. */
+/** A decoding error. It names the record, the field and the offset at which decoding stopped. */
 export class JuteError extends Error {
   override readonly name = 'JuteError';
 

@@ -2,9 +2,9 @@ import { getInt, getLong } from '@/lib/base/ints';
 import { JuteError } from './error';
 
 /**
- * Reads jute primitives (big-endian, two's complement) from one frame. A length is checked against what is left of the
- * frame before anything is allocated, so a length that lies costs nothing. Buffers are returned as views of the frame:
- * a caller that keeps one beyond the frame's life copies it.
+ * Reads jute primitives (big-endian, two's complement) from one frame. Each length is checked against the rest of the
+ * frame before anything is allocated, so a forged length costs nothing. Buffers are views of the frame: copy one if it
+ * must outlive the frame.
  */
 export class JuteReader {
   constructor(
@@ -17,7 +17,7 @@ export class JuteReader {
     return this.end - this.offset;
   }
 
-  /** Takes `size` bytes and returns where they start: one check covers a record of fixed layout. */
+  /** Consumes `size` bytes and returns their offset, so one bounds check covers a record with a fixed layout. */
   need(size: number): number {
     const at = this.offset;
     if (this.end - at < size) throw new JuteError(`needs ${size} bytes, ${this.end - at} left`, at);
@@ -42,7 +42,7 @@ export class JuteReader {
     return getLong(this.bytes, this.need(8));
   }
 
-  /** −1 for null; otherwise a length that fits what is left, counting `unit` bytes at least for each element. */
+  /** Reads a length: −1 for null, otherwise one that fits the remaining bytes at `unit` bytes per element. */
   private length(unit: number): number {
     const at = this.offset;
     const length = this.int();
@@ -57,7 +57,7 @@ export class JuteReader {
     const length = this.length(1);
     if (length < 0) return null;
     const at = this.need(length);
-    // Without the name of an encoding it is UTF-8, and Node looks none up.
+    // The default encoding is UTF-8. Omitting its name saves Node a lookup.
     return this.bytes.toString(undefined, at, at + length);
   }
 
@@ -69,7 +69,7 @@ export class JuteReader {
     return this.bytes.subarray(at, at + length);
   }
 
-  /** Passes over a buffer and returns its length, −1 for null. Its bytes end at `offset`. */
+  /** Skips a buffer and returns its length, or −1 for null. Its bytes end at `offset`. */
   skipBuffer(): number {
     const length = this.length(1);
     if (length > 0) this.offset += length;
@@ -77,8 +77,8 @@ export class JuteReader {
   }
 
   /**
-   * The element count of a vector, −1 for null; `elementBytesMin` bounds a count that lies. One below −1 is that of an empty
-   * vector, as in Apache's reader.
+   * Reads the element count of a vector, or −1 for null. `elementBytesMin` limits a forged count. A count below −1
+   * means an empty vector, as in Apache's reader.
    */
   vectorLength(elementBytesMin: number): number {
     const isEmpty = this.remaining >= 4 && this.bytes.readInt32BE(this.offset) < -1;

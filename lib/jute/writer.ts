@@ -1,12 +1,9 @@
 import { putInt, putLong } from '@/lib/base/ints';
 
-/** Up to this length a loop copies a text faster than a call into Node. */
+/** Up to this length, a loop copies a string faster than a call into Node. */
 const shortTextMax = 48;
 
-/**
- * Writes jute primitives into one growing buffer. `take()` hands the bytes over; `patchInt` fills a length that was not
- * known when its place was written.
- */
+/** Writes jute primitives into one growing buffer. `patchInt` fills in a length that is known only later. */
 export class JuteWriter {
   private bytes: Buffer;
   private length = 0;
@@ -19,7 +16,7 @@ export class JuteWriter {
     return this.length;
   }
 
-  /** Makes room for `size` bytes and returns where they start. */
+  /** Reserves `size` bytes and returns their offset. */
   private grow(size: number): number {
     const at = this.length;
     const needed = at + size;
@@ -33,14 +30,14 @@ export class JuteWriter {
   }
 
   /**
-   * Room for `size` bytes, to be filled through `target` from the returned offset before any other call: for records of
-   * fixed layout on hot paths, which one bounds check then covers.
+   * Reserves `size` bytes and returns their offset. Fill them through `target` before any other call. On hot paths, one
+   * bounds check then covers a record with a fixed layout.
    */
   reserve(size: number): number {
     return this.grow(size);
   }
 
-  /** The bytes behind this writer; replaced by any call that grows it. */
+  /** The underlying buffer. Any call that grows the writer replaces it. */
   get target(): Buffer {
     return this.bytes;
   }
@@ -67,14 +64,14 @@ export class JuteWriter {
 
   ustring(value: string | null): void {
     if (value === null) return this.int(-1);
-    // At most 3 bytes a UTF-16 unit; the true length is patched in, which spares measuring the text first.
+    // A UTF-16 unit needs at most 3 bytes. The real length is patched in, which avoids measuring the string first.
     const at = this.grow(4 + value.length * 3);
     const written = this.putAscii(value, at + 4) ? value.length : this.bytes.write(value, at + 4, 'utf8');
     putInt(this.bytes, at, written);
     this.length = at + 4 + written;
   }
 
-  /** False for a text that is long or not ASCII; what was put is then of no use. */
+  /** Returns false if the string is long or not ASCII. The caller must then overwrite the bytes. */
   private putAscii(value: string, at: number): boolean {
     if (value.length > shortTextMax) return false;
     const { bytes } = this;
@@ -90,20 +87,20 @@ export class JuteWriter {
     this.bytes.set(value, at + 4);
   }
 
-  /** Bytes as they are, without a length. */
+  /** Writes the bytes without a length prefix. */
   raw(value: Uint8Array): void {
-    // First the room, then the bytes: growing replaces the buffer.
+    // Grow first, because growing replaces `this.bytes`.
     const at = this.grow(value.length);
     this.bytes.set(value, at);
   }
 
-  /** A part of `source` as it is, without a length. */
+  /** Writes a part of `source` without a length prefix. */
   section(source: Buffer, start: number, end: number): void {
     const at = this.grow(end - start);
     source.copy(this.bytes, at, start, end);
   }
 
-  /** Takes back everything written after `size` was the size. */
+  /** Discards everything after the first `size` bytes. */
   truncate(size: number): void {
     this.length = size;
   }
@@ -121,7 +118,6 @@ export class JuteWriter {
     return this.bytes.subarray(0, this.length);
   }
 
-  /** A copy of what was written. */
   copy(): Buffer {
     return Buffer.from(this.view());
   }

@@ -1,6 +1,6 @@
 import { permissions, type Acl, type PermissionName } from './data';
 
-/** An entry of an ACL with its permissions by name, as people and files say it. */
+/** An ACL entry with named permissions, as used by people and in files. */
 export interface NamedAcl {
   readonly scheme: string;
   readonly id: string;
@@ -20,8 +20,8 @@ export function aclView(
 }
 
 /**
- * Members hide the digests of an ACL from those who may not administer the znode: `alice:x` stands for `alice:` and a digest.
- * Written back it would lock alice out, since no password has that digest.
+ * Members hide ACL digests from clients without ADMIN permission on the znode: `alice:x` replaces alice's digest.
+ * Writing such an ACL back would lock alice out, because no password has that digest.
  */
 export function hiddenDigest(acl: readonly Pick<NamedAcl, 'scheme' | 'id'>[]): string | null {
   return acl.find(({ scheme, id }) => scheme === 'digest' && /^[^:]*:x$/.test(id))?.id ?? null;

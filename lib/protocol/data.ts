@@ -4,7 +4,7 @@ import { JuteWriter } from '@/lib/jute/writer';
 
 /** Module `org.apache.zookeeper.data`. */
 
-/** Who: a scheme and an id in that scheme's own form. */
+/** An identity: a scheme, and an id in the format of that scheme. */
 export const id = record('Id', { scheme: text, id: text });
 export type Id = RecordOf<typeof id>;
 
@@ -29,14 +29,14 @@ export const stat = record('Stat', {
 export type Stat = RecordOf<typeof stat>;
 export const statBytes = 68;
 
-/** What a znode's Stat is at its birth, as far as the zxid of its transaction says. The times are unknown. */
+/** Returns the Stat of a newly created znode, as far as it follows from the zxid. The times are unknown. */
 export function createdStat(zxid: bigint, dataLength: number, ephemeralOwner = 0n): Stat {
   const times = { ctime: 0n, mtime: 0n };
   const counts = { version: 0, cversion: 0, aversion: 0, numChildren: 0, dataLength };
   return { czxid: zxid, mzxid: zxid, pzxid: zxid, ephemeralOwner, ...times, ...counts };
 }
 
-/** A node's metadata as snapshots keep it: 60 bytes. `cversion` here counts creates of children only. */
+/** A node's metadata as stored in snapshots: 60 bytes. Here `cversion` counts only creates of children. */
 export const statPersisted = record('StatPersisted', {
   czxid: long,
   mzxid: long,
@@ -50,7 +50,6 @@ export const statPersisted = record('StatPersisted', {
 });
 export const statPersistedBytes = 60;
 
-/** Bits of `ACL.perms`. */
 export const permissions = { READ: 1, WRITE: 2, CREATE: 4, DELETE: 8, ADMIN: 16, ALL: 31 } as const;
 export type PermissionName = Exclude<keyof typeof permissions, 'ALL'>;
 
@@ -63,17 +62,17 @@ export const permissionBits = [
   ['a', permissions.ADMIN],
 ] as const;
 
-/** `cdrwa`, of the bits that are set. */
+/** Returns the letters (`cdrwa`) of the bits that are set. */
 export function permissionText(perms: number): string {
   return permissionBits.map(([letter, bit]) => ((perms & bit) === 0 ? '' : letter)).join('');
 }
 
-/** Everything to everyone: the ACL of a tree that nobody protected. */
+/** All permissions for everyone. */
 export const openAcl: readonly Acl[] = [{ perms: permissions.ALL, scheme: 'world', id: 'anyone' }];
 
 export const aclList = list(acl);
 
-/** As a client asks for one: a null scheme or id is found wrong where ACLs are judged, not where they are read. */
+/** An ACL entry in a request. A null scheme or id is rejected by ACL validation, not by decoding. */
 export const askedAcl = record('ACL', { perms: int, scheme: ustring, id: ustring });
 export type AskedAcl = RecordOf<typeof askedAcl>;
 export const askedAclList = list(askedAcl);
@@ -84,7 +83,7 @@ const openAclBytes = ((): Buffer => {
   return writer.copy();
 })();
 
-/** Reads the open ACL, which nearly every znode has, by its bytes; false, with nothing read, where it is another. */
+/** Consumes the open ACL, which nearly every znode has, by comparing bytes. Returns false for any other ACL. */
 function readOpenAcl(reader: JuteReader): boolean {
   const { bytes, offset } = reader;
   if (reader.remaining < openAclBytes.length) return false;
@@ -95,17 +94,17 @@ function readOpenAcl(reader: JuteReader): boolean {
   return true;
 }
 
-/** As `aclList.read`, the open one at a glance. */
+/** Like `aclList.read`, with a fast path for the open ACL. */
 export function readAcl(reader: JuteReader): readonly Acl[] {
   return readOpenAcl(reader) ? openAcl : aclList.read(reader);
 }
 
-/** As `askedAclList.read`, the open one at a glance. */
+/** Like `requestedAclList.read`, with a fast path for the open ACL. */
 export function readAskedAcl(reader: JuteReader): readonly AskedAcl[] {
   return readOpenAcl(reader) ? openAcl : askedAclList.read(reader);
 }
 
-/** As `aclList.write`, the open one in one copy. */
+/** Like `aclList.write`, with a fast path for the open ACL. */
 export function writeAcl(writer: JuteWriter, acl: readonly Acl[]): void {
   if (acl === openAcl) writer.raw(openAclBytes);
   else aclList.write(writer, [...acl]);

@@ -1,4 +1,4 @@
-/** ZooKeeper's error codes (KeeperException.Code), the one table both sides use. */
+/** ZooKeeper's error codes (KeeperException.Code), shared by the client and the server. */
 export const errorCodes = {
   OK: 0,
   SYSTEMERROR: -1,
@@ -46,7 +46,7 @@ export function errorName(code: number): ErrorName | null {
   return names.get(code) ?? null;
 }
 
-/** What an operation was about when it failed; every field is optional because not every failure has it. */
+/** Details of a failed operation. Not every failure has every field. */
 export interface KeeperErrorContext {
   readonly path?: string;
   readonly reason?: string;
@@ -54,7 +54,7 @@ export interface KeeperErrorContext {
   readonly actualVersion?: number;
 }
 
-/** A client's mistake, or the server's answer to it: becomes, or came from, a reply header's `err`. */
+/** An error that the server sends, or the client receives, as the `err` of a reply header. */
 export class KeeperError extends Error {
   override readonly name = 'KeeperError';
 
@@ -72,7 +72,7 @@ export class KeeperError extends Error {
   }
 }
 
-/** By name, not by class: one process may hold this module twice, and errors cross between the copies. */
+/** Checks by name, not by class: a process may load this module twice, and errors pass between the copies. */
 export function isKeeperError(error: unknown, code?: ErrorName): error is KeeperError {
   if (!(error instanceof Error) || error.name !== 'KeeperError') return false;
   return code === undefined || (error as KeeperError).code === code;

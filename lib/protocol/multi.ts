@@ -8,13 +8,13 @@ import { ops } from './ops';
 import * as proto from './proto';
 
 /**
- * The grammar of multi's bodies: pairs of MultiHeader and record, ended by a header that says done.
+ * The format of multi's bodies: pairs of MultiHeader and record, ended by a header with `done` set.
  *
  *   request: { MultiHeader(type, false, -1), the op's own request record }… MultiHeader(-1, true, -1)
  *   reply:   { MultiHeader(type, false, err), the result's record }… MultiHeader(-1, true, -1)
  *
- * In replies createTTL and createContainer come back as create2, and a failed transaction as one error per operation:
- * 0 for those before the one that failed, its code for that one, RUNTIMEINCONSISTENCY for all after it.
+ * In replies, createTTL and createContainer appear as create2. A failed transaction returns one error per operation: 0
+ * before the failed operation, the error code for the failed one, and RUNTIMEINCONSISTENCY after it.
  */
 
 type CreateFields<Request extends { acl: unknown }> = Omit<Request, 'acl'> & {
@@ -50,14 +50,14 @@ const opOfCode = new Map<number, MultiOp['op']>(
   Object.entries(codes).map(([name, code]) => [code, name as MultiOp['op']]),
 );
 
-/** A MultiHeader before a request's operation, or before a result. */
+/** Writes the MultiHeader that precedes an operation or a result. */
 export function writePartHeader(writer: JuteWriter, type: number, err: number): void {
   writer.int(type);
   writer.boolean(false);
   writer.int(err);
 }
 
-/** The MultiHeader that ends either body. */
+/** Writes the MultiHeader that ends a request or a reply. */
 export function writeMultiEnd(writer: JuteWriter): void {
   writer.int(-1);
   writer.boolean(true);
@@ -67,7 +67,7 @@ export function writeMultiEnd(writer: JuteWriter): void {
 export function writeMultiRequest(writer: JuteWriter, operations: readonly MultiOp[]): void {
   for (const operation of operations) {
     writePartHeader(writer, ops[operation.op].code, -1);
-    // The row of the table is the record of this very operation, which the compiler cannot see.
+    // The table row has the codec for exactly this operation, but the compiler cannot see that.
     (ops[operation.op].request as RecordCodec<unknown>).write(writer, operation);
   }
   writeMultiEnd(writer);
@@ -88,7 +88,7 @@ export function readMultiRequest(reader: JuteReader): MultiOp[] {
   }
 }
 
-/** The records of `ops`, field by field: a transaction may hold thousands. */
+/** Reads the records of `ops` field by field for speed: a transaction may contain thousands. */
 function readOperation(reader: JuteReader, op: MultiOp['op']): MultiOp {
   const path = text.read(reader);
   switch (op) {
@@ -154,11 +154,11 @@ function readResult(reader: JuteReader, type: number, at: number): MultiResult {
     case ops.check.code:
       return { op: 'check' };
     default:
-      throw new JuteError(`result ${type} is not one of multi's`, at);
+      throw new JuteError(`result ${type} is not valid in a multi`, at);
   }
 }
 
-/** The operation at fault where a transaction failed: the only one whose code is an error of its own. */
+/** Returns the operation that made a transaction fail: the first one with a non-zero error code. */
 export function failureOf(results: readonly MultiResult[]): { index: number; name: ErrorName } | null {
   const index = results.findIndex((result) => result.op === 'error' && result.code !== 0);
   const failed = results[index];

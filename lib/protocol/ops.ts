@@ -5,29 +5,29 @@ import * as proto from './proto';
 export type Release = readonly [major: number, minor: number, patch: number];
 
 /**
- * The operations of the client protocol (ZooDefs.OpCode), one row each. Everything that is true of an operation whoever
- * handles it is here; a row that lacks a field does not compile.
+ * An operation of the client protocol (ZooDefs.OpCode). `ops` has one row per operation, with all the facts that do not
+ * depend on who handles it. A row with a missing field does not compile.
  */
 export interface Op {
   readonly code: number;
-  /** null means no body; multi and multiRead have bodies of their own grammar (lib/protocol/multi.ts). */
+  /** Null means no body. The bodies of multi and multiRead have their own format (lib/protocol/multi.ts). */
   // eslint-disable-next-line @typescript-eslint/no-explicit-any -- rows differ in their records
   readonly request: RecordCodec<any> | null;
   // eslint-disable-next-line @typescript-eslint/no-explicit-any -- rows differ in their records
   readonly response: RecordCodec<any> | null;
   /** Whether it takes a zxid and is logged. */
   readonly write: boolean;
-  /** Whether a client may send it alone. Others are parts of a multi, or what servers say to each other. */
+  /** Whether a client may send it on its own. The others occur only inside a multi or between servers. */
   readonly forClients: boolean;
-  /** The release of Apache ZooKeeper that brought it; null where it is older than 3.4. */
+  /** The Apache ZooKeeper release that introduced it, or null if it is older than 3.4. */
   readonly since: Release | null;
-  /** Whether ClickHouse Keeper has it: in some releases only with a feature flag. */
+  /** Whether ClickHouse Keeper supports it. Some releases need a feature flag. */
   readonly keeper: 'always' | 'never' | KeeperFlag;
-  /** The letters that the word `cons` shows for it. */
+  /** Its abbreviation in the output of the `cons` command. */
   readonly cons: string;
-  /** The end of its metric's name, `op_count_…`; null where it has none. */
+  /** The suffix of its metric `op_count_…`, or null if it has no metric. */
   readonly counter: string | null;
-  /** What Apache's audit log calls it; null where it is not written there. */
+  /** Its name in Apache's audit log, or null if it is not audited. */
   readonly audit: string | null;
 }
 
@@ -127,7 +127,7 @@ export const ops = {
     cons: 'GETC',
     counter: 'get_children',
   },
-  /** Only inside multi: ZooKeeper 3.8 logs one that stands alone, and cannot read that log again. */
+  /** Allowed only inside multi: ZooKeeper 3.8 logs a standalone check and then cannot read that log. */
   check: { ...internal, code: 13, request: proto.checkVersionRequest, response: null, counter: 'check' },
   multi: {
     ...old,
@@ -184,7 +184,7 @@ export const ops = {
     since: [3, 5, 1],
     keeper: 'never',
   },
-  /** What a server asks of itself; it checks no permission. */
+  /** Submitted only by the server itself, without a permission check. */
   deleteContainer: { ...internal, code: 20, request: null, response: null, counter: null },
   createTTL: {
     ...create,
@@ -246,7 +246,7 @@ export const ops = {
     cons: 'STW2',
     counter: 'set_watches',
   },
-  /** Its answer has a body: one int 0. */
+  /** The reply has a body: a single int 0. */
   addWatch: {
     ...read,
     code: 106,
@@ -295,18 +295,18 @@ type CodeWith<Fields> = Extract<(typeof ops)[OpName], Fields>['code'];
 export type WriteCode = CodeWith<{ readonly write: true }>;
 export type CreateCode = CodeWith<{ readonly audit: 'create' }>;
 export type AuditedCode = CodeWith<{ readonly audit: string }>;
-/** What the applied tree answers. */
+/** Operations that are answered from the applied tree. */
 export type ReadCode = Exclude<CodeWith<{ readonly write: false }>, typeof ops.auth.code | typeof ops.sasl.code>; // prettier-ignore
 
 /**
- * To be called where a `switch` over operations ends: it compiles only if each of them has a case. Returns where a type
- * from outside can be of no operation at all.
+ * Call this at the end of a `switch` over operations: it compiles only if every operation has a case. It does not
+ * throw, because a type from the network may match no operation.
  */
 export function noOther(_code: never): void {}
 
 const names = new Map<number, OpName>(Object.entries(ops).map(([name, op]) => [op.code, name as OpName]));
 
-/** The operation of a code, or null where ZooKeeper has none. */
+/** Returns the name of an operation, or null for a code that ZooKeeper does not have. */
 export function opName(code: number): OpName | null {
   return names.get(code) ?? null;
 }

@@ -1,14 +1,14 @@
 import { highHalf, lowHalf } from '@/lib/base/ints';
 
 /**
- * What the owner field of a znode says (Apache's EphemeralType and EphemeralTypeEmulate353), as two 32-bit halves: 0 for a
- * plain znode, a session id, or a marker that no session has.
+ * The meaning of a znode's owner field (Apache's EphemeralType and EphemeralTypeEmulate353), given as two 32-bit
+ * halves. It is 0 for a plain znode, a session id, or one of these markers:
  *
  *   0x8000000000000000          container
  *   0xFF | 16 bits 0 | 40 bits  TTL in ms, with extendedTypesEnabled
  *   1 bit set | 63 bits         TTL in ms as 3.5.3 wrote it, with emulate353TTLNodes too
  *
- * Without extended types the last two are session ids: servers may have been given numbers up to 255.
+ * Without extended types the last two are session ids, because server ids can then go up to 255.
  */
 export type ExtendedTypes = 'off' | 'on' | 'emulate353';
 
@@ -26,7 +26,7 @@ export function ownerKind(high: number, low: number, types: ExtendedTypes): Owne
   return looksLikeTtl(high) ? 'ttl' : 'session';
 }
 
-/** Whether an owner has the form of a TTL, whatever the server makes of it. */
+/** Whether an owner has the format of a TTL, regardless of the server's settings. */
 export function looksLikeTtl(high: number): boolean {
   return (high & 0xffff_ff00) === ttlTop;
 }
@@ -36,22 +36,22 @@ export function isTtlMs(ttlMs: bigint): boolean {
   return ttlMs > 0n && ttlMs < 1n << 40n;
 }
 
-/** `ttlMs` must be one, see `isTtlMs`. */
+/** `ttlMs` must satisfy `isTtlMs`. */
 export function ttlOwner(ttlMs: bigint): bigint {
   return (-1n << 56n) | ttlMs;
 }
 
-/** The TTL of an owner that is one, in ms; Apache reads 3.5.3's through the same 40 bits. */
+/** Returns the TTL in ms of a TTL owner. Apache reads the 3.5.3 format through the same 40 bits. */
 export function ttlMsOf(high: number, low: number): number {
   return (high & 0xff) * 0x1_0000_0000 + (low >>> 0);
 }
 
-/** What a client makes of an owner, which does not know whether its member has extended types: by its form. */
+/** A client derives this from the owner's format, because it does not know whether extended types are enabled. */
 export type NodeKind =
   | { readonly kind: 'persistent' | 'ephemeral' | 'container' }
   | { readonly kind: 'ttl'; readonly ttlMs: number };
 
-/** Whether it goes with a session. Containers and znodes with a TTL have an owner, too. */
+/** Whether the znode belongs to a session. Containers and TTL znodes also have a non-zero owner. */
 export const isEphemeral = (owner: bigint): boolean => nodeKindOf(owner).kind === 'ephemeral';
 
 export function nodeKindOf(owner: bigint): NodeKind {

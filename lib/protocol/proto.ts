@@ -12,7 +12,7 @@ import {
 } from '@/lib/jute/codec';
 import { aclList, askedAclList, stat } from './data';
 
-/** Module `org.apache.zookeeper.proto`: what clients and servers say to each other. */
+/** Module `org.apache.zookeeper.proto`: the messages between clients and servers. */
 
 /** First frame of a connection, without header. A trailing `boolean readOnly` follows from 3.4 clients on. */
 export const connectRequest = record('ConnectRequest', {
@@ -24,7 +24,7 @@ export const connectRequest = record('ConnectRequest', {
 });
 export type ConnectRequest = RecordOf<typeof connectRequest>;
 
-/** Answer to it, without header. `boolean readOnly` follows only if the request had it. */
+/** The reply to ConnectRequest, without header. `boolean readOnly` follows only if the request had it. */
 export const connectResponse = record('ConnectResponse', {
   protocolVersion: int,
   timeOut: int,
@@ -84,7 +84,7 @@ export const checkVersionRequest = record('CheckVersionRequest', { path: text, v
 export const checkWatchesRequest = record('CheckWatchesRequest', { path: text, type: int });
 export const removeWatchesRequest = record('RemoveWatchesRequest', { path: text, type: int });
 
-/** A null list or path is told where it is met: what stands before it counts. */
+/** A null list or path is an error only when processing reaches it, so the entries before it take effect. */
 const watchedPaths = vector(ustring);
 export const setWatches = record('SetWatches', {
   relativeZxid: long,
@@ -119,7 +119,6 @@ export const reconfigRequest = record('ReconfigRequest', {
 export const saslRequest = record('GetSASLRequest', { token: buffer });
 export const saslResponse = record('SetSASLResponse', { token: buffer });
 
-/** Reserved xids of reply headers. */
 export const xids = { notification: -1, ping: -2, auth: -4, setWatches: -8 } as const;
 
 /** Types of WatcherEvent. 5 to 7 exist only inside clients. */
@@ -135,13 +134,12 @@ export type EventName = keyof typeof eventTypes;
 /** The state in every event a server sends. */
 export const eventStateSyncConnected = 3;
 
-/** Modes of addWatch. */
 export const watchModes = { persistent: 0, persistentRecursive: 1 } as const;
 
 /** Types of checkWatches and removeWatches; the last two since 3.9. */
 export const watcherTypes = { children: 1, data: 2, any: 3, persistent: 4, persistentRecursive: 5 } as const;
 
-/** Create flags: bit 0 ephemeral, bit 1 sequential; 4 to 6 stand alone. */
+/** Create flags: bit 0 is ephemeral, bit 1 is sequential. The values 4 to 6 are not bit masks. */
 export const createFlags = {
   persistent: 0,
   ephemeral: 1,

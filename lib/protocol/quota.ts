@@ -1,13 +1,13 @@
 /**
- * Quotas as ZooKeeper keeps them in the tree itself: `/zookeeper/quota` + path + `/zookeeper_limits` holds the limits and
- * `…/zookeeper_stats` the usage, which each server rewrites in place while it applies changes, without a transaction and
- * without touching version or mzxid. Texts are those of Apache's `StatsTrack`. Pure.
+ * ZooKeeper stores quotas in the tree: `/zookeeper/quota` + path + `/zookeeper_limits` has the limits, and
+ * `…/zookeeper_stats` has the usage. Each server updates the usage in place while it applies changes, without a
+ * transaction and without changing version or mzxid. The text format is Apache's `StatsTrack`. Pure.
  */
 export const quotaRoot = '/zookeeper/quota';
 export const limitsName = '/zookeeper_limits';
 export const statsName = '/zookeeper_stats';
 
-/** Znodes, the one with the quota included, and bytes of their data; −1 is "no limit". Soft ones are only logged. */
+/** Limits on znodes (including the quota's own) and data bytes; −1 is unlimited. Soft limits are only logged. */
 export interface Limits {
   readonly count: number;
   readonly bytes: number;
@@ -17,7 +17,7 @@ export interface Limits {
 
 export const noLimits: Limits = { count: -1, bytes: -1, countHard: -1, bytesHard: -1 };
 
-/** `count=5,bytes=-1=;byteHardLimit=100;countHardLimit=10`; what is missing or no number is −1. */
+/** Parses `count=5,bytes=-1=;byteHardLimit=100;countHardLimit=10`. A missing or non-numeric value becomes −1. */
 export function parseLimits(text: string): Limits {
   const values = new Map<string, number>();
   for (const part of text.split(/[,;]/)) {
@@ -35,20 +35,18 @@ export function parseLimits(text: string): Limits {
   };
 }
 
-/** As Apache's client shell writes it. */
+/** Formats the limits as Apache's zkCli does. */
 export function limitsText({ count, bytes, countHard, bytesHard }: Limits): string {
   return `count=${count},bytes=${bytes}=;byteHardLimit=${bytesHard};countHardLimit=${countHard}`;
 }
 
-/** What a client creates the usage with; the server counts as it takes this in. */
+/** The initial value of the stats znode. The server counts the real usage when it applies the create. */
 export const unusedText = limitsText({ ...noLimits, count: 0, bytes: 0 });
 
-/** Where the limits of a path stand. */
 export function limitsPath(path: string): string {
   return `${quotaRoot}${path}${limitsName}`;
 }
 
-/** Where the usage of a path stands. */
 export function statsPath(path: string): string {
   return `${quotaRoot}${path}${statsName}`;
 }

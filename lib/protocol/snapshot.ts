@@ -1,7 +1,7 @@
 import type { JuteWriter } from '@/lib/jute/writer';
 import { aclList, type Acl } from './data';
 
-/** What a snapshot begins with, in a file and on the wire to a learner. */
+/** The first part of a snapshot, both in a file and when sent to a learner. */
 export interface SnapshotPreamble {
   readonly sessions: readonly { readonly sessionId: bigint; readonly timeoutMs: number }[];
   readonly acls: readonly { readonly aclId: bigint; readonly acl: readonly Acl[] }[];

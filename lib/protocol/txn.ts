@@ -1,7 +1,7 @@
 import { boolean, buffer, int, list, long, record, text, type RecordOf } from '@/lib/jute/codec';
 import { aclList } from './data';
 
-/** Modules `org.apache.zookeeper.txn` and `.server.persistence`: what logs and snapshots hold. */
+/** Modules `org.apache.zookeeper.txn` and `.server.persistence`: the records in logs and snapshots. */
 
 export const txnHeader = record('TxnHeader', {
   clientId: long,
@@ -58,7 +58,6 @@ export const closeSessionTxn = record('CloseSessionTxn', { paths2Delete: list(te
 export const txn = record('Txn', { type: int, data: buffer });
 export const multiTxn = record('MultiTxn', { txns: list(txn) });
 
-/** Header of log and snapshot files. */
 export const fileHeader = record('FileHeader', { magic: int, version: int, dbid: long });
 export const fileHeaderBytes = 16;
 /** "ZKLG" and "ZKSN". */

@@ -1,8 +1,8 @@
 import type { Brand } from '@/lib/base/brand';
 
 /**
- * A transaction id: epoch of the leader in the upper 32 bits, counter in the lower 32 (Apache's ZxidUtils). Held as a
- * signed 64-bit bigint, as it is compared on the wire; shown as unsigned hex. This file alone shifts zxids.
+ * A transaction id: the leader's epoch in the upper 32 bits, a counter in the lower 32 (Apache's ZxidUtils). It is a
+ * signed 64-bit bigint, as on the wire, and is shown as unsigned hex. Only this file may shift zxids.
  */
 export type Zxid = Brand<bigint, 'Zxid'>;
 
@@ -16,7 +16,7 @@ export function zxidEpoch(zxid: bigint): bigint {
   return BigInt.asIntN(32, zxid >> 32n);
 }
 
-/** The epoch as the epoch files and votes hold it: its 32 bits fit a number. */
+/** Returns the epoch as a number, as used in epoch files and votes. */
 export function epochOf(zxid: bigint): number {
   // not wide: the upper 32 bits.
   return Number(zxidEpoch(zxid));
@@ -26,7 +26,7 @@ export function zxidCounter(zxid: bigint): bigint {
   return zxid & 0xffffffffn;
 }
 
-/** `0x5000001a3`: how operators read and search zxids; also the text form at every JSON boundary. */
+/** Formats a zxid as `0x5000001a3`, the form that operators search for and that all JSON uses. */
 export function formatZxid(zxid: bigint): string {
   return `0x${BigInt.asUintN(64, zxid).toString(16)}`;
 }

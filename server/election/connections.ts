@@ -7,23 +7,23 @@ import { MessageReader } from './message-reader';
 import { readNotification, type Notification } from './notification';
 
 /**
- * The connections of the election port (Apache's QuorumCnxManager): one between each pair of servers, made by the one with
- * the greater id. A server that is dialled by a lesser one hangs up and dials itself. Of what is to be sent to a server only
- * the newest message matters, so one is kept, and it is said again on every new connection.
+ * The connections on the election port (Apache's QuorumCnxManager). Each pair of servers has one, opened by the server
+ * with the higher id. When a server with a lower id connects, this server closes the connection and connects back. Only
+ * the newest message to a server matters, so only that one is kept, and it is resent on every new connection.
  */
 
 export interface ConnectionSettings {
   readonly serverId: ServerId;
   readonly cnxTimeoutMs: number;
-  /** How long a dialling server may take to say who it is. */
+  /** How long a connecting server may take to identify itself. */
   readonly headerTimeoutMs: number;
-  /** Whether all own addresses are told in the header (multiAddress.enabled). */
+  /** Whether the header lists all of this server's addresses (multiAddress.enabled). */
   readonly isMultiAddress: boolean;
-  /** How often binding the election port is tried before it is given up; 0 for ever. */
+  /** The number of attempts to bind the election port. 0 means unlimited. */
   readonly electionPortBindRetry: number;
 }
 
-/** Between two tries to bind the election port, as in Apache. */
+/** The delay between attempts to bind the election port, as in Apache. */
 const bindAgainMs = 1_000;
 
 export interface ConnectionEvents {
@@ -31,27 +31,27 @@ export interface ConnectionEvents {
   warn(sentence: string): void;
 }
 
-/** Servers without an id of their own (anonymous observers) at the same time. */
+/** The maximum number of connected servers without an id (anonymous observers). */
 const anonymousMax = 100;
 
 interface Peer {
   socket: Socket | null;
   dialling: Attempt | null;
-  /** Not handed to a socket yet. */
+  /** The message that has not been written to a socket yet. */
   unsent: Buffer | null;
   last: Buffer | null;
-  /** Where an unknown server said it can be reached. */
+  /** The addresses from the server's initial message. Used if the server is not in the config. */
   saidAddresses: readonly Address[];
 }
 
 export class ElectionConnections {
   private readonly peers = new Map<ServerId, Peer>();
-  /** Connections that have not said, or not proved, who they are. */
+  /** Connections that are not identified or not authenticated yet. */
   private readonly room = new WaitingRoom((socket, reason) => this.warnClosed(socket, reason));
   private servers: ReadonlyMap<ServerId, QuorumServer> = new Map();
   private own: QuorumServer | null = null;
   private listening: { close(): void } | null = null;
-  /** Where it listens, as text to compare; '' before it does. */
+  /** The listen addresses as a comparable string, or '' before listening. */
   private listensAt = '';
   private failed: (error: Error) => void = () => {};
   private isClosed = false;
@@ -104,7 +104,10 @@ export class ElectionConnections {
     this.listening = { close: () => clearTimeout(timer) };
   }
 
-  /** Who may be dialled, and where; the own line says where to listen. Connections to servers that are gone from both configs stay: they may still vote. */
+  /**
+   * Sets the servers to connect to, and this server's listen addresses. Connections to servers that are in neither
+   * config stay open, because those servers may still vote.
+   */
   configure(config: QuorumConfig, next: QuorumConfig | null): void {
     this.servers = new Map([...(next?.servers ?? []), ...config.servers]);
     this.own = this.servers.get(this.settings.serverId) ?? null;
@@ -177,13 +180,15 @@ export class ElectionConnections {
         peer.dialling = null;
         socket.destroy();
         if (!this.isClosed)
-          this.events.warn(`Server ${serverId} at ${remoteOf(socket)} does not let this one in: ${reason}.`);
+          this.events.warn(
+            `Authentication with server ${serverId} at ${remoteOf(socket)} failed: ${reason}.`,
+          );
       },
     });
   }
 
   private introduced(serverId: ServerId, peer: Peer, socket: Socket): void {
-    // The greater id keeps the connection it made; the lesser has only asked to be dialled.
+    // The server with the higher id keeps its connection. The other connected only to ask for a connection back.
     if (serverId < this.settings.serverId) return this.adopt(serverId, peer, socket);
     socket.on('error', () => {});
     socket.end();
@@ -193,7 +198,7 @@ export class ElectionConnections {
   private accepted(socket: Socket): void {
     if (this.isClosed) return void socket.destroy();
     const { room } = this;
-    room.enter(socket, this.settings.headerTimeoutMs, 'say who it is');
+    room.enter(socket, this.settings.headerTimeoutMs, 'identify itself');
     let bytes: Buffer = Buffer.alloc(0);
     const read = (chunk: Buffer): void => {
       bytes = Buffer.concat([bytes, chunk]);
@@ -221,9 +226,7 @@ export class ElectionConnections {
   private identified(socket: Socket, initial: Initial): void {
     const { serverId } = initial;
     if (serverId === this.settings.serverId) {
-      this.events.warn(
-        `${remoteOf(socket)} says on the election port that it is server ${serverId}, as this one is.`,
-      );
+      this.events.warn(`${remoteOf(socket)} claims this server's id ${serverId} on the election port.`);
       socket.destroy();
       return;
     }
@@ -244,7 +247,7 @@ export class ElectionConnections {
     return count;
   }
 
-  /** From here on this is the connection with that server. */
+  /** Makes `socket` the current connection to that server. */
   private adopt(serverId: ServerId, peer: Peer, socket: Socket): void {
     if (this.isClosed) return void socket.destroy();
     peer.socket?.destroy();
@@ -253,7 +256,7 @@ export class ElectionConnections {
     const gone = (): void => {
       if (peer.socket !== socket) return;
       peer.socket = null;
-      // Ids without a server of their own are never given twice.
+      // Anonymous ids are never reused.
       if (serverId < 0) this.peers.delete(serverId);
     };
     const read = (chunk: Buffer): void => {
@@ -272,7 +275,7 @@ export class ElectionConnections {
     socket.resume();
   }
 
-  /** As Apache: what cannot be understood may come from a later release, and is passed over. */
+  /** As in Apache, a message that cannot be parsed is skipped, because it may come from a later release. */
   private receive(serverId: ServerId, message: Buffer): void {
     const notification = readNotification(message);
     if (typeof notification === 'string') this.events.warn(`Server ${serverId} sent ${notification}.`);

@@ -4,14 +4,14 @@ import { isBetterVote } from './vote-order';
 import { noServer, writeNotification, type Notification, type ServerState, type Vote } from './notification';
 
 /**
- * FastLeaderElection: servers tell each other whom they would follow, and change their mind when they hear of somebody
- * better: a later epoch, then a later zxid, then the greater id. Once a quorum says the same and nobody better turns up for
- * a moment, that is the leader. A server that comes late joins what a quorum already follows. Pure: events in, effects out
- * through `ElectionPorts`.
+ * FastLeaderElection: servers exchange votes, and change their vote when they learn of a better candidate (higher
+ * epoch, then higher zxid, then higher id). A candidate wins when a quorum agrees and no better vote arrives within
+ * `finalizeWaitMs`. A late server joins the leader that a quorum already follows. Pure: all effects go through
+ * `ElectionPorts`.
  */
 
 export interface ElectionPorts {
-  /** Replaces a message to the same server that has not left yet; connects where there is no connection. */
+  /** Replaces any unsent message to the same server. Connects if necessary. */
   send(to: ServerId, notification: Buffer): void;
   connectAll(): void;
   after(ms: number, event: (nowMs: number) => void): { cancel(): void };
@@ -23,9 +23,9 @@ export interface ElectionSettings {
   readonly maxNotificationIntervalMs: number;
 }
 
-/** What an election starts from. */
+/** This server's state at the start of an election. */
 export interface Candidacy {
-  /** False for observers: they follow whom they hear of, and are nobody's choice. */
+  /** False for observers, which learn the result but cannot be elected. */
   readonly isVoter: boolean;
   readonly lastLogged: bigint;
   readonly currentEpoch: number;
@@ -33,14 +33,14 @@ export interface Candidacy {
 
 export interface ElectionHost {
   readonly config: QuorumConfig;
-  /** Seen but not committed, where later than `config`: its quorum must agree too. */
+  /** The last proposed config. If it is newer than `config`, its quorum must also agree. */
   readonly lastSeen: QuorumConfig | null;
   elected(vote: Vote, nowMs: number): void;
-  /** A voter's config is newer than ours. True where it was taken over, so that this election is moot. */
+  /** Offers another server's config. Returns true if it is newer and was adopted, which ends this election. */
   newerConfig(text: string): boolean;
 }
 
-/** How long a quorum's choice stays open for somebody better. */
+/** How long to wait for a better vote after a quorum agrees. */
 const finalizeWaitMs = 200;
 
 interface Received extends Vote {
@@ -49,17 +49,17 @@ interface Received extends Vote {
 }
 
 export class FastLeaderElection {
-  /** The round this server is in; counts up with each election, and is not kept over restarts. */
+  /** The current round. It increases with each election and is not persisted. */
   electionEpoch = 0n;
   private state: ServerState = 'LOOKING';
-  /** What others are told: the proposal while LOOKING, who is followed otherwise. */
+  /** The vote sent to others: the proposed leader while LOOKING, otherwise the current leader. */
   private vote: Vote;
   private candidacy: Candidacy | null = null;
   /** Votes of this round. */
   private readonly received = new Map<ServerId, Received>();
-  /** Votes of servers that follow or lead already. */
+  /** Votes of servers that are already FOLLOWING or LEADING. */
   private readonly settled = new Map<ServerId, Received>();
-  /** When a server that does not vote was last answered. */
+  /** The time of the last reply to each non-voter. */
   private readonly answeredMs = new Map<ServerId, number>();
   private resend: { cancel(): void } | null = null;
   private finalize: { cancel(): void } | null = null;
@@ -82,7 +82,7 @@ export class FastLeaderElection {
     return this.vote;
   }
 
-  /** Begins an election; `elected` follows. */
+  /** Starts an election. The result is passed to `host.elected`. */
   look(candidacy: Candidacy): void {
     this.stop();
     this.candidacy = candidacy;
@@ -95,7 +95,7 @@ export class FastLeaderElection {
     this.ports.connectAll();
     this.sendAll();
     this.waitForMore();
-    // A server that is a quorum by itself hears from nobody.
+    // This server may be a quorum by itself, and then no vote will arrive.
     this.considerQuorum();
   }
 
@@ -107,13 +107,13 @@ export class FastLeaderElection {
     this.candidacy = null;
   }
 
-  /** The role is taken: from now on this is what others are told. `peerEpoch` changes once the leader's epoch is known. */
+  /** Sets the state that notifications report. `peerEpoch` changes once the leader's epoch is known. */
   settle(state: ServerState, peerEpoch: number): void {
     this.state = state;
     this.vote = { ...this.vote, peerEpoch: BigInt(peerEpoch) };
   }
 
-  /** A reconfig says who leads: no election, and no round of one. */
+  /** Sets the leader that a reconfig designated, without an election or a new round. */
   appoint(leader: ServerId, zxid: bigint): void {
     this.stop();
     this.vote = { ...this.vote, leader, zxid };
@@ -132,9 +132,9 @@ export class FastLeaderElection {
 
   private propose(vote: Vote): void {
     this.vote = vote;
-    // A server without data does not choose itself either, where it is the only one.
+    // A server without data does not vote for itself, even if it is the only server.
     if (this.candidacy?.lastLogged === zxidNone) return;
-    // Others count a server that votes in the config to come as well; where they need it, it must count itself.
+    // Others also count a voter of the proposed config, so it must count its own vote in case they need it.
     const { serverId } = this.settings;
     if (this.candidacy?.isVoter || this.host.lastSeen?.voters.has(serverId))
       this.received.set(this.settings.serverId, { ...vote, state: 'LOOKING', version: 2 });
@@ -156,9 +156,9 @@ export class FastLeaderElection {
   }
 
   /**
-   * Says it again, less and less often. Apache does so only after a silence; but then two servers that keep talking can
-   * keep a third, whose own words were lost, from ever repeating them. Whoever is reachable hears it, whoever is not:
-   * a server that was not looking yet when it was told has dropped what it heard.
+   * Resends the vote with exponential backoff. Apache resends only after a silence, but then two servers that keep
+   * sending can prevent a third from ever repeating its lost vote. The vote goes to every voter, connected or not,
+   * because a server that was not LOOKING yet has dropped the earlier one.
    */
   private waitForMore(): void {
     this.resend?.cancel();
@@ -173,7 +173,7 @@ export class FastLeaderElection {
     const { host, candidacy } = this;
     const isVoter = host.config.voters.has(from) || (host.lastSeen?.voters.has(from) ?? false);
     if (candidacy !== null && notification.config !== '' && host.newerConfig(notification.config)) return;
-    // Observers, and servers that no config names yet: told what is known, but not counted.
+    // Observers and servers that are in no config yet get a reply, but their votes do not count.
     if (!isVoter) return this.answerStranger(from, nowMs);
     if (candidacy === null) {
       if (notification.state === 'LOOKING') this.sendTo(from);
@@ -186,7 +186,7 @@ export class FastLeaderElection {
   }
 
   private heardLooking(from: ServerId, theirs: Notification, candidacy: Candidacy): void {
-    // A server without data can neither lead nor choose.
+    // A server without data can neither lead nor vote.
     if (candidacy.lastLogged === zxidNone || theirs.zxid === zxidNone) return;
     if (theirs.electionEpoch < this.electionEpoch) return;
     if (theirs.electionEpoch > this.electionEpoch) {
@@ -202,8 +202,8 @@ export class FastLeaderElection {
   }
 
   /**
-   * Not every time: two servers, neither a voter in the other's config, would answer each other's answers for ever, as fast
-   * as the network goes. Whoever misses an answer asks again.
+   * Rate-limited: two servers that are not voters in each other's config would otherwise reply to each other in an
+   * endless loop. A server that misses a reply asks again.
    */
   private answerStranger(from: ServerId, nowMs: number): void {
     const before = this.answeredMs.get(from);
@@ -229,7 +229,7 @@ export class FastLeaderElection {
     return lastSeen === null || lastSeen.version <= config.version || lastSeen.hasQuorum(serverIds);
   }
 
-  /** A quorum says what this server says: decided, unless somebody better is heard of within a moment. */
+  /** If a quorum agrees with this server's vote, decides after `finalizeWaitMs`, unless a better vote arrives. */
   private considerQuorum(): void {
     const agreeing = new Set<ServerId>();
     for (const [serverId, vote] of this.received) if (this.isSame(vote, this.vote)) agreeing.add(serverId);
@@ -247,8 +247,9 @@ export class FastLeaderElection {
   }
 
   /**
-   * Somebody leads or follows already: join, where a quorum does and the leader itself says so. A config to come is not
-   * asked: its quorum may need this very server, or be one that came to nothing; the leader knows.
+   * Handles a vote from a LEADING or FOLLOWING server. Joins that leader if a quorum follows it and it confirms that it
+   * leads. A proposed config is not checked: its quorum may need this server, or it may never be committed. The leader
+   * knows which.
    */
   private heardSettled(from: ServerId, theirs: Notification, nowMs: number): void {
     const { config } = this.host;
@@ -263,7 +264,7 @@ export class FastLeaderElection {
     this.decide(theirs, nowMs);
   }
 
-  /** Who follows or leads the same leader; zxids and rounds need not agree, as the leader's are of its election. */
+  /** Returns the servers with the same leader and epoch. Zxids and rounds may differ, as they date from the election. */
   private saying(votes: ReadonlyMap<ServerId, Received>, theirs: Vote): ReadonlySet<ServerId> {
     const serverIds = new Set<ServerId>();
     for (const [serverId, vote] of votes) {
@@ -273,7 +274,7 @@ export class FastLeaderElection {
     return serverIds;
   }
 
-  /** Whether that leader has said by itself that it leads; this server, that it was chosen in this round. */
+  /** Whether that leader itself reported LEADING. If it is this server: whether it was elected in this round. */
   private leads(votes: ReadonlyMap<ServerId, Received>, { leader, electionEpoch }: Vote): boolean {
     if (leader === this.settings.serverId) return electionEpoch === this.electionEpoch;
     return votes.get(leader)?.state === 'LEADING';

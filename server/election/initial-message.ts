@@ -2,20 +2,20 @@ import type { QuorumAddress, ServerId } from '@/server/quorum/contract';
 import type { Address } from '@/server/transport/transport';
 
 /**
- * What a dialling server says first on an election connection: `long version, long serverId, int length, text`, the text
- * being its election address, or several joined with `|`. Servers before 3.5 said their id only.
+ * The first message on an election connection: `long version, long serverId, int length, text`. The text is the
+ * sender's election address, or several joined with `|`. Servers before 3.5 send only their id.
  */
 const oneAddress = -65_536n;
 const manyAddresses = -65_535n;
 const textBytesMax = 2048;
-/** How servers without an id of their own (anonymous observers) begin. */
+/** The id that anonymous observers send. */
 const anonymous = (1n << 63n) - 1n;
 
 export interface Initial {
-  /** Negative for a server that has none of its own. */
+  /** Negative for an anonymous observer. */
   readonly serverId: ServerId;
   readonly addresses: readonly Address[];
-  /** How many bytes it took. */
+  /** The size of the message. */
   readonly bytes: number;
 }
 
@@ -37,27 +37,29 @@ export function initialMessage(
 
 let nextAnonymous = -1;
 
-/** Null where more bytes are needed; a sentence where they cannot be such a message. */
+/** Returns null if more bytes are needed, or an error message if the bytes are invalid. */
 export function readInitial(bytes: Buffer): Initial | string | null {
   if (bytes.length < 8) return null;
   const first = bytes.readBigInt64BE(0);
   if (first >= 0n) return identity(first, [], 8);
-  if (first !== oneAddress && first !== manyAddresses) return `it speaks version ${first} of the protocol`;
+  if (first !== oneAddress && first !== manyAddresses)
+    return `it uses the unsupported protocol version ${first}`;
   if (bytes.length < 20) return null;
   const length = bytes.readInt32BE(16);
   if (length < 1 || length > textBytesMax)
-    return `its addresses have ${length} bytes, where 1 to ${textBytesMax} are taken`;
+    return `its addresses have ${length} bytes, but must have 1 to ${textBytesMax}`;
   if (bytes.length < 20 + length) return null;
   const text = bytes.toString('utf8', 20, 20 + length);
   const addresses = text.split('|').map(parseAddress);
   const known = addresses.filter((address) => address !== null);
-  if (known.length < addresses.length) return `"${printable(text)}" is no list of addresses`;
+  if (known.length < addresses.length) return `"${printable(text)}" is not a valid list of addresses`;
   return identity(bytes.readBigInt64BE(8), known, 20 + length);
 }
 
 function identity(serverId: bigint, addresses: readonly Address[], bytes: number): Initial | string {
   if (serverId === anonymous) return { serverId: nextAnonymous--, addresses, bytes };
-  if (serverId < 0n || serverId > 255n) return `it says it is server ${serverId}, where ids are 0 to 255`;
+  if (serverId < 0n || serverId > 255n)
+    return `it claims the server id ${serverId}, but ids must be 0 to 255`;
   return { serverId: Number(serverId), addresses, bytes };
 }
 
@@ -68,7 +70,7 @@ function parseAddress(text: string): Address | null {
   return { host: (match[1] ?? match[2])!, port };
 }
 
-/** A stranger's text, safe to log. */
+/** Makes untrusted text safe to log. */
 function printable(text: string): string {
   return text.slice(0, 80).replace(/[^\x20-\x7e]/g, '?');
 }

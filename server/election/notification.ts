@@ -1,23 +1,23 @@
 import type { ServerId } from '@/server/quorum/contract';
 
 /**
- * What members tell each other in an election (Apache's FastLeaderElection.Notification): a vote, and the sender's state
- * and config. Older releases send less: 28 bytes without peerEpoch, 40 without version and config.
+ * An election message (Apache's FastLeaderElection.Notification): a vote, plus the sender's state and config. Older
+ * releases send less: 28 bytes without peerEpoch, or 40 without version and config.
  */
 
 export const serverStates = { LOOKING: 0, FOLLOWING: 1, LEADING: 2, OBSERVING: 3 } as const;
 export type ServerState = keyof typeof serverStates;
 const stateNames = Object.keys(serverStates) as ServerState[];
 
-/** Who should lead, and why. */
+/** A proposed leader, with the values by which candidates are compared. */
 export interface Vote {
   /** `noServer` in an observer's vote. */
   readonly leader: ServerId;
-  /** The last transaction that server has logged; −1 where it has nothing. */
+  /** The candidate's last logged zxid, or −1 if it has no data. */
   readonly zxid: bigint;
   /** The round of the election ("logical clock"). */
   readonly electionEpoch: bigint;
-  /** The epoch that server was in last. */
+  /** The candidate's current epoch. */
   readonly peerEpoch: bigint;
 }
 
@@ -25,15 +25,14 @@ export interface Notification extends Vote {
   readonly state: ServerState;
   /** 0 for senders before 3.4.6. */
   readonly version: number;
-  /** The sender's committed config as text; empty where it sent none. */
+  /** The sender's committed config as text, or empty if it sent none. */
   readonly config: string;
 }
 
-/** Stands for Long.MIN_VALUE: observers vote for nobody. */
+/** Represents Long.MIN_VALUE, with which observers vote for nobody. */
 export const noServer: ServerId = Number.MIN_SAFE_INTEGER;
 const longMin = -(1n << 63n);
 const currentVersion = 2;
-/** A config this long is none. */
 const configBytesMax = 512 << 10;
 
 export function writeNotification(state: ServerState, vote: Vote, config: string): Buffer {
@@ -50,11 +49,11 @@ export function writeNotification(state: ServerState, vote: Vote, config: string
   return bytes;
 }
 
-/** A sentence where the bytes are no notification. */
+/** Returns a phrase for an error message if the bytes are not a valid notification. */
 export function readNotification(bytes: Buffer): Notification | string {
   if (bytes.length < 28) return `a notification of ${bytes.length} bytes, below 28`;
   const state = stateNames[bytes.readInt32BE(0)];
-  if (state === undefined) return `a notification with state ${bytes.readInt32BE(0)}, which is none`;
+  if (state === undefined) return `a notification with the unknown state ${bytes.readInt32BE(0)}`;
   const leader = bytes.readBigInt64BE(4);
   const zxid = bytes.readBigInt64BE(12);
   const hasVersion = bytes.length >= 44;

@@ -9,10 +9,10 @@ const opCounterNames = [...new Set(Object.values(ops).map(({ counter }) => count
   .sort();
 
 /**
- * Every metric that `mntr` prints beside its gauges, under Apache's own names (ServerMetrics, 3.10). The tables are the
- * only list: they give the type of the registry, its content and the order of printing. The names of roles that this
- * process does not play (leader, learner, commit processor) stay in the tables because Apache's standalone server prints
- * them too, as 0, and dashboards are drawn from that list.
+ * All metrics that `mntr` prints besides its gauges, under Apache's names (ServerMetrics, 3.10). These tables define
+ * the registry's type, its content and the print order. They include metrics of roles that this process does not have
+ * (leader, learner, commit processor), because Apache's standalone server also prints them, as 0, and dashboards expect
+ * them.
  */
 export const counterNames = [
   'add_dead_watcher_stall_time',
@@ -117,7 +117,7 @@ export const summaryNames = [
   'write_commit_proc_req_queued',
 ] as const;
 
-/** As the summaries, and p50_, p95_, p99_ and p999_. Times are in ms. */
+/** Printed like the summaries, plus p50_, p95_, p99_ and p999_. Times are in ms. */
 export const percentileNames = [
   'close_session_prep_time',
   'commit_propagation_latency',
@@ -144,16 +144,16 @@ export const percentileNames = [
   'write_final_proc_time_ms',
 ] as const;
 
-/** Keys of a set (top-level znodes, learners) that get a summary of their own; further ones are not told apart, so memory stays bounded. */
+/** The maximum number of keys (top-level znodes, learners) per set. Further keys are ignored, to bound memory. */
 const keysMax = 1000;
 
-/** A metric for each of a set of things that come up as the server runs. */
+/** One metric per key, for keys that are known only at runtime. */
 class MetricSet<Of extends { reset(): void }> extends Map<string, Of> {
   constructor(private readonly make: () => Of) {
     super();
   }
 
-  /** The metric of `key`, made at the first call; undefined where there are too many. */
+  /** Returns the metric of `key`, and creates it if necessary. Returns undefined if the set is full. */
   of(key: string): Of | undefined {
     let metric = this.get(key);
     if (metric === undefined && this.size < keysMax) this.set(key, (metric = this.make()));
@@ -168,7 +168,7 @@ class MetricSet<Of extends { reset(): void }> extends Map<string, Of> {
 export class SummarySet<Of extends Summary> extends MetricSet<Of> {}
 class CounterSet extends MetricSet<Counter> {}
 
-/** The top-level znode of a path; the root has none, and is ''. */
+/** Returns the top-level znode of a path, or '' for the root. */
 export function namespaceOf(path: string): string {
   const slash = path.indexOf('/', 1);
   return slash < 0 ? path.slice(1) : path.slice(1, slash);
@@ -182,18 +182,18 @@ function build<Name extends string, Metric>(
 }
 
 /**
- * The counters of one running server. Whoever measures on a hot path takes the counter out once
- * (`const received = metrics.counters.bytes_received_count`) and adds to it; adding allocates nothing.
+ * The metrics of one running server. On a hot path, look up the counter once (`const received =
+ * metrics.counters.bytes_received_count`). Adding to it allocates nothing.
  */
 export class ServerMetrics {
   readonly counters = build(counterNames, () => new Counter());
-  /** `mntr` leaves out their percentiles, Prometheus reads the median. */
+  /** `mntr` omits their percentiles, but Prometheus reports the median. */
   readonly summaries = build(summaryNames, () => new PercentileSummary());
   readonly percentiles = build(percentileNames, () => new PercentileSummary());
   /** Bytes (path and data) written and read below each top-level znode. */
   readonly writePerNamespace = new SummarySet(() => new PercentileSummary());
   readonly readPerNamespace = new SummarySet(() => new PercentileSummary());
-  /** Of a leader's learners, by server id: packets that wait for one, how long, and how long one takes to acknowledge; ms. */
+  /** Per learner, by server id: queued packets, time in the queue (ms), and time to acknowledge (ms). */
   readonly learnerQueueSize = new SummarySet(() => new PercentileSummary());
   readonly learnerQueueTime = new SummarySet(() => new PercentileSummary());
   readonly ackLatency = new SummarySet(() => new PercentileSummary());
@@ -201,7 +201,7 @@ export class ServerMetrics {
   /** Writes that a quota refused, by top-level znode. */
   readonly quotaExceededPerNamespace = new CounterSet(() => new Counter());
 
-  /** The sets under what follows the key in their metrics' names. */
+  /** The sets, by the suffix that follows the key in their metric names. */
   get summarySets() {
     return {
       write_per_namespace: this.writePerNamespace,
@@ -224,7 +224,7 @@ export class ServerMetrics {
     if (namespace !== '') perNamespace.of(namespace)?.add(bytes);
   }
 
-  /** What `srst` does. */
+  /** Implements `srst`. */
   reset(): void {
     for (const group of [this.counters, this.summaries, this.percentiles]) {
       for (const metric of Object.values(group)) metric.reset();

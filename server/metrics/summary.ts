@@ -1,11 +1,11 @@
-/** What a summary tells of the values it was given since the last reset (Apache's AvgMinMaxCounter). */
+/** Statistics of the values added since the last reset (Apache's AvgMinMaxCounter). */
 export class Summary {
   count = 0;
   sum = 0;
   private lowest = Number.MAX_SAFE_INTEGER;
   private highest = Number.MIN_SAFE_INTEGER;
 
-  /** Takes one value, an integer in the metric's own unit, for `times` things that it stands for. Allocates nothing. */
+  /** Adds an integer in the metric's unit, `times` times. Allocates nothing. */
   add(value: number, times = 1): void {
     this.count += times;
     this.sum += value * times;
@@ -35,7 +35,7 @@ export class Summary {
   }
 }
 
-// Values below `exact` have a bucket each; above, every power of two is cut into `parts` buckets (error below 1/64).
+// Each value below `exact` has its own bucket. Above, each power of two has `parts` buckets (error below 1/64).
 const exact = 256;
 const exactBits = 8;
 const parts = 64;
@@ -59,9 +59,9 @@ function bucketFloor(bucket: number): number {
 }
 
 /**
- * A summary that also answers percentiles. Apache samples 4096 values at random; this counts every value in a histogram
- * that is exact to 255 and within 1.6% above, which costs one increment a value and needs no randomness. The counts take
- * memory with the first value only.
+ * A summary with percentiles. Apache samples 4096 random values. This class counts every value in a histogram that is
+ * exact up to 255 and within 1.6% above, which costs one increment per value and needs no randomness. The histogram is
+ * allocated with the first value.
  */
 export class PercentileSummary extends Summary {
   private counts: Uint32Array | null = null;
@@ -73,7 +73,7 @@ export class PercentileSummary extends Summary {
     this.counts[bucket] = (this.counts[bucket] ?? 0) + times;
   }
 
-  /** The value below or at which `fraction` (0 to 1) of all values lie; 0 before the first value. */
+  /** Returns the value at or below which `fraction` (0 to 1) of all values lie, or 0 if there are none. */
   percentile(fraction: number): number {
     if (this.counts === null || this.count === 0) return 0;
     const rank = Math.max(1, Math.ceil(fraction * this.count));

@@ -1,24 +1,24 @@
 /**
- * What all clients together have not taken yet. Beyond a bound, whoever holds the most is let go, and the next, until the
- * rest is within it: memory is the server's, not that of a client that reads slowly.
+ * Limits the total output that clients have not read yet, so that slow readers cannot exhaust the server's memory.
+ * Above the limit, the connections with the largest backlogs are dropped until the total fits.
  */
 
-/** A connection, or whatever has output that waits. */
+/** A connection, or anything else with pending output. */
 export interface BacklogHolder {
-  /** Bytes that wait now. */
+  /** The pending bytes. */
   readonly unsent: number;
-  /** Its backlog is to go, and the connection with it. */
+  /** Discards the backlog and closes the connection. */
   drop(reason: string): void;
 }
 
 export class Backlogs {
-  /** As last noted; what was sent since may still be in it. */
+  /** The last reported sizes. They may include bytes that have been sent since. */
   private readonly noted = new Map<BacklogHolder, number>();
   private total = 0;
 
   constructor(private readonly bytesMax: number) {}
 
-  /** Whether so much waits that nobody should be given much more. */
+  /** Whether the total is so high that each connection should get a lower limit. */
   get isCrowded(): boolean {
     return this.total > this.bytesMax / 2;
   }
@@ -42,7 +42,7 @@ export class Backlogs {
       this.noted.delete(most);
       this.total -= mostBytes;
       most.drop(
-        `it has ${mostBytes} bytes unread, the most of all, which together are above unreadLimitInKb=${this.bytesMax >> 10}`,
+        `it has ${mostBytes} bytes unread, the most of any client, and the total exceeds unreadLimitInKb=${this.bytesMax >> 10}`,
       );
     }
   }

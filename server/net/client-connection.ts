@@ -15,23 +15,23 @@ import type { OutputPool } from './output-pool';
 import { sendPieces } from './send-pieces';
 
 /**
- * One client's socket: cuts frames, hands them to the pipeline, sends what the pipeline wrote. All output of an event
- * leaves in one write, unless it is much. Nothing is read while the connection is held back (too much in flight) or while
- * its client does not take what was written. Events come without being asked for: more of them than a bound unread, or a
- * part in too much that all clients have unread (`./backlogs`), ends the connection. Its client then knows that it missed
- * something; its session goes on.
+ * One client's socket: splits the input into frames, passes them to the pipeline, and sends the pipeline's output. The
+ * output of one event is sent in one write, unless it is large. Reading pauses while the connection is throttled (too
+ * many outstanding requests) or the client does not read its output. Watch events cannot be paused, so the connection
+ * is closed if too many are unread, or if all clients together have too much unread (`./backlogs`). The client then
+ * knows that it missed events, and its session stays alive.
  */
 
-/** Output of one event that is sent before more is written: half of what a pooled buffer may have grown to. */
+/** The output size at which an event's output is sent early: half the maximum size of a pooled buffer. */
 const outputSendBytes = 128 * 1024;
 /** Unsent output above which no further request of the connection is handled. */
 const outputBytesMax = 1024 * 1024;
-/** The same where the clients together have much unread; more than a socket buffers without telling when it is sent. */
+/** The same limit while the total backlog is high. It is more than a socket buffers without emitting `drain`. */
 const outputBytesCrowdedMax = 256 * 1024;
-/** How long a closed connection may take to get its last bytes out. */
+/** How long a closing connection may take to send its last bytes. */
 const lingerMs = 2_000;
 
-/** What the connections of a server share; each tells it what it needs after the present event. */
+/** The state that a server's connections share. They register here for work after the current event. */
 export interface ConnectionHost {
   readonly settings: ServerConfig;
   readonly pipeline: Pipeline;
@@ -40,7 +40,7 @@ export interface ConnectionHost {
   readonly pool: OutputPool;
   readonly backlogs: Backlogs;
   readonly nowMs: number;
-  /** Connections with output of this event, and those to be closed after it. */
+  /** The connections with output from the current event, and those to close after it. */
   readonly dirty: ClientConnection[];
   readonly ending: ClientConnection[];
   readonly eventMeter: { eventSent(bytes: number): void };
@@ -49,7 +49,7 @@ export interface ConnectionHost {
   hold(connection: ClientConnection): void;
   detach(connection: ClientConnection): void;
   dropped(connection: ClientConnection, reason: string): void;
-  /** The client ended the connection, and not its session. */
+  /** The client closed the connection without closing its session. */
   left(): void;
   fourLetterAnswer(first: number, rest: Buffer, port: PortKind): Iterable<string> | null;
 }
@@ -66,20 +66,19 @@ export class ClientConnection implements ClientIo {
   private ended = false;
   private gone = false;
   private reading = true;
-  /** Of events, since everything written had been sent. */
+  /** Bytes of watch events written since the output was last empty. */
   private eventBytes = 0;
-  /** The count at which to look next whether they are too many. */
+  /** The value of `eventBytes` at which the limit is checked next. */
   private lookAtBytes = outputSendBytes;
-  /** Since when frames that are here wait because the whole server has too much in flight. */
+  /** The time since which received frames have waited because the server has too many outstanding requests. */
   private fullSinceMs: number | null = null;
-  /** It asked a four-letter word; it is no client any more and has all the time it takes. */
+  /** The connection sent a four-letter word. It no longer counts as a client, and has no timeout. */
   answering = false;
 
   constructor(
     private readonly socket: Socket,
     private readonly listener: ConnectionHost,
     readonly remoteAddress: string,
-    /** The port it came to. */
     readonly port: PortKind,
   ) {
     this.remotePort = socket.remotePort ?? 0;
@@ -97,7 +96,7 @@ export class ClientConnection implements ClientIo {
     socket.on('close', () => this.closed());
   }
 
-  /** As epoll's interest shows it: 1 reading, 4 output waiting. */
+  /** The interest set in the style of epoll: 1 for reading, 4 for pending output. */
   get interestOps(): number {
     return (this.reading && !this.ended ? 1 : 0) | (this.socket.writableLength > 0 ? 4 : 0);
   }
@@ -109,7 +108,7 @@ export class ClientConnection implements ClientIo {
     this.listener.handleRequests(this);
   }
 
-  /** Hands the connection over to the four-letter words when it starts with one. True when there is nothing to pump. */
+  /** Answers a four-letter word if the connection starts with one. Returns true if there is nothing to pump. */
   private isFourLetterWord(): boolean {
     const first = this.reader.peekInt();
     if (first === null) return true;
@@ -124,13 +123,13 @@ export class ClientConnection implements ClientIo {
 
   private async sendText(answer: Iterable<string>): Promise<void> {
     if (!(await sendPieces(this.socket, answer))) return;
-    // Counted behind the text, which tells how many went before it.
+    // Counted after sending, because the text reports the number of packets before it.
     this.client.stats.packetsSent += 1;
     this.listener.stats.packetsSent.add();
     this.finish();
   }
 
-  /** Handles the frames that are there, as far as the connection may go on. */
+  /** Handles the received frames until the connection has to pause. */
   pump(): void {
     const { pipeline } = this.listener;
     while (!this.ended) {
@@ -188,21 +187,19 @@ export class ClientConnection implements ClientIo {
     const { listener, unsent } = this;
     const { unreadEventBytesMax: max } = listener.settings;
     if (this.eventBytes > max && unsent > max)
-      return this.drop(
-        `it does not read its events, of which more than unreadEventsLimitInKb=${max >> 10} wait`,
-      );
+      return this.drop(`it does not read its events, and they exceed unreadEventsLimitInKb=${max >> 10}`);
     listener.backlogs.note(this, unsent);
   }
 
   /** Sends what this event wrote, in one write. */
   flush(): void {
     this.isDirty = false;
-    // Gathered where it is until the socket has room: a write of its own would cost more memory than a small event.
+    // Keep buffering until the socket drains: a separate write would cost more memory than a small event.
     if (this.isBehind) this.listener.backlogs.note(this, this.unsent);
     else this.send();
   }
 
-  /** Whether the socket has more than it buffers of itself; it says `drain` once that is sent. */
+  /** Whether the socket is above its high-water mark, and so will emit `drain`. */
   private get isBehind(): boolean {
     const { socket } = this;
     return socket.writableLength > 0 && socket.writableNeedDrain && !socket.destroyed;
@@ -216,7 +213,7 @@ export class ClientConnection implements ClientIo {
     this.io.write(out.target, out.size);
     if (this.isBehind) listener.backlogs.note(this, socket.writableLength);
     if (socket.writableLength > 0) return;
-    // Nothing left waiting: the kernel has its copy, and the buffer can serve again.
+    // Nothing is pending: the kernel has copied the data, so the buffer can be reused.
     if (this.eventBytes > 0) this.nothingWaits();
     listener.pool.give(out);
   }
@@ -227,7 +224,7 @@ export class ClientConnection implements ClientIo {
     this.lookAtBytes = outputSendBytes;
   }
 
-  /** The socket has sent what it was given: what was gathered meanwhile follows. */
+  /** Sends the output that was buffered while the socket was full. */
   private drained(): void {
     this.listener.backlogs.note(this, 0);
     this.nothingWaits();
@@ -246,7 +243,7 @@ export class ClientConnection implements ClientIo {
     this.listener.ending.push(this);
   }
 
-  /** After the last flush: sends FIN, throws away what still comes, and lets go after a while. */
+  /** Called after the last flush. Sends FIN, discards further input, and destroys the socket after `lingerMs`. */
   finish(): void {
     if (this.gone) return;
     this.send();
@@ -269,13 +266,13 @@ export class ClientConnection implements ClientIo {
     const isWaiting = this.fullSinceMs !== null && !this.ended;
     if (!this.ended && !this.answering) this.listener.left();
     this.gone = true;
-    // It stays among those held back, and is pumped until nothing is left.
+    // The connection stays in the throttled set, and is pumped until no frame is left.
     if (isWaiting && pipeline.admission.outlivesConnection) return;
     if (isWaiting && this.reader.next()) pipeline.admission.dropped();
     this.leave();
   }
 
-  /** Nothing more comes of it. */
+  /** Removes the connection from the listener and the pipeline. */
   private leave(): void {
     this.ended = true;
     this.client.phase = 'closed';
@@ -285,14 +282,14 @@ export class ClientConnection implements ClientIo {
     this.listener.pipeline.disconnected(this.client);
   }
 
-  /** Without a word, for a server that stops. */
+  /** Closes the connection at once, for a server that is stopping. */
   destroy(): void {
     if (this.gone) this.leave();
     else this.socket.destroy();
   }
 }
 
-/** Of the certificate that the other side has shown, which was found good; null where it has none. */
+/** Returns the subject of the peer's verified certificate, or null if it has none. */
 function subjectOf(socket: TLSSocket): string | null {
   const certificate = socket.getPeerX509Certificate();
   return certificate === undefined ? null : subjectName(certificate.raw);

@@ -11,21 +11,22 @@ import { ClientPort, type Address, type Door, type ListenAddress, type PortKind 
 import { OutputPool } from './output-pool';
 
 /**
- * The client ports' connections: runs every event (a chunk came, writes were synced, a tick passed) in one frame: the event first, then connections that were held back, then one flush of all that was written.
+ * Manages the connections of the client ports. Every event (a received chunk, a log sync, a tick) runs in the same
+ * order: the event itself, then the throttled connections, then one flush of all output.
  */
 
-/** What the listener needs of the four-letter words (server/admin). */
+/** The listener's interface to the four-letter words (server/admin). */
 export interface FourLetterWords {
-  /** The answer's pieces, or null where the first four bytes are no word. */
+  /** Returns the answer in pieces, or null if the first four bytes are not a four-letter word. */
   answer(first: number, rest: Buffer, port: PortKind): Iterable<string> | null;
 }
 
 export interface ListenerParts {
   readonly settings: ServerConfig;
-  /** Connections that the process has file descriptors for, beside those its own files need. */
+  /** The number of connections for which file descriptors are available, after those reserved for files. */
   readonly descriptorsMax: number;
   readonly pipeline: Pipeline;
-  /** What stands before the two ports; null where nothing does. */
+  /** The handshake in front of each port, or null if it has none. */
   readonly doors: { readonly plain: Door | null; readonly secure: Door | null };
   readonly fourLetterWords: FourLetterWords;
   readonly stats: ServerStats;
@@ -41,16 +42,15 @@ export class ClientListener implements ConnectionHost {
   readonly clock: Clock;
   readonly pool = new OutputPool();
   readonly backlogs: Backlogs;
-  /** Connections with output of this event, and those to be closed after it. */
   readonly dirty: ClientConnection[] = [];
   readonly ending: ClientConnection[] = [];
   /** Monotonic time of the event being handled. */
   nowMs = 0;
   readonly eventMeter: { eventSent(bytes: number): void };
-  /** Sends what other members are to get: see `settle`. null for a server that stands alone. */
+  /** Flushes the output to other members (see `settle`). Null for a standalone server. */
   beforeSettling: (() => void) | null = null;
 
-  /** null where clients come over TLS only, and where they come without it only. */
+  /** `plain` is null if clients must use TLS. `secure` is null if there is no TLS-only port. */
   private readonly plain: ClientPort | null;
   private readonly secure: ClientPort | null;
   private readonly connections = new Set<ClientConnection>();
@@ -101,7 +101,7 @@ export class ClientListener implements ConnectionHost {
     return [this.plain, this.secure].filter((port) => port !== null);
   }
 
-  /** Resolves once all ports are bound; where one cannot be, none is. */
+  /** Resolves when all ports are bound. If one fails, all are closed. */
   async listen(): Promise<void> {
     try {
       for (const port of this.ports) await port.listen();
@@ -111,29 +111,29 @@ export class ClientListener implements ConnectionHost {
     }
   }
 
-  /** Takes clients in at other addresses from now on; null leaves a port where it is. */
+  /** Moves the ports to other addresses. Null leaves a port unchanged. */
   moveTo(plain: Address | null, secure: Address | null): void {
     for (const [port, address] of [[this.plain, plain] as const, [this.secure, secure] as const]) {
       if (address === null) continue;
       if (port !== null) port.moveTo(address);
       else
         this.parts.log.warn(
-          `The server line says ${address.host}:${address.port} for clients; this server serves them there once it is started again.`,
+          `The server line sets the client address ${address.host}:${address.port}, which takes effect after a restart.`,
         );
     }
   }
 
-  /** The port clients are told to come to; −1 for none. */
+  /** The advertised client port, or −1 if there is none. */
   get port(): number {
     return this.plain?.port ?? -1;
   }
 
-  /** Where clients come over TLS only; −1 for nowhere. */
+  /** The TLS-only port, or −1 if there is none. */
   get securePort(): number {
     return this.secure?.port ?? -1;
   }
 
-  /** Where it listens; after `listen`. */
+  /** The bound address. Valid after `listen`. */
   get address(): AddressInfo {
     return this.ports[0]!.address;
   }
@@ -146,7 +146,7 @@ export class ClientListener implements ConnectionHost {
     return this.connections;
   }
 
-  /** Takes a connection out of every list; harmless when it is in none. */
+  /** Removes a connection from all sets. Safe to call twice. */
   detach(connection: ClientConnection): void {
     this.connections.delete(connection);
     this.held.delete(connection);
@@ -180,7 +180,7 @@ export class ClientListener implements ConnectionHost {
     if (this.depth === 0) this.settle();
   }
 
-  /** The event of requests that came. Answers to reads leave at once. */
+  /** Runs the event for received requests. Replies to reads are sent at once. */
   handleRequests(connection: ClientConnection): void {
     if (this.depth > 0) return connection.pump();
     this.nowMs = Math.floor(this.clock.monotonicMs());
@@ -192,8 +192,9 @@ export class ClientListener implements ConnectionHost {
   }
 
   /**
-   * Other members hear of a commit before clients do. Whatever else they are to get waits for the end of the turn, as the log
-   * does, so that the writes of all connections share one packet. A lone request has nothing to share it with.
+   * Other members learn of a commit before clients do. All other output to members waits for the end of the event loop
+   * turn, as the log does, so that the writes of all connections share one packet. A single outstanding request does
+   * not wait.
    */
   private settle(): void {
     if (this.beforeSettling === null || this.dirty.length > 0 || this.pipeline.outstanding <= 1) {
@@ -220,7 +221,7 @@ export class ClientListener implements ConnectionHost {
     }
   }
 
-  /** Lets connections that were held back go on, after something was answered. */
+  /** Resumes the throttled connections after requests were answered. */
   pumpHeld(): void {
     if (this.held.size === 0) return;
     const waiting = [...this.held];
@@ -228,29 +229,29 @@ export class ClientListener implements ConnectionHost {
     for (const connection of waiting) connection.pump();
   }
 
-  /** Closes connections that never became a session. */
+  /** Closes connections that did not establish a session in time. */
   dropSessionless(): void {
     const before = this.clock.monotonicMs() - this.settings.sessionlessTimeoutMs;
     for (const connection of this.connections) {
       if (connection.acceptedMs > before) return;
       if (connection.client.session !== null || connection.answering) continue;
       this.parts.metrics.counters.sessionless_connections_expired.add();
-      connection.drop('no session was asked for in time');
+      connection.drop('the client did not request a session in time');
     }
   }
 
-  /** Closes the connections of all clients; sessions live on, and may come back. */
+  /** Closes all client connections. The sessions stay alive, so clients can reconnect. */
   dropClients(): void {
     for (const connection of this.connections) {
       if (connection.answering) continue;
       this.pipeline.disconnected(connection.client);
-      // What was answered in this very event: a reconfig, for one, that ends the role of the server that took it.
+      // Send the replies of the current event, such as that to a reconfig that ended this server's role.
       connection.flush();
       connection.destroy();
     }
   }
 
-  /** Closes each client's connection with this chance, 0 to 1; returns how many. Their sessions live on. */
+  /** Closes each client connection with probability `share` (0 to 1), and returns the count. Sessions stay alive. */
   shed(share: number): number {
     let count = 0;
     this.handle(() => {
@@ -265,7 +266,7 @@ export class ClientListener implements ConnectionHost {
     return count;
   }
 
-  /** Takes no more connections and closes those there are; sessions live on. */
+  /** Stops accepting connections and closes the open ones. Sessions stay alive. */
   async close(): Promise<void> {
     const closed = this.ports.map((port) => port.close());
     for (const connection of this.connections) connection.destroy();

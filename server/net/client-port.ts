@@ -3,18 +3,18 @@ import type { ServerConfig } from '@/server/config/server-config';
 import type { ServerMetrics } from '@/server/metrics/registry';
 import type { Log } from '@/server/runtime/log';
 
-/** One of the ports clients come to, with limits of its own, as each of Apache's connection factories has them. */
+/** A client port. Each has its own limits, like each of Apache's connection factories. */
 
 export type PortKind = 'plain' | 'secure';
 
-/** What a connection goes through before it is a client's (TLS); a connection may not come out of it. */
+/** A handshake (TLS) that a connection must pass before it becomes a client connection. */
 export interface Door {
   admit(socket: Socket, accepted: (socket: Socket) => void): void;
-  /** Lets those go that are in it. */
+  /** Closes the connections that are still in the handshake. */
   close(): void;
 }
 
-/** Where to listen: null for any address. */
+/** A null host means all addresses. */
 export interface ListenAddress {
   readonly host: string | null;
   readonly port: number;
@@ -28,12 +28,12 @@ export interface Address {
 export interface PortParts {
   readonly kind: PortKind;
   readonly listenAt: ListenAddress;
-  /** null where connections are clients' as they come. */
+  /** Null if connections need no handshake. */
   readonly door: Door | null;
   readonly settings: ServerConfig;
   readonly metrics: ServerMetrics;
   readonly log: Log;
-  /** Connections of all ports that the process has file descriptors for, and how many there are. */
+  /** The number of connections on all ports for which file descriptors are available, and the current number. */
   readonly descriptorsMax: number;
   openInAll(): number;
   accepted(socket: Socket, remoteAddress: string, port: ClientPort): void;
@@ -41,7 +41,7 @@ export interface PortParts {
 
 export class ClientPort {
   readonly kind: PortKind;
-  /** Connections, also those that are still in the door. */
+  /** The number of open connections, including those still in the handshake. */
   open = 0;
   private server: Server;
   private listenAt: ListenAddress;
@@ -60,7 +60,6 @@ export class ClientPort {
     );
   }
 
-  /** Resolves once it listens. */
   listen(): Promise<void> {
     const { server, listenAt } = this;
     const { clientPortListenBacklog } = this.parts.settings;
@@ -69,14 +68,14 @@ export class ClientPort {
       server.once('error', reject);
       server.listen({ port: listenAt.port, host: listenAt.host ?? undefined, backlog }, () => {
         server.off('error', reject);
-        // Out of file descriptors, for one: the connection is lost, the server is not.
+        // For example, out of file descriptors. Only this connection is lost.
         server.on('error', (error) => this.parts.log.warn(`A connection was not accepted: ${error.message}`));
         resolve();
       });
     });
   }
 
-  /** Takes clients in at another address from now on. Those that are connected stay, also where it cannot be bound. */
+  /** Listens at another address. Existing connections stay open, even if the new address cannot be bound. */
   moveTo({ host, port }: Address): void {
     const anywhere = /^(0\.0\.0\.0|::|0:0:0:0:0:0:0:0)$/.test(host);
     const listenAt = { host: anywhere ? null : host, port };
@@ -91,12 +90,12 @@ export class ClientPort {
     );
   }
 
-  /** The port clients are told to come to. */
+  /** The advertised port. */
   get port(): number {
     return this.listenAt.port;
   }
 
-  /** Where it listens; after `listen`. */
+  /** The bound address. Valid after `listen`. */
   get address(): AddressInfo {
     return this.server.address() as AddressInfo;
   }
@@ -129,7 +128,7 @@ export class ClientPort {
     socket.destroy();
   }
 
-  /** What one more connection would exceed, beside `ofAddress` from where it comes. */
+  /** Returns the limit that one more connection would exceed. `ofAddress` is the count from the same address. */
   private limitReached(ofAddress: number): string | null {
     const { settings, descriptorsMax, openInAll } = this.parts;
     const { maxClientCnxns, maxCnxns } = settings;
@@ -138,7 +137,7 @@ export class ClientPort {
     return openInAll() >= descriptorsMax ? 'open files (ulimit -n)' : null;
   }
 
-  /** Takes no more connections; resolves when the last has gone. */
+  /** Stops accepting connections. Resolves when the last one has closed. */
   close(): Promise<void> {
     const closed = new Promise<void>((resolve) => this.server.close(() => resolve()));
     this.parts.door?.close();

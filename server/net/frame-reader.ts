@@ -1,21 +1,21 @@
 /**
- * Cuts a stream of bytes into frames: `int length`, then that many bytes. A frame that lies whole in one chunk is given
- * as a view of the chunk, without copying; one that spans chunks is gathered in a buffer that grows with what really
- * arrived, so a length that lies costs nothing. Pure: bytes in by `push`, frames out by `next`.
+ * Splits a byte stream into frames: `int length`, then that many bytes. A frame within one chunk is returned as a view,
+ * without copying. A frame that spans chunks is collected in a buffer that grows only as bytes arrive, so a forged
+ * length costs nothing. Pure: `push` takes bytes and `next` finds frames.
  */
 const gatherBytesMin = 512;
 
 export class FrameReader {
-  /** The frame found by the last `next`, without its length field. Valid until its chunk is let go. */
+  /** The frame found by the last `next`, without its length field. Valid until its chunk is released. */
   bytes: Buffer = empty;
   start = 0;
   end = 0;
-  /** Why the stream cannot go on, once `next` met such a length. */
+  /** The error message, once `next` has found an invalid length. */
   fault: string | null = null;
 
   private chunk: Buffer = empty;
   private at = 0;
-  /** Chunks that came while earlier frames were not yet taken. */
+  /** Chunks that arrived before the earlier frames were consumed. */
   private readonly more: Buffer[] = [];
   private gathered: Buffer | null = null;
   private gatheredBytes = 0;
@@ -31,7 +31,7 @@ export class FrameReader {
     }
   }
 
-  /** The first four bytes not yet taken, as an int; null while fewer are there. For use before any `next`. */
+  /** Returns the first four bytes as an int, or null if fewer have arrived. Use it only before the first `next`. */
   peekInt(): number | null {
     if (this.chunk.length - this.at >= 4) return this.chunk.readInt32BE(this.at);
     if (this.more.length === 0) return null;
@@ -41,12 +41,12 @@ export class FrameReader {
     return this.chunk.length >= 4 ? this.chunk.readInt32BE(0) : null;
   }
 
-  /** Everything not yet taken. For use before any `next`. */
+  /** Returns the unconsumed bytes. Use it only before the first `next`. */
   rest(): Buffer {
     return this.chunk.subarray(this.at);
   }
 
-  /** Finds the next whole frame; false when more bytes are needed, or there is a fault. */
+  /** Finds the next complete frame. Returns false if more bytes are needed, or after an error. */
   next(): boolean {
     if (this.gathered !== null) return this.gather();
     for (;;) {
@@ -78,13 +78,13 @@ export class FrameReader {
 
   private nextChunk(): boolean {
     const next = this.more.shift();
-    // An idle connection must not hold the pool that its last chunk was cut from.
+    // An idle connection must not keep alive the buffer pool that its last chunk is a slice of.
     this.bytes = this.chunk = next ?? empty;
     this.at = 0;
     return next !== undefined;
   }
 
-  /** Moves bytes of the current chunks behind those gathered until the frame is whole. */
+  /** Appends bytes from the chunks to `gathered` until the frame is complete. */
   private gather(): boolean {
     for (;;) {
       const wanted = this.gatherTo();
@@ -95,7 +95,7 @@ export class FrameReader {
     }
   }
 
-  /** Bytes of the frame and its length field, 4 while even that is not whole, −1 for a length that cannot be. */
+  /** Returns the frame's size with its length field, 4 while that field is incomplete, or −1 if it is invalid. */
   private gatherTo(): number {
     if (this.gatheredBytes < 4) return 4;
     const length = this.gathered!.readInt32BE(0);

@@ -1,11 +1,11 @@
 import { JuteWriter } from '@/lib/jute/writer';
 
 /**
- * Buffers that connections write one turn's replies into. A connection that has nothing to say holds none, so ten
- * thousand idle ones cost nothing. A buffer comes back once the kernel has copied it; one the socket still needs does not.
+ * Reusable buffers for the replies of one event loop turn. An idle connection holds no buffer. A buffer returns to the
+ * pool once the kernel has copied it, and not at all if the socket still needs it.
  */
 const startBytes = 8 * 1024;
-/** Of one buffer, and of all together: two thousand clients may be answered in one turn. */
+/** The size limits for one pooled buffer and for all: two thousand clients may get replies in one turn. */
 const keptBytesMax = 256 * 1024;
 const allBytesMax = 16 * 1024 * 1024;
 

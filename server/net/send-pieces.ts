@@ -1,8 +1,8 @@
 import type { Writable } from 'node:stream';
 
 /**
- * Writes an answer as fast as its reader takes it, others being served between its pieces; resolves with whether the other
- * side stayed to the end. Pieces are asked for one by one.
+ * Writes the pieces lazily and with backpressure, and yields to other connections between them. Resolves with whether
+ * the connection stayed open to the end.
  */
 export async function sendPieces(out: Writable, pieces: Iterable<string>): Promise<boolean> {
   for (const piece of pieces) {
@@ -12,7 +12,7 @@ export async function sendPieces(out: Writable, pieces: Iterable<string>): Promi
   return true;
 }
 
-/** Resolves when the next piece may be written, or never can. */
+/** Resolves when the next piece may be written, or the stream has closed. */
 function sendPiece(out: Writable, piece: string): Promise<void> {
   return new Promise((resolve) => {
     if (out.write(piece)) return void setImmediate(resolve);

@@ -6,18 +6,18 @@ import { ObserverMaster } from '@/server/zab/observer-master';
 import type { Door } from './observer-masters';
 import type { PeerOptions } from './options';
 
-/** Where to a learner turns, and when. */
+/** The addresses that a learner connects to, and when. */
 export interface Target {
   readonly doors: readonly Door[];
-  /** Before it dials. */
+  /** The delay before connecting. */
   readonly delayMs: number;
   reached(serverId: ServerId): void;
 }
 
-/** A member while it follows or observes: reaches the leader, then joins server/zab/learner to the path that asks it. */
+/** The FOLLOWING or OBSERVING role: connects to the leader, then links server/zab/learner to the request pipeline. */
 export class Following implements LearnerHost {
   learner: Learner | null = null;
-  /** Whom it is connected to: the leader, or an observer master. */
+  /** The server that it is connected to: the leader, or an observer master. */
   masterId: ServerId | null = null;
   private path: LearnerPath | null = null;
   private dialling: { cancel(): void };
@@ -68,7 +68,7 @@ export class Following implements LearnerHost {
 
   serving(epoch: number, nowMs: number): void {
     const { pipeline, database, ports } = this.options;
-    // Sessions count as new here: nobody has been told of them, and closing ones may yet come back.
+    // Restarts every session's timer, and clears its owner and closing flag: a closing session may still reconnect.
     database.sessions.restartTimers(ports.clock.monotonicMs());
     this.path = new LearnerPath(this.learner!, pipeline);
     pipeline.serve(this.path);
@@ -76,7 +76,6 @@ export class Following implements LearnerHost {
     if (!this.isClosed) this.serveObservers(epoch, nowMs);
   }
 
-  /** With a port for it, a follower is an observer master from now on. */
   private serveObservers(epoch: number, nowMs: number): void {
     const { settings, limitedLog } = this.options;
     const { observerMasterPort: port, observerMasterSizeLimitBytes: heldBackBytesMax } = settings;
@@ -96,7 +95,7 @@ export class Following implements LearnerHost {
     this.openDoor();
   }
 
-  /** Where observers are taken in; called whenever a config counts that may say another host, or the first. */
+  /** Listens for observers. Called at first, and after each config change, which may change the host. */
   openDoor(): void {
     const { ports, settings } = this.options;
     const master = this.learner?.observerMaster;

@@ -8,7 +8,7 @@ import { Leader } from '@/server/zab/leader';
 import type { LeaderOptions } from '@/server/zab/options';
 import type { PeerOptions } from './options';
 
-/** A member while it leads: joins server/zab/leader to the path that makes transactions. */
+/** The LEADING role: links server/zab/leader to the request path that creates transactions. */
 export class Leading implements LeaderHost {
   readonly leader: Leader;
   private path: PrimaryPath | null = null;

@@ -6,9 +6,9 @@ import { column, noSlot } from '@/server/tree/node-store';
 import type { PeerOptions } from './options';
 
 /**
- * What a member knows of its ensemble: the config that counts, and a later one that it has seen and nobody has called
- * committed yet (Apache's quorum verifier and last seen one). Both are on disk before anything follows from them; with a
- * config that begins to count come its ports, and what `/zookeeper/config` says.
+ * A member's view of its ensemble: the active config, and a newer one that is proposed but not committed (Apache's
+ * quorum verifier and last seen quorum verifier). Both are written to disk before they take effect. Activating a config
+ * also updates the ports and `/zookeeper/config`.
  */
 export class Membership {
   config: QuorumConfig;
@@ -35,7 +35,7 @@ export class Membership {
     return this.config.voters.has(this.serverId);
   }
 
-  /** Who is in no config follows as a voter does, and does not count. */
+  /** A server that is in no config follows like a voter, but does not count towards a quorum. */
   get isObserver(): boolean {
     return this.config.observers.has(this.serverId);
   }
@@ -45,8 +45,9 @@ export class Membership {
   }
 
   /**
-   * null, with a line in the log, where the text is none of a config. With a version later than what is known it is the
-   * ensemble's, only this member cannot read it: it stops, because quorums by the config before count no more.
+   * Parses a config. Logs a warning and returns null if it is invalid. If its version is newer than the active one, the
+   * ensemble uses a config that this member cannot read. The member then stops, because quorums of the old config are
+   * no longer valid.
    */
   read(text: string, source: string): QuorumConfig | null {
     try {
@@ -60,12 +61,12 @@ export class Membership {
             `The ensemble has a configuration (version ${version}, from ${source}) that this server cannot read, so it stops: ${error.message}`,
           ),
         );
-      else this.options.limitedLog.warn(`The config in ${source} is not taken: ${error.message}`);
+      else this.options.limitedLog.warn(`The config in ${source} is ignored: ${error.message}`);
       return null;
     }
   }
 
-  /** The last word on what is to come, also where it takes back what another leader said. */
+  /** Records the latest proposed config. This may also withdraw an earlier leader's proposal. */
   see(config: QuorumConfig): void {
     if (!this.isEnabled || config.version === (this.lastSeen ?? this.config).version) return;
     const { election, configs } = this.options.ports;
@@ -75,7 +76,7 @@ export class Membership {
     election.configure(this.config, this.lastSeen);
   }
 
-  /** False where it was known already, or configs do not change here. */
+  /** Makes `config` the active config. Returns false if it is not newer, or if reconfig is disabled. */
   activate(config: QuorumConfig): boolean {
     if (!this.isEnabled || config.version <= this.config.version) return false;
     const { ports, log } = this.options;
@@ -86,13 +87,13 @@ export class Membership {
     if (!this.isShown()) this.show();
     const { self } = this;
     if (self !== undefined) this.options.serveClientsAt(self.clientAddress, self.secureClientAddress);
-    log.info('The configuration of the ensemble is another now.', { version: formatZxid(config.version) });
+    log.info('The configuration of the ensemble has changed.', { version: formatZxid(config.version) });
     return true;
   }
 
   /**
-   * Whether the config seen last is one to take up with UPTODATE: it got there by the leader's becoming established. One
-   * that this very leader proposes, and that is not committed here, waits for its commit.
+   * Whether to activate the last seen config on UPTODATE, because it was committed when the leader became established.
+   * A config that this leader has proposed, and that is not committed here, must wait for its commit.
    */
   isSettled(epoch: number, lastCommitted: bigint): boolean {
     const { lastSeen } = this;
@@ -101,21 +102,21 @@ export class Membership {
     return version <= lastCommitted || epochOf(version) !== epoch || zxidCounter(version) === 0n;
   }
 
-  /** Whether the reconfig's own transaction has put the config where clients read it. */
+  /** Whether the reconfig transaction has already written the config to `/zookeeper/config`. */
   private isShown(): boolean {
     const { nodes } = this.options.database.tree;
     const slot = nodes.find(specialPaths.config);
     return slot !== noSlot && nodes.getLong(slot, column.mzxid) === this.config.version;
   }
 
-  /** `/zookeeper/config` says what this member's own files say, where no transaction does. */
+  /** Writes the active config to `/zookeeper/config`, for the cases in which no transaction does. */
   show(): void {
     const { database, ports } = this.options;
     database.tree.showConfig(this.config.toText(), this.config.version, ports.clock.wallMs());
   }
 }
 
-/** Whether learners of `leader` have to look for another: it votes no more, or is reached elsewhere. */
+/** Whether the learners of `leader` need a new election: it is no longer a voter, or its address has changed. */
 export function losesLeader(before: QuorumConfig, after: QuorumConfig, leader: ServerId): boolean {
   const door = (config: QuorumConfig): string | null =>
     config.voters.has(leader)

@@ -1,17 +1,17 @@
 import type { HostPort, QuorumConfig, ServerId } from '@/server/quorum/contract';
 
-/** Where a server takes learners in. */
+/** An address at which a server accepts learners. */
 export interface Door extends HostPort {
   readonly serverId: ServerId;
 }
 
 /**
- * Which observer masters an observer tries, and in which order (Apache's QuorumPeer.findLearnerMaster): all voters, shuffled
- * once for each config, so that observers spread over them; each time from the one behind the last that was tried. The
- * leader is among them and takes no observers in: its door is closed, and the next is tried.
+ * The order in which an observer tries observer masters (Apache's QuorumPeer.findLearnerMaster). All voters are
+ * shuffled once per config, which spreads the observers. Each round starts after the last server tried. The leader is
+ * in the list but does not listen on that port, so the next server is tried.
  */
 export class ObserverMasters {
-  /** Nobody was reached the last time: all were tried. */
+  /** Whether the last round tried all masters without success. */
   isExhausted = false;
   private config: QuorumConfig | null = null;
   private order: readonly ServerId[] = [];
@@ -22,7 +22,7 @@ export class ObserverMasters {
     private readonly random: () => number,
   ) {}
 
-  /** All of them; `reached` is to be called with the one that answers. */
+  /** Returns the endpoints of all masters. Call `reached` with the one that answers. */
   doors(config: QuorumConfig): readonly Door[] {
     if (config !== this.config) {
       this.config = config;
@@ -55,7 +55,7 @@ function shuffled<T>(items: T[], random: () => number): T[] {
   return items;
 }
 
-/** Where the leader itself takes learners in. */
+/** Returns the leader's own quorum addresses. */
 export function leaderDoors(
   serverId: ServerId,
   ...configs: readonly (QuorumConfig | null)[]

@@ -6,24 +6,24 @@ import type { History } from '@/server/zab/history';
 import type { ZabMeter, ZabSettings } from '@/server/zab/options';
 import type { PeerPorts } from './ports';
 
-/** What a member is made of: its settings, the world (`ports`), its state, and the front that serves clients. */
+/** A member's dependencies: settings, I/O (`ports`), state, and the pipeline that serves clients. */
 export interface PeerOptions {
   readonly settings: PeerSettings;
-  /** The committed config, and a later one that was seen. */
+  /** The committed config, and a newer proposed one. */
   readonly config: QuorumConfig;
   readonly lastSeen: QuorumConfig | null;
   readonly ports: PeerPorts;
   readonly history: History;
   readonly database: Database;
   readonly pipeline: Pipeline;
-  /** Closes every client connection: their sessions live on, wherever they go next. */
+  /** Closes all client connections. The sessions stay alive and can move to any server. */
   readonly dropClients: (reason: string) => void;
-  /** Takes clients in where the own server line says from now on; those that are connected stay. */
+  /** Moves the client ports to the addresses in this member's server line. Existing connections stay open. */
   readonly serveClientsAt: (plain: HostPort | null, secure: HostPort | null) => void;
-  /** This member cannot go on; nothing it does from then on may count. */
+  /** Reports a fatal error. Nothing that the member does afterwards may take effect. */
   readonly fail: (error: Error) => void;
   readonly log: PeerLog;
-  /** For what strangers at the ports can cause, however often they try. */
+  /** A rate-limited log, for events that untrusted connections can cause. */
   readonly limitedLog: PeerLog;
   readonly meter?: ZabMeter;
 }
@@ -32,21 +32,21 @@ export interface PeerSettings {
   readonly serverId: ServerId;
   readonly zab: ZabSettings;
   readonly election: Omit<ElectionSettings, 'serverId'>;
-  /** Whether a leader takes clients in. */
+  /** Whether a leader accepts clients. */
   readonly leaderServes: boolean;
-  /** Where a follower takes observers in, and an observer looks for masters instead of the leader; 0 is off. */
+  /** The port on which followers accept observers, which then connect there instead of to the leader. 0 is off. */
   readonly observerMasterPort: number;
-  /** Bytes of transactions that an observer master keeps for an observer while that takes a snapshot in. */
+  /** The bytes of transactions that an observer master buffers for an observer that is receiving a snapshot. */
   readonly observerMasterSizeLimitBytes: number;
   /** How long a learner tries to reach its leader. */
   readonly connectLimitMs: number;
-  /** Upper bound of a random wait of observers before they dial. */
+  /** The maximum random delay before an observer connects. */
   readonly observerReconnectDelayMs: number;
-  /** Upper bound of a random wait of observers before they look for a leader again. */
+  /** The maximum random delay before an observer looks for a leader again. */
   readonly observerElectionDelayMs: number;
-  /** With false, a reconfig may leave a single voter. */
+  /** If false, a reconfig may leave a single voter. */
   readonly standaloneEnabled: boolean;
-  /** Whether clients that take it are served reads while no leader is found. */
+  /** Whether clients that allow read-only mode are served while there is no leader. */
   readonly readOnlyModeEnabled: boolean;
   /** Whether a server may have several addresses. */
   readonly multiAddressEnabled: boolean;

@@ -1,13 +1,13 @@
 import type { Storage } from '@/server/storage/storage';
 import type { EpochStore, LoggedTxn, ZabStorage } from '@/server/zab/contract';
 
-/** The disk of a member as server/zab asks for it. Whatever is done comes back as an event of its own. */
+/** Adapts a member's storage to server/zab. Each completion is delivered as a separate event. */
 export class PeerStorage implements ZabStorage {
   constructor(
     private readonly storage: Storage,
     readonly epochs: EpochStore,
     private readonly handle: (event: () => void) => void,
-    /** A disk that fails ends the member. */
+    /** A disk error stops the member. */
     private readonly failed: (error: Error) => void,
   ) {}
 

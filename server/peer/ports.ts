@@ -2,24 +2,23 @@ import type { LinkHandler, PeerLink, ZabStorage } from '@/server/zab/contract';
 import type { HostPort, QuorumConfig, ServerId } from '@/server/quorum/contract';
 
 /**
- * What a member of an ensemble (`quorum-peer.ts`) needs of the outside. The shells in `server/peer` and `server/net` give
- * it sockets, files and timers; `tests/sim` gives it virtual ones and runs the same member, pipeline and tree.
+ * The I/O that a member (`quorum-peer.ts`) needs. `server/peer` and `server/net` implement it with sockets, files and
+ * timers. `tests/sim` implements it virtually, and runs the same member, pipeline and tree.
  */
 
 export interface PeerClock {
-  /** Never goes back. */
   monotonicMs(): number;
-  /** May jump: only for the times in transactions and the seeds of ids. */
+  /** May jump. Use it only for transaction times and id seeds. */
   wallMs(): number;
 }
 
-/** Messages between members on the election ports; connections are the shell's business. */
+/** Sends messages between the members' election ports. The implementation manages the connections. */
 export interface ElectionNetwork {
-  /** Puts `notification` in place of an unsent one; connects where there is no connection. Never to itself. */
+  /** Replaces any unsent notification, and connects if necessary. `to` is never this server. */
   send(to: ServerId, notification: Buffer): void;
-  /** Connects to every server that there is no connection to. */
+  /** Connects to every server that is not connected. */
   connectAll(): void;
-  /** Who may be dialled, and where: called at the start and whenever a config changes, which may change where this member listens. */
+  /** Sets the servers to connect to. Called at startup and on each config change, which may move this member's port. */
   configure(config: QuorumConfig, next: QuorumConfig | null): void;
 }
 
@@ -29,9 +28,8 @@ export interface Dialling {
 
 export interface QuorumNetwork {
   /**
-   * Tries the addresses (of one server, or of several observer masters) until one connects, for at most `timeoutMs`,
-   * pausing between rounds as `leaderConnectDelayDuringRetryMs` says. One of the two events follows, with the address that
-   * answered.
+   * Tries the addresses (of one server, or of several observer masters) until one connects or `timeoutMs` has passed.
+   * Pauses for `leaderConnectDelayDuringRetryMs` between rounds. Calls either `connected` or `failed`.
    */
   dial<Address extends HostPort>(
     addresses: readonly Address[],
@@ -39,30 +37,30 @@ export interface QuorumNetwork {
     connected: (link: PeerLink, nowMs: number, address: Address) => LinkHandler,
     failed: (reason: string, nowMs: number) => void,
   ): Dialling;
-  /** Takes learners in on these addresses until `close`; `connected` may refuse with null. */
+  /** Accepts learners at these addresses until `close`. `connected` returns null to reject one. */
   listen(
     addresses: readonly HostPort[],
     connected: (link: PeerLink, nowMs: number) => LinkHandler | null,
   ): { close(): void };
 }
 
-/** Timers as events; a cancelled one never fires. */
+/** Timers that fire as events. A cancelled timer never fires. */
 export interface PeerTimers {
   after(ms: number, event: (nowMs: number) => void): { cancel(): void };
 }
 
-/** Where the configuration lives on disk: zoo.cfg and its dynamic file. Durable on return, or the member ends. */
+/** The config on disk: zoo.cfg and its dynamic file. Each write is durable on return, or the member stops. */
 export interface ConfigStore {
   /** Writes `<file>.dynamic.<version hex>` and points zoo.cfg at it. */
   commit(config: QuorumConfig): void;
-  /** `<file>.dynamic.next`: seen but not committed. */
+  /** Writes `<file>.dynamic.next`, the proposed but uncommitted config. */
   setNext(config: QuorumConfig): void;
   clearNext(): void;
 }
 
 export interface PeerPorts {
   readonly clock: PeerClock;
-  /** From 0 up to 1. */
+  /** Returns a number in [0, 1). */
   readonly random: () => number;
   readonly timers: PeerTimers;
   readonly election: ElectionNetwork;

@@ -5,19 +5,19 @@ import { WaitingRoom } from '@/server/transport/waiting-room';
 import { earlyDataBytesMax, PacketReader } from '@/server/zab/packet-reader';
 
 /**
- * Where connections to the quorum port wait until they have proved who they are (SASL, where that is asked for) and sent a
- * whole first packet, which says so. What is no packet, comes too slowly or in too great a number, never reaches the leader.
+ * Holds connections to the quorum port until they have authenticated (with SASL, if required) and sent a complete first
+ * packet, which identifies them. Malformed, slow or excess connections never reach the leader.
  */
 
 export interface DoorParts {
   readonly transport: PeerTransport;
-  /** How long a learner may take for its first packet. */
+  /** How long a learner may take to send its first packet. */
   readonly helloTimeoutMs: number;
-  /** What a stranger can cause: expected to be told once a while only. */
+  /** Must be rate-limited, because untrusted connections can cause these warnings. */
   warn(sentence: string): void;
 }
 
-/** Connections from one address at the same time, admitted ones; far above what an ensemble has. */
+/** The maximum number of admitted connections per address, far more than an ensemble needs. */
 const linksPerHostMax = 100;
 
 export class QuorumDoor {
@@ -35,7 +35,7 @@ export class QuorumDoor {
       this.warn(socket, `${linksPerHostMax} connections from ${host} are open`);
       return void socket.on('error', () => {}).destroy();
     }
-    this.room.enter(socket, this.parts.helloTimeoutMs, 'say who it is');
+    this.room.enter(socket, this.parts.helloTimeoutMs, 'identify itself');
     this.parts.transport.verify(socket, {
       passed: () => this.hear(socket),
       failed: (reason) => this.room.drop(socket, reason),

@@ -12,29 +12,29 @@ import { losesLeader, Membership } from './membership';
 import { leaderDoors, ObserverMasters } from './observer-masters';
 import type { PeerOptions } from './options';
 
-/** The least time of looking for a leader after which reads are served, ms; one tick where that is longer. */
+/** The minimum time in LOOKING before read-only mode starts, or one tick if that is longer. */
 const readOnlyGraceMs = 2_000;
 
 /**
- * One member of an ensemble (Apache's QuorumPeer): looks for a leader, then leads, follows or observes until that ends, and
- * looks again. Free of sockets, files and clocks: the simulation runs this very class.
+ * One member of an ensemble (Apache's QuorumPeer). It looks for a leader, then leads, follows or observes until that
+ * role ends, and looks again. It uses no sockets, files or clocks directly, so the simulation runs this same class.
  */
 export class QuorumPeer implements ElectionHost {
   state: ServerState = 'LOOKING';
-  /** When this state began, monotonic ms. */
+  /** The monotonic time at which the current state began. */
   stateSinceMs = 0;
-  /** How long the last election took, ms; −1 before the first. */
+  /** The duration of the last election, or −1 before the first. */
   electionMs = -1;
-  /** Since when it serves nobody for want of a leader; null while it serves. */
+  /** The time since which it has had no leader to serve clients with, or null while it serves. */
   private lookingSinceMs: number | null = null;
   private role: Leading | Following | null = null;
   private readonly membership: Membership;
   private readonly election: FastLeaderElection;
-  /** Who leads after this server, by the reconfig it has committed as the last thing. */
+  /** The next leader, as designated by the reconfig that this server committed last. */
   private successor: ServerId | null = null;
   private readonly masters: ObserverMasters;
   private timer: { cancel(): void } | null = null;
-  /** Until reads are served without a leader. */
+  /** The timer that starts read-only mode. */
   private graceTimer: { cancel(): void } | null = null;
   private isStopped = false;
 
@@ -60,7 +60,7 @@ export class QuorumPeer implements ElectionHost {
     this.look();
   }
 
-  /** Lets go of everything; no event follows. */
+  /** Releases everything. No further events are handled. */
   stop(): void {
     this.isStopped = true;
     this.leaveRole('this server stops');
@@ -95,17 +95,17 @@ export class QuorumPeer implements ElectionHost {
     return this.election.current;
   }
 
-  /** Whom this server follows, or itself; null while it looks. */
+  /** The current leader, which may be this server. Null while LOOKING. */
   get leaderId(): ServerId | null {
     return this.state === 'LOOKING' ? null : this.vote.leader;
   }
 
-  /** Of an observer: the server that it gets everything from. */
+  /** The server that an observer receives its transactions from. Null in other states. */
   get masterId(): ServerId | null {
     return this.state === 'OBSERVING' && this.role instanceof Following ? this.role.masterId : null;
   }
 
-  /** The phase of Zab, in the words of mntr and the AdminServer. */
+  /** The Zab phase, as mntr and the AdminServer name it. */
   get phase(): string {
     if (this.state === 'LOOKING') return 'election';
     return (this.leader?.phase ?? this.learner?.phase ?? 'DISCOVERY').toLowerCase();
@@ -120,7 +120,7 @@ export class QuorumPeer implements ElectionHost {
     this.stateSinceMs = options.ports.clock.monotonicMs();
   }
 
-  // Looking.
+  // Election.
 
   private look(): void {
     const { ports, history } = this.options;
@@ -135,11 +135,11 @@ export class QuorumPeer implements ElectionHost {
         currentEpoch: ports.storage.epochs.currentEpoch,
       });
     };
-    // What a vote says of the log must be on disk.
+    // The zxid in a vote must be on disk.
     ports.storage.whenSynced(() => history.whenSettled(stand));
   }
 
-  /** Cut off for so long, it is no longer an election that takes its time. The state does not change while looking. */
+  /** Starts read-only mode if the election takes long enough to suggest a partition. The state stays LOOKING. */
   private serveReadsLater(): void {
     const { settings, ports, pipeline, log } = this.options;
     if (!settings.readOnlyModeEnabled || pipeline.isServing) return;
@@ -147,12 +147,11 @@ export class QuorumPeer implements ElectionHost {
     this.graceTimer = ports.timers.after(Math.max(readOnlyGraceMs, settings.zab.tickTimeMs), () => {
       pipeline.serve(new ReadOnlyPath(pipeline));
       log.info(
-        `Server ${this.serverId} is cut off from its quorum: it serves reads to clients that take that.`,
+        `Server ${this.serverId} is cut off from its quorum: it serves reads to clients that allow read-only mode.`,
       );
     });
   }
 
-  /** A message on the election port. */
   notified(from: ServerId, notification: Notification, nowMs: number): void {
     if (!this.isStopped) this.election.receive(from, notification, nowMs);
   }
@@ -178,7 +177,7 @@ export class QuorumPeer implements ElectionHost {
     this.tickLater();
   }
 
-  // The roles.
+  // Roles.
 
   private get zabParts() {
     const { settings, ports, history, database, meter } = this.options;
@@ -232,7 +231,7 @@ export class QuorumPeer implements ElectionHost {
     });
   }
 
-  /** The leader's door; for observers with a port for it, those of observer masters. Observers do not all come at once. */
+  /** The leader's endpoints, or the observer masters' if configured. A random delay staggers the observers. */
   private target(leader: ServerId, isObserver: boolean): Target {
     const { config, lastSeen, masters } = this;
     const { observerMasterPort, observerReconnectDelayMs } = this.options.settings;
@@ -250,7 +249,7 @@ export class QuorumPeer implements ElectionHost {
     return belowMs === 0 ? 0 : Math.floor(this.options.ports.random() * belowMs);
   }
 
-  /** It serves; how long it did not is known. */
+  /** Records how long the server was unavailable. */
   private available(): void {
     const { meter, ports } = this.options;
     const since = this.lookingSinceMs;
@@ -288,7 +287,7 @@ export class QuorumPeer implements ElectionHost {
 
   private ended(reason: string): void {
     if (this.isStopped || this.state === 'LOOKING') return;
-    this.options.log.warn(`Server ${this.serverId} is ${this.state} no longer: ${reason}.`);
+    this.options.log.warn(`Server ${this.serverId} is no longer ${this.state}: ${reason}.`);
     const wasObserver = this.state === 'OBSERVING';
     const { successor } = this;
     if (successor !== null) return this.reassigned(successor, reason);
@@ -311,9 +310,9 @@ export class QuorumPeer implements ElectionHost {
     if (this.role === null) this.timer.cancel();
   }
 
-  // Events of the own disk, and the end of every event.
+  // Disk events, and the flush after every event.
 
-  /** The oldest `count` entries of the log are on disk. */
+  /** The oldest `count` pending log entries are now on disk. */
   logSynced(count: number, nowMs: number): void {
     const { history } = this.options;
     history.synced(count);
@@ -333,13 +332,13 @@ export class QuorumPeer implements ElectionHost {
     if (config !== null) this.membership.see(config);
   }
 
-  /** What this server has committed as a leader; another one may have to go on. */
+  /** Handles a config that this server committed as leader. It may designate another leader. */
   private committed(config: QuorumConfig, designatedLeader: ServerId): void {
     if (designatedLeader !== this.serverId) this.successor = designatedLeader;
     this.membership.activate(config);
   }
 
-  /** What the leader has committed. */
+  /** Handles a reconfig that the leader committed. */
   private reconfigured(text: string, designatedLeader: ServerId): void {
     const config = this.membership.read(text, specialPaths.config);
     const wasObserver = this.membership.isObserver;
@@ -349,7 +348,7 @@ export class QuorumPeer implements ElectionHost {
     this.reassigned(designatedLeader, `the ensemble was reconfigured, server ${designatedLeader} leads it`);
   }
 
-  /** With UPTODATE the config that came with NEWLEADER counts, and the node says so whatever a snapshot brought. */
+  /** On UPTODATE, activates the config from NEWLEADER and publishes it, replacing the one from any snapshot. */
   private settle(epoch: number): void {
     const { membership, leaderId } = this;
     const { config: before, lastSeen, isObserver: wasObserver } = membership;
@@ -359,10 +358,10 @@ export class QuorumPeer implements ElectionHost {
       this.ended('the ensemble was reconfigured meanwhile');
   }
 
-  /** Takes the part that a reconfig gives this server, without an election: so do all others that heard of it. */
+  /** Assumes the role that a reconfig assigns, without an election. So does every server that received the reconfig. */
   private reassigned(designatedLeader: ServerId, reason: string): void {
     const { ports, history, log } = this.options;
-    log.info(`Server ${this.serverId} is ${this.state} no longer: ${reason}.`);
+    log.info(`Server ${this.serverId} is no longer ${this.state}: ${reason}.`);
     this.leaveRole(reason);
     this.become('LOOKING');
     this.election.appoint(designatedLeader, history.lastLogged);

@@ -6,17 +6,17 @@ import type { LinkHandler, PeerLink } from '@/server/zab/contract';
 import type { Dialling, QuorumNetwork } from './ports';
 import { QuorumDoor, type DoorParts } from './quorum-door';
 
-/** The quorum port over sockets: what server/zab calls a link. Every event runs inside `handle`. */
+/** The quorum port: implements the links of server/zab with sockets. Every event runs inside `handle`. */
 
 export interface NetworkParts extends DoorParts {
-  /** leaderConnectDelayDuringRetryMs: between two tries to reach a leader that does not listen yet. */
+  /** leaderConnectDelayDuringRetryMs: the delay between attempts to reach a leader that is not listening yet. */
   readonly retryDelayMs: number;
   handle(event: (nowMs: number) => void): void;
-  /** A port that cannot be bound: the member cannot do its part. */
+  /** Called if a port cannot be bound, which is fatal for the member. */
   failed(error: Error): void;
 }
 
-/** How long a closed link may take to get its last bytes out. */
+/** How long a closing link may take to send its last bytes. */
 const lingerMs = 2_000;
 
 export class SocketNetwork implements QuorumNetwork {
@@ -145,7 +145,7 @@ class SocketLink implements PeerLink {
     this.socket.resume();
   }
 
-  /** What was sent may still leave, for a moment. */
+  /** Data already written can still be sent for `lingerMs`. */
   close(): void {
     this.handler = null;
     const { socket } = this;

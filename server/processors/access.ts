@@ -7,15 +7,15 @@ import { ipMatches, isIpExpression } from './ip-scheme';
 import type { PipelineSettings } from './settings';
 
 /**
- * Who a connection is and what that allows (Apache's authentication providers and PrepRequestProcessor.fixupACL and
- * checkACL). Schemes served: world, auth, digest, ip, sasl, x509, super.
+ * Authentication and ACL checks (Apache's authentication providers, PrepRequestProcessor.fixupACL and checkACL).
+ * Supported schemes: world, auth, digest, ip, sasl, x509, super.
  */
 export class Access {
   constructor(private readonly settings: PipelineSettings) {}
 
   /**
-   * Ids a connection gains by an auth packet, or null when it is refused. By SASL nobody authenticates in this way, and a
-   * certificate (`subject`) counts again for what it is.
+   * Returns the ids that an auth packet grants, or null if it is rejected. SASL does not use auth packets. For x509,
+   * the packet grants the ids of the connection's certificate (`subject`) again.
    */
   authenticate(
     scheme: string | null,
@@ -31,13 +31,11 @@ export class Access {
     return id === this.settings.superDigest ? [{ scheme: 'super', id: '' }, own] : [own];
   }
 
-  /** The ids of a client with a certificate for this subject. */
   certified(subject: string): readonly Id[] {
     const own: Id = { scheme: 'x509', id: subject };
     return subject === this.settings.auth.x509SuperUser ? [{ scheme: 'super', id: subject }, own] : [own];
   }
 
-  /** The ids of a client that authenticated by SASL. */
   saslIds(user: string): readonly Id[] {
     const own: Id = { scheme: 'sasl', id: user };
     const isSuper = user !== '' && this.settings.auth.saslSuperUsers.has(user);
@@ -70,8 +68,8 @@ export class Access {
   }
 
   /**
-   * An ACL as it will be stored: duplicates gone, `auth` replaced by the connection's own ids. Null where it is empty or
-   * an entry is not one (INVALIDACL).
+   * Returns the ACL to store: without duplicates, and with `auth` replaced by the connection's ids. Returns null if it
+   * is empty or has an invalid entry (INVALIDACL).
    */
   fix(acl: readonly AskedAcl[], ids: readonly Id[]): readonly Acl[] | null {
     if (isOpenAcl(acl)) return openAcl;
@@ -91,7 +89,7 @@ export class Access {
     }
     if (scheme === null) return null;
     if (id === null) {
-      // Apache's providers of these schemes stumble over it; the others see that it is none.
+      // Apache's providers for these schemes throw on a null id. The others report it as invalid.
       if (stumbling.has(scheme) && (scheme === 'world' || this.serves(scheme)))
         throw new JuteError(`an ACL of the scheme ${scheme} has no id`, 0);
       return null;
@@ -114,7 +112,7 @@ export class Access {
     return scheme === 'digest' ? (id.split(':')[0] ?? '') : id;
   };
 
-  /** For eyes without ADMIN: digests lose their hash. */
+  /** Hides the hashes of digests, for clients without ADMIN permission. */
   static hideDigests(acl: readonly Acl[]): Acl[] {
     return acl.map((entry) =>
       entry.scheme === 'digest' ? { ...entry, id: `${entry.id.split(':')[0] ?? ''}:x` } : entry,
@@ -128,10 +126,10 @@ export function digestId(userAndPassword: string, algorithm = 'sha1'): string {
   return `${userAndPassword.split(':')[0] ?? ''}:${hash}`;
 }
 
-/** As Kerberos names a principal, `service/host@REALM`, or any name without an @. */
+/** Accepts a Kerberos principal (`service/host@REALM`), or any name without an @. */
 const isPrincipal = (id: string): boolean => !id.includes('@') || /^[^/@]*(\/[^/@]*)?@[^/@]*$/.test(id);
 
-/** Pieces of Java's String.split: empty ones at the end do not count. */
+/** Counts pieces like Java's String.split, which drops trailing empty ones. */
 function javaSplitLength(text: string, separator: string): number {
   const pieces = text.split(separator);
   while (pieces.length > 0 && pieces.at(-1) === '') pieces.pop();

@@ -4,14 +4,14 @@ import type { PipelineMeter } from './meter';
 import type { PipelineSettings } from './settings';
 
 /**
- * How many requests may be in flight, and what becomes of one that had to wait for that (Apache's RequestThrottler and
- * ZooKeeperServer.shouldThrottle). Whoever waits, waits unread in its connection.
+ * Limits the outstanding requests, and decides what happens to a request that had to wait (Apache's RequestThrottler
+ * and ZooKeeperServer.shouldThrottle). A waiting request stays unread in its connection.
  */
 
-/** Reads of one connection that may wait behind its own writes; past this the connection is not read further. */
+/** The number of reads that may queue behind a connection's own writes before the connection is paused. */
 export const waitingReadsMax = 128;
 
-/** What becomes of a request that waited: `overdue` is answered with THROTTLEDOP, `stale` ends its connection. */
+/** The result for a request that waited: `overdue` is answered with THROTTLEDOP, `stale` closes its connection. */
 export type Verdict = 'taken' | 'overdue' | 'stale';
 
 export class Admission {
@@ -20,13 +20,13 @@ export class Admission {
     private readonly meter: PipelineMeter,
   ) {}
 
-  /** Whether so many requests are in flight that every further one must wait (request_throttle_max_requests). */
+  /** Whether all further requests must wait (request_throttle_max_requests). */
   isFull(outstanding: number): boolean {
     const { requestsMax } = this.settings.throttle;
     return requestsMax > 0 && outstanding >= requestsMax;
   }
 
-  /** Whether a connection's next frame must wait: its handshake is not over, or too much is in flight. */
+  /** Whether a connection's next frame must wait, for its handshake or because of too many outstanding requests. */
   isHeld(client: Client, outstanding: number): boolean {
     if (client.phase === 'connecting') return true;
     if (this.isFull(outstanding)) {
@@ -39,18 +39,18 @@ export class Admission {
     return outstanding >= globalOutstandingLimit / limitShares();
   }
 
-  /** Whether what a closed connection had sent is still done where it had to wait. */
+  /** Whether waiting requests are still processed after their connection has closed. */
   get outlivesConnection(): boolean {
     const { dropsStale, isStaleUnconnected } = this.settings.throttle;
     return !dropsStale || !isStaleUnconnected;
   }
 
-  /** Requests went with the connection in which they waited, which counts once. */
+  /** Records that a connection closed with waiting requests. This counts once per connection. */
   dropped(): void {
     this.meter.requestStale(true);
   }
 
-  /** A request waited `waitedMs`; what ends and keeps sessions is never refused for it, the end of one not even old. */
+  /** Classifies a request that waited. Ping and closeSession are never throttled, and closeSession is never stale. */
   judge(client: Client, type: number, waitedMs: number, isConnected: boolean): Verdict {
     const { opWaitMs, dropsStale, isStaleUnconnected, isStaleOverdue } = this.settings.throttle;
     const isOld = isStaleOverdue && waitedMs > client.sessionTimeoutMs;

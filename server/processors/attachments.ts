@@ -19,24 +19,20 @@ import { noFaults, type WriteRequest } from './requests';
 import type { RequestPath } from './request-path';
 import type { PipelineSettings } from './settings';
 
-/**
- * Which connection has which session: handshakes, sessions that come back, here or from another server, and what becomes
- * of a connection whose session ends.
- */
+/** Maps sessions to connections, through handshakes, reconnects (also from another server) and session ends. */
 
-/** A connection in the middle of its handshake. */
 interface Connecting {
   readonly timeoutMs: number;
-  /** What the answer says, as of `writeHandshakeReply`. */
+  /** The read-only flag for `writeHandshakeReply`. */
   readonly isReadOnly: boolean | null;
 }
 
 export class Attachments {
   readonly throttle: SessionThrottle;
   private readonly connecting = new Map<Client, Connecting>();
-  /** The open connection of a session, by the session itself. */
+  /** The open connection of each session. */
   private readonly owners = new Map<Session, Client>();
-  /** Connections whose sessions the leader has been asked about, oldest first. */
+  /** Connections whose sessions the leader is revalidating, oldest first. */
   private readonly returning: {
     readonly client: Client;
     readonly sessionId: bigint;
@@ -48,13 +44,13 @@ export class Attachments {
     private readonly sessionIds: SessionIds,
     private readonly settings: PipelineSettings,
     private readonly meter: PipelineMeter,
-    /** null where every session is the whole ensemble's. */
+    /** Null if local sessions are disabled. */
     private readonly locals: LocalSessions | null,
   ) {
     this.throttle = new SessionThrottle(settings.throttle.sessions, 0, settings.random);
   }
 
-  /** The first frame of a connection. */
+  /** Handles the first frame of a connection. */
   connect(client: Client, frame: Buffer, path: RequestPath, nowMs: number): void {
     let handshake: Handshake;
     try {
@@ -64,7 +60,7 @@ export class Attachments {
       return client.io.drop(error.message);
     }
     if (path.isReadOnly && !handshake.readOnly) {
-      return client.io.drop('this server is read-only, and the client does not take that');
+      return client.io.drop('this server is read-only, and the client does not allow read-only mode');
     }
     if (!this.isLetIn(client, handshake.sessionId !== 0n, nowMs)) return;
     const { tree } = this.database;
@@ -88,7 +84,7 @@ export class Attachments {
       return true;
     }
     this.meter.sessionRejected();
-    client.io.drop('too many sessions begin at once (connection_throttle_tokens)');
+    client.io.drop('too many sessions are starting at once (connection_throttle_tokens)');
     return false;
   }
 
@@ -96,7 +92,6 @@ export class Attachments {
     return this.locals?.get(sessionId) ?? this.database.sessions.get(sessionId);
   }
 
-  /** Asks for a session that the whole ensemble knows. */
   private ask(
     client: Client,
     sessionId: bigint,
@@ -110,7 +105,6 @@ export class Attachments {
     path.submit(this.createSession(client, sessionId, client.sessionTimeoutMs), client, nowMs);
   }
 
-  /** The request that makes a session global. */
   createSession(client: Client, sessionId: bigint, timeoutMs: number): WriteRequest {
     const body = Buffer.alloc(4);
     body.writeInt32BE(timeoutMs);
@@ -125,7 +119,7 @@ export class Attachments {
     };
   }
 
-  /** The new session's transaction is applied: the connection opens. */
+  /** Completes the handshake after the createSession transaction is applied. */
   created(client: Client, sessionId: bigint, nowMs: number): void {
     const asked = this.connecting.get(client);
     const session = this.database.sessions.get(sessionId);
@@ -149,15 +143,15 @@ export class Attachments {
     else this.locals!.touch(session, timeoutMs, nowMs);
   }
 
-  /** A session comes back. Its old connection goes first, whatever the password says, as in Apache. */
+  /** Handles a reconnect. As in Apache, the old connection is closed first, even if the password is wrong. */
   private reattach(client: Client, handshake: Handshake, path: RequestPath, nowMs: number): void {
     const session = this.find(handshake.sessionId);
     const right = passwordMatches(handshake.sessionId, handshake.passwd);
     if (path.isReadOnly && right && this.mayLiveElsewhere(session, handshake.sessionId)) {
-      return client.io.drop('a session of the whole ensemble cannot come back to a read-only server');
+      return client.io.drop('a global session cannot reconnect to a read-only server');
     }
     const before = session === undefined ? undefined : this.owners.get(session);
-    before?.io.drop('the session came back on another connection');
+    before?.io.drop('the session moved to another connection');
     const { sessionId } = handshake;
     const isReadOnly = handshake.hasReadOnly ? path.isReadOnly : null;
     const timeoutMs = client.sessionTimeoutMs;
@@ -171,19 +165,19 @@ export class Attachments {
     }
   }
 
-  /** Whether the quorum may know a session that this member, cut off from it, must then not call expired. */
+  /** Whether the quorum may know this session. A partitioned member must not report such a session as expired. */
   private mayLiveElsewhere(session: Session | undefined, sessionId: bigint): boolean {
     return session === undefined ? !this.sessionIds.isOwn(sessionId) : session.scope === 'global';
   }
 
-  /** The leader has said whether a session may come back; it answers in the order it was asked. */
+  /** Handles the leader's answer to a revalidation. Answers arrive in request order. */
   revalidated(sessionId: bigint, valid: boolean, nowMs: number): void {
     const at = this.returning.findIndex((asked) => asked.sessionId === sessionId);
     const [asked] = at < 0 ? [] : this.returning.splice(at, 1);
     if (asked === undefined || asked.client.phase !== 'connecting') return;
     const { client, isReadOnly } = asked;
     const { sessions } = this.database;
-    // The leader may know of it before its transaction has come by here.
+    // The leader may know the session before its transaction has arrived here.
     const session = valid
       ? (sessions.get(sessionId) ?? sessions.add(sessionId, client.sessionTimeoutMs, nowMs))
       : undefined;
@@ -202,7 +196,7 @@ export class Attachments {
     endConnection(client);
   }
 
-  /** Of the sessions served here, those heard of since the last call: what a learner tells its leader. */
+  /** Yields the connected global sessions that were active since the last call. A learner sends them to its leader. */
   *takeTouched(): IterableIterator<readonly [sessionId: bigint, timeoutMs: number]> {
     for (const [session, client] of this.owners) {
       if (!session.heard || session.scope !== 'global') continue;
@@ -211,14 +205,14 @@ export class Attachments {
     }
   }
 
-  /** A session is gone; the connection it had, unless that one asked for it, is told by closing it. */
+  /** Closes the connection of a session that has ended, unless that connection requested the close. */
   forget(session: Session, asker: Client | null): void {
     const owner = this.owners.get(session);
     this.owners.delete(session);
     if (owner !== undefined && owner !== asker) endConnection(owner);
   }
 
-  /** The socket is gone. The session lives on until it expires or comes back. */
+  /** Handles a closed socket. The session stays alive until it expires, so the client can reconnect. */
   disconnected(client: Client): void {
     this.connecting.delete(client);
     const returning = this.returning.findIndex((asked) => asked.client === client);

@@ -10,15 +10,16 @@ import { readCreate } from './requests';
 import type { AskedWrite } from './requests';
 
 /**
- * Who changed what, as an event a change (Apache's AuditHelper): pairs `key=value` separated by tabs, in the order session,
- * user, ip, operation, znode, znode_type, acl, result, those left out that have no value. Told are writes of clients by the
- * server that the client is connected to, and the ephemerals of ended sessions by every server.
+ * The audit log, with one event per change (Apache's AuditHelper). An event is a tab-separated list of `key=value`
+ * pairs in the order session, user, ip, operation, znode, znode_type, acl, result. Pairs without a value are omitted. A
+ * client's write is logged by the server that it is connected to. The deletion of an ended session's ephemerals is
+ * logged by every server.
  */
 
 export type AuditResult = 'success' | 'failure' | 'invoked';
 
 export interface AuditSink {
-  /** Takes one event, without waiting for where it is written. */
+  /** Writes one event without blocking. */
   write(event: string, result: AuditResult): void;
 }
 
@@ -64,7 +65,7 @@ function aclText(acl: readonly AskedAcl[]): string {
   return acl.map(({ scheme, id, perms }) => `${scheme}:${id}:${permissionText(perms)}`).join('');
 }
 
-/** What clients send must not look like another pair, or another event. */
+/** Escapes control characters, so that client input cannot forge a pair or an event. */
 const shown = (value: string): string =>
   value.replace(/\p{Cc}/gu, (one) => `\\u${one.charCodeAt(0).toString(16).padStart(4, '0')}`);
 
@@ -75,7 +76,7 @@ function eventText(pairs: readonly Pair[], result: AuditResult): string {
   return [...given, `result=${result}`].join('\t');
 }
 
-/** Of what a server does by itself. */
+/** Formats an event for an action of the server itself. */
 export function serverEvent(user: string, operation: string, result: AuditResult): string {
   return eventText([['user', user], ['operation', operation]], result); // prettier-ignore
 }
@@ -83,13 +84,13 @@ export function serverEvent(user: string, operation: string, result: AuditResult
 export class Audit {
   constructor(
     private readonly sink: AuditSink,
-    /** The user's part of an id; empty where the id names nobody. */
+    /** Returns the user part of an id, or '' if it has none. */
     private readonly userOf: (id: Id) => string,
-    /** Whom the server itself runs as. */
+    /** The user that the server runs as. */
     private readonly serverUser: string,
   ) {}
 
-  /** null for what is not told of. */
+  /** Extracts what the audit log needs from a request. Returns null if the operation is not audited. */
   asked(type: number, body: JuteReader, ids: readonly Id[]): AskedWrite | null {
     const operation = operations.get(type) ?? null;
     if (operation === null) return null;
@@ -102,7 +103,7 @@ export class Audit {
     }
   }
 
-  /** A write of the client at `ip` is applied, or failed. A multi that did not fail is told of by its parts. */
+  /** Logs an applied or failed write of the client at `ip`. A successful multi is logged per operation. */
   done(asked: AskedWrite, txn: Txn, ip: string): void {
     const { operation, path, kind, kinds } = asked;
     const tell = (what: string, where: string | null, made: string | null, result: AuditResult): void =>
@@ -136,7 +137,7 @@ export class Audit {
     this.sink.write(eventText(pairs, result), result);
   }
 
-  /** A session is over, and its ephemerals went with it. */
+  /** Logs the ephemerals that were deleted when a session ended. */
   sessionEnded(sessionId: bigint, deleted: readonly string[]): void {
     for (const path of deleted) {
       const pairs: Pair[] = [

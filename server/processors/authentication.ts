@@ -10,24 +10,25 @@ import type { PipelineMeter } from './meter';
 import type { AuthSettings, SaslMechanism } from './settings';
 
 /**
- * Requests by which a connection says who it is (Apache's ZooKeeperServer.processPacket and AuthenticationHelper). They are
- * answered at once, ahead of what is in flight and with zxid 0; a failure ends the connection behind its answer.
+ * Handles auth and SASL requests (Apache's ZooKeeperServer.processPacket and AuthenticationHelper). They are answered
+ * at once, ahead of outstanding requests, and with zxid 0. After a failure, the connection closes once the reply is
+ * sent.
  */
 export class Authentication {
   constructor(
     private readonly access: Access,
     private readonly settings: AuthSettings,
-    /** null where no SASL is configured. */
+    /** Null if SASL is not configured. */
     private readonly mechanism: SaslMechanism | null,
     private readonly meter: PipelineMeter,
   ) {}
 
-  /** Whether connections must be somebody before they may ask for anything, pings included. */
+  /** Whether connections must authenticate before any other request, including pings. */
   get isEnforced(): boolean {
     return this.settings.enforcedSchemes !== null;
   }
 
-  /** Where it is enforced and the connection is nobody: says so, and ends it. */
+  /** If authentication is enforced and the client lacks it, replies with an error, closes, and returns true. */
   turnsAway(client: Client, xid: number): boolean {
     const { enforcedSchemes } = this.settings;
     if (enforcedSchemes === null || client.authInfo.some(({ scheme }) => enforcedSchemes.has(scheme)))
@@ -55,7 +56,7 @@ export class Authentication {
     addIds(client, gained);
   }
 
-  /** Without SASL here the answer is an empty token, on which clients go on without it. */
+  /** If SASL is not configured, the reply is an empty token, and clients continue without SASL. */
   sasl(client: Client, xid: number, bytes: Buffer, start: number, end: number): void {
     const request = decoded(client, saslRequest, bytes, start, end);
     if (request === null) return;
@@ -82,7 +83,7 @@ export class Authentication {
     countAnswer(client, this.meter);
   }
 
-  /** `withToken`: a SASL answer has one, empty, in failure too. */
+  /** A SASL reply contains a token even on failure, so `withToken` writes a null one. */
   private fail(client: Client, xid: number, err: number, withToken: boolean): void {
     const writer = client.io.output();
     const start = beginReply(writer, xid, 0, 0, err);
@@ -99,7 +100,7 @@ function addIds(client: Client, gained: readonly Id[]): void {
   client.authInfo = [...known, ...fresh];
 }
 
-/** null where it does not decode; the connection is closed then. */
+/** Closes the connection and returns null if the body cannot be decoded. */
 function decoded<Body>(
   client: Client,
   codec: RecordCodec<Body>,

@@ -3,38 +3,36 @@ import { openAcl } from '@/lib/protocol/data';
 import { noSlot, statInts } from '@/server/tree/node-store';
 
 /**
- * A znode as it will be once every write in flight is applied (Apache's ChangeRecord). Writes are checked against these,
- * so that they can be logged together without waiting for each other; reads never see them.
+ * A znode's state after all outstanding writes are applied (Apache's ChangeRecord). Writes are validated against these
+ * records, so they can be logged together without waiting for each other. Reads never see them.
  */
 export class ChangeRecord {
   path = '';
-  /** Of the path, as the tree's index hashes it. */
+  /** The path's hash in the tree's index. */
   hash = 0;
-  /** The next record in the same bucket. */
   alike: ChangeRecord | null = null;
   exists = false;
-  /** Where the tree has the node, −1 where it does not have it yet. Valid for the next txn of this path. */
+  /** The node's slot in the tree, or −1 if it is not there yet. Valid for the next txn of this path. */
   slot = noSlot;
-  /** StatPersisted, as the first ints of a node's row. */
+  /** StatPersisted, laid out like the first ints of a node's row. */
   readonly stat = new Int32Array(statInts);
   /**
-   * Creates of children, which number the next sequential one. Behind 2147483647 it goes on below 0 while writes are in flight,
-   * and the count of the tree stays: the next write after them begins there again.
+   * The number of child creates, which is the next sequence number. After 2147483647 it wraps to negative values while
+   * writes are outstanding. The tree's count does not wrap, so later writes start from that count again.
    */
   created = 0;
   numChildren = 0;
   acl: readonly Acl[] = openAcl;
-  /** Data that the tree does not have yet; `dataInTree` says to look there instead. */
+  /** Data that is not in the tree yet. If `dataInTree` is set, read it from the tree instead. */
   data: Buffer | null = null;
   dataInTree = false;
   crc = 0;
-  /** The last write that looked at it: once that one is applied, the tree is as good as this record. */
+  /** The last write that used this record. Once it is applied, the tree matches the record. */
   lastUse = 0;
-  /** The last multi that changed it, and the last one at whose end it was counted. */
+  /** The last multi that changed it, and the last multi that recomputed its CRC. */
   changedIn = 0;
   countedIn = 0;
 
-  /** As one of a node that does not exist. */
   clear(): void {
     this.exists = false;
     this.slot = noSlot;
@@ -60,7 +58,7 @@ export class ChangeRecord {
 
 const bucketsFirst = 1024;
 
-/** Records by their paths: many come and go with every write, which a Map does not take as lightly. */
+/** A hash table of records by path. Every write adds and removes entries, which is slower with a Map. */
 export class ChangeTable {
   private buckets: (ChangeRecord | null)[] = new Array<null>(bucketsFirst).fill(null);
   private count = 0;
@@ -69,14 +67,13 @@ export class ChangeTable {
     return this.count;
   }
 
-  /** `hash` is the path's. */
   find(path: string, hash: number): ChangeRecord | null {
     let record: ChangeRecord | null = this.buckets[hash & (this.buckets.length - 1)] ?? null;
     while (record !== null && (record.hash !== hash || record.path !== path)) record = record.alike;
     return record;
   }
 
-  /** No record of its path may be there. */
+  /** The table must not already have a record for that path. */
   add(record: ChangeRecord): void {
     this.count += 1;
     if (this.count > this.buckets.length) this.grow();
@@ -102,7 +99,7 @@ export class ChangeTable {
     }
   }
 
-  /** Takes out a record that is there. */
+  /** The record must be in the table. */
   remove(record: ChangeRecord): void {
     const bucket = record.hash & (this.buckets.length - 1);
     let before = this.buckets[bucket]!;

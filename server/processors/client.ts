@@ -9,15 +9,15 @@ import { EventFrames } from './event-frames';
 import { javaAddress } from './ip-scheme';
 import type { SaslMechanism } from './settings';
 
-/** What a connection's socket side does for the processors. */
+/** The socket side of a connection, as the processors use it. */
 export interface ClientIo {
-  /** Where this turn's output of the connection goes; sent when the event being handled is done. */
+  /** The connection's output buffer. It is sent after the current event. */
   output(): JuteWriter;
-  /** An event of so many bytes was written there. */
+  /** Reports that a watch event of this size was written to the output. */
   eventWritten(bytes: number): void;
-  /** Between two replies of one event: lets go of what was written, where it is much. */
+  /** Sends the output early if it is large. Called between two replies of one event. */
   spill(): void;
-  /** Takes no more requests; closes when what was written has left. */
+  /** Stops reading requests, and closes after the output is sent. */
   endAfterOutput(): void;
   /** Closes at once. */
   drop(reason: string): void;
@@ -25,12 +25,12 @@ export interface ClientIo {
 
 export type ClientPhase =
   | 'new'
-  /** The connect request is being logged; no request is read before its answer left. */
+  /** The createSession is being logged. No request is read before the connect response is sent. */
   | 'connecting'
   | 'open'
   | 'closed';
 
-/** What `cons` tells of a connection. */
+/** The connection statistics that `cons` shows. */
 export class ClientStats {
   packetsReceived = 0;
   packetsSent = 0;
@@ -70,16 +70,16 @@ export class ClientStats {
   }
 }
 
-/** A client's request from its frame to its answer. Its body is a view of the chunk that it came in. */
+/** A client request. Its body is a view of the chunk that it arrived in. */
 export class Request {
   readonly body: JuteReader;
   readonly xid: number;
   type: number;
   readonly authInfo: readonly Id[];
-  /** `Client.writesTaken` when it came: a read runs once as many writes are done. */
+  /** `Client.writesTaken` on arrival. A read runs once that many writes are done. */
   readonly afterWrites: number;
 
-  /** The frame has at least its header of 8 bytes. */
+  /** The frame must contain at least the 8-byte header. */
   constructor(
     readonly client: Client,
     bytes: Buffer,
@@ -94,13 +94,13 @@ export class Request {
     this.afterWrites = client.writesTaken;
   }
 
-  /** For a look at the body that leaves it unread. */
+  /** Returns a separate reader, which leaves `body` unread. */
   peek(): JuteReader {
     return new JuteReader(this.body.bytes, this.body.offset, this.body.end);
   }
 }
 
-/** One for all clients: they are told of the same event one after the other. */
+/** Shared by all clients, because they are notified of the same event one after another. */
 const eventFrames = new EventFrames();
 
 /** One client connection as the processors see it, without its socket. */
@@ -109,28 +109,27 @@ export class Client implements Watcher {
   session: Session | null = null;
   /** As negotiated on this connection. */
   sessionTimeoutMs = 0;
-  /** Replaced, never changed, when an auth succeeds: a request keeps the array it came with. */
+  /** Replaced, never mutated, on a successful auth, so each request keeps the ids that it arrived with. */
   authInfo: readonly Id[];
   readonly remoteAddress: string;
-  /** Begun with the client's first SASL token. */
+  /** Created on the client's first SASL token. */
   saslExchange: ReturnType<SaslMechanism['begin']> | null = null;
   readonly stats = new ClientStats();
-  /** Writes taken in and done, counted up; equal when none is in flight. */
+  /** The numbers of accepted and finished writes. They are equal when none is outstanding. */
   writesTaken = 0;
   writesDone = 0;
   readonly waitingReads: Request[] = [];
   readonly syncs: Request[] = [];
-  /** Large requests in flight, oldest first; see `./large-requests`. */
+  /** Outstanding large requests, oldest first (see `./large-requests`). */
   readonly largeRequests: { readonly length: number; readonly afterWrites: number }[] = [];
 
   constructor(
     readonly io: ClientIo,
     remoteAddress: string,
-    /** Replies, events and bytes of them are counted here for the whole server. */
+    /** Counts watch events and their bytes for the whole server. */
     private readonly sent: { eventSent(bytes: number): void },
-    /** Whether somebody with these ids may read what has that ACL. */
     private readonly mayRead: (acl: readonly Acl[], ids: readonly Id[]) => boolean,
-    /** Of the certificate that the client came with, as the scheme x509 has it. */
+    /** The subject of the client's certificate, in the format of the x509 scheme. */
     readonly subject: string | null = null,
   ) {
     this.remoteAddress = javaAddress(remoteAddress);
@@ -141,7 +140,7 @@ export class Client implements Watcher {
     return this.writesTaken - this.writesDone + this.waitingReads.length;
   }
 
-  /** A watch event, written where it happens: before any reply that shows the change. */
+  /** Writes a watch event at once, so that it precedes any reply that shows the change. */
   notify(eventType: number, path: string, acl: readonly Acl[] | null, cause: Cause | null): void {
     if (this.phase === 'closed') return;
     if (acl !== null && !this.mayRead(acl, this.authInfo)) return;
@@ -153,7 +152,7 @@ export class Client implements Watcher {
   }
 }
 
-/** Length and ReplyHeader; returns where the frame starts, for `endReply`. */
+/** Reserves the length and writes the ReplyHeader. Returns the frame's offset, for `endReply`. */
 export function beginReply(
   writer: JuteWriter,
   xid: number,
@@ -170,7 +169,7 @@ export function beginReply(
   return at;
 }
 
-/** Fills in the frame's length; returns its bytes in all. */
+/** Fills in the frame's length. Returns the frame's total size. */
 export function endReply(writer: JuteWriter, start: number): number {
   const length = writer.size - start;
   putInt(writer.target, start, length - 4);
@@ -182,7 +181,7 @@ export function countAnswer(client: Client, meter: PipelineMeter): void {
   meter.answerSent();
 }
 
-/** Takes no more from a connection; it closes once what was written has left. */
+/** Stops reading from a connection, and closes it after its output is sent. */
 export function endConnection(client: Client): void {
   client.phase = 'closed';
   client.io.endAfterOutput();

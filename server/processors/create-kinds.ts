@@ -7,13 +7,11 @@ import { ops, type CreateCode, type WriteCode } from '@/lib/protocol/ops';
 import { createFlags, createRequest } from '@/lib/protocol/proto';
 import { isTtlMs, type ExtendedTypes } from '@/lib/protocol/owners';
 
-/** What the flags of a create ask for: which kinds there are, alone and inside multi, and how sequences are named. */
-
 export function isEphemeralKind(flags: number): boolean {
   return flags === createFlags.ephemeral || flags === createFlags.ephemeralSequential;
 }
 
-/** Whether a create may make an ephemeral znode. */
+/** Whether each create operation can create an ephemeral znode. */
 const mayOwn: Readonly<Record<CreateCode, boolean>> = {
   [ops.create.code]: true,
   [ops.create2.code]: true,
@@ -21,7 +19,7 @@ const mayOwn: Readonly<Record<CreateCode, boolean>> = {
   [ops.createTTL.code]: false,
 };
 
-/** Whether a request asks for an ephemeral znode (Apache's checkUpgradeSession); one that does not decode asks for nothing. */
+/** Whether a request creates an ephemeral znode (Apache's checkUpgradeSession). False if it cannot be decoded. */
 export function makesEphemeral(type: number, body: JuteReader): boolean {
   if (type !== ops.multi.code && mayOwn[type as CreateCode] !== true) return false;
   try {
@@ -48,18 +46,18 @@ export function isTtl(flags: number): boolean {
   return flags === createFlags.persistentWithTtl || flags === createFlags.persistentSequentialWithTtl;
 }
 
-/** What is asked for with one of the creates. */
+/** The fields of a create request of any type. */
 export interface CreateFields {
-  /** null is no path, which is told after what is wrong with the flags. */
+  /** A null path is an error, but invalid flags are reported first. */
   readonly path: string | null;
   readonly data: Buffer | null;
   readonly acl: readonly AskedAcl[];
   readonly flags: number;
-  /** ms; only for the flags of TTL nodes. */
+  /** In ms. Used only with the TTL flags. */
   readonly ttl?: bigint;
 }
 
-/** Why there is no such kind of znode, or 0. TTL nodes need extendedTypesEnabled, on every server alike. */
+/** Returns the error code for invalid flags or TTL, or 0. TTL nodes need extendedTypesEnabled on every server. */
 export function kindFault(flags: number, ttl: bigint, types: ExtendedTypes): number {
   if (flags < 0 || flags > createFlags.persistentSequentialWithTtl) return errorCodes.BADARGUMENTS;
   if (!isTtl(flags)) return 0;
@@ -67,18 +65,18 @@ export function kindFault(flags: number, ttl: bigint, types: ExtendedTypes): num
   return isTtlMs(ttl) ? 0 : errorCodes.BADARGUMENTS;
 }
 
-/** A create in a multi whose flags are of no kind, or of a TTL node without a TTL: Apache cannot make a request of it. */
+/** Whether a create in a multi has unknown flags, or TTL flags without a TTL. Apache cannot decode such a request. */
 export function isMalformed(operation: MultiOp): boolean {
   if (!('flags' in operation) || operation.op === 'createTTL') return false;
   return operation.flags < 0 || operation.flags > createFlags.container;
 }
 
-/** How each header of a create2 in a multi begins: its type, not done, error −1. */
+/** The MultiHeader of a create2: its type, not done, error −1. */
 const create2Header = Buffer.from([0, 0, 0, ops.create2.code, 0, 0xff, 0xff, 0xff, 0xff]);
 
 /**
- * The parts of a multi that are answered with a Stat because a create2 asked for them (since 3.8.2); null where there are
- * none. The log does not say it, see `partType`.
+ * Returns the indexes of a multi's create2 operations, whose results include a Stat (since 3.8.2), or null if there are
+ * none. The log does not record this (see `partType`).
  */
 export function partsWithStat(body: Buffer): ReadonlySet<number> | null {
   if (!body.includes(create2Header)) return null;
@@ -92,8 +90,8 @@ export function partsWithStat(body: Buffer): ReadonlySet<number> | null {
 }
 
 /**
- * As what a part of a multi is logged: flag 4 makes a container of any create. A create2 is logged as a create, because
- * servers before 3.8.2 cannot read a log, or follow a leader, that has it there.
+ * Returns the txn type of an operation in a multi. Flag 4 turns any create into a container. A create2 is logged as a
+ * create, because servers before 3.8.2 cannot read a create2 in a multi, from a log or from a leader.
  */
 export function partType(operation: MultiOp): WriteCode {
   if (!('flags' in operation)) return ops[operation.op].code;
@@ -102,7 +100,7 @@ export function partType(operation: MultiOp): WriteCode {
   return isContainer ? ops.createContainer.code : ops.create.code;
 }
 
-/** Java's %010d: ten characters at least, the sign among them. */
+/** Java's %010d: at least ten characters, including the sign. */
 export function sequenceSuffix(count: number): string {
   return count < 0 ? `-${String(-count).padStart(9, '0')}` : String(count).padStart(10, '0');
 }

@@ -9,37 +9,37 @@ import { highHalf, joinHalves } from '@/lib/base/ints';
 import { TreeRestore, TreeWalk } from '@/server/tree/tree-snapshot';
 import { readTxn, Txn } from '@/server/tree/txn';
 
-/** Above every zxid: nothing is compared until recovery is over. */
+/** Greater than every zxid, so no digest is compared until recovery ends. */
 const never = 1n << 63n;
 
-/** How many digests are kept, one of every `digestLogInterval` zxids. */
+/** The number of digests to keep. One is logged for every 128 zxids. */
 const digestLogMax = 1024;
 const digestLogMask = 128 - 1;
 
 /**
- * Tree and session table together: what transactions change, snapshots hold and logs rebuild (Apache's ZKDatabase). It
- * has the shape that storage asks for (server/storage/contract: Snapshotable and Replayable).
+ * The tree and the session table (Apache's ZKDatabase): the state that transactions change, snapshots store and logs
+ * rebuild. Implements Snapshotable and Replayable of server/storage/contract.
  */
 export class Database {
   readonly tree: DataTree;
-  /** Digests of the past, oldest first. */
+  /** Past digests, oldest first. */
   readonly digestLog: { readonly zxid: bigint; readonly treeDigest: bigint }[] = [];
-  /** Called where the tree's digest is not the one a transaction or snapshot foretold. */
+  /** Called if the tree's digest differs from the one in a transaction or snapshot. */
   onDigestMismatch: (zxid: bigint) => void = () => {};
-  /** A snapshot's digest holds from this zxid on; what is replayed before cannot be compared. */
+  /** The zxid of the snapshot's digest. Digests of earlier replayed transactions cannot be compared. */
   private comparableFrom = 0n;
-  /** The last one applied since the state was restored; null before the first. */
+  /** The last transaction applied since the restore, or null if there is none. */
   private lastTxn: Txn | null = null;
-  /** See `drift`, as the snapshot's own digest says. */
+  /** The `drift` against the snapshot's own digest. */
   private restoredDrift: bigint | null = null;
 
   constructor(
     readonly sessions: SessionTracker,
     private readonly digestEnabled: boolean,
-    /** Monotonic ms, for the timers of sessions that a transaction makes. */
+    /** The monotonic clock, for the timers of new sessions. */
     private readonly nowMs: () => number,
     extendedTypes: ExtendedTypes = 'off',
-    /** A random int where clients choose the paths, so that none can foretell which of them hash alike. */
+    /** Random if clients choose the paths, so that they cannot predict hash collisions. */
     hashSeed = 0,
   ) {
     this.tree = new DataTree(digestEnabled, extendedTypes, hashSeed);
@@ -84,10 +84,7 @@ export class Database {
     return drift !== 0n && txn.zxid < this.comparableFrom ? null : drift;
   }
 
-  /**
-   * Paths that have a TTL in their owner field while TTL znodes are off, so that they count as ephemerals of a session that
-   * nobody has.
-   */
+  /** Yields TTL znodes found while TTLs are disabled. They count as ephemerals of a session that does not exist. */
   *unservedTtls(): Iterable<string> {
     if (this.tree.extendedTypes !== 'off') return;
     for (const [owner, paths] of this.tree.ephemeralOwners()) {
@@ -95,7 +92,7 @@ export class Database {
     }
   }
 
-  /** Everything is replayed: what belongs to sessions that are gone goes too, and timers start. */
+  /** Called after replay. Deletes the ephemerals of sessions that no longer exist, and starts the session timers. */
   recovered(): void {
     const { tree } = this;
     const asOf = new Txn(ops.closeSession.code, 0n, 0, tree.lastZxid, tree.lastZxidHigh, tree.lastZxidLow, 0);
@@ -104,7 +101,7 @@ export class Database {
     this.isExact();
   }
 
-  /** Nothing of later transactions is in the tree any more, so that digests can be compared. */
+  /** Declares that the tree is no longer fuzzy (it has no effects of later transactions), so digests can be compared. */
   isExact(): void {
     this.comparableFrom = 0n;
   }
@@ -143,7 +140,7 @@ export class Database {
         tree.addReserved();
         tree.quotas.recountAll();
         tree.setLastZxid(zxid);
-        // The first snapshot of all is of a tree that stands still, and carries no digest.
+        // The very first snapshot is not fuzzy, and has no digest.
         this.comparableFrom = foretold?.zxid ?? (zxid === 0n ? 0n : never);
         const exact = this.digestEnabled && foretold?.zxid === zxid;
         this.restoredDrift = exact ? BigInt.asIntN(64, tree.digest.value - foretold!.treeDigest) : null;

@@ -1,9 +1,9 @@
 /**
- * Subjects of certificates as the scheme x509 has them (Java's X500Principal): the text that ids are, made from a
- * certificate's bytes in the way of RFC 2253, and whether the text of an ACL is such a name at all.
+ * Certificate subjects for the x509 scheme (Java's X500Principal): formats a certificate's subject as in RFC 2253, and
+ * validates the distinguished names in ACLs.
  */
 
-/** Attribute types with a name of their own in RFC 2253; others are shown by number. */
+/** The attribute types that RFC 2253 names. Others are shown as OIDs. */
 const shownTypes: Readonly<Record<string, string>> = {
   '2.5.4.3': 'CN',
   '2.5.4.6': 'C',
@@ -19,8 +19,8 @@ const shownTypes: Readonly<Record<string, string>> = {
 const tags = { oid: 0x06, sequence: 0x30, set: 0x31, version: 0xa0 } as const;
 
 /**
- * Tags of values that are shown as text, UTF8String to BMPString; others in hex. Java reads all of them as UTF-8, which
- * mangles some, and here it is Java's text that counts.
+ * The tags (UTF8String to BMPString) of values that are shown as text. Others are shown in hex. Java decodes all of
+ * them as UTF-8, which garbles some, and the result here must match Java's.
  */
 const textTags = new Set([0x0c, 0x13, 0x14, 0x16, 0x1b, 0x1e]);
 
@@ -29,11 +29,11 @@ class NotDer extends Error {}
 interface DerValue {
   readonly tag: number;
   readonly content: Buffer;
-  /** Tag and length too. */
+  /** The value including its tag and length. */
   readonly whole: Buffer;
 }
 
-/** The values that stand side by side in `bytes`. Throws NotDer. */
+/** Parses consecutive DER values. Throws NotDer. */
 function derValues(bytes: Buffer): DerValue[] {
   const found: DerValue[] = [];
   for (let at = 0; at < bytes.length;) {
@@ -69,7 +69,7 @@ function oidText(bytes: Buffer): string {
   return [root, first - root * 40n, ...rest].join('.');
 }
 
-/** Escaped where it would mean something else, and so are spaces at both ends. */
+/** Escapes special characters, and leading and trailing spaces. */
 function escaped(text: string): string {
   const marked = text.replace(/[,=+<>#;"\\]/g, '\\$&').replaceAll('\0', '\\00');
   const inner = /^[ \r]*([^]*?)[ \r]*$/.exec(marked)![1]!;
@@ -88,13 +88,13 @@ function attributeText({ content }: DerValue): string {
   return `${name}=${escaped(value.content.toString('utf8'))}`;
 }
 
-/** The subject of a certificate in DER, last part first, as in `CN=client,O=Example`; null where it cannot be read. */
+/** Returns a DER certificate's subject, last part first (`CN=client,O=Example`), or null if it cannot be parsed. */
 export function subjectName(certificate: Buffer): string | null {
   try {
     const [outer] = derValues(certificate);
     const [signed] = derValues(outer?.content ?? Buffer.alloc(0));
     const fields = derValues(signed?.content ?? Buffer.alloc(0));
-    // Before it stand the serial number, the algorithm, the issuer and the validity.
+    // The subject follows the serial number, the algorithm, the issuer and the validity.
     const subject = fields[fields[0]?.tag === tags.version ? 5 : 4];
     if (subject?.tag !== tags.sequence) return null;
     const parts = derValues(subject.content).map((set) =>
@@ -107,7 +107,7 @@ export function subjectName(certificate: Buffer): string | null {
   }
 }
 
-/** Attribute types that a name in an ACL may say in words. */
+/** The attribute type keywords that are allowed in an ACL. */
 const readTypes = new Set(
   (
     'CN C L S ST O OU T IP STREET DC DNQUALIFIER DNQ SURNAME GIVENNAME INITIALS GENERATION EMAIL EMAILADDRESS UID ' +
@@ -115,7 +115,7 @@ const readTypes = new Set(
   ).split(' '),
 );
 
-/** An object identifier in digits: at least two arcs, the first 0 to 2, the second below 40 under 0 and 1. */
+/** A dotted OID has at least two arcs. The first is 0 to 2, and the second is below 40 if the first is 0 or 1. */
 function isOid(text: string): boolean {
   if (!/^(0|[1-9]\d*)(\.(0|[1-9]\d*))+$/.test(text)) return false;
   const [first, second] = text.split('.').map(BigInt);
@@ -150,7 +150,7 @@ function isAttribute(text: string): boolean {
   return (readTypes.has(type) || isOid(type.replace(/^OID\./, ''))) && isValue(text.slice(at + 1));
 }
 
-/** The pieces between separators that are neither escaped nor in quotes. */
+/** Splits at separators that are neither escaped nor quoted. */
 function pieces(text: string, separators: string): string[] {
   const found: string[] = [];
   let quotes = 0;
@@ -168,7 +168,7 @@ function pieces(text: string, separators: string): string[] {
   return [...found, text.slice(start)];
 }
 
-/** Whether Java takes a text for a distinguished name; the empty text is one, too. */
+/** Whether Java accepts the text as a distinguished name. It accepts the empty string. */
 export function isDistinguishedName(text: string): boolean {
   return text === '' || pieces(text, ',;').every((part) => pieces(part, '+').every(isAttribute));
 }

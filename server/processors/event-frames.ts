@@ -6,9 +6,8 @@ import type { Cause } from '@/server/tree/watch-manager';
 const noCause: Cause = { zxidHigh: -1, zxidLow: -1 };
 
 /**
- * Watch events as they go over the wire: length, ReplyHeader, WatcherEvent. From 3.9 on the header carries the zxid of
- * the change, and −1 where the change is older than the watch. Every watcher of a change gets the same bytes, so they are
- * made once, however many sessions watch.
+ * Encodes watch events: length, ReplyHeader, WatcherEvent. Since 3.9 the header has the zxid of the change, or −1 if
+ * the change is older than the watch. All watchers of a change get the same bytes, so the last frame is cached.
  */
 export class EventFrames {
   private readonly writer = new JuteWriter();
@@ -18,7 +17,7 @@ export class EventFrames {
   private lastLow = 0;
   private last: Buffer = Buffer.alloc(0);
 
-  /** The event's frame, which nobody may change. */
+  /** Returns the event's frame. The caller must not modify it. */
   of(eventType: number, path: string, cause: Cause | null): Buffer {
     const { zxidHigh, zxidLow } = cause ?? noCause;
     const isSame = zxidLow === this.lastLow && zxidHigh === this.lastHigh && eventType === this.lastType;

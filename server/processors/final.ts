@@ -11,29 +11,26 @@ import type { PendingWrite } from './request-path';
 import { writeStat } from './stat-reply';
 
 /**
- * Applies transactions that are on disk and answers the clients that asked for them (the write half of Apache's
- * FinalRequestProcessor). Watch events are written while the transaction is applied, hence before its reply.
+ * Applies durable transactions and replies to the clients that sent them (the write half of Apache's
+ * FinalRequestProcessor). Watch events are written while a transaction is applied, so they precede its reply.
  */
 export class FinalProcessor {
   private readonly tree: DataTree;
-  /** Results of the multi being applied: each part's Stat must be taken before the next part changes it. */
+  /** The results of the current multi. Each operation's Stat must be read before the next operation changes it. */
   private readonly results = new JuteWriter(1024);
-  /** TTL znodes before the transaction, or the part of one, that is applied now. */
+  /** The number of TTL znodes before the current transaction or multi operation. */
   private ttlCount = 0;
 
   constructor(
     private readonly database: Database,
     private readonly meter: PipelineMeter,
-    /** null where no audit log is kept. */
+    /** Null if the audit log is disabled. */
     private readonly audit: Audit | null,
   ) {
     this.tree = database.tree;
   }
 
-  /**
-   * Applies a write and answers it, unless its client is gone or is to be answered otherwise (a new session). Returns the
-   * bytes of the answer.
-   */
+  /** Applies a write and replies, unless the client is gone or it is a createSession. Returns the reply's size. */
   finish(write: PendingWrite): number {
     return this.audit === null ? this.applyAndAnswer(write) : this.finishAudited(write, this.audit);
   }
@@ -47,7 +44,7 @@ export class FinalProcessor {
     return sent;
   }
 
-  /** As the transaction lists them, then those of the session that it does not list. */
+  /** Returns the session's ephemerals: first those that the transaction lists, in its order, then the rest. */
   private ephemeralsEndingWith({ clientId, paths }: Txn): string[] {
     const own = this.tree.ephemerals(clientId);
     const listed = (paths ?? []).filter((path) => own.has(path));
@@ -123,7 +120,7 @@ export class FinalProcessor {
     this.writeBody(writer, shown, part);
   }
 
-  /** The results gathered while applying; or, of a multi that failed, one error per part. */
+  /** Writes the results collected while applying, or one error per operation if the multi failed. */
   private writeResults(writer: JuteWriter, multi: Txn): void {
     if (multi.txns.some((part) => part.type === ops.error.code)) {
       for (const part of multi.txns) {

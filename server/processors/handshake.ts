@@ -4,15 +4,15 @@ import { connectRequest, connectResponse, type ConnectRequest } from '@/lib/prot
 import { passwordBytes, sessionPassword } from '@/server/session/session-password';
 import type { PipelineSettings } from './settings';
 
-/** The first frame of a connection: ConnectRequest, and from 3.4 clients on one more byte. */
+/** The first frame of a connection: a ConnectRequest, plus a read-only byte from clients since 3.4. */
 export interface Handshake extends ConnectRequest {
-  /** Whether the byte was there: the response has it only then, because old clients read by length. */
+  /** Whether the request had that byte. Only then does the response have it, because old clients check the length. */
   readonly hasReadOnly: boolean;
-  /** Whether a server that serves reads only will do. */
+  /** Whether the client accepts a read-only server. */
   readonly readOnly: boolean;
 }
 
-/** Throws JuteError for anything else. */
+/** Throws JuteError if the frame is malformed. */
 export function readHandshake(bytes: Buffer, start: number, end: number): Handshake {
   const reader = new JuteReader(bytes, start, end);
   const request = connectRequest.read(reader);
@@ -29,8 +29,8 @@ export function passwordMatches(sessionId: bigint, password: Buffer | null): boo
 }
 
 /**
- * The answer to a handshake; session 0 with no timeout says that the session is gone. `isReadOnly` is null where the client
- * sent no such byte. Returns its bytes.
+ * Writes the ConnectResponse and returns its size. Session 0 with timeout 0 means that the session has expired.
+ * `isReadOnly` is null if the client sent no read-only byte.
  */
 export function writeHandshakeReply(
   writer: JuteWriter,

@@ -2,14 +2,14 @@ import { longIPv6 } from '@/server/quorum/ipv6';
 
 /** Addresses and networks of the ACL scheme `ip`: `10.0.0.0/8`, and from 3.9.5 on `2001:db8::/32`. */
 
-/** Bytes of an address, 4 or 16; null where the text is none. */
+/** Returns the 4 or 16 bytes of an address, or null if it is invalid. */
 function bytesOf(text: string): readonly number[] | null {
   if (!text.includes(':')) return ipv4Bytes(text);
   const groups = text.includes('%') ? undefined : longIPv6(text)?.split(':');
   return groups?.map((group) => parseInt(group, 16)).flatMap((group) => [group >> 8, group & 0xff]) ?? null;
 }
 
-/** A number as Java's parseInt takes it, from 0 to `max`; null for any other text. */
+/** Parses a number like Java's parseInt. Returns null unless it is from 0 to `max`. */
 function javaNumber(text: string, max: number): number | null {
   const number = /^[+-]?\d+$/.test(text) ? Number(text) : NaN;
   return number >= 0 && number <= max ? Math.abs(number) : null;
@@ -37,7 +37,7 @@ function networkOf(text: string): Network | null {
 
 export const isIpExpression = (text: string): boolean => networkOf(text) !== null;
 
-/** Whether an address is the one of the expression, or in its network. */
+/** Whether an address equals the expression or is in its network. */
 export function ipMatches(address: string, expression: string): boolean {
   const own = bytesOf(address);
   const network = networkOf(expression);
@@ -49,6 +49,6 @@ export function ipMatches(address: string, expression: string): boolean {
   });
 }
 
-/** An address as Java writes it and ACLs of other servers compare it: IPv6 with all its groups. */
+/** Formats an address like Java (IPv6 with all groups), because other servers compare that form in ACLs. */
 export const javaAddress = (address: string): string =>
   address.includes(':') ? (longIPv6(address) ?? address) : address;

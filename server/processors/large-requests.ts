@@ -1,38 +1,36 @@
 import type { Client } from './client';
 
 /**
- * Bounds the bytes of large requests that wait to be answered (largeRequestThreshold, largeRequestMaxBytes). Small ones
- * are not counted: the limit on their number bounds them.
+ * Limits the total size of outstanding large requests (largeRequestThreshold, largeRequestMaxBytes). Small requests are
+ * not counted, because their number is limited.
  */
 export class LargeRequests {
-  /** Bytes of large requests in flight. */
   private bytes = 0;
 
   constructor(
-    /** Requests above this are large; 0 and below for none. */
+    /** Requests above this size are large. 0 or less disables the limit. */
     private readonly largeBytes: number,
     private readonly bytesMax: number,
   ) {}
 
-  /** Whether a request of this size has room. */
   admits(length: number): boolean {
     return this.largeBytes <= 0 || length <= this.largeBytes || this.bytes + length <= this.bytesMax;
   }
 
-  /** Counts a request that was taken in, until what is in flight of its client by now is done. */
+  /** Counts an accepted request until all writes that its client has outstanding now are done. */
   took(client: Client, length: number): void {
     if (this.largeBytes <= 0 || length <= this.largeBytes || client.writesTaken === client.writesDone) return;
     this.bytes += length;
     client.largeRequests.push({ length, afterWrites: client.writesTaken });
   }
 
-  /** One more write of the client is done. */
+  /** Called after each of the client's writes is done. */
   done(client: Client): void {
     while (client.largeRequests.length > 0 && client.largeRequests[0]!.afterWrites <= client.writesDone)
       this.bytes -= client.largeRequests.shift()!.length;
   }
 
-  /** Everything in flight is forgotten, and so are its clients. */
+  /** Called when all outstanding requests and their clients are discarded. */
   clear(): void {
     this.bytes = 0;
   }

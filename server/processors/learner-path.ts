@@ -9,12 +9,12 @@ import type { PendingWrite, RequestPath, WriteFinisher } from './request-path';
 import type { AskedWrite, WriteRequest } from './requests';
 
 /**
- * The path of a server that follows or observes: its clients' writes go to the leader, and come back as transactions among
- * all others. A client is answered when the transaction with its session and cxid is committed (Apache's CommitProcessor):
- * there is no other answer, a write that failed is a transaction too.
+ * The request path of a follower or observer. Writes are forwarded to the leader and return as transactions. A client
+ * gets its reply when the transaction with its session and cxid is committed (Apache's CommitProcessor). There is no
+ * other kind of reply, because a failed write is also a transaction.
  */
 
-/** What the path needs of server/zab/learner. */
+/** The part of server/zab/learner that this path uses. */
 export interface LeaderLink {
   request(request: ForwardedRequest): void;
   sync(sessionId: bigint, cxid: number, body: Buffer): void;
@@ -26,7 +26,7 @@ interface Waiting {
   readonly type: number;
   readonly client: Client | null;
   readonly receivedMs: number;
-  /** The leader, who knows no local session, calls it expired; this is what it is. */
+  /** The leader does not know local sessions and reports them as expired. This is the error to return instead. */
   readonly ephemeralFault: number;
   readonly asked: AskedWrite | null;
   readonly withStat: ReadonlySet<number> | null;
@@ -37,7 +37,7 @@ export class LearnerPath implements RequestPath {
   readonly isReadOnly = false;
   readonly canLag = true;
   outstanding = 0;
-  /** Of each session, the writes sent and not come back, in order. */
+  /** The forwarded, uncommitted writes of each session, in order. */
   private readonly waiting = new Map<bigint, Fifo<Waiting>>();
   private readonly syncs = new Fifo<Client>();
 
@@ -85,7 +85,7 @@ export class LearnerPath implements RequestPath {
     const queue = this.waiting.get(txn.clientId);
     const oldest = queue?.at(0);
     if (queue === undefined || oldest === undefined || oldest.cxid !== txn.cxid) return undefined;
-    // The leader ends sessions by itself with cxid 0; that answers nobody who asked for something else.
+    // The leader expires sessions with cxid 0. Such a transaction is not the reply to a request of another type.
     if (txn.type === ops.closeSession.code && oldest.type !== ops.closeSession.code) return undefined;
     queue.shift();
     this.outstanding -= 1;

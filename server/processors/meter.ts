@@ -1,49 +1,47 @@
-/** What is measured of a write where its transaction is made. */
+/** Metrics of the server that turns writes into transactions. */
 export interface PrepMeter {
-  /** A write is about to be checked; `isClose` where it ends a session. */
+  /** A write is about to be validated. `isClose` is true for closeSession. */
   prepBegins(isClose: boolean): void;
-  /** It is a transaction now, and so many more znodes have changes in flight. */
+  /** The transaction is ready, and added `changes` change records. */
   prepDone(changes: number): void;
-  /** It is logged, or proposed. */
+  /** The transaction was logged or proposed. */
   writeProposed(): void;
-  /** So many znodes have no change in flight any more. */
+  /** `changes` change records were released. */
   changesReleased(changes: number): void;
 }
 
-/** What is measured along the way (server/metrics); sizes are frames with their length field. */
+/** Metrics of the request pipeline (server/metrics). Frame sizes include the length field. */
 export interface PipelineMeter extends PrepMeter {
   requestRead(bytes: number): void;
   readDone(latencyMs: number, replyBytes: number): void;
   writeDone(latencyMs: number, replyBytes: number): void;
-  /** A request of this type was answered, or a session was set up; writes that failed do not count. */
+  /** A request was answered or a session was created. Failed writes do not count. */
   operationDone(type: number): void;
-  /** There are so many TTL znodes more, or fewer. */
   ttlNodesChanged(change: number): void;
-  /** A committed write is about to be applied, which was made at `madeMs` by the wall clock of who made it. */
+  /** A committed write is about to be applied. `madeMs` is its time by the wall clock of the server that created it. */
   applyBegins(madeMs: number): void;
-  /** It is applied and answered. */
+  /** The write was applied and answered. */
   applyDone(): void;
-  /** A read was answered that waited so long behind its session's writes. */
+  /** A read was answered after waiting behind its session's writes. */
   readWaited(waitedMs: number): void;
-  /** An answer outside the chain: to a handshake, an auth, an operation that does not exist. */
+  /** A reply bypassed the processors: for a handshake, an auth packet or an unknown operation. */
   answerSent(): void;
-  /** A handshake was let in, with so many tokens of the throttle out; `isReturn` for a session that is to come back. */
+  /** A handshake passed the throttle, which now lacks `tokenDeficit` tokens. `isReturn` is true for a reconnect. */
   sessionAsked(tokenDeficit: number, isReturn: boolean): void;
-  /** A handshake was one too many. */
+  /** The throttle rejected a handshake. */
   sessionRejected(): void;
-  /** A connection has to wait for requests in flight. */
+  /** A connection was paused because of too many outstanding requests. */
   requestHeld(): void;
-  /** A request had to wait so long for those in flight, and is refused for it where `isRefused`. */
+  /** A request waited for outstanding requests. `isRefused` is true if it was rejected for waiting too long. */
   requestThrottled(waitedMs: number, isRefused: boolean): void;
-  /** A request was older than its session lasts, or its client was gone, when its turn came; dropped or not. */
+  /** A request waited longer than its session timeout, or its client disconnected while it waited. */
   requestStale(isDropped: boolean): void;
-  /** A request was too much beside the large ones in flight. */
   largeRequestRejected(): void;
   authFailed(): void;
   sessionExpired(): void;
-  /** A write was refused for the quota above `path`. */
+  /** A write to `path` exceeded a quota. */
   quotaExceeded(path: string): void;
-  /** A znode was read or changed, `bytes` being its data or its children's names: counted by its top-level znode. */
+  /** A znode was read or written. `bytes` is the size of its data or child names, counted per top-level znode. */
   nodeRead(path: string, bytes: number): void;
   nodeWritten(path: string, bytes: number): void;
 }

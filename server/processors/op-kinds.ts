@@ -1,22 +1,22 @@
 import { ops } from '@/lib/protocol/ops';
 
-/** How a request's type is handled, by number; types outside the table are unknown. */
+/** How each request type is handled. Types outside the table are unknown. */
 export const opKinds = {
   unknown: 0,
   read: 1,
   write: 2,
-  /** Answered at once, ahead of what is in flight. */
+  /** Answered at once, ahead of outstanding requests. */
   auth: 3,
   sasl: 4,
 } as const;
 
-/** Stands for a request that waited too long, in the place of its own type: there is no such operation. */
+/** A pseudo type that replaces the type of a request that waited too long. */
 export const overdueOp = -127;
 
 const offset = 16;
 const kinds = new Uint8Array(offset + 128);
 
-/** What clients may not send alone stays unknown: no release can read back the transaction of a lone check. */
+/** Operations that clients may not send alone stay unknown: no release can read the txn of a standalone check. */
 for (const op of Object.values(ops)) {
   if (op.forClients) kinds[op.code + offset] = op.write ? opKinds.write : opKinds.read;
 }
@@ -30,7 +30,7 @@ export function opKind(type: number): number {
 const shortNames: string[] = Array.from(kinds, () => 'NA');
 for (const op of Object.values(ops)) shortNames[op.code + offset] = op.cons;
 
-/** The letters `cons` shows for an operation. */
+/** Returns the abbreviation that `cons` shows for an operation. */
 export function shortName(type: number): string {
   return shortNames[type + offset] ?? 'NA';
 }

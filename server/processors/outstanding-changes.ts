@@ -7,32 +7,32 @@ import { ChangeRecord, ChangeTable } from './change-records';
 const poolMax = 16_384;
 const compactAt = 1024;
 
-/** What a multi under way has done; its CRCs are counted at its end, once a node however many parts change it. */
+/** The changes of the current multi. CRCs are computed at its end, once per node. */
 interface Multi {
   readonly use: number;
-  /** How each record was before it; null stands for one of no node. */
+  /** Each record's state before the multi. Null means that the node did not exist. */
   readonly undo: { readonly record: ChangeRecord; readonly before: ChangeRecord | null }[];
   readonly counts: { readonly record: ChangeRecord; readonly part: Txn; readonly crc: CrcOf }[];
 }
 
-/** Whose CRC a transaction foretells. */
+/** The transaction field that receives a precomputed CRC. */
 type CrcOf = 'nodeCrc' | 'parentCrc';
 
 /**
- * The records of all writes in flight, and the tree's digest as it will be after them. A use is the number of a write,
- * counted up; records are let go in that order.
+ * The change records of all outstanding writes, and the tree's digest after those writes. A "use" is the sequence
+ * number of a write. Records are released in that order.
  */
 export class OutstandingChanges {
   readonly digest = new TreeDigest();
   private readonly records = new ChangeTable();
   private readonly pool: ChangeRecord[] = [];
-  /** Records in the order of use, with the use beside; consumed from `head`. */
+  /** A queue of records in order of use, parallel to `uses`. It is consumed from `head`. */
   private readonly touched: ChangeRecord[] = [];
   private readonly uses: number[] = [];
   private head = 0;
-  /** Of the last create or delete: the next is often below the same node. */
+  /** The parent of the last create or delete. The next one often has the same parent. */
   private lastParent: ChangeRecord | null = null;
-  /** While one is checked. */
+  /** Set while a multi is being validated. */
   private multi: Multi | null = null;
   private readonly digestBefore = new TreeDigest();
 
@@ -41,7 +41,7 @@ export class OutstandingChanges {
     private readonly digestEnabled: boolean,
   ) {}
 
-  /** After the tree was restored. */
+  /** Call this after the tree is restored. */
   reset(): void {
     this.digest.copyFrom(this.tree.digest);
   }
@@ -50,7 +50,7 @@ export class OutstandingChanges {
     return this.records.size;
   }
 
-  /** Every record, in the order of their last uses. */
+  /** Yields every record, in order of last use. */
   *all(): Generator<ChangeRecord> {
     for (let at = this.head; at < this.uses.length; at += 1) {
       const record = this.touched[at]!;
@@ -58,7 +58,7 @@ export class OutstandingChanges {
     }
   }
 
-  /** The node as it will be, or null where there will be none. */
+  /** Returns the node's state after the outstanding writes, or null if it will not exist. */
   find(name: string, use: number): ChangeRecord | null {
     const path = name === '/' ? '' : name;
     const hash = this.tree.nodes.hash(path);
@@ -75,7 +75,7 @@ export class OutstandingChanges {
     return record;
   }
 
-  /** The parent of a path that holds its last slash at `slash`, as `find` gives it. */
+  /** Like `find`, for the parent of `path`. `slash` is the index of the path's last slash. */
   findParent(path: string, slash: number, use: number): ChangeRecord | null {
     const last = this.lastParent;
     if (last !== null && last.exists && last.path.length === slash && path.startsWith(last.path)) {
@@ -103,7 +103,7 @@ export class OutstandingChanges {
     return record;
   }
 
-  /** The record of a node that may come, existing once the caller says so; null where there will be one already. */
+  /** Returns a record for a node to create, or null if the node will already exist. The caller sets `exists`. */
   vacant(path: string, use: number): ChangeRecord | null {
     const { nodes } = this.tree;
     const hash = nodes.hash(path);
@@ -127,7 +127,7 @@ export class OutstandingChanges {
     this.uses.push(use);
   }
 
-  /** To be called before a record is changed. */
+  /** Call this before changing a record. */
   change(record: ChangeRecord): void {
     const { multi } = this;
     if (multi === null || record.changedIn === multi.use) return;
@@ -137,7 +137,7 @@ export class OutstandingChanges {
     multi.undo.push({ record, before });
   }
 
-  /** Brings the digest up to date with a changed node and notes the node's CRC in the transaction; in a multi, at its end. */
+  /** Updates the digest for a changed node, and stores its CRC in the transaction. A multi defers this to its end. */
   count(record: ChangeRecord, txn: Txn, crc: CrcOf): void {
     if (!this.digestEnabled) return;
     if (this.multi !== null) return void this.multi.counts.push({ record, part: txn, crc });
@@ -153,7 +153,6 @@ export class OutstandingChanges {
     record.crc = crc;
   }
 
-  /** Marks a node as gone. */
   remove(record: ChangeRecord): void {
     this.change(record);
     this.digest.remove(record.crc);
@@ -176,7 +175,7 @@ export class OutstandingChanges {
     this.multi = null;
   }
 
-  /** Takes back every change since `beginMulti`, for `endMulti` to find none. */
+  /** Undoes all changes since `beginMulti`. `endMulti` must still be called. */
   rollBack(): void {
     const { use, undo } = this.multi!;
     for (const { record, before } of undo) {
@@ -187,7 +186,7 @@ export class OutstandingChanges {
     this.multi = { use, undo: [], counts: [] };
   }
 
-  /** The write numbered `use` is applied: lets go of what no later one has looked at. */
+  /** Called after write number `use` is applied. Releases the records that no later write has used. */
   release(use: number): void {
     while (this.head < this.uses.length && this.uses[this.head]! <= use) {
       const record = this.touched[this.head]!;

@@ -27,9 +27,9 @@ import type { PipelineSettings, SaslMechanism } from './settings';
 import { sweepable } from './sweep';
 
 /**
- * The front of a server, the same in every role: one call an event (a frame came, a write is committed, a tick passed, a
- * connection went). Writes go to the path of the role; reads see the applied tree only, at once, or behind their own
- * session's earlier writes. Nothing is answered before the path says that it is on disk, or that a quorum has it.
+ * The request pipeline, which is the same in every role. Each event (a frame, a commit, a tick, a disconnect) is one
+ * call. Writes go to the role's request path. Reads see only the applied tree, and run at once or after their session's
+ * earlier writes. No write is answered before the path reports that it is on disk or committed by a quorum.
  */
 
 export class Pipeline implements WriteFinisher {
@@ -49,11 +49,11 @@ export class Pipeline implements WriteFinisher {
     private readonly sessionIds: SessionIds,
     private readonly settings: PipelineSettings,
     private readonly meter: PipelineMeter,
-    /** Where sessions begin as this server's own; null where each is the whole ensemble's. */
+    /** Null if local sessions are disabled. */
     readonly locals: LocalSessions | null = null,
-    /** null where clients cannot authenticate by SASL. */
+    /** Null if SASL is not configured. */
     sasl: SaslMechanism | null = null,
-    /** null where no audit log is kept. */
+    /** Null if the audit log is disabled. */
     private readonly audit: Audit | null = null,
   ) {
     this.access = new Access(settings);
@@ -66,7 +66,7 @@ export class Pipeline implements WriteFinisher {
     this.attachments = new Attachments(database, sessionIds, settings, meter, locals);
   }
 
-  /** A path for a server that gives out zxids, the first after `zxid`; `appender` logs, or proposes. */
+  /** Creates the path of a server that assigns zxids, starting after `zxid`. `appender` logs or proposes. */
   primaryPath(
     zxid: bigint,
     appender: TxnAppender,
@@ -83,22 +83,21 @@ export class Pipeline implements WriteFinisher {
   }
 
   /**
-   * Serves along `path`, until the next `stop`; without `servesClients` only other servers' clients, and what this server
-   * does by itself (leaderServes=no).
+   * Serves requests through `path` until `stop`. If `servesClients` is false (leaderServes=no), it handles only
+   * forwarded requests and the server's own.
    */
   serve(path: RequestPath, servesClients = true): void {
     this.path = path;
     this.servesClients = servesClients;
   }
 
-  /** Serves nobody: what is under way is forgotten. The connections are the listener's to close. */
+  /** Stops serving and discards the outstanding requests. The listener closes the connections. */
   stop(): void {
     this.locals?.clear();
     this.large.clear();
     this.path = null;
   }
 
-  /** Whether it serves reads only, its member being cut off. */
   get isReadOnly(): boolean {
     return this.path?.isReadOnly ?? false;
   }
@@ -107,7 +106,7 @@ export class Pipeline implements WriteFinisher {
     return this.path !== null && this.servesClients;
   }
 
-  /** Requests taken in and not answered. */
+  /** The number of accepted requests without a reply yet. */
   get outstanding(): number {
     return (this.path?.outstanding ?? 0) + this.waitingReads;
   }
@@ -117,7 +116,7 @@ export class Pipeline implements WriteFinisher {
     if (client.largeRequests.length > 0) this.large.done(client);
   }
 
-  /** The share of handshakes that is dropped by chance, 0 to 1. */
+  /** The probability (0 to 1) that the throttle drops a handshake. */
   get dropShare(): number {
     return this.attachments.throttle.dropShare;
   }
@@ -126,23 +125,22 @@ export class Pipeline implements WriteFinisher {
     return this.admission.isFull(this.outstanding);
   }
 
-  /** Whether a connection's next frame must wait. */
   isHeld(client: Client): boolean {
     return this.admission.isHeld(client, this.outstanding);
   }
 
-  /** Of a client: see `Client.notify`. */
+  /** The permission check for `Client.notify`. */
   readonly mayRead = (acl: readonly Acl[], ids: readonly Id[]): boolean =>
     this.access.allows(acl, permissions.READ, ids);
 
-  /** A connection is there; whoever came with a certificate is known by it. */
+  /** Handles a new connection. A client certificate authenticates it. */
   connected(client: Client): void {
     this.authentication.certify(client);
   }
 
   /**
-   * One frame of a connection, without its length. `nowMs` is monotonic; `waitedMs` is how long it was full before, and
-   * `isConnected` whether its client is still there.
+   * Handles one frame, without its length field. `nowMs` is monotonic. `waitedMs` is how long the frame waited because
+   * the pipeline was full, and `isConnected` is whether its client is still connected.
    */
   receive(
     client: Client,
@@ -155,7 +153,8 @@ export class Pipeline implements WriteFinisher {
   ): void {
     this.meter.requestRead(end - start + 4);
     client.stats.packetsReceived += 1;
-    if (this.path === null || !this.servesClients) return client.io.drop('this server serves nobody now');
+    if (this.path === null || !this.servesClients)
+      return client.io.drop('this server is not serving clients');
     if (client.phase === 'new')
       return this.attachments.connect(client, bytes.subarray(start, end), this.path, nowMs);
     if (end - start < 8) return client.io.drop(`a request of ${end - start} bytes has no header`);
@@ -172,11 +171,11 @@ export class Pipeline implements WriteFinisher {
       return client.io.drop('its session is served by another server');
     if (!this.large.admits(end - start)) {
       this.meter.largeRequestRejected();
-      return client.io.drop(`a request of ${end - start} bytes is too much beside those in flight (largeRequestMaxBytes)`); // prettier-ignore
+      return client.io.drop(`a request of ${end - start} bytes exceeds the limit for outstanding large requests (largeRequestMaxBytes)`); // prettier-ignore
     }
     if (waitedMs > 0 || !isConnected) {
       const verdict = this.admission.judge(client, type, waitedMs, isConnected);
-      if (verdict === 'stale') return client.io.drop('a request waited too long for those in flight (request_stale_latency_check)'); // prettier-ignore
+      if (verdict === 'stale') return client.io.drop('a request waited too long for outstanding requests (request_stale_latency_check)'); // prettier-ignore
       if (verdict === 'overdue') {
         request.type = overdueOp;
         return this.handleRead(request);
@@ -189,10 +188,9 @@ export class Pipeline implements WriteFinisher {
     this.large.took(client, end - start);
   }
 
-  /** An operation that does not exist here: told so with zxid −1, and closed. */
+  /** Replies to an unknown operation with UNIMPLEMENTED and zxid −1, then closes the connection. */
   private refuse(client: Client, type: number, xid: number): void {
-    if (type === ops.deleteContainer.code)
-      return client.io.drop('deleteContainer is what servers ask of themselves');
+    if (type === ops.deleteContainer.code) return client.io.drop('clients may not send deleteContainer');
     const writer = client.io.output();
     endReply(writer, beginReply(writer, xid, -1, -1, errorCodes.UNIMPLEMENTED));
     countAnswer(client, this.meter);
@@ -206,7 +204,7 @@ export class Pipeline implements WriteFinisher {
     this.waitingReads += 1;
   }
 
-  /** A sync counts as a write of its session: what is asked behind it is answered behind it. */
+  /** A sync is ordered like a write: later requests of its session are answered after it. */
   private handleSync(request: Request): void {
     if (!this.path!.canLag) return this.handleRead(request);
     const { client, xid, receivedMs } = request;
@@ -234,7 +232,7 @@ export class Pipeline implements WriteFinisher {
 
   private handleWrite(request: Request, session: Session): void {
     const { client, type, xid, body, receivedMs: nowMs } = request;
-    // What follows a close on the wire is dropped, as it would be once the session is gone.
+    // Requests that follow a close are dropped, as they would be after the session has ended.
     if (type === ops.closeSession.code) session.closing = true;
     let ephemeralFault = 0;
     if (type === ops.reconfig.code && !this.isReadOnly && !isReconfig(request.peek()))
@@ -258,7 +256,7 @@ export class Pipeline implements WriteFinisher {
     });
   }
 
-  /** A local session is about to write: where that makes an ephemeral znode it becomes global first, or may not. */
+  /** Upgrades a local session if its write creates an ephemeral. Returns an error code if upgrading is off, or 0. */
   private upgrade(client: Client, session: Session, type: number, body: JuteReader, nowMs: number): number {
     if (this.isReadOnly || !makesEphemeral(type, body)) return 0;
     if (!this.settings.localSessionsUpgradingEnabled) return errorCodes.EPHEMERALONLOCALSESSION;
@@ -268,7 +266,7 @@ export class Pipeline implements WriteFinisher {
     return 0;
   }
 
-  /** A local session is over; nobody else has to know. */
+  /** Ends a local session. No other server needs to know. */
   private endLocal(asker: Client | null, session: Session): void {
     this.locals!.close(session);
     this.attachments.forget(session, asker);
@@ -285,12 +283,10 @@ export class Pipeline implements WriteFinisher {
     if (client.phase === 'connecting') endConnection(client);
   }
 
-  /** The leader has said whether a session may come back; it answers in the order it was asked. */
   revalidated(sessionId: bigint, valid: boolean, nowMs: number): void {
     this.attachments.revalidated(sessionId, valid, nowMs);
   }
 
-  /** Of the sessions served here, those heard of since the last call: what a learner tells its leader. */
   takeTouched(): Iterable<readonly [sessionId: bigint, timeoutMs: number]> {
     return this.attachments.takeTouched();
   }
@@ -325,7 +321,7 @@ export class Pipeline implements WriteFinisher {
     if (client.waitingReads.length > 0) this.runWaitingReads(client, nowMs);
   }
 
-  /** A local session becomes global as the same object: its connection need not hear of it. */
+  /** An upgraded session remains the same object, so its connection needs no update. */
   private adoptUpgraded(sessionId: bigint): void {
     const session = this.locals?.takeUpgraded(sessionId);
     if (session !== undefined) this.database.sessions.adopt(session);
@@ -343,13 +339,13 @@ export class Pipeline implements WriteFinisher {
     }
   }
 
-  /** A transaction that no client here asked for, before clients are served. */
+  /** Applies a transaction that no local client requested, before clients are served. */
   applyLearned(payload: Buffer, nowMs: number): void {
     const txn = readTxn(payload);
     this.settle({ txn, type: txn.type, client: null, receivedMs: nowMs }, nowMs);
   }
 
-  /** The socket is gone. The session lives on until it expires or comes back. */
+  /** Handles a closed socket. The session stays alive until it expires, so the client can reconnect. */
   disconnected(client: Client): void {
     client.phase = 'closed';
     this.attachments.disconnected(client);
@@ -360,7 +356,7 @@ export class Pipeline implements WriteFinisher {
     this.database.tree.childWatches.removeWatcher(client);
   }
 
-  /** Closes the sessions whose time is over, where that is for this server to say. */
+  /** Expires local sessions, and global ones if this server is the primary. */
   tick(nowMs: number): void {
     if (this.path === null) return;
     for (const session of this.locals?.takeExpired(nowMs) ?? []) {
@@ -382,12 +378,12 @@ export class Pipeline implements WriteFinisher {
     }
   }
 
-  /** Containers and TTL znodes to be deleted, where that is for this server to say; see `./sweep`. */
+  /** Returns the containers and TTL znodes to delete (see `./sweep`). Empty unless this server is the primary. */
   sweepable(wallMs: number, maxNeverUsedMs: number): readonly string[] {
     return this.path?.isPrimary ? sweepable(this.database.tree, wallMs, maxNeverUsedMs) : [];
   }
 
-  /** Deletes one of them, if it still is one. */
+  /** Deletes a container or TTL znode, if it is still due. */
   deleteContainer(path: string, nowMs: number): void {
     if (!this.path?.isPrimary) return;
     const body = new JuteReader(Buffer.from(path, 'utf8'));

@@ -32,15 +32,15 @@ import { ephemeralsAhead, listedPaths } from './session-end';
 import type { PipelineSettings } from './settings';
 
 /**
- * Makes a transaction of every write (Apache's PrepRequestProcessor): checks it against the tree as it will be when all
- * writes before it are applied, gives it the next zxid and says exactly what it changes. A write that fails becomes an
- * error transaction with a zxid of its own, so that every server and log agrees on it. Order of checks as in 3.8.
+ * Turns every write into a transaction (Apache's PrepRequestProcessor). It validates the write against the state after
+ * all earlier writes, assigns the next zxid, and records the exact changes. A failed write becomes an error transaction
+ * with its own zxid, so all servers and logs agree on it. The checks run in the same order as in 3.8.
  */
 
-/** What a leader makes of a reconfig request: the config to propose under `version`, or why not. */
+/** The leader's evaluation of a reconfig request: the config to propose as `version`, or an error. */
 export type EvaluateReconfig = (request: ReconfigRequest, version: bigint) => ReconfigResult;
 
-/** −1 is left out: who sends it means any version. */
+/** Skips −1, which means "any version" in requests. */
 const versionAfter = (version: number): number => (version === -2 ? 0 : (version + 1) | 0);
 
 const reserved: ReadonlySet<string> = new Set(['/', ...Object.values(specialPaths)]);
@@ -54,7 +54,7 @@ export class PrepProcessor {
   private zxidLow = 0;
   private timeMs = 0;
   private use = 0;
-  /** Why the session of the request at hand may own no ephemeral znode, or 0. */
+  /** The error code if the current request's session may not own ephemeral znodes, or 0. */
   private ephemeralFault = 0;
 
   constructor(
@@ -62,14 +62,14 @@ export class PrepProcessor {
     private readonly access: Access,
     private readonly settings: PipelineSettings,
     meter: PipelineMeter,
-    /** null on a server that stands alone. */
+    /** Null on a standalone server. */
     private readonly evaluateReconfig: EvaluateReconfig | null,
   ) {
     this.changes = new OutstandingChanges(tree, settings.digestEnabled);
     this.quotas = new QuotaGate(tree, settings.enforceQuota, meter);
   }
 
-  /** Starts from the restored tree; the next transaction follows `zxid`. */
+  /** Starts from the restored tree. The next transaction follows `zxid`. */
   start(zxid: bigint): void {
     this.zxid = zxid;
     this.zxidHigh = highHalf(zxid);
@@ -77,7 +77,7 @@ export class PrepProcessor {
     this.changes.reset();
   }
 
-  /** The transaction of a write, with the next zxid, and the number to release its changes by. */
+  /** Returns the write's transaction, with the next zxid, and the number with which to release its changes. */
   prepare(request: WriteRequest, timeMs: number): { readonly txn: Txn; readonly use: number } {
     this.zxid += 1n;
     this.zxidLow = (this.zxidLow + 1) | 0;
@@ -137,7 +137,7 @@ export class PrepProcessor {
         return this.create(txn, readCreate(body), authInfo);
       case ops.createTTL.code: {
         const asked = readCreate(body, true);
-        // Apache 3.8.0 takes a negative TTL for other kinds, and dies of it.
+        // Apache 3.8.0 accepts a negative TTL with other flags, and then crashes.
         return isTtl(asked.flags) ? this.create(txn, asked, authInfo) : errorCodes.BADARGUMENTS;
       }
       case ops.delete.code:
@@ -161,7 +161,7 @@ export class PrepProcessor {
         return 0;
       case ops.reconfig.code:
         return this.reconfig(txn, reconfigRequest.read(body), authInfo);
-      // Another member may send for its client what this one refuses, or does not know.
+      // Another member may forward an operation that this one rejects or does not know.
       case ops.check.code:
       case ops.error.code:
         return errorCodes.UNIMPLEMENTED;
@@ -197,7 +197,7 @@ export class PrepProcessor {
     txn.path = path;
     txn.data = data;
     txn.acl = fixed;
-    // createContainer makes a container whatever its flags say.
+    // createContainer creates a container regardless of its flags.
     txn.ephemeral = isEphemeral && txn.type !== ops.createContainer.code;
     txn.ttl = ttl;
     txn.parentCVersion = (created + 1) | 0;
@@ -210,7 +210,7 @@ export class PrepProcessor {
     this.changes.change(parent);
     parent.numChildren += 1;
     parent.created = txn.parentCVersion;
-    // Apply raises the count and moves pzxid together, and only upward: when the count wraps, both stay.
+    // Apply updates cversion and pzxid together, and only if cversion grows. When it wraps, neither changes.
     if (txn.parentCVersion > parent.stat[column.cversion]!) {
       parent.stat[column.cversion] = txn.parentCVersion;
       this.setLong(parent, column.pzxid, this.zxidHigh, this.zxidLow);
@@ -265,8 +265,8 @@ export class PrepProcessor {
   }
 
   /**
-   * Asked by the server itself for containers that ran empty and TTL nodes whose time is over; a client of another server
-   * may ask too. Unlike Apache's it deletes nothing else, so that a node made anew since it was looked at stays.
+   * The server submits this for empty containers and expired TTL nodes. Another server may also forward it from a
+   * client. Unlike Apache, this deletes no other znode, so a znode that was recreated since the sweep survives.
    */
   private deleteContainer(txn: Txn, path: string): number {
     const slash = path.lastIndexOf('/');
@@ -324,10 +324,7 @@ export class PrepProcessor {
     txn.slot = node.slot;
   }
 
-  /**
-   * Apache asks last who may write `/zookeeper/config`; only what this server alone refuses comes behind that. The node's
-   * version stays −1.
-   */
+  /** As in Apache, the ACL check comes last, followed only by this server's own rules. The version stays −1. */
   private reconfig(txn: Txn, request: ReconfigRequest, authInfo: readonly Id[]): number {
     if (!this.settings.reconfigEnabled) return errorCodes.RECONFIGDISABLED;
     if (this.evaluateReconfig === null) return errorCodes.UNIMPLEMENTED;
@@ -342,7 +339,7 @@ export class PrepProcessor {
     return 0;
   }
 
-  /** A node by a path that is one: "", the root's other name, is not. A node that exists needs no check of its path. */
+  /** Finds a node by a client's path, which excludes "", the root's internal name. An existing node's path is valid. */
   private findWhole(path: string): ChangeRecord | null {
     return path === '' ? null : this.changes.find(path, this.use);
   }
@@ -393,8 +390,8 @@ export class PrepProcessor {
   }
 
   /**
-   * All parts or none: the first that fails takes back the others, which stay in the transaction by type only, and every
-   * later one is an error too, whatever it asks for. Parts see the changes of earlier parts.
+   * A multi is atomic. The first failed operation rolls back the earlier ones, of which the transaction keeps only the
+   * type, and all later ones become errors. Each operation sees the changes of the earlier ones.
    */
   private multi(txn: Txn, operations: readonly MultiOp[], authInfo: readonly Id[]): number {
     if (operations.some(isMalformed)) return errorCodes.MARSHALLINGERROR;

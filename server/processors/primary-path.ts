@@ -16,23 +16,24 @@ import type { PendingWrite, RequestPath, WriteFinisher } from './request-path';
 import { noFaults, type WriteRequest } from './requests';
 
 /**
- * The path of a server that gives out zxids: one that stands alone, or leads. Prep makes the transaction, the appender logs
- * it (and, on a leader, proposes it); once it is on disk here, or a quorum has it, `finishNext` applies it and answers.
+ * The request path of a server that assigns zxids: a standalone server or a leader. Prep creates the transaction, and
+ * the appender logs it (a leader also proposes it). Once it is on disk, or committed by a quorum, `finishNext` applies
+ * it and replies.
  */
 
-/** Where transactions are written: the log (server/storage/contract: TxnLog), or a leader in front of it. */
+/** The sink for transactions: the log (TxnLog in server/storage/contract), or a leader that wraps it. */
 export interface TxnAppender {
   begin(): JuteWriter;
   end(zxid: bigint): void;
 }
 
 interface PrimaryWrite extends PendingWrite {
-  /** Number to release prep's changes by. */
+  /** The number with which to release prep's changes. */
   readonly use: number;
   readonly owner: object;
 }
 
-/** Owner of the sessions whose clients are connected to this very server. */
+/** The owner of sessions whose clients are connected to this server. */
 const here = {};
 
 export class PrimaryPath implements RequestPath {
@@ -40,7 +41,7 @@ export class PrimaryPath implements RequestPath {
   readonly isReadOnly = false;
   private readonly pending = new Fifo<PrimaryWrite>();
   private syncs = 0;
-  /** Sessions whose createSession is under way. */
+  /** Sessions with an outstanding createSession. */
   private readonly creating = new Set<bigint>();
 
   constructor(
@@ -49,11 +50,11 @@ export class PrimaryPath implements RequestPath {
     private readonly appender: TxnAppender,
     private readonly finisher: WriteFinisher,
     private readonly meter: PrepMeter,
-    /** Wall clock, ms: the times of transactions. */
+    /** The wall clock, for transaction times. */
     private readonly wallMs: () => number,
-    /** Asks for a place behind what is proposed; null where nothing is ever behind (a server that stands alone). */
+    /** Queues a sync behind the current proposals. Null on a standalone server, which never lags. */
     private readonly askSync: ((client: Client, nowMs: number) => void) | null = null,
-    /** Whether a session unknown here can be a local one of another server. */
+    /** Whether an unknown session may be a local session of another server. */
     private readonly mayBeLocal: (sessionId: bigint) => boolean = () => false,
   ) {}
 
@@ -79,7 +80,7 @@ export class PrimaryPath implements RequestPath {
     if (request.type === ops.createSession.code) this.creating.add(request.sessionId);
   }
 
-  /** A request of another server's client: that server answers it when the transaction comes by. */
+  /** Handles a request forwarded by a learner. The learner replies to its client when the transaction is committed. */
   forwarded(from: LearnerRef, request: ForwardedRequest, nowMs: number): void {
     const { sessionId, cxid, type, body, authInfo } = request;
     const session = this.database.sessions.get(sessionId) ?? null;
@@ -100,7 +101,7 @@ export class PrimaryPath implements RequestPath {
     if (type === ops.closeSession.code && session !== null && write.fault === 0) session.closing = true;
   }
 
-  /** A session unknown here is over, or local to the server it comes from. */
+  /** An unknown session has either expired or is local to the learner that forwarded the request. */
   private faults(
     session: Session | null,
     sessionId: bigint,
@@ -115,10 +116,10 @@ export class PrimaryPath implements RequestPath {
     return { fault, ephemeralFault: errorCodes.SESSIONEXPIRED };
   }
 
-  /** The oldest write is on disk, or committed. */
+  /** Finishes the oldest write, which is now on disk or committed. */
   finishNext(nowMs: number): void {
     const write = this.pending.shift();
-    assert(write !== undefined, 'a write was said to be on disk that nobody logged');
+    assert(write !== undefined, 'a write that was never logged was reported as durable');
     this.finisher.finish(write, nowMs);
     const { changes } = this.prep;
     const before = changes.size;
@@ -130,12 +131,12 @@ export class PrimaryPath implements RequestPath {
     if (session !== undefined) session.owner = write.owner;
   }
 
-  /** As `finishNext`, for a leader that says which one it means. */
+  /** Like `finishNext`, but asserts that the oldest write has this zxid. */
   committed(zxid: bigint, nowMs: number): void {
     const next = this.pending.at(0)?.txn.zxid;
     if (next !== zxid)
       throw new AssertionFailure(
-        `${formatZxid(zxid)} was committed where ${next === undefined ? 'nothing' : formatZxid(next)} was next`,
+        `${formatZxid(zxid)} was committed, but ${next === undefined ? 'nothing' : formatZxid(next)} was next`,
       );
     this.finishNext(nowMs);
   }
@@ -149,7 +150,7 @@ export class PrimaryPath implements RequestPath {
     this.askSync!(client, nowMs);
   }
 
-  /** A client asked for by `askSync` has got its place. */
+  /** Completes a sync that was queued with `requestSync`. */
   syncDone(client: Client, nowMs: number): void {
     this.syncs -= 1;
     this.finisher.syncDone(client, nowMs);
@@ -161,7 +162,7 @@ export class PrimaryPath implements RequestPath {
     return true;
   }
 
-  /** A learner's client wants its session back. */
+  /** Revalidates the session of a client that reconnects to a learner. */
   revalidate(from: LearnerRef, sessionId: bigint, timeoutMs: number, nowMs: number): boolean {
     const session = this.database.sessions.get(sessionId);
     if (session === undefined || session.closing) return false;
@@ -170,13 +171,13 @@ export class PrimaryPath implements RequestPath {
     return true;
   }
 
-  /** A learner heard of a session. */
+  /** A learner reported activity of a session. */
   touched(sessionId: bigint, timeoutMs: number, nowMs: number): void {
     const session = this.database.sessions.get(sessionId);
     if (session !== undefined) this.database.sessions.touch(session, timeoutMs, nowMs);
   }
 
-  /** Whether an own client's request comes too late: its session is served elsewhere. */
+  /** Whether the session has moved to another server. */
   static isMoved(session: Session): boolean {
     return session.owner !== null && session.owner !== here;
   }

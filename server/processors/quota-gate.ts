@@ -10,8 +10,8 @@ export class QuotaGate {
   ) {}
 
   /**
-   * Whether `path` may grow by so many bytes and znodes. Hard limits only; soft ones never refuse anything. Usage is the
-   * applied one, and a value that shrinks, but not below the limit, is refused too: both as Apache has it.
+   * Whether `path` may grow by that many bytes and znodes. Only hard limits reject writes. As in Apache, the usage
+   * counts only applied writes, and a write that shrinks a value but stays above the limit is also rejected.
    */
   allows(path: string, bytes: number, znodes: number): boolean {
     if (!this.enforced || this.tree.quotas.none) return true;

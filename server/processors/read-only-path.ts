@@ -5,8 +5,8 @@ import type { RequestPath, WriteFinisher } from './request-path';
 import type { WriteRequest } from './requests';
 
 /**
- * The path of a member cut off from its quorum (Apache's ReadOnlyZooKeeperServer): what is in the tree may be read, and
- * whatever would need the quorum, a global session too, is refused.
+ * The request path of a member that is partitioned from its quorum (Apache's ReadOnlyZooKeeperServer). It serves reads,
+ * and rejects everything that needs the quorum, including global sessions.
  */
 export class ReadOnlyPath implements RequestPath {
   readonly outstanding = 0;
@@ -24,7 +24,7 @@ export class ReadOnlyPath implements RequestPath {
     this.finisher.refused(client, ops.sync.code, xid, errorCodes.NOTREADONLY);
   }
 
-  /** Sessions of other members cannot be asked after, and those known here are global. */
+  /** Other members' sessions cannot be revalidated, and those that are known here are global. */
   claim(): boolean {
     return false;
   }

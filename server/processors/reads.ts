@@ -19,18 +19,19 @@ import { writeStat } from './stat-reply';
 import { addLasting, checkWatches, removeWatches, restoreWatches } from './watch-requests';
 
 /**
- * Everything answered from the applied tree without a transaction (the read half of Apache's FinalRequestProcessor). A
- * read either fails before anything is written, or writes header and body straight into the connection's output.
+ * Answers all requests that need no transaction from the applied tree (the read half of Apache's
+ * FinalRequestProcessor). A read either fails before it writes anything, or writes its header and body directly to the
+ * connection's output.
  */
 
-/** Also what is no read, and answered here: the end of a local session, and what is refused before it is a write. */
+/** Besides reads, this class answers the close of a local session, and requests rejected before they become writes. */
 type AnsweredCode = ReadCode | typeof ops.closeSession.code | typeof ops.reconfig.code | typeof overdueOp;
 
-/** A multiRead is bounded, because its items may name the same large node thousands of times. */
+/** A multiRead is limited, because its items may name the same large node thousands of times. */
 type ReadLimits = Pick<PipelineSettings['throttle'], 'multiReadOpsMax' | 'multiReadReplyBytesMax'>;
 
 export class ReadProcessor {
-  /** Where the reply being written starts: events may have gone before it. */
+  /** The offset of the current reply. Watch events may precede it. */
   private replyStart = 0;
 
   constructor(
@@ -40,7 +41,7 @@ export class ReadProcessor {
     private readonly limits: ReadLimits,
   ) {}
 
-  /** Answers one read; returns the reply's bytes. A body that does not decode is answered as such. */
+  /** Answers one read and returns the reply's size. A malformed body gets MARSHALLINGERROR. */
   answer(client: Client, type: number, xid: number, body: JuteReader, authInfo: readonly Id[]): number {
     const writer = client.io.output();
     const start = writer.size;
@@ -79,7 +80,7 @@ export class ReadProcessor {
       case ops.getChildren2.code:
         return this.getChildren(client, type, xid, body, authInfo, writer);
       case ops.ping.code:
-        // Whatever number it came with.
+        // The reply has the ping xid, regardless of the request's xid.
         this.begin(writer, proto.xids.ping);
         return 0;
       case ops.closeSession.code:
@@ -124,7 +125,7 @@ export class ReadProcessor {
     }
   }
 
-  /** One that does not decode: Apache finds that out before it takes a zxid. */
+  /** Rejects a malformed reconfig. Apache also detects that before it assigns a zxid. */
   private refuseReconfig(body: JuteReader): number {
     proto.reconfigRequest.read(body);
     throw new Error('a reconfig that decodes is a write');
@@ -154,7 +155,7 @@ export class ReadProcessor {
     return 0;
   }
 
-  /** Sets the watch even where there is no node. A node is told of to those who may read it (since 3.8.4). */
+  /** Sets the watch even if the node does not exist. An existing node requires READ permission (since 3.8.4). */
   private exists(
     client: Client,
     xid: number,
@@ -210,7 +211,7 @@ export class ReadProcessor {
     return 0;
   }
 
-  /** The events that a reconnecting client missed go out before the reply. */
+  /** The events that a reconnecting client missed are sent before the reply. */
   private setWatches(
     client: Client,
     type: number,
@@ -280,7 +281,7 @@ export class ReadProcessor {
     return 0;
   }
 
-  /** Items are answered one by one; one that fails leaves the others alone. They set no watch, whatever they say. */
+  /** Items are answered one by one, and a failed item does not affect the others. Their watch flags are ignored. */
   private multiRead(body: JuteReader, authInfo: readonly Id[], writer: JuteWriter): number {
     const start = writer.size;
     const { multiReadOpsMax, multiReadReplyBytesMax } = this.limits;

@@ -6,42 +6,40 @@ import type { Session } from '@/server/session/session-tracker';
 
 import type { CreateFields } from './create-kinds';
 
-/** What a request asked for, kept until it is known what became of it. */
+/** The details of a request that the audit log needs, kept until the result is known. */
 export interface AskedWrite {
   readonly operation: string;
-  /** null where it names none, or does not decode. */
+  /** Null if the request has no path or cannot be decoded. */
   readonly path: string | null;
-  /** Of a create. */
+  /** The znode type of a create. */
   readonly kind: string | null;
   readonly acl: string | null;
-  /** Kinds of a multi's creates, by the part; null for every other part. */
+  /** The znode type for each operation of a multi. Null for operations other than creates. */
   readonly kinds: readonly (string | null)[];
   readonly ids: readonly Id[];
 }
 
-/** A write as prep takes it. `body` is null for what the server asks of itself. */
+/** A write as input to prep. `body` is null when the server itself expires a session. */
 export interface WriteRequest {
   readonly type: number;
   readonly xid: number;
   readonly sessionId: bigint;
-  /** null for a session about to be made, and for the server's own deletions. */
+  /** Null for a session that is being created, and for the server's own requests. */
   readonly session: Session | null;
-  /** Why nothing is done for its session, such as SESSIONMOVED where another server serves it; 0 for no reason. */
+  /** The error code that rejects the request because of its session (such as SESSIONMOVED), or 0. */
   readonly fault: number;
-  /** As `fault`, for ephemeral znodes: a local session cannot own any. */
+  /** Like `fault`, but only for ephemeral znodes, which a local session cannot own. */
   readonly ephemeralFault: number;
   readonly authInfo: readonly Id[];
   readonly body: JuteReader | null;
-  /** What the audit log is to tell of it; null or absent for nothing. */
+  /** The details for the audit log. Null or absent if the write is not audited. */
   readonly asked?: AskedWrite | null;
-  /** See `partsWithStat`; null or absent for none. */
+  /** See `partsWithStat`. */
   readonly withStat?: ReadonlySet<number> | null;
 }
 
-/** What nearly every request has against it. */
 export const noFaults = { fault: 0, ephemeralFault: 0 } as const;
 
-/** Whether a reconfig's body decodes. */
 export function isReconfig(body: JuteReader): boolean {
   try {
     reconfigRequest.read(body);
@@ -52,7 +50,7 @@ export function isReconfig(body: JuteReader): boolean {
   }
 }
 
-/** The body of any of the creates; createTTL's has a TTL behind it. */
+/** Reads the body of any create. For createTTL, a TTL follows the flags. */
 export function readCreate(reader: JuteReader, hasTtl = false): CreateFields {
   const path = reader.ustring();
   const data = reader.buffer();

@@ -4,7 +4,7 @@ import { column } from '@/server/tree/node-store';
 import type { ChangeRecord } from './change-records';
 import type { OutstandingChanges } from './outstanding-changes';
 
-/** The session's ephemerals as they will be: those of the tree, less and more what is in flight. */
+/** Returns the session's ephemerals after all outstanding writes are applied. */
 export function ephemeralsAhead(
   tree: DataTree,
   changes: OutstandingChanges,
@@ -12,7 +12,7 @@ export function ephemeralsAhead(
 ): ReadonlySet<string> {
   const paths = new Set(tree.ephemerals(sessionId));
   for (const record of changes.all()) {
-    // One that was deleted and made again as another's, all in flight, stays.
+    // Outstanding writes may have deleted the znode and recreated it for another session. It must then survive.
     if (record.exists && isOwnedBy(tree, record, sessionId)) paths.add(record.path);
     else paths.delete(record.path);
   }
@@ -25,14 +25,14 @@ function isOwnedBy(tree: DataTree, { stat }: ChangeRecord, sessionId: bigint): b
   return tree.kindOf(high, low) === 'session' && joinHalves(high, low) === sessionId;
 }
 
-/** Below the 1 MiB (jute.maxbuffer) that each of Apache's members takes, whatever else is in the transaction. */
+/** Leaves room for the rest of the transaction within 1 MiB, the jute.maxbuffer that Apache's members accept. */
 const pathBytesMax = 960 << 10;
 
 /**
- * The ephemerals that the end of a session lists in its transaction. Every member deletes all others of the session too. The
- * list is for a replay on a snapshot that has lost them already: each parent still has to learn of the delete. So where they
- * are too many, one of each parent comes first. Apache's leader lists them all, and loses its followers by it
- * (ZOOKEEPER-4306).
+ * Returns the ephemerals to list in a closeSession transaction. Every member also deletes the session's unlisted ones.
+ * The list is needed for replay on a fuzzy snapshot that already lacks them, because each parent must still be updated.
+ * So if not all fit, one path per parent comes first. Apache's leader lists them all, and loses its followers as a
+ * result (ZOOKEEPER-4306).
  */
 export function listedPaths(paths: Iterable<string>): readonly string[] {
   const all = [...paths];
@@ -42,7 +42,7 @@ export function listedPaths(paths: Iterable<string>): readonly string[] {
   return fitting([...new Set([...ofParent.values(), ...all])]);
 }
 
-/** As many as go into one transaction, from the first on. */
+/** Returns the longest prefix that fits into one transaction. */
 function fitting(paths: readonly string[]): readonly string[] {
   let left = pathBytesMax;
   const end = paths.findIndex((path) => (left -= 4 + Buffer.byteLength(path)) < 0);

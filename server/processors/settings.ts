@@ -1,51 +1,50 @@
 import type { SessionThrottleSettings } from '@/server/session/session-throttle';
 
-/** What the processors need of the server's configuration (server/config). */
+/** The part of the server's configuration (server/config) that the processors use. */
 export interface PipelineSettings {
   readonly minSessionTimeoutMs: number;
   readonly maxSessionTimeoutMs: number;
   readonly globalOutstandingLimit: number;
-  /** Into how many parts that limit is divided, of which this server has one. */
+  /** The number of servers that share that limit. */
   readonly limitShares: () => number;
   readonly throttle: {
-    /** Requests in flight above which every further one waits; 0 for no limit. */
+    /** The number of outstanding requests at which further ones wait. 0 means no limit. */
     readonly requestsMax: number;
-    /** Requests that waited longer than this for it are refused; 0 for never. */
+    /** Requests that waited longer than this are rejected. 0 means no limit. */
     readonly opWaitMs: number;
-    /** Whether stale requests are dropped, and their connections with them, or only counted. */
+    /** Whether stale requests are dropped and their connections closed. Otherwise they are only counted. */
     readonly dropsStale: boolean;
     /** Whether a request is stale once its connection is closed. */
     readonly isStaleUnconnected: boolean;
-    /** Whether it is stale once it waited longer than the timeout of its session. */
+    /** Whether a request is stale once it has waited longer than its session timeout. */
     readonly isStaleOverdue: boolean;
     readonly largeRequestBytes: number;
     readonly largeRequestsBytesMax: number;
-    /** Operations that one multiRead may have; below 1 for no limit. */
+    /** The maximum number of operations in a multiRead. Below 1 means no limit. */
     readonly multiReadOpsMax: number;
     readonly multiReadReplyBytesMax: number;
     readonly sessions: SessionThrottleSettings;
   };
-  /** Chance, from 0 to below 1. */
+  /** Returns a number in [0, 1). */
   readonly random: () => number;
   readonly digestEnabled: boolean;
   readonly closeSessionTxnEnabled: boolean;
   readonly skipAcl: boolean;
   readonly enforceQuota: boolean;
   readonly reconfigEnabled: boolean;
-  /** Whether a local session that wants an ephemeral znode becomes a global one. */
+  /** Whether a local session becomes global when it creates an ephemeral znode. */
   readonly localSessionsUpgradingEnabled: boolean;
   readonly digestAlgorithm: string;
   readonly superDigest: string | null;
   readonly auth: AuthSettings;
-  /** Creates beyond this many znodes are refused with QUOTAEXCEEDED; see `znodesMax` of the node store. */
+  /** Creates beyond this many znodes fail with QUOTAEXCEEDED. See `znodesMax` of the node store. */
   readonly znodesMax: number;
 }
 
-/** Who may be whom: the schemes of ACLs and what is insisted on. */
 export interface AuthSettings {
-  /** Of ip, digest, sasl and x509 those that have a provider. */
+  /** The schemes that have a provider, out of ip, digest, sasl and x509. */
   readonly schemes: ReadonlySet<string>;
-  /** One of these a connection must hold before it asks for anything; null where that is not enforced. */
+  /** A connection must authenticate with one of these before any other request. Null if that is not enforced. */
   readonly enforcedSchemes: ReadonlySet<string> | null;
   readonly x509SuperUser: string | null;
   readonly saslSuperUsers: ReadonlySet<string>;
@@ -53,9 +52,9 @@ export interface AuthSettings {
   readonly allowSaslFailedClients: boolean;
 }
 
-/** SASL as clients speak it, whatever the mechanism. */
+/** A SASL mechanism for client connections. */
 export interface SaslMechanism {
-  /** The exchange of one connection: each token of the client brings an answer, and the last one the user's name. */
+  /** Starts one connection's exchange. Each client token yields an answer, and the last also yields the user name. */
   begin(): (
     token: Buffer,
   ) => { readonly answer: Buffer | null; readonly user: string | null } | { readonly fault: string };

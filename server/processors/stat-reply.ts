@@ -4,12 +4,12 @@ import { putInt } from '@/lib/base/ints';
 import { column } from '@/server/tree/node-store';
 import type { DataTree } from '@/server/tree/data-tree';
 
-/** Ints of StatPersisted before cversion, which the wire's Stat has alike. */
+/** The number of ints before cversion, which are the same in StatPersisted and Stat. */
 const intsAlike = column.cversion;
 
 /**
- * A node's Stat as clients see it, written from its row: cversion counts deletes too, the owner of containers and TTL
- * nodes is hidden, data length and number of children are filled in.
+ * Writes a node's Stat from its row, as clients see it: cversion also counts deletes, the owner of containers and TTL
+ * nodes is hidden, and the data length and number of children are added.
  */
 export function writeStat(writer: JuteWriter, tree: DataTree, slot: number): void {
   const { nodes } = tree;

@@ -4,9 +4,9 @@ import { column, noSlot } from '@/server/tree/node-store';
 import { ttlMsOf } from '@/lib/protocol/owners';
 
 /**
- * The containers that had children and have none any more, those that nobody used within `maxNeverUsedMs` (0 keeps them),
- * and TTL znodes without children whose data nobody set for longer than their TTL (Apache's ContainerManager). Counted on
- * the wall clock, as mtime is.
+ * Returns the znodes to delete (Apache's ContainerManager): containers that had children and are now empty, containers
+ * that were never used within `maxNeverUsedMs` (0 keeps them), and childless TTL znodes whose data has not been set
+ * within their TTL. It uses the wall clock, like mtime.
  */
 export function sweepable(tree: DataTree, wallMs: number, maxNeverUsedMs: number): readonly string[] {
   const { nodes, containers, ttls } = tree;

@@ -4,11 +4,11 @@ import type { DataTree } from '@/server/tree/data-tree';
 import { column, noSlot } from '@/server/tree/node-store';
 import type { Watcher, WatchMode } from '@/server/tree/watch-manager';
 
-/** Requests about watches themselves: setting them again after a reconnect, looking for them, taking them off. */
+/** Requests that manage watches: restore them after a reconnect, check them, and remove them. */
 
 /**
- * What the watcher missed since `relativeZxid` is told at once, whatever it may read, as Apache does; where nothing happened
- * the watch is set. Returns MARSHALLINGERROR at a list or path that is null, after what stands before it was done.
+ * Fires the watches whose znode changed after `relativeZxid`, without an ACL check (as in Apache), and sets the others.
+ * Stops with MARSHALLINGERROR at a null list or path. The entries before it take effect.
  */
 export function restoreWatches(tree: DataTree, watcher: Watcher, request: SetWatches2): number {
   const { nodes } = tree;
@@ -41,11 +41,11 @@ export function restoreWatches(tree: DataTree, watcher: Watcher, request: SetWat
   return isWhole ? errorCodes.OK : errorCodes.MARSHALLINGERROR;
 }
 
-/** Apache watches a null path, where nothing ever happens. */
+/** Drops null paths. Apache sets a watch on them, which never fires. */
 const lasting = (paths: SetWatches2['persistentWatches']): string[] | null =>
   paths?.filter((path) => path !== null) ?? null;
 
-/** Up to the first null; whether there was none. */
+/** Restores the paths up to the first null. Returns false if there is a null. */
 function each(list: SetWatches2['dataWatches'], restore: (path: string) => void): boolean {
   for (const path of list ?? [null]) {
     if (path === null) return false;
@@ -54,7 +54,7 @@ function each(list: SetWatches2['dataWatches'], restore: (path: string) => void)
   return true;
 }
 
-/** A recursive watch hears of every change below it, and so of no list of children. */
+/** A recursive watch reports every change in its subtree, so it gets no NodeChildrenChanged events. */
 export function addLasting(
   tree: DataTree,
   watcher: Watcher,
@@ -65,7 +65,7 @@ export function addLasting(
   if (mode === 'persistent') tree.childWatches.add(path, watcher, mode);
 }
 
-/** Which tables have the watches of a type, and of which mode they are there; any mode where none is named. */
+/** The tables that hold a watcher type, and its mode in them. An absent mode matches all modes. */
 interface Kind {
   readonly data: boolean;
   readonly children: boolean;
@@ -80,7 +80,7 @@ const kinds: ReadonlyMap<number, Kind> = new Map<number, Kind>([
   [watcherTypes.persistentRecursive, { data: true, children: false, mode: 'persistentRecursive' }],
 ]);
 
-/** Whether this watcher has a watch of that type there. */
+/** Returns OK if the watcher has a watch of that type on the path. */
 export function checkWatches(tree: DataTree, watcher: Watcher, path: string, type: number): number {
   const kind = kinds.get(type);
   if (kind === undefined) return errorCodes.MARSHALLINGERROR;

@@ -1,10 +1,10 @@
 import type { HostPort, QuorumConfig, QuorumServer } from './contract';
 
-/** Addresses that stand twice in a config. Hosts are compared as written: names are not looked up here. */
+/** Finds duplicate addresses in a config. Hosts are compared as written, without DNS lookups. */
 
 const key = ({ host, port }: HostPort): string => `${host.toLowerCase()}:${port}`;
 
-/** Every address, or one that only a machine's own programs reach: members on other machines have the same one. */
+/** Wildcard and loopback addresses, which members on different machines can all use. */
 const localHost = /^(0\.0\.0\.0|0:0:0:0:0:0:0:[01]|localhost|127\.\d+\.\d+\.\d+)$/i;
 
 function peerAddresses({ addresses }: QuorumServer): HostPort[] {
@@ -17,7 +17,7 @@ function peerAddresses({ addresses }: QuorumServer): HostPort[] {
 const clientAddresses = ({ clientAddress, secureClientAddress }: QuorumServer): HostPort[] =>
   [clientAddress, secureClientAddress].filter((address) => address !== null);
 
-/** A sentence for each address that one server uses for two things: it could not listen there. */
+/** Returns a message for each address that one server uses twice, and so could not bind. */
 export function addressesUsedTwice(config: QuorumConfig): string[] {
   return [...config.servers.values()].flatMap((server) => {
     const keys = [...peerAddresses(server), ...clientAddresses(server)].map(key);
@@ -26,7 +26,7 @@ export function addressesUsedTwice(config: QuorumConfig): string[] {
   });
 }
 
-/** A sentence for each address that two servers have. */
+/** Returns a message for each address that two servers share. */
 export function addressesShared(config: QuorumConfig): string[] {
   const faults: string[] = [];
   const usedBy = new Map<string, QuorumServer>();

@@ -1,9 +1,6 @@
-/**
- * What the parts of an ensemble member say of servers and quorums. `quorum-config.ts` makes these values; election, zab
- * and peer only read them.
- */
+/** Types for servers and quorums. `quorum-config.ts` creates the values. Election, zab and peer only read them. */
 
-/** An id as in `myid` and `server.N`: 0 to 255 for members, negative for observers that were assigned one by a leader. */
+/** An id as in `myid` and `server.N`: 0 to 255 for members, or negative if a leader assigned it to an observer. */
 export type ServerId = number;
 
 export interface HostPort {
@@ -12,10 +9,10 @@ export interface HostPort {
   readonly port: number;
 }
 
-/** One of the addresses a server may be reached at (several are joined with `|` in server.N). */
+/** One of a server's addresses. A server.N line joins several with `|`. */
 export interface QuorumAddress {
   readonly host: string;
-  /** Where a leader takes learners in. */
+  /** The port on which a leader accepts learners. */
   readonly quorumPort: number;
   readonly electionPort: number;
 }
@@ -28,26 +25,25 @@ export interface QuorumServer {
   /** At least one. */
   readonly addresses: readonly QuorumAddress[];
   readonly type: LearnerType;
-  /** null where the line does not say it. */
+  /** Null if the line has none. */
   readonly clientAddress: HostPort | null;
-  /** Where clients come over TLS, from ZooKeeper 3.10 on; null where the line does not say it. */
+  /** The TLS client address (since ZooKeeper 3.10), or null if the line has none. */
   readonly secureClientAddress: HostPort | null;
 }
 
-/** The members of an ensemble and what counts as a quorum of them (Apache's QuorumVerifier). Never changed: replaced. */
+/** The members of an ensemble, and the rule for a quorum (Apache's QuorumVerifier). Immutable. */
 export interface QuorumConfig {
-  /** 0 where nothing was ever reconfigured; otherwise the zxid of the reconfig transaction. */
+  /** The zxid of the reconfig transaction, or 0 if there has been no reconfig. */
   readonly version: bigint;
   readonly servers: ReadonlyMap<ServerId, QuorumServer>;
-  /** Participants. With groups, also those of weight 0. */
+  /** The participants, including those of weight 0. */
   readonly voters: ReadonlySet<ServerId>;
   readonly observers: ReadonlySet<ServerId>;
-  /** Whether these servers, of which only voters count, are a quorum. */
+  /** Whether these servers form a quorum. Only voters count. */
   hasQuorum(serverIds: ReadonlySet<ServerId>): boolean;
-  /** 1 for a voter of a majority config, 0 for whoever cannot be elected. */
+  /** 1 for a voter in a majority config, and 0 for a server that cannot be elected. */
   weight(serverId: ServerId): number;
-  /** The same members under another version. */
   withVersion(version: bigint): QuorumConfig;
-  /** The text that travels in notifications, NEWLEADER, reconfig transactions and `/zookeeper/config`. */
+  /** Returns the text used in notifications, NEWLEADER, reconfig transactions and `/zookeeper/config`. */
   toText(): string;
 }

@@ -1,8 +1,8 @@
-/** IPv6 addresses in the form Java prints them: eight groups without leading zeros, nothing shortened, no zone. */
+/** IPv6 addresses as Java prints them: eight groups without leading zeros, no `::` and no zone. */
 
 const groupPattern = /^[0-9a-f]{1,4}$/i;
 
-/** The eight groups, or null where the text is no IPv6 address. A zone (`%eth0`) is left out. */
+/** Returns the eight groups, or null if the address is invalid. A zone (`%eth0`) is dropped. */
 function groupsOf(text: string): string[] | null {
   const address = text.replace(/%[0-9A-Za-z]+$/, '');
   const halves = address.split('::');
@@ -15,7 +15,7 @@ function groupsOf(text: string): string[] | null {
   return missing < 1 ? null : [...head!, ...Array<string>(missing).fill('0'), ...tail!];
 }
 
-/** `::1` becomes `0:0:0:0:0:0:0:1`; null where the text is no IPv6 address. */
+/** Expands `::1` to `0:0:0:0:0:0:0:1`. Returns null if the address is invalid. */
 export function longIPv6(text: string): string | null {
   return (
     groupsOf(text)

@@ -1,6 +1,6 @@
 /**
- * The order in which a Java HashMap with Long keys hands out its entries. Apache writes server, group and weight lines in
- * that order, and members compare their texts; for ids below 12 it is plain ascending order.
+ * Sorts keys in the iteration order of a Java HashMap with Long keys. Apache writes server, group and weight lines in
+ * that order, and members compare the texts. For ids below 12 the order is ascending.
  */
 export function javaHashOrder(keys: Iterable<number>): number[] {
   const ascending = [...keys].sort((left, right) => left - right);
@@ -9,7 +9,7 @@ export function javaHashOrder(keys: Iterable<number>): number[] {
   return ascending.sort((left, right) => bucketOf(left, buckets) - bucketOf(right, buckets));
 }
 
-/** Long.hashCode folds the halves, HashMap folds again; below 2^16 both change nothing. */
+/** Long.hashCode XORs the halves, and HashMap does so again. Below 2^16, neither changes the value. */
 function bucketOf(key: number, buckets: number): number {
   const wide = BigInt.asUintN(64, BigInt(key));
   const hash = Number(BigInt.asUintN(32, wide ^ (wide >> 32n)));

@@ -3,12 +3,12 @@ import { parseServer } from './server-line';
 import { Hierarchical, Majority, type Hierarchy } from './verifiers';
 
 /**
- * Reads the members of an ensemble from `server.N`, `group.N`, `weight.N` and `version`, as zoo.cfg, dynamic files,
- * reconfig requests and messages of other members have them. What Apache's verifiers read is read here; `configFaults`
- * adds what cannot work though it can be read.
+ * Parses the members of an ensemble from `server.N`, `group.N`, `weight.N` and `version`, as found in zoo.cfg, dynamic
+ * files, reconfig requests and messages from other members. It accepts what Apache's verifiers accept. `./addresses`
+ * finds address conflicts in a config that parses.
  */
 
-/** What makes a config unusable: one sentence each. */
+/** An invalid config, with one sentence per error. */
 export class QuorumConfigError extends Error {
   override readonly name = 'QuorumConfigError';
 
@@ -17,7 +17,7 @@ export class QuorumConfigError extends Error {
   }
 }
 
-/** A config of checked parts; `hierarchy` null counts majorities. */
+/** Builds a config from validated parts. A null `hierarchy` means majority quorums. */
 export function makeQuorumConfig(
   servers: ReadonlyMap<ServerId, QuorumServer>,
   version: bigint,
@@ -26,31 +26,31 @@ export function makeQuorumConfig(
   return hierarchy === null ? new Majority(servers, version) : new Hierarchical(servers, version, hierarchy);
 }
 
-/** Whether a config counts groups: such a one is not changed incrementally. */
+/** Whether a config has groups. Such a config cannot be changed incrementally. */
 export function isHierarchical(config: QuorumConfig): boolean {
   return config instanceof Hierarchical;
 }
 
-/** Whether two configs have the same servers, roles, addresses, groups and weights, whatever their versions. */
+/** Whether two configs have the same servers, roles, addresses, groups and weights. Versions are ignored. */
 export function sameMembers(left: QuorumConfig, right: QuorumConfig): boolean {
   return left.withVersion(0n).toText() === right.withVersion(0n).toText();
 }
 
 const keyPattern = /^(server|group|weight)\.(-?\d{1,15})$/;
 
-/** Whether a key of zoo.cfg belongs to the dynamic part of the configuration; Apache goes by the beginning alone. */
+/** Whether a zoo.cfg key belongs to the dynamic configuration. Like Apache, this checks only the prefix. */
 export function isQuorumKey(key: string): boolean {
   return /^(server\.|group|weight)/.test(key);
 }
 
-/** Throws a QuorumConfigError with every fault found; keys of other names are a fault. */
+/** Throws a QuorumConfigError that lists all errors. An unknown key is an error. */
 export function parseQuorumConfig(entries: Iterable<readonly [key: string, value: string]>): QuorumConfig {
   const draft = new Draft();
   for (const [key, value] of entries) draft.set(key, value.trim());
   return draft.finish();
 }
 
-/** The text form; lines end in a line feed, or in commas as in a reconfig request. */
+/** Parses the text form, which has one entry per line. */
 export function parseQuorumText(text: string): QuorumConfig {
   const lines = text
     .split(/[\r\n]+/)
@@ -103,7 +103,8 @@ class Draft {
     const members = new Set<ServerId>();
     for (const part of value.split(':')) {
       const serverId = Number(part);
-      if (!/^\d{1,15}$/.test(part)) this.faults.push(`group.${group}=${value}: "${part}" is no server id.`);
+      if (!/^\d{1,15}$/.test(part))
+        this.faults.push(`group.${group}=${value}: "${part}" is not a valid server id.`);
       else if (members.has(serverId) || [...this.groups.values()].some((other) => other.has(serverId)))
         this.faults.push(`group.${group}=${value}: server ${serverId} is in a group already.`);
       else members.add(serverId);
@@ -124,7 +125,7 @@ class Draft {
     return makeQuorumConfig(this.servers, this.version, { groups: this.groups, weights: this.weights });
   }
 
-  /** Every voter is in a group, and weighs 1 unless said; whoever else is in a group has to have a weight. */
+  /** Every voter must be in a group, and has weight 1 by default. Any other group member needs an explicit weight. */
   private checkGroups(): void {
     const grouped = new Set([...this.groups.values()].flatMap((members) => [...members]));
     for (const { serverId, type } of this.servers.values()) {

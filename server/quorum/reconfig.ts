@@ -5,18 +5,18 @@ import { isHierarchical, makeQuorumConfig, parseQuorumText, QuorumConfigError } 
 import { parseServer } from './server-line';
 
 /**
- * What a reconfig request makes of the members (the reconfig case of Apache's PrepRequestProcessor), checked in Apache's
- * order so that a request with several faults gets the same code from either server. Whether reconfig is enabled at all
- * and whether the client may write `/zookeeper/config` is asked by the request processor. Unlike Apache, a config in which
- * two servers share an address is refused on loopback too, and in `newMembers` as among joining servers.
+ * Computes the config that a reconfig request asks for (the reconfig case of Apache's PrepRequestProcessor). The checks
+ * run in Apache's order, so a request with several errors gets the same code from both servers. The request processor
+ * checks that reconfig is enabled and that the client may write `/zookeeper/config`. Unlike Apache, this rejects two
+ * servers with the same address also on loopback, and in `newMembers` as well as in `joiningServers`.
  */
 
 export interface ReconfigRequest {
-  /** `server.N=spec`, several with commas between; null and '' change nothing. */
+  /** Comma-separated `server.N=spec` entries. Null and '' change nothing. */
   readonly joiningServers: string | null;
-  /** Ids with commas between. */
+  /** Comma-separated ids. */
   readonly leavingServers: string | null;
-  /** All the lines of the new config, with commas or line feeds between; null makes the change incremental. */
+  /** All lines of the new config, separated by commas or line feeds. Null means an incremental change. */
   readonly newMembers: string | null;
   /** The version the client expects, −1 for any. */
   readonly curConfigId: bigint;
@@ -24,13 +24,13 @@ export interface ReconfigRequest {
 
 export interface ReconfigContext {
   readonly current: QuorumConfig;
-  /** Another version than `current` where a reconfig is under way. */
+  /** Its version differs from that of `current` while a reconfig is in progress. */
   readonly lastSeen: QuorumConfig;
   /** The zxid of the transaction that will carry the new config. */
   readonly version: bigint;
   readonly standaloneEnabled: boolean;
   readonly multiAddressEnabled: boolean;
-  /** Whether those who follow the leader now are a quorum of a config. */
+  /** Whether the leader's synced followers form a quorum of `config`. */
   isQuorumSynced(config: QuorumConfig): boolean;
 }
 
@@ -39,7 +39,7 @@ export type ReconfigResult =
   | {
       readonly error: ErrorName;
       readonly reason: string;
-      /** Apache's server would take it: whoever may not change the members is told that instead. */
+      /** Apache would accept the request. A client without permission gets NOAUTH instead of this error. */
       readonly isOwnRule: boolean;
     };
 
@@ -55,7 +55,7 @@ class Refusal extends Error {
 
 const hex = (version: bigint): string => `0x${BigInt.asUintN(64, version).toString(16)}`;
 
-/** The config to propose, or the code for the client and a sentence for the log. */
+/** Returns the config to propose, or an error code for the client and a reason for the log. */
 export function evaluateReconfig(request: ReconfigRequest, context: ReconfigContext): ReconfigResult {
   try {
     checkVersion(request, context);
@@ -87,7 +87,7 @@ function checkVersion({ curConfigId }: ReconfigRequest, { current, lastSeen }: R
     );
 }
 
-/** All members anew, as a dynamic configuration file would have them. */
+/** Parses a complete member list, in the format of a dynamic configuration file. */
 function replaced(newMembers: string, { standaloneEnabled }: ReconfigContext): QuorumConfig {
   let config: QuorumConfig;
   try {
@@ -101,11 +101,11 @@ function replaced(newMembers: string, { standaloneEnabled }: ReconfigContext): Q
     voters.size === 0
       ? !standaloneEnabled || observers.size > 0
       : voters.size === 1 && standaloneEnabled && observers.size > 0;
-  // What parseDynamicConfig refuses with an IllegalArgumentException reaches the client as this code.
+  // In Apache, an IllegalArgumentException from parseDynamicConfig reaches the client as this code.
   if (lacksVoters)
     throw new Refusal(
       'MARSHALLINGERROR',
-      `${voters.size} voters and ${observers.size} observers are no ensemble.`,
+      `${voters.size} voters and ${observers.size} observers are not a valid ensemble.`,
     );
   return config;
 }
@@ -117,7 +117,7 @@ function words(list: string | null): string[] {
     .filter((word) => word !== '');
 }
 
-/** The last config seen without the leaving servers and with the joining ones, who may be members already. */
+/** Returns the last seen config minus the leaving servers, plus the joining ones, which may already be members. */
 function incremental(request: ReconfigRequest, { lastSeen, version }: ReconfigContext): QuorumConfig {
   if (isHierarchical(lastSeen))
     throw new Refusal(
@@ -133,13 +133,17 @@ function incremental(request: ReconfigRequest, { lastSeen, version }: ReconfigCo
   return makeQuorumConfig(servers, version, null);
 }
 
-/** Apache leaves a number that is none to its outermost handler, which answers with this code. */
+/** In Apache, an invalid number reaches the outermost exception handler, which replies with this code. */
 function serverIdOf(text: string): ServerId {
-  if (!/^[+-]?\d{1,15}$/.test(text)) throw new Refusal('MARSHALLINGERROR', `"${text}" is no server id.`);
+  if (!/^[+-]?\d{1,15}$/.test(text))
+    throw new Refusal('MARSHALLINGERROR', `"${text}" is not a valid server id.`);
   return Number(text);
 }
 
-/** `server.N=host:quorumPort:electionPort[:role];[host:]clientPort[;[host:]secureClientPort]`; only what follows the last dot counts as the id. */
+/**
+ * Parses `server.N=host:quorumPort:electionPort[:role];[host:]clientPort[;[host:]secureClientPort]`. The id is the part
+ * of the key after the last dot.
+ */
 function parseJoiner(word: string): QuorumServer {
   const [key, spec, ...more] = word.split('=').map((part) => part.trim());
   if (spec === undefined || spec === '' || more.length > 0)

@@ -6,7 +6,7 @@ import type { HostPort, LearnerType, QuorumAddress, QuorumServer, ServerId } fro
  * `host:quorumPort:electionPort[:role][|host:quorumPort:electionPort…][;[[host:]clientPort][;[host:]secureClientPort]]`.
  */
 
-/** Host (IPv6 in brackets), quorum port, election port, and perhaps the role. */
+/** Host (IPv6 in brackets), quorum port, election port, and an optional role. */
 const addressPattern = /^(\[[^\]]+\]|[^:[\]\s]+):(\d+):(\d+)(?::([^:]*))?$/;
 const clientPattern = /^(?:(\[[^\]]+\]|[^:[\]\s]+):)?(\d+)$/;
 const form = 'host:quorumPort:electionPort[:role][;[host:]clientPort][;[host:]secureClientPort]';
@@ -16,7 +16,7 @@ interface Address {
   readonly type: LearnerType | null;
 }
 
-/** A sentence where the line is wrong. */
+/** Returns an error message if the line is invalid. */
 export function parseServer(serverId: ServerId, value: string): QuorumServer | string {
   const fault = (reason: string): string => `server.${serverId}=${value}: ${reason}.`;
   const [quorum = '', client = '', secureClient = '', ...more] = value.split(';').map((part) => part.trim());
@@ -28,7 +28,7 @@ export function parseServer(serverId: ServerId, value: string): QuorumServer | s
     read.push(address);
   }
   const types = new Set(read.flatMap(({ type }) => (type === null ? [] : [type])));
-  if (types.size > 1) return fault('its addresses say different roles');
+  if (types.size > 1) return fault('its addresses have different roles');
   const clientAddress = parseClient(client);
   if (typeof clientAddress === 'string') return fault(clientAddress);
   const secureClientAddress = parseClient(secureClient);
@@ -46,35 +46,34 @@ function byHost(left: QuorumAddress, right: QuorumAddress): number {
 function parseAddress(part: string): Address | string {
   const match = addressPattern.exec(part);
   const host = match === null ? null : bareHost(match[1]!);
-  if (match === null || host === null) return `"${part}" has not the form ${form}`;
+  if (match === null || host === null) return `"${part}" does not have the form ${form}`;
   const [quorumPort, electionPort] = [Number(match[2]), Number(match[3])];
   for (const port of [quorumPort, electionPort])
-    if (port > 65_535) return `port ${port} is above 65535, the highest there is`;
+    if (port > 65_535) return `port ${port} is above the maximum of 65535`;
   if (quorumPort === electionPort)
     return `quorum and election port are both ${quorumPort}, they must be different`;
   const role = match[4]?.toLowerCase();
   if (role !== undefined && role !== 'participant' && role !== 'observer')
-    return `"${match[4]}" is no role; participant and observer are`;
+    return `"${match[4]}" is not a valid role; use participant or observer`;
   return { address: { host, quorumPort, electionPort }, type: role ?? null };
 }
 
-/** null where nothing is said. */
+/** Returns null if the text is empty, or an error message if it is invalid. */
 function parseClient(text: string): HostPort | string | null {
   if (text === '') return null;
   const match = clientPattern.exec(text);
-  if (match === null) return `"${text}" is no client address, the form is ${form}`;
+  if (match === null) return `"${text}" is not a valid client address; the form is ${form}`;
   const port = Number(match[2]);
-  if (port > 65_535) return `client port ${port} is above 65535, the highest there is`;
+  if (port > 65_535) return `client port ${port} is above the maximum of 65535`;
   const host = match[1] === undefined ? '0.0.0.0' : bareHost(match[1]);
-  return host === null ? `"${text}" is no client address, the form is ${form}` : { host, port };
+  return host === null ? `"${text}" is not a valid client address; the form is ${form}` : { host, port };
 }
 
-/** IPv6 addresses come in brackets; they are kept in Java's long form. */
+/** Converts a bracketed IPv6 address to Java's long form. */
 function bareHost(text: string): string | null {
   return text.startsWith('[') ? longIPv6(text.slice(1, -1)) : text;
 }
 
-/** IPv6 goes into brackets. */
 function shownHost(host: string): string {
   return host.includes(':') ? `[${host}]` : host;
 }

@@ -3,14 +3,14 @@ import { javaHashOrder } from './java-order';
 import { formatServer } from './server-line';
 
 /**
- * What counts as a quorum (Apache's QuorumMaj and QuorumHierarchical), and the text in which members tell each other: one
- * line a server, groups and weights where there are any, last the version in hex, without a line end.
+ * Quorum rules (Apache's QuorumMaj and QuorumHierarchical), and the config text that members exchange: one line per
+ * server, then any groups and weights, then the version in hex without a final line feed.
  */
 
-/** Groups of servers that vote group by group, and what each server's vote weighs. */
+/** The groups of a hierarchical quorum, and each server's weight. */
 export interface Hierarchy {
   readonly groups: ReadonlyMap<number, ReadonlySet<ServerId>>;
-  /** Every voter is there; so may be others, who do not vote. */
+  /** Includes every voter, and may include non-voters. */
   readonly weights: ReadonlyMap<ServerId, number>;
 }
 
@@ -57,7 +57,7 @@ export class Majority extends Members implements QuorumConfig {
   }
 }
 
-/** A quorum holds a majority of weight in a majority of the groups; groups of weight 0 are no groups. */
+/** A quorum has a majority of the weight in a majority of the groups. Groups of weight 0 are ignored. */
 export class Hierarchical extends Members implements QuorumConfig {
   private readonly groupWeights = new Map<number, number>();
   private readonly groupOf = new Map<ServerId, number>();
@@ -72,7 +72,7 @@ export class Hierarchical extends Members implements QuorumConfig {
       let total = 0;
       for (const serverId of members) {
         this.groupOf.set(serverId, group);
-        // As in QuorumHierarchical, a weight counts in its group though its server is an observer.
+        // As in QuorumHierarchical, an observer's weight also counts towards its group's total.
         total += hierarchy.weights.get(serverId) ?? 0;
       }
       if (total > 0) this.groupWeights.set(group, total);

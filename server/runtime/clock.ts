@@ -1,8 +1,8 @@
-/** The two clocks a server needs, so that tests can run on time of their own. */
+/** The server's two clocks. Tests can replace them. */
 export interface Clock {
-  /** ms since 1970, for people and for the times in transactions. */
+  /** Milliseconds since 1970, for display and for transaction times. */
   wallMs(): number;
-  /** ms that only go forward, for timeouts and latencies. */
+  /** Never goes back. Used for timeouts and latencies. */
   monotonicMs(): number;
 }
 

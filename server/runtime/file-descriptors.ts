@@ -1,6 +1,6 @@
 import fs from 'node:fs';
 
-/** File descriptors this process may have open (its soft limit); null where the system does not tell (no /proc). */
+/** Returns the soft limit on open file descriptors, or null without /proc. */
 export function fileDescriptorLimit(): number | null {
   try {
     const limit = /^Max open files\s+(\d+)/m.exec(fs.readFileSync('/proc/self/limits', 'utf8'))?.[1];
@@ -10,10 +10,10 @@ export function fileDescriptorLimit(): number | null {
   }
 }
 
-/** Those it has open now; null where the system does not tell. */
+/** Returns the number of open file descriptors, or null without /proc. */
 export function fileDescriptorsOpen(): number | null {
   try {
-    // The listing itself holds one open.
+    // The listing itself uses one.
     return fs.readdirSync('/proc/self/fd').length - 1;
   } catch {
     return null;

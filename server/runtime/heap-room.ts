@@ -1,20 +1,20 @@
 import { getHeapSpaceStatistics, setFlagsFromString } from 'node:v8';
 
 /**
- * V8 lets a heap grow by a share of its size between two full collections, and counts the buffers of requests as growth. A server's
- * heap is small, because its tree is in typed arrays: every 8 MB of writes would cause a full collection. V8 has no setting in
- * bytes, so the share follows the size of the heap.
+ * V8 lets the heap grow by a percentage of its size between full collections, and counts request buffers as growth. The
+ * server's heap is small, because the tree is in typed arrays, so every 8 MB of writes would cause a full collection.
+ * V8 has no setting in bytes, so this adjusts the percentage to the heap size.
  */
 
 const roomBytes = 48 << 20;
 const checkEveryMs = 2_000;
 
-/** In steps of 100, so that it rarely changes. 0 leaves a large heap to V8. */
+/** Rounded to a multiple of 100, so that it rarely changes. 0 (for a large heap) selects V8's default. */
 function growthPercent(heapBytes: number): number {
   return Math.round(roomBytes / heapBytes) * 100;
 }
 
-/** For a process that is one server. A flag of the operator's wins. */
+/** Use this only in a process that runs a single server. It does nothing if the operator has set the V8 flag. */
 export function keepHeapRoom(): void {
   if (process.execArgv.some((flag) => /^--heap.growing.percent/.test(flag))) return;
   let present = 0;

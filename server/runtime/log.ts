@@ -1,4 +1,4 @@
-/** One line an occurrence: time, level, sentence, and the fields worth searching for. */
+/** Logs one line per entry: time, level, message, and searchable fields. */
 export interface Log {
   info(message: string, fields?: LogFields): void;
   warn(message: string, fields?: LogFields): void;
@@ -13,10 +13,10 @@ function line(level: string, message: string, fields: LogFields): string {
 
 const shown = (value: string): string => (/[\s"=]/.test(value) ? JSON.stringify(value) : value);
 
-/** What a client sent may be part of a message; it must not look like a line of its own. */
+/** A message may contain client input, which must not be able to forge a log line. */
 const oneLine = (text: string): string => text.replace(/\p{Cc}/gu, ' ');
 
-/** Lines to `write`, which in a process is its standard output. */
+/** Creates a log that passes its lines to `write`, normally standard output. */
 export function createLog(write: (text: string) => void): Log {
   return {
     info: (message, fields = {}) => write(line('INFO', message, fields)),

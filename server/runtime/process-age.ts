@@ -1,11 +1,11 @@
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 
-/** `ps` counts whole seconds, and some file systems keep times to two. */
+/** `ps` reports whole seconds, and some file systems store times with a resolution of two seconds. */
 const toleranceSeconds = 3;
 const answerMsMax = 10_000;
 
-/** What a command prints; null where it is missing, fails or takes too long. */
+/** Returns a command's output, or null if the command is missing, fails or times out. */
 type Ask = (command: string, ...args: string[]) => string | null;
 
 const ask: Ask = (command, ...args) => {
@@ -15,8 +15,8 @@ const ask: Ask = (command, ...args) => {
 };
 
 /**
- * For systems without /proc: whether a process was there when `file` was written, so that the file can be about it. One that
- * started later has only got its id. A process that nobody can say the age of counts as there.
+ * Whether a process already existed when `file` was written, for systems without /proc. A process that started later
+ * has only reused the pid. Returns true if the age of the process is unknown.
  */
 export function isAsOldAs(
   pid: number,
@@ -30,7 +30,7 @@ export function isAsOldAs(
   return seconds === null || seconds + toleranceSeconds >= (Date.now() - writtenMs) / 1000;
 }
 
-/** `[[days-]hours:]minutes:seconds`, as POSIX has it for `etime`. */
+/** Parses POSIX's `etime` format: `[[days-]hours:]minutes:seconds`. */
 function secondsByPs(pid: number, answerOf: Ask): number | null {
   const answer = answerOf('ps', '-o', 'etime=', '-p', String(pid)) ?? '';
   const [, days, hours, minutes, seconds] = /^\s*(?:(?:(\d+)-)?(\d+):)?(\d+):(\d+)\s*$/.exec(answer) ?? [];
@@ -39,7 +39,7 @@ function secondsByPs(pid: number, answerOf: Ask): number | null {
 }
 
 function secondsOnWindows(pid: number, answerOf: Ask): number | null {
-  // A whole number: others are printed with the comma of the user's language.
+  // Cast to an integer, because fractions are printed with the locale's decimal separator.
   const script = `[int64]((Get-Date) - (Get-Process -Id ${pid}).StartTime).TotalSeconds`;
   const answer =
     answerOf('powershell.exe', '-NoProfile', '-NonInteractive', '-Command', script)?.trim() ?? '';

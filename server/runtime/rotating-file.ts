@@ -2,32 +2,32 @@ import fs from 'node:fs';
 import { rename, rm } from 'node:fs/promises';
 
 /**
- * A file of lines that are written in the order in which they come, in the background, one write at a time. A file that is
- * full becomes `.1`, what was `.1` becomes `.2`, and so on; the oldest goes. While the disk does not take lines they wait,
- * up to a bound; those beyond it are lost, and counted in the file once it can be written again.
+ * Appends lines to a file in order, in the background, one write at a time. A full file becomes `.1`, `.1` becomes
+ * `.2`, and so on, and the oldest is deleted. While the disk is slow or failing, lines are queued up to a limit.
+ * Further lines are dropped, and their number is written to the file after it recovers.
  */
 export interface RotatingFileOptions {
   readonly path: string;
-  /** A file is full before a line that would make it longer; a line alone may. */
+  /** The file is rotated before a line would exceed this size. A single line may exceed it. */
   readonly fileBytesMax: number;
-  /** Older files that are kept, at least 1. */
+  /** The number of rotated files to keep, at least 1. */
   readonly backups: number;
-  /** Of lines that wait. */
+  /** The size limit of the queue. */
   readonly waitingBytesMax: number;
-  /** How long after a failure it is tried again. */
+  /** The delay before a retry. */
   readonly retryMs: number;
-  /** The line that stands in the file for lines that were lost. */
+  /** Returns the line that reports dropped lines in the file. */
   readonly lostLine: (lines: number) => string;
-  /** Once for each time of trouble. */
+  /** Called once per outage. */
   readonly onFailure: (error: Error) => void;
-  /** The end of it, with the lines lost meanwhile. */
+  /** Called when the outage ends, with the number of dropped lines. */
   readonly onRecovery: (lostLines: number) => void;
 }
 
 export class RotatingFile {
-  /** Lines not yet on their way. */
+  /** The lines that have not been written yet. */
   private waiting: Buffer[] = [];
-  /** Of the lines that wait and of those on their way. */
+  /** The size of the queued lines, including those being written. */
   private bytes = 0;
   private lost = 0;
   private isBusy = false;
@@ -42,13 +42,13 @@ export class RotatingFile {
     private size: number,
   ) {}
 
-  /** Opens the file to append to it, or makes it; throws what the system says where it cannot. */
+  /** Opens or creates the file for appending. Throws the system's error on failure. */
   static open(options: RotatingFileOptions): RotatingFile {
     const fd = fs.openSync(options.path, 'a');
     return new RotatingFile(options, fd, fs.fstatSync(fd).size);
   }
 
-  /** `line` has its end. */
+  /** `line` must include its line break. */
   write(line: string): void {
     const bytes = Buffer.from(line, 'utf8');
     if (this.isClosed) return;
@@ -64,13 +64,13 @@ export class RotatingFile {
 
   private lose(): void {
     this.lost += 1;
-    this.troubled(new Error(`${this.options.waitingBytesMax} bytes wait to be written`));
+    this.troubled(new Error(`${this.options.waitingBytesMax} bytes are waiting to be written`));
   }
 
   private begin(): void {
     if (this.isBusy || this.retry !== null) return;
     this.isBusy = true;
-    // At the end of the turn, so that what it brings is one write.
+    // Wait for the end of the event loop turn, so that all its lines go into one write.
     setImmediate(() => void this.work());
   }
 
@@ -84,7 +84,7 @@ export class RotatingFile {
     this.whenIdle?.();
   }
 
-  /** As many lines as the file has room for, after a rotation where it has none. */
+  /** Writes as many lines as fit into the file. Rotates first if none fits. */
   private async writeSome(): Promise<void> {
     if (this.size > 0 && this.size + this.waiting[0]!.length > this.options.fileBytesMax) await this.rotate();
     const lines: Buffer[] = [];
@@ -100,7 +100,7 @@ export class RotatingFile {
     if (this.isFailing) this.recovered();
   }
 
-  /** Where part of it was written only, that part is taken off again: the lines come once more. */
+  /** Undoes a partial write on failure, because the lines will be written again. */
   private async append(bytes: Buffer): Promise<void> {
     let written = 0;
     try {
@@ -119,7 +119,7 @@ export class RotatingFile {
     if (older === backups) await rm(`${path}.${backups}`);
     for (let number = Math.min(older, backups - 1); number >= 1; number -= 1)
       await rename(`${path}.${number}`, `${path}.${number + 1}`);
-    // It is not there where somebody else moved it away.
+    // Another program may have moved the file.
     if (fs.existsSync(path)) await rename(path, `${path}.1`);
     const before = this.fd;
     this.fd = fs.openSync(path, 'a');
@@ -147,11 +147,11 @@ export class RotatingFile {
     this.isFailing = false;
     this.lost = 0;
     this.options.onRecovery(lost);
-    // Before any later line: only now is there room for one.
+    // This precedes any later line, because the queue had no space until now.
     if (lost > 0) this.push(Buffer.from(this.options.lostLine(lost), 'utf8'));
   }
 
-  /** Resolves once what was written before is in the file, or cannot be. */
+  /** Resolves once the queued lines are written, or writing has failed. */
   async close(): Promise<void> {
     if (this.retry !== null) clearTimeout(this.retry);
     this.retry = null;

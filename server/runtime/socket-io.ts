@@ -4,12 +4,12 @@ import { Readable } from 'node:stream';
 import { TLSSocket } from 'node:tls';
 
 /**
- * The short way through Node's sockets. A stream allocates 64 KiB for every read, and a request object and a tick for every write.
- * Here all sockets read into one buffer, and write straight to their descriptor. Whatever has to wait still goes through the
- * stream, so order, back pressure, errors and the end of a socket stay Node's.
+ * A fast path for Node's sockets. A stream allocates 64 KiB per read, and a request object and a tick per write. Here
+ * all sockets read into one buffer, and write directly to their descriptor. Data that must wait still goes through the
+ * stream, so Node still handles ordering, backpressure, errors and closing.
  *
- * Node offers such reading (`onread`) only for sockets that a program dials, so this sets the same private fields. TLS, Windows and a
- * Node without these fields use the stream alone.
+ * Node offers such reading (`onread`) only for outgoing connections, so this sets the same private fields. With TLS, on
+ * Windows, or if Node lacks these fields, only the stream is used.
  */
 
 interface Handle {
@@ -22,14 +22,14 @@ const shared = Buffer.allocUnsafeSlow(64 * 1024);
 const handleOf = (socket: Socket): Handle | null => (socket as { _handle?: Handle | null })._handle ?? null;
 
 export class SocketIo {
-  /** −1 where only the stream may be used. */
+  /** −1 if only the stream may be used. */
   private readonly fd: number;
 
   constructor(private readonly socket: Socket) {
     this.fd = socket instanceof TLSSocket ? -1 : (handleOf(socket)?.fd ?? -1);
   }
 
-  /** As listening to `data`, which nobody else may do. Each chunk is the receiver's own. */
+  /** Like listening to `data`, for which there must be no other listener. The receiver owns each chunk. */
   read(received: (chunk: Buffer) => void): void {
     const { socket } = this;
     socket.on('data', received);
@@ -46,7 +46,7 @@ export class SocketIo {
       received(chunk);
       return true;
     };
-    // With these fields, the socket's own three methods would stop and start reading regardless of what the stream holds.
+    // With these fields set, the socket's own three methods would stop and start reading regardless of buffered data.
     const { pause, resume, read } = Readable.prototype;
     Object.assign(socket, { [buffer]: shared, [callback]: take, pause, resume, read });
     handle.useUserBuffer(shared);
@@ -60,12 +60,12 @@ export class SocketIo {
 
   private writeNow(bytes: Buffer, length: number): number {
     const { socket, fd } = this;
-    // A socket that is not writable may have closed its descriptor, and a file may have the number now.
+    // A socket that is not writable may have closed its descriptor, and a file may have reused the number.
     if (fd < 0 || !socket.writable || socket.writableLength > 0) return 0;
     try {
       return writeSync(fd, bytes, 0, length);
     } catch {
-      // The socket is full or broken. The stream meets the same, and waits or reports it.
+      // The socket is full or broken. The stream gets the same result, and waits or reports the error.
       return 0;
     }
   }

@@ -3,7 +3,7 @@ import type { Log } from './log';
 /** Set by `zkServer start` for the server that it starts. */
 const inBackground = 'ZOODECK_IN_BACKGROUND';
 const exitImpatient = 1;
-/** npx passes on a Ctrl-C that the terminal has already delivered, so that one press can arrive twice. */
+/** npx forwards a Ctrl-C that the terminal has already delivered, so one key press can arrive twice. */
 const sameSignalMs = 1_000;
 
 export interface Stoppable {
@@ -11,12 +11,12 @@ export interface Stoppable {
 }
 
 /**
- * Ends the process in order on SIGTERM, SIGINT or SIGHUP, from now on. `started` names what has to be closed first. A
- * signal before that ends the start, which has nothing to finish.
+ * Shuts down gracefully on SIGTERM, SIGINT or SIGHUP. `started` registers the server to close. A signal before that
+ * exits at once, because startup has nothing to finish.
  *
- * A second Ctrl-C ends the process at once. Other signals do not, as with a JVM: `systemctl stop` and `killall` send one to
- * every process, and the launcher of a bundled server sends its own after it. A closed terminal (SIGHUP) does not stop a
- * server that `zkServer start` put in the background, as in Apache's script, which uses nohup.
+ * A second Ctrl-C exits at once. As with a JVM, other repeated signals do not: `systemctl stop` and `killall` signal
+ * every process, and the launcher of a bundled server then sends its own. Closing the terminal (SIGHUP) does not stop a
+ * server that `zkServer start` runs in the background, as with Apache's script, which uses nohup.
  */
 export function stopOnSignals(log: Log, end: (error: unknown) => void): { started(server: Stoppable): void } {
   let server: Stoppable | null = null;

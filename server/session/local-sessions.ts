@@ -1,9 +1,10 @@
 import type { Session, SessionTracker } from './session-tracker';
 
 /**
- * Sessions that only the member they began at knows (Apache's UpgradeableSessionTracker): made, timed out and closed without
- * a transaction, gone when the member's role ends. One that is to own an ephemeral znode becomes global first: it leaves
- * here (`beginUpgrade`) and joins the replicated table when its createSession is applied (`takeUpgraded`).
+ * Sessions that only one member knows (Apache's UpgradeableSessionTracker). They are created, expired and closed
+ * without a transaction, and end with the member's role. To own an ephemeral znode, a session first becomes global: it
+ * leaves this tracker (`beginUpgrade`), and joins the replicated table when its createSession is applied
+ * (`takeUpgraded`).
  */
 export class LocalSessions {
   private readonly upgrading = new Map<bigint, Session>();
@@ -24,7 +25,7 @@ export class LocalSessions {
     return session;
   }
 
-  /** One that is being upgraded has its full time from the moment it is global. */
+  /** Ignores a session that is being upgraded. Its timeout restarts when it becomes global. */
   touch(session: Session, timeoutMs: number, nowMs: number): void {
     if (session.scope === 'local') this.tracker.touch(session, timeoutMs, nowMs);
   }
@@ -39,7 +40,7 @@ export class LocalSessions {
     this.upgrading.set(session.sessionId, session);
   }
 
-  /** The session that a createSession just about to be applied makes global, if it is one of these. */
+  /** Called just before a createSession is applied. Returns the session if it was being upgraded. */
   takeUpgraded(sessionId: bigint): Session | undefined {
     const session = this.upgrading.get(sessionId);
     if (session === undefined) return undefined;
@@ -48,7 +49,6 @@ export class LocalSessions {
     return session;
   }
 
-  /** As `SessionTracker.takeExpired`. */
   takeExpired(nowMs: number): Session[] {
     return this.tracker.takeExpired(nowMs);
   }

@@ -1,6 +1,6 @@
 /**
- * Session ids: the server's id in the top byte, then the time of the start, then a counter, so that servers and restarts
- * never give the same one. The time is the wall clock, because a monotonic one begins anew with the machine.
+ * Generates session ids: the server id in the top byte, then the start time, then a counter, so ids are unique across
+ * servers and restarts. It uses the wall clock, because a monotonic clock resets at boot.
  */
 export class SessionIds {
   private next: bigint;
@@ -13,12 +13,12 @@ export class SessionIds {
     this.next = BigInt.asIntN(64, (BigInt(serverId) << 56n) | time);
   }
 
-  /** Whether an id is of this server's making. */
+  /** Whether this server generated the id. */
   isOwn(sessionId: bigint): boolean {
     return BigInt.asUintN(8, sessionId >> 56n) === BigInt(this.serverId);
   }
 
-  /** An id that `taken` does not know. */
+  /** Returns the next id that is not `taken`. */
   nextFree(taken: (sessionId: bigint) => boolean): bigint {
     let sessionId = this.next;
     while (taken(sessionId)) sessionId += 1n;

@@ -1,21 +1,21 @@
 /**
- * How fast sessions may begin and come back (Apache's BlueThrottle): a bucket of tokens that fills with time, and on top,
- * where `freezeTimeMs` is not −1, a share of handshakes dropped by chance, which grows while the bucket stays empty and
- * shrinks once it is full enough.
+ * Rate-limits new and reconnecting sessions (Apache's BlueThrottle) with a token bucket. Unless `freezeTimeMs` is −1,
+ * it also drops handshakes at random. That probability grows while the bucket is empty, and shrinks once the bucket is
+ * full enough.
  */
 export interface SessionThrottleSettings {
   /** Size of the bucket; 0 turns the throttle off. */
   readonly tokens: number;
-  /** So many tokens come back every `fillTimeMs`. */
+  /** This many tokens are added every `fillTimeMs`. */
   readonly fillCount: number;
   readonly fillTimeMs: number;
-  /** Between two changes of the share; −1 for no share. */
+  /** The minimum time between changes of the drop probability. −1 disables random drops. */
   readonly freezeTimeMs: number;
   readonly dropIncrease: number;
   readonly dropDecrease: number;
-  /** The share shrinks while at most this part of the bucket is used. */
+  /** The drop probability shrinks while at most this fraction of the bucket is used. */
   readonly decreaseRatio: number;
-  /** Tokens a handshake takes, by what it asks for. */
+  /** The tokens that a handshake costs, by request type. */
   readonly costs: Readonly<Record<SessionRequest, number>>;
 }
 
@@ -25,20 +25,20 @@ export class SessionThrottle {
   private tokens: number;
   private filledMs: number;
   private frozenMs: number;
-  /** The share dropped by chance, 0 to 1. */
+  /** The drop probability, 0 to 1. */
   dropShare = 0;
 
   constructor(
     private readonly settings: SessionThrottleSettings,
     nowMs: number,
-    /** From 0 to below 1. */
+    /** Returns a number in [0, 1). */
     private readonly random: () => number,
   ) {
     this.tokens = settings.tokens;
     this.filledMs = this.frozenMs = nowMs;
   }
 
-  /** Tokens taken and not come back. */
+  /** The number of tokens missing from the bucket. */
   get deficit(): number {
     return this.settings.tokens - this.tokens;
   }

@@ -1,26 +1,25 @@
 /**
- * The session table and its expiry (Apache's SessionTrackerImpl). The table itself is replicated state: it changes when
- * createSession and closeSession transactions are applied. Expiry is local: sessions wait in buckets of one tick and are
- * moved to a later bucket only when theirs comes due, so touching a session is one assignment. Times are ms of a
- * monotonic clock given by the caller.
+ * The session table and session expiry (Apache's SessionTrackerImpl). The table is replicated state, changed by
+ * createSession and closeSession transactions. Expiry is local: sessions are grouped in buckets of one tick, and move
+ * to a later bucket only when theirs is due, so a touch is just an assignment. The caller passes monotonic times in ms.
  */
 export class Session {
-  /** A session being closed takes no further requests; its closeSession is on the way. */
+  /** Its closeSession is outstanding, so it accepts no more requests. */
   closing = false;
-  /** When it expires unless touched; always a multiple of the tick. */
+  /** The time at which it expires unless touched. Always a multiple of the tick. */
   expiresAtMs = 0;
-  /** On a leader: the server whose client it is, as an object of the leader's; null while nobody asked for anything. */
+  /** On a leader: an object that identifies the server that its client is connected to. Null until one claims it. */
   owner: object | null = null;
-  /** Whether the ensemble knows it, this member only, or it is on the way from one to the other (`local-sessions.ts`). */
+  /** See `local-sessions.ts`. `upgrading` is the transition from local to global. */
   scope: 'global' | 'local' | 'upgrading' = 'global';
-  /** Its client was heard of since that was last told to a leader. */
+  /** Whether its client was active since the last report to the leader. */
   heard = false;
-  /** The bucket it waits in, at or before `expiresAtMs`. */
+  /** The time of its bucket, at or before `expiresAtMs`. */
   bucketMs = 0;
 
   constructor(
     readonly sessionId: bigint,
-    /** As negotiated when it was made; its connection may have negotiated another since. */
+    /** As negotiated at creation. A later connection may have negotiated another timeout. */
     readonly timeoutMs: number,
   ) {}
 }
@@ -37,7 +36,7 @@ export class SessionTracker {
     this.dueMs = this.tickAfter(nowMs);
   }
 
-  /** The first tick strictly after a moment. */
+  /** The first tick strictly after `atMs`. */
   private tickAfter(atMs: number): number {
     return (Math.floor(atMs / this.tickTimeMs) + 1) * this.tickTimeMs;
   }
@@ -54,7 +53,7 @@ export class SessionTracker {
     return this.sessions.values();
   }
 
-  /** Adds a session, or restarts the timer of one that is there (a replayed createSession). */
+  /** Adds a session, or restarts its timer if it exists (a replayed createSession). */
   add(sessionId: bigint, timeoutMs: number, nowMs: number): Session {
     let session = this.sessions.get(sessionId);
     if (session === undefined) {
@@ -73,14 +72,14 @@ export class SessionTracker {
     this.leaveBucket(session);
   }
 
-  /** Takes a session out that goes on elsewhere. */
+  /** Removes a session without closing it, so that another tracker can adopt it. */
   release(session: Session): void {
     this.sessions.delete(session.sessionId);
     this.leaveBucket(session);
     session.bucketMs = 0;
   }
 
-  /** Takes a session in that another table released; `add` starts its timer. */
+  /** Adds a session that another tracker released. `add` then starts its timer. */
   adopt(session: Session): void {
     this.sessions.set(session.sessionId, session);
   }
@@ -93,7 +92,7 @@ export class SessionTracker {
   touch(session: Session, timeoutMs: number, nowMs: number): void {
     session.expiresAtMs = this.tickAfter(nowMs + timeoutMs);
     session.heard = true;
-    // Later than its bucket: found out when the bucket comes due. Earlier (a shorter timeout, or none yet): moved now.
+    // A later expiry is noticed when the bucket is due. An earlier one (a shorter or first timeout) needs a move now.
     if (session.bucketMs === 0 || session.expiresAtMs < session.bucketMs) this.enterBucket(session);
   }
 
@@ -111,7 +110,7 @@ export class SessionTracker {
     if (bucket.size === 0) this.buckets.delete(session.bucketMs);
   }
 
-  /** Gives all sessions their full time again: after a start nobody knows when they were last heard of. */
+  /** Restarts all timeouts, because the sessions' last activity is unknown after a start. */
   restartTimers(nowMs: number): void {
     this.buckets.clear();
     this.dueMs = this.tickAfter(nowMs);
@@ -123,7 +122,7 @@ export class SessionTracker {
     }
   }
 
-  /** Marks the sessions whose time is over as closing and returns them. */
+  /** Marks the expired sessions as closing and returns them. */
   takeExpired(nowMs: number): Session[] {
     const expired: Session[] = [];
     for (; this.dueMs <= nowMs; this.dueMs += this.tickTimeMs) {
@@ -142,7 +141,7 @@ export class SessionTracker {
     return expired;
   }
 
-  /** Sessions by the moment they expire, soonest first. */
+  /** Groups the sessions by expiry time, soonest first. */
   byExpiry(): [expiresAtMs: number, sessions: Session[]][] {
     const byTime = new Map<number, Session[]>();
     for (const session of this.sessions.values()) {

@@ -1,10 +1,10 @@
 /** Adler-32 (RFC 1950), the checksum of log entries and of snapshot seals. Node offers no native one. */
 
 const prime = 65521;
-/** Sixteen words: the sums of their sums stay below 2^16. */
+/** Sixteen words, so that the sums of the running sums stay below 2^16. */
 const blockBytes = 64;
 
-/** A view costs as much as 200 bytes, and the same buffers come again and again. */
+/** Creating a view costs as much as summing 200 bytes, and the same buffers are used repeatedly. */
 const views = new WeakMap<Uint8Array, DataView>();
 
 function viewOf(bytes: Uint8Array): DataView {
@@ -14,7 +14,7 @@ function viewOf(bytes: Uint8Array): DataView {
   return view;
 }
 
-/** Continues `seed` (1 to start with) over `bytes` from `from` up to `to`; unsigned 32 bits. */
+/** Continues the checksum `seed` (initially 1) over `bytes` from `from` up to `to`. The result is unsigned. */
 export function adler32(bytes: Uint8Array, from = 0, to = bytes.length, seed = 1): number {
   const blocksEnd = to - from < 2 * blockBytes ? from : to - ((to - from) % blockBytes);
   const summed = blocksEnd === from ? seed | 0 : addBlocks(viewOf(bytes), from, blocksEnd, seed | 0);
@@ -25,8 +25,9 @@ export function adler32(bytes: Uint8Array, from = 0, to = bytes.length, seed = 1
 }
 
 /**
- * Four bytes at a time: the halves of `even` sum the bytes 0 and 2 of each word, those of `odd` the bytes 1 and 3. In the second
- * sum a byte counts four times for each word from its own on, less its place in the word. Literals let the compiler avoid divisions.
+ * Sums four bytes at a time: the halves of `even` sum bytes 0 and 2 of each word, and those of `odd` sum bytes 1 and 3.
+ * In the second sum, a byte counts four times for its own word and each later one, minus its index in the word. Literal
+ * constants let the compiler avoid divisions.
  */
 function addBlocks(view: DataView, from: number, to: number, seed: number): number {
   let a = seed & 0xffff;

@@ -11,11 +11,12 @@ import type { SnapshotFile } from './files';
 import { readSnapshot, type CrcHelper } from './snapshot-reader';
 
 /**
- * A second thread reads a large snapshot ahead of the first, which builds the tree. It computes the CRC of each znode and writes it
- * into the tree's future rows, so it also pays for their new pages. The first never waits: what is not ready, it makes itself.
+ * A worker thread reads a large snapshot ahead of the main thread, which builds the tree. The worker computes each
+ * znode's CRC and writes it into the tree's future rows, so it also takes their page faults. The main thread never
+ * waits: it computes whatever is not ready itself.
  */
 
-/** A smaller file is loaded before a thread has started. */
+/** A smaller file loads faster than a thread starts. */
 const fileBytesMin = 16 << 20;
 
 interface Task {
@@ -23,7 +24,7 @@ interface Task {
   readonly port: MessagePort;
 }
 
-/** `entry` is a program that calls `runCrcThread` where it is not the main thread. */
+/** `entry` is a program that calls `runCrcThread` when it runs as a worker. */
 export function crcThread(entry: URL, cores = availableParallelism()): CrcHelper {
   return (file, fileBytes) => {
     if (fileBytes < fileBytesMin || cores < 2) return null;
@@ -44,7 +45,7 @@ export function crcThread(entry: URL, cores = availableParallelism()): CrcHelper
   };
 }
 
-/** The first thread meets a damaged file too, and reports it. It also does without a thread that the system refuses. */
+/** Ignores errors: the main thread also detects and reports a damaged file, and can work without the worker. */
 function startThread(entry: URL, task: Task): Worker | null {
   try {
     return new Worker(entry, { workerData: task, transferList: [task.port], execArgv: [] }).on(

@@ -8,22 +8,23 @@ import {
 } from '@/lib/store/files/durable-file';
 
 /**
- * The port through which logs, snapshots, epochs and recovery reach files and time. `tests/sim` puts a simulated file system
- * behind it. Bytes survive a power loss only after a sync of their file, and names only after a sync of their folder.
+ * The interface through which logs, snapshots, epochs and recovery access files and time. `tests/sim` implements it
+ * with a simulated file system. Bytes survive a power loss only after their file is synced, and names only after their
+ * folder is synced.
  *
- * Calls with a callback or a promise work off the event loop. The others block, and throw the system's error.
+ * Calls with a callback or a promise do not block the event loop. The others block, and throw the system's error.
  */
 
 export type Done = (error: Error | null) => void;
 
-/** `replace` empties a file that exists, and `create` refuses it. After `createDurable` each write syncs its own bytes. */
+/** If the file exists, `replace` empties it and `create` fails. With `createDurable`, each write syncs itself. */
 export type OpenMode = 'read' | 'update' | 'replace' | 'create' | 'createDurable';
 
 export interface DiskFile {
   size(): number;
-  /** Fills `target` from index `at` on with bytes from `position`. Returns their number, 0 at the end of the file. */
+  /** Reads from `position` into `target` at index `at`. Returns the number of bytes, or 0 at the end of the file. */
   read(target: Buffer, at: number, position: number): number;
-  /** May write only a beginning of `bytes`: see `writeWhole`. */
+  /** May write only a prefix of `bytes` (see `writeWhole`). */
   write(bytes: Buffer, position: number, done: (error: Error | null, written: number) => void): void;
   /** Writes all bytes of a new file. */
   writeNow(bytes: Buffer): void;
@@ -37,13 +38,13 @@ export interface DiskFile {
 export interface Disk {
   /** Whether `createDurable` is available. */
   readonly hasDurableWrites: boolean;
-  /** How many zeros a log writes at a time to allocate the space ahead of its entries. */
+  /** How many zeros the log writes at a time to preallocate space. */
   readonly zeroStepBytes: number;
   open(file: string, mode: OpenMode): DiskFile;
   list(folder: string): string[];
   exists(file: string): boolean;
   stat(file: string): { readonly size: number; readonly mtimeMs: number };
-  /** A missing file is no error. */
+  /** Ignores a missing file. */
   remove(file: string): void;
   rename(from: string, to: string): Promise<void>;
   renameNow(from: string, to: string): void;
@@ -52,7 +53,7 @@ export interface Disk {
   syncFolderNow(folder: string): void;
   /** Monotonic. */
   nowMs(): number;
-  /** 0 ms is the end of this turn of the event loop. */
+  /** 0 ms means the end of this event loop turn. */
   after(ms: number, event: () => void): void;
 }
 
@@ -105,12 +106,11 @@ export function writeWhole(file: DiskFile, bytes: Buffer, position: number, done
   });
 }
 
-/** A call with a callback as a promise. */
+/** Converts a call with a callback to a promise. */
 export function whenDone(begin: (done: Done) => void): Promise<void> {
   return new Promise((resolve, reject) => begin((error) => (error ? reject(error) : resolve())));
 }
 
-/** Keeps a file open while `use` runs. */
 export function withFile<Result>(
   disk: Disk,
   path: string,
@@ -125,7 +125,6 @@ export function withFile<Result>(
   }
 }
 
-/** The bytes of a file from `offset` to its end. */
 export function readFrom(disk: Disk, path: string, offset: number): Buffer {
   return withFile(disk, path, 'read', (file) => {
     const bytes = Buffer.allocUnsafe(Math.max(file.size() - offset, 0));

@@ -4,9 +4,9 @@ import { readFrom, withFile, type Disk } from './disk';
 import { diskError, StorageError } from './errors';
 
 /**
- * The two epochs a member of an ensemble keeps beside its snapshots, in files as Apache's: acceptedEpoch, the newest one it
- * promised to follow, and currentEpoch, the one whose leader's history it holds. They are what makes a restarted member
- * keep its word, so a value is on disk, and its file's name too, before the call returns.
+ * A member's two epoch files, stored next to the snapshots in Apache's format. acceptedEpoch is the newest epoch that
+ * it has promised to follow. currentEpoch is the epoch of the leader whose history it has. These promises must survive
+ * a restart, so each value and its file name are on disk before the call returns.
  */
 const epochMax = 0x7fff_ffff;
 
@@ -26,9 +26,9 @@ export class EpochFiles {
   }
 
   /**
-   * Reads them, or takes both from the last transaction where there are none (a server that stood alone until now).
-   * A last transaction of a later epoch than currentEpoch is what a crash leaves between the history of a new leader and
-   * its epoch: the transactions are a part of that leader's history, so the epoch they have is one this member holds.
+   * Reads the epochs. If the files are missing (the server was standalone), both come from the last transaction.
+   * The last transaction's epoch can exceed currentEpoch after a crash between logging a new leader's history and
+   * writing its epoch. Those transactions are part of that leader's history, so this member adopts their epoch.
    */
   static open(disk: Disk, folder: string, last: bigint, onFailure: (error: Error) => void): EpochFiles {
     const ofLast = epochOf(last);
@@ -40,7 +40,7 @@ export class EpochFiles {
     if (files.accepted < ofLast) files.setAcceptedEpoch(ofLast);
     if (files.accepted < files.current) {
       throw new StorageError(
-        `${folder} holds acceptedEpoch ${files.accepted}, which is below currentEpoch ${files.current}: one of the two files is not this member's. Restore the folder from a copy, or empty it to let the member begin anew.`,
+        `${folder} holds acceptedEpoch ${files.accepted}, which is below currentEpoch ${files.current}: one of the two files is not this member's. Restore the folder from a copy, or empty it to let the member start without data.`,
       );
     }
     return files;

@@ -1,12 +1,9 @@
-/**
- * What is wrong with a data folder or its disk, as a sentence that names the file, the place and what an operator can
- * do. The server that meets one stops.
- */
+/** A fatal problem with a data folder or its disk. The message names the file, the position and the remedy. */
 export class StorageError extends Error {
   override readonly name = 'StorageError';
 }
 
-/** The sentence for a failed system call on `file`, keeping the cause. */
+/** Wraps the error of a failed system call on `file`. */
 export function diskError(doing: string, file: string, cause: unknown): StorageError {
   const code = (cause as NodeJS.ErrnoException | undefined)?.code;
   const known: Record<string, string> = {

@@ -3,12 +3,12 @@ import { diskError } from './errors';
 
 const windowBytesMin = 4096;
 
-/** A sliding view of a file read from front to back: one buffer, refilled in large reads. */
+/** A sliding window over a file that is read sequentially: one buffer, refilled in large reads. */
 export class FileWindow {
   private readonly open: DiskFile;
   /** The current bytes; replaced or shifted by `ensure`. */
   bytes: Buffer;
-  /** Bytes of `bytes` that are filled. */
+  /** The number of valid bytes in `bytes`. */
   filled = 0;
   /** The file offset of the first byte of `bytes`. */
   base = 0;
@@ -26,15 +26,12 @@ export class FileWindow {
     }
   }
 
-  /**
-   * Makes `length` bytes from index `at` of `bytes` available and returns their index, which changes when the window
-   * moves; −1 when the file ends before.
-   */
+  /** Buffers `length` bytes from index `at`. Returns their index, which may have moved, or −1 if the file ends. */
   ensure(at: number, length: number): number {
     if (at + length <= this.filled) return at;
     this.base += at;
     const kept = this.filled - at;
-    // A damaged length must not cost what it claims, only what the file has.
+    // Grow only if the file is that long, so that a damaged length cannot cause a huge allocation.
     if (length > this.bytes.length && this.base + length <= this.open.size()) {
       const larger = Buffer.allocUnsafe(Math.max(length, this.bytes.length * 2));
       this.bytes.copy(larger, 0, at, this.filled);
@@ -59,7 +56,7 @@ export class FileWindow {
     }
   }
 
-  /** As `ensure`, from any offset of the file: the bytes then begin at index 0. */
+  /** Like `ensure`, for any file offset. The bytes then begin at index 0. */
   seek(offset: number, length: number): number {
     this.base = offset;
     this.filled = 0;

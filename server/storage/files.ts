@@ -5,8 +5,8 @@ import { systemDisk, withFile, type Disk } from './disk';
 import { diskError, StorageError } from './errors';
 
 /**
- * The two folders and the names in them (Apache's FileTxnSnapLog and Util): `dataLogDir/version-2/log.<hex>` named after
- * the first txn, `dataDir/version-2/snapshot.<hex>[.gz|.snappy]` named after the zxid at which writing began.
+ * The data folders and file names (Apache's FileTxnSnapLog and Util). `dataLogDir/version-2/log.<hex>` is named after
+ * its first txn, and `dataDir/version-2/snapshot.<hex>[.gz|.snappy]` after the zxid at which writing began.
  */
 
 const versionFolder = 'version-2';
@@ -18,7 +18,6 @@ export interface Folders {
   readonly logDir: string;
 }
 
-/** A log or snapshot, by its name. */
 export interface DataFile {
   readonly path: string;
   readonly zxid: bigint;
@@ -37,12 +36,12 @@ export function snapshotFileName(zxid: bigint, compression: SnapshotCompression)
   return `snapshot.${BigInt.asUintN(64, zxid).toString(16)}${compression === 'none' ? '' : `.${compression}`}`;
 }
 
-/** Where a snapshot is written before it is complete; the leading dot keeps Apache from taking it for one. */
+/** The temporary name of an incomplete snapshot. The leading dot makes Apache ignore it. */
 export function unfinishedSnapshotName(zxid: bigint): string {
   return `.snapshot.${BigInt.asUintN(64, zxid).toString(16)}.unfinished`;
 }
 
-/** Says which process uses a folder. */
+/** The file that records which process uses a folder. */
 export const lockName = 'zoodeck.lock';
 
 const logPattern = /^log\.([0-9a-f]{1,16})$/i;
@@ -64,7 +63,7 @@ function names(folder: string, disk: Disk): string[] {
 const byZxid = (left: DataFile, right: DataFile): number =>
   left.zxid < right.zxid ? -1 : left.zxid > right.zxid ? 1 : 0;
 
-/** Logs, oldest first; other names are left alone. */
+/** Lists the logs, oldest first. */
 export function listLogs(logDir: string, disk: Disk = systemDisk): DataFile[] {
   return names(logDir, disk)
     .flatMap((name) => {
@@ -74,7 +73,7 @@ export function listLogs(logDir: string, disk: Disk = systemDisk): DataFile[] {
     .sort(byZxid);
 }
 
-/** Snapshots, oldest first. */
+/** Lists the snapshots, oldest first. */
 export function listSnapshots(snapDir: string, disk: Disk = systemDisk): SnapshotFile[] {
   return names(snapDir, disk)
     .flatMap((name) => {
@@ -86,7 +85,7 @@ export function listSnapshots(snapDir: string, disk: Disk = systemDisk): Snapsho
     .sort(byZxid);
 }
 
-/** Bytes of all files below `folder` but the lock, which Apache's folders lack; 0 where it cannot be read. */
+/** Returns the size of all files below `folder`, or 0 if it is unreadable. Omits the lock, which Apache lacks. */
 export function folderBytes(folder: string): number {
   let total = 0;
   try {
@@ -96,12 +95,12 @@ export function folderBytes(folder: string): number {
       else if (entry.isFile() && entry.name !== lockName) total += fs.statSync(full).size;
     }
   } catch {
-    // A file that was purged while being counted.
+    // A file was purged during the count.
   }
   return total;
 }
 
-/** Makes the names on the way from `above` down to `folder`, just created, survive a power loss. */
+/** Syncs the folders from `above` down to the parent of the new `folder`, so their entries survive a power loss. */
 function syncNames(above: string, folder: string): void {
   for (let at = folder; at.length > above.length;) {
     at = path.dirname(at);
@@ -128,7 +127,7 @@ function makeFolder(root: string, key: string, autocreate: boolean): string {
   return folder;
 }
 
-/** Creates or checks the folders; snapshots where logs belong, or the reverse, mean a wrong configuration. */
+/** Creates or checks the folders. Snapshots in the log folder, or the reverse, indicate a wrong configuration. */
 export function openFolders(dataDir: string, dataLogDir: string, autocreate: boolean): Folders {
   const snapDir = makeFolder(dataDir, 'dataDir', autocreate);
   const logDir = makeFolder(dataLogDir, 'dataLogDir', autocreate);
@@ -148,14 +147,14 @@ export function openFolders(dataDir: string, dataLogDir: string, autocreate: boo
   return { snapDir, logDir };
 }
 
-/** Removes what a crash left of a snapshot being written. */
+/** Removes the incomplete snapshots that a crash left behind. */
 export function removeUnfinished(snapDir: string, disk: Disk = systemDisk): void {
   for (const name of names(snapDir, disk)) {
     if (unfinishedPattern.test(name)) disk.remove(path.join(snapDir, name));
   }
 }
 
-/** Ends a file at `bytes`, on disk too; `what` begins the sentence of a failure. */
+/** Truncates a file durably. `what` begins the error message. */
 export function cutFile(file: string, bytes: number, what: string, disk: Disk): void {
   try {
     withFile(disk, file, 'update', (open) => {
@@ -167,7 +166,7 @@ export function cutFile(file: string, bytes: number, what: string, disk: Disk): 
   }
 }
 
-/** Removes a file so that no power loss brings it back; `what` begins the sentence of a failure. */
+/** Removes a file durably. `what` begins the error message. */
 export function removeFile(file: string, what: string, disk: Disk): void {
   try {
     disk.remove(file);

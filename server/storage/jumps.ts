@@ -3,26 +3,26 @@ import type { Replayable } from './contract';
 import type { DataFile } from './files';
 
 /**
- * Places where the logs leave out zxids. Two things look alike there:
+ * Classifies jumps (missing zxids) in the logs. There are two cases that look alike:
  *
- * - A hole: a follower of Apache's that was given a snapshot continues in the log it had open. Only that snapshot has the
- *   transactions between.
- * - A skipped number: a leader of Apache's gives a zxid to a request that it then cannot make a transaction of (a multi with
- *   a null path). Nothing is missing.
+ * - A hole: an Apache follower that received a snapshot continues in the log that it had open. Only that snapshot has
+ *   the missing transactions.
+ * - A skipped zxid: an Apache leader assigned a zxid to a request that it could not turn into a transaction (a multi
+ *   with a null path). Nothing is missing.
  *
- * A snapshot that is named after a zxid between proves a hole: that transaction existed. Otherwise the digests decide: the
- * tree is as foretold, or as far from it as before, only where nothing is missing. Digests do not decide between two epochs,
- * because trees that differ by a Stat, as those of Apache's members may, differ by another amount from each leader's.
+ * A snapshot named after a zxid inside the jump proves a hole, because that transaction existed. Otherwise the digests
+ * decide: the drift is 0 or unchanged only if nothing is missing. Digests are not conclusive between two epochs: trees
+ * that differ in a Stat, as those of Apache's members can, have a different drift from each leader.
  */
 
-/** How many zxids are left out between two transactions; what the end of an epoch leaves unused does not count. */
+/** Returns the number of zxids missing between two transactions. The unused rest of an epoch does not count. */
 export function skippedBetween(last: bigint, next: bigint): bigint {
   return zxidEpoch(next) > zxidEpoch(last) ? zxidCounter(next) - 1n : next - last - 1n;
 }
 
 export interface Jump {
   readonly file: string;
-  /** Where the entry behind the jump begins. */
+  /** The offset of the entry after the jump. */
   readonly offset: number;
   readonly last: bigint;
   readonly next: bigint;
@@ -30,24 +30,24 @@ export interface Jump {
 
 interface Met extends Jump {
   readonly driftBefore: bigint | null;
-  /** The last known drift behind it; null for none. */
+  /** The last known drift after the jump, or null if there is none. */
   driftAfter: bigint | null;
-  /** The tree behind it is as foretold, or as far from it as before. */
+  /** The drift after the jump is 0 or the same as before. */
   isAccounted: boolean;
 }
 
 export class Jumps {
   private readonly all: Met[] = [];
-  /** Not accounted for yet. */
+  /** The jumps that are not accounted for yet. */
   private open: Met[] = [];
 
   constructor(
     private readonly state: Pick<Replayable, 'drift'>,
-    /** All that there are, whether they can be read or not. */
+    /** All snapshots, including unreadable ones. */
     private readonly snapshots: readonly DataFile[],
   ) {}
 
-  /** Call it before the transaction behind the jump is replayed. */
+  /** Call this before replaying the transaction after the jump. */
   met(jump: Jump): void {
     const driftBefore = this.state.drift?.() ?? null;
     const met: Met = { ...jump, driftBefore, driftAfter: null, isAccounted: false };
@@ -55,7 +55,7 @@ export class Jumps {
     this.open.push(met);
   }
 
-  /** Call it after every transaction. */
+  /** Call this after every transaction. */
   replayed(): void {
     if (this.open.length === 0) return;
     const drift = this.state.drift?.() ?? null;
@@ -67,24 +67,24 @@ export class Jumps {
     this.open = this.open.filter(({ isAccounted }) => !isAccounted);
   }
 
-  /** The first jump that leaves out transactions; null for none. Call it when everything is replayed. */
+  /** Returns the first jump that lacks transactions, or null. Call this after the replay. */
   hole(): Jump | null {
     return this.all.find((jump) => this.isHole(jump)) ?? null;
   }
 
-  /** Those that leave out zxids, and no transactions as far as anybody can tell. */
+  /** Returns the jumps that skip zxids but show no sign of missing transactions. */
   skips(): Jump[] {
     return this.all.filter((jump) => skippedBetween(jump.last, jump.next) > 0n && !this.isHole(jump));
   }
 
   private isHole({ last, next, driftAfter, isAccounted }: Met): boolean {
     const between = this.snapshots.filter(({ zxid }) => zxid > last && zxid < next);
-    // An epoch's zero is no transaction.
+    // No transaction has the counter 0.
     if (between.some(({ zxid }) => zxidCounter(zxid) !== 0n)) return true;
     if (isAccounted) return false;
     const skipped = skippedBetween(last, next);
     if (skipped === 0n) return between.length > 0 && driftAfter !== null;
-    // Without digests a single number is taken for a skipped one.
+    // Without digests, a single missing zxid is assumed to be skipped.
     return driftAfter !== null || skipped > 1n;
   }
 }

@@ -6,17 +6,17 @@ import { diskError, StorageError } from './errors';
 import { lockName } from './files';
 
 /**
- * One running server a data folder. Apache has no such guard; the file's name means nothing to it. Node has no flock, so
- * the lock is a file that names its owner by pid, start time, boot and pid namespace: an owner that died (kill -9,
- * power loss) is recognised, and its lock taken over. Two containers that share a folder cannot see each other's
- * processes; there the later one takes the lock over with a warning.
+ * Ensures that only one server uses a data folder. Apache has no such lock, and ignores the file. Node has no flock, so
+ * the lock is a file that identifies its owner by pid, start time, boot id and pid namespace. The lock of a dead owner
+ * (kill -9, power loss) is taken over. Two containers that share a folder cannot see each other's processes, so the
+ * later one takes over the lock with a warning.
  */
 
 interface Owner {
   readonly pid: number;
-  /** Clock ticks since boot at which the process started; tells a reused pid from the owner. Empty without /proc. */
+  /** The start time in clock ticks since boot, which detects a reused pid. Empty without /proc. */
   readonly startTime: string;
-  /** Boot and pid namespace: where `pid` has its meaning. */
+  /** The boot id and pid namespace in which `pid` is valid. */
   readonly system: string;
   readonly token: string;
 }
@@ -35,9 +35,9 @@ function readOrEmpty(file: string): string {
 
 function startTimeOf(pid: number): string {
   const text = readOrEmpty(`/proc/${pid}/stat`);
-  // The second field, the program's name in brackets, may hold spaces; field 22 is the 20th behind it.
+  // Field 2, the program's name in parentheses, may contain spaces. Field 22 is the 20th after it.
   const fields = text.slice(text.lastIndexOf(')') + 2).split(' ');
-  // A zombie: killed, and not yet collected by its parent. It holds no file any more.
+  // A zombie has exited and has no open files.
   return fields[0] === 'Z' ? '' : (fields[19] ?? '');
 }
 
@@ -46,12 +46,11 @@ function thisSystem(): string {
   try {
     namespace = fs.readlinkSync('/proc/self/ns/pid');
   } catch {
-    // No /proc: the pid alone has to do.
+    // Without /proc, only the pid is available.
   }
   return `${readOrEmpty('/proc/sys/kernel/random/boot_id')} ${namespace}`;
 }
 
-/** `file` is the owner's lock. */
 function isRunning(owner: Owner, file: string): boolean {
   try {
     process.kill(owner.pid, 0);
@@ -71,7 +70,7 @@ function readOwner(file: string): Owner | null {
   }
 }
 
-/** Takes the lock of `folder` or throws a sentence that names the owner; `warn` hears of a lock taken over blindly. */
+/** Locks `folder`, or throws an error that names the owner. Calls `warn` if it takes over a lock that it cannot check. */
 export function lockFolder(folder: string, warn: (sentence: string) => void): FolderLock {
   const file = path.join(folder, lockName);
   const system = thisSystem();
@@ -95,7 +94,7 @@ export function lockFolder(folder: string, warn: (sentence: string) => void): Fo
   };
 }
 
-/** Fails with EEXIST when a lock is there. A link is there as a whole, so nobody sees half a lock. */
+/** Fails with EEXIST if a lock exists. Linking is atomic, so nobody sees a partly written lock. */
 function placeLock(draft: string, file: string): void {
   try {
     fs.linkSync(draft, file);
@@ -134,7 +133,7 @@ function holdLock(file: string, draft: string, mine: Owner, warn: (sentence: str
   );
 }
 
-/** Moves the dead owner's lock away; puts it back should another server have taken the lock in between. */
+/** Removes the dead owner's lock. Restores it if another server has taken the lock in the meantime. */
 function removeStale(file: string, stale: Owner | null): void {
   const aside = `${file}.stale-${randomUUID()}`;
   try {

@@ -3,34 +3,33 @@ import { writeWhole, type Disk, type DiskFile, type Done } from './disk';
 import { diskError } from './errors';
 
 /**
- * One log file as it grows. A write is durable when its callback comes.
+ * The log file being written. A write is durable when its callback runs.
  *
- * Measured on this project's machine (ext4, 1.2 KB, one write outstanding, median): one positioned write through a
- * descriptor opened with O_DSYNC 0.13 ms and 79 µs of CPU; write into the page cache and fdatasync on the thread pool
- * 0.14 ms and 94 µs; both on the pool 0.16 ms and 129 µs. One system call on the pool wins, so Linux uses O_DSYNC; elsewhere
- * it is write, then fdatasync. Writing over bytes that are
- * already allocated spares the journal commit: 0.18 instead of 0.30 ms for batches of 70 KB, see `zeroAhead`.
+ * Medians on the development machine (ext4, 1.2 KB, one outstanding write): a positioned write with O_DSYNC takes 0.13
+ * ms and 79 µs of CPU; a buffered write plus fdatasync on the thread pool, 0.14 ms and 94 µs; both on the pool, 0.16 ms
+ * and 129 µs. So Linux uses O_DSYNC, and other systems use write and fdatasync. Overwriting allocated blocks avoids a
+ * journal commit: 0.18 instead of 0.30 ms for batches of 70 KB (see `zeroAhead`).
  */
 
-/** Apache extends a file when less than this is left of it. */
+/** Apache extends a file when less than this is left. */
 const roomBytesMin = 4096;
 
-/** How many steps of real zeros are kept ahead of the entries. */
+/** How many steps of written zeros to keep ahead of the entries. */
 const zeroStepsAhead = 2;
 /**
- * Linux caches a file in units as large as the write that made them, and goes through a whole unit for each later write into it.
- * So ahead of small batches, a step of zeros is written in pieces of this size.
+ * Linux caches a file in units as large as the write that created them, and processes the whole unit on each later
+ * write into it. So if batches are small, the zeros are written in pieces of this size.
  */
 const zeroPieceBytes = 64 << 10;
 const smallBatchBytes = 4096;
 let zeros = Buffer.alloc(0);
 
 export class LogFile {
-  /** Where the next write goes. */
+  /** The offset of the next write. */
   position = 0;
-  /** Counted from the end of the header on, which gives the sizes of Apache's files. */
+  /** Starts at the end of the header, so that the file sizes match Apache's. */
   private size = fileHeaderBytes;
-  /** Bytes below this offset were written, entries or zeros. */
+  /** All bytes below this offset have been written, as entries or zeros. */
   private zeroedTo = 0;
   private zeroing: Promise<void> | null = null;
   private canZero: boolean;
@@ -47,7 +46,7 @@ export class LogFile {
     this.canZero = forceSync && preAllocBytes >= zeroStepsAhead * disk.zeroStepBytes;
   }
 
-  /** Creates the file; one of that name must not exist. */
+  /** Creates the file, which must not exist. */
   static create(disk: Disk, path: string, forceSync: boolean, preAllocBytes: number): LogFile {
     try {
       const file = disk.open(path, forceSync && disk.hasDurableWrites ? 'createDurable' : 'create');
@@ -57,7 +56,7 @@ export class LogFile {
     }
   }
 
-  /** Extends the file by preAllocSize when the write would come near its end (Apache's FilePadding). */
+  /** Extends the file by preAllocSize if the write would come near its end (Apache's FilePadding). */
   private makeRoom(end: number): void {
     if (this.preAllocBytes <= 0 || end + roomBytesMin < this.size) return;
     const next = this.size + this.preAllocBytes;
@@ -65,7 +64,7 @@ export class LogFile {
     this.file.resize(this.size);
   }
 
-  /** Appends `bytes`, which must stay unchanged until `done`: by then they are on disk (unless forceSync is off). */
+  /** Appends `bytes`, which must stay unchanged until `done`. They are then on disk, unless forceSync is off. */
   append(bytes: Buffer, done: Done): void {
     const at = this.position;
     const end = at + bytes.length;
@@ -83,15 +82,15 @@ export class LogFile {
       return fail(error);
     }
     this.position = end;
-    // Zeros still on their way must never land on top of entries.
+    // Zeros that are still being written must never overwrite entries.
     if (this.zeroing !== null && end > this.zeroedTo) void this.zeroing.then(write);
     else write();
     this.zeroAhead(bytes.length);
   }
 
   /**
-   * Writes zeros over the space ahead in the background, so that a later write finds its blocks allocated. Only a help:
-   * when it fails (a full disk), it stops, and the entry that finds no room reports the failure.
+   * Preallocates blocks for later writes by writing zeros in the background. This is only an optimization: it stops on
+   * failure (a full disk), and the entry that finds no space reports the error.
    */
   private zeroAhead(batchBytes: number): void {
     if (!this.canZero || this.zeroing !== null) return;
@@ -109,7 +108,7 @@ export class LogFile {
       };
       const write = (at: number): void => {
         if (at === from + zeroStepBytes) return this.zeroFile.sync(settle);
-        // Entries that come near would have to wait for all pieces.
+        // If the entries are close, write the rest at once, because they would have to wait for all pieces.
         const hasTime = batchBytes < smallBatchBytes && from - this.position > zeroStepBytes / 2;
         const piece = zeros.subarray(at - from, hasTime ? at - from + zeroPieceBytes : zeroStepBytes);
         this.zeroFile.write(piece, at, (error) => (error ? settle(error) : write(at + piece.length)));
@@ -118,7 +117,7 @@ export class LogFile {
     });
   }
 
-  /** Closes the descriptors after the writes under way. */
+  /** Closes the descriptors after any background zeroing has finished. */
   async close(): Promise<void> {
     await this.zeroing;
     await Promise.all(

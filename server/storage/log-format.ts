@@ -1,20 +1,20 @@
 import { fileHeaderBytes, fileVersion, logMagic } from '@/lib/protocol/txn';
 
 /**
- * The transaction log, byte for byte Apache's (FileTxnLog):
+ * The transaction log format, identical to Apache's (FileTxnLog):
  *
  *   file    int magic "ZKLG" | int version 2 | long dbid 0 | entry … | zeros
  *   entry   long adler32(payload) | int length | payload | byte 'B'
  *   payload TxnHeader (clientId, cxid, zxid, time, type) | body | [TxnDigest]
  *
- * Files are extended with zeros ahead of the entries, so a file ends in zeros as a rule.
+ * Files are preallocated, so they normally end in zeros.
  */
 
-/** crc and length before each payload. */
+/** The checksum and length before each payload. */
 export const entryHeadBytes = 12;
-/** 'B', written last: an entry without it was never written in full. */
+/** 'B', the last byte of an entry. An entry without it is incomplete. */
 export const entryMarker = 0x42;
-/** clientId and cxid stand before the zxid in a TxnHeader. */
+/** clientId and cxid precede the zxid in a TxnHeader. */
 export const zxidOffsetInPayload = 12;
 
 export function logHeader(): Buffer {
@@ -24,7 +24,7 @@ export function logHeader(): Buffer {
   return bytes;
 }
 
-/** Where an entry begins, by its payload and the offset behind it. */
+/** Returns an entry's start offset, given its payload and end offset. */
 export function entryStart(payload: Buffer, endOffset: number): number {
   return endOffset - 1 - payload.length - entryHeadBytes;
 }

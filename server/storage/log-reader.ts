@@ -6,44 +6,44 @@ import { FileWindow } from './file-window';
 import { entryHeadBytes, entryMarker, logHeader, zxidOffsetInPayload } from './log-format';
 
 /**
- * Reads one log file to its end, and decides what an unreadable end means.
+ * Reads one log file, and decides whether an unreadable tail is a torn write or damage.
  *
- * A batch is acknowledged only after all its bytes, the marker 'B' of each entry included, are on disk, over space that
- * was zero before. So an entry was certainly never acknowledged when nothing but zeros (or the end of the file) stands
- * where its marker should be and after it: a torn tail, dropped silently as Apache does. In the newest file it may also
- * be one of the batch that was on its way when the power went, whose sectors reach the disk in any order: some are still
- * the zeros from before, others behind them are written (see `isTornBatch`). Everything else that does not read (a wrong
- * checksum under a marker, a length that points nowhere, bytes behind a small gap of zeros) could be an acknowledged
- * write that the disk lost, and hides those behind it: the server refuses to start, naming file and offset. Apache
- * refuses wrong checksums as well, but silently ends a file at a wrong marker or at a gap.
+ * A batch is acknowledged only after all its bytes, including each entry's marker 'B', are on disk, in space that was
+ * zero before. So an entry was certainly never acknowledged if only zeros (or the end of the file) follow from its
+ * marker's position on. Such a torn tail is dropped silently, as in Apache. In the newest file, an entry may also
+ * belong to the batch that was being written when the power failed. Its sectors reach the disk in any order, so some
+ * are still zero while later ones are written (see `isTornBatch`). Anything else that is unreadable (a wrong checksum
+ * with a marker, an invalid length, bytes after a small gap of zeros) could be an acknowledged write that the disk
+ * lost, and hides the entries after it. The server then refuses to start, and names the file and offset. Apache also
+ * rejects wrong checksums, but silently ends a file at a wrong marker or a gap.
  *
- * Apache's learners write what they were sent before UPTODATE into one file twice (Learner.syncWithLeader). Apache applies
- * both when it reads them; here the second time is passed over, which comes to the same.
+ * Apache's learners log the transactions received before UPTODATE twice in one file (Learner.syncWithLeader). Apache
+ * replays both copies. This reader skips the second, which has the same result.
  */
 
 const windowBytes = 1 << 20;
-/** What a disk writes whole or not at all. */
+/** The unit that a disk writes atomically. */
 const sectorBytes = 512;
-/** More than one batch is (log-writer), so that nothing older is ever taken for torn. */
+/** Larger than one batch (see log-writer). It limits how far back an entry can be considered torn. */
 const tornBytesMax = 8 << 20;
 /** A checksum is never zero, so an entry that begins with this many zeros was not written. */
 const zerosOfNoEntry = 8;
 
 export interface LogEnd {
   readonly entries: number;
-  /** Entries passed over because the file holds their transactions before already. */
+  /** The number of entries skipped as duplicates of earlier ones in the file. */
   readonly repeats: number;
-  /** Where the next entry would stand. */
+  /** The offset at which the next entry would begin. */
   readonly offset: number;
   /** Whether part of an entry, written but never acknowledged, follows `offset`. */
   readonly isTorn: boolean;
-  /** Torn by how it looks (see `isTornBatch`): what follows `offset` is worth keeping for whoever doubts it. */
+  /** The tail only looks torn (see `isTornBatch`), so the bytes after `offset` are worth keeping for inspection. */
   readonly isGuess: boolean;
 }
 
 /**
- * Calls `visit` with each payload in order, a view valid during the call, and the offset behind its entry. Throws a StorageError for damage. `isNewest`
- * says that no later file was written, so that the end may be of a batch that never was acknowledged.
+ * Calls `visit` for each entry with its payload (valid only during the call) and its end offset. Throws a StorageError
+ * if the file is damaged. `isNewest` means that no later file exists, so the tail may be an unacknowledged batch.
  */
 export function readLog(
   file: string,
@@ -64,7 +64,7 @@ export function readLog(
   }
 }
 
-/** 'missing' for a file that was created but never written, 'torn' where its first batch was never on disk whole. */
+/** Returns 'missing' if the file was created but never written, and 'torn' if its first batch is incomplete. */
 function readHeader(window: FileWindow, isNewest: boolean): 'whole' | 'missing' | 'torn' {
   const expected = logHeader();
   const at = window.ensure(0, fileHeaderBytes);
@@ -77,7 +77,6 @@ function readHeader(window: FileWindow, isNewest: boolean): 'whole' | 'missing' 
   throw new StorageError(`${window.file} is not a transaction log: it does not begin with "ZKLG".`);
 }
 
-/** Where reading stands. */
 interface Position {
   readonly offset: number;
   readonly entries: number;
@@ -130,7 +129,7 @@ function readEntries(
   }
 }
 
-/** The entry at `position` is not whole: clean or torn when only zeros follow from `markerOffset` on. */
+/** Handles an incomplete entry. The end is clean or torn if only zeros follow from `markerOffset` on. */
 function endOfLog(window: FileWindow, position: Position, markerOffset: number): LogEnd {
   const { offset, entries, repeats } = position;
   const stray = window.nonZeroFrom(markerOffset);
@@ -140,12 +139,12 @@ function endOfLog(window: FileWindow, position: Position, markerOffset: number):
   }
   const isTorn = window.nonZeroFrom(offset) >= 0;
   if (isTorn && isWholeButForLength(window, offset)) {
-    throw damage(window.file, offset, 'its length is wrong, the rest of it is whole');
+    throw damage(window.file, offset, 'its length is wrong, but the rest of it is intact');
   }
   return { entries, repeats, offset, isTorn, isGuess: false };
 }
 
-/** The entry at `position`, up to its marker, does not read: the end of the newest file where power went, damage otherwise. */
+/** Handles an unreadable entry: either a batch in the newest file that a power loss tore, or damage. */
 function unreadable(window: FileWindow, position: Position, markerOffset: number, what: string): LogEnd {
   const { offset, entries, repeats, isNewest } = position;
   if (!isNewest || !isTornBatch(window, offset, markerOffset)) throw damage(window.file, offset, what);
@@ -153,8 +152,8 @@ function unreadable(window: FileWindow, position: Position, markerOffset: number
 }
 
 /**
- * Whether the entry between `offset` and `markerOffset` misses a whole sector that is still as it was before the write,
- * and what is written behind is no more than one batch can be. A flipped bit or a sector of other bytes does not look so.
+ * Whether the entry between `offset` and `markerOffset` has a whole sector that is still zero, and the data after it
+ * fits into one batch. A flipped bit or an overwritten sector does not match this pattern.
  */
 function isTornBatch(window: FileWindow, offset: number, markerOffset: number): boolean {
   const length = window.lastNonZeroFrom(offset) + 1 - offset;
@@ -171,7 +170,7 @@ function isTornBatch(window: FileWindow, offset: number, markerOffset: number): 
   return false;
 }
 
-/** Whether a sector ends inside the checksum at `offset`, and only its part before that end is still zeros. */
+/** Whether the checksum at `offset` crosses a sector boundary, and only its first part is still zero. */
 function isTornChecksum(window: FileWindow, offset: number, stored: bigint, summed: bigint): boolean {
   const before = sectorBytes - (offset % sectorBytes);
   if (before >= zerosOfNoEntry || stored !== BigInt.asUintN(8 * (zerosOfNoEntry - before), summed))
@@ -180,8 +179,8 @@ function isTornChecksum(window: FileWindow, offset: number, stored: bigint, summ
 }
 
 /**
- * Whether the bytes behind the entry's head make a whole entry of some other length: its marker, and before it what
- * its checksum asks for. Then it was written in full, and it is the length that the disk changed.
+ * Whether the bytes after the entry's head form a complete entry of another length, with a marker and a matching
+ * checksum. If so, the entry was written in full and the disk corrupted its length.
  */
 function isWholeButForLength(window: FileWindow, offset: number): boolean {
   const end = window.lastNonZeroFrom(offset) + 1;
@@ -202,6 +201,6 @@ function isWholeButForLength(window: FileWindow, offset: number): boolean {
 
 function damage(file: string, offset: number, what: string): StorageError {
   return new StorageError(
-    `${file} is damaged: the entry at offset ${offset} cannot be read (${what}), and it may have been acknowledged. Restore the file from a copy; to give up this entry and all behind it, cut it off with: truncate -s ${offset} ${file}`,
+    `${file} is damaged: the entry at offset ${offset} cannot be read (${what}), and it may have been acknowledged. Restore the file from a copy; to discard this entry and all later ones, run: truncate -s ${offset} ${file}`,
   );
 }

@@ -11,12 +11,12 @@ import { entryHeadBytes, entryMarker, logHeader } from './log-format';
 
 export interface LogWriterOptions {
   readonly logDir: string;
-  /** false: acknowledged writes may be lost with the power, as with Apache's forceSync=no. */
+  /** If false, a power loss may lose acknowledged writes, as with Apache's forceSync=no. */
   readonly forceSync: boolean;
   readonly preAllocBytes: number;
-  /** A file that has grown beyond this is followed by a new one; −1 for no limit. */
+  /** The size above which a new file is started. −1 means no limit. */
   readonly fileBytesMax: number;
-  /** How much longer a write takes than the disk needs: for showing what a slow one does. */
+  /** An artificial delay per write, to simulate a slow disk. */
   readonly delayMs?: () => number;
   /** Called after each group commit. */
   readonly onCommit: (commit: {
@@ -25,7 +25,7 @@ export interface LogWriterOptions {
     readonly durationMs: number;
     /** How long its oldest entry waited before the write began. */
     readonly waitedMs: number;
-    /** Entries that wait behind it. */
+    /** The number of entries queued behind it. */
     readonly behind: number;
   }) => void;
 }
@@ -40,15 +40,15 @@ interface Batch {
   readonly startsFile: boolean;
 }
 
-/** A batch beyond this is not filled further; the next entry begins another. */
+/** Above this size, the next entry starts a new batch. */
 const batchBytesMax = 4 << 20;
 const batchBytesFirst = 64 << 10;
 
 /**
- * The transaction log as it is written: group commit with exactly one write under way (Apache's SyncRequestProcessor and
- * FileTxnLog.append/commit). Entries are sealed into the batch being filled; when the write under way returns, that batch
- * follows at once, so the more is outstanding, the more a sync carries. Without a write under way the batch leaves at the
- * end of the turn, which gathers what the sockets delivered together and costs a lone request nothing.
+ * Writes the transaction log with group commit and at most one outstanding write (Apache's SyncRequestProcessor and
+ * FileTxnLog.append/commit). Entries are sealed into the current batch, which is written as soon as the previous write
+ * returns, so batches grow with the load. If no write is outstanding, the batch is written at the end of the event loop
+ * turn. That groups the requests that arrived together, and does not delay a single one.
  *
  * Invariants: batches reach the file in the order sealed; a batch never spans two files; nothing is reported as synced
  * before its bytes, and the folder entry of its file, are on disk; after a failure nothing is written or reported.
@@ -57,7 +57,7 @@ export class LogWriter implements TxnLog {
   onSynced: (count: number) => void = () => {};
   onFailure: (error: Error) => void = () => {};
   pending = 0;
-  /** The last transaction on disk that was written here; −1 before any. */
+  /** The last zxid that this writer has synced, or −1 before the first. */
   lastSynced = -1n;
 
   private filling: Batch;
@@ -164,7 +164,7 @@ export class LogWriter implements TxnLog {
     this.startFile(batch, done);
   }
 
-  /** Opens the file named after the batch's first zxid, writes, and makes the name durable before anything counts. */
+  /** Creates the file named after the batch's first zxid, writes the batch, and syncs the folder before `done`. */
   private startFile(batch: Batch, done: (error: Error | null) => void): void {
     const { logDir, forceSync, preAllocBytes } = this.options;
     const before = this.file;
@@ -197,7 +197,7 @@ export class LogWriter implements TxnLog {
     this.lastSynced = batch.lastZxid;
     const { fileBytesMax } = this.options;
     if (fileBytesMax >= 0 && this.file!.position > fileBytesMax) this.rollNext = true;
-    // The next write leaves before the replies of this one are worked out: the disk never waits for them.
+    // Start the next write before processing this one's replies, so that the disk never waits for them.
     this.writeNext();
     const behind = this.pending;
     const durationMs = endedMs - startedMs;
@@ -206,7 +206,7 @@ export class LogWriter implements TxnLog {
     this.tellWaiting(entries);
   }
 
-  /** Calls `done`, in a later event, once every entry sealed by now is on disk and `onSynced` has said so. */
+  /** Calls `done` in a later event, once all entries sealed so far are on disk and reported to `onSynced`. */
   whenSynced(done: () => void): void {
     if (this.pending === 0) this.disk.after(0, () => !this.hasFailed && done());
     else this.waiting.push({ left: this.pending, done });
@@ -217,9 +217,9 @@ export class LogWriter implements TxnLog {
     while (this.waiting.length > 0 && this.waiting[0]!.left <= 0) this.waiting.shift()!.done();
   }
 
-  /** Lets go of the file: the next entry starts a new one. Nothing may be pending. */
+  /** Closes the file, so that the next entry starts a new one. Nothing may be pending. */
   async leaveFile(): Promise<void> {
-    assert(this.pending === 0, 'the log file was left while entries were on their way');
+    assert(this.pending === 0, 'the log file was closed while entries were pending');
     this.rollNext = true;
     const { file } = this;
     this.file = null;

@@ -3,20 +3,19 @@ import { StorageError } from './errors';
 import { listLogs } from './files';
 import { readLog } from './log-reader';
 
-/** A transaction as it stands in the log. */
 export interface LoggedEntry {
   readonly zxid: bigint;
   readonly payload: Buffer;
 }
 
-/** More than this is not read into memory for one learner, whatever the snapshot's size would allow. */
+/** The hard limit on bytes read into memory for one learner, regardless of the snapshot's size. */
 const bytesMaxEver = 64 << 20;
 
 class Enough extends Error {}
 
 /**
- * The transactions on disk behind `after`, up to `synced`, while the log is being written; null where `after` is not among
- * them, or where they are more than `bytesMax` bytes.
+ * Reads the transactions after `after`, up to `synced`, while the log is being written. Returns null if `after` is not
+ * in the log, or if they exceed `bytesMax`.
  */
 export function readLoggedAfter(
   logDir: string,
@@ -45,7 +44,7 @@ export function readLoggedAfter(
     try {
       readLog(log.path, visit, true, disk);
     } catch (error) {
-      // What is being written at this moment does not read; it is behind `synced`.
+      // The batch being written may be unreadable, but it comes after `synced`.
       if (error instanceof Enough || (error instanceof StorageError && last === synced)) break;
       throw error;
     }

@@ -5,15 +5,15 @@ import { snappyMagic } from './snappy';
 import { endMark } from './snapshot-format';
 
 /**
- * Removes old snapshots, and the logs that only they need (Apache's PurgeTxnLog). Recovery from the oldest snapshot kept
- * must still work, so the log that holds the transaction after it stays, and as with Apache the one before where that begins
- * a file; without any whole snapshot nothing goes.
+ * Removes old snapshots, and the logs that only they need (Apache's PurgeTxnLog). Recovery from the oldest retained
+ * snapshot must still work, so the log with its next transaction stays. As in Apache, the previous log also stays if
+ * that transaction starts a file. Nothing is removed if there is no complete snapshot.
  */
 
-/** What a whole file ends with, or begins with where it is compressed. */
+/** The bytes that end a complete uncompressed snapshot, or begin a compressed one. */
 const marks = { none: endMark, gz: Buffer.from([0x1f, 0x8b]), snappy: snappyMagic };
 
-/** Apache's test of a snapshot that was written to its end, without reading it all. */
+/** Apache's quick check that a snapshot is complete, without reading all of it. */
 export function looksWhole(snapshot: SnapshotFile, disk: Disk = systemDisk): boolean {
   return withFile(disk, snapshot.path, 'read', (file) => {
     const size = file.size();
@@ -25,7 +25,7 @@ export function looksWhole(snapshot: SnapshotFile, disk: Disk = systemDisk): boo
   });
 }
 
-/** What nothing needs that starts from one of `kept` (oldest first): older snapshots, and logs that end before the first of them. */
+/** Returns the files that recovery from `kept` (oldest first) does not need: older snapshots and older logs. */
 export function purgeable(
   folders: Folders,
   kept: readonly SnapshotFile[],
@@ -41,7 +41,7 @@ export function purgeable(
   ];
 }
 
-/** Keeps the newest `retainCount` (3 or more) whole snapshots; returns the paths removed, oldest first. */
+/** Keeps the newest `retainCount` (3 or more) complete snapshots. Returns the removed paths, oldest first. */
 export function purge(folders: Folders, retainCount: number, disk: Disk = systemDisk): string[] {
   const kept = listSnapshots(folders.snapDir, disk)
     .filter((snapshot) => looksWhole(snapshot, disk))

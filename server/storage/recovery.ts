@@ -10,34 +10,34 @@ import { readLog, type LogEnd } from './log-reader';
 import { loadSnapshot, SnapshotDamage, type CrcHelper } from './snapshot-reader';
 
 /**
- * Brings the state back from disk (Apache's FileTxnSnapLog.restore): the newest snapshot that reads, then every logged
- * transaction after it, in order. Where Apache replays what is there, this never serves a tree that lacks transactions
- * (see `jumps`): a member gets the tree from its leader, a server that stands alone does not start.
+ * Restores the state from disk (Apache's FileTxnSnapLog.restore): the newest readable snapshot, then every later logged
+ * transaction in order. Apache replays whatever it finds, but this never serves a tree that lacks transactions (see
+ * `jumps`): a member gets the tree from its leader, and a standalone server refuses to start.
  */
 
 export interface RecoveryOptions extends Folders {
   readonly disk: Disk;
   readonly crcHelper?: CrcHelper;
-  /** snapshot.trust.empty: logs without any snapshot are taken to begin with an empty tree. */
+  /** snapshot.trust.empty: logs without any snapshot are assumed to begin with an empty tree. */
   readonly trustEmpty: boolean;
-  /** db.autocreate: a folder without any data is taken for a new server's. */
+  /** db.autocreate: a folder without data is assumed to belong to a new server. */
   readonly autocreate: boolean;
-  /** There are other members, who have what this folder lacks. */
+  /** Whether this is an ensemble member, which can get missing data from a leader. */
   readonly isMember: boolean;
   readonly warn: (sentence: string) => void;
 }
 
 export interface Recovered {
-  /** The last transaction of the state; 0 for a new server, −1 for a member that has nothing and is not said to be new. */
+  /** The state's last zxid. It is 0 for a new server, and −1 for a member that has no data and is not declared new. */
   readonly zxid: bigint;
-  /** The snapshot used; null when there was none. */
+  /** The zxid of the snapshot used, or null if there was none. */
   readonly snapshotZxid: bigint | null;
   readonly snapshotMs: number;
   readonly txnCount: number;
   readonly txnMs: number;
 }
 
-/** Snapshots tried before giving up, as Apache. */
+/** The number of snapshots to try, as in Apache. */
 const snapshotsTriedMax = 100;
 
 export async function recover(
@@ -75,7 +75,7 @@ export async function recover(
   };
 }
 
-/** A killed server leaves bytes and names that only the system's cache has. They must be on disk before anything builds on them. */
+/** A killed server may leave bytes and names that are only in the page cache. Sync them before relying on them. */
 function syncFound(newest: DataFile | undefined, { disk, snapDir, logDir }: RecoveryOptions): void {
   try {
     if (newest !== undefined) disk.syncFileNow(newest.path);
@@ -93,9 +93,9 @@ function syncFound(newest: DataFile | undefined, { disk, snapDir, logDir }: Reco
 const initializeFile = ({ logDir }: Folders): string => path.join(path.dirname(logDir), 'initialize');
 
 /**
- * An empty folder may be a new server's, or one whose data was lost. Without db.autocreate the operator has to say that
- * it is new, by a file `initialize` beside version-2. It serves one start, of whatever data: it would say the same of data
- * that are lost later.
+ * An empty folder may belong to a new server, or to one that lost its data. Without db.autocreate, the operator
+ * declares it new with a file `initialize` next to version-2. Every start deletes the file, even if there is data, so
+ * that it cannot hide a later data loss.
  */
 function takeInitializeFile(options: RecoveryOptions): boolean {
   const file = initializeFile(options);
@@ -104,14 +104,14 @@ function takeInitializeFile(options: RecoveryOptions): boolean {
   return true;
 }
 
-/** A member whose data may have been lost begins before everything, as Apache's: it votes once a leader has given it data. */
+/** As in Apache, a member that may have lost its data starts at zxid −1, and votes only after a leader syncs it. */
 function zxidOfNothing(options: RecoveryOptions): bigint {
   if (options.autocreate) return 0n;
   const fault = `${options.snapDir} holds no data and zookeeper.db.autocreate is false`;
   const mend = `restore the data, or create the file ${initializeFile(options)} to begin with an empty tree`;
   if (!options.isMember) throw new StorageError(`${fault}: ${mend}.`);
   options.warn(
-    `${fault}: this member has no vote until a leader has given it data. Where no leader can be, ${mend}.`,
+    `${fault}: this member has no vote until a leader has given it data. If no leader can be elected, ${mend}.`,
   );
   return zxidNone;
 }
@@ -133,19 +133,19 @@ async function restoreNewest(state: Snapshotable, options: RecoveryOptions): Pro
   );
 }
 
-/** Throws it where there is no leader to help. */
+/** Returns the message for a hole. A standalone server throws it instead, because no leader can help. */
 function faultOf(hole: Jump, { isMember }: RecoveryOptions): string {
-  const fault = `Transactions are missing: ${describeJump(hole)}. No readable snapshot has those between.`;
+  const fault = `Transactions are missing: ${describeJump(hole)}. No readable snapshot contains them.`;
   if (isMember) return fault;
   throw new StorageError(
     `${fault} Restore the missing log, or a later snapshot, from a copy or from another server of that ensemble.`,
   );
 }
 
-/** A log begins with transactions that the log before it has: followers of ZooKeeper 3.8 may leave that behind. */
+/** A log begins with transactions that the previous log also has. ZooKeeper 3.8 followers can cause this. */
 class Overlap extends StorageError {}
 
-/** The fault of logs that overlap, which a member need not read. */
+/** On a member, returns the error message if the logs overlap, because a leader can replace its data. */
 function replayOrFault(
   ...[state, logs, from, options]: Parameters<typeof replayLogs>
 ): ReturnType<typeof replayLogs> | string {
@@ -157,7 +157,7 @@ function replayOrFault(
   }
 }
 
-/** Some transactions are on no disk here: a member then counts as one without data, and gets the tree from a leader. */
+/** Transactions are missing on disk, so the member starts without data and gets the tree from a leader. */
 function startWithout(
   state: Snapshotable,
   fault: string,
@@ -201,7 +201,7 @@ function replayLogs(
     );
     if (end.repeats > 0) {
       warn(
-        `${log.path} holds ${end.repeats} transactions twice, as Apache's followers write them; once is enough.`,
+        `${log.path} holds ${end.repeats} transactions twice, as Apache's followers write them; the duplicates are skipped.`,
       );
     }
     if (end.isTorn) dropTornEnd(log, end, log === logs.at(-1), options);
@@ -214,20 +214,20 @@ function replayLogs(
 function warnOfSkips(skips: readonly Jump[], warn: (sentence: string) => void): void {
   const [first] = skips;
   if (first === undefined) return;
-  const others = skips.length === 1 ? '' : ` The logs have ${skips.length} such places.`;
+  const others = skips.length === 1 ? '' : ` The logs have ${skips.length} such gaps.`;
   warn(`${describeJump(first)}. No transaction is missing: a leader skipped the numbers between.${others}`);
 }
 
-/** Says what is dropped; in the newest file it goes, before a later file makes this one's end look like a loss. */
+/** Warns of a torn tail. In the newest file it is truncated, before a later file would make it look like data loss. */
 function dropTornEnd(log: DataFile, end: LogEnd, isNewest: boolean, { warn, disk }: RecoveryOptions): void {
   const copy = isNewest && end.isGuess ? setAside(log, end.offset, disk) : null;
   if (isNewest && end.entries > 0) cutFile(log.path, end.offset, 'Cutting off the torn end of', disk);
   warn(
-    `${log.path} ends in a transaction that was cut off at offset ${end.offset} and never acknowledged; it is dropped, and all behind it${copy === null ? '' : ` (${copy} keeps it)`}.`,
+    `${log.path} ends in a transaction that was cut off at offset ${end.offset} and never acknowledged; it and everything after it are dropped${copy === null ? '' : ` (saved as ${copy})`}.`,
   );
 }
 
-/** Keeps what a torn end holds under a name that no server reads; returns the path. */
+/** Copies a torn tail to a file that no server reads, and returns its path. */
 function setAside(log: DataFile, offset: number, disk: Disk): string {
   const copy = path.join(path.dirname(log.path), `torn.${path.basename(log.path)}.${offset}`);
   try {
@@ -240,11 +240,11 @@ function setAside(log: DataFile, offset: number, disk: Disk): string {
   return copy;
 }
 
-/** `before` is the transaction before in the same file, `last` the last one applied, both null where there is none. */
+/** `before` is the previous zxid in the same file, and `last` is the last one applied. Either may be null. */
 function checkOrder(log: DataFile, before: bigint | null, zxid: bigint, last: bigint | null): void {
   const misplaced =
     before === null && zxid !== log.zxid
-      ? 'comes first in a file of another name'
+      ? 'is the first in the file but does not match its name'
       : zxid <= (before ?? last ?? -1n)
         ? `follows ${formatZxid(before ?? last ?? -1n)}`
         : null;
@@ -256,7 +256,7 @@ function checkOrder(log: DataFile, before: bigint | null, zxid: bigint, last: bi
   }
 }
 
-/** A file named after a transaction that was never completed would be in the way of the next one of that zxid. */
+/** A file named after an incomplete transaction would block the creation of a new log with that zxid. */
 function removeEmptyLogs(logs: readonly DataFile[], last: bigint, disk: Disk): void {
   for (const log of logs)
     if (log.zxid > last) removeFile(log.path, 'Removing the empty transaction log', disk);

@@ -5,17 +5,17 @@ import {
 } from '@/lib/base/snappy-block';
 
 /**
- * Snappy as the snapshots of Java's servers hold it (`snapshot.compression.method=snappy`): blocks inside the stream of
- * xerial's snappy-java.
+ * Snappy as used in Apache's snapshots (`snapshot.compression.method=snappy`): blocks in the stream format of xerial's
+ * snappy-java.
  *
  *   82 "SNAPPY" 00 | int version | int lowest compatible version | { int length | block } …
  */
 
-/** Also where one stream was appended to another: the header comes again instead of a length. */
+/** In concatenated streams, the header also appears in place of a block length. */
 export const snappyMagic = Buffer.from(snappyStreamMagic);
-/** xerial's own block size; a stream of it may have others. */
+/** xerial's default block size. A stream may use others. */
 const blockBytes = 32 << 10;
-/** What one block may claim to become: a length that lies must cost nothing. */
+/** The maximum uncompressed size of a block, so that a forged length cannot cause a huge allocation. */
 const blockBytesMax = 64 << 20;
 
 function header(): Buffer {
@@ -26,7 +26,7 @@ function header(): Buffer {
   return bytes;
 }
 
-/** Throws an Error for a block that is not whole. */
+/** Throws if the block is incomplete or corrupt. */
 export function snappyUncompress(block: Buffer): Buffer {
   const { buffer, byteOffset, length } = uncompressBlock(block, blockBytesMax);
   return Buffer.from(buffer, byteOffset, length);
@@ -35,7 +35,7 @@ export function snappyUncompress(block: Buffer): Buffer {
 const hashBits = 13;
 const copyBytesMin = 4;
 const copyBytesMax = 64;
-/** By the hash of four bytes, where they last began; entries of the block before are told by what they point at. */
+/** The last position of each hash of four bytes. A candidate is verified against the bytes that it points to. */
 const lastSeen = new Uint16Array(1 << hashBits);
 
 function putLiteral(out: Buffer, at: number, bytes: Buffer, from: number, to: number): number {
@@ -53,7 +53,7 @@ function putLiteral(out: Buffer, at: number, bytes: Buffer, from: number, to: nu
   return next + size;
 }
 
-/** One block of at most `blockBytes`. */
+/** Compresses one block of at most `blockBytes`. */
 export function snappyCompress(bytes: Buffer): Buffer {
   const out = Buffer.allocUnsafe(8 + bytes.length + Math.ceil(bytes.length / 6));
   let at = 0;
@@ -69,7 +69,7 @@ export function snappyCompress(bytes: Buffer): Buffer {
     const seen = lastSeen[hash]!;
     lastSeen[hash] = index;
     if (bytes.readInt32LE(seen) !== four || seen >= index) {
-      // The longer nothing repeats, the less is looked for it.
+      // The longer there is no match, the more bytes are skipped.
       index += 1 + ((index - literal) >> 5);
       continue;
     }
@@ -88,7 +88,7 @@ export function snappyCompress(bytes: Buffer): Buffer {
   return out.subarray(0, putLiteral(out, at, bytes, literal, bytes.length));
 }
 
-/** A whole stream, block by block: `add` gives what is ready to be written. */
+/** Writes a stream block by block. `add` returns the buffers that are ready. */
 export class SnappyWriter {
   private readonly waiting = Buffer.allocUnsafe(blockBytes);
   private filled = 0;
@@ -124,7 +124,7 @@ export class SnappyWriter {
   }
 }
 
-/** What a stream holds, block by block. Throws an Error where it is cut or no stream. */
+/** Yields the uncompressed blocks of a stream. Throws if it is truncated or is not a snappy stream. */
 export async function* snappyChunks(
   chunks: AsyncIterable<Buffer> | Iterable<Buffer>,
 ): AsyncGenerator<Buffer> {
@@ -146,7 +146,8 @@ export async function* snappyChunks(
         continue;
       }
       const length = held.readInt32BE(0);
-      if (length < 0 || length > blockBytesMax) throw new Error(`${length} is no length of a snappy block`);
+      if (length < 0 || length > blockBytesMax)
+        throw new Error(`${length} is not a valid length of a snappy block`);
       if (held.length < 4 + length) break;
       yield snappyUncompress(held.subarray(4, 4 + length));
       held = held.subarray(4 + length);

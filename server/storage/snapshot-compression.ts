@@ -2,7 +2,7 @@ import { createGzip } from 'node:zlib';
 import type { SnapshotCompression } from './files';
 import { SnappyWriter } from './snappy';
 
-/** A snapshot's bytes on their way to its file: `add` and `end` give what is to be written now. */
+/** A streaming compressor. `add` and `end` return the buffers that are ready to be written. */
 export interface Compressor {
   add(bytes: Buffer): Promise<readonly Buffer[]>;
   end(): Promise<readonly Buffer[]>;

@@ -14,32 +14,32 @@ import { snappyChunks } from './snappy';
 import { digestVersion, endMark, sealBytes, snapshotHeader } from './snapshot-format';
 
 /**
- * Loads a snapshot file into a sink. The start of a server with a million znodes waits for this, so nodes are cut out of
- * chunks that fit the processor's cache with plain index arithmetic, and the checksum runs over whole chunks.
+ * Loads a snapshot file into a sink. This dominates the startup time with a million znodes, so nodes are parsed with
+ * plain index arithmetic from chunks that fit the CPU cache, and the checksum runs over whole chunks.
  */
 
 const chunkBytes = 256 << 10;
 
-/** A damaged snapshot: recovery tries an older one. Its message names file and reason. */
+/** A damaged snapshot. Recovery then tries an older one. The message names the file and the reason. */
 export class SnapshotDamage extends StorageError {}
 
-/** Bytes of the file, uncompressed, through one buffer that is refilled. */
+/** The file's uncompressed bytes, read through one reused buffer. */
 class SnapshotSource {
   bytes = Buffer.alloc(0);
   filled = 0;
   at = 0;
   private adler = 1;
-  /** Bytes before this index are in `adler`. */
+  /** The bytes before this index are included in `adler`. */
   private summedTo = 0;
 
   constructor(private readonly chunks: AsyncIterator<Buffer>) {}
 
-  /** Bytes not yet taken that are in the buffer. */
+  /** The number of unconsumed bytes in the buffer. */
   get available(): number {
     return this.filled - this.at;
   }
 
-  /** Brings at least `length` bytes from `at` on into the buffer; false when the file ends before. */
+  /** Buffers at least `length` bytes from `at`. Returns false if the file is too short. */
   async need(length: number): Promise<boolean> {
     while (this.available < length) {
       const next = await this.chunks.next();
@@ -53,7 +53,7 @@ class SnapshotSource {
     if (this.filled + chunk.length > this.bytes.length) {
       this.sum();
       const kept = this.filled - this.at;
-      // Twice what came: a damaged length must not cost what it claims.
+      // Grow with the bytes actually read, so that a damaged length cannot cause a huge allocation.
       const there = kept + chunk.length;
       const target = there > this.bytes.length ? Buffer.allocUnsafe(2 * there) : this.bytes;
       this.bytes.copy(target, 0, this.at, this.filled);
@@ -65,7 +65,7 @@ class SnapshotSource {
     this.filled += chunk.length;
   }
 
-  /** The checksum of every byte taken so far. */
+  /** Returns the checksum of all bytes consumed so far. */
   sum(): number {
     this.adler = adler32(this.bytes, this.summedTo, this.at, this.adler);
     this.summedTo = this.at;
@@ -77,21 +77,21 @@ class SnapshotSource {
   }
 }
 
-/** Begins to compute the CRCs of a snapshot's nodes elsewhere; null where that does not pay. */
+/** Starts computing the CRCs of a snapshot's nodes in another thread. Returns null if that is not worthwhile. */
 export type CrcHelper = (
   file: SnapshotFile,
   fileBytes: number,
 ) => { readonly rows: PreparedRows; stop(): void } | null;
 
 export interface SnapshotReadOptions {
-  /** Called where the whole file is read and found good, before the sink finishes. What it throws counts as damage. */
+  /** Called after the whole file is read and verified, before the sink finishes. An error here counts as damage. */
   readonly beforeFinish?: () => Promise<void>;
   readonly disk?: Disk;
-  /** Lets others work between two pieces of the file. */
+  /** Yields to other work between two chunks of the file. */
   readonly pause?: () => Promise<void>;
 }
 
-/** Each chunk is valid until the next one is asked for. */
+/** Each chunk is valid until the next one is requested. */
 async function* fileChunks(
   path: string,
   { disk = systemDisk, pause }: SnapshotReadOptions,
@@ -127,7 +127,7 @@ function unpacked(chunks: AsyncGenerator<Buffer>, { compression }: SnapshotFile)
   return compression === 'snappy' ? snappyChunks(chunks) : chunks;
 }
 
-/** Reads the whole file; throws SnapshotDamage where it is not what a snapshot must be. */
+/** Reads the whole file. Throws SnapshotDamage if it is not a valid snapshot. */
 export async function readSnapshot(
   file: SnapshotFile,
   sink: SnapshotSink,
@@ -149,7 +149,9 @@ export async function readSnapshot(
     if (code !== undefined && !code.startsWith('Z_'))
       throw diskError('Reading the snapshot', file.path, error);
     const reason =
-      error instanceof JuteError ? `a record is cut or wrong: ${error.message}` : (error as Error).message;
+      error instanceof JuteError
+        ? `a record is truncated or invalid: ${error.message}`
+        : (error as Error).message;
     throw new SnapshotDamage(`${file.path} is damaged: ${reason}`, { cause: error });
   } finally {
     await chunks.return(null);
@@ -157,7 +159,7 @@ export async function readSnapshot(
   sink.finish(file.zxid);
 }
 
-/** As `readSnapshot`, and faster, for a state that nobody looks at meanwhile. */
+/** A faster `readSnapshot`, for a state that nothing reads during the load. */
 export async function loadSnapshot(
   file: SnapshotFile,
   sink: SnapshotSink,
@@ -189,7 +191,7 @@ async function readHeader(source: SnapshotSource): Promise<void> {
 async function count(source: SnapshotSource, what: string): Promise<number> {
   await required(source, 4, what);
   const value = source.bytes.readInt32BE(source.at);
-  if (value < 0) throw new JuteError(`${value} is no number of ${what}`, source.at);
+  if (value < 0) throw new JuteError(`${value} is not a valid number of ${what}`, source.at);
   source.at += 4;
   return value;
 }
@@ -203,7 +205,7 @@ async function readSessions(source: SnapshotSource, sink: SnapshotSink): Promise
 }
 
 async function readAcls(source: SnapshotSource, sink: SnapshotSink): Promise<void> {
-  // An ACL list has no length of its own; one that does not fit what is there is read again with more.
+  // An ACL list has no byte length, so one that is not fully buffered is parsed again with more bytes.
   for (let left = await count(source, 'ACLs'); left > 0; left -= 1) {
     for (let wanted = 12; ;) {
       await required(source, wanted, 'the ACLs');
@@ -223,14 +225,14 @@ async function readAcls(source: SnapshotSource, sink: SnapshotSink): Promise<voi
 }
 
 const slash = 0x2f;
-/** aclId and StatPersisted, behind each node's data. */
+/** aclId and StatPersisted, which follow each node's data. */
 const nodeTailBytes = 8 + statPersistedBytes;
 
 async function readNodes(source: SnapshotSource, sink: SnapshotSink): Promise<void> {
   for (;;) {
     const { bytes } = source;
     const reader = source.reader();
-    // All nodes that are whole in the buffer, without leaving this loop.
+    // Parse all complete nodes in the buffer without awaiting.
     for (;;) {
       const { at } = source;
       if (source.available < endMark.length) break;
@@ -255,12 +257,12 @@ async function readNodes(source: SnapshotSource, sink: SnapshotSink): Promise<vo
   }
 }
 
-/** How many bytes the node at `source.at` needs to be whole, as far as its lengths are known. */
+/** Returns the size of the node at `source.at`. */
 async function wantedBytes(source: SnapshotSource): Promise<number> {
   await required(source, endMark.length, 'the nodes');
   const pathLength = source.bytes.readInt32BE(source.at);
   if (pathLength < 0) throw new JuteError('a path has a negative length', source.at);
-  // The end mark is a node named "/" without anything behind it.
+  // The end mark is the path "/" without further fields.
   if (pathLength === 1 && source.bytes[source.at + 4] === slash) return endMark.length;
   await required(source, 8 + pathLength, 'the nodes');
   const dataLength = source.bytes.readInt32BE(source.at + 4 + pathLength);
@@ -277,7 +279,7 @@ async function checkSeal(source: SnapshotSource, what: string): Promise<void> {
   source.at += sealBytes;
 }
 
-/** The digest trailer; a file that ends without one was written with digests off, or before 3.6. */
+/** Reads the digest trailer. It is absent if digests were disabled, and before 3.6. */
 async function readDigest(source: SnapshotSource, sink: SnapshotSink): Promise<void> {
   if (!(await source.need(20 + sealBytes))) return;
   const zxid = source.bytes.readBigInt64BE(source.at);
@@ -285,12 +287,12 @@ async function readDigest(source: SnapshotSource, sink: SnapshotSink): Promise<v
   const treeDigest = source.bytes.readBigInt64BE(source.at + 12);
   source.at += 20;
   await checkSeal(source, 'the checksum of its digest');
-  // Apache's first snapshot of an empty folder carries 0 for zxid and digest, and its readers pass over that as well.
+  // Apache's first snapshot of an empty folder has zxid 0 and digest 0. Apache also ignores that digest.
   if (version === digestVersion && zxid > 0n) sink.digest(zxid, treeDigest);
   await passLastZxid(source);
 }
 
-/** Since 3.9 the last transaction follows, which the name of the file says already; its seal is checked all the same. */
+/** Skips the last zxid (since 3.9), which the file name already has, but verifies its seal. */
 async function passLastZxid(source: SnapshotSource): Promise<void> {
   if (!(await source.need(8 + sealBytes))) return;
   source.at += 8;

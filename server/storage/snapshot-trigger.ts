@@ -1,7 +1,7 @@
 /**
- * When the next snapshot is due (Apache's SyncRequestProcessor.shouldSnapshot): more transactions than snapCount/2 plus
- * a random part of as much again, or log bytes by the same rule. The random part keeps the members of an ensemble from
- * writing snapshots at the same moment.
+ * Decides when a snapshot is due (Apache's SyncRequestProcessor.shouldSnapshot): after a random number of transactions
+ * between snapCount/2 and snapCount, or of log bytes by the same rule. The randomness keeps the members of an ensemble
+ * from writing snapshots at the same time.
  */
 export class SnapshotTrigger {
   private txns = 0;
@@ -9,7 +9,7 @@ export class SnapshotTrigger {
   private txnsMax = 0;
   private bytesMax = 0;
 
-  /** `snapSizeLimitBytes` of 0 or below turns the rule for bytes off; `random` gives values from 0 up to 1. */
+  /** A `snapSizeLimitBytes` of 0 or less disables the size rule. `random` returns a number in [0, 1). */
   constructor(
     private readonly snapCount: number,
     private readonly snapSizeLimitBytes: number,
@@ -18,7 +18,7 @@ export class SnapshotTrigger {
     this.reset();
   }
 
-  /** A snapshot begins: counting starts again. */
+  /** Called when a snapshot begins. */
   reset(): void {
     this.txns = 0;
     this.bytes = 0;

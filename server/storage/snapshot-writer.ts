@@ -10,33 +10,33 @@ import { digestVersion, endMark, snapshotHeader } from './snapshot-format';
 import { writePreamble } from '@/lib/protocol/snapshot';
 
 /**
- * Writes a snapshot while the server goes on: nodes are taken from the cursor in short slices, and
- * between slices the event loop serves whoever waits. Nodes may therefore show later transactions ("fuzzy", as
- * Apache's); replay from the file's zxid on makes them whole.
+ * Writes a snapshot while the server keeps running. Nodes are read from the cursor in short slices, and the event loop
+ * serves requests in between. So nodes may reflect later transactions (a fuzzy snapshot, as in Apache), and replay from
+ * the file's zxid makes the state consistent.
  *
- * Apache writes straight to the final name and does not sync. Here the file appears under its name only when it is
- * complete and on disk, so that a crash never leaves half a snapshot for the next start to reject.
+ * Apache writes directly to the final name and does not sync. Here the file gets its name only when it is complete and
+ * on disk, so a crash never leaves a partial snapshot for the next start to reject.
  */
 
 /**
- * How long the server stands still for the snapshot at a time. A write waits for up to three slices, so they are short. Between
- * these limits a slice is as long as the server's other work was, so that a busy server still finishes.
+ * The limits on how long one slice blocks the server. A write waits for up to three slices, so they are short. Within
+ * these limits a slice lasts as long as the server's other work did, so a busy server still finishes its snapshot.
  */
 const sliceMsMin = 0.4;
 const sliceMsMax = 2;
 const nodesPerCall = 64;
 const sliceBytesMax = 512 << 10;
 /**
- * Dirty pages are pushed out as the file grows, and the disk is left to the log for a moment after each push: one sync at
- * the end would hold up the log's for long. Measured on this project's machine, single log writes beside a snapshot, p95:
- * 4.6 ms pushing every 8 MiB, 2.0 ms every 1 MiB, and as without a snapshot (1.8 ms) with a pause between.
+ * The file is synced as it grows, with a short pause after each sync, because one sync at the end would stall the log's
+ * syncs. Measured p95 of single log writes during a snapshot: 4.6 ms when syncing every 8 MiB, 2.0 ms every 1 MiB, and
+ * 1.8 ms (the same as without a snapshot) with the pause.
  */
 const syncEveryBytes = 1 << 20;
 const pauseAfterSyncMs = 5;
 
-/** Where bytes go: checksummed here, compressed or not on the way to the file. */
+/** Checksums the bytes, optionally compresses them, and writes them to the file. */
 class SnapshotSinkFile {
-  /** How long the last write took, with all that the server did meanwhile. */
+  /** The duration of the last write, including everything that the server did meanwhile. */
   awayMs = 0;
   private adler = 1;
   private position = 0;
@@ -52,7 +52,7 @@ class SnapshotSinkFile {
     this.compressor = compressorFor(compression);
   }
 
-  /** Sends what `writer` holds, and empties it. */
+  /** Writes the content of `writer`, and empties it. */
   async flush(writer: JuteWriter): Promise<void> {
     const bytes = writer.view();
     this.adler = adler32(bytes, 0, bytes.length, this.adler);
@@ -61,7 +61,7 @@ class SnapshotSinkFile {
     writer.reset();
   }
 
-  /** The checksum of everything so far, as a seal; later bytes, the seal included, count on. */
+  /** Writes a seal with the checksum so far. The checksum then continues, and includes the seal. */
   async seal(writer: JuteWriter): Promise<void> {
     await this.flush(writer);
     writer.int(0);
@@ -94,18 +94,18 @@ export interface SnapshotWriteOptions {
   readonly compression: SnapshotCompression;
   /** Whether the digest trailer is written (digest.enabled). */
   readonly hasDigest: boolean;
-  /** Asked between slices: true gives the snapshot up. */
+  /** Checked between slices. True cancels the snapshot. */
   readonly isCancelled?: () => boolean;
-  /** Nobody else needs the disk: no pauses. */
+  /** Nothing else needs the disk, so there are no pauses. */
   readonly isUrgent?: boolean;
-  /** Called when everything is on disk, right before the file gets its name. */
+  /** Called when everything is on disk, just before the file is renamed. */
   readonly beforeNaming?: () => void;
 }
 
-/** The snapshot was given up because the state it is taken of goes away. */
+/** The snapshot was cancelled because its state is being replaced. */
 export class SnapshotCancelled extends Error {}
 
-/** Writes the whole snapshot and returns its path; throws a StorageError for a failing disk, leaving nothing behind. */
+/** Writes the snapshot and returns its path. On a disk error, removes the partial file and throws a StorageError. */
 export async function writeSnapshot(cursor: SnapshotCursor, options: SnapshotWriteOptions): Promise<string> {
   const { snapDir, compression, disk = systemDisk } = options;
   const unfinished = path.join(snapDir, unfinishedSnapshotName(cursor.zxid));
@@ -129,7 +129,7 @@ export async function writeSnapshot(cursor: SnapshotCursor, options: SnapshotWri
     try {
       disk.remove(unfinished);
     } catch {
-      // What made the writing fail may forbid this too, and is what to tell; the next start removes the rest.
+      // Report the original error, which may also have caused this one. The next start removes the file.
     }
     if (error instanceof SnapshotCancelled || error instanceof StorageError) throw error;
     throw diskError('Writing the snapshot', final, error);

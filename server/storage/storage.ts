@@ -18,14 +18,14 @@ import { readLoggedAfter, type LoggedEntry } from './logged-txns';
 import { SnapshotCancelled, writeSnapshot } from './snapshot-writer';
 import { dropAfter, truncateAfter } from './truncation';
 
-/** The settings storage needs; a ServerConfig has them all. */
+/** The part of ServerConfig that storage needs. */
 export interface StorageSettings {
   readonly dataDir: string;
   readonly dataLogDir: string;
   readonly dataDirAutocreate: boolean;
   readonly snapshotTrustEmpty: boolean;
   readonly dbAutocreate: boolean;
-  /** null for a server that stands alone. */
+  /** Null for a standalone server. */
   readonly ensemble: object | null;
   readonly forceSync: boolean;
   readonly preAllocSizeBytes: number;
@@ -39,25 +39,25 @@ export interface StorageSettings {
   readonly autopurgePurgeIntervalHours: number;
 }
 
-/** What storage tells its server. */
 export interface StorageEvents {
   warn(sentence: string): void;
-  /** After each group commit: `durationMs` is what mntr calls fsynctime. */
+  /** Called after each group commit. `durationMs` is mntr's fsynctime. */
   readonly onCommit: LogWriterOptions['onCommit'];
   readonly diskDelayMs?: LogWriterOptions['delayMs'];
   readonly crcHelper?: RecoveryOptions['crcHelper'];
-  /** A commit took longer than fsync.warningthresholdms (the warning itself went to `warn`). */
+  /** A commit took longer than fsync.warningthresholdms. The warning itself goes to `warn`. */
   onSlowCommit(): void;
   onSnapshot(snapshot: { readonly path: string; readonly durationMs: number }): void;
-  /** A snapshot could not be written: as with the log, the server must stop (Apache exits with 10). */
+  /** A snapshot could not be written. As with a log error, the server must stop (Apache exits with 10). */
   onSnapshotFailure(error: Error): void;
 }
 
 const hourMs = 3_600_000;
 
 /**
- * The disk side of one server: folders and their lock, recovery at start, the log, snapshots and purging. `open` takes
- * the folders; `recover` must follow before the log is used; `close` leaves everything durable and gives the lock back.
+ * One server's storage: the folders and their locks, recovery, the log, snapshots and purging. `open` locks the
+ * folders, and `recover` must be called before the log is used. `close` makes everything durable and releases the
+ * locks.
  */
 export class Storage {
   readonly log: LogWriter;
@@ -65,14 +65,14 @@ export class Storage {
   private state: (Snapshotable & Replayable) | null = null;
   private snapshotting: Promise<void> | null = null;
   private isCancelled = false;
-  /** The last transaction that was on disk before the log wrote any. */
+  /** The last zxid that was on disk before the log writer wrote anything. */
   private lastBefore = 0n;
-  /** The log files have every transaction from here on; further back, a snapshot from a leader may hide a gap. */
+  /** The logs have every transaction from this zxid on. Before it, a snapshot from a leader may hide a gap. */
   private logFrom = 0n;
   private isClosing = false;
   private purgeTimer: NodeJS.Timeout | null = null;
 
-  /** Uses folders that exist and that nobody else uses; `open` sees to both on the system's disk. */
+  /** The folders must exist and be unused by others. On the real disk, `open` ensures both. */
   constructor(
     private readonly settings: StorageSettings,
     private readonly events: StorageEvents,
@@ -96,7 +96,7 @@ export class Storage {
     );
   }
 
-  /** Creates or checks the folders and locks them; throws a StorageError otherwise. `random` gives values from 0 up to 1. */
+  /** Creates or checks the folders and locks them, or throws a StorageError. `random` returns a number in [0, 1). */
   static open(settings: StorageSettings, events: StorageEvents, random: () => number = Math.random): Storage {
     const folders = openFolders(settings.dataDir, settings.dataLogDir, settings.dataDirAutocreate);
     const locks = [lockFolder(folders.snapDir, events.warn)];
@@ -109,7 +109,7 @@ export class Storage {
     }
   }
 
-  /** Restores `state`, and writes the first snapshot of an empty folder, without which its logs could not be read again. */
+  /** Restores `state`. Writes the first snapshot of an empty folder, without which its logs could not be recovered. */
   async recover(state: Snapshotable & Replayable): Promise<Recovered> {
     const recovered = await recover(state, {
       ...this.folders,
@@ -133,11 +133,11 @@ export class Storage {
       this.events.onSlowCommit();
     }
     this.trigger.add(commit.entries, commit.bytes);
-    // After this turn, so that what was just synced is applied before the snapshot's zxid is taken.
+    // Wait for the end of this turn, so that the synced transactions are applied before the snapshot's zxid is read.
     if (this.trigger.isDue && this.snapshotting === null) this.disk.after(0, () => void this.beginSnapshot());
   }
 
-  /** Begins a snapshot now, unless one is being written; resolves when it (or the one under way) is on disk or failed. */
+  /** Starts a snapshot unless one is being written. Resolves when that snapshot is on disk or has failed. */
   beginSnapshot(): Promise<void> {
     if (this.snapshotting !== null) return this.snapshotting;
     if (this.state === null || this.isClosing) return Promise.resolve();
@@ -166,22 +166,23 @@ export class Storage {
     this.events.onSnapshot({ path, durationMs: this.disk.nowMs() - startedMs });
   }
 
-  /** The epochs of a member of an ensemble; after `recover`. */
+  /** Opens an ensemble member's epoch files. Call this after `recover`. */
   epochs(): EpochFiles {
     return EpochFiles.open(this.disk, this.folders.snapDir, this.lastBefore, (error) =>
       this.log.onFailure(error),
     );
   }
 
-  /** Gives up the snapshot being written, because the state it is taken of is about to change otherwise than by transactions. */
+  /** Cancels the current snapshot, because the state is about to be changed by something other than transactions. */
   async stopSnapshot(): Promise<void> {
     this.isCancelled = true;
     await this.snapshotting;
   }
 
   /**
-   * `zxid` is the last transaction on disk afterwards, or the one returned, where the disk cannot go back to just there. The
-   * log must be idle. With `reload`, or where more was taken back than asked, the state is restored from it.
+   * Truncates the history on disk to `zxid`. Returns the new last zxid, which is lower if the disk cannot go back to
+   * exactly `zxid`. The log must be idle. The state is reloaded from disk if `reload` is set, or if more was removed
+   * than requested.
    */
   async truncate(zxid: bigint, reload: boolean): Promise<bigint> {
     await this.stopSnapshot();
@@ -197,8 +198,8 @@ export class Storage {
   }
 
   /**
-   * The state in memory, got whole from a leader, becomes what the disk holds. First its snapshot is complete on disk
-   * under another name, then what is later goes, then it gets its name: a crash leaves the old history or the new one.
+   * Persists the in-memory state that was received from a leader (SNAP). It writes the snapshot under a temporary name,
+   * removes everything later, and then renames the snapshot. So a crash leaves either the old history or the new one.
    */
   async installSnapshot(): Promise<void> {
     await this.stopSnapshot();
@@ -233,13 +234,13 @@ export class Storage {
     return readLoggedAfter(this.folders.logDir, after, synced, bytesMax, this.disk);
   }
 
-  /** Bytes of the newest snapshot, 0 where there is none. */
+  /** The size of the newest snapshot, or 0 if there is none. */
   get snapshotBytes(): number {
     const newest = listSnapshots(this.folders.snapDir, this.disk).at(-1);
     return newest === undefined ? 0 : this.disk.stat(newest.path).size;
   }
 
-  /** The newest snapshot: its file, its zxid, and when it was written (wall clock, ms); null where there is none. */
+  /** Returns the newest snapshot's file, zxid and wall-clock write time, or null if there is none. */
   lastSnapshot(): { readonly path: string; readonly zxid: bigint; readonly writtenMs: number } | null {
     const newest = listSnapshots(this.folders.snapDir, this.disk).at(-1);
     if (newest === undefined) return null;
@@ -271,7 +272,7 @@ export class Storage {
     this.purgeTimer = setInterval(run, Math.min(hours * hourMs, 2 ** 31 - 1)).unref();
   }
 
-  /** Waits for the snapshot and the log, then gives the folders back. */
+  /** Waits for the snapshot and the log, then releases the locks. */
   async close(): Promise<void> {
     this.isClosing = true;
     if (this.purgeTimer !== null) clearInterval(this.purgeTimer);

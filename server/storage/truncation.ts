@@ -6,10 +6,9 @@ import { readLog } from './log-reader';
 import { fileHeaderBytes } from '@/lib/protocol/txn';
 
 /**
- * Takes transactions back (TRUNC of Zab): `zxid` is the last one on disk afterwards. Files go newest first, so that a crash
- * in between leaves a history that ends later than asked, never one with a hole. Where only a snapshot later than `zxid` had
- * it (one taken from a leader that had more than the ensemble kept), what was there before that is left: the last of it is
- * returned.
+ * Removes the transactions after `zxid` (Zab's TRUNC). Files are removed newest first, so a crash can leave a history
+ * that is too long, but never one with a hole. Returns the last zxid that remains. That is lower than `zxid` if only a
+ * later snapshot contained `zxid` (a snapshot from a leader that had more than the ensemble kept).
  */
 export function truncateAfter(folders: Folders, zxid: bigint, disk: Disk = systemDisk): bigint {
   const lastLogged = dropAfter(folders, zxid, disk);
@@ -21,7 +20,7 @@ export function truncateAfter(folders: Folders, zxid: bigint, disk: Disk = syste
   );
 }
 
-/** As `truncateAfter`, where it does not matter whether `zxid` itself is there; returns the last one that is. */
+/** Like `truncateAfter`, if `zxid` itself need not be on disk. Returns the last logged zxid that remains. */
 export function dropAfter(folders: Folders, zxid: bigint, disk: Disk): bigint | null {
   for (const snapshot of listSnapshots(folders.snapDir, disk).reverse()) {
     if (snapshot.zxid > zxid) removeFile(snapshot.path, 'Removing', disk);
@@ -34,7 +33,7 @@ export function dropAfter(folders: Folders, zxid: bigint, disk: Disk): bigint | 
 
 class Reached extends Error {}
 
-/** Cuts one file behind `zxid`; returns the last transaction it still holds. */
+/** Truncates one log after `zxid`. Returns the last zxid that remains in it. */
 function cutLog(file: string, zxid: bigint, disk: Disk): bigint | null {
   let last: bigint | null = null;
   let end = fileHeaderBytes;

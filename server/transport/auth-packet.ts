@@ -1,12 +1,12 @@
 /**
- * QuorumAuthPacket, the record in which members exchange SASL tokens: `long magic, int status, buffer token`. It comes
- * before everything else a connection carries; nothing else on these ports begins with its magic.
+ * QuorumAuthPacket, in which members exchange SASL tokens: `long magic, int status, buffer token`. It precedes all
+ * other data on a connection, and nothing else on these ports begins with its magic number.
  */
 
 const magic = 0x5f2435013501edccn;
 export const magicBytes = 8;
 const headBytes = magicBytes + 8;
-/** Tickets of Active Directory list all groups of their owner; its own limit is below this. */
+/** Active Directory tickets list all groups of their owner. Its own limit is below this one. */
 const tokenBytesMax = 65_536;
 
 export const authStatus = { inProgress: 0, success: 1, error: -1 } as const;
@@ -14,22 +14,22 @@ export const authStatus = { inProgress: 0, success: 1, error: -1 } as const;
 export interface AuthPacket {
   readonly status: number;
   readonly token: Buffer;
-  /** How many bytes it took. */
+  /** The size of the packet. */
   readonly bytes: number;
 }
 
-/** Whether `bytes`, of which there are at least `magicBytes`, begin such a packet. */
+/** `bytes` must have at least `magicBytes` bytes. */
 export function isAuthPacket(bytes: Buffer): boolean {
   return bytes.readBigInt64BE(0) === magic;
 }
 
-/** Null where more bytes are needed; a sentence where they cannot be such a packet. */
+/** Returns null if more bytes are needed, or an error message if the bytes are invalid. */
 export function readAuthPacket(bytes: Buffer): AuthPacket | string | null {
   if (bytes.length < headBytes) return null;
-  if (!isAuthPacket(bytes)) return 'it does not go on to authenticate';
+  if (!isAuthPacket(bytes)) return 'it sent something other than an authentication packet';
   const length = bytes.readInt32BE(headBytes - 4);
   if (length < -1 || length > tokenBytesMax)
-    return `its token has ${length} bytes, where at most ${tokenBytesMax} are taken`;
+    return `its token has ${length} bytes, but the limit is ${tokenBytesMax}`;
   const end = headBytes + Math.max(length, 0);
   if (bytes.length < end) return null;
   return { status: bytes.readInt32BE(magicBytes), token: bytes.subarray(headBytes, end), bytes: end };

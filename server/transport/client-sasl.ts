@@ -6,21 +6,21 @@ import { findAccepted, passwordFault } from './jaas';
 import { KerberosService } from './kerberos-service';
 
 /**
- * SASL for clients (Apache's ZooKeeperSaslServer and SaslServerCallbackHandler): DIGEST-MD5 against the users of a JAAS
- * section, or Kerberos by its keytab. The client begins, with an empty token or with its ticket.
+ * SASL for clients (Apache's ZooKeeperSaslServer and SaslServerCallbackHandler): DIGEST-MD5 with the users of a JAAS
+ * section, or Kerberos with its keytab. The client begins, with an empty token or with its ticket.
  */
 
 export interface ClientSaslOptions {
   readonly loginConfig: LoginConfig;
-  /** Of the JAAS file. */
+  /** The section of the JAAS file. */
   readonly section: string;
-  /** Whether the section was asked for by name, so that it must be there. */
+  /** Whether the section was configured explicitly, and so must exist. */
   readonly isSectionRequired: boolean;
-  /** The password of the user `super`, before what the section says; null where it is not set apart. */
+  /** The password of the user `super`, which overrides the section's. Null if it is not set. */
   readonly superPassword: string | null;
-  /** `fips-mode=true` rules them out: without a word, or where SASL was asked for, with a fault. */
+  /** `fips-mode=true` disables passwords: silently, or with an error if SASL was requested. */
   readonly passwords: 'taken' | 'passedOver' | 'refused';
-  /** What becomes of the names of Kerberos. */
+  /** How Kerberos principals map to user names. */
   readonly names: {
     readonly rules: readonly NameRule[];
     readonly removesHost: boolean;
@@ -29,14 +29,14 @@ export interface ClientSaslOptions {
 }
 
 export type SaslMove =
-  /** The last answer has the user; that of Kerberos has no token. */
+  /** The last answer has the user. With Kerberos it has no token. */
   | { readonly answer: Buffer | null; readonly user: string | null }
-  /** Not authenticated; every further token is refused too. */
+  /** Authentication failed, and all further tokens are rejected. */
   | { readonly fault: string };
 
 type Exchange = (token: Buffer) => SaslMove;
 
-/** The name of the user whose password may be given apart. */
+/** The user whose password can be configured separately. */
 const superUser = 'super';
 
 export class ClientSasl {
@@ -45,7 +45,7 @@ export class ClientSasl {
     private readonly warn: (sentence: string) => void,
   ) {}
 
-  /** null where the JAAS file has no such section: clients go on without SASL, as with Apache's. Throws a CredentialsError. */
+  /** Returns null without the JAAS section: as in Apache, clients then go without SASL. Throws a CredentialsError. */
   static open(options: ClientSaslOptions, warn: (sentence: string) => void): ClientSasl | null {
     const { loginConfig, section, isSectionRequired, passwords } = options;
     const accepted = findAccepted(loginConfig, section);
@@ -58,7 +58,7 @@ export class ClientSasl {
     return passwords === 'passedOver' ? null : new ClientSasl(passwordExchange(accepted, options), warn);
   }
 
-  /** One connection's exchange: a token of the client in, the next move out. */
+  /** Starts one connection's exchange, which maps each client token to the server's next step. */
   begin(): Exchange {
     const exchange = this.newExchange();
     return (token) => {
@@ -69,7 +69,7 @@ export class ClientSasl {
   }
 }
 
-/** The client's first token is to be empty; what it holds instead is passed over, as Java does. */
+/** The client's first token should be empty. Its content is ignored, as in Java. */
 function passwordExchange(
   written: ReadonlyMap<string, string>,
   { superPassword }: ClientSaslOptions,

@@ -1,4 +1,4 @@
-/** Keys, certificates or passwords that cannot be used; the message is a sentence for the operator. */
+/** Unusable keys, certificates or passwords. The message is meant for the operator. */
 export class CredentialsError extends Error {
   override readonly name = 'CredentialsError';
 }

@@ -8,21 +8,20 @@ import { readTextFile } from '@/lib/store/files/text-file';
 import { CredentialsError } from './credentials-error';
 
 /**
- * What Apache's DigestLoginModule and Java's Krb5LoginModule take from a JAAS file (`-Djava.security.auth.login.config`).
- * Sections of others may stand beside it and are passed over.
+ * Reads the options of Apache's DigestLoginModule and Java's Krb5LoginModule from a JAAS file
+ * (`-Djava.security.auth.login.config`). Other sections are ignored.
  */
 
 const digestModule = 'org.apache.zookeeper.server.auth.DigestLoginModule';
-/** Prefix of the options that name a user; the value is the password. */
+/** The prefix of options that define a user. The value is the password. */
 const userPrefix = 'user_';
 
-/** Why there is no login with a password. */
 export const passwordFault =
   'fips-mode=true rules out DIGEST-MD5: log in by Kerberos, or set fips-mode=false.';
 
 type Options = ReadonlyMap<string, string>;
 
-/** Java also takes a URL, and an equals sign in front where no other file is to count. */
+/** Java also accepts a URL, and a leading equals sign, which means "use only this file". */
 function pathOf(file: string): string {
   const named = file.replace(/^=/, '');
   return /^file:/i.test(named) ? fileURLToPath(named) : named;
@@ -57,7 +56,7 @@ type Section =
   | { readonly kind: 'digest'; readonly modules: readonly Options[] }
   | { readonly kind: 'kerberos'; readonly login: KerberosLogin };
 
-/** By its first module; null where there is no such section. */
+/** The first module determines the kind of a section. Returns null if the section does not exist. */
 function findSection(config: LoginConfig, section: string): Section | null {
   const modules = readSections(config.file).get(section);
   if (modules === undefined) return null;
@@ -73,14 +72,14 @@ function findSection(config: LoginConfig, section: string): Section | null {
     return { kind: 'kerberos', login };
   }
   throw new CredentialsError(
-    `${config.file}: section ${section} asks for ${name || 'nothing'}, where ${digestModule} and Krb5LoginModule are served.`,
+    `${config.file}: section ${section} uses ${name || 'no module'}, but only ${digestModule} and Krb5LoginModule are supported.`,
   );
 }
 
-/** Who may connect: passwords by user, or whoever has a ticket for this server. */
+/** The accepted logins: passwords by user, or any Kerberos ticket for this server. */
 export type AcceptedLogins = ReadonlyMap<string, string> | KerberosLogin;
 
-/** Null where there is no such section. Throws a CredentialsError. */
+/** Returns null if the section does not exist. Throws a CredentialsError. */
 export function findAccepted(config: LoginConfig, section: string): AcceptedLogins | null {
   const found = findSection(config, section);
   if (found === null) return null;
@@ -95,14 +94,14 @@ export function findAccepted(config: LoginConfig, section: string): AcceptedLogi
   return new Map(users.map(([name, password]) => [name.slice(userPrefix.length), password]));
 }
 
-/** As `findAccepted`, of a section that must be there. */
+/** Like `findAccepted`, but the section must exist. */
 export function acceptedLogins(config: LoginConfig, section: string): AcceptedLogins {
   const found = findAccepted(config, section);
   if (found === null) throw new CredentialsError(`${config.file} has no section ${section}.`);
   return found;
 }
 
-/** As whom to connect. Throws a CredentialsError. */
+/** Returns the login for outgoing connections. Throws a CredentialsError. */
 export function loginOf(config: LoginConfig, section: string): Login | KerberosLogin {
   const found = findSection(config, section);
   if (found === null) throw new CredentialsError(`${config.file} has no section ${section}.`);

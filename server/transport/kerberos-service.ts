@@ -6,19 +6,19 @@ import { loadKrb5Conf, WatchedKeytab } from '@/lib/sasl/kerberos/sources';
 import { GssapiServer } from '@/lib/sasl/gssapi';
 import { CredentialsError } from './credentials-error';
 
-/** What a server needs to take tickets: its keytab, its name, and krb5.conf for the realm and the clocks. */
+/** Accepts Kerberos tickets, using the server's keytab and principal, and the realm and clock skew from krb5.conf. */
 
-/** Seconds between clocks that Kerberos allows where krb5.conf says nothing. */
+/** The allowed clock skew in seconds if krb5.conf sets none. */
 const usualSkew = 300;
 
 export class KerberosService {
   private constructor(
     private readonly acceptor: Acceptor,
-    /** Whose members have short names by the rule DEFAULT. */
+    /** The realm whose principals get short names from the DEFAULT rule. */
     readonly realm: string | null,
   ) {}
 
-  /** `section` of the JAAS file, for messages. Throws a CredentialsError. */
+  /** `section` names the JAAS section in messages. Throws a CredentialsError. */
   static open(login: KerberosLogin, section: string): KerberosService {
     const { principal: named, secret, krb5Conf } = login;
     try {
@@ -26,7 +26,7 @@ export class KerberosService {
         throw new KerberosError('a server needs useKeyTab=true and a keyTab', 'file');
       const config = configOf(krb5Conf);
       const defaultRealm = config?.defaultRealm ?? null;
-      // Java serves as every principal of the keytab then.
+      // In this case Java accepts tickets for every principal in the keytab.
       const servesAll = named === null || named === '*';
       const principal = servesAll ? null : keytabSecret(secret.path, named, defaultRealm).principal;
       const keytab = new WatchedKeytab(secret.path);
@@ -43,13 +43,13 @@ export class KerberosService {
     }
   }
 
-  /** `readsAuthzid`: as of GssapiServer. */
+  /** See GssapiServer for `readsAuthzid`. */
   begin(readsAuthzid: boolean): GssapiServer {
     return new GssapiServer(this.acceptor, readsAuthzid);
   }
 }
 
-/** A server takes tickets without krb5.conf where its principal names the realm. */
+/** A server needs no krb5.conf if its principal names the realm. */
 function configOf(krb5Conf: string | null): Krb5Config | null {
   try {
     return loadKrb5Conf(krb5Conf);

@@ -1,12 +1,12 @@
 import type { Log, LogFields } from '@/server/runtime/log';
 
 /**
- * What strangers can cause: one line a kind and minute, however often they try. A kind is the sentence and its fields
- * without ports and long numbers, so that another connection does not make it another kind; another machine or server
- * does. How many were held back is told with the next line.
+ * A rate-limited log for events that untrusted connections can cause: one line per kind and minute. A kind is the
+ * message and its fields without ports and long numbers, so it differs per machine or server but not per connection.
+ * The next line reports how many were suppressed.
  */
 const quietMs = 60_000;
-/** Kinds known at the same time; further ones share one. */
+/** The maximum number of tracked kinds. Further kinds share one entry. */
 const kindsMax = 200;
 
 interface Kind {

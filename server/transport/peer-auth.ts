@@ -21,12 +21,12 @@ import { KerberosService } from './kerberos-service';
 import type { Verdict } from './transport';
 
 /**
- * Members prove to each other who they are (Apache's SaslQuorumAuthLearner and SaslQuorumAuthServer): with a password, or by
- * Kerberos. `learnerRequireSasl` makes a member do so when it dials, `serverRequireSasl` makes it turn away those that do not;
- * without it both kinds are let in, as an upgrade needs.
+ * SASL between members (Apache's SaslQuorumAuthLearner and SaslQuorumAuthServer), with a password or Kerberos. With
+ * `learnerRequireSasl`, a member authenticates when it connects. With `serverRequireSasl`, it rejects members that do
+ * not. Without that, it accepts both kinds, as a rolling upgrade requires.
  */
 
-/** Whether a host is that of a member, as the ensemble is now. */
+/** Whether a host belongs to a current member of the ensemble. */
 export type IsMemberHost = (host: string) => boolean;
 
 export class PeerAuth {
@@ -36,7 +36,7 @@ export class PeerAuth {
   private readonly isRequired: boolean;
   private readonly canonicalizesHosts: boolean;
 
-  /** Whoever only dials gives a login alone. Throws a CredentialsError. */
+  /** A caller that only connects passes just a login. Throws a CredentialsError. */
   constructor(
     settings: QuorumSaslConfig | Login | KerberosClient,
     private readonly timeoutMs: number,
@@ -54,7 +54,7 @@ export class PeerAuth {
     return this.provesItself && this.login instanceof KerberosClient;
   }
 
-  /** For one connection to `host`, as the configuration has it. It never rejects. */
+  /** Fetches a ticket for one connection to `host`, as written in the configuration. Never rejects. */
   async fetchTicket(host: string): Promise<GssapiClient | { readonly fault: string }> {
     try {
       assert(this.login instanceof KerberosClient, 'a ticket was fetched without a Kerberos login');
@@ -65,7 +65,7 @@ export class PeerAuth {
     }
   }
 
-  /** On a connection that was dialled. `ticket` is present if `needsTicket` is true. */
+  /** Authenticates on an outgoing connection. `ticket` is present if `needsTicket` is true. */
   prove(socket: Socket, ticket: GssapiClient | undefined, verdict: Verdict): void {
     if (!this.provesItself) verdict.passed();
     else if (this.login instanceof KerberosClient) this.proveByTicket(this.login, socket, ticket!, verdict);
@@ -113,13 +113,13 @@ export class PeerAuth {
     });
   }
 
-  /** On a connection that was accepted. */
+  /** Authenticates the peer of an accepted connection. */
   verify(socket: Socket, verdict: Verdict): void {
     const { accepted } = this;
     const step = accepted instanceof KerberosService ? this.ticketStep(accepted) : passwordStep(accepted);
     converse(socket, this.timeoutMs, verdict, {
       silent: () =>
-        this.isRequired ? { fault: 'it does not authenticate, which serverRequireSasl asks for' } : 'passed',
+        this.isRequired ? { fault: 'it does not authenticate, which serverRequireSasl requires' } : 'passed',
       heard({ token }) {
         const move = step(token);
         if ('fault' in move)
@@ -132,7 +132,7 @@ export class PeerAuth {
     });
   }
 
-  /** Who has a ticket is let in if it is for the host of a member, as with Apache's. */
+  /** As in Apache, a ticket is accepted if its principal names the host of a member. */
   private ticketStep(service: KerberosService): Step {
     const server = service.begin(true);
     return (token) => {
@@ -143,7 +143,7 @@ export class PeerAuth {
       const host = move.client.names.length === 2 ? move.client.names[1]! : null;
       if (host !== null && this.isMemberHost(host)) return { answer, isLast: true };
       const where = host === null ? 'its name has no host' : `no server line names the host ${host}`;
-      return { fault: `${formatPrincipal(move.client)} is no member: ${where}` };
+      return { fault: `${formatPrincipal(move.client)} is not a member: ${where}` };
     };
   }
 }
@@ -192,12 +192,12 @@ type Move = 'passed' | { readonly send: Buffer } | { readonly fault: string; rea
 
 interface Party {
   readonly start?: Buffer;
-  /** Where the first bytes are no authentication; without it they are a fault. */
+  /** Called if the peer does not begin with an auth packet. If absent, that is an error. */
   readonly silent?: () => Move;
   heard(packet: AuthPacket): Move;
 }
 
-/** Runs one exchange: packets in, moves out, within the time. */
+/** Runs one exchange within the timeout: passes each packet to `party`, and carries out its result. */
 function converse(socket: Socket, timeoutMs: number, verdict: Verdict, party: Party): void {
   let bytes: Buffer = Buffer.alloc(0);
   let isFirst = true;
@@ -210,7 +210,7 @@ function converse(socket: Socket, timeoutMs: number, verdict: Verdict, party: Pa
     over();
     verdict.failed(reason);
   };
-  const hungUp = (): void => fail('it hung up while it was to authenticate');
+  const hungUp = (): void => fail('it closed the connection during authentication');
   const timer = setTimeout(() => fail(`it did not authenticate within ${timeoutMs} ms`), timeoutMs);
   const pass = (): void => {
     over();

@@ -3,12 +3,12 @@ import type { Socket } from 'node:net';
 import { checkServerIdentity, type PeerCertificate } from 'node:tls';
 
 /**
- * Whether a certificate names the machine at the other end (Apache's ZKTrustManager): by the host that was dialled, by the
- * address, or by the name that the address has, provided that this name leads back to the address.
+ * Hostname verification (Apache's ZKTrustManager). The certificate must match the dialled host, the peer's address, or
+ * the address's reverse DNS name, provided that this name resolves back to the address.
  */
 
 export interface NameCheck {
-  /** null for a connection that was accepted. */
+  /** Null for an accepted connection. */
   readonly host: string | null;
   readonly allowReverseDnsLookup: boolean;
 }
@@ -23,12 +23,12 @@ async function nameOf(address: string): Promise<string | null> {
   }
 }
 
-/** An IPv4 address as such, also where the socket listens for both kinds. */
+/** Returns an IPv4 address without the IPv6 prefix that a dual-stack socket adds. */
 function addressOf(socket: Socket): string {
   return (socket.remoteAddress ?? '').replace(/^::ffff:(?=\d+\.)/, '');
 }
 
-/** null where it does; else what is wrong, to stand behind "its certificate". */
+/** Returns null if the certificate matches. Otherwise returns a phrase that follows "its certificate" in a message. */
 export async function nameFault(
   socket: Socket,
   certificate: PeerCertificate,
@@ -48,7 +48,7 @@ function namesIn(certificate: PeerCertificate): string {
   return certificate.subjectaltname ?? describeSubject(certificate);
 }
 
-/** As in `CN=member`; a stranger's text, bounded and without control characters. */
+/** Formats the subject, such as `CN=member`. The text is untrusted, so its length is limited. */
 export function describeSubject(certificate: PeerCertificate): string {
   const { subject } = certificate as Partial<PeerCertificate>;
   const text = Object.entries(subject ?? {}).map(([key, value]) => `${key}=${String(value)}`);

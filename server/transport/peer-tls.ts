@@ -8,19 +8,20 @@ import { secureContexts, type SecureContexts } from './tls-stores';
 import { remoteOf } from './transport';
 
 /**
- * TLS between members and for clients (Apache's X509Util): certificates checked against the trust store, and those of
- * members against the machine they come from. Whom we dial must always prove itself; whom we accept, as `clientAuth` says.
+ * TLS between members and for clients (Apache's X509Util). Certificates are checked against the trust store, and those
+ * of members also against their host. A dialled server must always present a certificate. For accepted connections,
+ * `clientAuth` decides.
  */
 
-/** How often the stores are looked at where certificates are to be read anew. */
+/** How often the store files are polled if reloading is enabled. */
 const reloadMs = 1_000;
 
 export type Secured = (socket: Socket) => void;
 export type Refused = (reason: string) => void;
 
-/** Takes accepted connections through the handshake. */
+/** Runs the TLS handshake on accepted connections. */
 export interface TlsAcceptor {
-  /** One of the two follows, unless the connection goes away by itself. */
+  /** Calls one of the two callbacks, unless the connection closes first. */
   accept(socket: Socket, secured: Secured, refused: Refused): void;
   close(): void;
 }
@@ -30,7 +31,7 @@ export class PeerTls {
   private readonly acceptors = new Set<Server>();
   private readonly files: readonly string[];
 
-  /** Throws a CredentialsError where the stores cannot be used. */
+  /** Throws a CredentialsError if the stores are unusable. */
   constructor(
     private readonly settings: TlsConfig,
     private readonly log: { info(sentence: string): void; warn(sentence: string): void },
@@ -42,24 +43,24 @@ export class PeerTls {
     for (const file of this.files) fs.watchFile(file, { interval: reloadMs, persistent: false }, this.reload);
   }
 
-  /** New connections are made with what the files hold now; those that are open stay. */
+  /** Reloads the stores for new connections. Open connections are not affected. */
   private readonly reload = (): void => {
     try {
       this.contexts = secureContexts(this.settings);
       for (const acceptor of this.acceptors) acceptor.setSecureContext(this.contexts.accept);
-      this.log.info(`The stores of ${this.settings.prefix}keyStore and trustStore were read anew.`);
+      this.log.info(`The stores of ${this.settings.prefix}keyStore and trustStore were reloaded.`);
     } catch (error) {
       if (!(error instanceof CredentialsError)) throw error;
       this.log.warn(`${error.message} The certificates read before stay in use.`);
     }
   };
 
-  /** Speaks TLS on a connection that was dialled; one of the two follows. */
+  /** Starts TLS on an outgoing connection, and calls one of the two callbacks. */
   dial(socket: Socket, host: string, secured: Secured, refused: Refused): void {
     const secure = tls.connect({
       ...this.contexts.dial,
       socket,
-      // Both judged by `fault`, which knows more names and tells more.
+      // `certificateError` does both checks. It accepts more names and gives better messages.
       rejectUnauthorized: false,
       checkServerIdentity: () => undefined,
     });
@@ -75,11 +76,11 @@ export class PeerTls {
     secure.on('error', failed);
     secure.on('close', hungUp);
     secure.once('secureConnect', () => {
-      void this.fault(secure, this.settings.hostnameVerification, host).then((fault) => {
+      void this.certificateError(secure, this.settings.hostnameVerification, host).then((fault) => {
         if (isOver) return;
         if (fault !== null) return over(fault);
         isOver = true;
-        // The listeners stay: a socket without one for errors would end the process.
+        // Keep the listeners: an error on a socket without an error listener would end the process.
         secured(secure);
       });
     });
@@ -89,11 +90,11 @@ export class PeerTls {
     const server = tls.createServer({
       ...this.contexts.accept,
       requestCert: this.settings.clientAuth !== 'none',
-      // Judged by `clientFault`, which knows the reason.
+      // `clientCertificateError` does this check, and can report the reason.
       rejectUnauthorized: false,
       handshakeTimeout: this.settings.handshakeDetectionTimeoutMs,
     });
-    // Which connection became which is known by where it comes from.
+    // A TLS socket is matched to its plain socket by the remote address.
     const waiting = new Map<string, { readonly secured: Secured; readonly refused: Refused }>();
     const take = (socket: Socket) => {
       const found = waiting.get(remoteOf(socket));
@@ -132,17 +133,21 @@ export class PeerTls {
     }
   }
 
-  /** Without a certificate at all a client is let in unless clientAuth=need; with one, it must be good. */
+  /** A client without a certificate is accepted unless clientAuth=need. A presented certificate must be valid. */
   private clientFault(secure: TLSSocket): Promise<string | null> {
     const { clientAuth, clientHostnameVerification } = this.settings;
     if (clientAuth === 'none') return Promise.resolve(null);
     if (secure.getPeerX509Certificate() === undefined)
       return Promise.resolve(clientAuth === 'need' ? 'it has no certificate' : null);
-    return this.fault(secure, clientHostnameVerification, null);
+    return this.certificateError(secure, clientHostnameVerification, null);
   }
 
-  /** null where the other side's certificate is trusted and names it. */
-  private async fault(secure: TLSSocket, checksName: boolean, host: string | null): Promise<string | null> {
+  /** Returns null if the peer's certificate is trusted and matches its name. */
+  private async certificateError(
+    secure: TLSSocket,
+    checksName: boolean,
+    host: string | null,
+  ): Promise<string | null> {
     const certificate = secure.getPeerCertificate();
     const what = `its certificate (${describeSubject(certificate)})`;
     if (!secure.authorized) return `${what} is not trusted: ${trustReason(secure.authorizationError)}`;
@@ -159,13 +164,13 @@ export class PeerTls {
   }
 }
 
-/** OpenSSL's own words without the place in its source. */
+/** Returns OpenSSL's reason without the source location. */
 function reasonOf(error: Error): string {
   const { reason } = error as { reason?: string };
   return reason ?? error.message;
 }
 
-/** `SELF_SIGNED_CERT_IN_CHAIN` reads as words; types say Error, Node sets the code. */
+/** Turns a code such as `SELF_SIGNED_CERT_IN_CHAIN` into words. The types say Error, but Node sets a string. */
 function trustReason(error: Error | string | null): string {
   const code = typeof error === 'string' ? error : (error?.message ?? 'no reason');
   return code.toLowerCase().replaceAll('_', ' ');

@@ -8,35 +8,33 @@ import { PeerTls } from './peer-tls';
 import { TlsDoor } from './tls-door';
 import type { Address, Attempt, PeerTransport, Verdict } from './transport';
 
-/**
- * The transport over TCP: as it is, or with TLS, or either with port unification.
- */
+/** The TCP transport: plain, TLS, or both on one port (port unification). */
 
 export interface TransportLog {
   info(sentence: string): void;
   warn(sentence: string): void;
 }
 
-/** Begins a connection. Either `opened` is called, or the socket reports an error. */
+/** Opens a connection. Either `opened` is called, or the socket emits an error. */
 export type OpenSocket = (address: Address, opened: () => void) => Socket;
 
 export interface TransportSettings {
   readonly keepAlive: boolean;
-  /** Listens at the ports of the addresses on every interface (quorumListenOnAllIPs). */
+  /** Whether to listen on all interfaces (quorumListenOnAllIPs). */
   readonly listensOnAllIps: boolean;
-  /** How long one of several addresses may take before the next is tried; null shares the time out evenly. */
+  /** How long to try one of several addresses before the next. Null divides the timeout evenly. */
   readonly patienceMs: number | null;
   readonly tls: QuorumTlsConfig;
   readonly sasl: QuorumSaslConfig | Login | KerberosClient | null;
   /** How long members may take to authenticate. */
   readonly authTimeoutMs: number;
-  /** Whom Kerberos lets in; without it, the owner of any ticket. */
+  /** The hosts that Kerberos accepts. If absent, all hosts are accepted. */
   readonly isMemberHost?: IsMemberHost;
-  /** Replaces connections from this machine. */
+  /** Overrides how outgoing connections are opened. */
   readonly open?: OpenSocket;
 }
 
-/** Stays on each socket, so that an error between two of its owners does not end the process. They learn of it by `close`. */
+/** Stays on each socket, so that an error during a handover does not end the process. Owners still get `close`. */
 const ignore = (): void => {};
 
 /** Node throws for an invalid host or port, which may come from a peer's message. */
@@ -51,14 +49,14 @@ const directly =
   };
 
 export class SocketTransport implements PeerTransport {
-  /** null where TLS is neither spoken nor understood. */
+  /** Null if TLS is disabled. */
   private readonly tls: PeerTls | null;
   private readonly auth: PeerAuth | null;
   private readonly settings: QuorumTlsConfig;
   /** The ticket that was fetched for each connection. */
   private readonly tickets = new WeakMap<Socket, GssapiClient>();
 
-  /** Throws a CredentialsError where certificates or passwords cannot be used. */
+  /** Throws a CredentialsError if certificates or passwords are unusable. */
   constructor(
     private readonly options: TransportSettings,
     private readonly log: TransportLog,
@@ -77,7 +75,7 @@ export class SocketTransport implements PeerTransport {
   ): Attempt {
     const { auth } = this;
     if (auth === null || !auth.needsTicket) return this.reach(addresses, timeoutMs, connected, failed);
-    // Apache authenticates on its only accepting thread, so a connection that waits for a KDC would keep all others out.
+    // Fetch the ticket first: Apache authenticates on its only accept thread, so waiting for a KDC would block others.
     let isCancelled = false;
     let attempt: Attempt | null = null;
     let ticketFault: string | null = null;
@@ -111,7 +109,7 @@ export class SocketTransport implements PeerTransport {
     };
   }
 
-  /** How long an address may take while `others` more are to be tried. */
+  /** The timeout for one address, with `others` more addresses left to try. */
   private patienceMs(leftMs: number, others: number): number {
     return this.options.patienceMs ?? Math.max(leftMs / (others + 1), 1);
   }
@@ -166,7 +164,7 @@ export class SocketTransport implements PeerTransport {
     };
   }
 
-  /** One of the two events follows; nothing is heard of errors after either. */
+  /** Calls one of the two callbacks. Later errors are ignored. */
   private dial(
     { host, port }: Address,
     ready: (socket: Socket) => void,
@@ -179,7 +177,7 @@ export class SocketTransport implements PeerTransport {
       const { tls } = this;
       if (tls === null || !this.settings.sslQuorum) return ready(socket);
       tls.dial(socket, host, ready, (reason) => {
-        this.log.warn(`The server dialled at ${host}:${port} is not believed: ${reason}.`);
+        this.log.warn(`The server dialled at ${host}:${port} failed TLS verification: ${reason}.`);
         failed(reason);
       });
     });
@@ -197,7 +195,7 @@ export class SocketTransport implements PeerTransport {
     const servers = this.bindings(addresses).map((binding): Server => {
       const server = net.createServer(options, (socket) => take(socket.on('error', ignore)));
       server.on('error', (error) => {
-        // Without a free file descriptor, for example, one connection is lost and the port stays open.
+        // For example, out of file descriptors. Only this connection is lost, and the port stays open.
         if (server.listening) this.log.warn(`A connection was not accepted: ${error.message}.`);
         else failed(error);
       });
@@ -214,7 +212,7 @@ export class SocketTransport implements PeerTransport {
 
   private door(tls: PeerTls): TlsDoor {
     const { handshakeDetectionTimeoutMs: timeoutMs, portUnification } = this.settings;
-    const plainFault = portUnification ? null : 'it does not speak TLS, which sslQuorum asks for';
+    const plainFault = portUnification ? null : 'it does not speak TLS, which sslQuorum requires';
     return new TlsDoor(tls.acceptor(), { timeoutMs, plainFault }, this.log);
   }
 

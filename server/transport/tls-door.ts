@@ -4,19 +4,19 @@ import { remoteOf } from './transport';
 import { WaitingRoom } from './waiting-room';
 
 /**
- * Where accepted connections wait until they have shown that they may come in. The first byte tells TLS from what else is
- * spoken at a port (Apache's UnifiedServerSocket and DualModeSslHandler): at all of them the side that dialled speaks first.
+ * Holds accepted connections until their handshake is done. The first byte distinguishes TLS from the port's plain
+ * protocol (Apache's UnifiedServerSocket and DualModeSslHandler), because on all ports the connecting side sends first.
  */
 
-/** How a TLS handshake begins; nothing else at these ports begins so. */
+/** The first byte of a TLS handshake. No other protocol on these ports begins with it. */
 const handshakeRecord = 0x16;
 
 export interface DoorOptions {
-  /** From the connection to the end of its handshake. */
+  /** The time limit from accepting a connection to the end of its handshake. */
   readonly timeoutMs: number;
-  /** Why a connection without TLS is closed; null lets it in. */
+  /** The reason for closing a connection without TLS. Null accepts such connections. */
   readonly plainFault: string | null;
-  /** Connections that may wait at the same time. */
+  /** The maximum number of waiting connections. */
   readonly waitingMax?: number;
 }
 
@@ -27,22 +27,21 @@ export class TlsDoor {
     private readonly acceptor: TlsAcceptor,
     private readonly options: DoorOptions,
     private readonly log: { warn(sentence: string): void },
-    /** Of connections that do not get in. */
+    /** Called for each rejected connection. */
     private readonly refused: () => void = () => {},
   ) {
     this.room = new WaitingRoom((socket, reason) => this.refuse(socket, reason), options.waitingMax);
   }
 
-  /** Connections that wait. */
   get size(): number {
     return this.room.size;
   }
 
-  /** `accepted` follows once, with the connection as it is or with TLS on it, unless it is closed. */
+  /** Calls `accepted` once with the plain or TLS socket, unless the connection is closed. */
   admit(socket: Socket, accepted: (socket: Socket) => void): void {
     const { timeoutMs, plainFault } = this.options;
-    this.room.enter(socket, timeoutMs, 'begin to speak');
-    // HTTP's sockets stay half open otherwise.
+    this.room.enter(socket, timeoutMs, 'start the handshake');
+    // HTTP sockets would otherwise stay half open.
     const hungUp = (): void => void socket.destroy();
     socket.once('end', hungUp);
     socket.once('data', (chunk: Buffer) => {

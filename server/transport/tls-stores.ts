@@ -10,13 +10,13 @@ import { readPemStore } from './key-stores/pem-store';
 import { readPkcs12Store } from './key-stores/pkcs12-store';
 
 /**
- * Key and trust stores (Apache's PEMFileLoader, PKCS12FileLoader and JKSFileLoader). The content tells the format, not the
- * name: since Java 9 keytool writes PKCS12 into files named .jks, and Java reads either.
+ * Key and trust stores (Apache's PEMFileLoader, PKCS12FileLoader and JKSFileLoader). The format is detected from the
+ * content, not the name: since Java 9, keytool writes PKCS12 into .jks files, and Java reads both.
  */
 
 type Read = (content: Buffer, password: string) => StoreContents;
 
-/** How ASN.1, hence a PKCS12 file, begins. */
+/** The first byte of an ASN.1 sequence, and so of a PKCS12 file. */
 const asn1Sequence = 0x30;
 const magics: ReadonlyMap<number, Read | string> = new Map<number, Read | string>([
   [0xfeed_feed, readJksStore],
@@ -30,7 +30,7 @@ function readerOf(content: Buffer): Read | string {
 
 const isPasswordFault = /password|passphrase|decrypt|cannot recover key/i;
 
-/** Throws the fault of the password as it is where none of its spellings opens the store. */
+/** Tries every spelling of the password. If none works, throws the error for the original spelling. */
 function withPassword<Result>(password: string, open: (spelling: string) => Result): Result {
   let first: unknown = null;
   for (const spelling of spellingsOf(password)) {
@@ -44,7 +44,7 @@ function withPassword<Result>(password: string, open: (spelling: string) => Resu
   throw first;
 }
 
-/** `key` is that of zoo.cfg, for messages. Throws a CredentialsError. */
+/** `key` is the zoo.cfg key, for messages. Throws a CredentialsError. */
 export function readStore(key: string, { location, text, password }: StoreConfig): StoreContents {
   let content: Buffer;
   try {
@@ -70,8 +70,8 @@ export function readStore(key: string, { location, text, password }: StoreConfig
 }
 
 /**
- * One identity for each kind of key, RSA and EC, which is what a TLS handshake chooses from. As Java does, one whose
- * certificate counts now goes before one that has expired.
+ * Picks one identity per key type (RSA, EC), because a TLS handshake chooses by type. As in Java, a currently valid
+ * certificate is preferred over an expired one.
  */
 function usedIdentities(identities: readonly Identity[]): readonly Identity[] {
   const now = new Date();
@@ -86,7 +86,7 @@ function usedIdentities(identities: readonly Identity[]): readonly Identity[] {
   return [...used.values()].map(({ identity }) => identity);
 }
 
-/** A key of each kind and its certificate, a text for each. Throws a CredentialsError. */
+/** Returns one key per type and its certificate chain, as PEM texts. Throws a CredentialsError. */
 export function keyOptions(
   prefix: TlsPrefix,
   store: StoreConfig,
@@ -129,9 +129,9 @@ export function trusted(
 }
 
 export interface SecureContexts {
-  /** For connections that are dialled, */
+  /** For outgoing connections. */
   readonly dial: SecureContextOptions;
-  /** and for those that are accepted. */
+  /** For accepted connections. */
   readonly accept: SecureContextOptions;
 }
 
@@ -140,7 +140,7 @@ export function secureContexts(settings: TlsConfig): SecureContexts {
   const { prefix, keyStore, trustStore, clientKeyStore, serverTrustStore, protocols, ciphers } = settings;
   const common = {
     ...(keyStore === null ? {} : keyOptions(prefix, keyStore)),
-    // Without authorities of its own Node would trust the system's.
+    // Without an explicit CA list, Node would trust its default CAs.
     ca: trustStore === null ? [] : [...trusted(prefix, trustStore)],
     minVersion: protocols[0]!,
     maxVersion: protocols.at(-1)!,

@@ -1,9 +1,6 @@
 import type { Socket } from 'node:net';
 
-/**
- * Sockets between members, for the election and the quorum port. Whatever secures them stands behind this interface, so
- * that the protocols above do not know of it.
- */
+/** Sockets between members, for the election and quorum ports. This interface hides TLS and SASL from the protocols. */
 
 export interface Address {
   readonly host: string;
@@ -12,43 +9,43 @@ export interface Address {
 }
 
 export interface Attempt {
-  /** Neither event follows any more. */
+  /** After this, neither callback is called. */
   cancel(): void;
 }
 
 export interface Verdict {
-  /** What the other side said behind it is still to be read: the socket is paused. */
+  /** The socket is paused, and any data after the authentication is still unread. */
   passed(): void;
   failed(reason: string): void;
 }
 
 export interface PeerTransport {
-  /** Tries the addresses one after the other, all within `timeoutMs`. The time that a Kerberos ticket takes is not counted. */
+  /** Tries the addresses in order, all within `timeoutMs`. The time to fetch a Kerberos ticket does not count. */
   connect<To extends Address>(
     addresses: readonly To[],
     timeoutMs: number,
     connected: (socket: Socket, address: To) => void,
     failed: (reason: string) => void,
   ): Attempt;
-  /** Listens on every address; `failed` once for the first that cannot be bound. */
+  /** Listens on every address. Calls `failed` if one cannot be bound. */
   listen(
     addresses: readonly Address[],
     accepted: (socket: Socket) => void,
     failed: (error: Error) => void,
   ): { close(): void };
-  /** Proves to the server that was dialled that we may connect; at once where nothing is asked. */
+  /** Authenticates to the dialled server. Passes at once if no authentication is configured. */
   prove(socket: Socket, verdict: Verdict): void;
-  /** Lets the member that connected prove it. */
+  /** Authenticates the member that connected. */
   verify(socket: Socket, verdict: Verdict): void;
 }
 
-/** The same addresses in their cycle, with `last` at the end. */
+/** Rotates the addresses so that `last` is at the end. */
 export function startingAfter<To extends Address>(addresses: readonly To[], last: To): readonly To[] {
   const next = addresses.indexOf(last) + 1;
   return [...addresses.slice(next), ...addresses.slice(0, next)];
 }
 
-/** Who is at the other end, for messages. */
+/** The peer's address, for messages. */
 export function remoteOf(socket: Socket): string {
   return `${socket.remoteAddress ?? 'somewhere'}:${socket.remotePort ?? 0}`;
 }

@@ -1,8 +1,9 @@
 import type { Socket } from 'node:net';
 
 /**
- * Connections whose other side has yet to say who it is. Each may stay for a while only, however slowly it speaks, and of
- * too many the oldest goes that comes from the address with most of them: a flood from one machine drives out itself.
+ * Connections whose peer has not identified itself yet. Each has a fixed deadline, however slowly it sends. If there
+ * are too many, the oldest from the address with the most connections is closed, so a flood from one machine evicts
+ * only its own connections.
  */
 const waitingMaxDefault = 64;
 
@@ -15,7 +16,7 @@ interface Waiting {
 export class WaitingRoom {
   private readonly waiting = new Map<Socket, Waiting>();
 
-  /** `dropped` is called with the reason when a connection is closed here. */
+  /** `dropped` is called with the reason when this class closes a connection. */
   constructor(
     private readonly dropped: (socket: Socket, reason: string) => void,
     private readonly waitingMax = waitingMaxDefault,
@@ -25,7 +26,7 @@ export class WaitingRoom {
     return this.waiting.size;
   }
 
-  /** Takes a connection in until `leave`, or until it is gone; `task` is what it has to do in that time. */
+  /** Holds a connection until `leave` or until it closes. `task` names what it must do, for the timeout message. */
   enter(socket: Socket, timeoutMs: number, task: string): void {
     if (this.waiting.size >= this.waitingMax) this.makeRoom();
     const timer = setTimeout(() => this.drop(socket, `it did not ${task} within ${timeoutMs} ms`), timeoutMs);
@@ -54,7 +55,10 @@ export class WaitingRoom {
     const most = Math.max(...counts.values());
     for (const { socket, host } of this.waiting.values()) {
       if (counts.get(host) === most)
-        return this.drop(socket, `${this.waitingMax} others wait to be known, most of them from ${host}`);
+        return this.drop(
+          socket,
+          `${this.waitingMax} connections are waiting to identify themselves, most of them from ${host}`,
+        );
     }
   }
 

@@ -1,14 +1,15 @@
 import { openAcl, type Acl, type AskedAcl } from '@/lib/protocol/data';
 
 /**
- * Every different ACL of the tree once, under a number that nodes keep (Apache's ReferenceCountedACLCache). The open ACL
- * is −1 and not in the table. Numbers only grow, so "newer than a snapshot's table" is a comparison.
+ * Stores each distinct ACL once, under an id that nodes refer to (Apache's ReferenceCountedACLCache). The open ACL has
+ * the id −1 and is not in the table. Ids only grow, so a comparison shows whether an ACL is newer than a snapshot's
+ * table.
  */
 export const openAclId = -1;
 
-/** Allows nobody but the super user: for znodes whose own ACL is not known yet. */
+/** Allows only the super user. Used for znodes whose ACL is not known yet. */
 export const closedAcl: readonly Acl[] = [{ perms: 0, scheme: 'world', id: 'anyone' }];
-/** No ACL has this key, so that one that a client sets is never taken for an unknown one. */
+/** No real ACL has this key, so a client's ACL is never mistaken for the unknown one. */
 const unknownKey = 'unknown';
 
 interface Entry {
@@ -31,14 +32,14 @@ export class AclCache {
   private readonly byId = new Map<number, Entry>();
   private readonly idOf = new Map<string, number>();
   private last = 0;
-  /** Of the entry that stands for ACLs a snapshot names and does not hold; 0 without any. */
+  /** The id of the placeholder for ACLs that a snapshot refers to but lacks, or 0 if there is none. */
   private unknownId = 0;
 
   get lastId(): number {
     return this.last;
   }
 
-  /** The number of an ACL, which gains one user. */
+  /** Returns the id of an ACL, and increments its reference count. */
   retain(acl: readonly Acl[]): number {
     if (isOpenAcl(acl)) return openAclId;
     const key = keyOf(acl);
@@ -53,7 +54,7 @@ export class AclCache {
     return this.last;
   }
 
-  /** One user less; an ACL that nobody uses is forgotten. */
+  /** Decrements the reference count, and removes an unused ACL. */
   give(aclId: number): void {
     if (aclId === openAclId) return;
     const entry = this.byId.get(aclId);
@@ -61,13 +62,13 @@ export class AclCache {
     entry.users -= 1;
     if (entry.users > 0) return;
     this.byId.delete(aclId);
-    // Two numbers may stand for one ACL in a file another server wrote; the key follows the one still named by it.
+    // In another server's file, two ids may refer to one ACL. Remove the key only if it maps to this id.
     if (this.idOf.get(entry.key) === aclId) this.idOf.delete(entry.key);
   }
 
   /**
-   * One more node of a snapshot names this number; returns the number to keep. Apache's writes the table before the nodes,
-   * so a node may name an ACL that came later: the log sets it again, and until then nobody may use the node.
+   * Adds a reference from a snapshot's node, and returns the id to store. Apache writes the table before the nodes, so
+   * a node may refer to a newer ACL. Replay of the log sets that ACL again, and until then the node is inaccessible.
    */
   join(aclId: number): number {
     if (aclId === openAclId) return aclId;
@@ -88,7 +89,7 @@ export class AclCache {
     return this.unknownId;
   }
 
-  /** Nodes whose ACL is still not known. */
+  /** The number of nodes whose ACL is still unknown. */
   get unknownCount(): number {
     return this.byId.get(this.unknownId)?.users ?? 0;
   }
@@ -98,7 +99,7 @@ export class AclCache {
     return this.byId.get(aclId)!.acl;
   }
 
-  /** An entry of a snapshot's table; it gains users as nodes are read. */
+  /** Adds an entry of a snapshot's table. Its references are counted as the nodes are read. */
   restore(aclId: number, acl: readonly Acl[]): void {
     const key = keyOf(acl);
     this.byId.set(aclId, { acl, key, users: 0 });
@@ -106,7 +107,7 @@ export class AclCache {
     if (aclId > this.last) this.last = aclId;
   }
 
-  /** After a restore: forgets what no node names. */
+  /** Removes the ACLs without references after a restore. */
   dropUnused(): void {
     for (const [aclId, entry] of this.byId) {
       if (entry.users > 0) continue;

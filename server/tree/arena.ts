@@ -1,10 +1,11 @@
 /**
- * Zeroed memory for what lives as long as a tree, cut from blocks that grow with it. V8 marks the whole heap whenever buffers have
- * grown by 64 MiB, so a few large blocks spare a large tree most of these collections. A page is resident only once it is used.
+ * Allocates zeroed memory that lives as long as the tree, from blocks that grow with it. V8 marks the whole heap
+ * whenever buffers have grown by 64 MiB, so a few large blocks avoid most of these collections. A page becomes resident
+ * only when it is used.
  */
 
 const blockBytesMax = 512 << 20;
-/** A smaller tree takes just what it needs. */
+/** A smaller tree allocates exactly what it needs. */
 const growsFromBytes = 32 << 20;
 
 export class Arena {

@@ -1,28 +1,28 @@
 import type { JuteWriter } from '@/lib/jute/writer';
 
-/** Shorter lists are written as fast as they are found. */
+/** Shorter lists are encoded as fast as they are looked up. */
 const keptFromChildren = 16;
-/** What all kept lists occupy at most; one that is longer alone is not kept. */
+/** The total size limit of the cache. A single larger list is not cached. */
 const keptBytesMax = 32 * 1024 * 1024;
 
 /**
- * Lists of children as the wire has them (a vector of names), kept from the first read of one until a child comes or goes:
- * whoever watches children reads the whole list after every change, and often a hundred sessions read the same. The
- * lists read last are kept. A slot has a list only while its node has `keptFromChildren` or more.
+ * An LRU cache of encoded child lists (vectors of names). A list is cached from its first read until a child is added
+ * or removed. Clients that watch children read the whole list after every change, and often a hundred sessions read the
+ * same one. Only nodes with at least `cachedChildrenMin` children are cached.
  */
 export class ChildLists {
-  /** By slot, the one read longest ago first. */
+  /** By slot, least recently read first. */
   private readonly lists = new Map<number, Buffer>();
   private bytes = 0;
 
   constructor(private readonly bytesMax = keptBytesMax) {}
 
-  /** Whether lists of so many children are kept at all. */
+  /** Whether a list of this length is cached. */
   static keeps(childrenCount: number): boolean {
     return childrenCount >= keptFromChildren;
   }
 
-  /** Writes the list that is kept; false where none is. */
+  /** Writes the cached list. Returns false if there is none. */
   write(writer: JuteWriter, slot: number): boolean {
     const list = this.lists.get(slot);
     if (list === undefined) return false;
@@ -32,7 +32,7 @@ export class ChildLists {
     return true;
   }
 
-  /** Keeps a copy of a list just written. */
+  /** Caches a copy of a list that was just written. */
   keep(slot: number, list: Buffer): void {
     if (list.length > this.bytesMax) return;
     this.drop(slot);
@@ -46,7 +46,7 @@ export class ChildLists {
     this.bytes += copy.length;
   }
 
-  /** The children of a node are about to change. */
+  /** Call this before a node's children change. */
   drop(slot: number): void {
     const list = this.lists.get(slot);
     if (list === undefined) return;

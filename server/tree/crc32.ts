@@ -1,14 +1,15 @@
 import { crc32 } from 'node:zlib';
 
 /**
- * CRC-32 over texts, bytes and ints where they are. For the few bytes of most znodes, a call into zlib and the copy for it cost
- * more than the sum itself. Each function continues `state`, which starts as −1; the CRC is the complement of the last one.
+ * CRC-32 over strings, bytes and ints, without copying. For the few bytes of most znodes, a copy and a call into zlib
+ * cost more than the sum itself. Each function continues `state`, which starts as −1. The CRC is the complement of the
+ * final state.
  */
 
 /** From this length on zlib is faster. */
 const nativeBytesMin = 192;
 
-/** Four tables of 256: what a byte adds that is followed by 0, 1, 2 and 3 others. */
+/** Four tables of 256 entries: the contribution of a byte that is followed by 0, 1, 2 or 3 others. */
 const tables = new Int32Array(4 * 256);
 for (let index = 0; index < tables.length; index += 1) {
   let value = index < 256 ? index : tables[index - 256]!;

@@ -13,10 +13,10 @@ import { WatchTable } from './watch-manager';
 import { emptyValue } from './value-store';
 
 /**
- * The replicated state: znodes, their ACLs, and the watches of this server's clients (Apache's DataTree). It changes only
- * by `apply`, with transactions in zxid order, and answers every server alike: an apply that cannot be done (a node
- * missing or already there, which happens when a fuzzy snapshot is replayed) returns a code and changes what Apache
- * would change. Watches are told while a transaction is applied, before anyone can see the new state.
+ * The replicated state: znodes and their ACLs, plus the watches of this server's clients (Apache's DataTree). It
+ * changes only through `apply`, in zxid order, with the same result on every server. A transaction that cannot be
+ * applied (the node is missing or exists, as happens on replay over a fuzzy snapshot) returns a code and changes what
+ * Apache would change. Watches fire while a transaction is applied, before anyone can see the new state.
  */
 
 export const specialPaths = {
@@ -39,7 +39,7 @@ export class DataTree {
   private readonly ephemeralsOf = new Map<bigint, Set<string>>();
   private ephemeralTotal = 0;
 
-  /** zxid of the last transaction applied, failed ones included; and its halves. */
+  /** The zxid of the last applied transaction, including failed ones, and its two halves. */
   lastZxid = 0n;
   lastZxidHigh = 0;
   lastZxidLow = 0;
@@ -61,7 +61,7 @@ export class DataTree {
     this.recountCrc(rootSlot);
   }
 
-  /** Adds those of the reserved nodes that are missing: all in an empty tree, some in one of an older ZooKeeper. */
+  /** Adds the reserved nodes that are missing: all in an empty tree, and some in a tree from an older ZooKeeper. */
   addReserved(): void {
     for (const path of Object.values(specialPaths)) {
       if (this.nodes.find(path) !== noSlot) continue;
@@ -76,7 +76,7 @@ export class DataTree {
     }
   }
 
-  /** Puts a config into its node, as members do by themselves at a start, without a transaction. */
+  /** Writes a config to its node without a transaction, as members do at startup. */
   showConfig(text: string, version: bigint, timeMs: number): void {
     const slot = this.nodes.find(specialPaths.config);
     if (slot === noSlot) return;
@@ -88,7 +88,7 @@ export class DataTree {
     this.nodes.set(slot, column.mtime + 1, timeMs | 0);
   }
 
-  /** Back to an empty root, without the reserved nodes; watches stay with their connections. */
+  /** Resets to an empty root, without the reserved nodes. Watches are kept. */
   clear(): void {
     this.nodes.clear();
     this.acls = new AclCache();
@@ -111,7 +111,7 @@ export class DataTree {
     return this.ephemeralTotal;
   }
 
-  /** Paths of a session's ephemerals; the live set, not to be changed. */
+  /** Returns the paths of a session's ephemerals. The set is live and must not be modified. */
   ephemerals(sessionId: bigint): ReadonlySet<string> {
     return this.ephemeralsOf.get(sessionId) ?? noPaths;
   }
@@ -124,7 +124,7 @@ export class DataTree {
     return this.acls.get(this.nodes.get(slot, column.aclId));
   }
 
-  /** Notes a transaction as the last one, before it is applied: what it causes already carries its zxid. */
+  /** Records a transaction as the last one. Call this before applying it, so that its effects carry its zxid. */
   setLast(txn: Txn): void {
     this.lastZxid = txn.zxid;
     this.lastZxidHigh = txn.zxidHigh;
@@ -132,8 +132,8 @@ export class DataTree {
   }
 
   /**
-   * Applies the parts of a multi in order, or none of them when one is an error. `onApplied` sees each part right after
-   * it, while the tree is as that part left it.
+   * Applies the operations of a multi in order, or none if one is an error. `onApplied` is called after each operation,
+   * before the next one changes the tree.
    */
   applyParts(multi: Txn, onApplied: ((part: Txn) => void) | null): number {
     const failed = multi.txns.find((part) => part.type === ops.error.code);
@@ -145,7 +145,7 @@ export class DataTree {
     return 0;
   }
 
-  /** Applies a transaction other than multi, or a part of one, and returns its code. */
+  /** Applies a single transaction, or one operation of a multi, and returns its code. */
   apply(txn: Txn): number {
     const { type } = txn;
     switch (type) {
@@ -184,7 +184,7 @@ export class DataTree {
     this.countChildCreate(parent, txn);
     const there = txn.prepared ? noSlot : this.nodes.find(path);
     if (there !== noSlot) {
-      // Replayed: the snapshot may hold the node without its ACL.
+      // On replay, the snapshot may have the node without its ACL.
       this.replaceAcl(there, txn.acl);
       return errorCodes.NODEEXISTS;
     }
@@ -208,7 +208,7 @@ export class DataTree {
     return 0;
   }
 
-  /** Counts a create in the parent: also where the node is already there, as a replayed snapshot may have it. */
+  /** Counts a create in the parent, even if the node already exists, as it can on replay over a fuzzy snapshot. */
   private countChildCreate(parent: number, txn: Txn): void {
     const row = this.nodes.row(parent);
     const base = this.nodes.base(parent);
@@ -229,7 +229,7 @@ export class DataTree {
     this.indexOwner(slot);
   }
 
-  /** Lists a node with its session, the containers or the TTL nodes, by its owner field. */
+  /** Adds a node to the index of ephemerals, containers or TTL nodes, depending on its owner field. */
   indexOwner(slot: number): void {
     const path = this.nodes.path(slot);
     switch (this.kind(slot)) {
@@ -256,7 +256,7 @@ export class DataTree {
     );
   }
 
-  /** What an owner field, given as halves, means to this server. */
+  /** Interprets an owner field, given as two halves, with this server's settings. */
   kindOf(high: number, low: number): OwnerKind {
     return ownerKind(high, low, this.extendedTypes);
   }
@@ -279,7 +279,7 @@ export class DataTree {
     const { path } = txn;
     const slot = txn.prepared && txn.slot !== noSlot ? txn.slot : this.nodes.find(path);
     if (slot === noSlot || slot === rootSlot) return this.deleteMissing(txn);
-    // Only a damaged log asks for this; the children would be left without a parent.
+    // Only a damaged log can cause this. The delete would orphan the children.
     if (this.nodes.get(slot, column.numChildren) > 0) return errorCodes.NOTEMPTY;
     const parent = this.nodes.get(slot, column.parent);
     const dataLength = Math.max(this.nodes.get(slot, column.dataLength), 0);
@@ -303,7 +303,7 @@ export class DataTree {
     this.childWatches.trigger(path, eventTypes.NodeChildrenChanged, this.acl(parent), txn);
   }
 
-  /** A replayed delete of what the snapshot no longer had: the parent may be from before, and still has to learn of it. */
+  /** Replays the delete of a node that the snapshot lacks. The parent may be older, and still needs the update. */
   private deleteMissing(txn: Txn): number {
     const parent = this.nodes.findParent(txn.path);
     if (parent !== noSlot) this.countChildDelete(parent, txn);
@@ -352,7 +352,7 @@ export class DataTree {
     this.nodes.set(slot, column.aclId, this.acls.retain(acl));
   }
 
-  /** Removes the ephemerals that the txn lists and all others of the session: an older log lists none. */
+  /** Deletes the ephemerals that the txn lists, and all others of the session, because older logs list none. */
   private closeSession(txn: Txn): number {
     for (const path of txn.paths ?? []) this.deleteEphemeral(path, txn);
     for (const path of [...this.ephemerals(txn.clientId)]) this.deleteEphemeral(path, txn);
@@ -365,14 +365,14 @@ export class DataTree {
     this.delete(part);
   }
 
-  /** Deletes ephemerals of sessions that `alive` does not know; after a restore, without a transaction. */
+  /** Deletes the ephemerals of sessions that are not `alive`. This runs after a restore, without a transaction. */
   dropOrphans(alive: (sessionId: bigint) => boolean, asOf: Txn): number {
     const gone = [...this.ephemeralsOf].filter(([owner]) => !alive(owner)).flatMap(([, paths]) => [...paths]);
     for (const path of gone) this.deleteEphemeral(path, asOf);
     return gone.length;
   }
 
-  /** A node that came from a snapshot: into the owners' lists and the quotas. */
+  /** Adds a node from a snapshot to the owner indexes and the quotas. */
   adopt(slot: number): void {
     const path = this.nodes.path(slot);
     this.indexOwner(slot);
@@ -380,7 +380,7 @@ export class DataTree {
     if (limited !== null) this.quotas.register(limited);
   }
 
-  /** Quota nodes are ordinary nodes whose coming starts the bookkeeping. */
+  /** Quota nodes are ordinary nodes. Creating them starts the accounting. */
   private noteQuotaNode(path: string): void {
     if (!path.startsWith('/zookeeper/quota/')) return;
     const limited = quotaOwner(path, 'limits');
@@ -389,7 +389,7 @@ export class DataTree {
     if (counted !== null) this.quotas.recount(counted);
   }
 
-  /** Brings crc column and digest up to date with a node that changed. */
+  /** Updates the crc column and the digest for a changed node. */
   private putCrc(slot: number, txn: Txn): void {
     if (txn.prepared) this.replaceCrc(slot, txn.nodeCrc);
     else this.recountCrc(slot);
@@ -412,7 +412,7 @@ export class DataTree {
     this.replaceCrc(slot, nodeCrc(this.nodes.path(slot), this.nodes.data(slot), row, this.nodes.base(slot)));
   }
 
-  /** Every znode at or below `path` except itself. By its other name, "", Apache's counts the root among them. */
+  /** Counts the znodes below `path`. As in Apache, the count for "" (the root's other name) includes the root. */
   countDescendants(path: string): number {
     if (path === '/' || path === '') return this.nodes.size - (path === '/' ? 2 : 1);
     const top = this.nodes.find(path);

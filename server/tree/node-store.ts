@@ -6,12 +6,12 @@ import { PathIndex } from './path-index';
 import { emptyValue, ValueStore } from './value-store';
 
 /**
- * All znodes in columns: a znode is a slot number, its fields are `slotInts` ints in a row of a chunk, and its path is
- * the only JavaScript object it owns. The first 15 ints are StatPersisted in wire order (longs as two ints, high first),
- * so a Stat goes out as a copy with three fields computed. Children are a list threaded through the rows.
+ * Stores all znodes in typed arrays. A znode is a slot number, its fields are a row of `slotInts` ints in a chunk, and
+ * its path is its only JavaScript object. The first 15 ints are StatPersisted in wire order (longs as two ints, high
+ * first), so writing a Stat is a copy plus three computed fields. Children form a linked list through the rows.
  *
- * Invariants: a node's parent has a slot for as long as the node has, which the snapshot relies on. The root is slot 0,
- * under both of its names, "" and "/"; its own path is "".
+ * Invariants: a node's parent has a slot as long as the node has one, which the snapshot relies on. The root is slot 0
+ * under both of its names, "" and "/". Its stored path is "".
  */
 
 export const column = {
@@ -20,7 +20,7 @@ export const column = {
   ctime: 4,
   mtime: 6,
   version: 8,
-  /** Creates of children only; the wire's cversion is 2 × this − numChildren. */
+  /** Counts only creates of children. The cversion on the wire is 2 × this − numChildren. */
   cversion: 9,
   aversion: 10,
   ephemeralOwner: 11,
@@ -30,7 +30,7 @@ export const column = {
   next: 17,
   previous: 18,
   numChildren: 19,
-  /** CRC-32 of the node as the tree digest counts it. */
+  /** The node's CRC-32 in the tree digest. */
   crc: 20,
   aclId: 21,
   valueIndex: 22,
@@ -45,9 +45,9 @@ export const chunkSlots = 1 << chunkBits;
 const chunkMask = chunkSlots - 1;
 
 /**
- * A JavaScript Set, which the paths of containers, TTL nodes and a session's ephemerals are in, ends at 2^24 entries and
- * throws beyond. Creates are refused well before (what is in flight still fits), because a transaction that is in the log
- * must never fail to apply.
+ * The paths of containers, TTL nodes and a session's ephemerals are in JavaScript Sets, which throw beyond 2^24
+ * entries. Creates are rejected well before that, leaving room for outstanding ones, because a logged transaction must
+ * never fail to apply.
  */
 export const znodesMax = 16_000_000;
 
@@ -65,13 +65,12 @@ export class NodeStore {
   /** Characters of paths plus bytes of data, the root's "/" included. */
   approximateBytes = 1;
 
-  /** `hashSeed` is a random int where clients choose the paths. */
+  /** `hashSeed` must be random if clients choose the paths. */
   constructor(hashSeed = 0) {
     this.index = new PathIndex(this.paths, hashSeed);
     this.clear();
   }
 
-  /** Back to an empty root. */
   clear(): void {
     this.index.clear();
     this.chunks.length = this.paths.length = this.freeSlots.length = 0;
@@ -82,7 +81,7 @@ export class NodeStore {
     this.index.add(this.index.hash(''), this.allocate(''));
   }
 
-  /** The row's chunk; the row starts at `base(slot)`. */
+  /** Returns the chunk that contains the row. The row starts at `base(slot)`. */
   row(slot: number): Int32Array {
     return this.chunks[slot >> chunkBits]!;
   }
@@ -109,17 +108,17 @@ export class NodeStore {
     return this.findHashed(path, this.hash(path));
   }
 
-  /** For whoever looks the path up in a table of its own too. */
+  /** For callers that also look up the path in their own table. */
   hash(path: string): number {
     return this.index.hash(path);
   }
 
-  /** As `find`; `hash` is the path's. */
+  /** Like `find`, with the path's hash already computed. */
   findHashed(path: string, hash: number): number {
     return path === '/' ? rootSlot : this.index.find(path, hash);
   }
 
-  /** The node that `path` names up to its last slash. */
+  /** Finds the node that `path` names up to its last slash. */
   findParent(path: string): number {
     let slash = path.length - 1;
     while (slash >= 0 && path.charCodeAt(slash) !== 0x2f) slash -= 1;
@@ -132,14 +131,14 @@ export class NodeStore {
     return this.paths[slot]!;
   }
 
-  /** As Apache counts: the root is there under two names. */
+  /** As in Apache, the root counts twice, once for each of its names. */
   get size(): number {
     return this.index.size + 1;
   }
 
   /**
-   * Parents before children. Nodes may come and go meanwhile: each that stays is visited once, one that goes before its
-   * turn is not, and of those that come some are.
+   * Yields parents before children. The tree may change meanwhile: a node that remains is visited once, a node that is
+   * deleted before its turn is not visited, and a new node may or may not be.
    */
   *walk(): Generator<number> {
     const visited = new Uint8Array(this.paths.length);
@@ -155,16 +154,19 @@ export class NodeStore {
     }
   }
 
-  /** Not so where the node went while those above it were visited, even if another one has its slot now. */
+  /** False if the node was deleted while its ancestors were visited, even if another node has reused its slot. */
   private canVisit(slot: number, visited: Uint8Array): boolean {
     if (this.paths[slot] === undefined) return false;
     const parent = this.get(slot, column.parent);
     return parent === noSlot || visited[parent] === 1;
   }
 
-  /** The rows of the next `chunkSlots` new slots, made elsewhere. They hold zeros, but for the CRCs of the nodes that follow. */
+  /** Adds precomputed rows for the next `chunkSlots` new slots. They are zero except for those nodes' CRCs. */
   addChunk(rows: Int32Array): void {
-    assert(this.paths.length === this.chunks.length * chunkSlots, 'rows came before the last ones were used');
+    assert(
+      this.paths.length === this.chunks.length * chunkSlots,
+      'a chunk was added before the previous one was full',
+    );
     this.chunks.push(rows);
   }
 
@@ -183,21 +185,21 @@ export class NodeStore {
     return slot;
   }
 
-  /** A new node below `parent` with an empty Stat and no data. The path must be new. */
+  /** Adds a node below `parent` with an empty Stat and no data. The path must be new. */
   add(path: string, parent: number): number {
     const slot = this.addUnindexed(path, parent);
     this.index.add(this.index.hash(path), slot);
     return slot;
   }
 
-  /** As `add`, but the node is found by its path only after `indexWaiting`. */
+  /** Like `add`, but the node can be found by its path only after `indexWaiting`. */
   addLater(path: string, parent: number): number {
     const slot = this.addUnindexed(path, parent);
     this.index.addLater(this.index.hash(path), slot);
     return slot;
   }
 
-  /** Returns a slot whose path was there already, or `noSlot`. */
+  /** Indexes the nodes from `addLater`. Returns a slot whose path is a duplicate, or `noSlot`. */
   indexWaiting(): number {
     return this.index.addWaiting();
   }
@@ -218,7 +220,7 @@ export class NodeStore {
     return slot;
   }
 
-  /** Removes a node; its children, if the log ever asks for that, must be removed first. */
+  /** Removes a node, which must have no children. */
   remove(slot: number): void {
     const parent = this.get(slot, column.parent);
     this.childrenChange(parent);
@@ -235,12 +237,12 @@ export class NodeStore {
     this.freeSlots.push(slot);
   }
 
-  /** Called before a child comes or goes, which happens in `add`, `remove` and `clear` alone. */
+  /** Call this before adding or removing a child, which happens only in `add`, `remove` and `clear`. */
   private childrenChange(parent: number): void {
     if (ChildLists.keeps(this.get(parent, column.numChildren))) this.childLists.drop(parent);
   }
 
-  /** The names of a node's children as a jute vector, youngest first. */
+  /** Writes the names of a node's children as a jute vector, newest first. */
   writeChildren(writer: JuteWriter, slot: number): void {
     const count = this.get(slot, column.numChildren);
     if (!ChildLists.keeps(count)) return this.writeNames(writer, slot, count);
@@ -275,7 +277,7 @@ export class NodeStore {
     row[base + column.dataLength] = data.length;
   }
 
-  /** As `setData`, for `length` bytes of `source`; −1 for null. */
+  /** Like `setData`, for `length` bytes of `source`. A length of −1 means null. */
   setDataFrom(slot: number, source: DataView, from: number, length: number): void {
     const row = this.row(slot);
     const base = this.base(slot);
@@ -286,7 +288,7 @@ export class NodeStore {
     row[base + column.dataLength] = length;
   }
 
-  /** A view of the data valid until the next change of any node; null is null. */
+  /** Returns a view of the data, valid until any node changes. Returns null for null data. */
   data(slot: number): Buffer | null {
     const length = this.get(slot, column.dataLength);
     if (length < 0) return null;
@@ -294,7 +296,7 @@ export class NodeStore {
     return this.values.view(this.get(slot, column.valueIndex), length);
   }
 
-  /** A jute buffer: length and bytes, −1 for null. */
+  /** Writes the data as a jute buffer: the length (−1 for null) and the bytes. */
   writeData(writer: JuteWriter, slot: number): void {
     const row = this.row(slot);
     const base = this.base(slot);

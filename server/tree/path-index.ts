@@ -1,12 +1,12 @@
 /**
- * From a path to its slot: hash tables with open addressing over ints, so that finding a path reads one cache line of the
- * table and the one path that has the hash, and the garbage collector has nothing to walk. There are as many tables as the
- * upper bits of the hash tell apart; each grows by itself, so that none takes long about it, however many paths there are.
+ * Maps paths to slots, using open-addressing hash tables of ints. A lookup reads one cache line of a table and the one
+ * path with that hash, and the garbage collector has nothing to trace. The upper bits of the hash select a table. Each
+ * table grows separately, so no resize takes long, however many paths there are.
  */
 
 const tableBits = 6;
 const tablesCount = 1 << tableBits;
-/** An entry is the hash, then the slot plus 1; 0 for no entry. */
+/** An entry is the hash, then the slot plus 1. A second int of 0 marks an empty entry. */
 const entryInts = 2;
 const entriesFirst = 32;
 const prefixesKept = 16_384;
@@ -15,18 +15,18 @@ export class PathIndex {
   private readonly tables: Int32Array[] = [];
   private readonly counts = new Int32Array(tablesCount);
   private total = 0;
-  /** Slots that `findPrefix` found, by their hash: few parents have most children, and the large tables are not in the cache. */
+  /** Caches the slots that `findPrefix` found. A few parents have most children, and the tables exceed the CPU cache. */
   private readonly prefixes = new Int32Array(prefixesKept);
-  /** For each table the entries of `addLater`, and how many ints they fill. */
+  /** The entries from `addLater` for each table, and the number of ints that they use. */
   private readonly waiting: Int32Array[] = [];
   private readonly waitingInts = new Int32Array(tablesCount);
-  /** Odd, so that multiplying loses nothing. */
+  /** Odd, so that the multiplication loses no bits. */
   private readonly multiplier: number;
 
   constructor(
-    /** Of every slot the path, kept by the owner of both. */
+    /** The path of each slot, maintained by the node store. */
     private readonly paths: readonly (string | undefined)[],
-    /** An int that makes hashes such that no client can foretell which paths meet in one place. */
+    /** Keeps clients from predicting which paths collide. */
     private readonly seed: number,
   ) {
     this.multiplier = (0x0100_0193 + 2 * seed) | 0;
@@ -47,9 +47,9 @@ export class PathIndex {
   }
 
   /**
-   * Units at even and at odd places are multiplied into two numbers, which the processor does side by side, and the bits of
-   * both are mixed as MurmurHash3 ends. A unit has 16 bits and the multiplier is secret: what two units differ in reaches
-   * bits that no later unit can put right, so that nobody who does not know the seed can make paths that hash alike.
+   * Hashes the code units at even and odd positions into two numbers, which the CPU computes in parallel, and mixes
+   * them with MurmurHash3's finalizer. A unit has 16 bits and the multiplier is secret, so a difference between two
+   * units spreads to bits that no later unit can cancel. Nobody can construct colliding paths without the seed.
    */
   hash(path: string, length = path.length): number {
     const { seed, multiplier } = this;
@@ -69,7 +69,7 @@ export class PathIndex {
     return hash ^ (hash >>> 16);
   }
 
-  /** −1 where no slot has the path. `hash` is the path's. */
+  /** Returns the path's slot, or −1. `hash` is the path's hash. */
   find(path: string, hash: number): number {
     const table = this.tables[hash >>> (32 - tableBits)]!;
     const end = table.length - 1;
@@ -79,7 +79,7 @@ export class PathIndex {
     }
   }
 
-  /** As `find` for the first `length` characters of `path`, without making a string of them. */
+  /** Like `find` for the first `length` characters of `path`, without creating a substring. */
   findPrefix(path: string, length: number): number {
     const hash = this.hash(path, length);
     const place = hash & (prefixesKept - 1);
@@ -102,7 +102,7 @@ export class PathIndex {
     put(this.withRoom(number, 1), hash, slot + 1);
   }
 
-  /** Counts `added` more entries of a table, and returns it large enough for them. */
+  /** Counts `added` new entries for a table, grows it if necessary, and returns it. */
   private withRoom(number: number, added: number): Int32Array {
     const count = (this.counts[number] = this.counts[number]! + added);
     this.total += added;
@@ -112,7 +112,7 @@ export class PathIndex {
     return ints === table.length ? table : (this.tables[number] = grown(table, ints));
   }
 
-  /** As `add`, but the slot is found only after `addWaiting`. */
+  /** Like `add`, but the slot can be found only after `addWaiting`. */
   addLater(hash: number, slot: number): void {
     const number = hash >>> (32 - tableBits);
     const at = this.waitingInts[number]!;
@@ -128,8 +128,8 @@ export class PathIndex {
   }
 
   /**
-   * Fills one table after the other, so that each grows once and stays in the processor's cache. Returns −1, or a slot whose path
-   * was there already. Then the index is of no use until it is cleared.
+   * Fills the tables one at a time, so that each grows once and stays in the CPU cache. Returns −1, or a slot whose
+   * path is a duplicate. In that case the index is unusable until it is cleared.
    */
   addWaiting(): number {
     const { paths } = this;
@@ -153,7 +153,7 @@ export class PathIndex {
     return -1;
   }
 
-  /** Removes an entry that is there; those behind it that it kept from their own places move up. */
+  /** Removes an existing entry, and shifts back the later entries that it had displaced. */
   remove(hash: number, slot: number): void {
     const number = hash >>> (32 - tableBits);
     const table = this.tables[number]!;
@@ -162,7 +162,7 @@ export class PathIndex {
     while (table[free + 1] !== slot + 1) free = (free + entryInts) & end;
     for (let at = (free + entryInts) & end; table[at + 1] !== 0; at = (at + entryInts) & end) {
       const home = (table[at]! << 1) & end;
-      // How far the entry is from its own place, and how far it is from the free one.
+      // Compare the entry's distance from its home position with its distance from the free one.
       if (((at - home) & end) < ((at - free) & end)) continue;
       table[free] = table[at]!;
       table[free + 1] = table[at + 1]!;
@@ -189,7 +189,7 @@ function put(table: Int32Array, hash: number, slotPlusOne: number): void {
 }
 
 function grown(table: Int32Array, ints: number): Int32Array {
-  // A new page that is read before it is written costs two faults instead of one.
+  // A new page that is read before it is written costs two page faults instead of one.
   const larger = new Int32Array(ints).fill(0);
   for (let at = 0; at < table.length; at += entryInts)
     if (table[at + 1] !== 0) put(larger, table[at]!, table[at + 1]!);

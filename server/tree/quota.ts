@@ -2,9 +2,9 @@ import { limitsName, parseLimits, quotaRoot, statsName, type Limits } from '@/li
 import type { NodeStore } from './node-store';
 import { column, noSlot } from './node-store';
 
-/** What a server does about quotas (lib/protocol/quota.ts has their form): registers, counts, and looks up limits. */
+/** Quota accounting: registers quotas, counts usage, and looks up limits. lib/protocol/quota.ts has the format. */
 
-/** The path whose quota a node under /zookeeper/quota holds, or null for any other node. */
+/** Returns the path that a limits or stats node under /zookeeper/quota applies to, or null for other nodes. */
 export function quotaOwner(path: string, name: 'limits' | 'stats'): string | null {
   const suffix = name === 'limits' ? limitsName : statsName;
   if (!path.startsWith(`${quotaRoot}/`) || !path.endsWith(suffix)) return null;
@@ -42,7 +42,7 @@ export class Quotas {
     return null;
   }
 
-  /** Adds to the usage kept for the quota above `path`, if there is one. */
+  /** Adds to the usage of the quota that covers `path`, if there is one. */
   account(path: string, nodes: number, bytes: number): void {
     const owner = this.ownerOf(path);
     if (owner === null || (nodes === 0 && bytes === 0)) return;
@@ -52,7 +52,7 @@ export class Quotas {
     this.writeUsage(slot, Math.max(usage.count, 0) + nodes, Math.max(usage.bytes, 0) + bytes);
   }
 
-  /** Counts the subtree of `owner` anew, after its stats node was created. */
+  /** Recounts the subtree of `owner`, after its stats node was created. */
   recount(owner: string): void {
     const slot = this.nodes.find(quotaRoot + owner + statsName);
     const top = this.nodes.find(owner);
@@ -70,8 +70,8 @@ export class Quotas {
   }
 
   /**
-   * Counts every quota anew, after a snapshot was read: its usage may hold changes that the nodes beside it do not have
-   * yet, and replaying those would count them twice.
+   * Recounts every quota after a snapshot is loaded. A fuzzy snapshot's usage may include changes that its other nodes
+   * lack, and replay would count those twice.
    */
   recountAll(): void {
     for (const owner of this.owners) this.recount(owner);
@@ -81,7 +81,7 @@ export class Quotas {
     this.nodes.setData(slot, Buffer.from(`count=${count},bytes=${bytes}`));
   }
 
-  /** Every quota, with its limits and usage; what is missing of either is −1. */
+  /** Yields every quota with its limits and usage. Missing values are −1. */
   *all(): Iterable<{ readonly owner: string; readonly limits: Limits; readonly usage: Limits }> {
     for (const owner of this.owners) {
       const [limits, usage] = [limitsName, statsName].map((name) => this.read(quotaRoot + owner + name));
@@ -94,7 +94,7 @@ export class Quotas {
     return parseLimits(slot === noSlot ? '' : (this.nodes.data(slot)?.toString('utf8') ?? ''));
   }
 
-  /** Limits and usage of the quota above `path`; null where there is none. */
+  /** Returns the limits and usage of the quota that covers `path`, or null if there is none. */
   lookUp(path: string): { readonly owner: string; readonly limits: Limits; readonly usage: Limits } | null {
     const owner = this.ownerOf(path);
     if (owner === null) return null;

@@ -1,7 +1,7 @@
 import { ops } from '@/lib/protocol/ops';
 import { isCreateType, type Txn } from './txn';
 
-/** What a transaction does to a znode. `sessionEnd`: an ephemeral goes with its session. */
+/** A transaction's effect on a znode. `sessionEnd` means that an ephemeral is deleted with its session. */
 export type Touch = 'create' | 'set' | 'acl' | 'delete' | 'sessionEnd';
 
 function touchOf({ type }: Txn): Touch | null {
@@ -11,10 +11,7 @@ function touchOf({ type }: Txn): Touch | null {
   return type === ops.delete.code || type === ops.deleteContainer.code ? 'delete' : null;
 }
 
-/**
- * The znodes that a transaction touches, each with the last thing that it does there. `ephemerals` are those of its session before
- * it is applied.
- */
+/** Returns the last effect on each touched znode. `ephemerals` are the session's before the txn is applied. */
 export function touchedBy(
   txn: Txn,
   ephemerals: Iterable<string>,
@@ -23,7 +20,7 @@ export function touchedBy(
   const found = new Map<string, Touch>();
   const note = (path: string, touch: Touch | null): void => {
     if (touch === null || !isWanted(path)) return;
-    // Made and written in one transaction, it is new.
+    // A znode that is created and then written in one transaction counts as created.
     const isNew = found.get(path) === 'create' && touch !== 'delete';
     found.set(path, isNew ? 'create' : touch);
   };

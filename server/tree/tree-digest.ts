@@ -1,21 +1,21 @@
 import { crcOfBytes, crcOfInt, crcOfText } from './crc32';
 
 /**
- * Apache's tree digest, version 2 (DigestCalculator): the wrapping 64-bit sum over all nodes of the CRC-32 of path, data
- * and the nine persisted Stat fields in an order of their own. Nodes below /zookeeper count nothing, because quota
- * statistics there change on each server by themselves.
+ * Apache's tree digest, version 2 (DigestCalculator): the wrapping 64-bit sum of each node's CRC-32 over path, data and
+ * the nine persisted Stat fields (in `digestOrder`). Nodes below /zookeeper are excluded, because each server updates
+ * the quota statistics there independently.
  */
 export const treeDigestVersion = 2;
 
-/** Stat fields in the order the CRC sees them: czxid, mzxid, pzxid, ctime, mtime, version, cversion, aversion, owner. */
+/** The CRC's order of Stat fields: czxid, mzxid, pzxid, ctime, mtime, version, cversion, aversion, owner. */
 const digestOrder = [0, 1, 2, 3, 13, 14, 4, 5, 6, 7, 8, 9, 10, 11, 12] as const;
 
-/** Looks at one character first, because nearly every path fails there. */
+/** Checks a single character first, which rules out nearly every path. */
 export function isBelowSystem(path: string): boolean {
   return path.length > 10 && path.charCodeAt(1) === 0x7a && path.startsWith('/zookeeper/');
 }
 
-/** The node's part of the sum, as a signed 32-bit int. `base` is where StatPersisted starts in `row`; `from` and `to` bound its data. */
+/** Returns the node's CRC as a signed int. StatPersisted starts at `base` in `row`. `from` and `to` delimit the data. */
 export function nodeCrc(
   path: string,
   data: Uint8Array | null,

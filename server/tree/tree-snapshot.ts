@@ -9,9 +9,10 @@ import { chunkSlots, column, noSlot, rootSlot, slotInts, statInts } from './node
 import { nodeCrc } from './tree-digest';
 
 /**
- * The nodes of a tree to and from a snapshot. The walk goes on while transactions are applied ("fuzzy"): nodes younger
- * than the start are left out and come back by replay; changes of older ones may be in it or not, and replay makes both
- * alike. An ACL newer than the table written at the start goes out as `laterAcl`, because its setACL is replayed too.
+ * Writes a tree's nodes to a snapshot while transactions are still applied (a fuzzy snapshot). Nodes created after the
+ * start are omitted, and replay recreates them. Changes to older nodes may or may not be included, and replay gives the
+ * same result either way. An ACL that is newer than the snapshot's table is written as `laterAcl`, because its setACL
+ * is also replayed.
  */
 export class TreeWalk {
   private readonly slots: Generator<number>;
@@ -26,12 +27,12 @@ export class TreeWalk {
     this.aclIdMax = tree.acls.lastId;
   }
 
-  /** Belongs into the snapshot's table. It allows nobody: a snapshot without its logs must not open a node. */
+  /** Must be added to the snapshot's ACL table. It allows nobody, so a snapshot without its logs exposes no node. */
   get laterAcl(): { readonly aclId: bigint; readonly acl: readonly Acl[] } {
     return { aclId: BigInt(this.aclIdMax + 1), acl: closedAcl };
   }
 
-  /** Writes up to `nodesMax` further nodes; false when none is left. */
+  /** Writes up to `nodesMax` more nodes. Returns false when none is left. */
   write(writer: JuteWriter, nodesMax: number): boolean {
     for (let count = 0; count < nodesMax; count += 1) {
       const next = this.slots.next();
@@ -61,17 +62,17 @@ export class TreeWalk {
   }
 }
 
-/** `long aclId, StatPersisted`, behind a node's data. */
+/** `long aclId, StatPersisted`, which follow a node's data. */
 const tailBytes = 8 + statInts * 4;
 const slashCode = 47;
 
-/** Reads the tails of nodes through one view for each buffer. */
+/** Reads the tails of nodes, with one DataView per buffer. */
 class Tails {
   private bytes: Buffer | null = null;
-  /** Of the buffer that was read last. */
+  /** A view of the buffer that was read last. */
   view: DataView = new DataView(new ArrayBuffer(0));
 
-  /** Copies the Stat of the tail at `at` into a row, and returns the number of the ACL. */
+  /** Copies the Stat of the tail at `at` into a row, and returns the ACL id. */
   read(bytes: Buffer, at: number, row: Int32Array, base: number): number {
     if (bytes !== this.bytes) {
       this.bytes = bytes;
@@ -85,13 +86,13 @@ class Tails {
   }
 }
 
-/** Reads nodes, parents first, into a cleared tree. They get their slots in this order. */
+/** Reads nodes, parents first, into a cleared tree. Slots are assigned in this order. */
 export class TreeRestore {
   private readonly tails = new Tails();
   private lastSlot = rootSlot;
-  /** null unless in bulk. */
+  /** Null except during a bulk load. */
   private preparedRows: ((chunk: number) => Int32Array | null) | null = null;
-  /** Whether the present chunk of rows came with its CRCs. */
+  /** Whether the current chunk of rows has precomputed CRCs. */
   private hasCrcs = false;
 
   constructor(private readonly tree: DataTree) {}
@@ -110,7 +111,7 @@ export class TreeRestore {
     const length = reader.skipBuffer();
     const dataEnd = reader.need(tailBytes);
     const dataStart = dataEnd - Math.max(length, 0);
-    // A node that never had a child will hardly be looked for as a parent.
+    // A node that never had a child is unlikely to be looked up as a parent.
     const canWait = this.preparedRows !== null && getInt(bytes, dataEnd + 8 + column.cversion * 4) === 0;
     const slot = path.length === 0 ? rootSlot : this.add(path, canWait, dataEnd);
     const row = nodes.row(slot);
@@ -133,7 +134,7 @@ export class TreeRestore {
       throw new JuteError(`the parent of ${path} is missing`, offset);
     if (((this.lastSlot + 1) & (chunkSlots - 1)) === 0) this.beginChunk();
     if (canWait) return (this.lastSlot = nodes.addLater(path, parent));
-    if (nodes.find(path) !== noSlot) throw new JuteError(`${path} is there twice`, offset);
+    if (nodes.find(path) !== noSlot) throw new JuteError(`${path} appears twice`, offset);
     return (this.lastSlot = nodes.add(path, parent));
   }
 
@@ -146,14 +147,14 @@ export class TreeRestore {
   private index(offset: number): void {
     const { nodes } = this.tree;
     const twice = nodes.indexWaiting();
-    if (twice !== noSlot) throw new JuteError(`${nodes.path(twice)} is there twice`, offset);
+    if (twice !== noSlot) throw new JuteError(`${nodes.path(twice)} appears twice`, offset);
   }
 }
 
-/** V8 starts no collections for shared memory, and a message does not copy it. */
+/** Shared memory triggers no garbage collections in V8, and a message does not copy it. */
 const sharedRows = (): Int32Array => new Int32Array(new SharedArrayBuffer(chunkSlots * slotInts * 4));
 
-/** Writes the CRCs of a snapshot's nodes into empty rows, by the slots that `TreeRestore` gives. It hands over each full chunk. */
+/** Writes nodes' CRCs into empty rows, at the slots that `TreeRestore` will assign, and emits each full chunk. */
 export class NodeCrcs {
   private readonly tails = new Tails();
   private readonly stat = new Int32Array(statInts);

@@ -10,9 +10,9 @@ import { containerOwner, isTtlMs, ttlOwner } from '@/lib/protocol/owners';
 import { treeDigestVersion } from './tree-digest';
 
 /**
- * A transaction in memory: one shape for every type, so that the hot path stays monomorphic. It is made by prep, or read
- * from a log or a proposal; `writeTxn` and `readTxn` are the two ways between it and the bytes of TxnHeader, body and
- * TxnDigest (layouts in lib/protocol/txn).
+ * A transaction in memory. All types have the same shape, so the hot path stays monomorphic. It is created by prep, or
+ * read from a log or a proposal. `writeTxn` and `readTxn` convert it to and from the bytes of TxnHeader, body and
+ * TxnDigest (see lib/protocol/txn for the layouts).
  */
 export class Txn {
   path = '';
@@ -25,22 +25,19 @@ export class Txn {
   ttl = 0n;
   err = 0;
   timeoutMs = 0;
-  /** closeSession's ephemerals; null where the body is empty (before 3.6). */
+  /** closeSession's ephemerals, or null if the body is empty (before 3.6). */
   paths: readonly string[] | null = null;
-  /** multi's parts; each has this header and a type of its own. */
+  /** The operations of a multi. Each has the same header, with its own type. */
   txns: readonly Txn[] = noTxns;
 
-  /**
-   * What prep found out and apply need not find again; trusted only when `prepared`. Slots are −1 where the node did not
-   * exist yet when prep looked.
-   */
+  /** Prep's results for apply, valid only if `prepared`. A slot is −1 if the node was not in the tree yet. */
   prepared = false;
   slot = -1;
   parentSlot = -1;
   nodeCrc = 0;
   parentCrc = 0;
 
-  /** The tree's digest after this txn, as halves; meaningful when `hasDigest`. */
+  /** The tree's digest after this txn, as two halves. Valid only if `hasDigest` is set. */
   hasDigest = false;
   digestHigh = 0;
   digestLow = 0;
@@ -55,7 +52,7 @@ export class Txn {
     readonly timeMs: number,
   ) {}
 
-  /** A part of this multi. */
+  /** Creates a sub-transaction with the same header. */
   part(type: WriteCode): Txn {
     return new Txn(type, this.clientId, this.cxid, this.zxid, this.zxidHigh, this.zxidLow, this.timeMs);
   }
@@ -63,7 +60,7 @@ export class Txn {
 
 const noTxns: readonly Txn[] = [];
 
-/** The owner field of the znode that a create makes; 0 for a plain one. */
+/** Returns the owner field of the znode that a create makes, or 0 for a plain znode. */
 export function ownerOf(txn: Txn): bigint {
   if (txn.type === ops.createContainer.code) return containerOwner;
   if (txn.type === ops.createTTL.code) return ttlOwner(txn.ttl);
@@ -139,7 +136,7 @@ function writeNode(writer: JuteWriter, txn: Txn): void {
   writeAcl(writer, txn.acl);
 }
 
-/** Parts are buffers with a length of their own: written in place, the length patched in. */
+/** Each operation is a length-prefixed buffer. It is written in place, and the length is patched in. */
 function writeParts(writer: JuteWriter, txn: Txn): void {
   writer.int(txn.txns.length);
   for (const part of txn.txns) {
@@ -151,7 +148,7 @@ function writeParts(writer: JuteWriter, txn: Txn): void {
   }
 }
 
-/** TxnHeader, body and, where the txn has one, TxnDigest: the payload of a log entry and of a proposal. */
+/** Writes TxnHeader, body and optional TxnDigest: the payload of a log entry and of a proposal. */
 export function writeTxn(writer: JuteWriter, txn: Txn): void {
   writeHeader(writer, txn);
   writeBody(writer, txn);
@@ -169,7 +166,7 @@ function readBody(reader: JuteReader, txn: Txn): void {
     case ops.create2.code:
       readNode(reader, txn);
       txn.ephemeral = reader.boolean();
-      // Logs of 3.3 and before end here; −1 asks apply to count by itself.
+      // Logs of 3.3 and earlier end here. −1 makes apply compute the value.
       txn.parentCVersion = reader.remaining >= 4 ? reader.int() : -1;
       return;
     case ops.createContainer.code:
@@ -180,8 +177,8 @@ function readBody(reader: JuteReader, txn: Txn): void {
       readNode(reader, txn);
       txn.parentCVersion = reader.int();
       txn.ttl = reader.long();
-      // As 3.8.0 logged it before it died of it, and can start no more.
-      if (!isTtlMs(txn.ttl)) throw new JuteError(`a TTL of ${txn.ttl} ms is none`, reader.offset);
+      // Apache 3.8.0 logs such a TTL, crashes on it, and then cannot start again.
+      if (!isTtlMs(txn.ttl)) throw new JuteError(`a TTL of ${txn.ttl} ms is not valid`, reader.offset);
       return;
     case ops.delete.code:
     case ops.deleteContainer.code:
@@ -219,7 +216,7 @@ function readBody(reader: JuteReader, txn: Txn): void {
   throw new JuteError(`transaction type ${txn.type} is not known`, reader.offset);
 }
 
-/** closeSession without its list (before 3.6, or switched off); what follows then is the end or a digest. */
+/** Whether a closeSession lacks its list (before 3.6, or disabled). Then only a digest, or nothing, follows. */
 function bodyIsEmpty(reader: JuteReader): boolean {
   if (reader.remaining === 0) return true;
   return (
@@ -234,7 +231,7 @@ function readNode(reader: JuteReader, txn: Txn): void {
   txn.acl = readAcl(reader);
 }
 
-/** A part's bytes: `int type`, then a buffer holding its body. */
+/** An operation is `int type`, then a buffer with its body. */
 const partBytesMin = 8;
 
 function readParts(reader: JuteReader, multi: Txn): Txn[] {
@@ -256,7 +253,7 @@ function readParts(reader: JuteReader, multi: Txn): Txn[] {
   return parts;
 }
 
-/** Reads a payload as `writeTxn` made it. Data are views of `payload`. Throws JuteError for a type that is no WriteCode. */
+/** Reads a payload from `writeTxn`. Data fields are views of `payload`. Throws JuteError for an unknown type. */
 export function readTxn(payload: Buffer): Txn {
   const reader = new JuteReader(payload);
   reader.need(records.txnHeaderBytes);

@@ -2,18 +2,18 @@ import type { JuteWriter } from '@/lib/jute/writer';
 import { Arena } from './arena';
 
 /**
- * The bytes of all znodes, without one object per znode: values up to 4 KiB lie in slabs of equal cells, one list of
- * slabs a size class, larger ones in buffers of their own. A cell is found by the value's length (which gives the class)
- * and an index, so a node keeps two ints. Values are copied in and copied out; nobody outside holds a view, which is why
- * a cell can be overwritten or given to another node at any time.
+ * Stores the data of all znodes without an object per znode. Values up to 4 KiB are in slabs of equal cells, with one
+ * list of slabs per size class. Larger values have their own buffers. A cell is addressed by the value's length (which
+ * gives the class) and an index, so a node stores two ints. Values are copied in and out, and no caller retains a view,
+ * so a cell can be overwritten or reused at any time.
  *
- * Free cells are chained through their own first four bytes. Memory of a slab is kept for later values of its class.
+ * Free cells are linked through their first four bytes. A slab is never freed, but reused for values of its class.
  */
 
 const slabBytes = 128 * 1024;
 const cellBytesMax = 4096;
 
-/** Sizes of cells: steps of 16 up to 256, then about an eighth more each. */
+/** Cell sizes: steps of 16 up to 256, then steps of about an eighth. */
 const cellSizes: readonly number[] = (() => {
   const sizes: number[] = [];
   for (let size = 16; size <= 256; size += 16) sizes.push(size);
@@ -22,7 +22,7 @@ const cellSizes: readonly number[] = (() => {
   return sizes;
 })();
 
-/** Class of every length in units of 16 bytes. */
+/** The size class for each length in units of 16 bytes. */
 const classOfUnits = Uint8Array.from({ length: cellBytesMax / 16 + 1 }, (_, units) =>
   cellSizes.findIndex((size) => size >= units * 16),
 );
@@ -96,7 +96,7 @@ export class ValueStore {
     return this.classes[classOfUnits[(length + 15) >> 4]!]!;
   }
 
-  /** Keeps a copy of `value`; the index belongs to its length. An empty value takes no room and has index 0. */
+  /** Stores a copy of `value`. The index is valid only with its length. An empty value uses no space and has index 0. */
   put(value: Uint8Array): number {
     const length = value.length;
     if (length === 0) return 0;
@@ -107,7 +107,7 @@ export class ValueStore {
     return index;
   }
 
-  /** As `put`, for `length` bytes of `source`. */
+  /** Like `put`, for `length` bytes of `source`. */
   putPart(source: DataView, from: number, length: number): number {
     if (length === 0) return 0;
     if (length > shortBytesMax)
@@ -122,7 +122,7 @@ export class ValueStore {
     return index;
   }
 
-  /** Replaces a value, in its own cell where the new one fits the same class; returns the new index. */
+  /** Replaces a value, in place if the new one has the same size class. Returns the new index. */
   replace(index: number, length: number, value: Uint8Array): number {
     if (length > 0 && value.length > 0 && length <= cellBytesMax && value.length <= cellBytesMax) {
       const sizeClass = this.classOf(length);
@@ -135,7 +135,7 @@ export class ValueStore {
     return this.put(value);
   }
 
-  /** `length` is the value's, or below 1 where there is nothing to free. */
+  /** `length` is the value's length. Below 1, there is nothing to free. */
   free(index: number, length: number): void {
     if (length <= 0) return;
     if (length <= cellBytesMax) return this.classOf(length).give(index);

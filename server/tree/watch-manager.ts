@@ -1,47 +1,46 @@
 import type { Acl } from '@/lib/protocol/data';
 
-/** The transaction that an event tells of; a `Txn` is one. */
+/** The transaction that caused an event. `Txn` satisfies this interface. */
 export interface Cause {
   readonly zxidHigh: number;
   readonly zxidLow: number;
 }
 
-/** Who is told of changes: a client connection. Told at most once for a change, in the order changes are applied. */
+/** A client connection that receives watch events: at most one per change, in the order of the changes. */
 export interface Watcher {
   /**
-   * `acl` is that of the znode: a watcher that may not read it hears nothing. Null asks nobody. `cause` is null where the
-   * change happened before the watch was set.
+   * `acl` is the znode's ACL: a watcher without READ permission gets no event. Null skips that check. `cause` is null
+   * if the change happened before the watch was set.
    */
   notify(eventType: number, path: string, acl: readonly Acl[] | null, cause: Cause | null): void;
 }
 
-/** As bits: a watcher may have a watch of each mode on one path, and they do not disturb each other. */
+/** These are bits, because a watcher can have independent watches of each mode on one path. */
 export const watchModes = { standard: 1, persistent: 2, persistentRecursive: 4 } as const;
 export type WatchMode = keyof typeof watchModes;
 const { standard, persistentRecursive } = watchModes;
 
-/** One watcher at a path is kept as itself, more as a set: most paths have one. */
+/** A single watcher is stored without a set, because most paths have only one. */
 type Watchers = Watcher | Set<Watcher>;
 
-/** What one watcher holds in one table. Modes are listed only where there are others than standard. */
+/** One watcher's watches in one table. `modes` lists only the paths with a mode other than standard. */
 interface Held {
   readonly paths: Set<string>;
   modes: Map<string, number> | null;
 }
 
 /**
- * One table of watches (Apache's WatchManager as of 3.9). A watcher counts once at a path, whatever the number of its modes
- * there. Recursive watches are looked up at every ancestor, which is done only while there are any.
+ * A table of watches (Apache's WatchManager as of 3.9). A watcher counts once per path, regardless of its number of
+ * modes. Ancestors are searched for recursive watches only while any exist.
  */
 export class WatchTable {
   private readonly byPath = new Map<string, Watchers>();
   private readonly byWatcher = new Map<Watcher, Held>();
   private recursiveCount = 0;
-  /** Paths, over all watchers, with other modes than standard. */
+  /** The number of (watcher, path) pairs with a mode other than standard. */
   private lastingCount = 0;
   private watchCount = 0;
 
-  /** Watches held, over all watchers. */
   get size(): number {
     return this.watchCount;
   }
@@ -79,7 +78,7 @@ export class WatchTable {
     else this.byPath.set(path, new Set([there, watcher]));
   }
 
-  /** Told how many watches an event fires. */
+  /** Called with the number of watches that an event fires. */
   onFired: ((eventType: number, watches: number) => void) | null = null;
 
   private setModes(held: Held, path: string, before: number, after: number): void {
@@ -92,14 +91,14 @@ export class WatchTable {
     else held.modes?.delete(path);
   }
 
-  /** Whether the watcher has a watch there, of that mode if one is given. */
+  /** Whether the watcher has a watch on the path, of `mode` if given. */
   has(path: string, watcher: Watcher, mode?: WatchMode): boolean {
     const held = this.byWatcher.get(watcher);
     if (held === undefined || !held.paths.has(path)) return false;
     return mode === undefined || (this.modesAt(held, path) & watchModes[mode]) !== 0;
   }
 
-  /** Takes off the watch of one mode, or all of them. False when the watcher had none there. */
+  /** Removes the watch of one mode, or of all modes. Returns false if there was none. */
   remove(path: string, watcher: Watcher, mode?: WatchMode): boolean {
     if (!this.has(path, watcher, mode)) return false;
     const held = this.byWatcher.get(watcher)!;
@@ -107,7 +106,7 @@ export class WatchTable {
     return true;
   }
 
-  /** Leaves the watcher these modes at a path; without any it is gone from there. */
+  /** Sets the watcher's remaining modes on a path, and removes the watch if there are none. */
   private keep(held: Held, path: string, watcher: Watcher, modes: number): void {
     if (modes === 0) this.drop(held, path, watcher);
     else this.setModes(held, path, this.modesAt(held, path), modes);
@@ -126,7 +125,6 @@ export class WatchTable {
     }
   }
 
-  /** Forgets everything of a watcher that is gone. */
   removeWatcher(watcher: Watcher): void {
     const held = this.byWatcher.get(watcher);
     if (held === undefined) return;
@@ -134,8 +132,9 @@ export class WatchTable {
   }
 
   /**
-   * Tells the watchers of `path` (and recursive ones above it) of an event, except those in `told` and those whom `acl` does
-   * not let read; one-shot watches are used up even then. Returns whom it concerned, or null when nobody.
+   * Notifies the watchers of `path` and the recursive watchers above it, except those in `notified` and those that
+   * `acl` denies READ. Their one-shot watches are consumed anyway. Returns the matched watchers, or null if there are
+   * none.
    */
   trigger(
     path: string,
@@ -153,7 +152,7 @@ export class WatchTable {
     return found;
   }
 
-  /** The watchers at exactly this path, with one-shot watches removed. */
+  /** Returns the watchers of exactly this path, and removes their one-shot watches. */
   private takeAt(path: string): Set<Watcher> | null {
     const there = this.byPath.get(path);
     if (there === undefined) return null;
@@ -166,7 +165,7 @@ export class WatchTable {
     return found;
   }
 
-  /** As `takeAt` where every watch is used up by the event. */
+  /** Like `takeAt`, if all watches are one-shot. */
   private takeStandard(path: string, there: Watchers): Set<Watcher> {
     this.byPath.delete(path);
     const found = there instanceof Set ? there : new Set([there]);

@@ -8,15 +8,15 @@ import { packetBytes, packetTypes, writePacket } from './quorum-packet';
 import { sendSnapshot } from './snapshot-stream';
 import { chooseSync, type SyncPlan } from './sync-choice';
 
-/** How a learner is given a history: DIFF, TRUNC or SNAP, then NEWLEADER, and what is outstanding behind it. */
+/** Input for synchronizing a learner: DIFF, TRUNC or SNAP, then NEWLEADER, then the outstanding proposals. */
 
 export interface LevelSource {
   readonly epoch: number;
-  /** What NEWLEADER carries: learners take it for committed once this leader is established. */
+  /** The config in NEWLEADER. Learners treat it as committed once this leader is established. */
   readonly config: QuorumConfig;
   /**
-   * Null once a quorum follows: what is uncommitted is then still to be acknowledged. Before that it is part of the history
-   * offered, and this makes it part of the state.
+   * Applies the uncommitted tail to the state. Until the leader is established, that tail is part of the history that
+   * it offers. Afterwards this is null, and uncommitted proposals still need acknowledgements.
    */
   readonly inheritTail: (() => void) | null;
 }
@@ -35,12 +35,12 @@ export function planLevel(
     alwaysSnapshot: settings.alwaysSnapshot,
   });
   if (plan.mode === 'SNAP') return plan;
-  // Apache's learners take no packet that is longer, and its leaders write such: the end of a session with many ephemerals.
+  // Apache's learners reject longer packets, although its leaders create them (closeSession with many ephemerals).
   const isTooLong = plan.txns.some(({ payload }) => payload.length > settings.packetBytesMax);
   return isTooLong ? { mode: 'SNAP' } : plan;
 }
 
-/** Sends all of it. The stream must have been flushed before the plan was made, and reach the learner from here on. */
+/** Sends the plan. The stream must have been flushed before the plan was made, and must include the learner by now. */
 export function sendLevel(
   handler: LearnerHandler,
   plan: SyncPlan,
@@ -51,12 +51,13 @@ export function sendLevel(
   const { inheritTail } = source;
   const outstanding = inheritTail === null && !handler.isObserver ? [...options.history.uncommitted] : [];
   const rest = new JuteWriter(4096);
-  // A snapshot must not be behind what it replaces: a quorum may have counted on the learner for what is uncommitted here.
+  // A snapshot must not be older than what it replaces: a quorum may have relied on the learner for this tail.
   if (plan.mode === 'SNAP') inheritTail?.();
   const config = Buffer.from(source.config.toText(), 'utf8');
   writePacket(rest, packetTypes.NEWLEADER, makeZxid(BigInt(source.epoch), 0n), config);
-  // Apache’s followers before 3.9.3 fail on a commit behind NEWLEADER of what was proposed before it, and may then lose
-  // transactions (ZOOKEEPER-4394). A reconfig under way must be the last config that a learner hears of, too.
+  // Outstanding proposals follow NEWLEADER. Before 3.9.3, Apache's followers fail if a proposal precedes NEWLEADER and
+  // its commit follows it, and may then lose transactions (ZOOKEEPER-4394). A pending reconfig must also be the last
+  // config that a learner receives.
   for (const txn of outstanding) writeProposal(rest, txn);
   if (plan.mode === 'SNAP') sendSnap(handler, rest.view(), options, nowMs);
   else sendTxns(handler, plan, rest.view(), nowMs);
@@ -93,7 +94,7 @@ function writeProposal(writer: JuteWriter, txn: LoggedTxn): void {
   writePacket(writer, packetTypes.PROPOSAL, txn.zxid, txn.payload);
 }
 
-/** A transaction that is committed as far as this learner is concerned. */
+/** Writes PROPOSAL and COMMIT for a transaction that this learner must treat as committed. */
 function writePair(writer: JuteWriter, txn: LoggedTxn): void {
   writeProposal(writer, txn);
   writePacket(writer, packetTypes.COMMIT, txn.zxid);

@@ -10,20 +10,20 @@ import { Outbox } from './outbox';
 import { longBytes, packetTypes, writePacket } from './quorum-packet';
 
 /**
- * The stream of a leader: proposals and commits for every follower, informs for every observer. One buffer of each kind
- * collects an event's packets and goes to all links at once; a packet of one link is put behind a flush, so that order
- * is kept.
+ * A leader's broadcast stream: proposals and commits for followers, and informs for observers. One buffer per kind
+ * collects an event's packets, and is sent to all links at once. To preserve the order, flush before sending a packet
+ * to a single link.
  */
 export class Broadcast {
-  /** The last zxid proposed, or the epoch's zero. */
+  /** The last zxid proposed, or the epoch's zxid with counter 0. */
   lastProposed = 0n;
-  /** Sizes of proposals, bytes; −1 before the first. */
+  /** Proposal sizes in bytes, or −1 before the first. */
   readonly proposalBytes = { last: -1, min: -1, max: -1 };
   private readonly toFollowers = new Outbox();
-  /** Where the last proposal was begun. */
+  /** The writer of the current proposal. */
   private proposal = this.toFollowers.next();
   private readonly informs: Informs;
-  /** Packets for followers. */
+  /** The number of buffered packets for followers. */
   private packets = 0;
   private proposalStart = -1;
 
@@ -35,7 +35,7 @@ export class Broadcast {
     this.informs = new Informs(handlers);
   }
 
-  /** From here on the learner gets what is broadcast. Whatever is not flushed yet must not be meant for it. */
+  /** Adds the learner to the stream. No unflushed packet may be pending, because the learner would receive it. */
   join(handler: LearnerHandler): void {
     if (handler.isObserver) this.informs.join(handler);
     else handler.isForwarding = true;
@@ -45,7 +45,7 @@ export class Broadcast {
     if (handler.isObserver) this.informs.leave(handler);
   }
 
-  /** Begins a proposal: the payload is written in place, `end` seals, logs and sends it. */
+  /** Begins a proposal. The payload is written in place, and `end` seals, logs and sends it. */
   begin(): JuteWriter {
     assert(this.proposalStart < 0, 'a proposal was begun before the last one was ended');
     const writer = (this.proposal = this.toFollowers.next());
@@ -66,7 +66,7 @@ export class Broadcast {
     const payload = writer.target.subarray(payloadStart, payloadEnd);
     this.log.begin().raw(payload);
     this.log.end(zxid);
-    // These bytes are never written again, so the history may keep a view of them.
+    // These bytes are never overwritten, so the history may keep a view of them.
     this.history.appended({ zxid, payload });
     this.lastProposed = zxid;
     this.packets += 1;
@@ -87,7 +87,7 @@ export class Broadcast {
     this.informs.commit(txn);
   }
 
-  /** The commit of a reconfig, which says who leads from now on. */
+  /** Commits a reconfig, and names the leader of the new config. */
   activate(txn: LoggedTxn, designatedLeader: ServerId): void {
     const id = longBytes(BigInt(designatedLeader));
     writePacket(this.toFollowers.next(), packetTypes.COMMITANDACTIVATE, txn.zxid, id);
@@ -95,7 +95,7 @@ export class Broadcast {
     this.informs.activate(txn, designatedLeader);
   }
 
-  /** Sends what was proposed and committed since the last time. */
+  /** Sends the proposals and commits since the last flush. */
   flush(nowMs: number): void {
     if (!this.toFollowers.isEmpty) this.sendToFollowers(nowMs);
     this.informs.flush(nowMs);

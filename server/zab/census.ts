@@ -1,13 +1,13 @@
 import type { QuorumConfig } from '@/server/quorum/contract';
 import type { LearnerHandler } from './learner-handler';
 
-/** How many follow a leader, and as what: for mntr and the AdminServer. */
+/** A leader's learners by role, for mntr and the AdminServer. */
 interface LearnerCounts {
-  /** Every connection on the quorum port, whatever its phase. */
+  /** All connections on the quorum port, in any phase. */
   readonly learners: number;
   readonly syncedFollowers: number;
   readonly syncedObservers: number;
-  /** Followers by their own word that have no vote in the committed config. */
+  /** Learners that registered as followers but are not voters in the committed config. */
   readonly syncedNonVoting: number;
 }
 
@@ -23,12 +23,12 @@ export function countLearners(handlers: ReadonlySet<LearnerHandler>, config: Quo
   };
 }
 
-/** Observers that are level. */
+/** Returns the synced observers. */
 export function observersAmong(handlers: ReadonlySet<LearnerHandler>): LearnerHandler[] {
   return [...handlers].filter(({ phase, isObserver }) => isObserver && phase === 'synced');
 }
 
-/** Their counters start again. */
+/** Resets the observers' counters. */
 export function resetObservers(handlers: ReadonlySet<LearnerHandler>): void {
   for (const handler of observersAmong(handlers))
     handler.packetsReceived = handler.packetsSent = handler.requests = 0;

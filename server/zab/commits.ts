@@ -6,14 +6,15 @@ import type { LeaderOptions } from './options';
 import { Proposals } from './proposals';
 
 /**
- * What an established leader commits, and when: in the order of zxids, as soon as a quorum has it on disk. A reconfig, and
- * what is proposed behind it, needs quorums of the old config and of the new one; with its commit the new one counts. A
- * leader that does not lead the new ensemble commits nothing after that: the designated leader does.
+ * The commit logic of an established leader. Proposals are committed in zxid order, as soon as a quorum has them on
+ * disk. A reconfig and all later proposals need quorums of both the old and the new config, and its commit activates
+ * the new one. A leader that does not lead the new ensemble commits nothing after that, and leaves it to the designated
+ * leader.
  */
 export class Commits {
   /**
-   * Who leads from a reconfig on that this server does not lead on from: another, or itself where it votes alone and is to
-   * be reached elsewhere. Null while this server commits.
+   * The designated leader after a reconfig that ends this leadership: another server, or this one if it is the only
+   * voter and its address changed. Null while this server still commits.
    */
   successor: ServerId | null = null;
   private readonly proposals: Proposals;
@@ -30,12 +31,12 @@ export class Commits {
     return this.proposals.config;
   }
 
-  /** The config of a reconfig that is proposed and not committed. */
+  /** The config of a reconfig that is proposed but not committed. */
   get pendingConfig(): QuorumConfig | null {
     return this.proposals.pending?.config ?? null;
   }
 
-  /** Whether these servers are a quorum of the config, and of the pending one where there is one. */
+  /** Whether these servers are a quorum of the config, and also of the pending one, if any. */
   hasQuorum(serverIds: ReadonlySet<ServerId>): boolean {
     return this.config.hasQuorum(serverIds) && (this.pendingConfig?.hasQuorum(serverIds) ?? true);
   }
@@ -45,18 +46,18 @@ export class Commits {
     this.proposals.acknowledge(serverId, zxid);
   }
 
-  /** A voter comes anew: what it has acknowledged so far may be cut off, and is acknowledged again. */
+  /** Discards a reconnecting voter's acknowledgements. Its log may be truncated, so it must acknowledge again. */
   forget(serverId: ServerId): void {
     this.proposals.forget(serverId);
   }
 
-  /** `zxid`, proposed just now, is a reconfig to `config`. */
+  /** Records that the proposal `zxid` is a reconfig to `config`. */
   reconfigProposed(zxid: bigint, config: QuorumConfig): void {
     this.proposals.pending = { zxid, config };
     this.options.host.configProposed(config);
   }
 
-  /** Commits all that quorums have. */
+  /** Commits every proposal that has the required quorums. */
   advance(nowMs: number): void {
     const { history } = this.options;
     if (this.successor !== null || history.uncommitted.size === 0) return;
@@ -90,7 +91,7 @@ export class Commits {
     host.configCommitted(config, designated);
   }
 
-  /** A config that was seen before this leader began, and that a quorum of both now shares: `acks` has who follows. */
+  /** Commits a config proposed before this leader began, now that quorums of both configs are synced (`acks`). */
   complete(config: QuorumConfig, acks: ReadonlySet<ServerId>): void {
     const { serverId, host } = this.options;
     const keeps = this.keepsLeading(config);
@@ -101,7 +102,7 @@ export class Commits {
     host.configCommitted(config, designated);
   }
 
-  /** While it votes in the new config under the address it has. */
+  /** A leader continues if it is a voter in the new config with the same addresses. */
   private keepsLeading(config: QuorumConfig): boolean {
     const { serverId } = this.options;
     const addresses = (of: QuorumConfig): string =>

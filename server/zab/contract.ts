@@ -5,33 +5,33 @@ import type { QuorumConfig, ServerId } from '@/server/quorum/contract';
 import type { SnapshotPreamble } from '@/lib/protocol/snapshot';
 
 /**
- * What the Zab roles (leader, follower, observer) ask of the world, and what they tell it. The roles are pure: they hold
- * no timer, socket, file or clock; every event is a call with the time in it, every effect a call on one of the ports
- * below. A port never calls back within the call, so that an event is decided whole before the next begins.
+ * The interfaces between the Zab roles (leader, follower, observer) and the rest of a member. The roles are pure: they
+ * have no timer, socket, file or clock. Every event is a call that includes the time, and every effect is a call on one
+ * of the ports below. A port never calls back synchronously, so each event completes before the next begins.
  *
  * Transactions are opaque here: a zxid and the payload that is logged and proposed (TxnHeader, body, TxnDigest).
  */
 
-/** One connection on the quorum port, seen from either end. An ordered stream of bytes; packets are the roles' business. */
+/** Either end of a connection on the quorum port: an ordered byte stream, from which the roles parse packets. */
 export interface PeerLink {
-  /** Host and port of the other side, for messages. */
+  /** The peer's host and port, for messages. */
   readonly remote: string;
-  /** Bytes handed to `send` that the other side's system has not taken yet. */
+  /** The bytes passed to `send` that are still queued. */
   readonly queuedBytes: number;
-  /** The buffer must not be changed afterwards: it may be sent to several links. */
+  /** The buffer must not be modified afterwards, because it may be sent to several links. */
   send(bytes: Buffer): void;
-  /** Calls once, later, when `queuedBytes` has fallen below what a snapshot in slices should wait for. */
+  /** Calls `event` once, asynchronously, when `queuedBytes` is low enough for the next slice of a snapshot. */
   whenDrained(event: () => void): void;
-  /** Reads no more until `resume`: bounds memory while the disk works. */
+  /** Stops reading until `resume`, which bounds memory while the disk is busy. */
   pause(): void;
   resume(): void;
-  /** Closes at once; `closed` of the handler is not called for it. */
+  /** Closes at once, without calling the handler's `closed`. */
   close(reason: string): void;
 }
 
-/** Who hears what a link delivers. */
+/** Receives a link's events. */
 export interface LinkHandler {
-  /** The chunk is the handler's own from then on. */
+  /** The handler owns the chunk. */
   bytes(chunk: Buffer, nowMs: number): void;
   closed(reason: string, nowMs: number): void;
 }
@@ -42,8 +42,8 @@ export interface LoggedTxn {
 }
 
 /**
- * The durable side of a member, as the roles use it. A failure of the disk never comes back here: the member ends.
- * `done` is called in a later event, when the thing is on disk and synced.
+ * A member's durable storage, as the roles use it. Disk errors are not reported here, because they stop the member.
+ * `done` is called in a later event, once the result is synced to disk.
  */
 export interface ZabStorage {
   readonly log: {
@@ -55,29 +55,29 @@ export interface ZabStorage {
   readonly epochs: EpochStore;
   /** Calls `done` once every entry sealed before this call is on disk. */
   whenSynced(done: () => void): void;
-  /** As `whenSynced`, and nothing on disk is being made of the state in memory any more: it may be replaced. */
+  /** Like `whenSynced`, but also cancels any running snapshot, so that the in-memory state may be replaced. */
   whenReplaceable(done: () => void): void;
   /**
-   * Cuts the log so that `zxid` is the last transaction on disk, drops snapshots that are later, and, when `reload` is
-   * true, restores the state in memory from what is left. The log must be idle (`whenSynced`). `reached` is earlier than
-   * `zxid` where only a snapshot later than it had it: that one is gone, and the state is restored whatever `reload` says.
+   * Truncates the log so that `zxid` is the last transaction on disk, and removes later snapshots. If `reload` is true,
+   * restores the in-memory state from what remains. The log must be idle (`whenSynced`). `reached` is lower than `zxid`
+   * if only a later snapshot contained `zxid`. That snapshot is gone, so the state is restored regardless of `reload`.
    */
   truncate(zxid: bigint, reload: boolean, done: (reached: bigint) => void): void;
   /**
-   * The state in memory, just received whole from a leader, becomes what the disk holds: a synced snapshot of it, with
-   * nothing later beside it. A crash in between leaves the old history or the new one, never a mixture.
+   * Persists the in-memory state that was just received from a leader: writes a synced snapshot, and removes everything
+   * later. A crash leaves either the old history or the new one, never a mixture.
    */
   installSnapshot(done: () => void): void;
   /**
-   * The transactions on disk behind `after`, oldest first; null where `after` itself is not in the log files, or where
-   * they hold more than `bytesMax` behind it. Payloads are copies. Read while the log is being written.
+   * Returns copies of the logged transactions after `after`, oldest first. Returns null if `after` is not in the log
+   * files, or if they exceed `bytesMax`. Safe to call while the log is being written.
    */
   readAfter(after: bigint, bytesMax: number): Iterable<LoggedTxn> | null;
-  /** Size of the newest snapshot file in bytes, 0 for none: what a leader compares the log against when it may send a DIFF. */
+  /** The size of the newest snapshot, or 0. A leader compares the size of a DIFF from the log with it. */
   readonly snapshotBytes: number;
 }
 
-/** acceptedEpoch and currentEpoch. Setting returns when the file is synced, or ends the member. 0 to 2^31 − 1. */
+/** acceptedEpoch and currentEpoch, from 0 to 2^31 − 1. A setter returns once the file is synced, or stops the member. */
 export interface EpochStore {
   readonly acceptedEpoch: number;
   readonly currentEpoch: number;
@@ -85,9 +85,9 @@ export interface EpochStore {
   setCurrentEpoch(epoch: number): void;
 }
 
-/** The state in memory as it goes into a SNAP, and comes out of one (server/processors/database). */
+/** The in-memory state, as the source or target of a SNAP (server/processors/database). */
 export interface ZabState {
-  /** The last transaction applied. Uncommitted ones are never applied, but for those that recovery found in the log. */
+  /** The last applied zxid. Uncommitted transactions are never applied, except those that recovery found in the log. */
   readonly lastApplied: bigint;
   /** Fixed at its zxid for sessions and ACLs, fuzzy for nodes (server/storage/contract: SnapshotCursor). */
   beginSnapshot(): SnapshotCursor;
@@ -108,60 +108,60 @@ export interface SnapshotSink {
   finish(zxid: bigint): void;
 }
 
-/** A learner as the leader's pipeline knows it: where a forwarded request came from, and whose a session is. */
+/** Identifies a learner in the leader's pipeline, as the origin of a forwarded request or the owner of a session. */
 export interface LearnerRef {
   readonly serverId: ServerId;
 }
 
-/** A client's request on its way from a learner to the leader (REQUEST packet). */
+/** A client request that a learner forwards to the leader (REQUEST packet). */
 export interface ForwardedRequest {
   readonly sessionId: bigint;
   readonly cxid: number;
   readonly type: number;
-  /** The client's request body, without header; its own copy. */
+  /** The request body without its header. The receiver owns it. */
   readonly body: Buffer;
   readonly authInfo: readonly Id[];
 }
 
-/** What a leader tells its member. */
+/** A leader's callbacks to its member. */
 export interface LeaderHost {
-  /** A transaction of the history this leader began with is committed: apply it. All come before `established`. */
+  /** Applies a committed transaction of the leader's initial history. All such calls precede `established`. */
   inherited(txn: LoggedTxn, nowMs: number): void;
-  /** A quorum follows: requests may be prepared now, the first with `epoch << 32 | 1`. */
+  /** A quorum is synced, so requests may be prepared. The first gets the zxid `epoch << 32 | 1`. */
   established(epoch: number, nowMs: number): void;
-  /** `zxid`, the oldest not yet committed, is: apply and answer. COMMIT has been written to the learners. */
+  /** The oldest uncommitted proposal is now committed: apply it and reply. COMMIT is already written to the stream. */
   commit(zxid: bigint, nowMs: number): void;
-  /** A request of a learner's client. `sync` (type 9) is not among them: the leader answers it by itself. */
+  /** A request from a learner's client, except `sync` (type 9), which the leader answers itself. */
   forwarded(from: LearnerRef, request: ForwardedRequest, nowMs: number): void;
-  /** A learner's client wants its session back; true makes it that learner's. */
+  /** A client reconnects to a learner. True means that the session is valid and now belongs to that learner. */
   revalidate(from: LearnerRef, sessionId: bigint, timeoutMs: number, nowMs: number): boolean;
-  /** A learner heard of a session since it last said so. */
+  /** A learner reports that a session was active since its last report. */
   touched(from: LearnerRef, sessionId: bigint, timeoutMs: number, nowMs: number): void;
-  /** A sync of an own client, asked with `Leader.sync(tag)`, has got its place. */
+  /** Completes a local client's sync that was requested with `Leader.sync(tag)`. */
   syncDone(tag: unknown, nowMs: number): void;
-  /** A reconfig to `config` is about to be proposed: kept as last seen, on disk, before anybody hears of it. */
+  /** A reconfig is about to be proposed. `config` must be on disk as the last seen config before anyone receives it. */
   configProposed(config: QuorumConfig): void;
-  /** A reconfig is committed and applied; `designatedLeader` is who leads the new ensemble. */
+  /** A reconfig is committed and applied. `designatedLeader` leads the new ensemble. */
   configCommitted(config: QuorumConfig, designatedLeader: ServerId): void;
-  /** Leads no longer: lost its quorum, was replaced, or ran out of zxids. Called once. */
+  /** The leadership has ended: it lost its quorum, was replaced, or ran out of zxids. Called once. */
   ended(reason: string): void;
 }
 
-/** What a follower or observer tells its member. */
+/** A follower's or observer's callbacks to its member. */
 export interface LearnerHost {
-  /** UPTODATE: the state is the leader's, clients may be served. */
+  /** UPTODATE arrived: the state matches the leader's, so clients may be served. */
   serving(epoch: number, nowMs: number): void;
-  /** Apply `payload`, and answer the own client that asked for it, if one did. */
+  /** Applies `payload`, and replies to the local client that sent the request, if any. */
   commit(zxid: bigint, payload: Buffer, nowMs: number): void;
-  /** The oldest forwarded sync has got its place. */
+  /** Completes the oldest forwarded sync. */
   syncDone(nowMs: number): void;
   revalidated(sessionId: bigint, valid: boolean, nowMs: number): void;
-  /** Sessions heard of since the last call, with their timeouts: they go into the answer to a PING. */
+  /** Returns the sessions that were active since the last call, with their timeouts, for the reply to a PING. */
   takeTouched(): Iterable<readonly [sessionId: bigint, timeoutMs: number]>;
-  /** A config as text, to be kept as last seen: the leader's (NEWLEADER), or that of a reconfig just proposed. */
+  /** Stores a config as last seen: the leader's (from NEWLEADER), or that of a proposed reconfig. */
   configProposed(text: string): void;
-  /** A reconfig to this config is committed, and says who leads from now on. The learner may be closed within this call. */
+  /** A reconfig is committed and names the next leader. This call may close the learner. */
   reconfigCommitted(text: string, designatedLeader: ServerId, nowMs: number): void;
-  /** Follows no longer. Called once. */
+  /** The role has ended. Called once. */
   ended(reason: string): void;
 }

@@ -1,11 +1,12 @@
 import type { ServerId } from '@/server/quorum/contract';
 
 /**
- * How a new leader finds its epoch: one later than any that a quorum has accepted. Then a quorum has to acknowledge it, and
- * after that to have the leader's history. Only counts; who counts as a quorum is the leader's question.
+ * The bookkeeping of a new leader. Its epoch is one higher than any that a quorum has accepted. A quorum must then
+ * acknowledge that epoch, and after that NEWLEADER. This class only collects the servers, and the leader decides
+ * whether they are a quorum.
  */
 export class Discovery {
-  /** The epoch offered; null before a quorum is there. */
+  /** The proposed epoch, or null until a quorum has registered. */
   epoch: number | null = null;
   private readonly acceptedEpochs = new Map<ServerId, number>();
   private readonly epochAcks = new Set<ServerId>();
@@ -18,17 +19,17 @@ export class Discovery {
     this.acceptedEpochs.set(serverId, acceptedEpoch);
   }
 
-  /** Who has said which epoch it accepted. */
+  /** The servers that have reported their acceptedEpoch. */
   get present(): ReadonlySet<ServerId> {
     return new Set(this.acceptedEpochs.keys());
   }
 
-  /** Who follows into the new epoch. */
+  /** The servers that have acknowledged the new epoch. */
   get following(): ReadonlySet<ServerId> {
     return this.epochAcks;
   }
 
-  /** Who has the leader's history. */
+  /** The servers that have acknowledged NEWLEADER, and so have the leader's history. */
   get level(): ReadonlySet<ServerId> {
     return this.newLeaderAcks;
   }
@@ -37,7 +38,7 @@ export class Discovery {
     this.acceptedEpochs.set(serverId, epoch);
   }
 
-  /** Settles on the epoch, which this server follows by itself. */
+  /** Chooses the new epoch, and counts this server's own acknowledgement. */
   decide(): number {
     this.epoch = Math.max(...this.acceptedEpochs.values()) + 1;
     this.epochAcks.add(this.serverId);
@@ -52,7 +53,7 @@ export class Discovery {
     this.newLeaderAcks.add(serverId);
   }
 
-  /** Its connection is gone. What it said before the epoch was settled counts no more; afterwards it stays accepted. */
+  /** Forgets a disconnected server. Its acceptedEpoch is kept only if the new epoch has already been chosen. */
   forget(serverId: ServerId): void {
     this.newLeaderAcks.delete(serverId);
     if (this.epoch === null) this.acceptedEpochs.delete(serverId);

@@ -2,9 +2,9 @@ import { formatZxid } from '@/lib/protocol/zxid';
 import type { LearnerHost, LoggedTxn } from './contract';
 import type { History } from './history';
 
-/** What a leader commits, applied by its learner in the order of the log. */
+/** Applies the leader's commits on a learner, in log order. */
 export class FollowedCommits {
-  /** While the learner is brought level: the leader's history is committed up to here. */
+  /** During synchronization: the zxid up to which the leader's history is committed. */
   private committedTo = 0n;
 
   constructor(
@@ -16,12 +16,12 @@ export class FollowedCommits {
     return this.committedTo;
   }
 
-  /** What the learner has up to `zxid` is committed: the sync begins behind it. */
+  /** The learner's history up to `zxid` is committed, and the sync starts after it. */
   beginAt(zxid: bigint): void {
     this.committedTo = zxid;
   }
 
-  /** Notes a commit until the learner may serve. Returns why it cannot, or null. */
+  /** Records a commit, to be applied once the learner may serve. Returns an error message, or null. */
   note(zxid: bigint): string | null {
     if (zxid > this.history.lastLogged)
       return `the leader committed ${formatZxid(zxid)}, which it has not proposed`;
@@ -29,22 +29,22 @@ export class FollowedCommits {
     return null;
   }
 
-  /** A transaction that is logged and not applied yet. */
+  /** Finds a transaction that is logged but not applied yet. */
   uncommitted(zxid: bigint): LoggedTxn | null {
     for (const txn of this.history.uncommitted) if (txn.zxid === zxid) return txn;
     return null;
   }
 
-  /** Applies what was noted. */
+  /** Applies the recorded commits. */
   applyNoted(nowMs: number): void {
     const { history, committedTo } = this;
     while ((history.uncommitted.at(0)?.zxid ?? committedTo + 1n) <= committedTo) this.applyNext(nowMs);
   }
 
-  /** Applies one transaction and returns it; null where that was done before, or a sentence that says why it cannot. */
+  /** Applies one transaction and returns it. Returns null if it is already applied, or an error message. */
   apply(zxid: bigint, nowMs: number): LoggedTxn | string | null {
     const { history } = this;
-    // The state was restored from the disk since it was proposed.
+    // The state was restored from disk after the proposal, so it already has the transaction.
     if (zxid <= history.lastCommitted) return null;
     const oldest = history.uncommitted.at(0);
     if (oldest?.zxid === zxid) return this.applyNext(nowMs);

@@ -5,21 +5,20 @@ import { follows, type History } from './history';
 import type { QuorumPacket } from './quorum-packet';
 import { txnHeaderBytes } from './reconfig-txn';
 
-/** Where a transaction comes from: the leader's files and memory, its stream behind a snapshot, or its stream. */
+/** The source of a transaction: the leader's log or memory, its stream after a snapshot, or its normal stream. */
 export type Origin = 'history' | 'behind snapshot' | 'stream';
 
 /**
- * What a learner logs of its leader's history, and which proposals it has to acknowledge.
+ * Logs the leader's proposals on a learner, and tracks which ones it must acknowledge.
  *
- * A leader of Apache's gives a zxid to a request that it then cannot make a transaction of, and goes on with the next one.
- * Its stream leaves out nothing else. Its files may also lack what only a snapshot had.
+ * An Apache leader can assign a zxid to a request that it then cannot turn into a transaction, and continues with the
+ * next zxid. Its stream has no other gaps. Its log files may also lack transactions that only a snapshot had.
  */
 export class FollowedLog {
-  /** The leader's history leaves out zxids, and perhaps transactions. */
+  /** The leader's history skips zxids, so transactions may be missing. */
   hasGap = false;
-  /** Logged and not acknowledged. */
   private readonly owed = new Fifo<bigint>();
-  /** Null before NEWLEADER is acknowledged, which stands for all that came before it. */
+  /** Null until NEWLEADER is acknowledged. That ACK covers everything before it. */
   private ackedTo: bigint | null = null;
 
   constructor(
@@ -29,14 +28,14 @@ export class FollowedLog {
     private readonly warn: (sentence: string) => void,
   ) {}
 
-  /** Logs a transaction; returns why it cannot, or null. */
+  /** Logs a transaction. Returns an error message, or null. */
   append({ zxid, data }: QuorumPacket, origin: Origin): string | null {
     const { history } = this;
     if (data === null || data.length < txnHeaderBytes)
       return `the leader proposed ${formatZxid(zxid)} without a transaction`;
     const inside = getLong(data, 12);
     if (inside !== zxid) return `the leader proposed ${formatZxid(inside)} as ${formatZxid(zxid)}`;
-    // Apache's leader begins the stream first, and the snapshot has what was committed until then.
+    // Apache's leader starts the stream before the snapshot, so the snapshot may already contain this transaction.
     if (origin === 'behind snapshot' && zxid <= history.lastLogged) return null;
     if (!follows(history.lastLogged, zxid)) {
       const [last, next] = [history.lastLogged, zxid].map(formatZxid);
@@ -53,7 +52,7 @@ export class FollowedLog {
     this.ackedTo = zxid;
   }
 
-  /** Whose ACKs are due now that the log is on disk up to `synced`, in order. */
+  /** Returns the zxids to acknowledge, in order, now that the log is on disk up to `synced`. */
   due(synced: bigint): readonly bigint[] {
     const { owed, ackedTo } = this;
     const zxids: bigint[] = [];

@@ -4,17 +4,17 @@ import { zxidCounter, zxidEpoch } from '@/lib/protocol/zxid';
 import type { LoggedTxn, ZabStorage } from './contract';
 
 /**
- * What a member has logged, and what of it is known to be committed. It outlives roles: uncommitted transactions (the
- * tail) wait in memory until a leader says what becomes of them. They are not applied before that, but for those that
- * recovery found and those that a leader had to put into a snapshot; so a TRUNC mostly has nothing to take back but the end
- * of the log (Apache applies its tail when a role ends, and reloads to undo it).
+ * The transactions that a member has logged, and how far they are known to be committed. It outlives roles: uncommitted
+ * transactions (the tail) wait in memory until a leader commits or truncates them. They are not applied before that,
+ * except those that recovery found and those that a leader had to put into a snapshot. So a TRUNC usually only has to
+ * shorten the log. (Apache applies its tail when a role ends, and reloads to undo it.)
  */
 export class History {
-  /** The last transaction appended; what elections and leaders judge this member by. */
+  /** The last zxid appended. Elections and leaders compare members by it. */
   lastLogged: bigint;
   /** The last transaction on disk. */
   lastSynced: bigint;
-  /** The last transaction handed out by `commit`, or restored. */
+  /** The last transaction returned by `commit`, or restored. */
   lastCommitted: bigint;
   private readonly tail = new Fifo<LoggedTxn>();
   private readonly unsynced = new Fifo<bigint>();
@@ -24,15 +24,15 @@ export class History {
 
   constructor(
     private readonly log: ZabStorage['log'],
-    /** The last transaction that recovery found; all of it counts as committed here, as in Apache. */
+    /** The last zxid that recovery found. As in Apache, everything up to it counts as committed here. */
     recovered: bigint,
-    /** Committed transactions kept for DIFFs (commitLogCount, 500). */
+    /** The number of committed transactions kept for DIFFs (commitLogCount, 500). */
     private readonly committedMax: number,
   ) {
     this.lastLogged = this.lastSynced = this.lastCommitted = recovered;
   }
 
-  /** A committed transaction met by recovery, in order; a recovery after a TRUNC meets some again. */
+  /** Caches a committed transaction, in order. Skips duplicates, which a recovery after a TRUNC produces. */
   remember(txn: LoggedTxn): void {
     if (txn.zxid <= (this.committed.last?.zxid ?? -1n)) return;
     this.committed.push(txn);
@@ -45,15 +45,15 @@ export class History {
     this.appended(txn);
   }
 
-  /** As `append`, for a transaction that was written to the log by its maker. */
+  /** Like `append`, for a transaction that the caller has already written to the log. */
   appended(txn: LoggedTxn): void {
-    assert(txn.zxid > this.lastLogged, 'a transaction was logged behind a later one');
+    assert(txn.zxid > this.lastLogged, 'a transaction was logged after a later one');
     this.tail.push(txn);
     this.unsynced.push(txn.zxid);
     this.lastLogged = txn.zxid;
   }
 
-  /** The oldest `count` entries are on disk now. */
+  /** The oldest `count` unsynced entries are now on disk. */
   synced(count: number): void {
     for (let left = count; left > 0; left -= 1) {
       const zxid = this.unsynced.shift();
@@ -62,12 +62,12 @@ export class History {
     }
   }
 
-  /** Logged and not committed, oldest first. */
+  /** The logged but uncommitted transactions, oldest first. */
   get uncommitted(): Fifo<LoggedTxn> {
     return this.tail;
   }
 
-  /** Moves the oldest uncommitted transaction over, and gives it to be applied. */
+  /** Commits the oldest uncommitted transaction, and returns it to be applied. */
   commit(): LoggedTxn {
     const txn = this.tail.shift();
     assert(txn !== undefined, 'a commit came with nothing left to commit');
@@ -76,14 +76,14 @@ export class History {
     return txn;
   }
 
-  /** The committed transactions still at hand, oldest first; none is missing up to `lastCommitted`. */
+  /** The cached committed transactions, oldest first, without gaps up to `lastCommitted`. */
   get recent(): Fifo<LoggedTxn> {
     return this.committed;
   }
 
   /**
-   * What is on disk, or in the tree, begins to become another history; until the function returned is called, this member
-   * must not be judged by what it has, whatever becomes of the role that began it.
+   * Marks the start of a change that replaces the history on disk or in the tree. Until the returned function is
+   * called, this member must not report its history, even if the role that began the change ends.
    */
   beginChange(): () => void {
     this.changes += 1;
@@ -94,18 +94,18 @@ export class History {
     };
   }
 
-  /** Calls `done`, perhaps at once, when nothing that `beginChange` told of is under way. */
+  /** Calls `done`, possibly at once, when no change from `beginChange` is in progress. */
   whenSettled(done: () => void): void {
     if (this.changes > 0) this.waiting.push(done);
     else done();
   }
 
   /**
-   * Forgets what is later than `zxid`; storage has cut the log. Nothing may be unsynced. Where storage has restored the
-   * tree from the log as well, all that is left is in the tree.
+   * Drops everything after `zxid`, once storage has truncated the log. Nothing may be unsynced. If storage has also
+   * reloaded the tree, the remaining tail is already applied.
    */
   truncate(zxid: bigint, isReloaded: boolean): void {
-    assert(this.unsynced.size === 0, 'the log was to be cut while it was being written');
+    assert(this.unsynced.size === 0, 'the log was truncated while it was being written');
     while ((this.tail.last?.zxid ?? zxid) > zxid) this.tail.pop();
     while ((this.committed.last?.zxid ?? zxid) > zxid) this.committed.pop();
     this.lastLogged = this.lastSynced = zxid;
@@ -113,7 +113,7 @@ export class History {
     while (isReloaded && this.tail.size > 0) this.commit();
   }
 
-  /** A snapshot at `zxid` took the place of everything. */
+  /** A snapshot at `zxid` has replaced the whole history. */
   replaced(zxid: bigint): void {
     assert(this.unsynced.size === 0, 'the state was replaced while the log was being written');
     this.tail.clear();
@@ -122,7 +122,7 @@ export class History {
   }
 }
 
-/** The next counter, or the first of a later epoch. Whatever follows an epoch's own zero, or a snapshot's. */
+/** Whether `next` directly follows `last`: it has the next counter, or it is the first zxid of a later epoch. */
 export function follows(last: bigint, next: bigint): boolean {
   if (next === last + 1n) return true;
   return zxidEpoch(next) > zxidEpoch(last) && zxidCounter(next) === 1n;

@@ -5,12 +5,12 @@ import { Outbox } from './outbox';
 import { longBytes, packetTypes, writePacket } from './quorum-packet';
 
 /**
- * What observers are told, by a leader or by an observer master: whole transactions, once they are committed. One buffer
- * collects an event's packets and goes to all observers at once; without observers nothing is written.
+ * The stream of committed transactions to observers, from a leader or an observer master. One buffer collects an
+ * event's packets, and is sent to all observers at once. Nothing is written if there are no observers.
  */
 export class Informs {
   private readonly out = new Outbox();
-  /** In the buffer. */
+  /** The number of buffered packets. */
   private packets = 0;
   private observers = 0;
 
@@ -29,7 +29,7 @@ export class Informs {
     if (this.observers > 0) this.write(packetTypes.INFORM, txn.zxid, txn.payload);
   }
 
-  /** The commit of a reconfig, which says who leads from now on. */
+  /** Commits a reconfig, and names the leader of the new config. */
   activate(txn: LoggedTxn, designatedLeader: ServerId): void {
     if (this.observers === 0) return;
     const data = Buffer.concat([longBytes(BigInt(designatedLeader)), txn.payload]);

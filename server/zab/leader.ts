@@ -15,17 +15,16 @@ import type { LeaderOptions } from './options';
 import { reconfigText } from './reconfig-txn';
 
 /**
- * The leader's side of Zab (Apache's Leader): discovery (a new epoch that a quorum accepts),
- * synchronisation (every learner gets the leader's history), broadcast (proposals, committed in order once a quorum has
- * them on disk).
+ * The leader's side of Zab (Apache's Leader): discovery (a quorum accepts a new epoch), synchronization (every learner
+ * gets the leader's history), and broadcast (proposals are committed in order once a quorum has them on disk).
  *
- * What must be on disk before what leaves:
- * - acceptedEpoch before LEADERINFO: a leader that comes back must not offer the same epoch to others.
- * - currentEpoch before NEWLEADER: whoever acknowledges it must find this server at least as far.
- * - the own log before the own acknowledgement counts; its tail was synced before the election began.
+ * Durability rules:
+ * - acceptedEpoch is on disk before LEADERINFO is sent, so a restarted leader never offers the same epoch again.
+ * - currentEpoch is on disk before NEWLEADER is sent, so this server is at least as far as any that acknowledges it.
+ * - The leader's own acknowledgement counts only once its log is on disk. The tail was synced before the election.
  */
 
-/** Zxids left of an epoch when a leader hands over: more than any tick can use. */
+/** The leader steps down when fewer zxids are left in its epoch. This is more than one tick can use. */
 const countersReserved = 0x10_0000n;
 const counterMax = 0xffff_ffffn;
 
@@ -37,7 +36,7 @@ export class Leader extends LearnerMaster<LeaderOptions> {
   protected readonly voice: LearnerRequests;
   private readonly discovery: Discovery;
   private readonly commits: Commits;
-  /** Seen and not committed when this leader began: to be completed by becoming established. */
+  /** A config that was proposed but not committed when this leader began. Becoming established commits it. */
   private lastSeen: QuorumConfig | null;
   private ticks = 0;
   private readonly startedMs: number;
@@ -67,17 +66,17 @@ export class Leader extends LearnerMaster<LeaderOptions> {
     });
   }
 
-  /** A server that is a quorum by itself goes on at once. */
+  /** Proceeds at once if this server is a quorum by itself. */
   start(): void {
     this.considerEpoch();
   }
 
-  /** The epoch this leader offers; null before a quorum is there. */
+  /** The epoch that this leader proposes, or null until a quorum has registered. */
   override get epoch(): number | null {
     return this.discovery.epoch;
   }
 
-  /** The last zxid proposed, or the epoch's zero. */
+  /** The last zxid proposed, or the epoch's zxid with counter 0. */
   override get lastProposed(): bigint {
     return this.stream.lastProposed;
   }
@@ -91,7 +90,7 @@ export class Leader extends LearnerMaster<LeaderOptions> {
     return this.commits.pendingConfig ?? this.lastSeen ?? this.config;
   }
 
-  /** Who follows, and what was proposed: for mntr. */
+  /** Returns learner and proposal statistics for mntr. */
   census() {
     const { lastProposed, voice, stream } = this;
     return {
@@ -102,7 +101,6 @@ export class Leader extends LearnerMaster<LeaderOptions> {
     };
   }
 
-  /** Proposals not committed yet. */
   get outstanding(): number {
     return this.options.history.uncommitted.size;
   }
@@ -140,7 +138,7 @@ export class Leader extends LearnerMaster<LeaderOptions> {
     this.considerEpoch();
   }
 
-  /** Takes the new epoch as soon as a quorum said which ones it has accepted. */
+  /** Chooses the new epoch as soon as a quorum has reported its accepted epochs. */
   private considerEpoch(): void {
     if (this.epoch !== null || !this.isQuorum(this.discovery.present)) return;
     const epoch = this.discovery.decide();
@@ -151,7 +149,7 @@ export class Leader extends LearnerMaster<LeaderOptions> {
     this.considerElected();
   }
 
-  /** A config that never had a version gets one, so that it counts for more than what a newcomer's file says. */
+  /** Assigns a version to a config that has none, so that it takes precedence over a new member's file. */
   private versionFirstConfig(): void {
     if (!this.options.settings.reconfigEnabled || this.newestConfig.version !== 0n) return;
     this.lastSeen = this.config.withVersion(this.lastProposed);
@@ -181,7 +179,7 @@ export class Leader extends LearnerMaster<LeaderOptions> {
     return currentEpoch > own || (currentEpoch === own && zxid > this.options.history.lastLogged);
   }
 
-  // Synchronisation.
+  // Synchronization.
 
   private considerElected(): void {
     if (this.phase !== 'DISCOVERY' || !this.isQuorum(this.discovery.following)) return;
@@ -205,7 +203,10 @@ export class Leader extends LearnerMaster<LeaderOptions> {
     super.synchronize(handler);
   }
 
-  /** The history a quorum shares, or is to, is committed, whoever proposed it. Should it come otherwise, a TRUNC reloads the state. */
+  /**
+   * Commits the tail that a quorum has or is about to get, regardless of who proposed it. If the quorum never gets it,
+   * a later TRUNC reloads the state.
+   */
   private inheritTail(): void {
     const { history, host } = this.options;
     while (history.uncommitted.size > 0) host.inherited(history.commit(), this.nowMs);
@@ -215,7 +216,7 @@ export class Leader extends LearnerMaster<LeaderOptions> {
     if (this.phase !== 'SYNCHRONIZATION' || !this.isQuorum(this.discovery.level)) return;
     this.phase = 'BROADCAST';
     const { history, host, serverId } = this.options;
-    // Learners were told so as they got it.
+    // The learners already received these commits during synchronization.
     this.inheritTail();
     this.commits.acknowledged(serverId, history.lastSynced);
     host.established(this.epoch!, this.nowMs);
@@ -238,15 +239,15 @@ export class Leader extends LearnerMaster<LeaderOptions> {
     if (!handler.isObserver) this.commits.acknowledged(handler.serverId, zxid);
   }
 
-  // Broadcast: from the own pipeline.
+  // Broadcast: from the local pipeline.
 
-  /** The sync of an own client; `syncDone(tag)` follows, at once where nothing is outstanding. */
+  /** Queues a local client's sync. `syncDone(tag)` follows, at once if no proposal is outstanding. */
   sync(tag: unknown, nowMs: number): void {
     this.nowMs = nowMs;
     this.voice.sync(tag, nowMs);
   }
 
-  /** Begins a proposal: the payload is written in place, `end` seals, logs and sends it. */
+  /** Begins a proposal. The payload is written in place, and `end` seals, logs and sends it. */
   begin(): JuteWriter {
     return this.stream.begin();
   }
@@ -260,7 +261,7 @@ export class Leader extends LearnerMaster<LeaderOptions> {
     if (text !== null) this.commits.reconfigProposed(zxid, parseQuorumText(text));
   }
 
-  /** Whether the followers, with this server, are a quorum of `config`. Whom a reconfig made an observer follows no more. */
+  /** Whether this server and its synced followers, except those demoted to observers, are a quorum of `config`. */
   followersAreQuorumOf(config: QuorumConfig): boolean {
     const synced = new Set([this.options.serverId]);
     for (const { phase, isObserver, serverId } of this.handlers)
@@ -268,7 +269,7 @@ export class Leader extends LearnerMaster<LeaderOptions> {
     return config.hasQuorum(synced);
   }
 
-  /** The own log is on disk up to `zxid`. */
+  /** The local log is on disk up to `zxid`. */
   logSynced(zxid: bigint, nowMs: number): void {
     this.nowMs = nowMs;
     if (this.phase !== 'BROADCAST') return;
@@ -281,13 +282,13 @@ export class Leader extends LearnerMaster<LeaderOptions> {
     this.stream.flush(this.nowMs);
   }
 
-  // Time.
+  // Timers.
 
-  /** Twice a tick: pings, and every other time whether a quorum is still there. */
+  /** Called twice per tick. Sends pings, and checks the quorum on every second call. */
   tick(nowMs: number): void {
     this.nowMs = nowMs;
     if (this.phase === 'ended') return;
-    // The learners have heard of it by now.
+    // The learners have received the reconfig's commit by now.
     if (this.commits.successor !== null)
       return this.finish(`server ${this.commits.successor} leads the new ensemble`);
     const { settings } = this.options;
@@ -297,13 +298,13 @@ export class Leader extends LearnerMaster<LeaderOptions> {
         this.finish(`no quorum followed within ${settings.initLimitMs} ms (initLimit)`);
       return;
     }
-    if (this.isEpochSpent()) return this.finish('the zxids of this epoch run out');
+    if (this.isEpochSpent()) return this.finish('this epoch is running out of zxids');
     this.pingAll();
     this.ticks += 1;
     if (this.ticks % 2 === 0) this.checkQuorum();
   }
 
-  /** So few zxids are left that a new epoch must begin: the counter must never run into the epoch's half. */
+  /** Whether so few zxids are left that a new epoch must begin. The counter must never overflow into the epoch. */
   isEpochSpent(): boolean {
     return counterMax - zxidCounter(this.lastProposed) < countersReserved;
   }
@@ -316,7 +317,7 @@ export class Leader extends LearnerMaster<LeaderOptions> {
         here.add(handler.serverId);
     }
     if (this.isQuorum(here)) return;
-    this.finish(`only servers ${[...here].sort((a, b) => a - b).join(', ')} are left, which are no quorum`);
+    this.finish(`only servers ${[...here].sort((a, b) => a - b).join(', ')} are left, which is not a quorum`);
   }
 
   private finish(reason: string): void {
@@ -325,7 +326,7 @@ export class Leader extends LearnerMaster<LeaderOptions> {
     this.options.host.ended(reason);
   }
 
-  /** Ends from outside: every learner is let go. */
+  /** Ends the role on the host's request, and disconnects all learners. */
   close(reason: string): void {
     if (this.phase === 'ended') return;
     this.flush();

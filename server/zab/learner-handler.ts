@@ -7,33 +7,33 @@ import { packetTypes, type QuorumPacket } from './quorum-packet';
 import type { SyncPlan } from './sync-choice';
 
 /**
- * One learner as its leader, or observer master, sees it (the state of Apache's LearnerHandler). What is sent to it while a
- * snapshot is under way waits here, in order and bounded.
+ * The state of one learner on its leader or observer master (Apache's LearnerHandler). While a snapshot is being sent,
+ * other packets for the learner wait in a bounded queue.
  */
 
 export type HandlerPhase =
-  /** Connected; has not said who it is. */
+  /** Connected, but not identified yet. */
   | 'new'
-  /** Has said who it is; waits for the epoch. */
+  /** Identified, and waiting for the new epoch. */
   | 'registered'
-  /** Knows the new epoch; has to acknowledge it. */
+  /** Has been sent the new epoch, and must acknowledge it. */
   | 'discovery'
-  /** Has acknowledged it; waits until a quorum has. */
+  /** Has acknowledged the epoch, and waits until a quorum has. */
   | 'elected'
-  /** Is being brought level; has to acknowledge NEWLEADER. */
+  /** Is being synchronized, and must acknowledge NEWLEADER. */
   | 'synchronization'
-  /** Has the leader's history; waits until a quorum has, or is served. */
+  /** Has the leader's history. It waits until a quorum has, and is then served. */
   | 'synced'
   | 'closed';
 
-/** A learner that is behind by more than this is given up: it comes back and is brought level anew. */
+/** A learner with a larger backlog is disconnected. It then reconnects and synchronizes again. */
 const backlogBytesMax = 256 << 20;
 
 export interface HandlerEvents {
   packet(handler: LearnerHandler, packet: QuorumPacket, nowMs: number): void;
   /** All packets of a chunk were handled. */
   chunkDone(nowMs: number): void;
-  /** What it sent is no packet, or none that this learner may send; `handler` is still open. */
+  /** The learner sent an invalid or forbidden packet. `handler` is still open. */
   malformed(handler: LearnerHandler, reason: string, nowMs: number): void;
   gone(handler: LearnerHandler, nowMs: number): void;
 }
@@ -42,27 +42,27 @@ export class LearnerHandler implements LinkHandler, LearnerRef {
   serverId: ServerId = Number.NaN;
   isObserver = false;
   phase: HandlerPhase = 'new';
-  /** As in its LearnerInfo; below 0x10000 there is no discovery. */
+  /** From its LearnerInfo. Versions below 0x10000 have no discovery phase. */
   protocolVersion = 0;
-  /** Its last logged transaction, as said in ACKEPOCH. */
+  /** Its last logged zxid, from ACKEPOCH. */
   peerZxid = 0n;
   /** All proposals up to this one are on its disk. */
   acked = -1n;
-  /** Gets the live stream. */
+  /** Whether it receives the broadcast stream. */
   isForwarding = false;
   heardMs: number;
-  /** The proposal whose acknowledgement is awaited, and since when; null when it owes none. */
+  /** The proposal whose ACK is awaited, and since when. Null if no ACK is due. */
   awaited: { readonly zxid: bigint; readonly sinceMs: number } | null = null;
-  /** How it is, or was, brought level. */
+  /** How it is or was synchronized. */
   syncMode: SyncPlan['mode'] | null = null;
-  /** Counted since it connected, or since an operator had them start again. */
+  /** Counted since it connected, or since an operator reset the counters. */
   packetsReceived = 0;
   packetsSent = 0;
   requests = 0;
   private backlog: Buffer[] | null = null;
   private backlogBytes = 0;
   private heldBackBytesMax = 0;
-  /** Sent since nothing was waiting the last time, and since when that is so. */
+  /** The packets sent since the queue was last empty, and the time of the first one. */
   private unsent = { packets: 0, sinceMs: 0 };
   private readonly packets: PacketReader;
 
@@ -105,14 +105,13 @@ export class LearnerHandler implements LinkHandler, LearnerRef {
     this.events.gone(this, nowMs);
   }
 
-  /** Ends the connection from this side. */
   close(reason: string, nowMs: number): void {
     if (this.phase === 'closed') return;
     this.link.close(reason);
     this.closed(reason, nowMs);
   }
 
-  /** `packets` is how many there are in `bytes`. */
+  /** `packets` is the number of packets in `bytes`. */
   send(bytes: Buffer, nowMs: number, packets = 1): void {
     if (this.phase === 'closed' || bytes.length === 0) return;
     this.observeQueue(nowMs);
@@ -133,23 +132,22 @@ export class LearnerHandler implements LinkHandler, LearnerRef {
     if (waiting > backlogBytesMax) this.giveUp(waiting, backlogBytesMax, nowMs);
   }
 
-  /** `packets` is how many there are in all pieces. */
+  /** `packets` is the total number of packets in `pieces`. */
   sendAll(pieces: readonly Buffer[], nowMs: number, packets: number): void {
     for (let index = 0; index < pieces.length; index += 1)
       this.send(pieces[index]!, nowMs, index === pieces.length - 1 ? packets : 0);
   }
 
-  /** Bytes that wait to be taken by its system. */
   get queuedBytes(): number {
     return this.backlogBytes + this.link.queuedBytes;
   }
 
-  /** Packets among which those that wait are: at most so many do. */
+  /** An upper bound on the number of queued packets. */
   get queuedPackets(): number {
     return this.queuedBytes === 0 ? 0 : this.unsent.packets;
   }
 
-  /** How long packets waited is known when an event first finds none waiting. */
+  /** Records the queue time when an event first finds the queue empty. */
   private observeQueue(nowMs: number): void {
     const { unsent } = this;
     if (unsent.packets === 0 || this.queuedBytes > 0) return;
@@ -157,7 +155,7 @@ export class LearnerHandler implements LinkHandler, LearnerRef {
     unsent.packets = 0;
   }
 
-  /** It has everything up to `zxid` on its disk. */
+  /** The learner has everything up to `zxid` on disk. */
   acknowledged(zxid: bigint, lastProposed: bigint, nowMs: number): void {
     this.acked = zxid;
     const { awaited } = this;
@@ -170,17 +168,14 @@ export class LearnerHandler implements LinkHandler, LearnerRef {
     this.close(`it is ${bytes} bytes behind, more than ${bytesMax}`, nowMs);
   }
 
-  /**
-   * From here on `send` keeps what it is given, behind `first` and at most `bytesMax`; a snapshot goes out on the link
-   * itself.
-   */
+  /** Makes `send` queue its data after `first`, up to `bytesMax`, while a snapshot is written directly to the link. */
   holdBack(first: Buffer, bytesMax = backlogBytesMax): void {
     this.backlog = [first];
     this.packetsSent += 1;
     this.heldBackBytesMax = bytesMax;
   }
 
-  /** The snapshot is out: what was kept follows. */
+  /** Sends the queued data after the snapshot is complete. */
   release(): void {
     const kept = this.backlog ?? [];
     this.backlog = null;
@@ -193,10 +188,10 @@ export class LearnerHandler implements LinkHandler, LearnerRef {
     return this.backlog !== null;
   }
 
-  /** Why it is to be given up: silent, or behind with an acknowledgement, for too long; null while it is in time. */
+  /** Returns why to disconnect the learner (it was silent, or an ACK is overdue), or null. */
   overdue(limits: Pick<ZabSettings, 'initLimitMs' | 'syncLimitMs'>, nowMs: number): string | null {
     if (this.isSendingSnapshot) {
-      // It hears the snapshot out before it says anything.
+      // A learner sends nothing until it has received the whole snapshot.
       this.heardMs = nowMs;
       return null;
     }

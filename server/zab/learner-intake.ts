@@ -5,22 +5,22 @@ import type { QuorumPacket } from './quorum-packet';
 import type { TakenHistory } from './taken-history';
 
 /**
- * What a learner reads from its leader: packets, and the bytes of a snapshot between two of them. Reading stops while the disk
- * works on something that must be done before the next packet.
+ * A learner's input from its leader: packets, and the bytes of a snapshot between two packets. Reading pauses while the
+ * disk finishes work that must precede the next packet.
  */
 
 /**
- * Apache's leader lists all ephemerals of a session that ends in one transaction, however long that becomes. Whoever cannot
- * take it is lost to its quorum.
+ * Apache's leader lists all ephemerals of a closing session in one transaction of any size. A learner that rejects it
+ * drops out of the quorum.
  */
 const proposalBytesMax = 64 << 20;
 
 export interface IntakeEvents {
   packet(packet: QuorumPacket): void;
-  /** A snapshot has arrived whole; it is being written to disk. */
+  /** A complete snapshot has arrived, and is being written to disk. */
   snapshotReceived(zxid: bigint): void;
   malformed(reason: string): void;
-  /** All that could be read after a wait was handled. */
+  /** Reading resumed after a wait, and all buffered input was handled. */
   resumed(): void;
 }
 
@@ -63,7 +63,7 @@ export class LearnerIntake {
     }
   }
 
-  /** Stops reading until what is begun with the given callback is on disk. */
+  /** Pauses reading until the disk work that `begin` starts has called `done`. */
   wait(begin: (done: () => void) => void, then: () => void = () => {}): void {
     this.isWaiting = true;
     this.link.pause();
@@ -77,7 +77,7 @@ export class LearnerIntake {
     });
   }
 
-  /** The role ends: nothing more is read, and what the disk works on is nobody's business here. */
+  /** Stops reading when the role ends. The completion of any pending disk work is ignored. */
   close(): void {
     this.isClosed = true;
     this.taken.abandon();

@@ -15,14 +15,14 @@ import { readRegistration, type Registration } from './registration';
 import type { SyncPlan } from './sync-choice';
 
 /**
- * What a leader and an observer master have in common (Apache's LearnerMaster and LearnerHandler): learners register, hear
- * of the epoch, are brought level, and are heard of and spoken to for as long as they stay. Who is taken in, and what
- * becomes of what they ask and acknowledge, is the subclass's word.
+ * The base of a leader and an observer master (Apache's LearnerMaster and LearnerHandler). Learners register, receive
+ * the epoch, are synchronized, and then exchange packets until they disconnect. The subclass decides which learners to
+ * accept, and how to handle their requests and acknowledgements.
  */
 
-/** Where learners' words for their clients go. */
+/** Handles the packets that learners send on behalf of their clients. */
 export interface LearnerVoice {
-  /** A PING's answer: which sessions the learner heard of. */
+  /** Handles the reply to a PING, which lists the learner's active sessions. */
   touched(handler: LearnerHandler, data: Buffer | null, nowMs: number): void;
   revalidate(handler: LearnerHandler, data: Buffer | null, nowMs: number): void;
   requested(handler: LearnerHandler, packet: QuorumPacket, nowMs: number): void;
@@ -37,14 +37,14 @@ export abstract class LearnerMaster<Options extends MasterOptions> implements Ha
     this.nowMs = options.nowMs;
   }
 
-  /** The epoch that is offered; null before there is one. */
+  /** The proposed epoch, or null before it is chosen. */
   abstract get epoch(): number | null;
-  /** What a PING says. */
+  /** The zxid to send in a PING. */
   abstract get lastProposed(): bigint;
-  /** Whether learners that are level may serve clients. */
+  /** Whether synced learners may serve clients. */
   protected abstract readonly isServing: boolean;
   protected abstract readonly isEnded: boolean;
-  /** Of the newest config that is known here. */
+  /** The version of the newest known config. */
   protected abstract readonly configVersion: bigint;
   protected abstract readonly stream: {
     join(handler: LearnerHandler): void;
@@ -52,20 +52,20 @@ export abstract class LearnerMaster<Options extends MasterOptions> implements Ha
   };
   protected abstract readonly voice: LearnerVoice;
 
-  /** A sentence where that learner is none of this server's. */
+  /** Returns the reason to reject a learner, or null. */
   protected abstract refusal(registration: Registration): string | null;
-  /** It has said who it is; it is offered the epoch once there is one. */
+  /** A learner has identified itself. It must be offered the epoch once that is chosen. */
   protected abstract registered(handler: LearnerHandler, acceptedEpoch: number): void;
-  /** It follows into the epoch; `currentEpoch` −1 where it did before. */
+  /** A learner has sent ACKEPOCH. `currentEpoch` is −1 if it had already accepted this epoch. */
   protected abstract following(handler: LearnerHandler, currentEpoch: number): void;
   protected abstract levelSource(): LevelSource;
-  /** It has the history, and is not served yet. */
+  /** A learner has acknowledged NEWLEADER before this server is serving. */
   protected abstract level(handler: LearnerHandler): void;
   protected abstract proposalAcknowledged(handler: LearnerHandler, zxid: bigint): void;
-  /** Its connection is gone, and no other has taken its place. */
+  /** A learner has disconnected, and no new connection has replaced it. */
   protected abstract departed(handler: LearnerHandler): void;
   abstract chunkDone(nowMs: number): void;
-  /** Sends what was broadcast since the last time; called at the end of every event. */
+  /** Sends the buffered broadcast packets. Called at the end of every event. */
   abstract flush(): void;
 
   get lastCommitted(): bigint {
@@ -133,8 +133,8 @@ export abstract class LearnerMaster<Options extends MasterOptions> implements Ha
   }
 
   /**
-   * A server that comes back takes the place of its old connection, unless that one is alive: a server is heard of twice a
-   * tick, so two that are heard of have the same id by mistake, and the first stays.
+   * A reconnecting server replaces its old connection, unless that one is alive. A server sends packets twice per tick,
+   * so two live connections mean a duplicate id, and the first one stays.
    */
   private replaceOlder(handler: LearnerHandler): boolean {
     const { tickTimeMs } = this.options.settings;
@@ -167,10 +167,10 @@ export abstract class LearnerMaster<Options extends MasterOptions> implements Ha
     this.following(handler, packet.data.readInt32BE(0));
   }
 
-  // Synchronisation.
+  // Synchronization.
 
   protected synchronize(handler: LearnerHandler): void {
-    // What was broadcast so far is in the history that is sent; what follows comes behind it.
+    // Everything broadcast so far is in the history to be sent. Later packets follow it.
     this.flush();
     const source = this.levelSource();
     const plan = planLevel(handler, source, this.options);
@@ -186,8 +186,8 @@ export abstract class LearnerMaster<Options extends MasterOptions> implements Ha
   }
 
   /**
-   * As in Apache: only observers have to wait for their turn, by coming again; the ensemble needs its followers. Those that
-   * are being brought level count, whoever they are.
+   * As in Apache, only observers are rejected and must retry, because the ensemble needs its followers. All learners
+   * that are being synchronized count towards the limit.
    */
   private isTooMany(handler: LearnerHandler, mode: SyncPlan['mode'], underWay: number): string | null {
     if (!handler.isObserver) return null;
@@ -199,7 +199,7 @@ export abstract class LearnerMaster<Options extends MasterOptions> implements Ha
     return underWay < max ? null : `${underWay} learners are being synchronized, as many as ${key} allows`;
   }
 
-  /** Learners that are being brought level by a snapshot, or by transactions. */
+  /** Counts the learners that are being synchronized in the same way: by snapshot, or by transactions. */
   private underWay(mode: SyncPlan['mode']): number {
     let underWay = 0;
     for (const { phase, syncMode } of this.handlers)
@@ -212,7 +212,7 @@ export abstract class LearnerMaster<Options extends MasterOptions> implements Ha
     handler.send(packetBytes(packetTypes.UPTODATE, -1n), this.nowMs);
   }
 
-  /** All that are level may serve from now on. */
+  /** Sends UPTODATE to all synced learners. */
   protected welcome(): void {
     for (const handler of this.handlers) if (handler.phase === 'synced') this.sendUpToDate(handler);
   }
@@ -233,7 +233,7 @@ export abstract class LearnerMaster<Options extends MasterOptions> implements Ha
         if (this.isServing) return this.voice.requested(handler, packet, this.nowMs);
         return this.refuse(handler, 'a request came before this leader serves');
       default:
-        this.refuse(handler, `${describePacket(packet)} is nothing a learner says`);
+        this.refuse(handler, `${describePacket(packet)} is not a valid packet from a learner`);
     }
   }
 
@@ -250,7 +250,7 @@ export abstract class LearnerMaster<Options extends MasterOptions> implements Ha
     else this.level(handler);
   }
 
-  // Time.
+  // Timers.
 
   protected closeSilent(): void {
     for (const handler of this.handlers) {

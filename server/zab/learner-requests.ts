@@ -6,21 +6,22 @@ import type { LearnerVoice } from './learner-master';
 import { packetBytes, packetTypes, revalidatedBytes, type QuorumPacket } from './quorum-packet';
 
 /**
- * What learners ask of their leader for their clients: writes, syncs, sessions that come back or were heard of. A sync has
- * its place behind everything proposed before it; those that wait for it are kept here, with the leader's own clients'.
+ * Handles what learners forward for their clients: writes, syncs, session revalidations and session activity. A sync
+ * completes once everything proposed before it is committed. Waiting syncs are kept here, including those of the
+ * leader's own clients.
  */
 
-/** A sync that waits for a proposal to be committed: of a learner, or of an own client. */
+/** A learner's or local client's sync that waits for the commit of `zxid`. */
 type WaitingSync = { readonly zxid: bigint } & (
   { readonly from: LearnerHandler } | { readonly from: null; readonly tag: unknown }
 );
 
 export interface RequestParts {
   readonly host: LeaderHost;
-  /** The last zxid proposed, and how many proposals are not committed. */
+  /** The last zxid proposed, and the number of uncommitted proposals. */
   readonly lastProposed: bigint;
   readonly outstanding: number;
-  /** What was broadcast so far leaves before the answer. */
+  /** Sends the buffered broadcast packets, which must precede a reply. */
   flush(): void;
 }
 
@@ -33,7 +34,6 @@ export class LearnerRequests implements LearnerVoice {
     return this.syncs.length;
   }
 
-  /** A PING's answer: which sessions the learner heard of. */
   touched(handler: LearnerHandler, data: Buffer | null, nowMs: number): void {
     for (const [sessionId, timeoutMs] of readTouched(data))
       this.parts.host.touched(handler, sessionId, timeoutMs, nowMs);
@@ -54,7 +54,7 @@ export class LearnerRequests implements LearnerVoice {
     this.parts.host.forwarded(handler, request, nowMs);
   }
 
-  /** The sync of an own client. */
+  /** Queues a local client's sync. */
   sync(tag: unknown, nowMs: number): void {
     this.queueSync({ zxid: this.parts.lastProposed, from: null, tag }, nowMs);
   }
@@ -76,7 +76,7 @@ export class LearnerRequests implements LearnerVoice {
   }
 }
 
-/** What a REQUEST carries. Throws JuteError where it has no header. */
+/** Parses a REQUEST. Throws JuteError if it has no header. */
 export function readForwarded({ data, authInfo }: QuorumPacket): ForwardedRequest {
   const reader = new JuteReader(data ?? Buffer.alloc(0));
   const sessionId = reader.long();
@@ -85,7 +85,7 @@ export function readForwarded({ data, authInfo }: QuorumPacket): ForwardedReques
   return { sessionId, cxid, type, body: reader.bytes.subarray(reader.offset), authInfo: authInfo ?? [] };
 }
 
-/** What the answer to a PING carries. */
+/** Parses the reply to a PING. */
 export function* readTouched(
   data: Buffer | null,
 ): IterableIterator<readonly [sessionId: bigint, timeoutMs: number]> {

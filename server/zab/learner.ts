@@ -30,21 +30,23 @@ import { TakenHistory } from './taken-history';
 import { Upstream } from './upstream';
 
 /**
- * The learner's side of Zab (Apache's Learner, Follower, Observer): registers with a leader, takes its history over, then
- * logs what is proposed and applies what is committed.
+ * The learner's side of Zab (Apache's Learner, Follower, Observer): registers with a leader, adopts its history, and
+ * then logs proposals and applies commits.
  *
- * What must be on disk before what leaves:
- * - acceptedEpoch before ACKEPOCH: this server follows no older leader again, whatever happens.
- * - every transaction received, or the snapshot, before currentEpoch is set, and that before NEWLEADER is acknowledged:
- *   the leader takes the acknowledgement for "has my history" (3.8.0 sets currentEpoch first: ZOOKEEPER-4643, 4646).
- * - a proposal before its ACK.
- * `LearnerIntake` stops reading while the disk works on one of these, so that nothing overtakes it.
+ * Durability rules:
+ * - acceptedEpoch is on disk before ACKEPOCH is sent, so this server never follows an older leader again.
+ * - All received transactions, or the snapshot, are on disk before currentEpoch is set, and currentEpoch is on disk
+ *   before NEWLEADER is acknowledged, because that ACK means "I have your history". (3.8.0 sets currentEpoch first:
+ *   ZOOKEEPER-4643, 4646.)
+ * - A proposal is on disk before its ACK is sent.
+ *
+ * `LearnerIntake` pauses reading while the disk works on one of these, so that no packet overtakes it.
  */
 
 export interface LearnerOptions {
   readonly serverId: ServerId;
   readonly isObserver: boolean;
-  /** Version of the newest config this server knows. */
+  /** The version of the newest config that this server knows. */
   readonly configVersion: bigint;
   readonly settings: ZabSettings;
   readonly history: History;
@@ -63,11 +65,11 @@ const epochMax = 0x7fff_ffff;
 export class Learner implements LinkHandler {
   phase: Phase = 'DISCOVERY';
   epoch = 0;
-  /** How it was brought level: for metrics and logs. */
+  /** How it was synchronized, for metrics and logs. */
   syncMode: 'DIFF' | 'TRUNC' | 'SNAP' | null = null;
-  /** What passes clients' requests on. */
+  /** Forwards client requests to the leader. */
   readonly upstream: Upstream;
-  /** Takes observers in, on a follower that is one; it hears of every commit. */
+  /** Set on a follower that is an observer master. It is notified of every commit. */
   observerMaster: ObserverMaster | null = null;
   private readonly intake: LearnerIntake;
   private readonly taken: TakenHistory;
@@ -90,7 +92,7 @@ export class Learner implements LinkHandler {
     this.intake = new LearnerIntake(link, packetBytesMax, this.taken, {
       packet: (packet) => this.packet(packet),
       snapshotReceived: (zxid) => this.commits.beginAt(zxid),
-      malformed: (reason) => this.end(`what the leader sent cannot be read: ${reason}`),
+      malformed: (reason) => this.end(`the leader's data cannot be read: ${reason}`),
       resumed: () => this.flush(),
     });
     const { history, host, isObserver, warn = () => {} } = options;
@@ -141,7 +143,7 @@ export class Learner implements LinkHandler {
     const accepted = epochs.acceptedEpoch;
     if (offered < accepted || offered > epochMax)
       return this.end(`the leader offers epoch ${offered}, but epoch ${accepted} was accepted already`);
-    // An epoch accepted before is not acknowledged again as news: −1 keeps the leader from counting it twice.
+    // If the epoch was already accepted, −1 keeps the leader from counting this acknowledgement twice.
     const current = offered > accepted ? epochs.currentEpoch : -1;
     if (offered > accepted) epochs.setAcceptedEpoch(offered);
     this.epoch = offered;
@@ -149,7 +151,7 @@ export class Learner implements LinkHandler {
     writePacket(this.out.next(), packetTypes.ACKEPOCH, this.options.history.lastLogged, intBytes(current));
   }
 
-  // Synchronisation.
+  // Synchronization.
 
   private synchronization(packet: QuorumPacket): void {
     if (this.syncMode === null) return this.beginSync(packet);
@@ -200,7 +202,7 @@ export class Learner implements LinkHandler {
     }
   }
 
-  /** The last snapshot may have held more than it should, and be gone: the leader has to judge again what is left. */
+  /** The TRUNC may have removed a later snapshot, and so more than requested. The leader must then plan a new sync. */
   private truncated(zxid: bigint): void {
     const { lastLogged } = this.options.history;
     if (lastLogged < zxid)
@@ -224,8 +226,8 @@ export class Learner implements LinkHandler {
   }
 
   /**
-   * All that was received goes to disk, then the epoch, then the answer. Where numbers are left out, the state is restored from
-   * the disk first, which shows whether transactions are missing.
+   * Persists everything received, then currentEpoch, and then sends the ACK. If zxids were skipped, the state is first
+   * reloaded from disk, which reveals whether transactions are missing.
    */
   private newLeader(packet: QuorumPacket): void {
     const { history, host, storage } = this.options;
@@ -236,7 +238,9 @@ export class Learner implements LinkHandler {
       (done) => (this.followed.hasGap ? this.taken.reload(done) : storage.whenSynced(done)),
       () => {
         if (history.lastLogged < lastLogged)
-          return this.end('transactions are missing in what the leader sent: the whole tree is needed');
+          return this.end(
+            'transactions are missing in the history from the leader, so a full snapshot is needed',
+          );
         storage.epochs.setCurrentEpoch(this.epoch);
         this.isSynced = true;
         writePacket(this.out.next(), packetTypes.ACK, packet.zxid);
@@ -261,10 +265,10 @@ export class Learner implements LinkHandler {
   private broadcast(packet: QuorumPacket): void {
     switch (packet.type) {
       case packetTypes.PROPOSAL:
-        // Sent to observers in a sync only; they hear of everything later by INFORM.
+        // Observers use proposals only during a sync. Afterwards they get every transaction by INFORM.
         if (this.options.isObserver) return;
         this.log(packet);
-        // What is no transaction has ended this role.
+        // An invalid proposal has ended this role.
         if (this.phase === 'BROADCAST') this.options.meter?.proposalReceived(packet.data!);
         return;
       case packetTypes.COMMIT:
@@ -303,26 +307,26 @@ export class Learner implements LinkHandler {
     return null;
   }
 
-  /** A reconfig is committed: what it says of the ensemble holds from now on, and may end this role. */
+  /** Activates a committed reconfig, which may end this role. */
   private activated({ data }: QuorumPacket, txn: LoggedTxn | null): void {
     if (this.phase === 'ended' || data === null || txn === null) return;
     const config = reconfigText(txn.payload);
     if (config === null || data.length < 8)
-      return this.end(`the leader activated ${formatZxid(txn.zxid)}, which is no reconfig`);
+      return this.end(`the leader activated ${formatZxid(txn.zxid)}, which is not a reconfig`);
     const designatedLeader = Number(data.readBigInt64BE(0));
     this.observerMaster?.activated(txn, designatedLeader);
     this.options.host.reconfigCommitted(config, designatedLeader, this.nowMs);
   }
 
-  // From the own pipeline.
+  // From the local pipeline.
 
-  /** The own log is on disk up to `zxid`. */
+  /** The local log is on disk up to `zxid`. */
   logSynced(zxid: bigint, nowMs: number): void {
     this.nowMs = nowMs;
     if (this.phase !== 'ended') this.acknowledge(zxid);
   }
 
-  /** One ACK for each proposal that has reached the disk, in order. */
+  /** Sends one ACK for each proposal that is on disk, in order. */
   private acknowledge(synced: bigint): void {
     const due = this.followed.due(synced);
     if (due.length === 0) return;
@@ -330,18 +334,18 @@ export class Learner implements LinkHandler {
     this.options.meter?.selfAcknowledged(synced);
   }
 
-  /** Sends a client's request on; what becomes of it comes as a transaction. */
+  /** Forwards a client's request. The result arrives as a transaction. */
   request(request: ForwardedRequest): void {
     assert(this.phase === 'BROADCAST', 'a request was forwarded without a leader');
     this.upstream.request(request);
   }
 
-  /** `syncDone` follows, in the order of these calls. */
+  /** Leads to `host.syncDone`, in the order of these calls. */
   sync(sessionId: bigint, cxid: number, body: Buffer): void {
     this.upstream.sync({ sessionId, cxid, body, authInfo: [] }, (nowMs) => this.options.host.syncDone(nowMs));
   }
 
-  /** `revalidated` follows. */
+  /** Leads to `host.revalidated`. */
   revalidate(sessionId: bigint, timeoutMs: number): void {
     const { host } = this.options;
     this.upstream.revalidate(sessionId, timeoutMs, (valid, nowMs) =>
@@ -349,19 +353,19 @@ export class Learner implements LinkHandler {
     );
   }
 
-  /** Sends what the event that ends now had to say. */
+  /** Sends the output of the current event. */
   flush(): void {
     this.observerMaster?.flush();
     if (this.out.isEmpty || this.phase === 'ended') return;
     for (const piece of this.out.take()) this.link.send(piece);
   }
 
-  /** Twice a tick. */
+  /** Called twice per tick. */
   tick(nowMs: number): void {
     this.nowMs = nowMs;
     if (this.phase === 'ended') return;
     this.observerMaster?.tick(nowMs);
-    // A disk that works on a snapshot is no silence of the leader.
+    // Time spent waiting for the local disk does not count as the leader's silence.
     if (this.intake.isWaiting) this.heardMs = nowMs;
     const { initLimitMs, syncLimitMs } = this.options.settings;
     const limitMs = this.isSynced ? syncLimitMs : initLimitMs;
@@ -382,7 +386,7 @@ export class Learner implements LinkHandler {
     this.options.host.ended(reason);
   }
 
-  /** Ends from outside, without a word to the host. */
+  /** Ends the role on the host's request, without calling `host.ended`. */
   close(reason: string): void {
     if (this.phase === 'ended') return;
     this.phase = 'ended';

@@ -14,15 +14,15 @@ import type { Registration } from './registration';
 import type { Upstream } from './upstream';
 
 /**
- * A follower that takes observers in, in place of its leader (Apache's ObserverMaster): it brings them level with what it has
- * applied, tells them of every commit, and passes on what their clients ask. To the leader their sessions are the
- * follower's own. It lives for as long as the follower is served by one leader.
+ * A follower that serves observers in place of the leader (Apache's ObserverMaster). It synchronizes them with its
+ * applied state, informs them of every commit, and forwards their clients' requests. The leader sees their sessions as
+ * the follower's own. It exists as long as the follower follows one leader.
  */
 
 export interface ObserverMasterOptions extends MasterOptions {
   readonly epoch: number;
   readonly upstream: Upstream;
-  /** The committed config, as it is now. */
+  /** Returns the current committed config. */
   readonly config: () => QuorumConfig;
 }
 
@@ -51,7 +51,7 @@ export class ObserverMaster extends LearnerMaster<ObserverMasterOptions> {
   }
 
   protected override refusal({ isObserver }: Registration): string | null {
-    return isObserver ? null : 'it wants to follow, and an observer master takes observers only';
+    return isObserver ? null : 'it is a follower, but an observer master accepts only observers';
   }
 
   protected override registered(handler: LearnerHandler): void {
@@ -59,9 +59,10 @@ export class ObserverMaster extends LearnerMaster<ObserverMasterOptions> {
   }
 
   /**
-   * The leader has been through this with a quorum: nothing is to be waited for. What an observer has of this epoch is
-   * committed; one that has more than this follower must not lose it, as it would by Apache's TRUNC, which may even reach
-   * behind its only snapshot. It comes again, or finds a follower that is further.
+   * There is nothing to wait for, because a quorum has already accepted the epoch. Everything that an observer has from
+   * this epoch is committed, so one that is ahead of this follower must not lose it. Apache's TRUNC would remove it,
+   * and may even go back before the observer's only snapshot. The rejected observer retries, or finds a follower that
+   * is further ahead.
    */
   protected override following(handler: LearnerHandler): void {
     const { peerZxid } = handler;
@@ -88,12 +89,12 @@ export class ObserverMaster extends LearnerMaster<ObserverMasterOptions> {
 
   override chunkDone(): void {}
 
-  /** The follower has applied it. */
+  /** Called after the follower has applied the transaction. */
   committed(txn: LoggedTxn): void {
     this.stream.commit(txn);
   }
 
-  /** So it has a reconfig, after which `designatedLeader` leads. */
+  /** Like `committed`, for a reconfig after which `designatedLeader` leads. */
   activated(txn: LoggedTxn, designatedLeader: ServerId): void {
     this.stream.activate(txn, designatedLeader);
   }
@@ -102,14 +103,14 @@ export class ObserverMaster extends LearnerMaster<ObserverMasterOptions> {
     this.stream.flush(this.nowMs);
   }
 
-  /** Twice a tick. */
+  /** Called twice per tick. */
   tick(nowMs: number): void {
     this.nowMs = nowMs;
     this.closeSilent();
     this.pingAll();
   }
 
-  /** Every observer is let go, and looks for another master. */
+  /** Disconnects all observers, which then look for another master. */
   close(reason: string): void {
     if (this.isEnded) return;
     this.flush();
@@ -118,11 +119,11 @@ export class ObserverMaster extends LearnerMaster<ObserverMasterOptions> {
   }
 }
 
-/** Passes on what observers say for their clients, read first: what is malformed must not be said in the follower's name. */
+/** Forwards observers' client requests. It parses them first, so the follower never sends a malformed one as its own. */
 class Relay implements LearnerVoice {
   constructor(
     private readonly upstream: Upstream,
-    /** What was committed so far leaves before an answer. */
+    /** Sends the buffered commits, which must precede a reply. */
     private readonly flush: () => void,
   ) {}
 

@@ -2,74 +2,74 @@ import type { QuorumConfig, ServerId } from '@/server/quorum/contract';
 import type { LeaderHost, ZabState, ZabStorage } from './contract';
 import type { History } from './history';
 
-/** What the Zab roles are told when they begin: limits of the ensemble, and what a leader starts from. */
+/** The settings of the Zab roles. */
 
 export interface ZabSettings {
   readonly tickTimeMs: number;
   readonly initLimitMs: number;
   readonly syncLimitMs: number;
-  /** Most bytes of data in a packet. */
+  /** The size limit of a packet's data. */
   readonly packetBytesMax: number;
   readonly reconfigEnabled: boolean;
-  /** How much of the newest snapshot's size a DIFF from the log files may have; negative: never from files. */
+  /** The size limit of a DIFF from the log files, as a fraction of the newest snapshot. Negative disables such DIFFs. */
   readonly snapshotSizeFactor: number;
   readonly alwaysSnapshot: boolean;
-  /** Learners brought level at the same time by snapshots, and by transactions; at least 1. Followers never wait. */
+  /** The limits (at least 1) on concurrent syncs by snapshot and by transactions. Followers never wait. */
   readonly maxConcurrentSnapSyncs: number;
   readonly maxConcurrentDiffSyncs: number;
 }
 
-/** Who measures how learners keep up; a learner is named by its id. */
+/** Metrics of how well each learner keeps up. */
 export interface LearnerMeter {
-  /** From sending a proposal to its acknowledgement; one proposal at a time is timed. */
+  /** The time from sending a proposal to its ACK. Only one proposal is timed at a time. */
   acknowledged(serverId: ServerId, ms: number): void;
-  /** Packets waiting behind one just sent. */
+  /** The number of queued packets after a send. */
   queued(serverId: ServerId, packets: number): void;
-  /** How long packets had to wait, as far as events tell: 0 where the system took them at once. */
+  /** How long packets were queued, as observed at events. 0 if the OS accepted them at once. */
   waited(serverId: ServerId, ms: number): void;
 }
 
-/** Who counts what a member does; times are ms. */
+/** Metrics of a member's Zab activity. Times are in ms. */
 export interface ZabMeter extends LearnerMeter {
-  /** Of a leader: the transaction's bytes. */
+  /** On a leader: a transaction was proposed or committed. */
   proposed(payload: Buffer): void;
   committed(payload: Buffer): void;
-  /** A learner is brought level, beside so many others in this way. */
+  /** A learner's sync starts. `underWay` counts the syncs of this kind, including this one. */
   synchronizing(mode: 'DIFF' | 'TRUNC' | 'SNAP', underWay: number): void;
-  /** A learner asked whether a session may come back. */
+  /** A learner requested a session revalidation. */
   revalidated(): void;
-  /** Of a learner that serves. */
+  /** On a serving learner: a proposal or commit arrived. */
   proposalReceived(payload: Buffer): void;
   commitReceived(payload: Buffer): void;
-  /** Of who votes: everything up to `zxid` is on the own disk, and acknowledged. */
+  /** On a voter: everything up to `zxid` is on the local disk and acknowledged. */
   selfAcknowledged(zxid: bigint): void;
-  /** It took so long from the leader's first word of its history until it may serve. */
+  /** The time from the first sync packet until UPTODATE. */
   synchronized(isObserver: boolean, ms: number): void;
   looking(): void;
-  /** Of those that vote. */
+  /** On a voter: the duration of an election. */
   elected(ms: number): void;
-  /** From looking for a leader to serving. */
+  /** The time from looking for a leader until serving. */
   available(isLeader: boolean, ms: number): void;
 }
 
-/** What whoever takes learners in is made of: a leader, or an observer master. */
+/** The dependencies of a server that accepts learners: a leader or an observer master. */
 export interface MasterOptions {
   readonly serverId: ServerId;
   readonly settings: ZabSettings;
   readonly history: History;
   readonly storage: ZabStorage;
   readonly state: ZabState;
-  /** Bytes of what is broadcast while a learner is sent a snapshot; one that is behind by more is given up. */
+  /** The broadcast bytes to queue for a learner that is receiving a snapshot. Beyond this it is disconnected. */
   readonly heldBackBytesMax?: number;
   readonly warn: (sentence: string) => void;
-  /** What an operator wants to read later: how each learner was brought level. */
+  /** Logs how each learner was synchronized. */
   info?(sentence: string): void;
   readonly meter?: ZabMeter;
   readonly nowMs: number;
 }
 
 export interface LeaderOptions extends MasterOptions {
-  /** The committed config, and the last one seen where that is later. */
+  /** The committed config, and the last seen one if it is newer. */
   readonly config: QuorumConfig;
   readonly lastSeen: QuorumConfig | null;
   readonly host: LeaderHost;

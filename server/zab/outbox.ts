@@ -1,13 +1,13 @@
 import { JuteWriter } from '@/lib/jute/writer';
 
 /**
- * Packets on their way to links. Links and history keep what they are given, so bytes are never written twice. The packets of
- * many events follow each other in one buffer, because each new buffer brings the next full collection nearer.
+ * Buffers outgoing packets. Links and the history keep views of these bytes, so they are never overwritten. The packets
+ * of many events share one buffer, because each new buffer brings the next full garbage collection closer.
  */
 
 const bufferBytesMin = 8 << 10;
 const bufferBytesMax = 256 << 10;
-/** With less room the next buffer begins. A packet that does not fit makes its buffer grow. */
+/** With less free space, a new buffer is started. A packet that does not fit grows its buffer. */
 const roomBytesMin = 4 << 10;
 
 export class Outbox {
@@ -20,7 +20,7 @@ export class Outbox {
     return this.writer.size === this.start && this.pieces.length === 0;
   }
 
-  /** Where to write the next packet. */
+  /** Returns the writer for the next packet. */
   next(): JuteWriter {
     const { size, target } = this.writer;
     if (Math.min(target.length, bufferBytesMax) - size >= roomBytesMin) return this.writer;
@@ -29,7 +29,7 @@ export class Outbox {
     return (this.writer = new JuteWriter(Math.min(target.length * 2, bufferBytesMax)));
   }
 
-  /** What was written since the last time, in pieces of whole packets. */
+  /** Returns everything written since the last call, in pieces of complete packets. */
   take(): readonly Buffer[] {
     this.cut();
     const { pieces } = this;

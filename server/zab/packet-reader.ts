@@ -5,22 +5,22 @@ import { id as idRecord, type Id } from '@/lib/protocol/data';
 import type { QuorumPacket } from './quorum-packet';
 
 /**
- * Cuts packets out of a stream of chunks. Packets have no length of their own, so a packet is measured field by field; one
- * that lies in a single chunk is not copied. Lengths that no packet may have end the link before anything is allocated.
+ * Parses packets from a stream of chunks. Packets have no length prefix, so they are measured field by field. A packet
+ * within one chunk is not copied. An invalid length ends the link before anything is allocated.
  */
 
 /** `int type, long zxid, int length of data`. */
 const headBytes = 16;
-/** Ids a client may have gained; each at most this many bytes. A peer that claims more is none. */
+/** The maximum number of auth ids in a packet. A larger count is malformed. */
 const idsMax = 10_000;
 const typeMax = 19;
-/** So much of a chunk completes most packets that the chunk before it has begun. */
+/** This much of a chunk completes most packets that began in the previous chunk. */
 const bridgeBytes = 2048;
 
-/** Enough for what learners say before they are synced: the longest of it is LearnerInfo with 20 bytes. */
+/** Enough for the packets that learners send before they are synced. The longest is LearnerInfo, with 20 bytes. */
 export const earlyDataBytesMax = 256;
 
-/** Passes over `expected` if just these bytes come next. */
+/** Skips `expected` and returns true if exactly these bytes come next. */
 function skips(reader: JuteReader, expected: Buffer): boolean {
   const { bytes, offset } = reader;
   if (reader.remaining < expected.length) return false;
@@ -32,14 +32,14 @@ function skips(reader: JuteReader, expected: Buffer): boolean {
 export class PacketReader {
   private chunks: Buffer[] = [];
   private received = 0;
-  /** Bytes needed before another look is worthwhile. */
+  /** The number of bytes needed before parsing can continue. */
   private wanted = 1;
   private bytes: Buffer = Buffer.alloc(0);
   private at = 0;
-  /** The ids of the last request and their bytes: the next one mostly has the same. */
+  /** The ids of the last request, and their bytes. The next request usually has the same ones. */
   private lastIds: { readonly bytes: Buffer; readonly ids: readonly Id[] } | null = null;
 
-  /** `dataBytesMax` bounds the data of one packet (jute.maxbuffer and some room, as Apache's BinaryInputArchive). */
+  /** `dataBytesMax` limits a packet's data (jute.maxbuffer plus a margin, as in Apache's BinaryInputArchive). */
   constructor(public dataBytesMax: number) {}
 
   push(chunk: Buffer): void {
@@ -47,7 +47,7 @@ export class PacketReader {
     this.received += chunk.length;
   }
 
-  /** What is there and not taken, joined; for streams between packets. `skip` takes from it. */
+  /** Returns all unconsumed bytes, for raw data between packets. `skip` consumes them. */
   rest(): Buffer {
     this.join();
     return this.at === 0 ? this.bytes : this.bytes.subarray(this.at);
@@ -57,7 +57,7 @@ export class PacketReader {
     this.at += bytes;
   }
 
-  /** Says that nothing is to be had before `bytes` are there in all. */
+  /** Defers parsing until `bytes` bytes are available in total. */
   want(bytes: number): void {
     this.wanted = bytes;
   }
@@ -80,7 +80,7 @@ export class PacketReader {
     this.chunks = [];
   }
 
-  /** The next whole packet; null until more comes. Throws JuteError for what is no packet. */
+  /** Returns the next packet, or null if it is incomplete. Throws JuteError if it is malformed. */
   next(): QuorumPacket | null {
     if (!this.hasWanted) return null;
     const bridged = this.chunks.length === 1 ? this.bridge(this.chunks[0]!) : null;
@@ -89,7 +89,7 @@ export class PacketReader {
     return this.read(this.bytes, this.at);
   }
 
-  /** Reads a short packet that ends in `chunk`, without copying all of that chunk. */
+  /** Reads a short packet that ends in `chunk`, without copying the whole chunk. */
   private bridge(chunk: Buffer): QuorumPacket | null {
     const { bytes, at } = this;
     const kept = bytes.length - at;
@@ -106,14 +106,14 @@ export class PacketReader {
     return packet;
   }
 
-  /** Where it finds a packet, `this.at` becomes its end in `bytes`. */
+  /** If it finds a packet, sets `this.at` to its end in `bytes`. */
   private read(bytes: Buffer, at: number): QuorumPacket | null {
     if (bytes.length - at < headBytes) return this.short(headBytes);
     const type = getInt(bytes, at);
-    if (type < 1 || type > typeMax) throw new JuteError(`${type} is no type of a quorum packet`, 0);
+    if (type < 1 || type > typeMax) throw new JuteError(`${type} is not a valid quorum packet type`, 0);
     const length = getInt(bytes, at + 12);
     if (length < -1 || length > this.dataBytesMax) {
-      throw new JuteError(`data of ${length} bytes, where at most ${this.dataBytesMax} are taken`, 12);
+      throw new JuteError(`data of ${length} bytes exceeds the limit of ${this.dataBytesMax}`, 12);
     }
     const dataEnd = at + headBytes + Math.max(length, 0);
     if (bytes.length < dataEnd + 4) return this.short(dataEnd + 4 - at);
@@ -131,11 +131,12 @@ export class PacketReader {
     return null;
   }
 
-  /** undefined where it is not whole yet. */
+  /** Returns undefined if the field is incomplete. */
   private authInfo(reader: JuteReader): readonly Id[] | null | undefined {
     const count = reader.int();
     if (count === -1) return null;
-    if (count < 0 || count > idsMax) throw new JuteError(`${count} is no number of ids`, reader.offset);
+    if (count < 0 || count > idsMax)
+      throw new JuteError(`${count} is not a valid number of ids`, reader.offset);
     if (count * 8 + reader.offset > reader.end + this.dataBytesMax) return undefined;
     const start = reader.offset;
     const { lastIds } = this;

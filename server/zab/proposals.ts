@@ -1,18 +1,18 @@
 import type { QuorumConfig, ServerId } from '@/server/quorum/contract';
 
 /**
- * What is proposed and not committed, and how far each voter has acknowledged it. Acknowledgements come in the order of
- * proposals, so one zxid a voter is all there is to know, and a whole batch of them is judged at once.
+ * Tracks how far each voter has acknowledged the proposals. ACKs arrive in proposal order, so one zxid per voter is
+ * enough, and a whole batch is evaluated at once.
  */
 export class Proposals {
-  /** The last transaction each voter, the leader included, has on its disk. */
+  /** The last zxid that each voter, including the leader, has on disk. */
   private readonly acked = new Map<ServerId, bigint>();
-  /** A reconfig under way: from this zxid on, quorums of both configs are needed. */
+  /** A pending reconfig. From its zxid on, quorums of both configs are needed. */
   pending: { readonly zxid: bigint; readonly config: QuorumConfig } | null = null;
 
   constructor(public config: QuorumConfig) {}
 
-  /** False where it says nothing new. */
+  /** Returns false if the zxid was already acknowledged. */
   acknowledge(serverId: ServerId, zxid: bigint): boolean {
     const before = this.acked.get(serverId);
     if (before !== undefined && before >= zxid) return false;
@@ -24,10 +24,10 @@ export class Proposals {
     this.acked.delete(serverId);
   }
 
-  /** The last transaction that quorums have, at most `upTo`; null where that is not beyond `from`. */
+  /** Returns the highest zxid, at most `upTo`, that has the required quorums. Returns null if it is not after `from`. */
   committable(from: bigint, upTo: bigint): bigint | null {
     const { pending } = this;
-    // Before a reconfig that the new config has no quorum for yet, the old one's is enough.
+    // Proposals before a pending reconfig need only a quorum of the old config.
     let least = from;
     for (
       let candidate = this.latestBefore(null);
@@ -44,7 +44,7 @@ export class Proposals {
     return least > from ? least : null;
   }
 
-  /** The latest zxid that a voter has acknowledged, of those before `limit`. */
+  /** Returns the highest acknowledged zxid below `limit`. */
   private latestBefore(limit: bigint | null): bigint | null {
     let latest: bigint | null = null;
     for (const zxid of this.acked.values())
@@ -58,7 +58,7 @@ export class Proposals {
     return servers;
   }
 
-  /** Of the new config's voters that have the reconfig, the one that has most; the leader itself left out. */
+  /** Picks the most up-to-date voter of the new config that has acknowledged the reconfig, other than the leader. */
   successor(self: ServerId, zxid: bigint): ServerId | null {
     let best: ServerId | null = null;
     for (const [serverId, acked] of this.acked) {

@@ -3,8 +3,8 @@ import type { Id } from '@/lib/protocol/data';
 import { formatZxid } from '@/lib/protocol/zxid';
 
 /**
- * QuorumPacket (module `org.apache.zookeeper.server.quorum`): all that leaders and learners say to each other. On the wire
- * a bare jute record, without a length in front: `int type, long zxid, buffer data, vector<Id> authinfo`.
+ * QuorumPacket (module `org.apache.zookeeper.server.quorum`): every message between leaders and learners. On the wire
+ * it is a jute record without a length prefix: `int type, long zxid, buffer data, vector<Id> authinfo`.
  */
 export const packetTypes = {
   REQUEST: 1,
@@ -28,18 +28,18 @@ export const packetTypes = {
   INFORMANDACTIVATE: 19,
 } as const;
 
-/** What 3.4 and later say of themselves in LEADERINFO and in LearnerInfo; older ones skip discovery. */
+/** The version that 3.4 and later send in LEADERINFO and LearnerInfo. Older versions skip discovery. */
 export const protocolVersion = 0x10000;
 
 export interface QuorumPacket {
   readonly type: number;
   readonly zxid: bigint;
-  /** A view of what was received. */
+  /** A view of the received bytes. */
   readonly data: Buffer | null;
   readonly authInfo: readonly Id[] | null;
 }
 
-/** Appends a packet; `authInfo` null is written as −1, as Apache does. */
+/** Appends a packet. As in Apache, a null `authInfo` is written as −1. */
 export function writePacket(
   writer: JuteWriter,
   type: number,
@@ -53,7 +53,7 @@ export function writePacket(
   writeAuthInfo(writer, authInfo);
 }
 
-/** The last field of a packet. */
+/** Writes the last field of a packet. */
 export function writeAuthInfo(writer: JuteWriter, authInfo: readonly Id[] | null): void {
   if (authInfo === null) return writer.int(-1);
   writer.int(authInfo.length);
@@ -63,7 +63,7 @@ export function writeAuthInfo(writer: JuteWriter, authInfo: readonly Id[] | null
   }
 }
 
-/** One packet as bytes of its own. */
+/** Encodes one packet into a new buffer. */
 export function packetBytes(
   type: number,
   zxid: bigint,
@@ -77,15 +77,15 @@ export function packetBytes(
 
 const names = new Map<number, string>(Object.entries(packetTypes).map(([name, type]) => [type, name]));
 
-/** `PROPOSAL 0x100000007, 120 B`: for logs and messages. */
+/** Formats a packet for logs and messages: `PROPOSAL 0x100000007, 120 B`. */
 export function describePacket(packet: QuorumPacket): string {
   const name = names.get(packet.type) ?? `type ${packet.type}`;
   return `${name} ${formatZxid(packet.zxid)}${packet.data === null ? '' : `, ${packet.data.length} B`}`;
 }
 
-/** What a learner says of itself in FOLLOWERINFO and OBSERVERINFO. */
+/** The data of FOLLOWERINFO and OBSERVERINFO. */
 export interface LearnerInfo {
-  /** null where the leader is asked for one (an anonymous observer). */
+  /** Null for an anonymous observer, to which the leader assigns an id. */
   readonly serverId: number | null;
   readonly protocolVersion: number;
   readonly configVersion: bigint;
@@ -99,7 +99,7 @@ export function learnerInfoBytes(serverId: number, configVersion: bigint): Buffe
   return bytes;
 }
 
-/** Also the shorter forms of 3.3 (server id only) and 3.4 (without config version); null for anything else. */
+/** Also accepts the shorter forms of 3.3 (server id only) and 3.4 (no config version). Returns null if invalid. */
 export function readLearnerInfo(data: Buffer | null): LearnerInfo | null {
   if (data === null || data.length === 0) return { serverId: null, protocolVersion: 0, configVersion: 0n };
   if (data.length !== 8 && data.length !== 12 && data.length !== 20) return null;
@@ -112,7 +112,7 @@ export function readLearnerInfo(data: Buffer | null): LearnerInfo | null {
   };
 }
 
-/** One byte behind a long: the answer to REVALIDATE. */
+/** Encodes the reply to REVALIDATE: a long and one byte. */
 export function revalidatedBytes(sessionId: bigint, valid: boolean): Buffer {
   const bytes = Buffer.alloc(9);
   bytes.writeBigInt64BE(sessionId);

@@ -9,9 +9,9 @@ import {
   type QuorumPacket,
 } from './quorum-packet';
 
-/** The first packet of a learner, which says who it is: what is refused in it. */
+/** Validates a learner's first packet, which identifies it. */
 
-/** The next epoch must fit an int, as the files of epochs do. */
+/** The next epoch must fit into an int, as the epoch files require. */
 const acceptedEpochMax = 2n ** 31n - 2n;
 
 export interface Registration extends LearnerInfo {
@@ -20,11 +20,11 @@ export interface Registration extends LearnerInfo {
 
 export interface RegistrationRules {
   readonly serverId: ServerId;
-  /** Of the newest config that is known here; null where configs do not change. */
+  /** The version of the newest known config, or null if reconfig is disabled. */
   readonly configVersion: bigint | null;
 }
 
-/** A sentence where the learner is to be refused. */
+/** Returns the reason if the learner must be rejected. */
 export function readRegistration(packet: QuorumPacket, rules: RegistrationRules): Registration | string {
   const { FOLLOWERINFO, OBSERVERINFO } = packetTypes;
   if (packet.type !== FOLLOWERINFO && packet.type !== OBSERVERINFO)
@@ -33,11 +33,11 @@ export function readRegistration(packet: QuorumPacket, rules: RegistrationRules)
   if (info === null) return `its learner info has ${packet.data?.length} bytes, not 8, 12 or 20`;
   if (rules.configVersion !== null && info.configVersion > rules.configVersion)
     return `it knows config version ${formatZxid(info.configVersion)}, later than this server's`;
-  if (info.serverId === rules.serverId) return 'it says it has the id of this server';
+  if (info.serverId === rules.serverId) return 'it claims the id of this server';
   if (info.protocolVersion < protocolVersion)
     return `its protocol version ${info.protocolVersion} is older than ZooKeeper 3.4`;
   const acceptedEpoch = zxidEpoch(packet.zxid);
   if (acceptedEpoch < -1n || acceptedEpoch > acceptedEpochMax)
-    return `it says it accepted epoch ${acceptedEpoch}, where -1 (none) to ${acceptedEpochMax} are possible`;
+    return `it reports the accepted epoch ${acceptedEpoch}, but the valid range is -1 (none) to ${acceptedEpochMax}`;
   return { ...info, isObserver: packet.type === OBSERVERINFO };
 }

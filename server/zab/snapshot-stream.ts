@@ -7,23 +7,23 @@ import type { PacketReader } from './packet-reader';
 import { writePreamble } from '@/lib/protocol/snapshot';
 
 /**
- * A snapshot on the wire, behind a SNAP packet: sessions, ACLs, nodes and the end mark as in a snapshot file, but without
- * header and checksums, then the signature (Apache's LearnerHandler and Learner.syncWithLeader).
+ * The snapshot that follows a SNAP packet: sessions, ACLs, nodes and the end mark as in a snapshot file, but without
+ * header and checksums, and then the signature (Apache's LearnerHandler and Learner.syncWithLeader).
  */
 const signature = 'BenWasHere';
 const slash = 0x2f;
 const endMarkBytes = 5;
-/** aclId and StatPersisted, behind each node's data. */
+/** aclId and StatPersisted, which follow each node's data. */
 const nodeTailBytes = 8 + statPersistedBytes;
-/** More of one kind than any server holds: a count beyond is garbage. */
+/** More sessions or ACLs than any server has. A larger count is corrupt. */
 const countMax = 1 << 28;
 
 const nodesPerCall = 8;
 const sliceBytesMax = 256 << 10;
 
 /**
- * Sends a snapshot in slices: each when the link has drained the one before, so that the leader's other work goes on and
- * memory stays bounded however slow the learner is.
+ * Sends a snapshot in slices, each after the link has drained the previous one. So the leader's other work continues,
+ * and memory stays bounded however slow the learner is.
  */
 export function sendSnapshot(link: PeerLink, cursor: SnapshotCursor, done: () => void): void {
   link.send(preamble(cursor));
@@ -50,10 +50,10 @@ function preamble(cursor: SnapshotCursor): Buffer {
 
 type Part = 'sessions' | 'acls' | 'nodes' | 'signature' | 'done';
 
-/** Takes a snapshot in as its bytes come. */
+/** Parses a snapshot incrementally as its bytes arrive. */
 export class SnapshotReceiver {
   private part: Part = 'sessions';
-  /** Sessions or ACLs still to come; −1 before their number is known. */
+  /** The number of sessions or ACLs left to read, or −1 before the count is read. */
   private left = -1;
 
   constructor(
@@ -62,7 +62,7 @@ export class SnapshotReceiver {
     private readonly valueBytesMax: number,
   ) {}
 
-  /** Takes what is whole; true once the snapshot has ended. Throws JuteError where it cannot be one. */
+  /** Consumes all complete items. Returns true at the end of the snapshot. Throws JuteError if it is malformed. */
   read(input: PacketReader): boolean {
     if (!input.hasWanted) return false;
     const bytes = input.rest();
@@ -71,7 +71,7 @@ export class SnapshotReceiver {
     try {
       while (this.part !== 'done' && this.step(reader)) taken = reader.offset;
     } catch (error) {
-      // Short is what lists and strings can be; a node is measured before it is read.
+      // Lists and strings may fail because they are incomplete. A node cannot, because it is measured first.
       const short = error instanceof JuteError && !(error instanceof SnapshotFault) && this.part !== 'nodes';
       if (!short || bytes.length - taken > this.valueBytesMax * 2) throw error;
     }
@@ -85,7 +85,7 @@ export class SnapshotReceiver {
     return this.part === 'done';
   }
 
-  /** One item; false where the next one is not whole. */
+  /** Reads one item. Returns false if it is incomplete. */
   private step(reader: JuteReader): boolean {
     switch (this.part) {
       case 'sessions':
@@ -144,7 +144,7 @@ export class SnapshotReceiver {
     return true;
   }
 
-  /** How much must be there before the next item can be whole, as far as its lengths are known. */
+  /** Returns the bytes needed for the next item, as far as its lengths are known. */
   private wantedBytes(bytes: Buffer, at: number): number {
     const there = bytes.length - at;
     if (this.part !== 'nodes' || there < endMarkBytes) return there + 1;
@@ -154,7 +154,7 @@ export class SnapshotReceiver {
   }
 }
 
-/** What more bytes cannot mend. */
+/** A decoding error that more bytes cannot fix. */
 class SnapshotFault extends JuteError {
   constructor(message: string) {
     super(message, 0);

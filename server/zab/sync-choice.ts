@@ -2,13 +2,13 @@ import { zxidCounter, zxidEpoch, zxidNone } from '@/lib/protocol/zxid';
 import type { LoggedTxn } from './contract';
 
 /**
- * How a leader brings a learner level (Apache's LearnerHandler.syncFollower): DIFF sends what is missing, TRUNC first takes
- * back what nobody else has, SNAP replaces everything. Pure: histories in, a plan out.
+ * How a leader synchronizes a learner (Apache's LearnerHandler.syncFollower): DIFF sends the missing transactions,
+ * TRUNC first removes those that the leader lacks, and SNAP replaces everything. Pure.
  */
 export type SyncPlan =
   | {
       readonly mode: 'DIFF' | 'TRUNC';
-      /** What the packet carries: the last transaction of the leader for DIFF, the one to cut behind for TRUNC. */
+      /** The packet's zxid: the leader's last one for DIFF, or the last one to keep for TRUNC. */
       readonly zxid: bigint;
       /** Transactions to send as PROPOSAL and COMMIT, oldest first. */
       readonly txns: readonly LoggedTxn[];
@@ -16,27 +16,27 @@ export type SyncPlan =
   | { readonly mode: 'SNAP' };
 
 export interface SyncSource {
-  /** The leader's last committed transaction; with its whole history while it is not established yet. */
+  /** The leader's last committed zxid, or its last logged one until it is established. */
   readonly last: bigint;
-  /** The transactions in memory up to `last`, oldest first; none is missing. */
+  /** The transactions in memory up to `last`, oldest first and without gaps. */
   readonly recent: readonly LoggedTxn[];
-  /** The transactions behind one that is in the log files; null where they are gone, or too many to be worth it. */
+  /** Reads the transactions after `zxid` from the log files. Returns null if they are purged or too large. */
   readonly readAfter: (zxid: bigint) => Iterable<LoggedTxn> | null;
-  /** forceSnapshotSync: for tests of learners. */
+  /** forceSnapshotSync, for testing learners. */
   readonly alwaysSnapshot: boolean;
 }
 
 const none: readonly LoggedTxn[] = [];
 
-/** `peerZxid`: the last transaction the learner has logged. */
+/** `peerZxid` is the learner's last logged zxid. */
 export function chooseSync(peerZxid: bigint, source: SyncSource): SyncPlan {
   const { last, recent } = source;
-  // What has no data must be told all of it, even where that is the empty tree.
+  // A learner without data needs a snapshot, even of an empty tree.
   if (source.alwaysSnapshot || peerZxid === zxidNone) return { mode: 'SNAP' };
   if (peerZxid === last) return { mode: 'DIFF', zxid: peerZxid, txns: none };
   const min = recent[0]?.zxid ?? last;
   const max = recent.at(-1)?.zxid ?? last;
-  // No transaction has counter 0: a server says such a zxid where it led, or followed, an epoch without any.
+  // No transaction has counter 0. A server reports such a zxid after an epoch without transactions.
   if (peerZxid > max && zxidCounter(peerZxid) !== 0n) return { mode: 'TRUNC', zxid: max, txns: none };
   if (peerZxid >= min && peerZxid <= max) return fromMemory(peerZxid, recent, max);
   if (peerZxid < min) return fromDisk(peerZxid, source, min, max);
@@ -49,7 +49,7 @@ function fromMemory(peerZxid: bigint, recent: readonly LoggedTxn[], max: bigint)
   const before = recent[next - 1];
   const txns = recent.slice(next);
   if (before?.zxid === peerZxid || zxidCounter(peerZxid) === 0n) return { mode: 'DIFF', zxid: max, txns };
-  // It logged what nobody else did. Across epochs its own predecessor need not be ours, so it starts anew.
+  // It logged a transaction that the leader lacks. Across epochs the predecessors may differ too, so use SNAP.
   const sameEpoch = zxidEpoch(recent[next]!.zxid) === zxidEpoch(peerZxid);
   if (!sameEpoch || before === undefined) return { mode: 'SNAP' };
   return { mode: 'TRUNC', zxid: before.zxid, txns };
@@ -57,7 +57,7 @@ function fromMemory(peerZxid: bigint, recent: readonly LoggedTxn[], max: bigint)
 
 function fromDisk(peerZxid: bigint, source: SyncSource, min: bigint, max: bigint): SyncPlan {
   const logged = [...(source.readAfter(peerZxid) ?? none)];
-  // A follower's own disk may be behind what a quorum of others has committed: then it does not reach where memory begins.
+  // The local disk may lag behind what a quorum has committed, and then does not reach the cached transactions.
   const meeting = logged.findIndex(({ zxid }) => zxid === min);
   if (meeting < 0) return { mode: 'SNAP' };
   const txns = source.recent.length === 0 ? logged.slice(0, meeting + 1) : logged.slice(0, meeting);

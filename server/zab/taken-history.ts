@@ -4,15 +4,15 @@ import type { History } from './history';
 import { SnapshotReceiver } from './snapshot-stream';
 
 /**
- * What a TRUNC or a SNAP does to a learner: log, tree and history become others, which takes the disk a while. The role that
- * began it may end in between; then it is carried through (a cut, a whole snapshot), or undone from what is on disk (half a
- * snapshot). Until then nobody is told what this member has (`History.whenSettled`).
+ * Carries out a TRUNC or SNAP on a learner, which replaces its log, tree and history and takes time on disk. The role
+ * may end meanwhile. A truncation or a complete snapshot is then finished, and a partial snapshot is undone by
+ * reloading from disk. Until then the member does not report its history (`History.whenSettled`).
  */
 export class TakenHistory {
-  /** Takes the bytes of a SNAP; null where none is due. */
+  /** Receives the bytes of a SNAP. Null if none is expected. */
   receiver: SnapshotReceiver | null = null;
   snapshotZxid = 0n;
-  /** While a snapshot is awaited or received. */
+  /** Set while a snapshot is awaited or being received. */
   private endReceiving: (() => void) | null = null;
 
   constructor(
@@ -24,12 +24,12 @@ export class TakenHistory {
     },
   ) {}
 
-  /** Afterwards the history ends at `zxid`, or earlier where the disk cannot go back to just there. */
+  /** Afterwards the history ends at `zxid`, or earlier if the disk cannot go back to exactly that point. */
   truncate(zxid: bigint, done: () => void): void {
     this.cut(zxid, zxid < this.parts.state.lastApplied, done);
   }
 
-  /** The state becomes what the disk holds; the history ends before everything where transactions are missing in it. */
+  /** Reloads the state from disk. If transactions are missing, the history is reset to zxid −1. */
   reload(done: () => void): void {
     this.cut(this.parts.history.lastLogged, true, done);
   }
@@ -46,7 +46,7 @@ export class TakenHistory {
     );
   }
 
-  /** `done` once the state in memory may be replaced: `receiver` takes what comes then. */
+  /** Calls `done` once the in-memory state may be replaced. `receiver` then reads the snapshot. */
   expectSnapshot(zxid: bigint, done: () => void): void {
     const { history, storage, state, packetBytesMax } = this.parts;
     this.snapshotZxid = zxid;
@@ -58,11 +58,11 @@ export class TakenHistory {
     });
   }
 
-  /** The snapshot is whole in memory: it becomes what the disk holds before anything is logged behind it. */
+  /** Persists the complete in-memory snapshot before anything later is logged. */
   install(done: () => void): void {
     const { history, storage } = this.parts;
     const end = this.endReceiving;
-    assert(end !== null, 'a snapshot was to be installed that nobody sent');
+    assert(end !== null, 'there is no received snapshot to install');
     this.receiver = this.endReceiving = null;
     storage.installSnapshot(() => {
       history.replaced(this.snapshotZxid);
@@ -71,7 +71,7 @@ export class TakenHistory {
     });
   }
 
-  /** The role ends: where a part of the leader's state is in memory, back to what is on disk. */
+  /** Called when the role ends. If part of the leader's snapshot is in memory, reloads the state from disk. */
   abandon(): void {
     const { history, storage } = this.parts;
     const end = this.endReceiving;

@@ -7,8 +7,8 @@ import type { Outbox } from './outbox';
 import { packetTypes, writeAuthInfo, writePacket } from './quorum-packet';
 
 /**
- * What a learner asks of its leader for clients, its own and those of the observers behind it. The leader answers syncs, and
- * sessions that want to come back, in the order it was asked; whoever asked is kept until then.
+ * Forwards client requests from a learner and its observers to the leader. The leader answers syncs and session
+ * revalidations in request order, so their callbacks are queued until then.
  */
 
 interface Returning {
@@ -19,12 +19,12 @@ interface Returning {
 export class Upstream {
   private readonly syncs = new Fifo<(nowMs: number) => void>();
   private readonly returning: Returning[] = [];
-  /** Sessions that observers heard of since the leader was last told, with their timeouts. */
+  /** The sessions that observers reported as active since the last PING, with their timeouts. */
   private readonly heardOf = new Map<bigint, number>();
 
   constructor(private readonly out: Outbox) {}
 
-  /** What becomes of it comes as a transaction. */
+  /** The result arrives as a transaction. */
   request({ sessionId, cxid, type, body, authInfo }: ForwardedRequest): void {
     const writer = this.out.next();
     writer.int(packetTypes.REQUEST);
@@ -37,7 +37,7 @@ export class Upstream {
     writeAuthInfo(writer, authInfo);
   }
 
-  /** `done` once it has its place behind all that was proposed before. */
+  /** Calls `done` once everything proposed before the sync is committed. */
   sync(request: Omit<ForwardedRequest, 'type'>, done: (nowMs: number) => void): void {
     this.syncs.push(done);
     this.request({ ...request, type: ops.sync.code });
@@ -55,7 +55,7 @@ export class Upstream {
     this.heardOf.set(sessionId, timeoutMs);
   }
 
-  /** Answers a PING: `own` are the sessions that this server heard of by itself. */
+  /** Answers a PING. `own` lists the active sessions of this server's own clients. */
   answerPing(zxid: bigint, own: Iterable<readonly [sessionId: bigint, timeoutMs: number]>): void {
     const data = new JuteWriter(256);
     for (const sessions of [own, this.heardOf])
@@ -67,12 +67,12 @@ export class Upstream {
     writePacket(this.out.next(), packetTypes.PING, zxid, data.view());
   }
 
-  /** SYNC came. */
+  /** Handles the leader's SYNC. */
   synced(nowMs: number): void {
     this.syncs.shift()?.(nowMs);
   }
 
-  /** REVALIDATE came. */
+  /** Handles the leader's REVALIDATE. */
   revalidated(data: Buffer | null, nowMs: number): void {
     const reader = new JuteReader(data ?? Buffer.alloc(0));
     const sessionId = reader.long();

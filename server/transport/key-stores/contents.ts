@@ -1,14 +1,14 @@
-/** What a key or trust store holds, whatever its format. All is PEM text. */
+/** The content of a key or trust store of any format, as PEM text. */
 export interface StoreContents {
   readonly identities: readonly Identity[];
-  /** Certificates of authorities. */
+  /** The CA certificates. */
   readonly trusted: readonly string[];
 }
 
 export interface Identity {
   /** Not encrypted. */
   readonly key: string;
-  /** The key's own certificate first, then those that lead to an authority. */
+  /** The key's own certificate, followed by its issuers. */
   readonly chain: readonly string[];
 }
 

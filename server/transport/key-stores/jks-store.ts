@@ -2,11 +2,11 @@ import { createRequire } from 'node:module';
 import type * as Jks from 'jks-js';
 import { toPem, type Identity, type StoreContents } from './contents';
 
-/** JKS files, in which keytool of Java 8 and before keeps keys and certificates. */
+/** JKS files, the default format of keytool up to Java 8. */
 
 const load = createRequire(import.meta.url);
 
-/** The keys have the password of the store, as Apache's server wants it. */
+/** The keys must have the same password as the store, as Apache's server requires. */
 export function readJksStore(content: Buffer, password: string): StoreContents {
   const { parseJks, decrypt } = load('jks-js') as typeof Jks;
   const identities: Identity[] = [];

@@ -1,10 +1,10 @@
 /**
- * The texts that a password may stand for, the likely one first. A store was encrypted with what its maker read: blanks at the
- * end belong to a password or not, Java reads zoo.cfg as ISO-8859-1 whatever it is written in, and keytool in the locale C
- * takes each byte of a letter beyond ASCII for one that it does not know.
+ * Returns the possible spellings of a password, the most likely first. The tool that created the store may have read it
+ * differently: trailing spaces may or may not count, Java always reads zoo.cfg as ISO-8859-1, and keytool in the C
+ * locale turns each non-ASCII byte into the replacement character.
  */
 export function spellingsOf(password: string): readonly string[] {
   const bytes = Buffer.from(password, 'utf8').toString('latin1');
-  // eslint-disable-next-line no-control-regex -- what is beyond ASCII is everything beyond 0x7f
+  // eslint-disable-next-line no-control-regex -- the ASCII range begins with control characters
   return [...new Set([password, password.trim(), bytes, bytes.replace(/[^\x00-\x7f]/g, '\ufffd')])];
 }

@@ -2,11 +2,11 @@ import { createPrivateKey } from 'node:crypto';
 import { decodeText } from '@/lib/store/files/text-file';
 import type { StoreContents } from './contents';
 
-/** Blocks of PEM text, with whatever editors and other tools leave around them. */
+/** PEM blocks. Any text around them is ignored. */
 const certificates = /-----BEGIN (?:X509 )?CERTIFICATE-----[^-]+-----END (?:X509 )?CERTIFICATE-----/g;
 const privateKeys = /-----BEGIN ([A-Z ]*PRIVATE KEY)-----[^]+?-----END \1-----/;
 
-/** A key may be encrypted; its certificate comes first, those of authorities behind it. */
+/** The key may be encrypted. Its certificate comes first, followed by the CA certificates. */
 export function readPemStore(content: Buffer, password: string): StoreContents {
   const text = decodeText(content).replaceAll(/\r\n?/g, '\n');
   const found = text.match(certificates) ?? [];

@@ -4,15 +4,15 @@ import type Forge from 'node-forge';
 import { toPem, type Identity, type StoreContents } from './contents';
 
 /**
- * PKCS12 files, also in the encryptions of Java 8 (RC2 and Triple DES), which OpenSSL 3 no longer reads. Java takes a
- * certificate for that of an authority only where keytool marked it so.
+ * PKCS12 files, including those with Java 8's ciphers (RC2 and Triple DES), which OpenSSL 3 no longer reads. Java
+ * trusts a certificate as a CA only if keytool marked it with this attribute.
  */
 
 const authorityMark = '2.16.840.1.113894.746875.1.1';
 
 type Library = typeof Forge;
 
-/** By which bags are decrypted; the types do not have it. */
+/** The function that decrypts bags. The library's types omit it. */
 interface Ciphers {
   getCipherForPBES2(oid: string, parameters: unknown, password: string): unknown;
 }
@@ -20,17 +20,17 @@ interface Ciphers {
 const load = createRequire(import.meta.url);
 let library: Library | null = null;
 
-/** Loaded when first wanted: it costs 10 MB. */
+/** Loaded lazily, because it costs 10 MB. */
 function forge(): Library {
   if (library !== null) return library;
   library = load('node-forge') as Library;
-  // Attributes without a name are left out.
+  // The library drops attributes that have no name.
   library.pki.oids[authorityMark] = 'authority';
   passUtf8((library.pki as unknown as { pbe: Ciphers }).pbe, library.util.encodeUtf8);
   return library;
 }
 
-/** The newer encryptions take the password as UTF-8, the older ones and the checksum as UTF-16, which the library does itself. */
+/** PBES2 needs the password as UTF-8. The older ciphers and the MAC need UTF-16, which the library handles itself. */
 function passUtf8(ciphers: Ciphers, encode: (text: string) => string): void {
   const original = ciphers.getCipherForPBES2;
   ciphers.getCipherForPBES2 = (oid, parameters, password) => original(oid, parameters, encode(password));
@@ -57,7 +57,7 @@ export function readPkcs12Store(content: Buffer, password: string): StoreContent
   return { identities: keys.map((key) => ({ key, chain: chainOf(key, certificates) })), trusted };
 }
 
-/** From the certificate of the key up, as far as the store knows. */
+/** Builds the chain from the key's certificate upwards, as far as the store has it. */
 function chainOf(key: string, certificates: readonly string[]): Identity['chain'] {
   const all = certificates.map((text) => ({ text, certificate: new X509Certificate(text) }));
   const own = createPrivateKey(key);
