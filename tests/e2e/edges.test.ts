@@ -281,7 +281,7 @@ test('a list of children above what the connection carries is explained, and not
       await go(page, pagePaths.tree('narrow', '/wide'));
       await page.getByRole('tab', { name: /Children/ }).click();
       await page
-        .getByText(/20000 children of \/wide .*jute\.maxbuffer.*not asked for again/)
+        .getByText(/20000 children of \/wide .*jute\.maxbuffer.*not requested again/)
         .first()
         .waitFor();
       const cuts = narrow.cutsAbove();

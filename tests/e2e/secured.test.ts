@@ -73,7 +73,7 @@ test('without a login the page says what the member asks for and where to give i
   await page.goto(`${console.url}${pagePaths.tree('unknown', '/')}`);
   await page.getByRole('status').getByText('Authentication failed').click();
   await page
-    .getByText(/serves only clients that authenticate as it asks/)
+    .getByText(/requires clients to authenticate/)
     .first()
     .waitFor();
   await page.getByText(/Check auth and sasl of this cluster/).waitFor();

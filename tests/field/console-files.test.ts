@@ -68,7 +68,7 @@ test('import-json-key-twice', async () => {
   const { view } = await importing('import-json-key-twice', '/twice');
   expect(view).toMatchObject({ state: 'failed', items: 0 });
   expect(view.error?.message).toMatch(
-    /^settings.json has an error in line 1: the key "\/app\/host" is there twice/,
+    /^settings.json has an error in line 1: the key "\/app\/host" appears twice/,
   );
 });
 

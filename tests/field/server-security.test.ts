@@ -77,7 +77,8 @@ test('members find each other with one certificate to dial and one to be dialled
     writeFileSync(path.join(home, `data-${index + 1}`, 'myid'), `${index + 1}\n`);
     return start(folder, file);
   });
-  for (const member of await Promise.all(members)) expect(member.output()).not.toContain('no known setting');
+  for (const member of await Promise.all(members))
+    expect(member.output()).not.toContain('not a known setting');
   const modes = await until('both serve', async () => {
     const answers = await Promise.all(ports.slice(0, 2).map((port) => fourLetter(port, 'srvr')));
     const found = answers.map((answer) => /^Mode: (.*)$/m.exec(answer)?.[1]);

@@ -108,7 +108,7 @@ describe.each(memberKinds)('on three members of %s', (kind) => {
       expect(view.error).toMatchObject({
         code: 'DISCONNECTED',
         message: expect.stringMatching(
-          /takes no writes; nothing was changed|no connection .* nothing was sent/,
+          /accepts no writes; nothing was changed|no connection .* nothing was sent/,
         ),
       });
     }
@@ -156,7 +156,7 @@ test.each(memberKinds)(
     const member = ensemble.member(1);
     await until('it is read-only', async () => ((await member.role()) === 'read-only' ? true : undefined));
     const client = ensemble.client([1], 10_000, true);
-    const words = /has no quorum, and opens no session even for reads: that takes localSessionsEnabled=true/;
+    const words = /has no quorum, and needs localSessionsEnabled=true to open a read-only session/;
     await until('it says so', () => (words.test(client.status.fault ?? '') ? true : undefined));
     await ensemble.member(2).start();
     await until('it is served', async () => ((await client.exists('/')).value === null ? undefined : true));

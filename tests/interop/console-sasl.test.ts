@@ -89,7 +89,7 @@ describe.each(memberKinds)('on %s', (kind) => {
 
   test.each([
     ['wrong', 'a wrong password', /refused the SASL user or password/],
-    ['nobody', 'no login where one is required', /serves only clients that authenticate as it asks/],
+    ['nobody', 'no login where one is required', /requires clients to authenticate/],
     ['in-vain', 'a login where the member knows none', /does not authenticate by SASL/],
   ])('%s: %s is told, with what it is about, and no member is hammered', async (id, _what, words) => {
     const refused = await read(id, '/');

@@ -70,7 +70,7 @@ test.each(encryptionTypes)('a password gets a ticket with $name, over TCP too', 
   const later = await client.renew(first, wishes);
   expect(later.renewTill).toBe(first.renewTill);
   await expect(client.login(ann, passwordSecret(ann, 'wrong', [id]), wishes)).rejects.toThrow(
-    /the key of ann@EXAMPLE\.COM is another in the KDC than in the password/,
+    /the key of ann@EXAMPLE\.COM in the KDC does not match the one in the password/,
   );
 });
 
@@ -87,7 +87,7 @@ test('refusals of the KDC name what was asked', async () => {
   const old = path.join(kdc.dir, 'old.keytab');
   await writeFile(old, keytabBytes([{ ...entry!, principal: principal('old') }]));
   await expect(tickets(old).granting()).rejects.toThrow(
-    /the key of old@EXAMPLE\.COM is another in the KDC than in the keytab .*old\.keytab, which has version 1 \(aes/,
+    /the key of old@EXAMPLE\.COM in the KDC does not match the one in the keytab .*old\.keytab, which has version 1 \(aes/,
   );
   expect(() => keytabSecret(console_, 'nobody', 'EXAMPLE.COM')).toThrow(
     `the keytab ${console_} has no key of nobody@EXAMPLE.COM, only of console@EXAMPLE.COM`,

@@ -59,7 +59,7 @@ test('members of both kinds let each other and a recorder in by Kerberos, and no
   await first.halt();
   await jaas('members.conf', 'zkquorum/elsewhere');
   await first.start();
-  const refusal = 'zkquorum/elsewhere@EXAMPLE.COM is no member: no server line names the host elsewhere';
+  const refusal = 'zkquorum/elsewhere@EXAMPLE.COM is not a member: no server line names the host elsewhere';
   await until('the refusal is told', () => (leader.output().includes(refusal) ? true : undefined));
   expect(await first.role()).toBeNull();
 });

@@ -178,7 +178,7 @@ test('so are an old ticket, and one for a key that the keytab does not have yet'
     short.close();
     await until('the ticket is old', () => (Date.now() / 1000 > credential.endTime + 2 ? true : undefined));
     const [old] = await refusalsOf(member, [new GssapiClient(credential).start()], 1);
-    expect(old).toMatch(/the ticket of short@EXAMPLE\.COM ended at 20.* UTC, \d+ s ago\./);
+    expect(old).toMatch(/the ticket of short@EXAMPLE\.COM expired at 20.* UTC, \d+ s ago\./);
     await kdc.admin('cpw -randkey zookeeper/strict');
     const tickets = new Tickets(keytabLogin('ann'));
     const newer = await tokenOf(tickets, 'zookeeper/strict');
@@ -222,7 +222,7 @@ describe('zoodeck kerberos test', () => {
     await kdc.admin('cpw -randkey old');
     const { code, output } = await run('--keytab', at('keytabs/old.keytab'));
     expect(output).toMatch(
-      /FAILED {2}KDC and clock: the key of old@EXAMPLE\.COM is another in the KDC than in .* version 1/,
+      /FAILED {2}KDC and clock: the key of old@EXAMPLE\.COM in the KDC does not match the one in .* version 1/,
     );
     expect(code).toBe(1);
   });

@@ -92,7 +92,7 @@ test.each(['zoodeck', 'apache'] as const)('a plain member (%s) is refused by nam
   expectShutOut(
     [kind, 'zoodeck', 'zoodeck'],
     {},
-    /A connection from 127\.0\.0\.1:\d+ to port \d+ is closed: it does not speak TLS, which sslQuorum asks for\./,
+    /A connection from 127\.0\.0\.1:\d+ to port \d+ is closed: it does not speak TLS, which sslQuorum requires\./,
   ),
 );
 
@@ -116,7 +116,8 @@ test('a server of Apache’s with a stranger’s certificate is not believed', a
     }),
   );
   for (const member of ensemble.members) await member.start();
-  const refusal = /The server dialled at 127\.0\.0\.1:\d+ is not believed: its certificate \(CN=stranger\)/;
+  const refusal =
+    /The server dialled at 127\.0\.0\.1:\d+ failed TLS verification: its certificate \(CN=stranger\)/;
   await until('the refusal is told', () => (refusal.test(ensemble.member(1).output()) ? true : undefined));
   for (const member of ensemble.members) expect(await member.role()).toBeNull();
 });
@@ -188,7 +189,7 @@ test.each([
     await first.start();
     // A lesser server of Apache's that is not asked to authenticate hangs up, to be dialled.
     const refusal =
-      /from 127\.0\.0\.1:\d+ is closed: as server 1, it (hung up while it was to|does not) authenticate/;
+      /from 127\.0\.0\.1:\d+ is closed: as server 1, it (closed the connection during authentication|does not authenticate)/;
     if (leader.kind === 'zoodeck')
       await until('the refusal is told', () => (refusal.test(leader.output()) ? true : undefined));
     await expectOneEnsembleOf(ensemble, [2, 3]);

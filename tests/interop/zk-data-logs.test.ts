@@ -54,7 +54,7 @@ test('a repaired log is what TxnLogToolkit -r makes of it, and reads without a f
   const { status, stdout } = zkData('repair', file);
   expect(status).toBe(0);
   expect(stdout).toMatch(
-    /transaction 0x4 at offset \d+ is mended[^]*0xb at[^]*log\.1\.repaired: \d+ transactions, 2 checksums mended/,
+    /transaction 0x4 at offset \d+ is repaired[^]*0xb at[^]*log\.1\.repaired: \d+ transactions, 2 checksums repaired/,
   );
   expect(fs.readFileSync(file).equals(bytes)).toBe(false);
   await toolkit('-r', '-y', file);
@@ -97,6 +97,8 @@ test('in place the original is kept, under a name that no server reads', () => {
   const before = fs.readFileSync(file);
   expect(zkData('repair', '--in-place', file).status).toBe(0);
   expect(fs.readFileSync(path.join(folder, 'before-repaired.log.2')).equals(before)).toBe(true);
-  expect(zkData('repair', file, '--out', path.join(folder, 'again')).stdout).toContain(' 0 checksums mended');
+  expect(zkData('repair', file, '--out', path.join(folder, 'again')).stdout).toContain(
+    ' 0 checksums repaired',
+  );
   expect(fs.readdirSync(folder)).not.toContain('log.2.repaired');
 });

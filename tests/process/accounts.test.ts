@@ -63,11 +63,11 @@ test.each([
   ['user add', '', "missing required argument 'name'"],
   ['token add t --ends soon', '', '"soon" is no time such as'],
   ['token add t --ends 2001-01-01', '', 'is not in the future'],
-  ['token add t --can fly', '', 'There is no right "fly"'],
-  ['token add t --on shop:orders', '', '"orders" is no path such as'],
+  ['token add t --can fly', '', 'There is no permission "fly"'],
+  ['token add t --on shop:orders', '', '"orders" is not a valid path'],
   ['token add t --on other', '', 'There is no cluster "other". There are shop.'],
   ['access check --user ann --can edit --cluster other', '', 'There is no cluster "other"'],
-  ['access check --can edit --cluster shop', '', 'Name somebody'],
+  ['access check --can edit --cluster shop', '', 'Specify a user or a token'],
 ])('%s with "%s" is refused with one clear sentence', (line, input, words) => {
   const { status, out, said } = zoodeck(line, input);
   expect(status).toBe(1);
@@ -79,7 +79,7 @@ test.each([
 test('a token is printed alone, once, and listed without its text', () => {
   const { out, said } = zoodeck('token add deploy --ends 30d --can edit --on shop:/orders/live/**');
   expect(out).toMatch(/^zdk_[\w-]{43}\n$/);
-  expect(said).toMatch(/shown only once. It ends \d{4}-/);
+  expect(said).toMatch(/shown only once. It expires \d{4}-/);
   expect(zoodeck('token add deploy').said).toContain('There is a token "deploy" already');
   const { out: list } = zoodeck('token list');
   expect(list).toContain('deploy');

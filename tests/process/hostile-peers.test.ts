@@ -110,18 +110,28 @@ test('garbage is refused at both ports', async () => {
     follower,
     electionPort,
     Buffer.alloc(64, 0xa5),
-    election('it speaks version -N of the protocol'),
+    election('it uses the unsupported protocol version -N'),
   );
-  await refused(follower, electionPort, http, election('it says it is server N, where ids are 0 to 255'));
+  await refused(
+    follower,
+    electionPort,
+    http,
+    election('it claims the server id N, but ids must be 0 to 255'),
+  );
   const { quorum: quorumPort } = leader.peerPorts;
   await refused(
     leader,
     quorumPort,
     Buffer.alloc(64, 0xa5),
-    quorum('-N is no type of a quorum packet at byte 0'),
+    quorum('-N is not a valid quorum packet type at byte 0'),
   );
-  await refused(leader, quorumPort, http, quorum('N is no type of a quorum packet at byte 0'));
-  await refused(leader, quorumPort, Buffer.alloc(64), quorum('0 is no type of a quorum packet at byte 0'));
+  await refused(leader, quorumPort, http, quorum('N is not a valid quorum packet type at byte 0'));
+  await refused(
+    leader,
+    quorumPort,
+    Buffer.alloc(64),
+    quorum('0 is not a valid quorum packet type at byte 0'),
+  );
 });
 
 test('a length that lies is refused before it is believed', async () => {
@@ -131,34 +141,29 @@ test('a length that lies is refused before it is believed', async () => {
     follower,
     electionPort,
     address,
-    election('its addresses have N bytes, where 1 to N are taken'),
+    election('its addresses have N bytes, but must have 1 to N'),
   );
   const stranger = (await Stranger.open(electionPort)).say(hello(9), intBytes(0x7fff_ffff));
   await stranger.closed();
   await told(
     follower,
-    'Server 9 at STRANGER sent a message of N bytes, where 1 to N are taken; the connection is closed.',
+    'Server 9 at STRANGER sent a message of N bytes (allowed: 1 to N); the connection is closed.',
   );
   const { quorum: quorumPort } = leader.peerPorts;
   const huge = Buffer.concat([intBytes(FOLLOWERINFO), long(0n), intBytes(0x7fff_fff0)]);
-  await refused(leader, quorumPort, huge, quorum('data of N bytes, where at most 256 are taken at byte 12'));
+  await refused(leader, quorumPort, huge, quorum('data of N bytes exceeds the limit of 256 at byte 12'));
   const ids = Buffer.concat([infoOf(9).subarray(0, -4), intBytes(0x7fff_ffff)]);
-  await refused(leader, quorumPort, ids, quorum('N is no number of ids at byte 40'));
+  await refused(leader, quorumPort, ids, quorum('N is not a valid number of ids at byte 40'));
 });
 
 test('who says to be somebody else is refused', async () => {
   const { election: electionPort } = follower.peerPorts;
-  const own = `STRANGER says on the election port that it is server ${follower.id}, as this one is.`;
+  const own = `STRANGER claims this server's id ${follower.id} on the election port.`;
   await refused(follower, electionPort, hello(follower.id), own);
   const { quorum: quorumPort } = leader.peerPorts;
   const closing = (who: string, reason: string): string =>
     `The connection of ${who} at STRANGER is closed: ${reason}.`;
-  await refused(
-    leader,
-    quorumPort,
-    infoOf(leader.id),
-    closing('a peer', 'it says it has the id of this server'),
-  );
+  await refused(leader, quorumPort, infoOf(leader.id), closing('a peer', 'it claims the id of this server'));
   const taken = `that server is connected from STRANGER`;
   await refused(leader, quorumPort, infoOf(follower.id), closing(`server ${follower.id}`, taken));
   const newLeader = packetBytes(NEWLEADER, makeZxid(9n, 0n));
@@ -185,7 +190,7 @@ test('what a follower said once is worth nothing when it is said again', async (
   await late.closed();
   await told(
     leader,
-    'The connection of a peer at STRANGER is closed: it says it accepted epoch N, where -1 (none) to N are possible.',
+    'The connection of a peer at STRANGER is closed: it reports the accepted epoch N, but the valid range is -1 (none) to N.',
   );
 });
 
@@ -219,7 +224,7 @@ test('a learner that follows as it should, and then does not, is let go', async 
   await stranger.closed();
   await told(
     leader,
-    'The connection of observer 77 at STRANGER is closed: NEWLEADER 0xN is nothing a learner says.',
+    'The connection of observer 77 at STRANGER is closed: NEWLEADER 0xN is not a valid packet from a learner.',
   );
 });
 
@@ -237,7 +242,7 @@ test('who trickles is shown the door when its time is over', async () => {
       await stranger.closed();
       clearInterval(timer);
       expect(performance.now() - startedMs).toBeGreaterThan(helloMs * 0.9);
-      await told(member, line('it did not say who it is within N ms'));
+      await told(member, line('it did not identify itself within N ms'));
     }),
   );
 });
@@ -248,7 +253,7 @@ test('a flood of connections drives out itself', async () => {
     for (let count = 0; count < 400; count += 1) strangers.push(await Stranger.open(port));
     await told(member, line);
   };
-  const reason = '64 others wait to be known, most of them from 127.0.0.1';
+  const reason = '64 connections are waiting to identify themselves, most of them from 127.0.0.1';
   await flood(follower, follower.peerPorts.election, election(reason));
   await flood(leader, leader.peerPorts.quorum, quorum(reason));
   // Beyond the flood a member that comes anew is let in.
@@ -280,7 +285,7 @@ test('garbage without end fills no memory', async () => {
     await flooding.closed();
     stranger.leave();
   }
-  expected.get(leader.id)!.add(quorum('N is no type of a quorum packet at byte 0'));
+  expected.get(leader.id)!.add(quorum('N is not a valid quorum packet type at byte 0'));
 });
 
 test('through all of it every write was done, and the leader led', async () => {

@@ -140,7 +140,7 @@ test('on Windows, where a signal would end it at once, a bundled server stops in
   const server = new ServerProcess({
     ...{ name: 'The server', ...address, folder, logFile: path.join(folder, 'server.log') },
     command: serverCommand(root, configFile),
-    tell: () => undefined,
+    printLine: () => undefined,
     platform: 'win32',
   });
   expect(await server.firstStart()).toEqual({ mode: 'standalone' });

@@ -132,7 +132,7 @@ test('a client that watches and never reads is let go at a bound, and others are
   // More events, by their paths alone, than the bound of 32 MiB and all that lies in sockets on the way.
   await ask(1_000, ops.setData.code, () => setOf(path, null));
   expect(await letGo()).toBe(1);
-  expect(told('does not read its events, of which more than unreadEventsLimitInKb=32768 wait')).toBe(1);
+  expect(told('does not read its events, and they exceed unreadEventsLimitInKb=32768')).toBe(1);
   expect(peakMiB() - before).toBeLessThan(160);
 });
 
@@ -146,7 +146,7 @@ test('small events that nobody reads, one a transaction, cost little more than t
   // About 20 MiB of events in 22,500 turns, twice what the sockets on the way can hold.
   await ask(45_000, ops.setData.code, () => setOf(path, null), 2);
   expect(await letGo()).toBe(1);
-  expect(told('does not read its events, of which more than unreadEventsLimitInKb=4096 wait')).toBe(1);
+  expect(told('does not read its events, and they exceed unreadEventsLimitInKb=4096')).toBe(1);
   expect(peakMiB() - before).toBeLessThan(32);
 });
 
@@ -167,7 +167,7 @@ test('what all clients leave unread is bounded too: those with the most are let 
   await all;
   expect(await letGo()).toBeGreaterThan(8);
   // One line tells of all that are let go within seconds of one another.
-  const line = 'has \\d+ bytes unread, the most of all, which together are above unreadLimitInKb=16384';
+  const line = 'has \\d+ bytes unread, the most of any client, and the total exceeds unreadLimitInKb=16384';
   expect(told(line)).toBeGreaterThan(0);
   expect(peakMiB() - before).toBeLessThan(96);
 });

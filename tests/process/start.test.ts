@@ -206,7 +206,7 @@ describe('the ensemble', () => {
       runToEnd(path.join(root, 'server/bin/zkServer'), [command, path.join(started.data, 'zk2', 'zoo.cfg')]);
     expect(await zkServer('stop')).toContain('STOPPED');
     await until('it is told', () =>
-      started.child.output().includes('Member zk2 was stopped by somebody else') ? true : undefined,
+      started.child.output().includes('Member zk2 was stopped externally') ? true : undefined,
     );
     expect(await zkServer('start')).toContain('STARTED');
     try {

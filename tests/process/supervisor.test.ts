@@ -44,7 +44,7 @@ async function start(
   const members = ensembleMembers({ kind: 'ensemble', serverPort, peerPort: serverPort + 7 });
   running = await startBundledEnsemble({
     ...{ root, dataDir: data, members, command },
-    tell: (line) => told.push(line),
+    printLine: (line) => told.push(line),
     signal: new AbortController().signal,
   });
   return members;
@@ -105,7 +105,7 @@ describe.each(kinds)('an ensemble of %s', (kind) => {
     process.kill(pid, 'SIGTERM');
     await until(
       'it is told',
-      () => told.some((line) => line.startsWith('Member zk2 was stopped by somebody else')) || undefined,
+      () => told.some((line) => line.startsWith('Member zk2 was stopped externally')) || undefined,
     );
     expect(existsSync(pidFile)).toBe(false);
     await running!.stop();

@@ -106,5 +106,5 @@ test('zkCleanup.sh keeps as many snapshots as told, in the folders of zoo.cfg', 
   expect(files('data', 'snapshot').length).toBeGreaterThan(3);
   expect(run('zkCleanup.sh', ['-n', '3'])).toMatchObject({ status: 0 });
   expect(files('data', 'snapshot')).toHaveLength(3);
-  expect(run('zkCleanup.sh', ['log', 'data', '-n', '3']).stdout).toBe('Nothing is there to remove.\n');
+  expect(run('zkCleanup.sh', ['log', 'data', '-n', '3']).stdout).toBe('There is nothing to remove.\n');
 });

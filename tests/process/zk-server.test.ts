@@ -120,7 +120,7 @@ test('a server that does not start shows why, and leaves no pid file', async () 
   expect(code).toBe(1);
   expect(output).toContain('Starting zookeeper ... FAILED TO START');
   expect(output).toContain('tickTime=fast: must be a whole number');
-  expect(output).toContain('server.1=a:2888: "a:2888" has not the form host:quorumPort:electionPort');
+  expect(output).toContain('server.1=a:2888: "a:2888" does not have the form host:quorumPort:electionPort');
   expect(fs.existsSync(pidFile())).toBe(false);
   expect(await run('start-foreground', configFile)).toMatchObject({ code: 2 });
 });
@@ -141,7 +141,7 @@ test('a port that another server holds is not taken for a start', async () => {
 test.each([
   ['no.such.host.invalid', 2, 'clientPortAddress names a host that is not found'],
   // An address kept for documents (RFC 5737), which no machine has.
-  ['192.0.2.1', 1, 'clientPortAddress is no address of this machine'],
+  ['192.0.2.1', 1, 'clientPortAddress is not an address of this machine'],
 ])('clients cannot be let in at %s: exit code %i, as Apache’s', async (host, code, sentence) => {
   fs.appendFileSync(configFile, `clientPortAddress=${host}\n`);
   const started = await run('start-foreground', configFile);

@@ -24,7 +24,7 @@ const withoutGate: Readonly<Record<string, readonly string[]>> = {
     'bulk/jobs/job-run',
     'core/journal/image',
     'core/journal/journal-store',
-    'core/journal/look',
+    'core/journal/observe',
     'history/recorder/watch-recorder',
   ],
   'They make plans, whose items leave through JobGate': [
@@ -46,7 +46,7 @@ const withoutGate: Readonly<Record<string, readonly string[]>> = {
   ],
   'They read the znodes of the sample and the guide': [
     'tree/edit/sample',
-    'entry/guide/living-scripts',
+    'entry/guide/sample-client-scripts',
     'entry/guide/znode-scripts',
     'entry/sample/borrowed-value',
   ],

@@ -53,8 +53,8 @@ test.each([
   ['app/**', 'does not start with /'],
   ['/app/', 'ends with /'],
   ['/app/../x', 'relative name'],
-  ['/app-*', '* stands for one whole name, and cannot be a part of "app-*"'],
-  ['/**/secrets', '** can only be its last name'],
+  ['/app-*', '* matches one whole name and cannot be part of "app-*"'],
+  ['/**/secrets', '** is allowed only at the end'],
 ])('%s is refused: it %s', (text, why) => {
   expect(patternFault(text)).toContain(why);
 });

@@ -30,14 +30,16 @@ test('people write times in their own words, and each form has one usual text', 
 test('what is no time is refused with what would be one', () => {
   const faultOf = (when: string, zone = 'UTC') => BackupCalendar.of(when, zone);
   expect(faultOf('every 5 hours')).toBe(
-    'every 5 hours does not divide a day; take 1, 2, 3, 4, 6, 8, 12 or 24 hours',
+    'every 5 hours does not divide a day; use 1, 2, 3, 4, 6, 8, 12 or 24 hours',
   );
-  expect(faultOf('daily at 25:00')).toBe('25:00 is no time of the day; write it as 02:30');
-  expect(faultOf('weekly on someday')).toBe('someday is no day of the week');
-  expect(faultOf('often')).toContain('must say when, such as "every 6 hours"');
-  expect(faultOf('61 * * * *')).toContain('61 * * * * is no cron line: ');
-  expect(faultOf('0 0 30 2 *')).toBe('0 0 30 2 * never comes');
-  expect(faultOf('daily', 'Mars/Base')).toBe('Mars/Base is no time zone; write it as Europe/Berlin or UTC');
+  expect(faultOf('daily at 25:00')).toBe('25:00 is not a valid time of day; write it as 02:30');
+  expect(faultOf('weekly on someday')).toBe('someday is not a day of the week');
+  expect(faultOf('often')).toContain('must be a schedule, such as "every 6 hours"');
+  expect(faultOf('61 * * * *')).toContain('61 * * * * is not a valid cron line: ');
+  expect(faultOf('0 0 30 2 *')).toBe('0 0 30 2 * never occurs');
+  expect(faultOf('daily', 'Mars/Base')).toBe(
+    'Mars/Base is not a valid time zone; write it as Europe/Berlin or UTC',
+  );
 });
 
 test('a daily backup comes once on each day of the zone, whatever its clocks do and however late each began', () => {

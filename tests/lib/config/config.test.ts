@@ -237,10 +237,10 @@ describe('faults', () => {
   test('ports that cannot be used together are told before anything starts, and only when servers are wanted', () => {
     const told = (options: object) => faultsOf(() => resolveConfig(inputs({ options })));
     expect(told({ serverPort: '65000' })).toEqual([
-      "--server-port: the ensemble's ports end at 66010, and 65535 is the last there is; choose lower ones",
+      "--server-port: the ensemble's ports end at 66010, but the highest port is 65535; choose lower ones",
     ]);
     expect(told({ peerPort: '2183' })).toEqual([
-      "--server-port: the client ports 2181–2184 overlap the members' own (--peer-port 2183)",
+      '--server-port: the client ports 2181–2184 overlap the quorum or election ports (--peer-port 2183)',
     ]);
     expect(told({ serverPort: '65000', single: true })).toEqual([]);
     expect(told({ serverPort: '65000', connect: 'zk1' })).toEqual([]);
@@ -283,7 +283,7 @@ clusters:
   test('two clusters of one id, and ids that this start takes itself', () => {
     const twice = 'clusters: [{ id: a, connect: zk1 }, { id: a, connect: zk2 }]';
     expect(faultsOf(() => parseConfigFile('z.yaml', twice))).toEqual([
-      'z.yaml: clusters[1].id: is the id of clusters[0] too; ids stand in addresses and must differ (it is "a")',
+      'z.yaml: clusters[1].id: is the id of clusters[0] too; ids appear in URLs and must be unique (it is "a")',
     ]);
     const taken = inputs({ text: 'clusters: [{ id: main, connect: zk1 }]', options: { connect: 'zk2' } });
     expect(faultsOf(() => resolveConfig(taken))).toEqual([
@@ -354,7 +354,7 @@ describe('secrets', () => {
       'zoodeck.yaml: clusters[0].auth[0].secretEnv: a digest credential must read user:password',
     ]);
     expect(faultsOf(() => resolveConfig(entry('{ scheme: digest, secretEnv: S }', 'app:${PW}')))).toEqual([
-      'zoodeck.yaml: clusters[0].auth[0].secretEnv: gives a placeholder such as ${NAME}, which nothing replaced',
+      'zoodeck.yaml: clusters[0].auth[0].secretEnv: contains a placeholder such as ${NAME} that was not expanded',
     ]);
     expect(faultsOf(() => resolveConfig(entry('{ scheme: digest, secretFile: empty }')))).toEqual([
       'zoodeck.yaml: clusters[0].auth[0].secretFile: empty is empty',

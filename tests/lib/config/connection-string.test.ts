@@ -73,9 +73,11 @@ test('a chroot behind every member is understood, and different ones are refused
     chroot: '/kafka',
   });
   expect(parseConnectionString('a:1/kafka,b:2/other')).toBe(
-    'the chroot belongs once, at the end: a:1,b:2/kafka',
+    'the chroot must appear only once, at the end: a:1,b:2/kafka',
   );
-  expect(parseConnectionString('a:1/kafka,b:2')).toBe('the chroot belongs once, at the end: a:1,b:2/kafka');
+  expect(parseConnectionString('a:1/kafka,b:2')).toBe(
+    'the chroot must appear only once, at the end: a:1,b:2/kafka',
+  );
   expect(parseConnectionString('a:1/one,two')).toMatchObject({ chroot: '/one,two' });
   expect(parseConnectionString('a:1,b/one,two/three')).toMatchObject({ chroot: '/one,two/three' });
 });
@@ -112,8 +114,8 @@ test.each([
   ['a scheme at each member', 'zk://a:1,zk://b:2/x', 'a:1,b:2/x'],
   ['a Chinese keyboard', '“a：1，b：2、c：3”', 'a:1,b:2,c:3'],
   ['a page with zero-width spaces', 'a:1,\u200bb:2 /x', 'a:1,b:2/x'],
-  ['Hive', 'jdbc:hive2://a:1,b:2/default;x=y', 'jdbc:hive2:// is no address of ZooKeeper; write a:1,b:2'],
-  ['a page', 'http://a:8080/commands', 'http:// is no address of ZooKeeper; write a:8080'],
+  ['Hive', 'jdbc:hive2://a:1,b:2/default;x=y', 'jdbc:hive2:// is not a ZooKeeper address; write a:1,b:2'],
+  ['a page', 'http://a:8080/commands', 'http:// is not a ZooKeeper address; write a:8080'],
 ])('a connection string copied from %s: %j', (_, text, wanted) => {
   expect(written(text)).toBe(wanted);
 });

@@ -46,7 +46,7 @@ test('a keytab, or a JAAS file as Java clients have it, says who the console is'
 test.each([
   [{ keytab: 'two.keytab' }, /has keys of console@EXAMPLE\.COM, hbase\/h1@EXAMPLE\.COM: name one of them/],
   [{ keytab: 'gone.keytab' }, /the keytab .*gone\.keytab cannot be read: there is no such file/],
-  [{ keytab: 'krb5.conf' }, /cannot be read: it is no keytab/],
+  [{ keytab: 'krb5.conf' }, /cannot be read: it is not a keytab/],
   [
     { keytab: 'one.keytab', principal: 'eve' },
     /has no key of eve@EXAMPLE\.COM, only of console@EXAMPLE\.COM/,

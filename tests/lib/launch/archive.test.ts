@@ -190,7 +190,7 @@ test('no changed byte of an archive restores other content', async () => {
       ]);
       continue;
     }
-    expect([error, existsSync(dataDir)]).toEqual([expect.objectContaining({ name: 'StartFault' }), false]);
+    expect([error, existsSync(dataDir)]).toEqual([expect.objectContaining({ name: 'StartupError' }), false]);
     refused += 1;
   }
   expect(refused).toBeGreaterThan(0);

@@ -47,7 +47,7 @@ describe('the version of Node', () => {
 });
 
 test('a port that Windows reserves is not a question of rights', () => {
-  expect(listenFault('127.0.0.1', 80, 'EACCES', 'linux')).toContain('needs more rights');
+  expect(listenFault('127.0.0.1', 80, 'EACCES', 'linux')).toContain('needs privileges');
   expect(listenFault('127.0.0.1', 3000, 'EACCES', 'win32')).toContain('is reserved. `netsh ');
 });
 

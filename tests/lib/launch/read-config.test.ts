@@ -40,7 +40,7 @@ clusters:
 
 test('what looks like a blank in a configuration is named with its line', () => {
   writeFileSync(path.join(dir, 'tab.yaml'), 'clusters:\n\t- id: a\n');
-  expect(() => read('tab.yaml')).toThrow('line 2: a tab indents it');
+  expect(() => read('tab.yaml')).toThrow('line 2: a tab is used for indentation');
   writeFileSync(path.join(dir, 'space.yaml'), 'port: 1\nclusters:\u00a0\n  - id: a\n');
   expect(() => read('space.yaml')).toThrow('line 2: a no-break space');
 });

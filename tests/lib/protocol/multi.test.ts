@@ -108,5 +108,5 @@ test('operations that multi does not allow are refused with their number', () =>
   const bytes = Buffer.from(`0000000400ffffffff000000012f00${end}`, 'hex');
   expect(() => multi.readMultiRequest(new JuteReader(bytes))).toThrow('operation 4 is not allowed in multi');
   const reply = Buffer.from(`0000000700000000002f${end}`, 'hex');
-  expect(() => multi.readMultiReply(new JuteReader(reply))).toThrow("result 7 is not one of multi's");
+  expect(() => multi.readMultiReply(new JuteReader(reply))).toThrow('result 7 is not valid in a multi');
 });

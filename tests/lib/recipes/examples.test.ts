@@ -5,7 +5,7 @@ import { openStage } from '../../support/recipe-stage';
 /** What `npm run example -- NAME` tells, on a real server. */
 
 const stories: Record<string, RegExp> = {
-  configuration: /(^|\n)the service is told: limit=20$/,
+  configuration: /(^|\n)the service receives: limit=20$/,
   discovery: /^six calls go to one, two, one, one, two, one$/,
   ids: /^the first takes ten ids from 0\nthe second takes one: 10\nthe second is worker 0$/,
   lock: /^the first has the lock\nthe second has it now, with a greater fence: true$/,

@@ -105,7 +105,7 @@ test('znodes of no session are no participants, and nobody replaces them', async
   for (const path of ['/both', '/both/settings', '/both/a'])
     await a.client.create(path, text('kept'), openAcl, 'persistent');
   await expect(new DoubleBarrier(a.client, '/both', 'a', 2).enter()).rejects.toThrow(IdTaken);
-  await expect(new Group(a.client, '/both').join('a', text(''))).rejects.toThrow('belongs to no session');
+  await expect(new Group(a.client, '/both').join('a', text(''))).rejects.toThrow('it is not ephemeral');
   expect((await a.client.getData('/both/a')).value.data?.toString()).toBe('kept');
   const [one, two] = [
     new DoubleBarrier(a.client, '/both', 'one', 2),
@@ -121,7 +121,7 @@ test('of two participants with one id the first is refused, and does not wait fo
   const first = new DoubleBarrier(a.client, '/both', 'same', 2).enter();
   await until('it waits', async () => (await b.client.exists('/both/same')).value ?? undefined);
   const second = new DoubleBarrier(b.client, '/both', 'same', 2).enter();
-  await expect(first).rejects.toThrow('each participant needs an id of its own');
+  await expect(first).rejects.toThrow('each participant needs a unique id');
   await Promise.all([second, new DoubleBarrier(c.client, '/both', 'other', 2).enter()]);
 });
 
@@ -187,7 +187,7 @@ test('a configuration is reported once, and one that was created anew is not rep
     { op: 'delete', path: '/limits', version: -1 },
     { op: 'create', path: '/limits', data: text('5'), acl: [...openAcl], flags: 0 },
   ]);
-  await expect(limits.publish(text('101'), before)).rejects.toThrow('it was deleted and created anew');
+  await expect(limits.publish(text('101'), before)).rejects.toThrow('it was deleted and recreated');
   await until('the new one is heard', () => heard.length === 2 || undefined);
   expect(heard).toEqual(['100', '5']);
   await limits.publish(text('6'), await limits.read());
@@ -200,7 +200,7 @@ test('a chroot that is missing is an error', async () => {
   const inside = createClient(`${client.status.member}/missing/root`);
   inside.connect();
   await expect(new Lock(inside, '/lock').acquire()).rejects.toThrow(
-    'NONODE for /missing/root: this is the chroot of the connection; make it first',
+    'NONODE for /missing/root: this is the chroot of the connection; create it first',
   );
   await inside.close();
 });

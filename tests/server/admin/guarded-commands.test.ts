@@ -74,7 +74,7 @@ test('a snapshot of one server is restored in another, where clients go on', asy
   const before = target.view.lastProcessedZxid();
   expect(await statusOf(ask(target, 'restore', ann, 'no snapshot'))).toEqual([
     400,
-    'The body does not begin as a snapshot does.',
+    'The body is not a snapshot.',
   ]);
   const damaged = Buffer.from(bytes);
   damaged[1_000]! ^= 1;

@@ -155,13 +155,13 @@ test('the client port comes from the own server line or from clientPort, which m
   });
   expect(load(`clientPort=2182\n${limits}${lines}`).config.clientPortAddress).toBe('127.0.0.1');
   expect(faultsOf(`clientPort=2181\n${limits}${lines}`)).toEqual([
-    'clientPort says 0.0.0.0:2181, but the own server line says 127.0.0.1:2182; remove one of them.',
+    'clientPort says 0.0.0.0:2181, but the line of this server says 127.0.0.1:2182; remove one of them.',
   ]);
   expect(faultsOf(`clientPort=2182\nclientPortAddress=10.0.0.1\n${limits}${lines}`)).toEqual([
-    'clientPort says 10.0.0.1:2182, but the own server line says 127.0.0.1:2182; remove one of them.',
+    'clientPort says 10.0.0.1:2182, but the line of this server says 127.0.0.1:2182; remove one of them.',
   ]);
   expect(faultsOf(`${limits}${three}`)).toEqual([
-    'clientPort is not set: it must be the port clients connect to, as a rule 2181.',
+    'clientPort is not set: it must be the port clients connect to, usually 2181.',
   ]);
 });
 
@@ -188,7 +188,7 @@ test('the port for clients over TLS comes from the own server line or from secur
     clientTls: { securePort: 2281, secureAddress: '127.0.0.1' },
   });
   expect(faultsOf(`secureClientPort=2282\n${limits}${lines}${keys}`)).toEqual([
-    'secureClientPort says 0.0.0.0:2282, but the own server line says 127.0.0.1:2281; remove one of them.',
+    'secureClientPort says 0.0.0.0:2282, but the line of this server says 127.0.0.1:2281; remove one of them.',
   ]);
   const secureOnly = lines.replace(';2181;', ';;');
   expect(load(`${limits}${secureOnly}${keys}`).config).toMatchObject({
@@ -201,7 +201,7 @@ test('in a file the client port 0 is none, and an address needs a port', () => {
   const lines = 'server.1=h1:1:2;127.0.0.1:2182\nserver.2=h2:1:2\nserver.3=h3:1:2\n';
   expect(load(`clientPort=0\n${limits}${lines}`).config.clientPort).toBe(2182);
   expect(faultsOf(`clientPort=0\n${limits}${three}`)).toEqual([
-    'clientPort is not set: it must be the port clients connect to, as a rule 2181.',
+    'clientPort is not set: it must be the port clients connect to, usually 2181.',
   ]);
   for (const unset of ['', 'clientPort=0\n'])
     expect(faultsOf(`${unset}clientPortAddress=127.0.0.1\n${limits}${lines}`)).toEqual([
@@ -227,7 +227,7 @@ test('what only an observer without a disk would be is refused, not ignored', ()
   myid('1');
   for (const key of ['syncEnabled', 'observer.syncEnabled'])
     expect(faultsOf(`clientPort=2181\n${limits}${three}${key}=false\n`)).toEqual([
-      `${key}=false: an observer without log and snapshots is not served yet; remove it, or set it to true.`,
+      `${key}=false: an observer without log and snapshots is not supported yet; remove it, or set it to true.`,
     ]);
 });
 
@@ -302,7 +302,7 @@ test.each([
   ],
   [
     `${limits}${three}dynamicConfigFile=/no/such\n`,
-    ['server.1 cannot stand beside dynamicConfigFile=/no/such: it belongs in that file.'],
+    ['server.1 cannot be combined with dynamicConfigFile=/no/such: it belongs in that file.'],
   ],
   ['dynamicConfigFile=/no/such\n', ['dynamicConfigFile=/no/such cannot be read: it does not exist.']],
 ])('%j is told as a fault', (text, faults) => {
@@ -351,11 +351,11 @@ test.each([
   ['', '~/m.1 names no server: it is empty or half-written.'],
   [
     'server.1=h1:1',
-    '~/m.1: server.1=h1:1: "h1:1" has not the form host:quorumPort:electionPort[:role][;[host:]clientPort][;[host:]secureClientPort].',
+    '~/m.1: server.1=h1:1: "h1:1" does not have the form host:quorumPort:electionPort[:role][;[host:]clientPort][;[host:]secureClientPort].',
   ],
   [
     `${three}version=1\n`,
-    "~/m.1: version does not belong in it; the version is the ending of the file's name.",
+    '~/m.1: version does not belong in it; the version is the suffix of the file name.',
   ],
   [
     `${three}clientPort=1\n`,

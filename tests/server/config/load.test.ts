@@ -92,7 +92,9 @@ test('ZOO_LOG_DIR names the folder for logs where no property does, as Apache’
 
 test.each(['C:\\users', '\\u12', 'x\\uZZZZ'])('an escape that is none, as in %s, is told', (value) => {
   withFile(`dataDir=/data\nclientPort=2181\nfoo=${value}\n`, (file) => {
-    expect(() => loadConfig([file], {})).toThrow(/\\u.{2,4} is no character: four hexadecimal digits/);
+    expect(() => loadConfig([file], {})).toThrow(
+      /\\u.{2,4} is not a valid escape: \\u needs four hexadecimal digits/,
+    );
   });
 });
 

@@ -48,7 +48,7 @@ test('what becomes of the names of Kerberos users is read, and rules that are no
   });
   expect(warnings).toEqual(['jaasLoginRenew has no meaning for this server; it is ignored.']);
   expect(faultsOf(`${least}security.auth_to_local=RULES\n`)).toEqual([
-    'security.auth_to_local: RULES is no rule.',
+    'security.auth_to_local: RULES is not a valid rule.',
   ]);
 });
 
@@ -220,7 +220,7 @@ DigestAuthenticationProvider.digestAlg=CRC-7
 });
 
 test.each([
-  ['oraclePath=/oracle', /a quorum by oracle is not served/],
+  ['oraclePath=/oracle', /an oracle quorum is not supported/],
   ['electionAlg=2', /must be 3; it is the only election algorithm/],
   [
     'admin.enableServer=true\nadmin.forceHttps=true',
@@ -232,9 +232,9 @@ test.each([
     'client.portUnification=true\nssl.keyStore.location=/k.pem',
     /^client\.portUnification=true needs ssl\.trustStore\.location.*ssl\.clientAuth=none\.$/,
   ],
-  ['ssl.crl=true', /checking revocation lists is not served/],
-  ['ssl.ocsp=true', /asking OCSP responders is not served/],
-  ['ssl.authProvider=mine', /certificates are judged by x509 only/],
+  ['ssl.crl=true', /checking revocation lists is not supported/],
+  ['ssl.ocsp=true', /querying OCSP responders is not supported/],
+  ['ssl.authProvider=mine', /only x509 is supported/],
   ['authProvider.1=org.example.Sasl', /a Java class cannot be loaded here; org\.apache/],
   ['sasl.serverconfig=Mine', /needs a JAAS file: set -Djava\.security\.auth\.login\.config/],
   ['sessionRequireClientSASLAuth=true', /the scheme sasl is not available; set authProvider\.1=/],
@@ -243,11 +243,8 @@ test.each([
   ['metricsProvider.className=com.example.Mine', /must be .*DefaultMetricsProvider or .*PrometheusMetrics/],
   ['connection_throttle_drop_increase=2', /must be a number from 0 to 1/],
   ['audit.enable=true\naudit.impl.class=org.example.Mine', /a Java class cannot be loaded here; remove it/],
-  [
-    'SASLAuthenticationProvider.superPassword=${SUPER}',
-    /superPassword is a placeholder that nothing replaced/,
-  ],
-  ['ensembleAuthName=ours', /the ensemble scheme is not served/],
+  ['SASLAuthenticationProvider.superPassword=${SUPER}', /superPassword is an unresolved placeholder/],
+  ['ensembleAuthName=ours', /the ensemble scheme is not supported/],
 ])('%s is refused, not ignored', (line, reason) => {
   expect(faultsOf(`${least}${line}\n`)).toEqual([expect.stringMatching(reason)]);
 });
@@ -316,7 +313,7 @@ test('providers, super users and enforced schemes are read, numbered as one like
     passwords: 'taken',
     names: { rules: [{ kind: 'default' }], removesHost: false, removesRealm: false },
   });
-  expect(warnings).toEqual([expect.stringContaining('requireClientAuthScheme is read by no release')]);
+  expect(warnings).toEqual([expect.stringContaining('requireClientAuthScheme has no effect in any release')]);
 });
 
 test('fips-mode=true and DIGEST-MD5 rule each other out, as from ZooKeeper 3.9.6 on', () => {
@@ -341,7 +338,7 @@ test('unknown keys, keys without meaning here and values raised to their limit w
     `${least}snapCuont=5\nnio.numWorkerThreads=4\nautopurge.snapRetainCount=1\nsnapCount=0\njute.maxbuffer=5\n4lw.commands.whitelist=ruok,nope\n`,
   );
   expect(warnings).toEqual([
-    'snapCuont is no known setting; it is ignored.',
+    'snapCuont is not a known setting; it is ignored.',
     'nio.numWorkerThreads has no meaning for this server; it is ignored.',
     'autopurge.snapRetainCount=1 is below 3, which is used instead.',
     'snapCount=0 is below 2, which is used instead.',
@@ -370,7 +367,7 @@ test('system properties are read under their full names, and zoo.cfg wins over t
     fourLetterWords: 'all',
   });
   expect(faultsOf(least, { 'zookeeper.ssl.crl': 'true', 'zookeeper.snapCount': 'x' })).toEqual([
-    'zookeeper.ssl.crl=true: checking revocation lists is not served; remove it.',
+    'zookeeper.ssl.crl=true: checking revocation lists is not supported; remove it.',
     'zookeeper.snapCount=x: must be a whole number from -2147483647 to 2147483647.',
   ]);
 });

@@ -16,7 +16,7 @@ afterEach(async () => removeDir(home));
 function warningsOf(
   lines: readonly string[],
   jvmFlags: readonly string[],
-  about = 'no known setting',
+  about = 'not a known setting',
 ): readonly string[] {
   const file = path.join(home, 'zoo.cfg');
   const least = [`dataDir=${path.join(home, 'data')}`, 'clientPort=2181'];
@@ -47,7 +47,7 @@ test.each([
   ['requestThrottleLimit=5', 'request_throttle_max_requests'],
 ])('%s is ignored, and the setting that was meant is named', (line, meant) => {
   expect(warningsOf([line], [])).toEqual([
-    `${line.split('=')[0]} is no known setting; it is ignored. Did you mean ${meant}?`,
+    `${line.split('=')[0]} is not a known setting; it is ignored. Did you mean ${meant}?`,
   ]);
 });
 

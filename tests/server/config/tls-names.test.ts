@@ -25,7 +25,7 @@ test('ssl.protocol is no limit for clients, and says so', () => {
   const faults = new Faults();
   expect(tlsVersions('ssl.', 'TLSv1.2', null, faults)).toEqual(both);
   expect(faults.warnings).toEqual([
-    'ssl.protocol=TLSv1.2 does not keep clients from TLSv1.3; ssl.enabledProtocols=TLSv1.2 does.',
+    'ssl.protocol=TLSv1.2 does not prevent clients from using TLSv1.3; ssl.enabledProtocols=TLSv1.2 does.',
   ]);
 });
 
@@ -33,10 +33,10 @@ test('a version that is too old is left out with a warning, and refused where it
   const faults = new Faults();
   expect(tlsVersions('ssl.quorum.', null, 'TLSv1.2,TLSv1.1', faults)).toEqual(['TLSv1.2']);
   expect(faults.warnings).toEqual([
-    'ssl.quorum.enabledProtocols=TLSv1.2,TLSv1.1: TLSv1.1 is not served; TLSv1.2 is.',
+    'ssl.quorum.enabledProtocols=TLSv1.2,TLSv1.1: TLSv1.1 is not supported; TLSv1.2 is.',
   ]);
   tlsVersions('ssl.', 'SSLv3', null, faults);
-  expect(faults.list).toEqual(['ssl.protocol=SSLv3: SSLv3 is not served; use TLSv1.2 or TLSv1.3.']);
+  expect(faults.list).toEqual(['ssl.protocol=SSLv3: SSLv3 is not supported; use TLSv1.2 or TLSv1.3.']);
 });
 
 test("every suite of Apache's own list has a name here", () => {

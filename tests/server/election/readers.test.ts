@@ -29,14 +29,14 @@ const header = (first: bigint, serverId: bigint, text: string, length = text.len
 };
 
 test.each([
-  [header(-1n, 1n, 'a:1'), 'it speaks version -1 of the protocol'],
-  [header(-65_536n, 256n, 'a:1'), 'it says it is server 256, where ids are 0 to 255'],
-  [header(-65_536n, -1n, 'a:1'), 'it says it is server -1, where ids are 0 to 255'],
-  [header(-65_536n, 1n, '', 0), 'its addresses have 0 bytes, where 1 to 2048 are taken'],
-  [header(-65_536n, 1n, '', 2049), 'its addresses have 2049 bytes, where 1 to 2048 are taken'],
-  [header(-65_536n, 1n, 'no\nport'), '"no?port" is no list of addresses'],
-  [header(-65_536n, 1n, 'a:70000'), '"a:70000" is no list of addresses'],
-  [header(300n, 1n, 'a:1'), 'it says it is server 300, where ids are 0 to 255'],
+  [header(-1n, 1n, 'a:1'), 'it uses the unsupported protocol version -1'],
+  [header(-65_536n, 256n, 'a:1'), 'it claims the server id 256, but ids must be 0 to 255'],
+  [header(-65_536n, -1n, 'a:1'), 'it claims the server id -1, but ids must be 0 to 255'],
+  [header(-65_536n, 1n, '', 0), 'its addresses have 0 bytes, but must have 1 to 2048'],
+  [header(-65_536n, 1n, '', 2049), 'its addresses have 2049 bytes, but must have 1 to 2048'],
+  [header(-65_536n, 1n, 'no\nport'), '"no?port" is not a valid list of addresses'],
+  [header(-65_536n, 1n, 'a:70000'), '"a:70000" is not a valid list of addresses'],
+  [header(300n, 1n, 'a:1'), 'it claims the server id 300, but ids must be 0 to 255'],
 ])('%# is refused with a sentence', (bytes, reason) => {
   expect(readInitial(bytes)).toBe(reason);
 });
@@ -85,5 +85,5 @@ test.each([0, -1, messageBytesMax + 1])('a length of %d is refused before anythi
   bytes.writeInt32BE(length);
   const reader = new MessageReader();
   reader.push(bytes);
-  expect(reader.next()).toBe(`a message of ${length} bytes, where 1 to 524288 are taken`);
+  expect(reader.next()).toBe(`a message of ${length} bytes (allowed: 1 to 524288)`);
 });

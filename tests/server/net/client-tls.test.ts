@@ -130,7 +130,9 @@ test('plain bytes, garbage and silence at the port for TLS are closed, with one 
     told.filter((line) => line.includes('it does not speak TLS, which secureClientPort asks')),
   ).toHaveLength(1);
   expect(told.filter((line) => line.includes('the TLS handshake failed: '))).toHaveLength(1);
-  expect(told.filter((line) => line.includes('it did not begin to speak within 300 ms'))).toHaveLength(1);
+  expect(told.filter((line) => line.includes('it did not start the handshake within 300 ms'))).toHaveLength(
+    1,
+  );
   expect(told).toHaveLength(3);
   expect(server!.view.metrics.counters.unsuccessful_handshake.value).toBe(20);
   expect(server!.view.stats.authFailed.value).toBe(20);
@@ -236,7 +238,7 @@ test('certificates are read anew where that is asked for; who is connected stays
   );
   expect(await ask(memberStore)).toBe('imok');
   await writeFile(file, certificates.elsewhereStore);
-  const isRead = (): boolean => server!.logged.some((line) => line.includes('were read anew'));
+  const isRead = (): boolean => server!.logged.some((line) => line.includes('were reloaded'));
   await until('they are read', () => isRead() || undefined);
   const shown = await new Promise<string>((resolve) => {
     const options = { port: securePort, host: '127.0.0.1', ...keys(memberStore), rejectUnauthorized: false };

@@ -124,7 +124,7 @@ test('a connection that never asks for a session is dropped in time', async () =
   await start({ 'nio.sessionlessCnxnTimeout': 300 });
   const [silent, client] = [await open(), await session()];
   expect(await silent.next()).toBeNull();
-  await closedWith('no session was asked for in time');
+  await closedWith('the client did not request a session in time');
   expect(client.closed).toBe(false);
 });
 

@@ -38,7 +38,7 @@ test('one no later than its own, or that would not count here anyway, is warned 
     readBy(unreadable),
     readBy(`${unreadable}\nversion=6`, false),
   ])
-    expect(told).toEqual([expect.stringMatching(/^warn: The config in a proposal is not taken: /)]);
+    expect(told).toEqual([expect.stringMatching(/^warn: The config in a proposal is ignored: /)]);
 });
 
 test('server lines of ZooKeeper 3.10, with a port for clients over TLS, are read', () => {

@@ -73,7 +73,7 @@ test('a logged TTL that none can have is told as such', () => {
   txn.ttl = -1n;
   const writer = new JuteWriter();
   writeTxn(writer, txn);
-  expect(() => readTxn(writer.copy())).toThrow('a TTL of -1 ms is none');
+  expect(() => readTxn(writer.copy())).toThrow('a TTL of -1 ms is not valid');
 });
 
 beforeEach(() => void vi.useFakeTimers());

@@ -31,12 +31,12 @@ const replace = (newMembers: string, context?: Partial<ReconfigContext>): string
 
 test.each([
   ['server.4=127.0.0.1:1:2', /^BADARGUMENTS: .* needs quorum, election and client port/],
-  ['server.4=127.0.0.1:1', /^BADARGUMENTS: .* has not the form/],
+  ['server.4=127.0.0.1:1', /^BADARGUMENTS: .* does not have the form/],
   ['server.4', /^BADARGUMENTS: .* has the form server\.N=spec/],
   ['server.4=a=b', /^BADARGUMENTS: .* has the form server\.N=spec/],
-  ['server.x=127.0.0.1:1:2;3', /^MARSHALLINGERROR: "x" is no server id/],
+  ['server.x=127.0.0.1:1:2;3', /^MARSHALLINGERROR: "x" is not a valid server id/],
   ['server.4=10.1.1.1:1:1;3', /^BADARGUMENTS: .* must be different/],
-  ['4=10.1.1.1:1:2:bogus;3', /^BADARGUMENTS: .* is no role/],
+  ['4=10.1.1.1:1:2:bogus;3', /^BADARGUMENTS: .* is not a valid role/],
   [
     'server.4=10.1.1.1:1:2;3,server.5=10.1.1.1:1:6;3',
     /^BADARGUMENTS: server.4 and server.5 both use 10\.1\.1\.1:1\./,
@@ -80,7 +80,7 @@ test('leaving down to one voter is refused, unless a server may be an ensemble o
   expect(reconfig({ leavingServers: '1,2,3' }, { standaloneEnabled: false })).toMatch(
     /^BADARGUMENTS: .* 0 voters/,
   );
-  expect(leave('x')).toBe('MARSHALLINGERROR: "x" is no server id.');
+  expect(leave('x')).toBe('MARSHALLINGERROR: "x" is not a valid server id.');
 });
 
 test('the whole list may be replaced, with groups too, separated by commas or lines', () => {
@@ -96,7 +96,7 @@ test.each([
   ['foo=1', /^BADARGUMENTS: /],
   ['', /^BADARGUMENTS: .* 0 voters/],
   [s1, /^BADARGUMENTS: .* 1 voters/],
-  [`${s1},server.4=h:1:2:observer`, /^MARSHALLINGERROR: 1 voters and 1 observers are no ensemble/],
+  [`${s1},server.4=h:1:2:observer`, /^MARSHALLINGERROR: 1 voters and 1 observers are not a valid ensemble/],
   ['server.4=h:1:2:observer', /^MARSHALLINGERROR: 0 voters/],
   // Apache takes this one and its ensemble breaks.
   [`${s1},${s2},server.3=127.0.0.1:27121:27133`, /^BADARGUMENTS: server.1 and server.3 both use/],

@@ -194,7 +194,7 @@ test('a transaction that does not fit is not recorded, and the tree is wanted wh
   const { stage, ensemble } = await missed((one) => void one.apply(create('/missed', '')));
   stage.notes.push(ensemble.apply(create('/next', 'n')));
   await new Promise<void>((done) => stage.notes.whenApplied(done));
-  expect(stage.doubts).toEqual([expect.stringMatching(/^the digest of 0x5 does not fit/)]);
+  expect(stage.doubts).toEqual([expect.stringMatching(/^the digest of 0x5 does not match/)]);
   expect(stage.notes.hasTree).toBe(false);
   await stage.takeTree(ensemble);
   await stage.level();

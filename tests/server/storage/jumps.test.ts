@@ -96,7 +96,7 @@ test('a hole inside one log stops a server that stands alone, which names file a
   const offset = 16 + entries.slice(0, 3).reduce((sum, { length }) => sum + 12 + length + 1, 0);
   const before = dataFiles(dataDir);
   await expect(start(dataDir)).rejects.toThrow(
-    `Transactions are missing: ${dataDir}/version-2/log.1 continues with 0x8 at offset ${offset}, but the transaction before it is 0x3. No readable snapshot has those between`,
+    `Transactions are missing: ${dataDir}/version-2/log.1 continues with 0x8 at offset ${offset}, but the transaction before it is 0x3. No readable snapshot contains them`,
   );
   expect(dataFiles(dataDir)).toEqual(before);
 });

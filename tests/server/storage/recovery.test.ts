@@ -279,7 +279,9 @@ test('a member without db.autocreate begins before everything, and no snapshot s
 test('missing logs between a snapshot and the next log are refused, not skipped', async () => {
   const dataDir = await written(3);
   fs.renameSync(logOf(dataDir), logOf(dataDir, '3'));
-  await expect(restart(dataDir)).rejects.toThrow(/transaction 0x1 comes first in a file of another name/);
+  await expect(restart(dataDir)).rejects.toThrow(
+    /transaction 0x1 is the first in the file but does not match its name/,
+  );
   const gap = await written(3);
   const { storage } = openStorage(storageSettings(gap));
   await storage.recover(new MemoryState());

@@ -64,7 +64,7 @@ test('a block that lies about its length, or a copy that reaches before its star
     ['050061050000', /reaches out/],
     ['0300610a', /ends inside a copy/],
     ['03f4', /ends inside a literal/],
-    ['0900610000', /bytes where it claims 9|literal/],
+    ['0900610000', /bytes, but claims 9|literal/],
   ];
   for (const [hex, why] of refused) expect(() => snappyUncompress(Buffer.from(hex, 'hex')), hex).toThrow(why);
 });
@@ -84,5 +84,7 @@ test('streams put one behind the other are one; what is no stream, or cut, is re
     'does not begin with the mark',
   );
   await expect(read(stream('cut short').subarray(0, 25))).rejects.toThrow('ends inside a snappy block');
-  await expect(read(Buffer.concat([stream('x'), Buffer.alloc(4, 0xfe)]))).rejects.toThrow('no length of');
+  await expect(read(Buffer.concat([stream('x'), Buffer.alloc(4, 0xfe)]))).rejects.toThrow(
+    'not a valid length of',
+  );
 });

@@ -215,7 +215,7 @@ test('what is wrong with a directory is told, a line each: flipped bits, cut end
       (folder) => damage(filesOf(folder, 'log').at(-2)!, (bytes) => bytes.fill(bytes[150]! ^ 4, 150, 151)),
       [
         /^error: .*log\.\w+ is damaged: the entry at offset \d+/,
-        /^note: .*log\.\w+ continues with 0x\w+ at offset 16, .* has what is between\.$/,
+        /^note: .*log\.\w+ continues with 0x\w+ at offset 16, .* covers the gap\.$/,
       ],
     ],
     [
@@ -230,7 +230,7 @@ test('what is wrong with a directory is told, a line each: flipped bits, cut end
       'a lost log that a snapshot covers',
       (folder) => fs.rmSync(filesOf(folder, 'log')[1]!),
       [
-        /^note: .*log\.\w+ continues with 0x\w+ at offset 16, .* before it is 0x\w+; .*snapshot\.\w+ has what is between\.$/,
+        /^note: .*log\.\w+ continues with 0x\w+ at offset 16, .* before it is 0x\w+; .*snapshot\.\w+ covers the gap\.$/,
       ],
     ],
     [
@@ -244,7 +244,7 @@ test('what is wrong with a directory is told, a line each: flipped bits, cut end
     [
       'a snapshot with a flipped bit',
       (folder) => damage(filesOf(folder, 'snapshot')[1]!, (bytes) => bytes.fill(bytes[300]! ^ 1, 300, 301)),
-      [/^error: .*snapshot\.\w+ is damaged: .*; a server passes over it and takes an older one\.$/],
+      [/^error: .*snapshot\.\w+ is damaged: .*; a server skips it and uses an older one\.$/],
     ],
     [
       'no snapshot at all',
@@ -288,7 +288,7 @@ test('what is wrong with a directory is told, a line each: flipped bits, cut end
         const file = filesOf(folder, 'log')[0]!;
         fs.renameSync(file, file.replace(/1$/, '2'));
       },
-      [/^error: .*log\.2 begins with transaction 0x1, its name promises another\.$/],
+      [/^error: .*log\.2 begins with transaction 0x1, which does not match its name\.$/],
     ],
   ];
   for (const [name, change, expected] of cases) {
@@ -318,7 +318,7 @@ test('a transaction changed with its checksum made right again is found by the d
   const { findings } = await verified(folder);
   expect(findings).toEqual([
     expect.stringMatching(
-      /^error: After transaction 0x2 the tree is not the one that its digest foretells, nor after \d+ later ones\.$/,
+      /^error: After transaction 0x2 the tree does not match the expected digest, nor after \d+ later ones\.$/,
     ),
   ]);
 });
@@ -392,7 +392,7 @@ test('a directory and the running server that has it are the same, until somethi
   await server.close();
 });
 
-test('purging counts only snapshots that read, keeps the logs they need, and a start still works', async () => {
+test('purging counts only readable snapshots, keeps the logs they need, and a start still works', async () => {
   const folder = copy();
   const snapshots = filesOf(folder, 'snapshot');
   damage(snapshots.at(-1)!, (bytes) => bytes.fill(bytes[300]! ^ 1, 300, 301));
@@ -406,12 +406,12 @@ test('purging counts only snapshots that read, keeps the logs they need, and a s
   expect(filesOf(folder, 'snapshot')).toEqual(snapshots.slice(-4));
   expect(complaints[0]).toMatch(/snapshot\.\w+ is damaged: .*; it does not count as one that is kept\.$/);
   const { findings } = await verified(folder);
-  expect(findings).toEqual([expect.stringMatching(/^error: .* is damaged: .*takes an older one\.$/)]);
+  expect(findings).toEqual([expect.stringMatching(/^error: .* is damaged: .*uses an older one\.$/)]);
   const [before, server] = [await verified(source), await startInProcess(folder)];
   expect(server.database.tree.digest.value).toBe(before.digest);
   await server.close();
   expect(await printed((out) => runPurge(dataPlace(folder), 9, false, out, complain))).toEqual([
-    expect.stringMatching(/^Nothing is removed: .* holds \d snapshots that read, 9 are kept\.$/),
+    expect.stringMatching(/^Nothing is removed: .* holds \d readable snapshots, 9 are kept\.$/),
   ]);
 });
 
@@ -429,8 +429,8 @@ test('folders are named as a dataDir, its version-2, or through a zoo.cfg, with 
   expect(dataPlace(data, logs)).toEqual(apart);
   expect(dataPlace(path.join(data, 'version-2'))).toEqual({ ...apart, logDir: apart.snapDir });
   expect(() => dataPlace(path.join(root, 'none'))).toThrow('none does not exist.');
-  expect(() => dataPlace(root)).toThrow('is no folder: name a dataDir');
+  expect(() => dataPlace(root)).toThrow('is not a folder: name a dataDir');
   fs.writeFileSync(path.join(root, 'other'), 'x=1');
-  expect(() => dataPlace(path.join(root, 'other'))).toThrow('is no zoo.cfg: it has no dataDir');
+  expect(() => dataPlace(path.join(root, 'other'))).toThrow('is not a zoo.cfg: it has no dataDir');
   expect(() => snapshotFile(data)).toThrow('holds no snapshot');
 });

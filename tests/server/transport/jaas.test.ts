@@ -46,10 +46,10 @@ test.each([
 test.each([
   ['"${gone}"', /line 1: user_ann needs the system property gone, which is not set; add -Dgone=VALUE/],
   ['"${}"', /needs the system property/],
-  ['"${unreplaced}"', /line 1: \$\{unreplaced\} is a placeholder again, which nothing replaced/],
+  ['"${unreplaced}"', /line 1: \$\{unreplaced\} expands to another placeholder/],
   ['"${nothing}"', /line 1: \$\{nothing\} is empty, so user_ann has no value/],
   ['"open', /line 1: a quote is not closed/],
-  ["'single'", /line 1: a value stands in double quotes/],
+  ["'single'", /line 1: a value must be in double quotes/],
   ['', /line 1: a value of user_ann is expected before ;/],
   ['"a" # mine', /line 1: a comment begins with \/\/, not with #/],
 ])('%s is refused, not taken for a password', (value, reason) => {

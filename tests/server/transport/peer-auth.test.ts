@@ -98,8 +98,8 @@ test('who knows the password is let in, and what it says next is heard', async (
 });
 
 test.each([
-  ['wrong', 'the password of user "bob" is another'],
-  ['unknown', '"eve" is no user here'],
+  ['wrong', 'the password of user "bob" is wrong'],
+  ['unknown', '"eve" is not a known user'],
 ])('who comes with a %s name or password is refused', async (file, reason) => {
   const { port, refused } = await serve(sasl('good'));
   expect(await say(sasl(file), port)).toBe('it refuses the user or the password');
@@ -109,7 +109,7 @@ test.each([
 test('who does not authenticate is refused where that is required, and let in where it is not', async () => {
   const strict = await serve(sasl('good'));
   expect(await say(null, strict.port)).toBe('closed');
-  expect(strict.refused).toEqual(['it does not authenticate, which serverRequireSasl asks for']);
+  expect(strict.refused).toEqual(['it does not authenticate, which serverRequireSasl requires']);
   const lenient = await serve(sasl('good', { serverRequireSasl: false }));
   expect(await say(null, lenient.port)).toBe('hello, server');
   expect(await say(sasl('good'), lenient.port)).toBe('hello, server');
@@ -141,9 +141,12 @@ test('the exchange is understood byte by byte, with the next words in the same b
 });
 
 test.each([
-  ['5f2435013501edcc000000007fffffff', 'its token has 2147483647 bytes, where at most 65536 are taken'],
-  ['5f2435013501edcc00000000fffffffe', 'its token has -2 bytes, where at most 65536 are taken'],
-  ['5f2435013501edcc00000000000000004141414141414141414141414141414141', 'it does not go on to authenticate'],
+  ['5f2435013501edcc000000007fffffff', 'its token has 2147483647 bytes, but the limit is 65536'],
+  ['5f2435013501edcc00000000fffffffe', 'its token has -2 bytes, but the limit is 65536'],
+  [
+    '5f2435013501edcc00000000000000004141414141414141414141414141414141',
+    'it sent something other than an authentication packet',
+  ],
   ['5f2435013501edcc00000000000000005f2435013501edcc0000000000000001ff', 'its response cannot be read'],
 ])('%s is refused', async (hex, reason) => {
   const { port, refused } = await serve(sasl('good'));

@@ -127,7 +127,7 @@ test('two members that speak no version in common do not talk, and the one that 
   const older = transportWith(tlsOf('member', { protocols: ['TLSv1.2'] }), lines);
   expect(await say(older, port)).toContain('handshake failed');
   expect(lines.join()).toContain(
-    `The server dialled at 127.0.0.1:${port} is not believed: the TLS handshake`,
+    `The server dialled at 127.0.0.1:${port} failed TLS verification: the TLS handshake`,
   );
 });
 
@@ -193,7 +193,7 @@ test('clientAuth says what a member without a good certificate may do', async ()
 test('a plain member is refused where TLS is asked for, and let in with port unification', async () => {
   const strict = await serve(tlsOf('member'));
   expect(await say(transportWith({}), strict.port)).toMatch(refused);
-  expect(strict.lines).toEqual([expect.stringContaining('it does not speak TLS, which sslQuorum asks for')]);
+  expect(strict.lines).toEqual([expect.stringContaining('it does not speak TLS, which sslQuorum requires')]);
   const both = await serve(tlsOf('member', { portUnification: true }));
   expect(await say(transportWith({}), both.port)).toBe('hello');
   expect(await say(transportWith(tlsOf('member')), both.port)).toBe('hello');
@@ -228,7 +228,7 @@ test('who says nothing, or stops in the handshake, is let go after a while', asy
     await new Promise((resolve) => socket.on('close', resolve));
   }
   await until('both are told', () => (lines.length === 2 ? true : undefined));
-  expect(lines[0]).toContain('it did not begin to speak within 200 ms');
+  expect(lines[0]).toContain('it did not start the handshake within 200 ms');
   expect(lines[1]).toContain('200 ms');
 });
 
@@ -270,7 +270,9 @@ test('of too many that say nothing the oldest go, and who speaks gets through', 
   await until('the oldest are closed', () => (closed === 136 ? true : undefined));
   expect(await say(transportWith(tlsOf('member')), port)).toBe('hello');
   expect(
-    lines.every((line) => line.includes('64 others wait to be known, most of them from 127.0.0.1')),
+    lines.every((line) =>
+      line.includes('64 connections are waiting to identify themselves, most of them from 127.0.0.1'),
+    ),
   ).toBe(true);
 });
 
@@ -281,7 +283,7 @@ test('certificates are read anew when their file changes, where that is asked fo
   await writeFile(stores.changing!.location, 'half');
   await until('the fault is told', () => lines.some((line) => line.includes('stay in use')) || undefined);
   await writeFile(stores.changing!.location, certificates.memberStore);
-  await until('they are read', () => lines.some((line) => line.includes('read anew')) || undefined);
+  await until('they are read', () => lines.some((line) => line.includes('were reloaded')) || undefined);
   expect(await say(transportWith(tlsOf('member')), port)).toBe('hello');
 });
 

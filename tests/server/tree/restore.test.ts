@@ -83,7 +83,7 @@ test('a tree does not compute again what a helper has computed', () => {
 test('a znode that is there twice, or lacks its parent, is found wherever it stands', () => {
   for (const at of [4, 128, 129, paths.length]) {
     for (const twice of paths.slice(1, 4))
-      expect(() => restored(paths.toSpliced(at, 0, twice))).toThrow(`${twice} is there twice`);
+      expect(() => restored(paths.toSpliced(at, 0, twice))).toThrow(`${twice} appears twice`);
     expect(() => restored(paths.toSpliced(at, 0, '/no/child'))).toThrow('the parent of /no/child is missing');
   }
 });

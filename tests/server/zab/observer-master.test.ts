@@ -177,7 +177,7 @@ test('one that wants to follow is refused, and nobody else', () => {
   const other = stage.served();
   const follower = stage.observer(8);
   follower.say(FOLLOWERINFO, 0n, learnerInfoBytes(8, 0n));
-  expect(follower.closed).toBe('it wants to follow, and an observer master takes observers only');
+  expect(follower.closed).toBe('it is a follower, but an observer master accepts only observers');
   expect(other.closed).toBeNull();
 });
 

@@ -67,12 +67,12 @@ const head = (type: number, length: number): Buffer =>
   Buffer.concat([intBytes(type), Buffer.alloc(8), intBytes(length)]);
 
 test.each([
-  ['type 0', head(0, -1), '0 is no type of a quorum packet'],
-  ['type 20', head(20, -1), '20 is no type of a quorum packet'],
-  ['data beyond the limit', head(5, 1025), 'data of 1025 bytes, where at most 1024 are taken'],
+  ['type 0', head(0, -1), '0 is not a valid quorum packet type'],
+  ['type 20', head(20, -1), '20 is not a valid quorum packet type'],
+  ['data beyond the limit', head(5, 1025), 'data of 1025 bytes exceeds the limit of 1024'],
   ['a negative length', head(5, -2), 'data of -2 bytes'],
-  ['too many ids', Buffer.concat([head(5, -1), intBytes(10_001)]), '10001 is no number of ids'],
-  ['fewer ids than none', Buffer.concat([head(5, -1), intBytes(-2)]), '-2 is no number of ids'],
+  ['too many ids', Buffer.concat([head(5, -1), intBytes(10_001)]), '10001 is not a valid number of ids'],
+  ['fewer ids than none', Buffer.concat([head(5, -1), intBytes(-2)]), '-2 is not a valid number of ids'],
   [
     'an id that claims 2 GiB',
     Buffer.concat([head(5, -1), intBytes(1), intBytes(0x7fff_ffff), Buffer.alloc(1100)]),

@@ -162,7 +162,7 @@ test('a leader gives up when it has lost the quorum of the config to come', () =
   two.ack(at(1));
   three.ack(at(1));
   stage.tick([two, three], 16);
-  expect(stage.takeTold()).toEqual(['ended: only servers 1, 2, 3 are left, which are no quorum']);
+  expect(stage.takeTold()).toEqual(['ended: only servers 1, 2, 3 are left, which is not a quorum']);
 });
 
 test.each<[string, Record<number, number>, number | null]>([

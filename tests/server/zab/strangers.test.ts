@@ -42,7 +42,7 @@ test('before a learner is synced its packets are small, afterwards as large as r
   const { stage, three } = established();
   const stranger = stage.learner(9, { answers: false });
   stranger.say(REQUEST, -1n, Buffer.alloc(257));
-  expect(stranger.closed).toContain('data of 257 bytes, where at most 256 are taken');
+  expect(stranger.closed).toContain('data of 257 bytes exceeds the limit of 256');
   three.say(
     REQUEST,
     -1n,
@@ -55,6 +55,6 @@ test.each([-2n, 2n ** 31n - 1n])('%d is no epoch that a server may have accepted
   const data = learnerInfoBytes(2, 0n);
   const packet = { type: packetTypes.FOLLOWERINFO, zxid: makeZxid(epoch, 0n), data, authInfo: null };
   expect(readRegistration(packet, { serverId: 1, configVersion: null })).toBe(
-    `it says it accepted epoch ${epoch}, where -1 (none) to 2147483646 are possible`,
+    `it reports the accepted epoch ${epoch}, but the valid range is -1 (none) to 2147483646`,
   );
 });

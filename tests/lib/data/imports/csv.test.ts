@@ -162,7 +162,7 @@ test('a row that may be read in two ways is refused', async () => {
     'path,value,remark\n/a,1,5,\n': 'line 2: the row has 4 cells',
     'key;value\na;one\ntwo\n': 'line 3: the row has one cell; put a value of several lines in quotes',
     'path,value\n/a,"x" y\n': 'line 2: text follows a closing quote',
-    '/a;1,5\n': 'line 1: its cells may end at a comma or a semicolon; name the columns',
+    '/a;1,5\n': 'line 1: the separator could be a comma or a semicolon; name the columns',
     'path;name;value\n/a;a;1\n/a;b;2\n': 'line 3: the path /a does not end with the name b',
     '\u00ef\u00bb\u00bfpath;value\n/a;\u00c3\u00bc\n': 'line 1: a program read UTF-8 as another encoding',
   };
@@ -179,12 +179,14 @@ test('a table that Excel saved in the encoding of Windows is read where its lett
   expect(await read('c5e4d6c3')).toBe('配置');
   expect(await read('cfb5cdb3')).toBe('系统');
   await expect(read('6372e86d65')).rejects.toThrow(
-    'line 2: it may read "/a;crème" or "/a;crčme"; save it as UTF-8, in Excel as “CSV UTF-8”',
+    'line 2: it could be read as "/a;crème" or "/a;crčme"; save it as UTF-8, in Excel as “CSV UTF-8”',
   );
   expect(await read('c974617420657420e974e920a735')).toBe('État et été §5');
   // Excel for Mac: Köln, Straße, and Café.
   for (const hex of ['4b9a6c6e', '53747261a765', '4361668e'])
-    await expect(read(hex)).rejects.toThrow(/it may read .* or "\/a;(Köln|Straße|Café)"; save it as UTF-8/);
+    await expect(read(hex)).rejects.toThrow(
+      /it could be read as .* or "\/a;(Köln|Straße|Café)"; save it as UTF-8/,
+    );
   const mac = Buffer.from('706174683b76616c75650d2f613b63728f6d65206f75204b9a6c6e0d', 'hex');
   expect((await parseImport(mac, { name: 'shop.csv' })).nodes[0]?.data?.toString()).toBe('crème ou Köln');
   await expect(read('5a61bff3b3e6')).rejects.toThrow('or "/a;Zażółć"; save it as UTF-8');
@@ -204,5 +206,5 @@ test('a refusal says what a spreadsheet did, and in which line', async () => {
   expect(await faultOf(`${head}/b,${'x'.repeat(32_767)},40000\n`)).toMatch('cut the value off');
   expect(await faultOf(`${head}\n/b,"x\ny\n/c,3\n`)).toMatch('error in line 4: a quote is not closed');
   expect(await faultOf(`${head}/b,base64:?,4\n`)).toMatch('valid base64');
-  expect(await faultOf(`${head}/a,2,1\n`)).toMatch('error in line 3: /a is there twice');
+  expect(await faultOf(`${head}/a,2,1\n`)).toMatch('error in line 3: /a appears twice');
 });

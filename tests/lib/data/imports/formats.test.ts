@@ -69,10 +69,10 @@ test('a zk_shell backup of a znode without a value is read', async () => {
 });
 
 test('a refusal names the line and the reason', async () => {
-  expect(await faultOf('a:\n  b: 1\n\tc: 2\n')).toMatch(/error in line 3: a tab indents it/);
+  expect(await faultOf('a:\n  b: 1\n\tc: 2\n')).toMatch(/error in line 3: it is indented with a tab/);
   expect(await faultOf('a:\u00a01\n')).toMatch('error in line 1: a no-break space');
   expect(await faultOf('a: 1\nb: [1\n')).toMatch(/error in line \d/);
-  expect(await faultOf('a: 1\nb: 2\na: 3\n')).toMatch('error in line 3: the key "a" is there twice');
+  expect(await faultOf('a: 1\nb: 2\na: 3\n')).toMatch('error in line 3: the key "a" appears twice');
   expect(await faultOf('a: *x\n')).toMatch('error in line 1: *x has no anchor before it');
   expect(await faultOf('a=1\n\nb=\\\n  \\u12\n')).toMatch(/error in line 3: .*four hexadecimal digits/);
   expect(await faultOf('{"a": 1,\n "b" 2}')).toMatch('error in line 2: a colon is missing at character 6');

@@ -48,7 +48,9 @@ test('a backup by zk_shell is read with its ACLs, without ZooKeeper’s own znod
     ],
     left: ['/zookeeper/quota system'],
   });
-  expect(await faultOf('{"/a": {"content": "?"}}')).toMatch('content of /a is not as zk_shell writes it');
+  expect(await faultOf('{"/a": {"content": "?"}}')).toMatch(
+    'content of /a does not match the format of zk_shell',
+  );
   const early = '{"/a": {"content": "9092", "acls": []}, "/b": {"content": "two words", "acls": []}}';
   expect((await read(early)).lines.map(([, data]) => Buffer.from(data!, 'hex').toString())).toEqual([
     ...['9092', 'two words'],
@@ -79,7 +81,7 @@ test('a backup by zoocreeper is read, and its ephemerals are left out', async ()
     left: [],
   });
   expect(await faultOf(`{"/a":{${stat('0')},"data":1}}`)).toMatch(
-    'data of /a is not as zoocreeper writes it',
+    'data of /a does not match the format of zoocreeper',
   );
 });
 
@@ -108,7 +110,9 @@ test('a file by NiFi’s zk-migrator is read in any order, with Java’s bytes',
   expect(migratorRootOf(Buffer.from('[1]'))).toBeNull();
   const older = `[{"connectString": "zk1:2181", "path": "/nifi"}, ${node('/nifi/a', '')}, ${node('/nifi', '')}]`;
   expect((await read(older)).lines.map(([path]) => path)).toEqual(['/a', '']);
-  expect(await faultOf(`${head} {"path": "/a"}]`)).toMatch('ephemeralOwner of znode 1 is not as NiFi');
+  expect(await faultOf(`${head} {"path": "/a"}]`)).toMatch(
+    'ephemeralOwner of znode 1 does not match the format of NiFi',
+  );
 });
 
 test('ZooNavigator’s export of the root, and of znodes whose ACL it does not know', async () => {

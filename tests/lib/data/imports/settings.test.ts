@@ -70,7 +70,7 @@ test('a key that is there twice is refused, in every format and also in its othe
   };
   for (const [name, text] of Object.entries(twice)) {
     expect(await faultOf(text, name), name).toMatch(
-      /error in line 3: .*(there twice|another value than in line 1)/,
+      /error in line 3: .*(appears twice|a different value in line 1)/,
     );
   }
   expect(await read('a=1\nb=2\na=1\n', 'a.properties')).toEqual({ '/a': '1', '/b': '2' });
@@ -84,7 +84,7 @@ test('what a znode cannot keep is refused with its line, and storing the whole f
     ['a.yaml', 'a: !!set {x, y}\n', 1, 'the tag !!set'],
     ['a.yaml', 'a: 1\nb:\n  c: {}\n', 3, 'the empty map of b.c'],
     ['a.json', '{"a": 1,\n"b": {}}', 2, 'the empty map of b'],
-    ['a.yaml', 'a: 1\n? [b, c]\n: 2\n', 2, 'a key is no text'],
+    ['a.yaml', 'a: 1\n? [b, c]\n: 2\n', 2, 'a key is not a string'],
     ['a.yaml', '- a\n- b\n', 1, 'a list needs entries with a path'],
     ['a.properties', 'a=1\nb/c=2\n', 2, 'has a slash'],
     ['a.properties', 'a=1\n[db]\nhost=x\n[cache]\nhost=y\n', 2, '[db] begins a section'],
@@ -105,10 +105,12 @@ test('what a znode cannot keep is refused with its line, and storing the whole f
     expect(fault).toMatch('choose “Store the file as it is”');
   }
   expect(await faultOf('[{"path": "/a", "value": 1, "acl": "x"}]')).toMatch('this entry also has "acl"');
-  expect(await faultOf('{"/a": 1,\n"b": 2}')).toMatch('line 2: "b" has no slash at its start');
+  expect(await faultOf('{"/a": 1,\n"b": 2}')).toMatch('line 2: "b" does not begin with a slash');
   expect(await faultOf('{"/a": {"b": 2}}')).toMatch('the value of /a is a map; write it as one text');
   expect(await faultOf('{"a": "x\\ud83d"}')).toMatch('\\ud83d is half of a character');
-  expect(await faultOf('"a": 1,\n"b": 2\n', 'a.json')).toMatch('error in line 1: something follows its end');
+  expect(await faultOf('"a": 1,\n"b": 2\n', 'a.json')).toMatch(
+    'error in line 1: there is unexpected text after the end',
+  );
   for (const empty of ['{}', '---\n', '# a\n'])
     expect(await faultOf(empty, 'a.yaml')).toMatch('it has no settings');
   for (const name of ['.env', 'a.properties', 'a.cfg'])
@@ -145,7 +147,7 @@ paths: {"[/api/v1]": no}
   });
   expect(await bytesOf('key: !!binary |\n  AP8\n  B\n')).toEqual({ '/key': Buffer.from([0, 0xff, 1]) });
   expect(await faultOf('a: 1\nkey: !!binary "*"\n')).toMatch(
-    'line 2: the value behind !!binary is no base64',
+    'line 2: the value after !!binary is not valid base64',
   );
   const bomb = Array.from({ length: 9 }, (_, at) => `a${at + 1}: &a${at + 1} [${`*a${at},`.repeat(9)}]\n`);
   expect(await faultOf(`a0: &a0 x\n${bomb.join('')}`)).toMatch('more than 100000 znodes');
@@ -161,7 +163,9 @@ test('a file with the other format’s name is read by what is in it', async () 
   expect(await faultOf('title = "x"\n', 'a.toml')).toMatch(
     'line 1: in .properties the quotes belong to the value',
   );
-  expect(await faultOf('/a=b=c\n', 'a.properties')).toMatch('its lines may be of zkui or paths with values');
+  expect(await faultOf('/a=b=c\n', 'a.properties')).toMatch(
+    'its lines could be zkui entries or paths with values',
+  );
   expect(await read('/a=b\n/c=d=e\n', 'a.properties')).toEqual({ '/a': 'b', '/c': 'd=e' });
 });
 
@@ -170,7 +174,7 @@ test('a refusal of YAML or JSON says how to write what people often write', asyn
     ['a: 1\nb: @app.version@\n', 'line 2: .*character @; put the value in quotes'],
     ['a: 1\nb: *\n', 'line 2: .*put a value that begins with \\* in quotes'],
     ['a: 1\nb: "C:\\data"\n', 'line 2: .*within double quotes write'],
-    ['a: 1\nb: x: y\n', 'line 2: .*put a value with a colon and a blank in quotes'],
+    ['a: 1\nb: x: y\n', 'line 2: .*put a value with a colon and a space in quotes'],
     ['a: 1\nb: {{ .Values.b }}\n', 'line 2: .*put a template such as {{ name }} in quotes'],
     ["{'a': 1}", 'line 1: a text is not in double quotes at character 2'],
   ];
@@ -208,7 +212,9 @@ LAST='x'`;
   for (const name of ['.env', '.env.local', 'orders.env', 'vars.txt'])
     for (const file of [text, text.replaceAll('\n', '\r\n'), `\ufeff${text}`])
       expect(await read(file, name)).toEqual(wanted);
-  expect(await faultOf('A="1\n2\n3"x\n', '.env')).toMatch('line 3: something follows the closing quote');
+  expect(await faultOf('A="1\n2\n3"x\n', '.env')).toMatch(
+    'line 3: there is unexpected text after the closing quote',
+  );
   expect(await faultOf('A=1\nB="2\n', '.env')).toMatch('line 2: a quote is not closed');
   expect(await read('COLOUR=#0af #blue\n; c\nNONE= # none\nHOST: db\nMOTTO: "a: b"\n', 'shop.env')).toEqual({
     ...{ '/COLOUR': '#0af', '/NONE': '', '/HOST': 'db', '/MOTTO': 'a: b' },
@@ -216,5 +222,5 @@ LAST='x'`;
   expect(await faultOf('A=1\nB\n', '.env')).toMatch('line 2: B has no value; write B= for an empty one');
   expect(await faultOf('A=1\nset B=2\n', '.env')).toMatch('line 2: it is not of the form NAME=value');
   expect(await faultOf('export A=1 B=2\n', 'run.sh')).toMatch('line 1: it sets several variables');
-  expect(await faultOf('A=1\\\n2\n', '.env')).toMatch('line 1: a backslash ends it');
+  expect(await faultOf('A=1\\\n2\n', '.env')).toMatch('line 1: it ends with a backslash');
 });

@@ -65,7 +65,7 @@ test('names are read in the encodings that Windows and macOS write', async () =>
 });
 
 test('a zip that cannot be imported is refused with the reason', async () => {
-  expect(await faultOf(configuration.subarray(0, 200))).toMatch('it is no zip that can be read');
+  expect(await faultOf(configuration.subarray(0, 200))).toMatch('it is not a readable zip file');
   const damaged = file({ 'a.txt': [strToU8('hello'), { level: 0 }] });
   damaged[damaged.indexOf('hello')] = 0;
   expect(await faultOf(damaged)).toMatch('a.txt is damaged');
@@ -73,23 +73,25 @@ test('a zip that cannot be imported is refused with the reason', async () => {
   encrypted.writeUInt16LE(1, encrypted.indexOf(Buffer.from([0x50, 0x4b, 1, 2])) + 8);
   expect(await faultOf(encrypted)).toMatch('a.txt is encrypted');
   expect(await faultOf(file({ '.DS_Store': strToU8('x') }))).toMatch('it has no files');
-  expect(await faultOf(file({ 'a/../../b': strToU8('x'), c: strToU8('x') }))).toMatch('is no path');
+  expect(await faultOf(file({ 'a/../../b': strToU8('x'), c: strToU8('x') }))).toMatch('is not a valid path');
   expect(
     await faultOf(file({ '[Content_Types].xml': strToU8('x'), 'xl/workbook.xml': strToU8('x') })),
   ).toMatch('save it as CSV UTF-8');
   expect(
     await faultOf(file({ mimetype: strToU8('x'), 'content.xml': strToU8('x'), 'styles.xml': strToU8('x') })),
-  ).toMatch('it is a file of LibreOffice; save it as CSV');
+  ).toMatch('it is a LibreOffice file; save it as CSV');
   const tar = Buffer.alloc(1024);
   tar.write('a.txt');
   tar.write('ustar', 257);
   for (const packed of [tar, gzipSync(tar), Buffer.from('377abcaf271c', 'hex')])
-    expect(await faultOf(packed)).toMatch('it is packed; unpack it, and pack the files as a zip');
-  expect(await faultOf(Buffer.from('d0cf11e0a1b11ae1', 'hex'))).toMatch('a file of Excel or Word');
+    expect(await faultOf(packed)).toMatch(
+      'it is an unsupported archive; unpack it, and pack the files as a zip',
+    );
+  expect(await faultOf(Buffer.from('d0cf11e0a1b11ae1', 'hex'))).toMatch('an Excel or Word file');
   expect(await faultOf(Buffer.from('ZKSN\0\0\0\x02'))).toMatch('a snapshot of a ZooKeeper server');
   const huge = file({ big: strToU8('x') });
   huge.writeUInt32LE(136_314_880, huge.indexOf(Buffer.from([0x50, 0x4b, 1, 2])) + 24);
   expect(await faultOf(huge)).toMatch(
-    'unpacked it has 136314880 bytes, and at most 134217728 can be imported',
+    'it has 136314880 bytes when decompressed, and at most 134217728 can be imported',
   );
 });

@@ -52,7 +52,7 @@ describe('one sentence says why a ticket is refused', () => {
     [
       'that ended',
       () => ticketOf({ entry, endTime: now - 3720 }),
-      /^the ticket of ann@EXAMPLE\.COM ended at 20.* UTC, 1 h 2 min ago$/,
+      /^the ticket of ann@EXAMPLE\.COM expired at 20.* UTC, 1 h 2 min ago$/,
     ],
     [
       'that begins later',
@@ -72,7 +72,7 @@ describe('one sentence says why a ticket is refused', () => {
     [
       'of another key with the same version',
       () => ticketOf({ entry: entryOf('zookeeper/zk1') }),
-      "the key of zookeeper/zk1@EXAMPLE.COM in zk.keytab is another than the KDC's",
+      "the key of zookeeper/zk1@EXAMPLE.COM in zk.keytab does not match the KDC's",
     ],
     [
       'of somebody else',
@@ -82,7 +82,7 @@ describe('one sentence says why a ticket is refused', () => {
     [
       'whose key the client does not know',
       () => ({ ...ticketOf({ entry }), key: randomKey(18) }),
-      'its proof was made with another key than its ticket has',
+      'its proof was not encrypted with the key of its ticket',
     ],
   ])('%s', (_name, credential, expected) => {
     expect(outcome(new GssapiServer(acceptor()), new GssapiClient(credential()))).toEqual(

@@ -41,7 +41,7 @@ test('a keytab comes back as it was written, without what was removed', () => {
   const hole = Buffer.from('fffffffc01020304', 'hex');
   expect(readKeytab(Buffer.concat([bytes.subarray(0, 2), hole, bytes.subarray(2)]))).toEqual(entries);
   expect(readKeytab(bytes.subarray(0, -1))).toBe('it is cut off or damaged');
-  expect(readKeytab(Buffer.from('[libdefaults]'))).toBe('it is no keytab');
+  expect(readKeytab(Buffer.from('[libdefaults]'))).toBe('it is not a keytab');
 });
 
 const token = new Initiator(ticketOf({ entry: entries[0]! })).token();

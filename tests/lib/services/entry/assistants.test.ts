@@ -232,7 +232,7 @@ test('errors say what to do next, and refusals are in the audit', async () => {
     [await main('read', { path: 'app' }), 'BAD_PATH', 'absolute'],
     [await reader.call('locks'), 'FORBIDDEN', 'rights'],
     [await reader.call('propose_change', set), 'FORBIDDEN', 'rights'],
-    [await propose({ ...set, cluster: 'frozen' }), 'READ_ONLY_CLUSTER', 'Tell the person'],
+    [await propose({ ...set, cluster: 'frozen' }), 'READ_ONLY_CLUSTER', 'Inform the person'],
     [await propose({ ...set, version: 7 }), 'VERSION_CONFLICT', '"read"'],
     [await propose({ ...set, value: undefined }), 'BAD_REQUEST', 'arguments'],
     [await propose({ ...set, action: 'delete' }), 'BAD_REQUEST', 'arguments'],

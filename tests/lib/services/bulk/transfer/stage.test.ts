@@ -62,7 +62,7 @@ test('a backup that was cut off, is of a later version or twists paths is refuse
     expect(await faultOf(own(head, node(at), { end: true, nodes: 1 })), at).toMatch('in line 2');
   }
   expect(await faultOf(own(head, node('/a'), node('/a'), { end: true, nodes: 2 }))).toMatch(
-    'in line 3: "/a" is there twice',
+    'in line 3: "/a" appears twice',
   );
   expect(await faultOf(own(head, { ...node('/a'), data: '***' }, { end: true, nodes: 1 }))).toMatch(
     'in line 2',

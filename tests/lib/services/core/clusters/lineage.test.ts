@@ -20,7 +20,7 @@ test('a zxid that grows or stays is the same cluster; one behind is another, tol
   lineage.judge(0x8n, 4_000);
   expect(told).toEqual([{ at: 3_000, from: '0x200000005', to: '0x7' }]);
   expect(() => lineage.requireSame(2_999, 'The plan')).toThrow(
-    /The plan is of before .* from 0x200000005 to 0x7/,
+    /The plan dates from before .* from 0x200000005 to 0x7/,
   );
   lineage.requireSame(3_000, 'The plan');
 });

@@ -127,8 +127,8 @@ describe('a range before the console’s own samples', () => {
       ...([422, '{"status":"error","errorType":"execution","error":"too many samples."}'] as const),
       'answers with status 422: too many samples',
     ],
-    ['no JSON', 200, '<html>', 'answers with something that is no JSON'],
-    ['no range', 200, '{}', 'answers with something that is no range of values'],
+    ['no JSON', 200, '<html>', 'did not return valid JSON'],
+    ['no range', 200, '{}', 'did not return a range of values'],
   ] as const)('%s leaves the console’s own samples, and says why', async (name, status, body, words) => {
     const url = await prometheus((_, response) => response.writeHead(status).end(body));
     const told = await ask(`fault-${name.replaceAll(' ', '-')}`, url);

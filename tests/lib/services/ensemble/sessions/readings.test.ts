@@ -59,7 +59,7 @@ test('one session is found by its decimal id too, with what it holds', async () 
   expect(found).toMatchObject({ id: holder, decimal: '72057656678023168', own: false });
   expect(found.ephemerals).toMatchObject({ total: 5, outside: 0 });
   expect(found.watches?.paths).toEqual(['/locks/right/b63cc9db654c4859b8921b37d5242874__lock__0000000000']);
-  expect(() => readSession(made, 'drop table')).toThrow('is no session id');
+  expect(() => readSession(made, 'drop table')).toThrow('is not a valid session id');
   expect(readSession(made, '0x1').session).toBe(null);
 });
 

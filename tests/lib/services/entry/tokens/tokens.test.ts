@@ -49,7 +49,7 @@ test('a token is shown once, works, and says when and from where it was used', a
 
 test('a token has no more than its owner, and loses what its owner loses', async () => {
   const refused = await make({ name: 'x', can: ['read', 'members'] }, ann);
-  expect(refused.body.error.message).toContain('You do not have the right "members"');
+  expect(refused.body.error.message).toContain(`You don't have the "members" permission`);
   expect((await make({ name: 'x', clusters: ['two'] }, ann)).status).toBe(400);
   expect((await make({ name: 'x', paths: ['app'] }, ann)).body.error.code).toBe('BAD_PATH');
   const sue = await make({ name: 'all' }, asUser('sue', 'sre'));
