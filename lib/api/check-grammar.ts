@@ -1,4 +1,5 @@
 import { patternFault } from '@/lib/access/path-pattern';
+import { parseDuration } from '@/lib/base/duration';
 
 /** The small notations of a check. The form and the schemas share them. Each parser returns null for a text of another shape. */
 
@@ -21,18 +22,10 @@ export function parseCount(text: string): ((count: number) => boolean) | null {
   return (count) => comparisons[sign]?.(count, Number(limit)) ?? count === Number(limit);
 }
 
-const unitMs: Readonly<Record<string, number>> = { s: 1_000, m: 60_000, h: 3_600_000, d: 86_400_000 };
-
-/** `90s`, `5m`, `1h30m` or `2d`, in milliseconds. */
+/** Parses a positive duration such as `90s`, `1h30m` or `2d` into milliseconds. */
 export function parseAge(text: string): number | null {
-  let ms = 0;
-  const rest = text
-    .toLowerCase()
-    .replace(/(\d{1,9}(?:\.\d{1,3})?)\s*([smhd])/g, (_, count: string, unit: string) => {
-      ms += Number(count) * unitMs[unit]!;
-      return '';
-    });
-  return rest.trim() === '' && ms > 0 ? ms : null;
+  const ms = parseDuration(text, ['s', 'm', 'h', 'd']);
+  return ms !== null && ms > 0 ? ms : null;
 }
 
 /** `$.state`, `$.hosts[0].name` or `$['a.b']`: the steps to one value. */

@@ -1,4 +1,6 @@
-/** Everything wrong with a configuration, told at once; each fault names the key, the limit and the value seen. */
+import { parseDuration } from '@/lib/base/duration';
+
+/** Reports all errors of a configuration at once. Each names the key, the limit and the value. */
 export class ConfigError extends Error {
   override readonly name = 'ConfigError';
 
@@ -17,28 +19,23 @@ const meanings: ReadonlyMap<string, boolean> = new Map([
   ['no', false],
 ]);
 
-/** How many milliseconds there are in a unit. */
-export const unitMs: Readonly<Record<string, number>> = {
-  ms: 1,
-  s: 1_000,
-  m: 60_000,
-  h: 3_600_000,
-  d: 86_400_000,
-};
+/** Parses a duration with one of the units that ZooKeeper 3.10 accepts. */
+export const parseConfigDuration = (value: string): number | null =>
+  parseDuration(value, ['ms', 's', 'm', 'h', 'd']);
 
-/** Which values of a system property turn something on at Apache's server, and the words for on and off. */
+/** How Apache's server reads a boolean system property: its words for on and off, and which values count as on. */
 export interface Switch {
   readonly on: string;
   readonly off: string;
   counts(value: string): boolean;
 }
 
-/** Reads values and collects what is wrong with them, so that one start shows every fault. */
+/** Parses values and collects their errors, so that one start reports all of them. */
 export class Faults {
   readonly list: string[] = [];
   readonly warnings: string[] = [];
 
-  /** Once, however often it is met. */
+  /** Ignores duplicates. */
   add(fault: string): void {
     if (!this.list.includes(fault)) this.list.push(fault);
   }
@@ -47,7 +44,7 @@ export class Faults {
     this.warnings.push(warning);
   }
 
-  /** A whole number from `min` to `max`; `fallback` with a fault otherwise. */
+  /** Parses an integer from `min` to `max`. Otherwise records an error and returns `fallback`. */
   integer(key: string, value: string, min: number, max: number, fallback: number): number {
     const number = /^[+-]?\d{1,15}$/.test(value) ? Number(value) : NaN;
     if (Number.isNaN(number)) this.add(`${key}=${value}: must be a whole number from ${min} to ${max}.`);
@@ -57,8 +54,8 @@ export class Faults {
   }
 
   /**
-   * A system property that Java reads with Integer.getInteger or Long.getLong: 0x and # stand before hexadecimal digits, a 0
-   * before octal ones. Templates leave some empty, which asks for nothing.
+   * Parses a system property like Java's Integer.getInteger: the prefixes 0x and # mean hexadecimal, and 0 means octal.
+   * Templates often leave a value empty, which selects the default.
    */
   property(key: string, value: string, min: number, max: number, fallback: number): number {
     if (value === '') return fallback;
@@ -71,11 +68,10 @@ export class Faults {
     return this.integer(key, number, min, max, fallback);
   }
 
-  /** Milliseconds, or a time such as 30s, which Apache's server passes over without a word. */
+  /** Parses milliseconds, or a duration such as 30s, which Apache's server silently ignores. */
   duration(key: string, value: string, min: number, max: number, fallback: number): number {
-    const [, count, unit] = /^([+-]?\d{1,15})\s*(ms|[smhd])$/i.exec(value) ?? [];
-    if (count === undefined) return this.property(key, value, min, max, fallback);
-    const read = Number(count) * unitMs[unit!.toLowerCase()]!;
+    const read = parseConfigDuration(value);
+    if (read === null) return this.property(key, value, min, max, fallback);
     if (read >= min && read <= max) return read;
     this.add(`${key}=${value}: must be from ${min} to ${max} ms.`);
     return fallback;
@@ -90,7 +86,7 @@ export class Faults {
     return fallback;
   }
 
-  /** As Apache's server takes a system property: a value that does not count as what it says gets a warning. */
+  /** Parses a boolean system property like Apache's server, and warns if the result is the opposite of what the value says. */
   switched(key: string, value: string, fallback: boolean, { on, off, counts }: Switch): boolean {
     if (value === '') {
       const isOn = counts(value);

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import path from 'node:path';
-import { unitMs, type Faults } from './faults';
+import { hourMs } from '@/lib/base/duration';
+import { parseConfigDuration, type Faults } from './faults';
 import { fourLetterWords } from './four-letter-words';
 import { int31, onlyYes, readersOf, unlessNo, type Read } from './readers';
 import { makeThrottle, throttleDefaults } from './throttle-keys';
@@ -16,13 +17,11 @@ export type ServerDraft = { -readonly [Key in keyof ServerConfig]: ServerConfig[
 const kib = 1024;
 const { number, amount, duration, raised, flag, property } = readersOf<ServerDraft>();
 
-/** Hours, or with a unit as from ZooKeeper 3.10 on. */
+/** A plain number means hours. ZooKeeper 3.10 added units. */
 function readPurgeInterval(draft: ServerDraft, key: string, value: string, faults: Faults): void {
-  const match = /^([+-]?\d{1,10})(ms|[smhd]?)$/i.exec(value);
-  if (match === null) faults.add(`${key}=${value}: must be a number of hours, or a time such as 30m or 1d.`);
-  else
-    draft.autopurgePurgeIntervalHours =
-      (Number(match[1]) * unitMs[match[2]!.toLowerCase() || 'h']!) / unitMs.h!;
+  const ms = parseConfigDuration(/^[+-]?\d{1,10}$/.test(value) ? `${value}h` : value);
+  if (ms === null) faults.add(`${key}=${value}: must be a number of hours, or a time such as 30m or 1d.`);
+  else draft.autopurgePurgeIntervalHours = ms / hourMs;
 }
 
 /** Fields of zoo.cfg. */
@@ -32,7 +31,7 @@ export const serverFileKeys: Record<string, Read<ServerDraft>> = {
   clientPort: number('clientPort', 0, 65_535),
   clientPortAddress: (draft, _key, value) =>
     void (draft.clientPortAddress = value.replace(/^\[(.*)\]$/, '$1')),
-  // Of these, Apache takes what is below 1 for the system's own, for no limit, and for off.
+  // Like Apache's server, the numbers below accept values under 1. These mean the default, or no limit.
   clientPortListenBacklog: number('clientPortListenBacklog', -int31, int31),
   tickTime: number('tickTimeMs', 1, 1_000_000_000),
   minSessionTimeout: number('minSessionTimeoutMs', -1, int31),
@@ -56,26 +55,25 @@ function readWhitelist(draft: ServerDraft, key: string, value: string, faults: F
   }
   for (const word of words) {
     if (!fourLetterWords.some((one) => one === word))
-      faults.warn(`${key}: ${word} is no four-letter word of this server.`);
+      faults.warn(`${key}: ${word} is not a four-letter word of this server.`);
   }
   draft.fourLetterWords = new Set(words);
 }
 
-/** The algorithm under Node's name: Java's SHA-256 is sha256 here. */
+/** Translates Java's algorithm name to Node's: SHA-256 becomes sha256. */
 function readDigestAlgorithm(draft: ServerDraft, key: string, value: string, faults: Faults): void {
   const name = value.toLowerCase().replace(/^sha-/, 'sha');
   try {
     createHash(name);
     draft.digestAlgorithm = name;
   } catch {
-    faults.add(`${key}=${value}: no such digest algorithm here; SHA1, SHA-256 and SHA3-256 are.`);
+    faults.add(`${key}=${value}: unknown digest algorithm. Use SHA1, SHA-256 or SHA3-256.`);
   }
 }
 
 function readSuperDigest(draft: ServerDraft, key: string, value: string, faults: Faults): void {
   if (/^[^:]+:[^:]+$/.test(value)) draft.superDigest = value;
-  else
-    faults.add(`${key}: must be super:<base64 of the digest of super:password>; the value has no such form.`);
+  else faults.add(`${key}: must be super:<base64 of the digest of super:password>.`);
 }
 
 function readCompression(draft: ServerDraft, key: string, value: string, faults: Faults): void {
@@ -85,7 +83,7 @@ function readCompression(draft: ServerDraft, key: string, value: string, faults:
   else draft.snapshotCompression = method === '' ? 'none' : method;
 }
 
-/** System properties behind the prefix `zookeeper.`; zoo.cfg gives them without it. */
+/** System properties with the prefix `zookeeper.`, which zoo.cfg omits. */
 export const serverPropertyKeys: Record<string, Read<ServerDraft>> = {
   snapCount: raised('snapCount', 2),
   preAllocSize: amount('preAllocSizeBytes', 0, int31 / 2, kib),
@@ -114,7 +112,7 @@ export const serverPropertyKeys: Record<string, Read<ServerDraft>> = {
   'DigestAuthenticationProvider.superDigest': readSuperDigest,
 };
 
-/** System properties that Apache reads under these very names, so that zoo.cfg cannot set them. */
+/** System properties without a prefix. As in Apache's server, zoo.cfg cannot set them. */
 export const serverPlainKeys: Record<string, Read<ServerDraft>> = {
   'jute.maxbuffer': amount('juteMaxBufferBytes', 1, int31),
   'fsync.warningthresholdms': duration('fsyncWarningThresholdMs', 0, int31),
@@ -124,10 +122,10 @@ export const serverPlainKeys: Record<string, Read<ServerDraft>> = {
   'znode.container.maxNeverUsedIntervalMs': duration('containerNeverUsedMaxMs', 0, Number.MAX_SAFE_INTEGER),
 };
 
-/** In the place of a client port where there is none. */
+/** The value of `clientPort` if none is configured. */
 export const noPort = -1;
 
-/** Until `makeAuth` says otherwise. */
+/** The default, which `makeAuth` replaces. */
 const noAuth: AuthConfig = {
   schemes: new Set(),
   enforcedSchemes: null,

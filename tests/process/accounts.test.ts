@@ -61,7 +61,7 @@ test.each([
   ['user add ann', 'short', 'has 8 to 1000 characters; this one has 5'],
   ['user add ann', 'correct horse\nbattery staple', 'must be one line'],
   ['user add', '', "missing required argument 'name'"],
-  ['token add t --ends soon', '', '"soon" is no time such as'],
+  ['token add t --ends soon', '', '"soon" is not a valid expiry time'],
   ['token add t --ends 2001-01-01', '', 'is not in the future'],
   ['token add t --can fly', '', 'There is no right "fly"'],
   ['token add t --on shop:orders', '', '"orders" is no path such as'],

@@ -212,8 +212,8 @@ DigestAuthenticationProvider.digestAlg=CRC-7
     'forceSync=maybe: must be yes or no.',
     'digest.enabled=1: must be true or false.',
     'snapshot.compression.method=lz4: must be gz, snappy or empty.',
-    'DigestAuthenticationProvider.superDigest: must be super:<base64 of the digest of super:password>; the value has no such form.',
-    'DigestAuthenticationProvider.digestAlg=CRC-7: no such digest algorithm here; SHA1, SHA-256 and SHA3-256 are.',
+    'DigestAuthenticationProvider.superDigest: must be super:<base64 of the digest of super:password>.',
+    'DigestAuthenticationProvider.digestAlg=CRC-7: unknown digest algorithm. Use SHA1, SHA-256 or SHA3-256.',
     'dataDir is not set: it must name the folder that holds the data.',
     'minSessionTimeout (5000 ms) must not be above maxSessionTimeout (4000 ms).',
   ]);
@@ -346,7 +346,7 @@ test('unknown keys, keys without meaning here and values raised to their limit w
     'autopurge.snapRetainCount=1 is below 3, which is used instead.',
     'snapCount=0 is below 2, which is used instead.',
     'jute.maxbuffer has no effect in zoo.cfg; set it with -Djute.maxbuffer=5 in SERVER_JVMFLAGS.',
-    '4lw.commands.whitelist: nope is no four-letter word of this server.',
+    '4lw.commands.whitelist: nope is not a four-letter word of this server.',
   ]);
   expect(config).toMatchObject({ autopurgeSnapRetainCount: 3, snapCount: 2, juteMaxBufferBytes: 1_048_575 });
 });
