@@ -1,7 +1,8 @@
 import { patternFault } from '@/lib/access/path-pattern';
 import { parseDuration } from '@/lib/base/duration';
+import { parseJsonPath as parseSteps } from '@/lib/base/json-path';
 
-/** The small notations of a check. The form and the schemas share them. Each parser returns null for a text of another shape. */
+/** Parsers for the fields of a check, shared by the form and the schemas. Each returns null for invalid text. */
 
 export const checkNameMax = 100;
 
@@ -28,15 +29,14 @@ export function parseAge(text: string): number | null {
   return ms !== null && ms > 0 ? ms : null;
 }
 
-/** `$.state`, `$.hosts[0].name` or `$['a.b']`: the steps to one value. */
+/** Parses a JSON path that selects one value, so wildcards are not valid. */
 export function parseJsonPath(text: string): (string | number)[] | null {
-  if (!text.startsWith('$')) return null;
-  const steps = [...text.slice(1).matchAll(/\.([^.[\]*]+)|\[(\d{1,9})\]|\['([^']*)'\]|\["([^"]*)"\]/gy)];
-  if (`$${steps.map(([whole]) => whole).join('')}` !== text) return null;
-  return steps.map(([, name, index, single, double]) => name ?? single ?? double ?? Number(index));
+  const steps = parseSteps(text);
+  if (steps === null || steps.some(({ kind }) => kind === 'wildcard')) return null;
+  return steps.map((step) => (step.kind === 'index' ? Number(step.text) : step.text));
 }
 
-/** Why a text is no path of a check, in which `*` stands for one name. */
+/** Returns why the text is not a valid path for a check, or null. `*` matches one name. */
 export const checkPathFault = (text: string): string | null =>
   /\/\*\*(\/|$)/.test(text) ? 'a check cannot have **; write * for each level' : patternFault(text);
 
@@ -57,7 +57,7 @@ export function parseSameAs(text: string, ownPath: string): OtherPlace | null {
   return [0, stars(ownPath)].includes(stars(path)) ? { cluster, path } : null;
 }
 
-/** Where a znode that the pattern matches is at the other place. Without `*`, that place stands for the pattern's root. */
+/** Maps a path that matches `pattern` to the other cluster. If `other` has no `*`, it replaces the pattern's root. */
 export function counterpart(path: string, pattern: string, other: string): string {
   const names = (text: string): string[] => text.split('/').filter((name) => name !== '');
   if (stars(other) === 0)

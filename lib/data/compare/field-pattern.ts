@@ -1,9 +1,10 @@
+import { parseJsonPath } from '@/lib/base/json-path';
 import type { Field } from './field';
 
 /** Patterns such as `$.servers[*].host`, and the fields that they select. A key `db.host` is the same field as `host` inside `db`. Pure. */
 
 export interface FieldPattern {
-  /** Null stands for any name. */
+  /** Null matches any name. */
   readonly names: readonly (string | null)[];
   /** The last name was quoted: `$['log']` does not select the key `log.level`, while `$.log` does. */
   readonly isExact: boolean;
@@ -19,15 +20,17 @@ function namesOfKey(key: string): string[] {
 
 /** Null if the text is not a valid pattern. A number before the `$` is a document, counted from 1. */
 export function parseFieldPattern(text: string): FieldPattern | null {
-  const [, number, steps] = /^([1-9]\d*)?\$((?:\.[^.[\]]+|\[(?:\d+|\*|'[^']+')\])+)$/.exec(text) ?? [];
-  if (steps === undefined) return null;
-  const names = [...steps.matchAll(/\.([^.[\]]+)|\[(?:'([^']+)'|(\d+|\*))\]/g)].flatMap(
-    ([, name, quoted, index]): (string | null)[] => {
-      if (quoted !== undefined) return namesOfKey(quoted);
-      return [(name ?? index) === '*' ? null : (name ?? index!)];
-    },
+  const [number] = /^[1-9]\d*/.exec(text) ?? [''];
+  const steps = parseJsonPath(text.slice(number.length));
+  if (steps === null || steps.length === 0 || steps.some((step) => step.text === '')) return null;
+  const names = steps.flatMap((step): (string | null)[] =>
+    step.kind === 'quoted' ? namesOfKey(step.text) : [step.kind === 'wildcard' ? null : step.text],
   );
-  return { names, isExact: steps.endsWith("']"), document: number === undefined ? null : Number(number) - 1 };
+  return {
+    names,
+    isExact: steps.at(-1)!.kind === 'quoted',
+    document: number === '' ? null : Number(number) - 1,
+  };
 }
 
 /** The pattern for one field; null if a name cannot be written in a pattern. */
