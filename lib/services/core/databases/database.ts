@@ -7,28 +7,25 @@ import { metricsMigrations } from '@/lib/store/schemas/metrics-schema';
 import type { Db } from './db';
 
 /**
- * The console's own memory: `<data>/console/metrics.db`, SQLite in WAL mode. Calls are synchronous and short: a round of
+ * The metrics database, `<data>/console/metrics.db`, SQLite in WAL mode. Calls are synchronous and short: a round of
  * samples is one small transaction, and a chart reads at most a few thousand rows.
  */
 
-const metricsTables = ['samples', 'minutes', 'events', 'terms', 'problems'];
-
-/** One of metrics, unless other migrations are given. */
 export function openDatabase(file: string, migrations = metricsMigrations): Db {
   return openAny(file, migrations);
 }
 
 const keeping = () => processSingleton('databaseKept', () => ({ kept: true }));
 
-/** Whether it is on disk; opens it. */
+/** Opens the database, and returns whether it is on disk. */
 export function databaseIsKept(): boolean {
   consoleDatabase();
   return keeping().kept;
 }
 
 /**
- * The database of this process, opened on first use and closed when the console stops. One that cannot be opened (a full
- * disk, a damaged file) is told once and replaced by one in memory: members are shown, and metrics kept until the end.
+ * Opens the database on first use. If that fails (a full disk, a damaged file), it logs the error and uses an in-memory database,
+ * so that the console still shows members and recent metrics.
  */
 export function consoleDatabase(): Db {
   const opened = keeping();
@@ -38,7 +35,7 @@ export function consoleDatabase(): Db {
     let db: Db;
     try {
       db = openDatabase(file);
-      settleEnsembles(db, metricsTables);
+      settleEnsembles(db);
     } catch (error) {
       opened.kept = false;
       log.error({ event: 'metricsNotKept', file, err: error }, 'metrics are kept in memory only');

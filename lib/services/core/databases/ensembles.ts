@@ -7,9 +7,9 @@ import type { Db } from './db';
 import { storedStrings } from './stored-values';
 
 /**
- * What the console keeps belongs to an ensemble, and rows name it by the id that its configuration gives it. Ids change their
- * meaning: `--connect` calls each cluster "main". So a database knows which members an id had. When an id comes to stand for
- * others, its rows are put aside under a key that no id can have, and come back when those members are configured again.
+ * Stored rows belong to an ensemble, but refer to it by its cluster id, and an id can be reused: `--connect` calls every cluster "main".
+ * So each database records the members of each id. When an id points to other members, its rows move to a key that is not a valid id.
+ * They move back when the old members are configured again.
  */
 
 export interface Ensemble {
@@ -19,18 +19,17 @@ export interface Ensemble {
   readonly chroot: string;
 }
 
-/** Rows of one key get another. */
 export interface Move {
   readonly from: string;
   readonly to: string;
 }
 
-/** Members are replaced one by one, so one that stayed is enough. */
+/** Members are replaced one at a time, so one common member is enough. */
 function isSame(one: Ensemble, other: Ensemble): boolean {
   return one.chroot === other.chroot && one.members.some((member) => other.members.includes(member));
 }
 
-/** Which rows move, in order, and what is known afterwards. */
+/** Returns the moves to apply, in order, and the ensembles to record afterwards. */
 export function sortEnsembles(
   known: readonly Ensemble[],
   configured: readonly Ensemble[],
@@ -43,7 +42,7 @@ export function sortEnsembles(
   const free = known.filter(({ key }) => !keeps.some((one) => one.key === key));
   const moves: Move[] = [];
   const after = new Map<string, Ensemble>(keeps.map((one) => [one.key, one]));
-  // An id that stands for others now gives its rows up before it gets new ones.
+  // A reused id must lose its old rows before it gets new ones.
   const aside = free.map((one) => {
     if (!configured.some(({ key }) => key === one.key)) return one;
     const key = freeKey(one.key, [...byKey.keys(), ...moves.map(({ to }) => to)]);
@@ -65,7 +64,7 @@ function freeKey(id: string, taken: readonly string[]): string {
 }
 
 function ensembleOf({ id, members, chroot, bundled }: ClusterSettings): Ensemble {
-  // The console's own server keeps its data beside this database, whatever port it has.
+  // The bundled ensemble stores its data beside this database, so its ports do not identify it.
   return { key: id, members: bundled ? ['bundled'] : members.map(memberName), chroot };
 }
 
@@ -75,10 +74,13 @@ interface Stored {
   readonly chroot: string;
 }
 
-/** Brings the rows of these tables, which name a cluster each, under the ids of the present configuration. */
-export function settleEnsembles(db: Db, tables: readonly string[]): void {
-  const { settings, log } = consoleHost();
+const tablesByCluster = `SELECT tables.name FROM sqlite_schema AS tables, pragma_table_info(tables.name) AS columns
+  WHERE tables.type = 'table' AND columns.name = 'cluster'`;
 
+/** Moves rows to the ids of the current configuration, in every table that has a column `cluster`. */
+export function settleEnsembles(db: Db): void {
+  const { settings, log } = consoleHost();
+  const tables = db.prepare(tablesByCluster).all() as { name: string }[];
   const known = (db.prepare('SELECT * FROM ensembles').all() as Stored[]).map(
     ({ key, members, chroot }): Ensemble => ({
       key,
@@ -89,12 +91,12 @@ export function settleEnsembles(db: Db, tables: readonly string[]): void {
   const sorted = sortEnsembles(known, settings.clusters.map(ensembleOf));
   db.transaction(() => {
     for (const { from, to } of sorted.moves)
-      for (const table of tables)
-        db.prepare(`UPDATE OR REPLACE ${table} SET cluster = ? WHERE cluster = ?`).run(to, from);
+      for (const { name } of tables)
+        db.prepare(`UPDATE OR REPLACE ${name} SET cluster = ? WHERE cluster = ?`).run(to, from);
     db.prepare('DELETE FROM ensembles').run();
     const insert = db.prepare('INSERT INTO ensembles (key, members, chroot) VALUES (?, ?, ?)');
     for (const { key, members, chroot } of sorted.known) insert.run(key, JSON.stringify(members), chroot);
   })();
   for (const { from, to } of sorted.moves)
-    log.warn({ event: 'ensembleMoved', from, to }, 'an id of the configuration stands for other members now');
+    log.warn({ event: 'ensembleMoved', from, to }, 'a cluster id now refers to other members');
 }

@@ -7,8 +7,8 @@ import { journalMigrations } from '@/lib/store/schemas/journal-schema';
 import type { Db } from './db';
 
 /**
- * The database of changes and jobs, `<data>/console/changes.db`. Where the file cannot be opened it is kept in memory, and
- * the history page says so: during an incident a full disk must not also forbid repairing.
+ * The database of changes and jobs, `<data>/console/changes.db`. If the file cannot be opened, the database is in memory and the
+ * Changes page says so. A full disk must not prevent repairs during an incident.
  */
 
 interface Opened {
@@ -21,7 +21,7 @@ function open(): Opened {
   const file = path.join(settings.dataDir, 'console', 'changes.db');
   const openFile = (name: string) => {
     const opened = openDatabase(name, journalMigrations);
-    // An entry is on disk before its change is sent, also when the power fails.
+    // An entry must be durable before its change is sent, even if the power fails.
     opened.exec('PRAGMA synchronous = FULL');
     return opened;
   };
@@ -29,13 +29,7 @@ function open(): Opened {
   let durable = true;
   try {
     db = openFile(file);
-    settleEnsembles(db, [
-      ...['changes', 'jobs', 'jobItems', 'lineages', 'landmarks'],
-      ...['backupSchedules', 'backupRuns', 'backupMarks', 'silences', 'alertsTold'],
-      ...['protobufFiles', 'protobufPaths', 'notes'],
-      ...['recorders', 'recorderFolders', 'ownSessions', 'untoldWrites', 'sessionClients'],
-      ...['comparisons', 'comparisonRuns', 'restarts', 'checks', 'secretRoots'],
-    ]);
+    settleEnsembles(db);
   } catch (error) {
     log.error({ event: 'journalNotKept', file, err: error }, 'changes are journalled in memory only');
     db = openFile(':memory:');
@@ -56,7 +50,7 @@ export function journalDatabase(): Db {
   return opened().db;
 }
 
-/** Whether it is on disk; opens it. */
+/** Opens the database, and returns whether it is on disk. */
 export function journalIsDurable(): boolean {
   return opened().durable;
 }
