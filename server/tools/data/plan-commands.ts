@@ -14,18 +14,16 @@ import {
   type PlannedLine,
 } from '@/lib/data/compare/plan-file';
 import type { CompareRules } from '@/lib/data/compare/rules';
-import { aclOf } from '@/lib/protocol/acl';
-import { openAcl } from '@/lib/protocol/data';
+import { checkPlannedChange, sendPlannedChange } from '@/lib/data/subtree/planned-change';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { parentPath } from '@/lib/protocol/path';
-import { formatZxid } from '@/lib/protocol/zxid';
 import { StorageError } from '@/server/storage/errors';
 import { reachCluster, type ReachOptions } from './cluster-client';
 import type { SideContent } from './compare-contents';
 import type { LineOutput } from './output';
 import { counted } from './progress';
 
-/** `zkData compare --plan` writes what would make the right side like the left one; `zkData apply` does it later. */
+/** `zkData compare --plan` writes the changes that sync the right side with the left. `zkData apply` runs them later. */
 
 const depthOf = ({ path }: PlannedLine): number => (path === '/' ? 0 : path.split('/').length - 1);
 
@@ -33,7 +31,7 @@ const depthOf = ({ path }: PlannedLine): number => (path === '/' ? 0 : path.spli
 export class ComparePlan {
   private readonly lines: PlannedLine[] = [];
   private readonly notes: string[] = [];
-  /** How many each znode of the right side has. */
+  /** The number of children of each znode on the right side. */
   private readonly children = new Map<string, number>();
 
   constructor(
@@ -41,7 +39,7 @@ export class ComparePlan {
     private readonly right: string,
     private readonly rules: CompareRules,
     private readonly isNewOnly: boolean,
-    private readonly complain: (sentence: string) => void,
+    private readonly warn: (sentence: string) => void,
   ) {
     if (fs.existsSync(right) || typeof parseConnectionString(right) === 'string')
       throw new StorageError('--plan needs a running cluster as the second side, such as host:port/path.');
@@ -51,19 +49,12 @@ export class ComparePlan {
   add({ path, is, in: parts }: ContentDifference, left: SideContent | null, right: SideContent | null): void {
     if (this.isNewOnly && is !== 'left') return;
     const { versions } = right ?? {};
-    const standing = right === null || versions === undefined ? null : { ...right, versions };
-    const {
-      lines,
-      stays,
-      substitutions = [],
-      copiesIgnored,
-    } = broughtOver(left, standing, parts, this.rules);
+    const current = right === null || versions === undefined ? null : { ...right, versions };
+    const { lines, stays, substitutions = [], copiesIgnored } = broughtOver(left, current, parts, this.rules);
     if (stays !== null)
-      this.complain(
-        `${path} is ${lines.length === 0 ? 'not' : 'only partly'} in the plan: ${reasons[stays]}.`,
-      );
+      this.warn(`${path} is ${lines.length === 0 ? 'not' : 'only partly'} in the plan: ${reasons[stays]}.`);
     if (copiesIgnored === true)
-      this.complain(`${path} has no value yet, so it gets the ignored fields of the first side.`);
+      this.warn(`${path} has no value yet, so it gets the ignored fields of the first side.`);
     this.lines.push(...lines);
     const counts = new Map<string, number>();
     for (const { from, to } of substitutions)
@@ -76,13 +67,13 @@ export class ComparePlan {
     if (path !== '/') this.children.set(parentPath(path), (this.children.get(parentPath(path)) ?? 0) + 1);
   }
 
-  /** Children first. A child that was not compared stays, and so does everything above it. */
+  /** Takes deletes with children first, and drops those of znodes that keep a child. */
   private possible(deletes: readonly PlannedLine[]): PlannedLine[] {
     const { children } = this;
     return deletes.filter(({ path }) => {
       const isEmpty = (children.get(path) ?? 0) === 0;
       if (isEmpty) children.set(parentPath(path), (children.get(parentPath(path)) ?? 0) - 1);
-      else this.complain(`${path} is not in the plan: it has children that stay.`);
+      else this.warn(`${path} is not in the plan: it has children that stay.`);
       return isEmpty;
     });
   }
@@ -91,7 +82,7 @@ export class ComparePlan {
     const connection = parseConnectionString(this.right);
     const root = typeof connection === 'string' ? '/' : connection.chroot || '/';
     const of = (ops: readonly PlannedLine['op'][]) => this.lines.filter(({ op }) => ops.includes(op));
-    // Parents come before their children, and go after them.
+    // Parents are created before their children, and deleted after them.
     const ordered = [
       ...of(['create']).sort((one, other) => depthOf(one) - depthOf(other)),
       ...of(['set', 'acl']),
@@ -122,36 +113,30 @@ export interface ApplyOptions extends ReachOptions {
   readonly dryRun?: boolean;
 }
 
-/** Why a change is not made; null where it was, or could be. */
+const conflictTexts = {
+  NODEEXISTS: 'it exists by now',
+  NONODE: 'it is gone',
+  // Only the Stat is read, so only a delete can be found to be done.
+  done: 'it is gone',
+  CHANGED: 'somebody changed it since',
+  BADVERSION: 'somebody changed it since',
+} as const;
+
+/** Returns why the change is skipped, or null. In a dry run, `dry` counts the children of each znode that would be deleted by now. */
 async function apply(
   client: ZooKeeperClient,
   path: string,
   line: PlannedLine,
-  /** In a dry run: how many children of each znode would be gone by now. */
   dry: Map<string, number> | null,
 ): Promise<string | null> {
-  const isDry = dry !== null;
-  const { op, data = null, acl, version = 0, aversion, czxid, ttlMs, container } = line;
-  const { value: now } = await client.exists(path);
-  if (op === 'create') {
-    if (now !== null) return 'it exists by now';
-    if (isDry) return null;
-    const entries = acl === undefined ? openAcl : aclOf(acl);
-    if (ttlMs !== undefined) await client.create(path, data, entries, 'persistentWithTtl', ttlMs);
-    else await client.create(path, data, entries, container === true ? 'container' : 'persistent');
-    return null;
+  const { value: stat } = await client.exists(path);
+  const result = checkPlannedChange(line, stat && { stat, data: 'noAuth', acl: null });
+  if (result !== 'send') return conflictTexts[result];
+  if (line.op === 'delete') {
+    if (stat!.numChildren > (dry?.get(path) ?? 0)) return 'it has children';
+    dry?.set(parentPath(path), (dry.get(parentPath(path)) ?? 0) + 1);
   }
-  if (now === null) return 'it is gone';
-  const standing = op === 'acl' ? now.aversion : now.version;
-  const hasOtherAcl = aversion !== undefined && aversion !== now.aversion;
-  if (formatZxid(now.czxid) !== czxid || standing !== version || hasOtherAcl)
-    return 'somebody changed it since';
-  if (op === 'delete' && now.numChildren > (dry?.get(path) ?? 0)) return 'it has children';
-  if (op === 'delete') dry?.set(parentPath(path), (dry.get(parentPath(path)) ?? 0) + 1);
-  if (isDry) return null;
-  if (op === 'set') await client.setData(path, data, version);
-  else if (op === 'acl') await client.setACL(path, aclOf(acl ?? []), version);
-  else await client.delete(path, version);
+  if (dry === null) await sendPlannedChange(client, path, line);
   return null;
 }
 
@@ -161,7 +146,7 @@ const words = { create: 'create', set: 'set value', acl: 'set ACL', delete: 'del
 export async function runApply(file: string, options: ApplyOptions, out: LineOutput): Promise<number> {
   const isDry = options.dryRun === true;
   const head = await planHeadOf(fs.createReadStream(file, { end: 65_535 }));
-  if (head === null) throw new StorageError(`${file} is no plan.`);
+  if (head === null) throw new StorageError(`${file} is not a plan file.`);
   if (head.certainty !== undefined)
     out.line(`The plan was made from an incomplete history (${head.certainty.reasons.join(', ')}).`);
   const root = options.to ?? head.root;
@@ -169,7 +154,7 @@ export async function runApply(file: string, options: ApplyOptions, out: LineOut
   const dry = isDry ? new Map<string, number>() : null;
   let [done, skipped] = [0, 0];
   try {
-    // Read to its end first: half a plan is not run.
+    // Validate the whole file first, so that a truncated plan changes nothing.
     for await (const _ of planLines(fs.createReadStream(file)));
     for await (const lines of planLines(fs.createReadStream(file)))
       for (const one of lines) {

@@ -12,28 +12,28 @@ import { failureText } from '@/lib/shell/text';
 import { reachCluster, type ReachedCluster, type ReachOptions } from './cluster-client';
 import type { LineOutput } from './output';
 import { counted, Progress } from './progress';
-import { create, differenceOf, isOfSession, replace, standing } from './restore-node';
+import { create, differenceOf, isEphemeralZnode, readLiveZnode, replace } from './restore-node';
 import { Selection, Tally } from './restore-plan';
-import { tellDone, tellPlan, type Done, type Found } from './restore-text';
+import { printResult, printPlan, type Done, type Found } from './restore-text';
 
 /**
- * `zkData restore`: reads the backup once to its end, says what it will do, and reads it again to do it. Nothing is held of either
- * reading, so a backup may be of any size; one that was interrupted goes on where it is run again.
+ * `zkData restore`: streams the backup once to print the plan, and again to apply it, so a backup can have any size.
+ * Running an interrupted restore again continues it.
  */
 
 export interface RestoreOptions extends ReachOptions {
-  /** In place of the znode that was backed up. */
+  /** The target path, if it differs from the backup's root. */
   readonly to?: string;
   readonly overwrite?: boolean;
   readonly dryRun?: boolean;
 }
 
-interface Placed {
+interface RestoreItem {
   readonly path: string;
   readonly node: BackupNode;
 }
 
-const abreast = 200;
+const batchSize = 200;
 
 class Restore {
   private readonly window = new ReadWindow();
@@ -50,8 +50,8 @@ class Restore {
     return (await openBackup(createReadStream(this.file))).head;
   }
 
-  /** What can be brought back, in order, some at a time. */
-  private async *placed(target: string, left?: Tally<Found>): AsyncGenerator<readonly Placed[]> {
+  /** Yields the restorable znodes in order, and counts the skipped ones in `left`. */
+  private async *batches(target: string, left?: Tally<Found>): AsyncGenerator<readonly RestoreItem[]> {
     const selection = new Selection(target);
     const { batches } = await openBackup(createReadStream(this.file));
     for await (const { nodes, unread } of batches) {
@@ -62,29 +62,29 @@ class Restore {
         if (why !== null) left?.add(why, path);
         return why === null ? [{ path, node }] : [];
       });
-      for (let at = 0; at < wanted.length; at += abreast) yield wanted.slice(at, at + abreast);
+      for (let at = 0; at < wanted.length; at += batchSize) yield wanted.slice(at, at + batchSize);
     }
   }
 
   private each<Result>(
-    some: readonly Placed[],
-    work: (client: ZooKeeperClient, one: Placed) => Promise<Result>,
+    some: readonly RestoreItem[],
+    work: (client: ZooKeeperClient, one: RestoreItem) => Promise<Result>,
   ): Promise<Result[]> {
     return this.cluster.run((client) => this.window.map(some, (one) => work(client, one)));
   }
 
   /** Changes nothing. */
-  async look(target: string): Promise<Tally<Found>> {
+  async plan(target: string): Promise<Tally<Found>> {
     const found = new Tally<Found>();
     const isThere = (await this.cluster.run((client) => client.exists(target))).value !== null;
     let seen = 0;
-    for await (const some of this.placed(target, found)) {
+    for await (const some of this.batches(target, found)) {
       if (isThere) await this.cluster.pace.wait(some.length * 2);
       const kinds = isThere
         ? await this.each(some, async (client, { path, node }): Promise<Found> => {
-            const now = await standing(client, path);
+            const now = await readLiveZnode(client, path);
             if (now === null) return 'create';
-            if (isOfSession(now)) return 'ofSession';
+            if (isEphemeralZnode(now)) return 'ofSession';
             return differenceOf(node, now) === null ? 'same' : 'differs';
           })
         : some.map((): Found => 'create');
@@ -99,15 +99,15 @@ class Restore {
     return found;
   }
 
-  async work(target: string, before: Tally<Found>): Promise<Tally<Done>> {
+  async run(target: string, before: Tally<Found>): Promise<Tally<Done>> {
     const done = new Tally<Done>();
     await this.makeParents(target);
-    // Where much is there already, members are not asked to refuse as many creates.
-    const looksFirst = before.of('same') + before.of('differs') > 0;
+    // If znodes already exist, read first, so that members do not have to reject many creates.
+    const readsFirst = before.of('same') + before.of('differs') > 0;
     let seen = 0;
-    for await (const some of this.placed(target)) {
+    for await (const some of this.batches(target)) {
       await this.cluster.pace.wait(some.length);
-      const results = await this.each(some, (client, one) => this.put(client, one, looksFirst));
+      const results = await this.each(some, (client, one) => this.put(client, one, readsFirst));
       some.forEach(({ path }, index) => done.add(results[index]!, path));
       seen += some.length;
       this.progress.show(`${counted(seen, 'znode')} restored`);
@@ -116,16 +116,20 @@ class Restore {
     return done;
   }
 
-  /** The same when it is run again after a lost answer. */
-  private async put(client: ZooKeeperClient, { path, node }: Placed, looksFirst: boolean): Promise<Done> {
+  /** Idempotent, so that it can be retried after a lost reply. */
+  private async put(
+    client: ZooKeeperClient,
+    { path, node }: RestoreItem,
+    readsFirst: boolean,
+  ): Promise<Done> {
     try {
-      if (!looksFirst && (await this.created(client, path, node))) return 'created';
-      const now = await standing(client, path);
+      if (!readsFirst && (await this.created(client, path, node))) return 'created';
+      const now = await readLiveZnode(client, path);
       if (now === null) return (await this.created(client, path, node)) ? 'created' : 'differs';
       const difference = differenceOf(node, now);
       if (difference === null) return 'same';
-      if (this.options.overwrite !== true || isOfSession(now)) return 'differs';
-      await replace(client, path, { node, now, difference });
+      if (this.options.overwrite !== true || isEphemeralZnode(now)) return 'differs';
+      await replace(client, path, node, now, difference);
       return 'replaced';
     } catch (error) {
       if (!isKeeperError(error)) throw error;
@@ -144,7 +148,7 @@ class Restore {
     }
   }
 
-  /** Those above what was backed up are not in the file. */
+  /** The ancestors of the backup's root are not in the file. */
   private async makeParents(target: string): Promise<void> {
     const above: string[] = [];
     for (let at = parentPath(target); at !== '/' && target !== '/'; at = parentPath(at)) above.unshift(at);
@@ -152,7 +156,7 @@ class Restore {
       await this.cluster.run((client) =>
         client.create(path, null, openAcl, 'persistent').catch(async (error: unknown) => {
           if (isKeeperError(error, 'NODEEXISTS')) return;
-          // Members check the permission to create before they look whether the znode exists.
+          // Members check the permission to create before they check whether the znode exists.
           if (isKeeperError(error, 'NOAUTH') && (await client.exists(path)).value !== null) return;
           throw error;
         }),
@@ -160,7 +164,7 @@ class Restore {
   }
 }
 
-/** Returns how many znodes are not as in the backup, or are in the way of one. */
+/** Returns the number of znodes that conflict with the backup or could not be restored. */
 export async function runRestore(file: string, options: RestoreOptions, out: LineOutput): Promise<number> {
   const cluster = reachCluster(options, options.dryRun === true);
   try {
@@ -172,20 +176,20 @@ export async function runRestore(file: string, options: RestoreOptions, out: Lin
     out.line(`${file}: ${head.cluster}:${head.root}, made ${head.at}`);
     out.line(`into ${cluster.name}, ${target}`);
     out.flush();
-    const found = await restore.look(target);
+    const found = await restore.plan(target);
     const overwrite = options.overwrite === true;
-    tellPlan(found, overwrite, out);
+    printPlan(found, overwrite, out);
     out.flush();
-    const inTheWay = found.of('ofSession') + (overwrite ? 0 : found.of('differs'));
-    if (inTheWay > 0) {
+    const conflicts = found.of('ofSession') + (overwrite ? 0 : found.of('differs'));
+    if (conflicts > 0) {
       out.line(
         `Nothing was changed. ${overwrite ? 'End the sessions' : 'Give --overwrite to replace them'}, or another path with --to.`,
       );
-      return inTheWay;
+      return conflicts;
     }
     if (options.dryRun === true) return 0;
-    const done = await restore.work(target, found);
-    tellDone(done, restore.failures, out);
+    const done = await restore.run(target, found);
+    printResult(done, restore.failures, out);
     return done.of('failed') + done.of('differs');
   } catch (error) {
     if (error instanceof BackupError) throw new StorageError(`${file} cannot be restored: ${error.message}.`);

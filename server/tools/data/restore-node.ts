@@ -1,20 +1,21 @@
 import type { BackupNode } from '@/lib/data/backup/format';
 import type { ZooKeeperClient } from '@/lib/client/client';
-import { aclOf, aclView, hiddenDigest } from '@/lib/protocol/acl';
-import { openAcl, type Acl, type Stat } from '@/lib/protocol/data';
+import { sendPlannedChange } from '@/lib/data/subtree/planned-change';
+import { aclView, hiddenDigest } from '@/lib/protocol/acl';
+import type { Acl, Stat } from '@/lib/protocol/data';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { nodeKindOf } from '@/lib/protocol/owners';
 
-/** One znode of a backup beside the one that stands in its place. */
+/** Compares one znode of a backup with the live znode at its path, and writes it. */
 
-export interface Standing {
+export interface LiveZnode {
   readonly data: Buffer | null;
   readonly stat: Stat;
   readonly acl: readonly Acl[];
 }
 
-/** Null where there is none. */
-export async function standing(client: ZooKeeperClient, path: string): Promise<Standing | null> {
+/** Returns null if the znode does not exist. */
+export async function readLiveZnode(client: ZooKeeperClient, path: string): Promise<LiveZnode | null> {
   try {
     const [read, acl] = await Promise.all([client.getData(path), client.getACL(path)]);
     return { data: read.value.data, stat: read.value.stat, acl: acl.value.acl };
@@ -27,10 +28,10 @@ export async function standing(client: ZooKeeperClient, path: string): Promise<S
 export const dataOf = ({ data }: BackupNode): Buffer | null =>
   data === null ? null : Buffer.from(data, 'base64');
 
-function hasSameAcl(node: BackupNode, now: Standing): boolean {
+function hasSameAcl(node: BackupNode, now: LiveZnode): boolean {
   if (node.acl === null) return true;
   const view = aclView(now.acl);
-  // Who may not administer the znode sees masks in place of digests.
+  // Members mask digests for clients without the admin permission.
   const isMasked = hiddenDigest(view) !== null;
   const shown = ({ scheme, id, permissions }: (typeof view)[number]): string =>
     JSON.stringify([scheme, isMasked && scheme === 'digest' ? id.replace(/:.*$/, ':x') : id, permissions]);
@@ -42,32 +43,34 @@ export interface Difference {
   readonly acl: boolean;
 }
 
-/** What is not as in the backup; null where nothing is. An empty value and none are the same to people. */
-export function differenceOf(node: BackupNode, now: Standing): Difference | null {
+/** Returns null if the znode matches the backup. An empty value and no value count as equal. */
+export function differenceOf(node: BackupNode, now: LiveZnode): Difference | null {
   const [wanted, held] = [dataOf(node) ?? Buffer.alloc(0), now.data ?? Buffer.alloc(0)];
   const difference = { data: !wanted.equals(held), acl: !hasSameAcl(node, now) };
   return difference.data || difference.acl ? difference : null;
 }
 
-export const isOfSession = ({ stat }: Standing): boolean =>
+export const isEphemeralZnode = ({ stat }: LiveZnode): boolean =>
   nodeKindOf(stat.ephemeralOwner).kind === 'ephemeral';
 
 export async function create(client: ZooKeeperClient, path: string, node: BackupNode): Promise<void> {
-  const acl = node.acl === null ? openAcl : aclOf(node.acl);
-  if (node.ttlMs !== undefined) await client.create(path, dataOf(node), acl, 'persistentWithTtl', node.ttlMs);
-  else await client.create(path, dataOf(node), acl, node.container === true ? 'container' : 'persistent');
+  await sendPlannedChange(client, path, {
+    ...node,
+    op: 'create',
+    data: dataOf(node),
+    acl: node.acl ?? undefined,
+  });
 }
 
-/** Over the versions that were seen, so that nobody's change in between is lost. */
+/** Writes with the versions that were read, so that a concurrent change is not overwritten. */
 export async function replace(
   client: ZooKeeperClient,
   path: string,
-  {
-    node,
-    now,
-    difference,
-  }: { readonly node: BackupNode; readonly now: Standing; readonly difference: Difference },
+  node: BackupNode,
+  now: LiveZnode,
+  difference: Difference,
 ): Promise<void> {
-  if (difference.data) await client.setData(path, dataOf(node), now.stat.version);
-  if (difference.acl && node.acl !== null) await client.setACL(path, aclOf(node.acl), now.stat.aversion);
+  const { version, aversion } = now.stat;
+  if (difference.data) await sendPlannedChange(client, path, { op: 'set', data: dataOf(node), version });
+  if (difference.acl) await sendPlannedChange(client, path, { op: 'acl', acl: node.acl!, version: aversion });
 }

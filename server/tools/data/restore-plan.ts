@@ -3,16 +3,16 @@ import type { BackupNode } from '@/lib/data/backup/format';
 import { hiddenDigest } from '@/lib/protocol/acl';
 import { isSystem, parentPath, pathFault } from '@/lib/protocol/path';
 
-/** What of a backup can be brought back, and where it goes. The same for the look ahead and for the work. */
+/** Selects the znodes of a backup that can be restored, and their target paths. Both passes of a restore use it. */
 
 /** Why a znode is left out. */
 export type LeftOut = 'ephemeral' | 'aclHidden' | 'system' | 'below';
 
-/** Paths that are told by name. */
+/** How many paths of each kind are printed. */
 export const namedMax = 10;
 
 export class Selection {
-  /** Left out, where what is below it cannot be created either. */
+  /** Skipped znodes whose descendants cannot be created either. */
   private readonly absent = new Set<string>();
 
   constructor(private readonly target: string) {}
@@ -21,7 +21,8 @@ export class Selection {
     const { target } = this;
     const whole = path === '' ? target : target === '/' ? path : `${target}${path}`;
     const fault = pathFault(whole);
-    if (fault !== null) throw new BackupError(`${JSON.stringify(whole.slice(0, 200))} is no path: ${fault}`);
+    if (fault !== null)
+      throw new BackupError(`${JSON.stringify(whole.slice(0, 200))} is not a valid path: ${fault}`);
     return whole;
   }
 
@@ -40,7 +41,7 @@ export class Selection {
   }
 }
 
-/** Counts with the first paths of each kind. */
+/** Counts znodes by kind, and keeps the first paths of each. */
 export class Tally<Kind extends string> {
   private readonly counts = new Map<Kind, { count: number; first: string[] }>();
 

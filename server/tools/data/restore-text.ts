@@ -1,14 +1,14 @@
 import type { LineOutput } from './output';
 import type { LeftOut, Tally } from './restore-plan';
 
-/** What a restore says before and after its work. */
+/** The output of `zkData restore`. */
 
 export type Found = LeftOut | 'create' | 'same' | 'differs' | 'ofSession' | 'openAcl' | 'unread';
 export type Done = 'created' | 'replaced' | 'same' | 'differs' | 'failed';
 
 const number = (value: number): string => value.toLocaleString('en');
 
-const leftWords: readonly (readonly [Found, string])[] = [
+const skippedTexts: readonly (readonly [Found, string])[] = [
   ['ephemeral', 'ephemerals, which end with their sessions'],
   ['aclHidden', 'with an ACL whose digests the backup could not read'],
   ['below', 'below one that is left out'],
@@ -16,7 +16,7 @@ const leftWords: readonly (readonly [Found, string])[] = [
   ['unread', 'that the backup could not read'],
 ];
 
-export function tellPlan(found: Tally<Found>, overwrite: boolean, out: LineOutput): void {
+export function printPlan(found: Tally<Found>, overwrite: boolean, out: LineOutput): void {
   const named = (kind: Found, text: string): void => {
     if (found.of(kind) > 0) out.line(`  ${number(found.of(kind))} ${text}: ${found.names(kind)}`);
   };
@@ -24,11 +24,11 @@ export function tellPlan(found: Tally<Found>, overwrite: boolean, out: LineOutpu
   named('differs', overwrite ? 'to replace' : 'there with another value or ACL');
   named('ofSession', 'taken by an ephemeral of a session');
   named('openAcl', 'without an ACL in the backup, which everybody may change');
-  for (const [kind, text] of leftWords) named(kind, `left out, ${text}`);
-  out.line('  Versions, zxids and times begin anew, and so do the numbers of sequential znodes.');
+  for (const [kind, text] of skippedTexts) named(kind, `left out, ${text}`);
+  out.line('  Versions, zxids, times and the counters of sequential znodes are not restored.');
 }
 
-const failureWords: Readonly<Record<string, string>> = {
+const failureTexts: Readonly<Record<string, string>> = {
   UNIMPLEMENTED: 'the members do not support containers or TTLs (zookeeper.extendedTypesEnabled)',
   NOAUTH: 'the credentials may not create or change them (--auth)',
   NONODE: 'their parent could not be created',
@@ -37,11 +37,11 @@ const failureWords: Readonly<Record<string, string>> = {
   BADVERSION: 'others changed them meanwhile',
 };
 
-export function tellDone(done: Tally<Done>, failures: Tally<string>, out: LineOutput): void {
+export function printResult(done: Tally<Done>, failures: Tally<string>, out: LineOutput): void {
   const counts = (['created', 'replaced'] as const).map((kind) => `${number(done.of(kind))} ${kind}`);
   out.line(`${counts.join(', ')}, ${number(done.of('same'))} unchanged`);
   for (const code of failures.kinds())
-    out.line(`${number(failures.of(code))} failed: ${failureWords[code] ?? code}: ${failures.names(code)}`);
+    out.line(`${number(failures.of(code))} failed: ${failureTexts[code] ?? code}: ${failures.names(code)}`);
   if (done.of('differs') > 0)
     out.line(`${number(done.of('differs'))} were made by others meanwhile: ${done.names('differs')}`);
 }

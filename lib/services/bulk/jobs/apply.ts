@@ -6,19 +6,18 @@ import { type Acl, createdStat, type Stat } from '@/lib/protocol/data';
 import { isKeeperError, type ErrorName } from '@/lib/protocol/errors';
 import { failureOf, type MultiOp, type MultiResult } from '@/lib/protocol/multi';
 import { createFlags } from '@/lib/protocol/proto';
-import { isEphemeral } from '@/lib/protocol/owners';
 import { formatZxid } from '@/lib/protocol/zxid';
-import { aclOf, aclView, hiddenDigest } from '@/lib/protocol/acl';
+import { aclOf, hiddenDigest } from '@/lib/protocol/acl';
 import { shownStat } from '@/lib/services/core/clusters/shown-stat';
 import type { ToldWrite } from '@/lib/services/core/clusters/told-writes';
-import { aclHash, imageOf, readParts, type ImageParts } from '@/lib/services/core/journal/image';
+import { imageOf, readParts, type ImageParts } from '@/lib/services/core/journal/image';
 import type { JobItem, NewItem } from './job-items';
+import { checkPlannedChange } from '@/lib/data/subtree/planned-change';
 import type { ReadWindow } from '@/lib/data/subtree/read-window';
 
 /**
- * One chunk of a job against one cluster: looks what stands at each znode, drops what is done already or is no longer
- * what the plan saw, and sends the rest with versions. Ones that a chunk of one kind can send together go in one
- * transaction, which is all or nothing: one at fault is taken out and the rest tried again.
+ * Applies one chunk of a job. It reads each znode, skips items that are already done or conflict with the plan, and sends the rest with
+ * their versions in one transaction. If an item fails, the transaction is retried without it.
  */
 
 export interface Fault {
@@ -29,24 +28,21 @@ export interface Fault {
 export interface Applied {
   readonly item: JobItem;
   readonly fault: Fault | null;
-  /**
-   * `sent` and done; `stood` so already when it was looked at; `gone` when its deletion arrived; `not` done, for the
-   * fault.
-   */
+  /** `stood`: the znode was already as planned. `gone`: another client deleted it first. `not`: see `fault`. */
   readonly how: 'sent' | 'stood' | 'gone' | 'not';
   readonly before: NodeImage | null;
   readonly after: NodeImage | null;
-  /** Where the ensemble's own history has it, of one that was sent. */
+  /** Identifies a sent item in the recorder's history. */
   readonly place?: ToldWrite;
 }
 
-/** An item about to be sent, with the znode that it changes; null where none is there. */
+/** An item about to be sent, with the znode's current state, or null if it does not exist. */
 export interface Sending {
   readonly item: JobItem;
   readonly before: NodeImage | null;
 }
 
-/** An item with what stands at its path and the value that it writes. */
+/** An item with the znode's current state and the value to write. */
 interface Ready {
   readonly item: JobItem;
   readonly now: ImageParts | null;
@@ -60,65 +56,29 @@ const sentences: Partial<Record<ErrorName, string>> = {
   NOTEMPTY: 'It has children that are not in the plan or could not be deleted.',
   NOAUTH: 'The console’s identity has no permission for this.',
   NONODE: 'It, or its parent, is gone.',
-  NODEEXISTS: 'There is a znode already, and it differs.',
+  NODEEXISTS: 'A different znode already exists at this path.',
   NOCHILDRENFOREPHEMERALS: 'Its parent is ephemeral.',
   QUOTAEXCEEDED: 'A quota above it does not allow this.',
   INVALIDACL: 'The member does not accept this ACL.',
 };
 export const changedFault: Fault = {
   code: 'CHANGED',
-  message: 'It was changed or created anew since the plan was made.',
+  message: 'It was changed or re-created since the plan was made.',
 };
 
 export function faultNamed(name: ErrorName): Fault {
   return { code: name, message: sentences[name] ?? `The member answered ${name}.` };
 }
 
-function sameData(left: ImageParts['data'], right: Uint8Array | null): boolean {
-  if (left === 'noAuth') return false;
-  if (left === null || right === null) return left === right;
-  return Buffer.compare(left, right) === 0;
-}
-
-function isNode(stat: Stat | null, item: NewItem): boolean {
-  const { czxid, mzxid, aversion } = item.args;
-  if (stat === null) return true;
-  return (
-    (aversion === undefined || stat.aversion === aversion) &&
-    (czxid === undefined || formatZxid(stat.czxid) === czxid) &&
-    (mzxid === undefined || formatZxid(stat.mzxid) === mzxid)
-  );
-}
-
 export type Verdict = 'send' | 'done' | Fault;
 
-/** What is to be done about an item, by what stands at its path. */
 export function judge({ item, now, data }: Omit<Ready, 'item'> & { readonly item: NewItem }): Verdict {
-  const { op, args } = item;
-  const stat = now?.stat ?? null;
-  if (op === 'delete') {
-    if (now === null) return 'done';
-    return isNode(stat, item) ? 'send' : changedFault;
-  }
-  if (op === 'create') {
-    if (now === null) return 'send';
-    const wanted = args.acl ?? [];
-    const same =
-      sameData(now.data, data) && now.acl !== null && aclHash(aclView(now.acl)) === aclHash(wanted);
-    // Members do not tell containers and znodes with a TTL from persistent ones.
-    return same && stat !== null && !isEphemeral(stat.ephemeralOwner) ? 'done' : faultNamed('NODEEXISTS');
-  }
-  if (now === null) return faultNamed('NONODE');
-  if (stat !== null && args.czxid !== undefined && formatZxid(stat.czxid) !== args.czxid) return changedFault;
-  if (op === 'set') {
-    if (stat?.version === args.version) return 'send';
-    return sameData(now.data, data) ? 'done' : changedFault;
-  }
-  if (stat?.aversion === args.version) return 'send';
-  return now.acl !== null && aclHash(aclView(now.acl)) === aclHash(args.acl ?? []) ? 'done' : changedFault;
+  const result = checkPlannedChange({ ...item.args, op: item.op, data }, now);
+  if (result === 'send' || result === 'done') return result;
+  return result === 'CHANGED' ? changedFault : faultNamed(result);
 }
 
-/** Enough to recognise the znode that the plan saw. */
+/** Reads only the Stat, which is enough to identify the znode that the plan saw. */
 async function readStat(client: ZooKeeperClient, path: string): Promise<ImageParts | null> {
   const stat = await shownStat(client, path);
   return stat === null ? null : { stat: stat === 'hidden' ? null : stat, data: 'noAuth', acl: null };
@@ -185,10 +145,10 @@ function notDone(one: Ready, fault: Fault): Applied {
   return { item: one.item, fault, how: 'not', before: beforeOf(one), after: null };
 }
 
-/** Answers about the session or the member, not about the znode that was asked about. */
-const ofNoItem: readonly ErrorName[] = ['NOTREADONLY', 'SESSIONEXPIRED', 'SESSIONMOVED', 'THROTTLEDOP'];
+/** These errors concern the session or the member, not one item. */
+const sessionErrors: readonly ErrorName[] = ['NOTREADONLY', 'SESSIONEXPIRED', 'SESSIONMOVED', 'THROTTLEDOP'];
 
-/** ACLs have no place in a transaction: each goes by itself, a few at a time. */
+/** A transaction cannot contain setACL, so each is a separate request. */
 async function sendAcls(client: ZooKeeperClient, items: readonly Ready[]): Promise<Applied[]> {
   return Promise.all(
     items.map(async (one) => {
@@ -197,7 +157,7 @@ async function sendAcls(client: ZooKeeperClient, items: readonly Ready[]): Promi
         const { value, zxid } = await client.setACL(path, aclOf(args.acl ?? []), args.version ?? 0);
         return sent(one, value, { session: client.status.sessionId, zxid });
       } catch (error) {
-        if (isKeeperError(error) && !ofNoItem.includes(error.code))
+        if (isKeeperError(error) && !sessionErrors.includes(error.code))
           return notDone(one, faultNamed(error.code));
         throw error;
       }
@@ -205,7 +165,7 @@ async function sendAcls(client: ZooKeeperClient, items: readonly Ready[]): Promi
   );
 }
 
-/** In one transaction, or in as many as it takes for each to be one that members accept (jute.maxbuffer). */
+/** Sends one transaction, and splits it if it exceeds jute.maxbuffer. */
 async function sendTogether(client: ZooKeeperClient, items: readonly Ready[]): Promise<Applied[]> {
   try {
     return await transact(client, items);
@@ -238,15 +198,15 @@ async function transact(client: ZooKeeperClient, items: readonly Ready[]): Promi
     const gone = culprit.item.op === 'delete' && failed.name === 'NONODE';
     if (gone) out.push({ item: culprit.item, fault: null, how: 'gone', before: null, after: null });
     else out.push(notDone(culprit, faultNamed(failed.name)));
-    // What hangs on the one at fault would only fail as well: its children when created, its parents when deleted.
-    const hangs = (one: Ready) =>
+    // Dependent items would fail too: the children of a failed create, and the parents of a failed delete.
+    const isDependent = (one: Ready) =>
       !gone &&
       (culprit.item.op === 'create'
         ? one.item.path.startsWith(`${culprit.item.path}/`)
         : culprit.item.op === 'delete' && culprit.item.path.startsWith(`${one.item.path}/`));
     const rest = left.filter((one) => one !== culprit);
-    out.push(...rest.filter(hangs).map((one) => notDone(one, dependentFault(culprit.item.path))));
-    left = rest.filter((one) => !hangs(one));
+    out.push(...rest.filter(isDependent).map((one) => notDone(one, dependentFault(culprit.item.path))));
+    left = rest.filter((one) => !isDependent(one));
   }
   return out;
 }
@@ -254,11 +214,11 @@ async function transact(client: ZooKeeperClient, items: readonly Ready[]): Promi
 export interface Preview {
   readonly before: NodeImage | null;
   readonly after: NodeImage | null;
-  /** Why it could not be done now. */
+  /** Why the item would fail now. */
   readonly fault: Fault | null;
 }
 
-/** What an item changes, as its znode is now; changes nothing. */
+/** Returns what the item would change now, without writing. */
 export async function previewItem(
   client: ZooKeeperClient,
   item: JobItem,
@@ -275,19 +235,19 @@ export async function previewItem(
 }
 
 export function dependentFault(path: string): Fault {
-  return { code: 'DEPENDS', message: `It hangs on ${path}, which could not be done.` };
+  return { code: 'DEPENDS', message: `It depends on ${path}, which failed.` };
 }
 
 export interface ChunkContext {
   readonly source: ReadSource;
-  /** Told what is about to be sent, before anything is. */
+  /** Called before anything is sent. */
   readonly begin: (sending: readonly Sending[]) => void;
-  /** Whether what stood there is kept; else no more is read than it takes to recognise a znode. */
+  /** Whether previous values are stored for undo. If not, a delete reads only the Stat. */
   readonly keepsImages: boolean;
   readonly window: ReadWindow;
 }
 
-/** Items must be of one operation and one cluster. Throws only what says nothing of a single item. */
+/** All items must have the same operation and cluster. Throws only errors that concern no single item. */
 export async function applyChunk(
   client: ZooKeeperClient,
   items: readonly JobItem[],
