@@ -59,7 +59,7 @@ test('the counter goes on below zero after its largest number', () => {
 
 // The ephemerals that kazoo made on Apache's server, as dump lists them.
 const text = (name: string) =>
-  readFileSync(new URL(`../answers/apache-3.8.0/${name}.txt`, import.meta.url), 'utf8');
+  readFileSync(new URL(`../../../core/command-output/apache-3.8.0/${name}.txt`, import.meta.url), 'utf8');
 const [first, second, third, fourth] = [0, 1, 2, 3].map((last) => 0x100000e95a40000n + BigInt(last)) as [
   bigint,
   bigint,
