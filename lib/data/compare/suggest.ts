@@ -1,4 +1,4 @@
-/** Words that stand for each other, found in two texts of one place: `jdbc://dev-db:1` and `jdbc://prod-db:1` give `dev-db=prod-db`. Pure. */
+/** Suggests a substitution: `jdbc://dev-db:1` and `jdbc://prod-db:1` give `dev-db=prod-db`. Pure. */
 
 const wordCharacter = /[\p{L}\p{N}_.-]/u;
 
