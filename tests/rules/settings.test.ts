@@ -63,18 +63,20 @@ const inCluster = (settings: string): string =>
 const inCheck = (expected: string): string =>
   inCluster(`checks: [{ name: a, path: /a, expect: ${expected} }]`);
 
-test.each([
+test.each<readonly [string, string]>([
   ...examples,
   ['an empty file', '# nothing yet\n'],
   ['jump hosts in one string', inCluster("ssh: { jump: 'ops@bastion,inner' }")],
   ['a SOCKS5 proxy as a string', inCluster('socks5: proxy:1080')],
   ['a webhook as a string', inCluster('restart: { webhook: https://example.org/restart }')],
   ['`exists` without a value', inCheck('{ exists }')],
-  ...['up', '1.10', 'true'].map((value) => [`the expected value ${value}`, inCheck(`{ value: ${value} }`)]),
+  ...['up', '1.10', 'true'].map(
+    (value) => [`the expected value ${value}`, inCheck(`{ value: ${value} }`)] as const,
+  ),
   ['a name that ends in a line break', inCluster('checks: [{ name: "a\\n", path: /a, expect: { exists } }]')],
 ])('the console and the JSON Schema accept %s', (_, text) => {
-  expect(() => parseConfigFile('zoodeck.yaml', text!)).not.toThrow();
-  expect(schemaErrors(text!)).toBeUndefined();
+  expect(() => parseConfigFile('zoodeck.yaml', text)).not.toThrow();
+  expect(schemaErrors(text)).toBeUndefined();
 });
 
 test.each([
