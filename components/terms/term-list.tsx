@@ -13,13 +13,13 @@ import type { Texts } from '@/lib/i18n/terms/text';
 export interface TermListProps {
   readonly texts: Texts;
   readonly groups: readonly TermGroup[];
-  /** What was searched for; it is kept while one of the words is read. */
+  /** The search text. The dialog keeps it while the user reads a term. */
   readonly typed: string;
   readonly onType: (typed: string) => void;
   readonly onOpen: (id: TermId) => void;
 }
 
-/** All words by subject, with a search; arrow keys go through them, Enter in the search opens the first. */
+/** Lists all terms by subject, with a search. Arrow keys move the focus, and Enter opens the first match. */
 export function TermList({ texts, groups, typed, onType, onOpen }: TermListProps) {
   const { labels } = texts;
   const box = useRef<HTMLDivElement>(null);

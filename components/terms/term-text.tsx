@@ -13,7 +13,7 @@ export interface TermTextProps {
   readonly onOpen: (id: TermId) => void;
 }
 
-/** The sentence, the paragraphs, what holds for a setting, and where to read on. */
+/** Shows the explanation of a term, the facts of a setting, and links to related terms. */
 export function TermText({ texts, groups, term, onOpen }: TermTextProps) {
   const { labels } = texts;
   const terms = groups.flatMap((group) => group.terms);
@@ -80,7 +80,7 @@ function SettingFacts(props: {
   );
 }
 
-/** A paragraph with its code; the names of other settings and commands lead to them. */
+/** Renders a paragraph. Names of other settings and commands become links. */
 function Text(props: {
   readonly texts: Texts;
   readonly own: TermId;

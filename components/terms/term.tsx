@@ -14,17 +14,17 @@ const dialogs = onDemand(() => import('./terms-dialog'));
 
 export interface TermProps {
   readonly id: TermId;
-  /** The page shows the sentence already, so pointing at the word need not. */
+  /** The page already shows the summary, so the term needs no tooltip. */
   readonly told?: boolean;
-  /** Its accessible name, where the children are no text. */
+  /** The accessible name, if the children are not text. */
   readonly label?: string;
   readonly className?: string;
   readonly children: ReactNode;
 }
 
 /**
- * A word of ZooKeeper where it stands on a page: pointing at it or focusing it shows one sentence, a press the whole
- * explanation. One for each heading, label or column, not for each value.
+ * A ZooKeeper term on a page. Hover or focus shows a one-sentence summary, and a click opens the full explanation. Use
+ * one for each heading, label or column, not for each value.
  */
 export function Term({ id, told = false, label, className, children }: TermProps) {
   const [wanted, setWanted] = useState(false);
@@ -58,7 +58,7 @@ export function Term({ id, told = false, label, className, children }: TermProps
   );
 }
 
-/** The same as a small sign, beside a word that does something else when it is pressed. */
+/** A `Term` as a small icon, for a word that has its own click action. */
 export function TermSign({ id, word }: { readonly id: TermId; readonly word: string }) {
   const t = useTranslations('common');
   return (
@@ -68,7 +68,7 @@ export function TermSign({ id, word }: { readonly id: TermId; readonly word: str
   );
 }
 
-/** The way to the whole explanation, behind a sentence that the page shows. */
+/** A link to the full explanation, placed after a summary that the page already shows. */
 export function MoreAbout({ id }: { readonly id: TermId }) {
   const t = useTranslations('common');
   return (
@@ -78,7 +78,7 @@ export function MoreAbout({ id }: { readonly id: TermId }) {
   );
 }
 
-/** The one sentence itself, for places that always show it. */
+/** Shows the one-sentence summary of a term. */
 export function Sentence({ id }: { readonly id: TermId }) {
   const texts = useTexts(true);
   return texts === null ? null : sentenceOf(texts, id);

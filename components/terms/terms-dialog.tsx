@@ -13,12 +13,11 @@ import { TermText } from './term-text';
 import { useTexts } from './texts';
 
 export interface TermsDialogProps {
-  /** The word to begin with; null for the list of all. */
+  /** The term to show first, or null for the list of all terms. */
   readonly start: TermId | null;
   readonly onClose: () => void;
 }
 
-/** Explains one word, leads to others, and lists them all. */
 export function TermsDialog({ start, onClose }: TermsDialogProps) {
   const texts = useTexts(true);
   if (texts !== null) return <Loaded texts={texts} start={start} onClose={onClose} />;
@@ -29,7 +28,7 @@ export function TermsDialog({ start, onClose }: TermsDialogProps) {
   );
 }
 
-/** Null stands for the list. */
+/** Null is the list of all terms. */
 type Place = TermId | null;
 
 function Loaded({ texts, start, onClose }: TermsDialogProps & { readonly texts: Texts }) {
@@ -42,7 +41,7 @@ function Loaded({ texts, start, onClose }: TermsDialogProps & { readonly texts: 
   const term = groups.flatMap(({ terms }) => terms).find((one) => one.id === id);
   const go = (next: readonly [Place, ...Place[]]): void => {
     setVisited(next);
-    // The link that was pressed is gone: reading goes on at the beginning.
+    // The clicked link is gone, so move the focus to the start of the new text.
     requestAnimationFrame(() => {
       body.current?.focus({ preventScroll: true });
       body.current?.scrollIntoView({ block: 'start' });

@@ -5,13 +5,13 @@ import { onDemand, useOnDemand, type OnDemand } from '@/components/ui/on-demand'
 import type { Locale } from '@/lib/i18n/locale';
 import type { Texts } from '@/lib/i18n/terms/text';
 
-/** The explanations in one language come when the first of them is wanted; no page loads them before. */
+/** The explanations are loaded on first use, and only in one language. */
 const sources: Readonly<Record<Locale, OnDemand<{ readonly texts: Texts }>>> = {
   en: onDemand(() => import('@/lib/i18n/terms/en')),
   'zh-CN': onDemand(() => import('@/lib/i18n/terms/zh-CN')),
 };
 
-/** Null until they are there; `wanted` asks for them. */
+/** Returns null until the texts are loaded. `wanted` starts loading them. */
 export function useTexts(wanted: boolean): Texts | null {
   return useOnDemand(sources[useLocale()], wanted)?.texts ?? null;
 }

@@ -18,13 +18,13 @@ function subscribe(listener: () => void): () => void {
   return () => listeners.delete(listener);
 }
 
-/** Opens the list of all words, from wherever one is. */
+/** Opens the list of all terms from any page. */
 export function openWords(): void {
   dialogs.request();
   set(true);
 }
 
-/** Where that list shows; stands once, at the root. */
+/** Renders the dialog of `openWords`. It is mounted once, at the root. */
 export function WordsHost() {
   const open = useSyncExternalStore(
     subscribe,

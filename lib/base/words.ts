@@ -1,4 +1,4 @@
-/** A text that the server writes in both languages, so that browsers load nothing for it. */
+/** A text in all languages. The server formats it, so browsers load no catalogue for it. */
 export interface Words {
   readonly en: string;
   readonly zh: string;
@@ -8,11 +8,11 @@ export const say = (en: string, zh: string): Words => ({ en, zh });
 
 export const inLanguage = ({ en, zh }: Words, locale: string): string => (locale.startsWith('zh') ? zh : en);
 
-/** What is wrong, without a full stop, and what to do next, in whole sentences. */
+/** A problem (`is`, without a full stop) and what to do about it (`next`, in whole sentences). */
 export interface Explained {
   readonly is: Words;
   readonly next: Words;
-  /** A line in `next` that people copy. */
+  /** A line in `next` that users copy. */
   readonly line?: string;
 }
 

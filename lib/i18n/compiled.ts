@@ -5,8 +5,8 @@ import { messagesFor } from './messages';
 const compiled = new Map<Locale, string>();
 
 /**
- * A catalogue with each message parsed already, in the shape that use-intl's small formatter reads: so the browser gets no parser
- * (next.config.js points use-intl at that formatter). It is JSON text, which React sends much faster than thousands of objects.
+ * Returns a catalogue with precompiled messages, so the browser needs no ICU parser (next.config.js selects use-intl's
+ * format-only build). The result is JSON text, which React sends much faster than thousands of objects.
  */
 export function compiledMessagesFor(locale: Locale): string {
   const text = compiled.get(locale) ?? JSON.stringify(compileAll(messagesFor(locale)));

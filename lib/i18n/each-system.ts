@@ -1,5 +1,5 @@
 import { systems, type System } from '@/lib/base/systems';
 
-/** The same message for each system: what is wrong is in its words. */
+/** Uses the same message for all systems. The specific text is passed as an argument. */
 export const eachSystem = (message: string): Readonly<Record<System, string>> =>
   Object.fromEntries(systems.map((system) => [system, message])) as Record<System, string>;

@@ -1,4 +1,4 @@
-/** Which language a request is answered in, and the cookies that hold a person's display choices. */
+/** Selects the language of a request, and reads the cookies with the user's display preferences. */
 
 export const locales = ['en', 'zh-CN'] as const;
 export type Locale = (typeof locales)[number];
@@ -11,7 +11,7 @@ export const localeCookie = 'zoodeck_locale';
 export const themeCookie = 'zoodeck_theme';
 export const zoneCookie = 'zoodeck_zone';
 
-/** The cookie's locale if it is one of ours, else the browser's best match, else English. */
+/** Returns the cookie's locale if it is supported, else the browser's best match, else English. */
 export function pickLocale(cookie: string | undefined, acceptLanguage: string | null): Locale {
   return oneOf(locales, cookie) ?? matchLanguages(acceptLanguage ?? '') ?? 'en';
 }
@@ -24,7 +24,7 @@ export function pickZone(cookie: string | undefined): ZoneChoice {
   if (cookie === 'utc') return cookie;
   if (cookie === undefined || !cookie.includes('/')) return 'local';
   try {
-    // What the runtime does not know would fail wherever a time is shown.
+    // An unknown zone would throw wherever a time is shown.
     new Intl.DateTimeFormat('en', { timeZone: cookie });
     return cookie;
   } catch {
@@ -39,7 +39,7 @@ function oneOf<Choice extends string>(
   return choices.find((choice) => choice === text);
 }
 
-/** Reads `zh-TW,zh;q=0.9,en;q=0.8` by weight; any Chinese is answered in the one Chinese there is. */
+/** Reads `zh-TW,zh;q=0.9,en;q=0.8` by weight. All variants of Chinese map to zh-CN. */
 function matchLanguages(header: string): Locale | undefined {
   const wanted = header
     .split(',')

@@ -13,8 +13,8 @@ declare module 'use-intl' {
 }
 
 /**
- * All words of the console in one language. Called on the server; the browser is sent one language only. The other
- * languages have the keys of English (their own type says so), so they pass under its type.
+ * Returns the texts of the pages. Call it on the server, so that the browser gets only one language. The cast is safe,
+ * because `Translation` requires the keys of English.
  */
 export function messagesFor(locale: Locale): Messages {
   return locale === 'zh-CN' ? (zhCN as Messages) : en;

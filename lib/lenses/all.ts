@@ -13,7 +13,7 @@ import { patroni } from './patroni';
 import { pulsar } from './pulsar';
 import { solr } from './solr';
 
-/** In this order on the pages. */
+/** The pages list the systems in this order. */
 export const lenses: readonly Lens[] = [
   clickhouse,
   kafka,

@@ -5,8 +5,8 @@ import { looksLikeInstances } from './curator/discovery';
 import type { Lens, Look } from './lens';
 
 /**
- * Finds where systems keep their znodes, by the names of children alone. An application's own tree may have millions of znodes, so that a branch
- * is left after some siblings without any system.
+ * Finds the roots of systems, using only the names of children. An application's tree may have millions of znodes, so
+ * the search abandons a branch after several siblings without a system.
  */
 
 export interface Root {
@@ -16,15 +16,15 @@ export interface Root {
 
 export interface Found {
   readonly roots: readonly Root[];
-  /** Not all of the tree was looked at. */
+  /** The search skipped a part of the tree. */
   readonly isPartial: boolean;
 }
 
 const deepest = 9;
-/** Siblings without a system below them, by depth, after which the others are taken to be alike. */
+/** By depth: after this many siblings without a system, the remaining siblings are skipped. */
 const emptyMax = [200, 60, 30, 15];
 const emptyDeep = 8;
-/** Where these have no children, neither have their siblings. */
+/** If this many sampled siblings are leaves, the others are assumed to be leaves too. */
 const leavesLooked = 20;
 const together = 25;
 
@@ -68,14 +68,17 @@ class Search {
         for (const name of names) this.add(lens, joinPath(path, name));
     if (depth >= deepest || found.some(({ lens, root }) => lens.owns === 'all' && root === path))
       return found.length > 0;
-    // What was recognised from below is another system's root, and its other children look the same.
+    // A root was recognised above this znode, and the other children here would match it again.
     if (found.some(({ root }) => root !== path)) return true;
     const owned = new Set(found.flatMap(({ lens }) => lens.owns));
     const others = names.filter((name) => !owned.has(name) && !(path === '/' && name === 'zookeeper'));
     return (await this.among(path, others, depth)) || found.length > 0;
   }
 
-  /** Instances of a service have no children. ClickHouse's default path, `tables/{uuid}/{shard}`, has the same names. */
+  /**
+   * ClickHouse's default path, `tables/{uuid}/{shard}`, has names like service instances, but instances have no
+   * children.
+   */
   private async areFoldersWithIds(path: string, names: readonly string[]): Promise<boolean> {
     if (!looksLikeInstances(names)) return false;
     // A dropped table leaves an empty folder, which once had children.
@@ -108,7 +111,7 @@ class Search {
     return isFound;
   }
 
-  /** The newest of numbered children has a known name. */
+  /** The list is too long to read, but the name of the newest sequential child can be computed. */
   private async longList(path: string, stat: Stat): Promise<boolean> {
     const candidates = this.lenses.flatMap((lens) =>
       lens.numbered === undefined ? [] : [{ lens, name: numbered(lens.numbered, nextSequence(stat) - 1) }],

@@ -1,4 +1,4 @@
-/** The console may not read a znode. What is hidden must not look as if it were missing. */
+/** The console is not allowed to read a znode. Lenses must not report it as missing. */
 export class Hidden extends Error {
   override readonly name = 'Hidden';
 
@@ -7,7 +7,7 @@ export class Hidden extends Error {
   }
 }
 
-/** For what a lens can do without: gives `otherwise` where the console may not read it. */
+/** For optional data: returns `otherwise` if the console is not allowed to read it. */
 export async function ifAllowed<T>(read: () => Promise<T>, otherwise: T): Promise<T> {
   try {
     return await read();

@@ -4,12 +4,12 @@ import type { Stat } from '@/lib/protocol/data';
 import type { Command } from './command';
 
 /**
- * What a lens is: it recognises what another system keeps in ZooKeeper, and says what its state means. A lens reads through the `Look` that it
- * gets and knows no client, so that a test can hand it a tree. docs/lenses.md shows how to write one.
+ * A lens recognises the data that another system stores in ZooKeeper, and explains its state. It reads only through a
+ * `TreeReader`, so tests can pass it an in-memory tree. docs/lenses.md shows how to write one.
  */
 
 export { say, type Words };
-/** Names and figures are the same in all languages. */
+/** A plain string is the same in all languages, such as a name. */
 export type Say = string | Words;
 
 export type Tone = 'note' | 'warn' | 'danger';
@@ -20,49 +20,49 @@ export interface Znode {
   readonly stat: Stat;
 }
 
-/** The longest list of children that is read. */
+/** Longer lists of children are not read. */
 export const listMax = 1_000;
 
 /**
- * How a lens reads. Each path is read at most once in a round, however many lenses ask. What the console may not read ends the report of
- * this root: what is hidden must not look as if it were missing.
+ * Reads the tree for a lens. Each path is read at most once per round, shared by all lenses. A read that is not allowed
+ * throws, and the report of this root fails: hidden znodes must not look missing.
  */
 export interface Look {
   /** When this round began, by the console's clock. */
   readonly now: number;
-  /** Null for each that does not exist. */
+  /** Returns null for each znode that does not exist. */
   znodes(paths: readonly string[]): Promise<readonly (Znode | null)[]>;
   stats(paths: readonly string[]): Promise<readonly (Stat | null)[]>;
-  /** In order; empty where there is no such znode, null where there are more than `listMax`. */
+  /** Returns the sorted names: none if the znode does not exist, and null if there are more than `listMax`. */
   children(path: string): Promise<readonly string[] | null>;
-  /** What a value says, by the decoders of the tree page; null for bytes that nobody can read. */
+  /** Decodes a value as the Tree page does. Returns null if no decoder can read it. */
   text(znode: Znode): Promise<string | null>;
-  /** When this zxid was, as far as the Stats read in this round tell; null where they leave more than two minutes open. */
+  /** Estimates the time of a zxid from the Stats read so far. Returns null if the uncertainty exceeds two minutes. */
   momentOf(zxid: bigint): number | null;
-  /** Whether the session has a connection; null where the console has not read the sessions lately. */
+  /** Whether the session has a connection, or null if the console has no recent data about it. */
   isConnected(session: bigint): boolean | null;
-  /** Has members report changes at or below a path, so that many small values need not be read again in each round. */
+  /** Watches a subtree, so that many small values need not be read again in each round. */
   follow(path: string): Promise<void>;
-  /** For loops over many things: lets others have their turn. */
+  /** Yields to the event loop. Call it in long loops. */
   rest(): Promise<void>;
-  /** The report names a value that is not what the system writes. */
+  /** Records a value that is not in the system's format. The report lists such values. */
   noteDamaged?(path: string): void;
 }
 
 export interface Finding {
-  /** Names this kind of finding within its lens. */
+  /** Identifies the finding within its root, across rounds. */
   readonly kind: string;
   readonly tone: Tone;
   readonly is: Words;
   /** What to do. */
   readonly next: Words;
-  /** Null where the znodes do not tell. */
+  /** Null if the znodes do not show when it began. */
   readonly since: number | null;
-  /** Null where the system has none that helps. */
+  /** Null if the system has no suitable command. */
   readonly command: Command | null;
-  /** The znode that shows it. */
+  /** The znode that shows the problem. */
   readonly path: string;
-  /** It is ordinary for a moment, such as during an election, and is reported if the next round finds it again. */
+  /** The state is normal for a short time, as in an election. It is reported only if the next round finds it again. */
   readonly isBrief?: boolean;
 }
 
@@ -70,7 +70,7 @@ export interface Fact {
   readonly name: string;
   readonly label: Words;
   readonly value: Say;
-  /** Since when it has this value. */
+  /** When it got this value. */
   readonly since?: number;
   readonly path?: string;
 }
@@ -78,7 +78,7 @@ export interface Fact {
 export interface Cell {
   readonly text: Say;
   readonly path?: string;
-  /** A session's id; only people who may see clients get it. */
+  /** A session id. Only users with the `clients` permission see it. */
   readonly session?: bigint;
   readonly at?: number;
   readonly tone?: Tone | 'good';
@@ -89,22 +89,22 @@ export interface Table {
   readonly label: Words;
   readonly columns: readonly Words[];
   readonly rows: readonly (readonly Cell[])[];
-  /** How many there are, of which the rows are the first or the worst. */
+  /** The number of all items. `rows` may contain only the first or the worst. */
   readonly total: number;
 }
 
-/** What somebody should know before they delete or change a znode. */
+/** Shown before a user deletes or changes a znode. */
 export interface Warning {
-  /** As roles name paths: `*` for one name, `/**` for all below. */
+  /** A path pattern as in roles: `*` is one name, and `/**` is a subtree. */
   readonly at: string;
   readonly tone: 'warn' | 'danger';
   readonly text: Words;
-  /** The system's own way to do the same. */
+  /** The system's own command for the same purpose. */
   readonly command: Command | null;
 }
 
 export interface Report {
-  /** What people call it: `default.hits`, the name of a Patroni cluster. */
+  /** The name that users know, such as `default.hits` or the name of a Patroni cluster. */
   readonly title: string;
   readonly facts: readonly Fact[];
   readonly findings: readonly Finding[];
@@ -117,32 +117,35 @@ export interface Report {
 
 export interface Lens {
   readonly system: System;
-  /** As its makers write it. */
+  /** The product name, as its project spells it. */
   readonly name: string;
   /**
-   * The root that a znode with these children may belong to: itself, or a znode above it. Null for any other. It sees names alone, so that
-   * `report` has the last word.
+   * Returns the possible root for a znode with these children: the znode itself, an ancestor, or null. It sees only
+   * names, so `report` makes the final decision.
    */
   readonly rootAt: (path: string, names: readonly string[]) => string | null;
-  /** Children of a root in which no other root is looked for. */
+  /** The children of a root that are not searched for other roots. */
   readonly owns: 'all' | readonly string[];
   /** A root may lose all its children. It is still recognised below a znode with one of these names. */
   readonly emptyBelow?: readonly string[];
-  /** A root may be a long list of numbered znodes, which are not listed. This is their name without the number. */
+  /** For a root with too many sequential children to list: the prefix of their names. */
   readonly numbered?: string;
-  /** Whether the lens itself accounts for this list if it is too long. The report names all others as left out. */
+  /** Whether the lens handles this list itself if it is too long. The report mentions all other skipped lists. */
   readonly countsLongLists?: (path: string, root: string) => boolean;
-  /** Reads for one root in one round. Beyond it the report fails. */
+  /** The maximum number of reads per root and round. The report fails if it needs more. */
   readonly readsMax: number;
-  /** Values that are hidden until somebody reveals them. */
+  /** Values that are masked until a user reveals them. */
   readonly secrets?: {
-    /** Below a root, as roles name paths. */
+    /** Path patterns as in roles, relative to the root. */
     readonly places: readonly string[];
-    /** Only znodes with such a name. A place that begins with `*` needs it. */
+    /** Restricts the patterns to znodes with a matching name. Required if a pattern begins with `*`. */
     readonly name?: RegExp;
     /** The children by which `rootAt` recognises a root that has secrets. */
     readonly signs: readonly string[];
   };
-  /** Null where the root only looked like one. `wasSeen`: it was recognised before, and may have lost what it was known by. */
+  /**
+   * Returns null if the root was a false match. `wasSeen`: it was recognised earlier, and may have lost its typical
+   * znodes.
+   */
   readonly report: (look: Look, root: string, wasSeen: boolean) => Promise<Report | null>;
 }

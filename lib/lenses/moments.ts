@@ -1,8 +1,8 @@
 import type { Stat } from '@/lib/protocol/data';
 
 /**
- * Turns zxids into times. A deleted znode leaves its parent the zxid of its deletion and no time, but each Stat that was read has zxids with
- * their times. What happened lies between the two nearest.
+ * Estimates the time of a zxid. A deletion leaves only its zxid in the parent, without a time. Each Stat has zxids with
+ * their times, so the event lies between the two nearest known zxids.
  */
 const openMsMax = 120_000;
 const keptMax = 300_000;
@@ -17,7 +17,7 @@ export class Moments {
     this.add(mzxid, mtime);
   }
 
-  /** Rounds read the same Stats again and again, for as long as the console runs. */
+  /** Skips duplicates, because each round reads the same Stats again. */
   private add(zxid: bigint, at: bigint): void {
     if (this.known.has(zxid)) return;
     if (this.known.size >= keptMax) {
@@ -29,7 +29,7 @@ export class Moments {
     this.isSorted = false;
   }
 
-  /** `now` bounds what is newer than all that was read. */
+  /** `now` is the upper bound for a zxid that is newer than all known ones. */
   of(zxid: bigint, now: number): number | null {
     if (!this.isSorted) {
       this.pairs.sort((left, right) => (left.zxid < right.zxid ? -1 : left.zxid > right.zxid ? 1 : 0));

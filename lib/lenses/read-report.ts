@@ -2,14 +2,14 @@ import type { Command } from './command';
 import { listMax, say, type Finding, type Lens, type Look, type Report, type Say, type Words } from './lens';
 import { counted, few, figure } from './words';
 
-/** What holds for the reports of all lenses: they name what was left out, and no value makes their texts huge. */
+/** Applies two rules to all reports: they list the data that was skipped, and their texts have a maximum length. */
 
 const textMax = 2_000;
 
 const cut = (text: string): string => (text.length <= textMax ? text : `${text.slice(0, textMax)}…`);
 const cutWords = ({ en, zh }: Words): Words => say(cut(en), cut(zh));
 const cutSay = (text: Say): Say => (typeof text === 'string' ? cut(text) : cutWords(text));
-/** Half a command could do something else. */
+/** A truncated command could do something else, so it is dropped. */
 const whole = (command: Command | null): Command | null =>
   command !== null && command.line.length > textMax ? null : command;
 

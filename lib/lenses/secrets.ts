@@ -3,7 +3,7 @@ import { joinPath, nodeName } from '@/lib/protocol/path';
 import { lenses } from './all';
 import type { Root } from './find-roots';
 
-/** Decides by a path alone whether its value could be a credential of a system. Pure. */
+/** Decides from the path alone whether a value could be a credential of a system. Pure. */
 
 const places = lenses.flatMap((lens) =>
   (lens.secrets?.places ?? []).map((place) => ({ lens, pattern: pathPattern(`/${place}`) })),
@@ -23,7 +23,7 @@ export function possibleRoots(path: string): Root[] {
 
 const signs = new Set(lenses.flatMap(({ secrets }) => secrets?.signs ?? []));
 
-/** Whether `isSystemAt` may ask for this znode. */
+/** Whether `isSystemAt` may check that this znode exists. */
 export const isSign = (path: string): boolean => signs.has(nodeName(path));
 
 export async function isSystemAt(

@@ -2,7 +2,7 @@ import type { Stat } from '@/lib/protocol/data';
 import { pathFault } from '@/lib/protocol/path';
 import type { Look, Znode } from './lens';
 
-/** Reads fields of values that others wrote. Anything may stand there, so each field is checked, and a wrong one is missing. */
+/** Reads fields of untrusted values. Each field is validated, and an invalid one is treated as missing. */
 
 export type Fields = Readonly<Record<string, unknown>>;
 
@@ -17,13 +17,13 @@ export const fieldsOf = (value: unknown): Fields | null =>
 export const textOf = (value: unknown): string | null =>
   typeof value === 'string' ? value : typeof value === 'number' ? String(value) : null;
 
-/** Also of a number in quotes, as several systems write them. */
+/** Also accepts a number in quotes, which several systems write. */
 export function numberOf(value: unknown): number | null {
   const number = typeof value === 'string' && value.trim() !== '' ? Number(value) : value;
   return typeof number === 'number' && Number.isFinite(number) ? number : null;
 }
 
-/** Whether a text from a value can be the name of a znode. */
+/** Whether the text is a valid znode name. */
 export const isName = (text: string): boolean => /^[^/]{1,255}$/.test(text) && pathFault(`/${text}`) === null;
 
 export const isTrue = (value: unknown): boolean => value === true || value === 'true';
@@ -42,10 +42,10 @@ export function jsonOf(text: string): unknown {
 
 const read = new WeakMap<Znode, Fields | null>();
 const brace = 0x7b;
-/** To guess what a larger value is would take long. */
+/** Detecting the format of a larger value would be slow. */
 const guessedMax = 262_144;
 
-/** The fields of a JSON value, however it is packed; null where it is none. */
+/** Decodes a value and returns it as a JSON object, or null if it is not one. */
 export async function objectIn(look: Look, znode: Znode | null): Promise<Fields | null> {
   if (znode === null || znode.data.length === 0) return null;
   if (!read.has(znode)) {
@@ -58,11 +58,11 @@ export async function objectIn(look: Look, znode: Znode | null): Promise<Fields 
   return fields;
 }
 
-/** The same, with no fields where it cannot be read. */
+/** Like `objectIn`, but returns an empty object instead of null. */
 export const fieldsIn = async (look: Look, znode: Znode | null): Promise<Fields> =>
   (await objectIn(look, znode)) ?? none;
 
-/** Lines such as `host: a`. */
+/** Parses lines such as `host: a`. */
 export function linesOf(text: string): ReadonlyMap<string, string> {
   const pairs = text.split('\n').flatMap((line): [string, string][] => {
     const at = line.indexOf(': ');
@@ -74,12 +74,12 @@ export function linesOf(text: string): ReadonlyMap<string, string> {
 export const createdAt = ({ ctime }: Pick<Stat, 'ctime'>): number => Number(ctime);
 export const changedAt = ({ mtime }: Pick<Stat, 'mtime'>): number => Number(mtime);
 
-/** The clocks of the world are at most so far apart. */
+/** The largest offset of a time zone from UTC. */
 const zonesMs = 14 * 3_600_000;
 
 /**
- * When something began that also has a time in its value, in a time zone that nobody knows. The znode's own time is exact, unless the tree was
- * copied or restored: then the value is older by more than any time zone.
+ * Returns the start time of something whose value also contains a time, in an unknown time zone. The znode's ctime is
+ * exact unless the tree was copied or restored. Then the time in the value is older than any zone offset explains.
  */
 export function beganAt(stat: Pick<Stat, 'ctime'>, written: string | undefined): number {
   const own = createdAt(stat);

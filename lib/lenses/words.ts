@@ -27,7 +27,7 @@ export const bytes = (value: number): string => formatBytes(value, 'en');
 export const counted = (count: number, one: string, many = `${one}s`): string =>
   `${formatNumber(count, 'en')} ${count === 1 ? one : many}`;
 
-/** Names from values are others' text. They are shortened for sentences. */
+/** Shortens an untrusted name for use in a sentence. */
 export function short(text: string, max = 80): string {
   const line = visibleName(text.replace(/\s+/g, ' ').trim());
   return line.length <= max ? line : `${line.slice(0, max - 1)}…`;

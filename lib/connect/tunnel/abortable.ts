@@ -1,4 +1,4 @@
-/** Rejects as soon as the signal is aborted. `drop` receives a result that comes after that. */
+/** Rejects as soon as the signal is aborted. `drop` receives a result that arrives later. */
 export function abortable<T>(work: Promise<T>, signal: AbortSignal, drop?: (late: T) => void): Promise<T> {
   return new Promise((resolve, reject) => {
     const abort = (): void => reject(signal.reason as Error);

@@ -14,7 +14,7 @@ export class ChannelStream extends Duplex {
     channel.once('end', () => this.push(null));
     channel.on('error', (error: Error) => this.destroy(error));
     this.once('end', () => this.destroy());
-    // An error that comes before somebody listens must not end the process.
+    // An error that occurs before a listener is added must not end the process.
     this.on('error', () => {});
   }
 

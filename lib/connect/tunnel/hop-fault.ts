@@ -1,7 +1,7 @@
 import { type Explained, explanation, say } from '@/lib/base/words';
 import { DialFault, isDialFault } from '@/lib/client/dial-fault';
 
-/** A failure of a jump host or proxy. It says nothing about the members behind it. */
+/** A failure of a jump host or proxy. It does not imply that the members behind it are down. */
 
 const checkHost = say('Check its address, and that it runs.', '请检查它的地址，并确认它正在运行。');
 
@@ -117,7 +117,7 @@ export function hopFault<One extends Cause>(
 
 export const isHopFault = (error: unknown): error is HopFault => isDialFault(error) && error.step === 'hop';
 
-/** No connection to the hop could be opened. A fault of an earlier hop stays as it is. */
+/** Converts a failure to connect to the hop. An error of an earlier hop is returned unchanged. */
 export function notReached(hop: NamedHop, error: unknown): HopFault {
   if (isHopFault(error)) return error;
   const { code, message, name } = error as NodeJS.ErrnoException;
@@ -127,7 +127,7 @@ export function notReached(hop: NamedHop, error: unknown): HopFault {
   return hopFault(hop, 'unreachable', message);
 }
 
-/** How sshd and SOCKS proxies word what Node calls by these codes. */
+/** Maps the messages of sshd and SOCKS proxies to Node's error codes. */
 const codes: readonly (readonly [RegExp, string])[] = [
   [/refused/i, 'ECONNREFUSED'],
   [/not known|no address|nodename|does not resolve/i, 'ENOTFOUND'],
@@ -136,7 +136,7 @@ const codes: readonly (readonly [RegExp, string])[] = [
   [/timed out|expired/i, 'ETIMEDOUT'],
 ];
 
-/** The hop works, and it could not connect to the target. */
+/** The hop works, but it could not connect to the target. */
 export function targetFault({ label }: NamedHop, reason: string): DialFault {
   const code = codes.find(([words]) => words.test(reason))?.[1] ?? '';
   const step = code === 'ENOTFOUND' || code === 'EAI_AGAIN' ? 'name' : 'connection';

@@ -9,7 +9,7 @@ import type { Hop } from './route';
 /** Reasons of RFC 4254, section 5.1. */
 const [prohibited, connectFailed] = [1, 2];
 
-/** One jump host at which the console is logged in. */
+/** An SSH connection to one jump host. */
 export class Jump {
   readonly channels = new Set<Duplex>();
   /** True while `ping` waits for its answer. */
@@ -44,7 +44,7 @@ export class Jump {
     try {
       this.login.client.unforwardIn('127.0.0.1', 0, () => (this.owesAnswer = false));
     } catch {
-      // The connection has just ended, so the answer stays owed.
+      // The connection has just ended, so the ping stays unanswered.
     }
   }
 

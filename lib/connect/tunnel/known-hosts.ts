@@ -2,7 +2,7 @@ import { createHash, createHmac } from 'node:crypto';
 import { hopFault, type HopFault, type NamedHop } from './hop-fault';
 import { fitsWildcard } from './wildcard';
 
-/** OpenSSH's `known_hosts`: plain and hashed names, patterns and `@revoked`. Lines of `@cert-authority` count for nothing. */
+/** Reads OpenSSH's `known_hosts`: plain and hashed names, patterns and `@revoked`. It ignores `@cert-authority`. */
 
 export interface KnownKey {
   readonly type: string;
@@ -26,7 +26,7 @@ function lists(names: string, name: string): boolean {
   return fitting.length > 0 && !fitting.some((pattern) => pattern.startsWith('!'));
 }
 
-/** The keys that the text of one file has for a name. */
+/** Returns the keys that one file lists for a host name. */
 export function knownKeys(file: string, text: string, name: string): KnownKey[] {
   return text.split(/\r\n?|\n/).flatMap((line, index) => {
     const fields = line.trim().split(/\s+/);
@@ -39,11 +39,11 @@ export function knownKeys(file: string, text: string, name: string): KnownKey[] 
 
 export interface TrustedHost extends NamedHop {
   readonly knownAs: string;
-  /** A new line belongs in the first file. */
+  /** The user is asked to add new keys to the first file. */
   readonly knownHosts: readonly string[];
 }
 
-/** Returns null if the host may show this key. */
+/** Returns null if the key is trusted for this host. */
 export function hostKeyFault(hop: TrustedHost, known: readonly KnownKey[], key: Buffer): HopFault | null {
   const same = known.filter((one) => one.key.equals(key));
   const revoked = same.find(({ isRevoked }) => isRevoked);

@@ -20,7 +20,7 @@ const algorithms: readonly ServerHostKeyAlgorithm[] = [
   'rsa-sha2-256',
 ];
 
-/** A host has several keys and shows one. It must show a known one if it can. */
+/** A host has several keys and presents one. Preferring the known types makes it present a known key. */
 function knownFirst(known: readonly KnownKey[]): ServerHostKeyAlgorithm[] {
   const isKnown = (algorithm: string): boolean =>
     known.some(({ type, isRevoked }) => !isRevoked && type === algorithm.replace(/^rsa-.*/, 'ssh-rsa'));
@@ -30,7 +30,7 @@ function knownFirst(known: readonly KnownKey[]): ServerHostKeyAlgorithm[] {
 interface Offers {
   readonly methods: AnyAuthMethod[];
   readonly names: string[];
-  /** Why other keys are not offered. */
+  /** Why the other keys cannot be used. */
   readonly faults: string[];
 }
 
@@ -77,14 +77,14 @@ export interface Login {
   readonly stream: Duplex;
 }
 
-/** `open` connects to the host. Rejects with a `HopFault`, and leaves nothing open then. */
+/** `open` connects to the host. On failure, closes the connection and rejects with a `HopError`. */
 export async function logIn(
   hop: Hop,
   open: () => Promise<Duplex>,
   passphrase: string | undefined,
   signal: AbortSignal,
 ): Promise<Login> {
-  // Most consoles have no jump host, and never load it.
+  // Loaded lazily, because most consoles use no jump host.
   const { default: ssh2 } = await import('ssh2');
   const known = keysKnownOf(hop);
   const offers = offersOf(hop, passphrase, ssh2.utils.parseKey);

@@ -7,7 +7,7 @@ import { hopFault, isHopFault } from './hop-fault';
 import { knownName, type TrustedHost } from './known-hosts';
 import { configLines, withHome } from './ssh-files';
 
-/** Which hosts a connection passes, and how to log in at each. The console's settings come before `~/.ssh/config`. */
+/** Resolves the jump hosts of a connection and their logins. The console's settings override `~/.ssh/config`. */
 
 export interface Hop extends TrustedHost {
   readonly host: string;
@@ -18,7 +18,7 @@ export interface Hop extends TrustedHost {
   readonly agent: string | null;
 }
 
-/** The values of each keyword, which is in lower case. */
+/** Returns the values of a lower-case keyword. */
 type Options = (keyword: string) => readonly string[];
 
 const hopsMax = 10;
@@ -110,7 +110,9 @@ function configured<T>({ host }: SshTarget, read: () => T): T {
   }
 }
 
-/** The jump hosts before a host; none where the console connects directly. As in OpenSSH, only the first one may have its own. */
+/**
+ * Returns the jump hosts on the route to a host, if any. As in OpenSSH, only the first one may have jump hosts itself.
+ */
 export function jumpsTo(settings: SshSettings, host: string): Hop[] {
   const target = { user: null, host, port: null };
   return configured(settings.jump[0] ?? target, () => {

@@ -10,7 +10,7 @@ const includeDepthMax = 16;
 
 export const withHome = (file: string): string => file.replace(/^~(?=$|[/\\])/, () => os.homedir());
 
-/** Returns null where the file does not exist. */
+/** Returns null if the file does not exist. */
 export function readIfThere(file: string): string | null {
   try {
     return readTextFile(file).replace(/\r\n?/g, '\n');
@@ -31,8 +31,8 @@ function filesLike(pattern: string): string[] {
 }
 
 /**
- * The lines of a configuration, with the included files in their places. `applies` says whether a `Host` or `Match` line concerns the
- * host: files that other sections include are left out.
+ * Returns the lines of a configuration, with each `Include` expanded. `applies` checks whether a `Host` or `Match` line
+ * matches the host: includes in other sections are skipped.
  */
 export function configLines(file: string, applies: (section: string) => boolean, depth = 0): string[] {
   if (depth > includeDepthMax)
@@ -41,7 +41,7 @@ export function configLines(file: string, applies: (section: string) => boolean,
   return (readIfThere(file) ?? '').split('\n').flatMap((raw) => {
     const line = raw.trim();
     if (/^(host|match)[\s=]/i.test(line)) section = line;
-    // The parser would run nslookup for this, and block the console meanwhile.
+    // The parser would run nslookup for this keyword, which blocks the console.
     if (/^canonicalizehostname\b/i.test(line)) return [];
     const [, names] = /^include[\s=]+(.*)/i.exec(line) ?? [];
     if (names === undefined) return [line];

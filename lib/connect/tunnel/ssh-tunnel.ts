@@ -6,7 +6,7 @@ import { Jump } from './jump';
 import { logIn } from './login';
 import type { Hop } from './route';
 
-/** One SSH connection through a row of jump hosts. It opens when a channel is first needed, and again after it was lost. */
+/** One SSH connection through a chain of jump hosts. It opens on first use, and again after it was lost. */
 
 export const loginMs = 15_000;
 /** Jump hosts ban clients that fail often, so the pause doubles with each failure. */
@@ -21,7 +21,7 @@ export class SshTunnel {
   constructor(
     readonly hops: readonly Hop[],
     private readonly passphrase: string | undefined,
-    /** The way to the first jump host. */
+    /** The transport to the first jump host. */
     private readonly first: Way,
   ) {}
 
@@ -33,7 +33,7 @@ export class SshTunnel {
     let callOff = (): void => {};
     try {
       const last = await abortable(this.open(), signal);
-      // A channel that does not open looks the same whether a jump host hangs or the member's host is down.
+      // If a channel does not open, only a ping shows whether a jump host hangs or the member's host is down.
       callOff = runAfter(withinMs / 4, () => this.jumps.forEach((jump) => jump.ping()));
       return await last.forward(target, signal);
     } catch (error) {

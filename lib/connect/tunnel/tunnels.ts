@@ -7,7 +7,7 @@ import { type Hop, jumpsTo } from './route';
 import { throughSocks } from './socks';
 import { SshTunnel } from './ssh-tunnel';
 
-/** The way to a cluster: its SOCKS5 proxy, then its jump hosts. Members behind the same jump hosts share one SSH connection. */
+/** Connects through a cluster's SOCKS5 proxy and jump hosts. Members with the same route share one SSH connection. */
 
 /** The SSH configuration is read again after this time. */
 const routeKeptMs = 10_000;
@@ -23,7 +23,7 @@ export class Tunnels {
 
   readonly way: Way = async (target, how) => this.wayTo(target.host)(target, how);
 
-  /** The way that connections to this host take. */
+  /** Returns the transport for connections to this host. */
   wayTo(host: string): Way {
     const hops = this.routeTo(host);
     if (hops.length === 0) return this.first;

@@ -1,4 +1,4 @@
-/** Whether a text fits a pattern of OpenSSH, in which `*` stands for any characters and `?` for one. */
+/** Matches an OpenSSH pattern, in which `*` is any text and `?` is one character. */
 export function fitsWildcard(pattern: string, text: string): boolean {
   const source = pattern
     .replace(/[.+^${}()|[\]\\]/g, '\\$&')

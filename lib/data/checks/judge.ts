@@ -21,7 +21,7 @@ export interface Verdict {
   readonly total: number;
   readonly wrong: number;
   readonly unread: number;
-  /** The first ones; wrong znodes come before unread ones. */
+  /** The first `findingsMax` findings. Failing znodes come before unreadable ones. */
   readonly findings: readonly Finding[];
 }
 
@@ -47,7 +47,7 @@ async function findingAt(path: string, judge: () => Promise<Words | null>): Prom
   }
 }
 
-/** The paths that the pattern stands for, whether they exist or not, and what was wrong on the way to them. */
+/** Expands the wildcards of the path. Returns the paths, which need not exist, and the findings about their parents. */
 async function expand(
   { path, expect }: Check,
   tree: CheckedTree,
@@ -112,7 +112,7 @@ async function faultAt(
   const { expect } = check;
   const stat = await tree.stat(path);
   if (expect.exists === false) return stat && say(`${path} exists`, `${path} 存在`);
-  // A child that went away after its parent was listed is no match any more.
+  // A child that was deleted after its parent was listed no longer matches.
   const gone = check.path.endsWith('*') ? null : missing(path);
   if (stat === null) return gone;
   const fault = statFault(expect, path, stat, now);

@@ -4,8 +4,8 @@ import { isSystem, joinPath } from '@/lib/protocol/path';
 import type { CheckedTree } from './tree';
 
 /**
- * The first difference between two subtrees, in values or names. Ephemeral znodes below the top differ by nature and are left out. The
- * text shows nothing of the other cluster, because its readers may have no right there.
+ * Finds the first difference in values or names between two subtrees. Ephemeral znodes below the top always differ, so
+ * they are skipped. The text shows nothing of the other cluster, because its readers may have no permission there.
  */
 
 export interface Side {
@@ -31,7 +31,7 @@ export async function firstDifference(own: Side, other: Side, cluster: string): 
   const there = `${cluster}:${other.path}`;
   const hashOf = async ({ tree, path, stat }: Side) => (await tree.value(path, stat))?.hash;
   if ((await hashOf(own)) !== (await hashOf(other)))
-    return say(`${own.path} has another value than ${there}`, `${own.path} 的值与 ${there} 不同`);
+    return say(`${own.path} has a different value than ${there}`, `${own.path} 的值与 ${there} 不同`);
   const [ours, theirs] = [await lastingChildren(own), await lastingChildren(other)];
   for (const [name, child] of ours) {
     const twin = theirs.get(name);

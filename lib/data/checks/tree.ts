@@ -6,15 +6,15 @@ import type { Stat } from '@/lib/protocol/data';
 export interface CheckedTree {
   stat(path: string): Promise<Stat | null>;
   children(path: string, stat: Stat): Promise<readonly string[]>;
-  /** Null where the znode has gone since. */
+  /** Returns null if the znode was deleted in the meantime. */
   value(path: string, stat: Stat): Promise<CheckedValue | null>;
-  /** How the text of a value differs from what is expected. */
+  /** Describes how a value differs from the expectation, or returns null if it matches. */
   valueFault(path: string, text: string, expected: ExpectedValue): Promise<Words | null>;
 }
 
 export interface CheckedValue {
   readonly hash: string;
-  /** As the tree page shows it; null where no decoder reads it. */
+  /** The text that the Tree page shows, or null if the value cannot be decoded. */
   readonly text: string | null;
   /** Decoding it exceeds a limit of the parser. */
   readonly exceedsLimit?: true;
@@ -25,7 +25,7 @@ export const parserLimit = say(
   '解析它的值所需的时间或内存超出限制',
 );
 
-/** A znode that cannot be judged. It never counts as right. */
+/** A znode cannot be read. It never counts as passing. */
 export class Unread extends Error {
   readonly words: Words;
 

@@ -3,7 +3,7 @@ import type { ExpectedValue } from '@/lib/api/checks';
 import { say, type Words } from '@/lib/base/words';
 import { parseJsonPath } from '@/lib/api/check-grammar';
 
-/** Whether a value says what is expected. Numbers stay text, so 64-bit ids keep their digits. */
+/** Compares a value with the expectation. Numbers stay text, so 64-bit ids keep their digits. */
 
 const shownMax = 60;
 
@@ -18,7 +18,7 @@ function jsonOf(text: string): Node | undefined {
     const root = parseTree(text, errors, { disallowComments: true });
     return errors.length === 0 ? root : undefined;
   } catch {
-    // It is nested deeper than the stack.
+    // The nesting overflows the stack.
     return undefined;
   }
 }
@@ -42,7 +42,7 @@ function compare(
   return say(`${en} does not contain ${shown(contains)}`, `${zh}不包含 ${shown(contains)}`);
 }
 
-/** Blanks and a byte order mark around the value do not count. */
+/** Ignores whitespace and a byte order mark around the value. */
 export function valueFault(path: string, whole: string, expected: ExpectedValue): Words | null {
   const { json } = expected;
   const text = whole.trim();

@@ -1,4 +1,3 @@
-/** Login, and who is logged in. */
 export const account = {
   login: {
     title: 'Log in',
@@ -99,7 +98,7 @@ export const account = {
       backups: 'Manage backups',
       reveal: 'Reveal masked values',
       approve: 'Approve changes',
-      audit: 'Read the audit',
+      audit: 'Read the audit log',
     },
     includeRead:
       'These permissions include Read, so they also show names, values and the history: {permissions}',

@@ -1,4 +1,3 @@
-/** The page API. */
 export const apiDocs = {
   title: 'API',
   about: 'Everything that the pages do, for programs.',

@@ -1,8 +1,7 @@
-/** The page Audit. */
 export const audit = {
   title: 'Audit',
   about: 'Logins, refusals, revealed values, downloads and changes through this console.',
-  search: 'Search the audit',
+  search: 'Search the audit log',
   who: 'Name or address',
   path: 'Path, and below',
   act: 'Action',
@@ -87,6 +86,6 @@ export const audit = {
     requestApproval: 'Approval requested',
     approve: 'Approval',
     reject: 'Plan rejected',
-    audit: 'Read the audit',
+    audit: 'Read the audit log',
   },
 } as const;

@@ -23,7 +23,7 @@ export const compare = {
   upload: 'File',
   uploadHelp: 'A backup, an export, or a file of another program. It is kept for an hour.',
   rules: {
-    title: 'What differs on purpose',
+    title: 'Ignore rules',
     count: '{count, plural, =0 {No rules} one {# rule} other {# rules}}',
     ignore: 'Ignore',
     ignoreHelp: 'One per line: /app/*/host, /app/** or a field such as /app/db#$.server.host',
@@ -94,11 +94,10 @@ export const compare = {
     open: 'Open in Tree',
   },
   bring: {
-    selected: 'Bring over {count, plural, one {# selected} other {# selected}}',
-    fresh: 'Bring over what is new',
+    selected: 'Sync {count, plural, one {# selected} other {# selected}}',
+    fresh: 'Copy missing znodes',
     all: 'Make the right side equal',
-    onlyNow:
-      'Changes can only be brought over to a subtree as it is now. Swap the sides to use the left one.',
+    onlyNow: 'Changes can only be synced to a subtree as it is now. Swap the sides to use the left one.',
     hint: 'You see a plan before anything changes.',
   },
   saved: {

@@ -26,7 +26,7 @@ export const errors = {
   },
   FORBIDDEN: {
     title: 'No role of yours allows this',
-    next: 'Ask an operator for a role with this right. The page about your rights shows what you have.',
+    next: 'Ask an operator for a role with this permission. Your account menu links to a list of your permissions.',
   },
   READ_ONLY_CLUSTER: {
     title: 'This cluster is set read-only in the console',
@@ -190,7 +190,7 @@ export const errors = {
     unclear: 'The outcome is unknown',
     unreachable: 'The outcome is unknown',
   },
-  /** After the answer to a change was lost: what the console found. */
+  /** The state that the console found after the reply to a change was lost. */
   lost: {
     created: 'The answer was lost, but the console found {path}.',
     saved: 'The answer was lost, but the console checked that the change was saved.',

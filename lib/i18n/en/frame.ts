@@ -25,7 +25,7 @@ export const frame = {
     rights: 'My rights',
   },
   groups: { cluster: 'Cluster', data: 'Data', clients: 'Clients', tools: 'Tools' },
-  /** Names of the pages that Changes replaced, with a blank between them. */
+  /** Names of the pages that Changes replaced, separated by spaces. */
   changesOnce: 'Live History',
   openMenu: 'Open menu',
   collapse: 'Collapse menu',
@@ -63,7 +63,7 @@ export const frame = {
     disconnected: 'Reconnecting',
     authFailed: 'Authentication failed',
     authFailedNote:
-      'ZooKeeper rejected the console’s credentials. Check auth and sasl of this cluster in the console’s configuration. For Kerberos, use the test on the page Members.',
+      'ZooKeeper rejected the console’s credentials. Check auth and sasl of this cluster in the console’s configuration. For Kerberos, use the test on the Members page.',
     idle: 'Idle',
     idleNote: 'No session is open. The next read opens one.',
     offline: 'Console unreachable',

@@ -1,5 +1,5 @@
 /**
- * The guide's words. They are no part of a page: the browser loads them with the guide. `{ms}` is a duration, the other
+ * Texts of the guide. The browser loads them lazily, with the guide. `{ms}` is a duration, the other
  * names in braces are facts of the scene (lib/services/entry/guide/scripts.ts).
  */
 export const guide = {
@@ -60,7 +60,7 @@ export const guide = {
           done: 'The old value is back, and they know that, too.',
         },
       },
-      why: 'Each program set a watch when it read the value. ZooKeeper tells it once when the value changes. The program reads the new value and sets the next watch.',
+      why: 'Each program set a watch when it read the value. ZooKeeper notifies it once when the value changes. The program reads the new value and sets the next watch.',
       use: 'Switch a feature on, change a limit, or name another database for hundreds of servers in one moment, without a restart.',
     },
     leader: {

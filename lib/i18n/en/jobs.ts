@@ -28,8 +28,8 @@ export const jobs = {
   ops: { create: 'create', set: 'set', acl: 'ACL', delete: 'delete' },
   unchanged: '{count, plural, one {# znode} other {# znodes}} unchanged.',
   undo: {
-    all: 'A znode that someone changes in the meantime is skipped. You can undo the job on the page Changes.',
-    some: 'A znode that someone changes in the meantime is skipped. You can undo the job on the page Changes, except for the znodes that are named below.',
+    all: 'A znode that someone changes in the meantime is skipped. You can undo the job on the Changes page.',
+    some: 'A znode that someone changes in the meantime is skipped. You can undo the job on the Changes page, except for the znodes that are named below.',
     none: 'A znode that someone changes in the meantime is skipped. You cannot undo this job.',
     versions:
       'You cannot undo this job, because its values are too large for the history. Export the znodes first if you may need them again.',
@@ -162,7 +162,8 @@ export const jobs = {
     approved: '{name} approved it',
     refused: '{name} refused it',
     emergency: '{name} ran it as an emergency, without approval',
-    waits: 'Somebody else with the right to approve must decide. Jobs on the page Changes list this plan.',
+    waits:
+      'Another user with permission to approve must decide. The plan is listed on the Changes page, under Jobs.',
     note: 'Comment',
     noteHelp: 'Required to refuse. The history shows it.',
     approve: 'Approve and run {count, plural, one {# change} other {# changes}}',
@@ -183,7 +184,7 @@ export const jobs = {
   runOn: 'Resume in {cluster}',
   giveUp: 'Discard',
   hide: 'Close, keep it running',
-  goesOn: 'You can close this. The job continues and is listed on the page Changes, under Jobs.',
+  goesOn: 'You can close this. The job continues and is listed on the Changes page, under Jobs.',
   takeBack: 'Undo the whole job…',
   stop: 'Stop',
   running: '{done} of {items} done',
@@ -207,7 +208,7 @@ export const jobs = {
     import: 'Imported with {count, plural, one {# change} other {# changes}}',
     restore: 'Undid {count, plural, one {# change} other {# changes}}',
     undoChanges: 'Undid {count, plural, one {# change} other {# changes}}',
-    bringOver: 'Brought over {count, plural, one {# change} other {# changes}}',
+    bringOver: 'Synced {count, plural, one {# change} other {# changes}}',
   },
   effects: {
     read: 'Show affected watches and clients',

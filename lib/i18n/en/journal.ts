@@ -39,7 +39,7 @@ export const journal = {
     import: 'Import',
     restore: 'Undo of a job',
     undoChanges: 'Undo of several changes',
-    bringOver: 'Brought over from a comparison',
+    bringOver: 'Synced from a comparison',
     change: 'Planned change',
     gap: 'Not recorded',
   },

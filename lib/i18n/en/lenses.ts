@@ -1,4 +1,4 @@
-/** Of all lenses together. What a single lens says is in its folder (lib/lenses). */
+/** Texts that all lenses share. Each lens has its own texts in its folder (lib/lenses). */
 export const lenses = {
   title: 'Systems',
   filter: 'Filter by name or path',

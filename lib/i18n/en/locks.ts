@@ -34,7 +34,7 @@ export const locks = {
     others:
       'Nobody yet, because others hold this lock too ({count, plural, one {# is waiting} other {# are waiting}})',
     alive:
-      'The holder may still be working. ZooKeeper does not tell it that the lock is gone, so stop it first. Otherwise two clients may work at the same time. This cannot be undone.',
+      'The holder may still be working. ZooKeeper does not notify it that the lock is gone, so stop it first. Otherwise two clients may work at the same time. This cannot be undone.',
     dead: 'Its client is not connected. ZooKeeper releases the lock by itself when the session expires, at most {time} after the last request. This cannot be undone.',
     noSession: 'no session',
     persists:

@@ -168,7 +168,7 @@ export const node = {
     tooLargeNext: 'Large values are loaded only on request.',
     load: 'Load {size}',
     maskedTitle: 'This value is masked ({size})',
-    maskedNext: 'The audit notes who reveals a value.',
+    maskedNext: 'The audit log records who reveals a value.',
     maskedNoRight: 'You need the right “reveal” to see it.',
     reveal: 'Reveal value',
     noAuthTitle: 'No permission to read this value',

@@ -1,6 +1,6 @@
 import { eachSystem } from '../each-system';
 
-/** How a member does not answer, as `Silence` and `howOf` name it. */
+/** Why a member does not answer, as `Silence` and `howOf` name it. */
 const how =
   '{how, select, refused {: its port refuses connections} unreachable {: nothing answers at its address} hangs {: it accepts connections and does not answer} noAddress {: its host name leads to no address} noRoute {: no route leads to its address} moved {: {host} now leads to {to}, until then to {from}, and nothing answers there} certificate {: its TLS certificate is not trusted} ownCertificate {: it does not accept the console’s TLS certificate} foreign {: something else answers at its port} other {}}';
 /** None of these says that the member is down. */
@@ -19,7 +19,7 @@ export const problems = {
   open: 'Show details',
   silence: 'No alerts for {hours} h',
   unsilence: 'Send alerts again',
-  /** What differs much from an hour and a day ago. */
+  /** Figures that differ greatly from an hour ago and a day ago. */
   differences: {
     label: 'Compared with before',
     connections: 'Connections',
@@ -96,7 +96,7 @@ export const problems = {
     moreData: 'Data grew from {against} to {value}',
     moreEphemerals: 'Ephemeral znodes grew from {against} to {value}',
   },
-  /** Where it comes from and who causes it, as members said when they were asked. */
+  /** The path and the client that cause a problem, as the members reported them. */
   origin: {
     changes: '<subject></subject> changes {count} times per second and has {watches} watches.',
     newZnodes: 'About {count} new znodes are below <subject></subject>.',
@@ -113,7 +113,7 @@ export const problems = {
     tunnel: '{advice}',
     check:
       '{unread, select, yes {Let the console read these znodes} other {Correct the znodes}}, or change the check.',
-    restartStopped: 'The page Members shows why. Continue or end the plan there.',
+    restartStopped: 'The Members page shows why. Continue or end the plan there.',
     strangers:
       'A client that reconnects may see different data. Remove the wrong members from the connection string.',
     noneAnswers: `{how, select, refused {Start the members, and read the end of their logs.} noAddress {Check the host names in the connection string and in DNS.} moved {Check the host names in DNS.} ${ofTls} ${ofPort} other {Their hosts may be down, or the console may have no way to them. Check the network of both.}}`,
@@ -161,7 +161,7 @@ export const problems = {
     ...eachSystem('{advice}'),
     closedSubtree:
       '{who, select, known {Applications without this user get NoAuth there, too. Give them its password, and the console as well.} other {Applications without the right user get NoAuth there, too. Members show the ACL only to those who may read or administer the znode.}} If nobody has the password, a superuser (zookeeper.DigestAuthenticationProvider.superDigest) can change the ACL.',
-    drift: 'Compare them now, and bring over what should be equal. Add a rule for what differs on purpose.',
+    drift: 'Compare them now, and sync what should be equal. Add ignore rules for intended differences.',
     notCompared: 'Open the comparison, correct its sides, and run it again.',
     settingsDiffer: 'Make zoo.cfg the same on all members, and restart those that you change, one at a time.',
     sequenceNearEnd:

@@ -1,4 +1,4 @@
-/** Words of the sample on the overview. They are no part of a page: the browser loads them with the panel that shows them. */
+/** Texts of the sample panel on the Overview page. The browser loads them lazily, with the panel. */
 export const sample = {
   title: 'Sample clients at work',
   intro:

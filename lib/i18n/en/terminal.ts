@@ -93,6 +93,6 @@ export const terminal = {
     noStream: 'The watch was not set, because live updates do not arrive. Reload the page.',
     stepwise: 'The terminal changes members only with -add and -remove.',
     standalone: 'A standalone server has no members to change.',
-    membersNow: 'These are the members now. The page Members shows what a change does to the quorum.',
+    membersNow: 'These are the members now. The Members page shows what a change does to the quorum.',
   },
 } as const;

@@ -1,4 +1,4 @@
-/** The timeline of the Metrics page: what happened, beside the charts. */
+/** The timeline of events on the Metrics page. */
 export const timeline = {
   title: 'Timeline',
   view: 'View',

@@ -1,4 +1,3 @@
-/** The page Tokens. */
 export const tokens = {
   title: 'Tokens',
   about: 'Programs use this console with a token. It never has more rights than its owner.',
@@ -56,7 +55,7 @@ export const tokens = {
       backups: 'Backups',
       reveal: 'Reveal masked values',
       approve: 'Approve changes',
-      audit: 'Read the audit',
+      audit: 'Read the audit log',
     },
   },
   made: {

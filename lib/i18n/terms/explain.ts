@@ -3,11 +3,11 @@ import { onlyProperties, refusedHere, settingOf, settings, unusedHere, type Sett
 import type { CommandId, TermId, WordId } from './terms';
 import type { Texts } from './text';
 
-/** Everything about a word, in the language of the texts: pure. */
+/** The explanation of one term in one language. */
 export interface Explanation {
   readonly id: TermId;
   readonly name: string;
-  /** The name is what one types: a command, a setting. */
+  /** The name is a command or a setting, and is shown as code. */
   readonly isCode: boolean;
   readonly sentence: string;
   readonly more: readonly string[];
@@ -15,12 +15,11 @@ export interface Explanation {
   readonly related: readonly TermId[];
 }
 
-/** What is the same in all languages. */
 export interface SettingFacts {
   readonly defaultValue: string | null;
-  /** Only a Java property sets it, not a line in zoo.cfg. */
+  /** It can be set only as a Java property, not in zoo.cfg. */
   readonly isProperty: boolean;
-  /** What the bundled server makes of it; null where it uses it. */
+  /** How the bundled server treats the setting, or null if it supports it. */
   readonly bundled: 'unused' | 'refused' | null;
 }
 
@@ -29,7 +28,7 @@ export interface TermGroup {
   readonly terms: readonly Explanation[];
 }
 
-/** All there is, by subject: words first, then four-letter words and settings. */
+/** Returns all terms by subject: concepts first, then four-letter words and settings. */
 export function allTerms(texts: Texts): readonly TermGroup[] {
   const { labels } = texts;
   const words = Object.entries(texts.words).map(([group, entries]) => ({
@@ -85,7 +84,7 @@ function settingsOf(texts: Texts, group: keyof typeof settings): readonly Explan
   });
 }
 
-/** Those that contain the text: those whose name does first, without their subjects; all, by subject, for an empty text. */
+/** Returns the matching terms as one group, name matches first. An empty search returns all groups. */
 export function findTerms(groups: readonly TermGroup[], typed: string): readonly TermGroup[] {
   const wanted = typed.trim().toLowerCase();
   if (wanted === '') return groups;
@@ -101,14 +100,14 @@ export function findTerms(groups: readonly TermGroup[], typed: string): readonly
   return found.length === 0 ? [] : [{ title: '', terms: found }];
 }
 
-/** A piece of a paragraph; `term` is what a piece of code can lead to. */
+/** A part of a paragraph. `term` is the term that a piece of code links to. */
 export interface Piece {
   readonly text: string;
   readonly isCode: boolean;
   readonly term: TermId | null;
 }
 
-/** A paragraph in pieces: what stands between backticks is code. */
+/** Splits a paragraph into pieces. Text between backticks is code. */
 export function piecesOf(texts: Texts, paragraph: string): readonly Piece[] {
   return paragraph
     .split('`')

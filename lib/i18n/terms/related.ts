@@ -1,7 +1,7 @@
 import type { settings } from './settings';
 import type { CommandId, TermId, WordId } from './terms';
 
-/** Where to read on. Settings and four-letter words that a text names are links there already. */
+/** Links to related terms. Settings and four-letter words that a text mentions are linked automatically. */
 export const relatedWords: { readonly [Id in WordId]: readonly TermId[] } = {
   zookeeper: ['ensemble', 'znode', 'session', 'lock', 'configuration', 'discovery'],
   ensemble: ['quorum', 'role', 'threeMembers', 'standalone'],
@@ -102,7 +102,6 @@ export const relatedOfCommands: { readonly [Id in CommandId]: readonly TermId[] 
   rqld: ['leader'],
 };
 
-/** Of all settings of a subject. */
 export const relatedOfSettings: { readonly [Group in keyof typeof settings]: readonly TermId[] } = {
   basics: ['standalone', 'threeMembers'],
   members: ['ensemble', 'quorum', 'reconfiguration'],

@@ -3,7 +3,7 @@ import type { CommandId, TermId } from './terms';
 import type { Texts } from './text';
 import type { Entry, Word } from './word';
 
-/** What a word is, in one sentence without marks for code. */
+/** Returns the one-sentence summary of a term, without backticks. */
 export function sentenceOf(texts: Texts, id: TermId): string {
   return markedSentence(texts, id).replaceAll('`', '');
 }

@@ -1,6 +1,6 @@
 /**
- * The settings of zoo.cfg by subject, each with its default as one would write it; null where there is none. Settings that
- * differ only in a number or a prefix share one entry: see `settingOf`.
+ * The settings of zoo.cfg by subject, with their defaults (null if there is none). Settings that differ only in a
+ * number or a prefix share one entry: see `settingOf`.
  */
 export const settings = {
   basics: {
@@ -282,7 +282,7 @@ export type SettingId = {
   [Group in keyof typeof settings]: keyof (typeof settings)[Group];
 }[keyof typeof settings];
 
-/** Java properties that Apache's server reads under these very names, so that a line in zoo.cfg does not set them. */
+/** Apache's server reads these only as Java properties, so a line in zoo.cfg has no effect. */
 export const onlyProperties: ReadonlySet<SettingId> = new Set<SettingId>([
   ...(['jute.maxbuffer', 'readonlymode.enabled', 'leader.nodelay', 'follower.nodelay'] as const),
   ...(['znode.container.checkIntervalMs', 'znode.container.maxPerMinute'] as const),
@@ -294,7 +294,7 @@ export const refusedHere: ReadonlySet<SettingId> = new Set<SettingId>([
   ...(['oraclePath', 'ensembleAuthName', 'ssl.crl', 'ssl.ocsp', 'ssl.context.supplier.class'] as const),
 ]);
 
-/** Settings that change nothing in the bundled server. */
+/** Settings that the bundled server ignores. */
 export const unusedHere: ReadonlySet<SettingId> = new Set<SettingId>([
   ...Object.keys(settings.inside).map((key) => key as keyof typeof settings.inside),
   ...(['quorumCnxnTimeoutMs', 'leader.maxTimeToWaitForEpoch', 'leader.maxConcurrentSnapshots'] as const),
@@ -316,8 +316,8 @@ export const unusedHere: ReadonlySet<SettingId> = new Set<SettingId>([
 const ids: ReadonlySet<string> = new Set(Object.values(settings).flatMap((group) => Object.keys(group)));
 
 /**
- * The setting that a name stands for: of zoo.cfg, of a Java property or of a member's answer; null where it is none.
- * Members, groups and users that an operator numbers share an entry, and so do the three kinds of TLS settings.
+ * Returns the setting for a name from zoo.cfg, a Java property or a member's reply, or null if it is unknown. Numbered
+ * members, groups and users share one entry, and so do the three kinds of TLS settings.
  */
 export function settingOf(name: string): SettingId | null {
   const key = name

@@ -2,13 +2,13 @@ import type { commands } from './en/commands';
 import type { words } from './en/words';
 import { settingOf, type SettingId } from './settings';
 
-/** What can be explained: a word, a four-letter word or a setting. */
+/** A term is a concept, a four-letter word or a setting. */
 type Words = typeof words;
 export type WordId = { [Group in keyof Words]: keyof Words[Group] }[keyof Words];
 export type CommandId = keyof typeof commands;
 export type TermId = WordId | `4lw.${CommandId}` | `cfg.${SettingId}`;
 
-/** Names in the answer of `conf` that zoo.cfg does not have, or has otherwise. */
+/** Names in the reply to `conf` that are missing or different in zoo.cfg. */
 const answered: ReadonlyMap<string, TermId> = new Map([
   ['dataDirSize', 'cfg.dataDir'],
   ['dataLogSize', 'cfg.dataLogDir'],
@@ -17,7 +17,7 @@ const answered: ReadonlyMap<string, TermId> = new Map([
   ['quorumPort', 'cfg.server.N'],
 ]);
 
-/** What explains a setting as members name it; null where nothing does. */
+/** Returns the term that explains a setting which a member reports, or null. */
 export function termOfSetting(name: string): TermId | null {
   const setting = settingOf(name);
   return setting === null ? (answered.get(name) ?? null) : `cfg.${setting}`;

@@ -17,7 +17,7 @@ export type Translated<Source> = {
 
 type Settings = typeof settings;
 
-/** What all settings of one subject have in common, and each of them. */
+/** For each subject: the paragraphs that apply to all its settings, and an entry for each setting. */
 export type SettingTexts = {
   readonly [Group in keyof Settings]: {
     readonly title: string;
@@ -26,7 +26,7 @@ export type SettingTexts = {
   };
 };
 
-/** Everything in one language; it is loaded when the first explanation is wanted. */
+/** All explanations in one language. */
 export interface Texts {
   readonly labels: Translated<typeof labels>;
   readonly words: Translated<typeof words>;

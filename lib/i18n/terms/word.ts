@@ -1,9 +1,5 @@
-/**
- * How explanations are written. Text between backticks is code; where it names a setting or a four-letter word, the page
- * makes a link of it.
- */
+/** In explanations, text between backticks is code. If it names a setting or a four-letter word, it becomes a link. */
 
-/** A word: what it is called, what it is in one sentence, and further paragraphs. */
 export type Word = readonly [name: string, sentence: string, ...more: string[]];
-/** The same of a setting or a four-letter word, which has one name in all languages. */
+/** Explains a setting or a four-letter word. Their names are not translated. */
 export type Entry = readonly [sentence: string, ...more: string[]];

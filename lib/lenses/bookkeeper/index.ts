@@ -4,7 +4,10 @@ import { say, type Cell, type Finding, type Lens, type Look, type Report } from 
 import { createdAt, plain } from '../values';
 import { counted, few, figure, short } from '../words';
 
-/** BookKeeper, by BookKeeperConstants.java and ZkLedgerUnderreplicationManager.java. Ledgers themselves are never listed: there may be millions. */
+/**
+ * Based on BookKeeperConstants.java and ZkLedgerUnderreplicationManager.java. There may be millions of ledgers, so they
+ * are never listed.
+ */
 
 const listsMax = 300;
 const ledgersRead = 50;
@@ -14,7 +17,7 @@ interface Under {
   readonly isAll: boolean;
   readonly oldest: number | null;
   readonly path: string;
-  /** Bookies that ledgers miss, with how many of those read. */
+  /** For each missing bookie, the number of sampled ledgers that lack its copy. */
   readonly missing: ReadonlyMap<string, number>;
 }
 
@@ -23,7 +26,7 @@ const decommissioned = say(
   '之后该 bookie 无法带着原有数据重新加入。在其所有 ledger 都有其他副本之前，请保留它的磁盘。',
 );
 
-/** Below four levels of hex digits. Empty levels may stay for a while. */
+/** The ledgers are below four levels of hex digits. Empty levels may remain for a while. */
 async function underReplicated(look: Look, root: string): Promise<Under> {
   const top = joinPath(root, 'underreplication/ledgers');
   let open = [top];
@@ -35,7 +38,7 @@ async function underReplicated(look: Look, root: string): Promise<Under> {
     open = open.slice(50);
     lists += part.length;
     const found = await Promise.all(part.map((path) => look.children(path)));
-    // The last level has a znode for each ledger, and a lost bookie makes thousands.
+    // The last level has a znode for each ledger, and a lost bookie causes thousands.
     const long = await look.stats(part.filter((_, index) => found[index] === null));
     unlisted += long.reduce((sum, stat) => sum + (stat?.numChildren ?? 0), 0);
     part.forEach((path, index) => {
@@ -223,7 +226,7 @@ export const bookkeeper: Lens = {
   owns: 'all',
   countsLongLists: (path) => path.includes('/underreplication/'),
   readsMax: 5_000,
-  // Metadata of ledgers has their password. It is three or five levels deep.
+  // A ledger's metadata contains its password. It is three or five levels deep.
   secrets: { places: ['*/*/*', '*/*/*/*/*'], name: /^L\d+$/, signs: ['LAYOUT', 'cookies', 'available'] },
   report,
 };

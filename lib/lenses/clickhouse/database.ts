@@ -3,7 +3,7 @@ import { say, type Finding, type Look, type Report } from '../lens';
 import { numberOf, plain } from '../values';
 import { figure, short } from '../words';
 
-/** A database of the engine Replicated (DatabaseReplicated.cpp): each replica carries out the same log of queries. */
+/** A database with the Replicated engine (DatabaseReplicated.cpp): all replicas execute the same query log. */
 
 const behindMax = 10;
 

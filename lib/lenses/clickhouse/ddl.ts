@@ -16,13 +16,13 @@ interface Query {
   readonly path: string;
   readonly what: string;
   readonly since: number;
-  /** Hosts that did not begin, and those at work on it. */
+  /** The hosts that have not started the query, and those that are running it. */
   readonly silent: readonly string[];
   readonly working: readonly string[];
   readonly hosts: number;
 }
 
-/** `h%2E1:9000` */
+/** Decodes a name such as `h%2E1:9000`. */
 function readableHost(name: string): string {
   try {
     return decodeURIComponent(name);
@@ -31,7 +31,7 @@ function readableHost(name: string): string {
   }
 }
 
-/** A query can have passwords in it, so that only its first words are shown. */
+/** A query can contain passwords, so only its first words are shown. */
 export function firstWords(query: string): string {
   const text = query.replace(/\\n|\s+/g, ' ').trim();
   const cluster = / ON CLUSTER /i.exec(text);
@@ -87,7 +87,7 @@ function waiting({ path, what, since, silent, working }: Query): Finding {
   };
 }
 
-/** The newest names, also of a list that is too long to be read. */
+/** Returns the newest names. If the list is too long to read, they are derived from the sequence number. */
 async function newestNames(look: Look, root: string): Promise<{ names: string[]; total: number }> {
   const names = await look.children(root);
   if (names !== null) {

@@ -6,7 +6,7 @@ import { few, short } from '../words';
 import type { Replica } from './replica';
 import { quoted, type Table } from './sql';
 
-/** `ALTER … DELETE` and `UPDATE`, which each replica carries out by itself (ReplicatedMergeTreeMutationEntry.cpp). */
+/** `ALTER … DELETE` and `UPDATE`, which each replica executes separately (ReplicatedMergeTreeMutationEntry.cpp). */
 
 export interface Mutation {
   readonly path: string;
@@ -16,12 +16,12 @@ export interface Mutation {
 
 interface Waiting {
   readonly mutation: Mutation;
-  /** Those that have not finished it. */
+  /** The replicas that have not finished it. */
   readonly replicas: readonly Replica[];
 }
 
 const waitsMs = 600_000;
-/** Finished ones are kept as well, so that the newest are read. */
+/** ClickHouse also keeps finished mutations, so only the newest are read. */
 const readMax = 100;
 const toldMax = 5;
 
@@ -45,7 +45,7 @@ export async function readMutations(look: Look, root: string): Promise<Mutation[
 export const waitingMutations = (mutations: readonly Mutation[], replicas: readonly Replica[]): Waiting[] =>
   mutations.flatMap((mutation) => {
     const name = nodeName(mutation.path);
-    // Names have ten digits, so that their order is that of the numbers. An empty pointer is before all.
+    // Names have ten digits, so they sort numerically. An empty pointer sorts first.
     const behind = replicas.filter(({ mutationPointer }) => mutationPointer < name);
     return behind.length === 0 ? [] : [{ mutation, replicas: behind }];
   });

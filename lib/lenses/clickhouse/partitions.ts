@@ -4,15 +4,15 @@ import { counted, figure } from '../words';
 import type { Replica } from './replica';
 import type { Table } from './sql';
 
-/** ClickHouse keeps `block_numbers/<partition>` after the partition is dropped, with all that is below it. */
+/** ClickHouse keeps the subtree `block_numbers/<partition>` after the partition is dropped. */
 
-/** Fewer weigh nothing. */
+/** Fewer stale partitions are not worth reporting. */
 const staleMin = 100;
 
-/** `202601_0_5_1`, with the number of a mutation behind it. */
+/** Part names look like `202601_0_5_1`, optionally followed by a mutation number. */
 const partitionOf = (part: string): string => part.replace(/_\d+_\d+_\d+(?:_\d+)?$/, '');
 
-/** Only where a replica that runs has few enough parts to be listed. */
+/** Needs an active replica with an empty queue, whose parts are few enough to list. */
 export async function partitionFindings(
   look: Look,
   { root, name }: Table,

@@ -5,7 +5,7 @@ import { createdAt, linesOf, numberOf, plain } from '../values';
 import { counted, few, figure, short } from '../words';
 import { quoted, type Table } from './sql';
 
-/** One replica of a table, and what ClickHouse documents as wrong with it (docs/en/operations/system-tables/replicas.md). */
+/** One replica of a table, and the problems that ClickHouse documents (docs/en/operations/system-tables/replicas.md). */
 
 export interface Replica {
   readonly path: string;
@@ -14,7 +14,7 @@ export interface Replica {
   readonly isLost: boolean;
   /** Owns `is_active`. */
   readonly session: bigint | null;
-  /** When it was lost, as far as zxids tell. */
+  /** When it became inactive, estimated from zxids. */
   readonly awaySince: number | null;
   readonly host: string | null;
   readonly database: string | null;
@@ -30,7 +30,7 @@ export interface Replica {
 
 const behindMax = 10;
 const queueMax = 20;
-/** A part that cannot be fetched for so long is not on its way. */
+/** A part that has not been fetched after this time is stuck. */
 const fetchMs = 600_000;
 
 export async function readReplica(look: Look, parent: string, name: string): Promise<Replica> {
@@ -63,7 +63,7 @@ export async function readReplica(look: Look, parent: string, name: string): Pro
   };
 }
 
-/** `FROM ZKPATH` names one shard, whichever server runs it. */
+/** `FROM ZKPATH` selects one shard, regardless of the server that runs the command. */
 export const dropReplica = (root: string, name: string): Command =>
   destructive(
     `SYSTEM DROP REPLICA ${quoted(name)} FROM ZKPATH ${quoted(root)}`,
@@ -86,7 +86,7 @@ function awayFinding(table: Table, replica: Replica, isOnly: boolean): Finding {
     tone: isOnly ? 'danger' : 'warn',
     is: isOnly
       ? say(
-          `${table.name}: no replica is active, ${shown} on ${host} neither`,
+          `${table.name}: no replica is active, including ${shown} on ${host}`,
           `${table.name}：没有活跃的副本，${host} 上的 ${shown} 也不活跃`,
         )
       : say(
@@ -104,7 +104,7 @@ function awayFinding(table: Table, replica: Replica, isOnly: boolean): Finding {
   };
 }
 
-/** Why tasks of a replica fail. */
+/** The query that shows why the tasks of a replica fail. */
 const reasons = (table: Table, more = ''): string =>
   `SELECT replica_name, type, new_part_name, num_tries, last_exception FROM system.replication_queue WHERE ${table.where}${more}`;
 
@@ -112,7 +112,7 @@ const lookWhy = (replica: Replica) =>
   say(`This query on ${hostOf(replica)} shows why:`, `在 ${hostOf(replica)} 上执行此查询可查看原因：`);
 
 function lagFinding(table: Table, replica: Replica): Finding[] {
-  // As ClickHouse counts it: from the newest entry to the next that is copied.
+  // ClickHouse also counts from the newest entry to the next one to copy.
   const behind = replica.pointer === null ? 0 : table.next - 1 - replica.pointer;
   if (behind <= behindMax) return [];
   return [
@@ -135,7 +135,7 @@ function lagFinding(table: Table, replica: Replica): Finding[] {
 async function queueFinding(look: Look, table: Table, replica: Replica): Promise<Finding[]> {
   if (replica.queue === 0) return [];
   const path = joinPath(replica.path, 'queue');
-  // Too many to list are not looked at one by one.
+  // If the queue is too long to list, its oldest task is not read.
   const names = await look.children(path);
   const [oldest = null] = names?.[0] === undefined ? [] : await look.znodes([joinPath(path, names[0])]);
   const since = oldest === null ? null : createdAt(oldest.stat);
@@ -188,7 +188,7 @@ function lostFinding(table: Table, replica: Replica): Finding {
   };
 }
 
-/** One finding speaks for more replicas than people want to read about. */
+/** Further inactive replicas share one finding. */
 const listedMax = 5;
 
 export async function replicaFindings(

@@ -1,14 +1,14 @@
-/** Names from znodes in commands that people copy: each is quoted, so that it stays a name. */
+/** Quotes names from znodes for the SQL commands that users copy, which prevents SQL injection. */
 
 export interface Table {
   readonly root: string;
-  /** `database.table`; the path where no replica says it. */
+  /** `database.table`, or the path if no replica reports the name. */
   readonly name: string;
-  /** The name as SQL takes it; null where it is not known. */
+  /** The quoted name for SQL, or null if it is unknown. */
   readonly sqlName: string | null;
-  /** Finds the table in ClickHouse's system tables. */
+  /** The condition that finds the table in ClickHouse's system tables. */
   readonly where: string;
-  /** The number that the next entry of the log gets. */
+  /** The sequence number of the next log entry. */
   readonly next: number;
 }
 

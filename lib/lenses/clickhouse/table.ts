@@ -11,17 +11,17 @@ import { dropReplica, readReplica, replicaFindings, type Replica } from './repli
 import { quoted, tableName, type Table } from './sql';
 
 /**
- * One replicated table of ClickHouse, by StorageReplicatedMergeTree.cpp. Its lists `parts` and `blocks` may have a million names, so only
- * counts and pointers are read.
+ * One replicated table, based on StorageReplicatedMergeTree.cpp. `parts` and `blocks` may have a million children, so
+ * only counts and pointers are read.
  */
 
 const replicasMax = 100;
-/** An ALTER reaches all replicas sooner. */
+/** An ALTER normally reaches all replicas within this time. */
 const alterMs = 600_000;
 
 const numberIn = (name: string): number => Number(/(\d+)$/.exec(name)?.[1] ?? NaN);
 
-/** By the Stat alone; a copied tree has numbers of its own, so that the names of a short log count. */
+/** Uses the Stat. Copying a tree resets its counters, so the names of a short log are also checked. */
 async function nextEntry(look: Look, path: string, stat: Stat | null): Promise<number> {
   if (stat === null) return 0;
   const counted = nextSequence(stat);
@@ -41,7 +41,7 @@ function nameOf(root: string, replicas: readonly Replica[]): Pick<Table, 'name' 
   };
 }
 
-/** Children two levels deep, by their parents' counts: there may be more. */
+/** Counts the znodes of the first two levels from their parents' Stats. The result is a lower bound. */
 async function weightOf(look: Look, root: string): Promise<number> {
   const parts = ['log', 'blocks', 'async_blocks', 'block_numbers', 'mutations', 'quorum'];
   const stats = await look.stats(parts.map((part) => joinPath(root, part)));

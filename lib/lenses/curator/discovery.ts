@@ -6,8 +6,8 @@ import { createdAt, fieldsIn, fieldsOf, numberOf, textOf } from '../values';
 import { few, figure, short } from '../words';
 
 /**
- * Services by Curator's ServiceDiscovery: `<base>/<service>/<id>`, with JSON that names both. Dubbo and Spring Cloud use it too, even at the same
- * base, and are told apart by what they put into the payload.
+ * Curator's ServiceDiscovery: `<base>/<service>/<id>`, with JSON that repeats both names. Dubbo and Spring Cloud use it
+ * too, even with the same base. The payload identifies them.
  */
 
 export type Flavour = 'curator' | 'dubbo' | 'springcloud';
@@ -37,7 +37,7 @@ const instancesMax = 5_000;
 const uuid = /^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$/i;
 const hostAndPort = /^[\w.[\]:-]+:\d{1,5}$/;
 
-/** Ids of instances are UUIDs unless the program chooses them; Dubbo's are addresses. */
+/** Instance ids are UUIDs by default. Dubbo uses addresses. */
 export const looksLikeInstances = (names: readonly string[]): boolean =>
   names.length > 0 && names.every((name) => uuid.test(name) || hostAndPort.test(name));
 
@@ -86,7 +86,7 @@ export async function readServices(look: Look, root: string): Promise<Services> 
       session: znode.stat.ephemeralOwner,
     });
   }
-  // Where others share the root, only a znode that once had children can be a service.
+  // If other data shares the root, only a znode that once had children can be a service.
   const isShared = lists.some((ids) => ids !== null && ids.length > 0 && !looksLikeInstances(ids));
   const stats = await look.stats(read.map((name) => joinPath(root, name)));
   const empty = read.filter(
@@ -145,7 +145,7 @@ function sameHost(root: string, instances: readonly Instance[]): Finding[] {
   const risky = [...byService].filter(
     ([, own]) => own.length > 1 && own[0]!.host !== '' && own.every(({ host }) => host === own[0]!.host),
   );
-  // On one machine, as in tests, all are at one address anyway.
+  // If all services run on one machine, as in tests, there is nothing to report.
   if (risky.length === 0 || new Set(instances.map(({ host }) => host)).size === 1) return [];
   const names = few(risky.map(([service]) => service));
   return [
@@ -188,7 +188,10 @@ function instanceTable(instances: readonly Instance[]): Report['tables'][number]
   };
 }
 
-/** The services of one kind at a root; null where there is none. A service without instances counts for the only kind there. */
+/**
+ * Reports the services of one flavour, or returns null if there are none. Services without instances are reported only
+ * if no other flavour uses the root.
+ */
 export async function discoveryReport(
   look: Look,
   root: string,

@@ -3,7 +3,7 @@ import type { Lens } from '../lens';
 import { discoveryReport, looksLikeInstances } from './discovery';
 import { isLatch, isLongQueue, isQueue, latchReport, queueReport } from './recipes';
 
-/** The recipes of Apache Curator that say something to an operator. */
+/** The Apache Curator recipes whose state is useful to an operator. */
 export const curator: Lens = {
   system: 'curator',
   name: 'Curator',
@@ -23,7 +23,7 @@ export const curator: Lens = {
   },
 };
 
-/** Spring Cloud Zookeeper registers its applications by Curator. */
+/** Spring Cloud Zookeeper registers its applications with Curator. */
 export const springcloud: Lens = {
   system: 'springcloud',
   name: 'Spring Cloud',

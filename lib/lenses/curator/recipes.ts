@@ -13,7 +13,7 @@ export const isLatch = (names: readonly string[]): boolean =>
 export const isQueue = (names: readonly string[]): boolean =>
   names.length > 0 && names.every((name) => queueName.test(name));
 
-/** An item that waits for so long has no consumer, or one that failed at it. */
+/** An item that waits this long has no consumer, or its consumer failed. */
 const waitsMs = 3_600_000;
 
 const numberIn = (name: string): number => Number(latchName.exec(name)?.[1] ?? 0);
@@ -98,7 +98,7 @@ export async function queueReport(look: Look, root: string): Promise<Report | nu
   const names = await look.children(root);
   const [stat = null] = await look.stats([root]);
   if (stat === null) return null;
-  // Consumers take items in order, so the count gives the first of a list that is too long to read.
+  // Consumers take items in order, so the count identifies the first item of a list that is too long to read.
   const first =
     names?.[0] === undefined
       ? itemPath(root, nextSequence(stat) - stat.numChildren)

@@ -5,7 +5,7 @@ import { say, type Cell, type Finding, type Lens, type Look, type Report } from 
 import { createdAt, plain } from '../values';
 import { few, short } from '../words';
 
-/** Druid's leaders and servers, by docs/design/zookeeper.md and CuratorDruidNodeAnnouncer. */
+/** Druid's leaders and servers, based on docs/design/zookeeper.md and CuratorDruidNodeAnnouncer. */
 
 const leaders = [
   {
@@ -44,7 +44,7 @@ async function readRoles(look: Look, root: string): Promise<Role[]> {
   );
 }
 
-/** Undefined for one that went meanwhile, or that is not read. */
+/** Returns undefined if the znode was deleted in the meantime, or was not read. */
 const timeOf = (stat: Stat | null | undefined): number | undefined =>
   stat === null || stat === undefined ? undefined : createdAt(stat);
 
@@ -70,7 +70,7 @@ async function report(look: Look, root: string): Promise<Report | null> {
   const places = leaders.map(({ place }) => joinPath(root, place));
   const stats = await look.stats(places);
   const roles = await readRoles(look, root);
-  // Members remove an empty latch, which is a container. The folder of its role stays.
+  // ZooKeeper deletes an empty latch, because it is a container. The znode of its role remains.
   const isExpected = leaders.map(
     ({ name }, index) =>
       stats[index] !== null ||

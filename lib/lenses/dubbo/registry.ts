@@ -7,7 +7,7 @@ import { applicationPaths } from './applications';
 import { ruleFindings } from './rules';
 import { counted, few, figure, short } from '../words';
 
-/** Dubbo's registry by interface (ZookeeperRegistry.java): the names of the znodes are URLs, and are the values. */
+/** Dubbo's registry by interface (ZookeeperRegistry.java). The data is in the znode names, which are encoded URLs. */
 
 const interfacesMax = 1_000;
 export const categories = ['providers', 'consumers', 'configurators', 'routers'] as const;
@@ -25,9 +25,9 @@ interface Interface {
   readonly providers: readonly Entry[];
   readonly consumers: readonly Entry[];
   readonly overrides: readonly Entry[];
-  /** Of providers, by interface or by application. */
+  /** The addresses of the providers, whether they are registered by interface or by application. */
   readonly addresses: readonly string[];
-  /** Also of lists that are too long to read. */
+  /** The counts include lists that are too long to read. */
   readonly providerCount: number;
   readonly consumerCount: number;
 }

@@ -8,7 +8,7 @@ import { few, short } from '../words';
 const groupsMax = 20;
 const rulesMax = 500;
 
-/** `enabled: false` at the top ends a whole rule. */
+/** A top-level `enabled: false` disables the whole rule. */
 const isInForce = (text: string): boolean => !/^enabled:\s*false\b/m.test(text);
 const switchesOff = (text: string): boolean =>
   /^[ \t-]+(?:disabled:\s*['"]?true|weight:\s*['"]?0)['"]?\s*$/m.test(text);

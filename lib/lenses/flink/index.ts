@@ -4,15 +4,15 @@ import { say, type Cell, type Finding, type Lens, type Look, type Report } from 
 import { changedAt } from '../values';
 import { counted, figure, short } from '../words';
 
-/** One cluster of Flink, by ZooKeeperUtils.java and ZooKeeperLeaderElectionHaServices.java. */
+/** One Flink cluster, based on ZooKeeperUtils.java and ZooKeeperLeaderElectionHaServices.java. */
 
 const leftMs = 86_400_000;
-/** Of Flink 2 and Flink 1. */
+/** The names in Flink 2 and in Flink 1. */
 const planFolders = ['execution-plans', 'jobgraphs'];
 const hasPlans = (names: readonly string[]): boolean => planFolders.some((name) => names.includes(name));
 const jobId = /^[0-9a-f]{32}$/;
 
-/** The address stands in a Java object stream. */
+/** The address is embedded in a serialized Java object. */
 const addressIn = (text: string | null): string =>
   /(?:pekko|akka|https?)[\w.+-]*:\/\/[^"\\\s]+/.exec(text ?? '')?.[0] ?? '';
 
@@ -60,7 +60,7 @@ function findingsOf(
           ),
       next: isLeft
         ? say(
-            'If it was deployed anew with another high-availability.cluster-id, delete this subtree and its files in high-availability.storageDir.',
+            'If it was redeployed with a different high-availability.cluster-id, delete this subtree and its files in high-availability.storageDir.',
             '如果它已使用其他 high-availability.cluster-id 重新部署，请删除此子树及 high-availability.storageDir 中的文件。',
           )
         : say('Start one. It goes on from the last checkpoints:', '请启动一个。它会从最近的检查点继续：'),
@@ -86,7 +86,7 @@ async function report(look: Look, root: string): Promise<Report | null> {
   ]);
   const components = await readComponents(look, root);
   const ids = (await look.children(joinPath(root, 'jobs'))) ?? [];
-  // Members remove the latch, a container, after the last JobManager.
+  // The latch is a container, so ZooKeeper deletes it after the last JobManager stops.
   if (latch === null && components.length === 0 && !(hasPlans(names) && ids.some((id) => jobId.test(id))))
     return null;
   const participants = latch?.numChildren ?? components.length;
@@ -94,7 +94,7 @@ async function report(look: Look, root: string): Promise<Report | null> {
   const checkpoints = await look.stats(
     ids.slice(0, 100).map((id) => joinPath(root, `jobs/${id}/checkpoints`)),
   );
-  // Only checkpoints show when a cluster ran last: all else is as old as its start.
+  // Only checkpoints show when a cluster last ran. All other znodes are written when it starts.
   const stopped = ids.filter((_, index) => participants === 0 && (checkpoints[index]?.numChildren ?? 0) > 0);
   const counters = await look.stats(stopped.map((id) => joinPath(root, `jobs/${id}/checkpoint_id_counter`)));
   const times = counters.flatMap((stat) => (stat === null ? [] : [changedAt(stat)]));

@@ -5,8 +5,8 @@ import { createdAt, fieldsIn, numberOf, textOf, type Fields } from '../values';
 import { short } from '../words';
 
 /**
- * Who is active in HDFS and YARN, by ActiveStandbyElector.java. The lock is gone when the active one stops, and the breadcrumb says who has to be
- * fenced before another may begin.
+ * The active node of HDFS or YARN, based on ActiveStandbyElector.java. The lock disappears when the active node stops.
+ * The breadcrumb names the node that must be fenced before another one takes over.
  */
 
 export const usualParents = ['hadoop-ha', 'yarn-leader-election'];
@@ -23,7 +23,6 @@ function activeIn(fields: Fields): Active | null {
   return id === null ? null : { id, host: host === null ? null : `${host}:${port ?? ''}` };
 }
 
-/** What a change of the election by hand does. */
 function warningsOf(root: string, name: string, isYarn: boolean): Report['warnings'] {
   const service = isYarn ? 'ResourceManager' : 'NameNode';
   return [
@@ -42,7 +41,7 @@ function warningsOf(root: string, name: string, isYarn: boolean): Report['warnin
       text: isYarn
         ? say('YARN finds its active ResourceManager here.', 'YARN 在此确定其活跃的 ResourceManager。')
         : say(
-            `This znode says which NameNode has to be fenced. Without it, two can be active at once and damage the file system. To create it anew while all are stopped:`,
+            `This znode says which NameNode has to be fenced. Without it, two can be active at once and damage the file system. To recreate it while all are stopped:`,
             `此 znode 说明需要隔离哪个 NameNode。没有它，两个 NameNode 可能同时活跃并损坏文件系统。要在全部停止时重新创建：`,
           ),
       command: isYarn
@@ -98,7 +97,7 @@ export async function electionReport(look: Look, root: string, wasSeen: boolean)
       path: root,
       isBrief: true,
     });
-  // ResourceManagers fence each other in their store, and not by the breadcrumb.
+  // ResourceManagers fence each other through their store, not through the breadcrumb.
   else if (!isYarn && active !== null && last !== null && active.id !== last.id)
     findings.push({
       // A controller that fails to fence drops the lock and takes it again. Both states are one outage.

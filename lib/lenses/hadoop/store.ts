@@ -4,9 +4,9 @@ import { ifAllowed } from '../hidden';
 import { say, type Finding, type Look, type Report } from '../lens';
 import { figure } from '../words';
 
-/** The state of YARN's ResourceManager, by ZKRMStateStore.java. Its applications are a usual reason why an ensemble grows. */
+/** The state of YARN's ResourceManager (ZKRMStateStore.java). Its applications often make an ensemble grow. */
 
-/** `yarn.resourcemanager.max-completed-applications` of Hadoop 2, which was lower later. */
+/** The default of `yarn.resourcemanager.max-completed-applications` in Hadoop 2. Later releases lowered it. */
 const applicationsMax = 10_000;
 
 async function countBelow(look: Look, path: string): Promise<number> {
@@ -25,7 +25,7 @@ async function countBelow(look: Look, path: string): Promise<number> {
 
 export async function storeReport(look: Look, root: string): Promise<Report | null> {
   const applications = joinPath(root, 'RMAppRoot');
-  // A secured store lets only YARN in.
+  // Only YARN can read a secured store.
   const count = await ifAllowed(() => countBelow(look, applications), null);
   const findings: Finding[] =
     count === null || count <= applicationsMax

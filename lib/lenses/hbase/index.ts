@@ -6,13 +6,13 @@ import { changedAt, createdAt, fieldsIn, fieldsOf, numberOf, objectIn, textOf } 
 import { figure, short } from '../words';
 import { readReplication, replicationFindings, replicationTable } from './replication';
 
-/** HBase, by ZNodePaths.java. Releases from 2.6 keep less here, so that a missing znode is no sign of anything but where noted. */
+/** Based on ZNodePaths.java. HBase 2.6 and later store less here, so a missing znode is normal unless noted otherwise. */
 
 interface Server {
   readonly text: string;
 }
 
-/** `host,port,startcode` */
+/** Server names have the form `host,port,startcode`. */
 const hostOf = (name: string): string => name.split(',').slice(0, 2).join(':');
 
 function serverIn(value: unknown): Server | null {
@@ -64,7 +64,7 @@ const switches = [
     ),
   },
 ] as const;
-/** After so long, a switch was forgotten rather than set for maintenance. */
+/** A switch that is off for this long was probably forgotten after maintenance. */
 const forgottenMs = 3_600_000;
 
 async function switchFindings(look: Look, root: string): Promise<Finding[]> {
@@ -95,7 +95,7 @@ interface State {
   readonly root: string;
   readonly master: Server | null;
   readonly masterSince: number | null;
-  /** Null where there are too many to list. */
+  /** Null if there are too many to list. */
   readonly servers: readonly string[] | null;
   readonly isRunning: boolean;
   readonly meta: { readonly server: Server | null; readonly state: string; readonly since: number } | null;

@@ -5,7 +5,7 @@ import { say, type Cell, type Finding, type Look, type Report } from '../lens';
 import { changedAt, fieldsIn, textOf } from '../values';
 import { counted, figure, short } from '../words';
 
-/** Queues of write-ahead logs that wait to be sent to other clusters, by ZKReplicationQueueStorage.java. HBase 3 keeps them in a table. */
+/** Write-ahead logs queued for other clusters (ZKReplicationQueueStorage.java). HBase 3 stores the queues in a table. */
 
 const logsMax = 50;
 const serversMax = 300;
@@ -13,7 +13,7 @@ const serversMax = 300;
 interface Queue {
   readonly path: string;
   readonly server: string;
-  /** The id of the peer; a claimed queue has the dead server's name behind it. */
+  /** The peer id. In the name of a claimed queue, the dead server's name follows it. */
   readonly peer: string;
   readonly logs: number;
   readonly isOfLiving: boolean;
@@ -66,7 +66,7 @@ async function readQueues(look: Look, root: string, living: ReadonlySet<string> 
   }));
 }
 
-/** A secured HBase lets nobody else in there. */
+/** Only HBase can read these znodes if it is secured. */
 export const readReplication = (
   look: Look,
   root: string,
@@ -123,7 +123,7 @@ export function replicationFindings({ peers, queues }: Replication): Finding[] {
         command: harmless(`enable_peer '${peer.id.replace(/['\\]/g, '\\$&')}'`),
         path: peer.path,
       });
-    // Each queue always has the log that its server writes.
+    // Each queue always contains the log that its server is currently writing.
     else if (logs - own.length > logsMax)
       findings.push({
         kind: `lag ${peer.id}`,

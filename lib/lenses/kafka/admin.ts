@@ -4,7 +4,7 @@ import { say, type Finding, type Look } from '../lens';
 import { createdAt, fieldsIn, numberOf } from '../values';
 import { few, short } from '../words';
 
-/** What the controller has left to do, and who the controller is. */
+/** The current controller and its pending work. */
 
 const deletionMs = 600_000;
 
@@ -12,7 +12,7 @@ export interface Controller {
   readonly id: number | null;
   readonly epoch: number | null;
   readonly since: number | null;
-  /** The id of the KRaft controller that is in charge during or after the move; null while ZooKeeper decides. */
+  /** The id of the KRaft controller during or after the migration, or null in ZooKeeper mode. */
   readonly kraft: number | null;
   /** KRaft has copied the metadata. */
   readonly isCopied: boolean;
@@ -130,7 +130,7 @@ export async function diskFindings(look: Look, root: string): Promise<Finding[]>
   return [...found.values()];
 }
 
-/** Files of old tools, which stay where the work does not end. */
+/** Finds requests of old admin tools. Their znodes remain until the work is finished. */
 export async function oldRequests(look: Look, root: string): Promise<Finding[]> {
   const names = ['reassign_partitions', 'preferred_replica_election'];
   const stats = await look.stats(names.map((name) => joinPath(root, `admin/${name}`)));

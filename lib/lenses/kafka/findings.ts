@@ -4,7 +4,7 @@ import { say, type Finding, type Look } from '../lens';
 import { counted, few, figure, short } from '../words';
 import type { Broker, Partition, Topic } from './partitions';
 
-/** What is wrong with brokers and partitions, as Kafka itself counts it. */
+/** Problems of brokers and partitions, as Kafka itself defines them. */
 
 export interface Cluster {
   readonly root: string;
@@ -13,7 +13,7 @@ export interface Cluster {
   readonly partitions: readonly Partition[];
   /** For `--bootstrap-server`. */
   readonly address: string;
-  /** It moves to KRaft: brokers that have moved are registered elsewhere. */
+  /** The cluster is migrating to KRaft. Migrated brokers are not registered in ZooKeeper. */
   readonly isMoving: boolean;
 }
 
@@ -22,7 +22,7 @@ const oldest = (partitions: readonly Partition[]): number =>
   partitions.reduce((least, { changedAt }) => Math.min(least, changedAt), Infinity);
 const first = (partitions: readonly Partition[]): string => partitions[0]!.path;
 
-/** Topics that wait for their deletion have no leaders on purpose (ControllerContext.updatePartitionStateMetrics). */
+/** Topics that are being deleted have no leaders by design (ControllerContext.updatePartitionStateMetrics). */
 const kept = ({ topic }: Partition): boolean => !topic.isDeleted;
 
 export const isOffline = (partition: Partition): boolean => kept(partition) && partition.leader < 0;
@@ -30,7 +30,7 @@ export const isOffline = (partition: Partition): boolean => kept(partition) && p
 export const isUnderReplicated = (partition: Partition): boolean =>
   kept(partition) && partition.leader >= 0 && partition.inSync.length < partition.replicas.length;
 
-/** Never above the number of replicas (effectiveMinIsr). */
+/** In-sync replicas above the minimum. The minimum is capped at the number of replicas (effectiveMinIsr). */
 function spareOf({ topic, replicas, inSync }: Partition): number | null {
   return topic.minInSync === null ? null : inSync.length - Math.min(topic.minInSync, replicas.length);
 }
@@ -138,7 +138,7 @@ function behind({ partitions, address }: Cluster): Finding[] {
   return findings;
 }
 
-/** Brokers in a list of replicas that are not registered. */
+/** Returns the unregistered brokers that have replicas, with the number of their replicas. */
 export function missingBrokers({
   brokers,
   topics,
@@ -155,7 +155,7 @@ export function missingBrokers({
   return new Map([...missing].sort(([left], [right]) => left - right));
 }
 
-/** The last change below `brokers/ids` was the loss of the one that is missing, unless a broker came after it. */
+/** The last change below `brokers/ids` is the loss of the missing broker, unless another broker registered later. */
 async function lostAt(look: Look, { root, brokers }: Cluster, missing: number): Promise<number | null> {
   const [ids = null] = await look.stats([joinPath(root, 'brokers/ids')]);
   if (ids === null || missing !== 1 || brokers.some(({ czxid }) => czxid === ids.pzxid)) return null;
@@ -206,7 +206,7 @@ function heldByOld(look: Look, { brokers }: Cluster): Finding[] {
     }));
 }
 
-/** Kafka moves leaders back by itself every five minutes where more than a tenth are elsewhere. */
+/** Every five minutes, Kafka moves leaders back if more than a tenth are not on their preferred broker. */
 function notPreferred({ brokers, partitions, address }: Cluster): Finding[] {
   const alive = new Set(brokers.map(({ id }) => id));
   const led = partitions.filter(({ leader }) => leader >= 0);
@@ -221,7 +221,7 @@ function notPreferred({ brokers, partitions, address }: Cluster): Finding[] {
       kind: 'notPreferred',
       tone: 'note',
       is: say(
-        `${figure(moved.length).en} of ${counted(led.length, 'partition')} are led by another broker than the preferred one`,
+        `${figure(moved.length).en} of ${counted(led.length, 'partition')} are not led by their preferred broker`,
         `${figure(led.length).zh} 个分区中有 ${figure(moved.length).zh} 个的 leader 不是首选 broker`,
       ),
       next: say('This moves the leaders back:', '此命令将 leader 移回：'),
@@ -253,7 +253,7 @@ function reassignments({ topics, address }: Cluster): Finding[] {
   ];
 }
 
-/** Those of partitions come first, because they are what clients notice. */
+/** Partition problems come first, because clients notice them. */
 export async function partitionFindings(look: Look, cluster: Cluster): Promise<Finding[]> {
   return [
     ...offline(cluster),

@@ -23,9 +23,9 @@ import { isOffline, isUnderReplicated, missingBrokers, partitionFindings, type C
 import { partitionsMax, readBrokers, readPartitions, readTopics, type Partition } from './partitions';
 import { warningsOf } from './warnings';
 
-/** Kafka up to 3.9, by core/src/main/scala/kafka/zk/ZkData.scala. Releases from 4.0 use no ZooKeeper. */
+/** Kafka up to 3.9, based on core/src/main/scala/kafka/zk/ZkData.scala. Kafka 4.0 and later do not use ZooKeeper. */
 
-/** More are kept up to date by a watch, and not read again in each round. */
+/** From this many partitions on, a watch reports their changes, so they are not read in each round. */
 const followedFrom = 500;
 const rowsMax = 100;
 
@@ -201,11 +201,12 @@ async function report(look: Look, root: string): Promise<Report | null> {
   if (planned >= followedFrom) await look.follow(joinPath(root, 'brokers/topics'));
   const { partitions: written, total } = await readPartitions(look, topics);
   const isMoving = controller.kraft !== null;
-  // Only a controller writes that a partition lost its leader, and the last broker takes the controller with it.
+  // Only the controller records that a partition lost its leader, and without brokers there is no controller.
   const isDown = !isMoving && ids.numChildren === 0;
   const partitions = isDown ? written.map((partition) => ({ ...partition, leader: -1 })) : written;
   const cluster: Cluster = { root, brokers, topics, partitions, address, isMoving };
-  // KRaft's `controller` is persistent, and nothing marks the end of the move. Without brokers, the states may be old.
+  // KRaft's `controller` is persistent, and nothing marks the end of the migration. Without brokers, the states may be
+  // stale.
   const isLeft = isMoving && brokers.length === 0;
   const found = isLeft ? [] : await partitionFindings(look, cluster);
   const findings = [

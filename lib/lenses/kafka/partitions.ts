@@ -3,7 +3,7 @@ import { ifAllowed } from '../hidden';
 import type { Look } from '../lens';
 import { changedAt, createdAt, fieldsIn, fieldsOf, numberOf, numbersOf, objectIn, textOf } from '../values';
 
-/** Topics and the state of their partitions, by ZkData.scala (TopicZNode, TopicPartitionStateZNode). */
+/** Topics and the state of their partitions, based on ZkData.scala (TopicZNode, TopicPartitionStateZNode). */
 
 export interface Topic {
   readonly name: string;
@@ -14,7 +14,7 @@ export interface Topic {
   readonly adding: ReadonlyMap<number, readonly number[]>;
   readonly removing: ReadonlyMap<number, readonly number[]>;
   readonly isDeleted: boolean;
-  /** Null where no znode says it: then each broker's own file decides. */
+  /** Null if no znode sets it. Each broker's configuration file then applies. */
   readonly minInSync: number | null;
 }
 
@@ -22,7 +22,7 @@ export interface Partition {
   readonly topic: Topic;
   readonly id: number;
   readonly path: string;
-  /** Without those that a reassignment adds. */
+  /** Excludes the replicas that a reassignment is adding. */
   readonly replicas: readonly number[];
   readonly leader: number;
   readonly inSync: readonly number[];
@@ -57,7 +57,7 @@ export async function readTopics(
 ): Promise<Topic[]> {
   const parent = joinPath(root, 'brokers/topics');
   const znodes = await look.znodes(names.map((name) => joinPath(parent, name)));
-  // Secured clusters keep the settings of brokers to themselves.
+  // Secured clusters restrict access to the broker settings.
   const [usual = null] = await ifAllowed(
     () => minInSyncAt(look, [joinPath(root, 'config/brokers/<default>')]),
     [],
@@ -91,7 +91,7 @@ interface Place {
   readonly path: string;
 }
 
-/** Evenly spaced where there are too many. */
+/** Takes an evenly spaced sample if there are too many partitions. */
 function placesOf(topics: readonly Topic[]): { readonly places: Place[]; readonly total: number } {
   const all = topics.flatMap((topic) =>
     [...topic.partitions.keys()].map((id): Place => ({
@@ -107,7 +107,7 @@ function placesOf(topics: readonly Topic[]): { readonly places: Place[]; readonl
   return { places, total: all.length };
 }
 
-/** The leader's in-sync replicas without a leader are those that had all data last. */
+/** If a partition has no leader, `inSync` lists the last replicas that had all data. */
 export async function readPartitions(
   look: Look,
   topics: readonly Topic[],
@@ -118,7 +118,7 @@ export async function readPartitions(
     const part = places.slice(from, from + batch);
     const znodes = await look.znodes(part.map(({ path }) => path));
     for (const [index, znode] of znodes.entries()) {
-      // A new partition has no state for a moment.
+      // A new partition briefly has no state.
       const fields = await objectIn(look, znode);
       const leader = numberOf(fields?.['leader']);
       if (znode === null || fields === null || leader === null) continue;
@@ -151,7 +151,7 @@ export interface Broker {
   readonly session: bigint;
 }
 
-/** `SSL://h:9093` */
+/** Removes the scheme from an endpoint such as `SSL://h:9093`. */
 const addressOf = (endpoint: string): string => endpoint.replace(/^[^:]*:\/\//, '');
 
 export async function readBrokers(look: Look, root: string): Promise<Broker[]> {

@@ -5,7 +5,7 @@ import { counted, figure } from '../words';
 import type { Controller } from './admin';
 import type { Cluster } from './findings';
 
-/** What a deletion or a change by hand does to Kafka, and the command for the same. */
+/** Warns about the effect of manual changes on Kafka, and suggests Kafka's own commands. */
 
 function ofMove(root: string, kraft: number): Warning {
   return {

@@ -14,7 +14,7 @@ const stateBytesMax = 900_000;
 
 const numberIn = (name: string): number => Number(/(\d{10})$/.exec(name)?.[1] ?? 0);
 
-/** Participants in line, the leader first. */
+/** Returns the participants in election order, the leader first. */
 async function lineOf(look: Look, root: string, role: string): Promise<Znode[] | null> {
   const parent = joinPath(root, `leaders/${role}`);
   const [stat = null] = await look.stats([parent]);
@@ -68,7 +68,8 @@ function findingsOf(
         ]
       : [],
   );
-  // Members remove empty elections, which are containers. NiFi can also elect elsewhere and keep only its state here.
+  // Elections are containers, which ZooKeeper deletes when empty. NiFi can also elect elsewhere and store only its
+  // state here.
   if (lines.every((line) => line === null))
     leaderless.push({
       kind: 'elections',
@@ -109,7 +110,7 @@ async function report(look: Look, root: string, wasSeen: boolean): Promise<Repor
   const parent = joinPath(root, 'components');
   const [count = null] = await look.stats([parent]);
   const ids = await look.children(parent);
-  // NiFi lets only its own user in there by default (Creator only).
+  // By default, only NiFi's own user can read these znodes (Creator only).
   const components = await ifAllowed(
     async () =>
       (await look.znodes((ids ?? []).slice(0, componentsRead).map((id) => joinPath(parent, id)))).filter(
@@ -163,7 +164,7 @@ async function report(look: Look, root: string, wasSeen: boolean): Promise<Repor
         at: joinPath(root, 'components/**'),
         tone: 'danger',
         text: say(
-          'This is where a processor stands, such as the last file or offset. Without it, the processor begins anew and may read everything twice. Stop it before you change this.',
+          'This is a processor’s position, such as the last file or offset. Without it, the processor starts over and may read everything twice. Stop it before you change this.',
           '这里记录处理器的进度，例如最后的文件或偏移量。没有它，处理器会重新开始，可能重复读取所有数据。更改前请先停止该处理器。',
         ),
         command: null,

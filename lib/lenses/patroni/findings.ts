@@ -4,7 +4,7 @@ import { say, type Finding, type Look, type Warning } from '../lens';
 import { changedAt, fieldsIn, isTrue, numberOf, textOf, type Fields } from '../values';
 import { bytes, few, short } from '../words';
 
-/** What is wrong with a Patroni cluster, and what a change by hand does to it (patroni/ha.py). */
+/** Problems of a Patroni cluster, and warnings about manual changes (patroni/ha.py). */
 
 const lagMaxUsual = 1_048_576;
 
@@ -14,7 +14,7 @@ export interface Member {
   readonly state: string;
   readonly role: string;
   readonly timeline: number | null;
-  /** The last byte of the log that it has. */
+  /** Its position in the write-ahead log, in bytes. */
   readonly location: number | null;
   readonly pendingRestart: boolean;
   readonly host: string;
@@ -29,7 +29,7 @@ export interface Cluster {
   readonly configChangedAt: number | null;
   readonly leader: string | null;
   readonly members: readonly Member[];
-  /** Of the leader's log. */
+  /** The leader's position in the write-ahead log. */
   readonly end: number | null;
 }
 
@@ -242,7 +242,7 @@ export async function modeFindings(look: Look, cluster: Cluster): Promise<Findin
   return findings;
 }
 
-/** What ha.py does after each deletion (_run_cycle and bootstrap). */
+/** Describes how ha.py reacts to each deletion (_run_cycle and bootstrap). */
 export function warningsOf({ root, scope, leader }: Cluster): Warning[] {
   const led = leader !== null;
   return [

@@ -13,7 +13,7 @@ import {
   type Member,
 } from './findings';
 
-/** Patroni's state of one PostgreSQL cluster, by patroni/dcs/{__init__,zookeeper}.py and patroni/ha.py (touch_member). */
+/** Patroni's state of one PostgreSQL cluster, based on patroni/dcs/{__init__,zookeeper}.py and patroni/ha.py. */
 
 const known = [
   'config',

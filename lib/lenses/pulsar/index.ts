@@ -5,7 +5,7 @@ import { createdAt, fieldsIn, textOf } from '../values';
 import { figure, short } from '../words';
 import { readStorage, storageTable } from './storage';
 
-/** Pulsar's brokers, by pulsar-broker-common/…/resources. Its bundles may be kept in a topic instead, so that none here is no fault. */
+/** Based on pulsar-broker-common/…/resources. Pulsar may store its bundles in a topic, so missing bundles are normal. */
 
 async function findingsOf(
   look: Look,
@@ -153,7 +153,7 @@ async function report(look: Look, root: string): Promise<Report | null> {
 export const pulsar: Lens = {
   system: 'pulsar',
   name: 'Pulsar',
-  // `managed-ledgers` comes with the first topic, and members remove empty containers after the last broker.
+  // `managed-ledgers` appears with the first topic, and ZooKeeper deletes empty containers after the last broker stops.
   rootAt: (path, names) =>
     ['managed-ledgers', 'loadbalance', 'namespace', 'bookies'].filter((name) => names.includes(name))
       .length >= 2

@@ -2,14 +2,17 @@ import { joinPath } from '@/lib/protocol/path';
 import type { Look } from '../lens';
 import { fieldsIn, fieldsOf, isName, isTrue, numberOf, objectIn, textOf, type Fields } from '../values';
 
-/** Collections with their shards and replicas, by ZkStateReader.java, DocCollection.java and PerReplicaStates.java. */
+/**
+ * Collections with their shards and replicas, based on ZkStateReader.java, DocCollection.java and
+ * PerReplicaStates.java.
+ */
 
 export interface Replica {
   readonly name: string;
   readonly core: string;
   readonly node: string;
   readonly url: string;
-  /** What the collection says; a killed node leaves `active`. */
+  /** The state that the collection records. It stays `active` if the node is killed. */
   readonly state: string;
   readonly isLive: boolean;
   readonly isLeader: boolean;
@@ -20,7 +23,7 @@ export interface Replica {
 export interface Shard {
   readonly collection: string;
   readonly name: string;
-  /** Where its state is. */
+  /** The znode that contains its state. */
   readonly path: string;
   readonly replicas: readonly Replica[];
 }
@@ -30,7 +33,7 @@ export interface Collection {
   readonly path: string;
   readonly config: string | null;
   readonly bytes: number;
-  /** Only those in use: one that was split stays, and needs no leader. */
+  /** Only active shards. A shard that was split remains listed, but needs no leader. */
   readonly shards: readonly Shard[];
 }
 
@@ -47,7 +50,7 @@ interface OwnState {
   readonly isLeader: boolean;
 }
 
-/** `core_node3:7:A:L`: the highest version counts. */
+/** Parses names such as `core_node3:7:A:L`. The highest version wins. */
 function ownStates(names: readonly string[]): ReadonlyMap<string, OwnState> {
   const states = new Map<string, OwnState>();
   for (const text of names) {
@@ -125,7 +128,7 @@ export async function readCollections(
   return found.filter((one) => one !== null);
 }
 
-/** Whether a live replica leads, also where the collection's state does not say it yet. */
+/** Whether a live replica is the leader, even if the collection's state does not show it yet. */
 export async function hasLeader(
   look: Look,
   root: string,
@@ -140,7 +143,7 @@ export async function hasLeader(
   return replicas.some((one) => one.isLive && (one.name === core || one.core === core || one.node === node));
 }
 
-/** ShardTerms.canBecomeLeader: only the highest term, and not while it recovers. `{}` lets each. */
+/** As in ShardTerms.canBecomeLeader: a replica needs the highest term and must not be recovering. `{}` allows all. */
 export async function mayLead(
   look: Look,
   root: string,

@@ -12,17 +12,20 @@ import {
   type Shard,
 } from './collections';
 
-/** SolrCloud, by ZkStateReader.java and ShardTerms.java. A replica counts as up only if its node is in `live_nodes`, as Solr itself counts. */
+/**
+ * SolrCloud, based on ZkStateReader.java and ShardTerms.java. As in Solr, a replica is up only if its node is in
+ * `live_nodes`.
+ */
 
 const queueMax = 1_000;
-/** Members refuse values above about a megabyte by default. */
+/** By default, ZooKeeper rejects values above about a megabyte. */
 const stateBytesMax = 900_000;
 const toldMax = 5;
 
 /** `10.0.0.1:8983_solr` */
 const hostOf = (node: string): string => node.replace(/_[^_]*$/, '');
 
-/** No command starts Solr: only the node's own settings have the ZooKeeper that it must get (SOLR-13396). */
+/** No start command is suggested: only the node's own settings have the correct ZooKeeper address (SOLR-13396). */
 const sameZooKeeper = say(
   'Start it with the same ZooKeeper and chroot as before (-z or ZK_HOST). With any other, Solr before 9.3 deletes the node’s indexes.',
   '启动时请使用与之前相同的 ZooKeeper 和 chroot（-z 或 ZK_HOST）。否则，9.3 之前的 Solr 会删除该节点的索引。',
@@ -47,7 +50,7 @@ async function leaderless(look: Look, root: string, shard: Shard, api: string): 
     `${api}/admin/collections?action=FORCELEADER&collection=${encodeURIComponent(shard.collection)}&shard=${encodeURIComponent(shard.name)}`,
   );
   const isStuck = live.length > 0 && able.length === 0;
-  // Per-replica states keep the mark of a killed leader.
+  // Per-replica states still mark a killed replica as the leader.
   const refusal = shard.replicas.some(({ isLeader, state }) => isLeader && state === 'active')
     ? say(
         ' (Solr refuses this while the dead replica is still marked as leader)',

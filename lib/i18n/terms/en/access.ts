@@ -73,7 +73,7 @@ export const access = {
     'sasl',
     'The scheme sasl identifies a client by its Kerberos or DIGEST-MD5 login, such as user/host@REALM.',
     'The server needs a JAAS file and `authProvider.N`. The client needs a login of its own.',
-    'For Kerberos, the page Members shows at which step a login stops.',
+    'For Kerberos, the Members page shows at which step a login stops.',
   ],
   x509: [
     'x509',

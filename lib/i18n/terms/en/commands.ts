@@ -4,7 +4,7 @@ export const commands = {
   conf: [
     'Shows the settings that the server uses now.',
     'They can differ from `zoo.cfg`, for example if someone changed the file and did not restart the server. In an ensemble the answer also lists the members.',
-    'Example: run it on each member to check that `tickTime` is the same everywhere. The page Members compares all settings.',
+    'Example: run it on each member to check that `tickTime` is the same everywhere. The Members page compares all settings.',
   ],
   cons: [
     'Lists all client connections with their session, traffic and latency.',
@@ -38,7 +38,7 @@ export const commands = {
   ],
   hash: [
     'Lists checksums of all data, each with the zxid at which it was taken.',
-    'Two members with the same data have the same checksum at the same zxid. If they differ, their data differs. The page Members compares them.',
+    'Two members with the same data have the same checksum at the same zxid. If they differ, their data differs. The Members page compares them.',
     'It exists from ZooKeeper 3.6 on. The server keeps one checksum for every 128 transactions.',
   ],
   isro: [
@@ -97,7 +97,7 @@ export const commands = {
     'Newer versions of Keeper list single features instead. See `ftfl`.',
   ],
   csnp: [
-    'Tells ClickHouse Keeper to write a snapshot now.',
+    'Makes ClickHouse Keeper write a snapshot now.',
     'Only ClickHouse Keeper has this word. The answer is the number of the last log entry that the snapshot will include.',
     'Example: write a snapshot before an upgrade, so that the next start is faster.',
   ],

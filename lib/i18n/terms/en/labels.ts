@@ -1,4 +1,4 @@
-/** What the dialog itself says around the explanations. */
+/** The labels of the terms dialog. */
 export const labels = {
   title: 'Words of ZooKeeper',
   search: 'Search words, commands and settings',

@@ -16,7 +16,7 @@ export const guarantees = {
   singleImage: [
     'Single image',
     'A client never sees older data than before, even if it changes to another member.',
-    'The client tells the new member the last zxid that it has seen. A member that is behind refuses the connection, and the client tries another one.',
+    'The client sends the new member the last zxid that it has seen. A member that is behind refuses the connection, and the client tries another one.',
     'Two different clients can still see different states at the same moment, because one member can be slightly behind the other.',
   ],
   reliability: [

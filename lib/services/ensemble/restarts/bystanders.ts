@@ -5,12 +5,12 @@ import { reason, type Reason } from './reasons';
 /** A busy member may miss a probe or two. The plan restarts nothing meanwhile. */
 const silentLooksMax = 3;
 
-/** Watches the members whose turn it is not. Pure. */
+/** Monitors the members that are not being restarted. Pure. */
 export class Bystanders {
   private readonly marks = new Map<string, Mark>();
   private readonly silentLooks = new Map<string, number>();
 
-  /** `mayElect`: the leader restarts, so all others serve anew. */
+  /** `mayElect`: an election is expected, so the other members may stop serving and start again. */
   constructor(
     first: Look,
     restarting: string | null,
@@ -20,7 +20,7 @@ export class Bystanders {
       if (member !== restarting && serves(reading)) this.marks.set(member, markOf(reading));
   }
 
-  /** Takes each look once. */
+  /** Call it once for each snapshot. */
   fault({ readings }: Look): Reason | null {
     const anew: string[] = [];
     for (const [member, mark] of this.marks) {

@@ -3,10 +3,10 @@ import type { Member } from '@/lib/base/connection-string';
 
 /** The configured command for one member. Pure. */
 
-/** What placeholders stand for; null where it is unknown. */
+/** The value of each placeholder, or null if it is unknown. */
 export type Placeholders = Readonly<Record<'name' | 'host' | 'port' | 'id', string | null>>;
 
-/** The id comes from a member, so it counts only if it is a number. */
+/** The id is reported by a member, so only a number is accepted. */
 export const placeholdersOf = ({ host, port }: Member, id: string | null): Placeholders => ({
   name: isIP(host) === 0 ? host.split('.')[0]! : null,
   host,
@@ -14,7 +14,7 @@ export const placeholdersOf = ({ host, port }: Member, id: string | null): Place
   id: id !== null && /^\d{1,19}$/.test(id) ? id : null,
 });
 
-/** `${HOME}` belongs to a shell, and `{{word}}` stands for `{word}`. */
+/** `${HOME}` is left to the shell, and `{{word}}` is the escape for `{word}`. */
 const placeholder = /\{(\{\w+\})\}|(?<!\$)\{(\w+)\}/g;
 
 export function filled(run: readonly string[], values: Placeholders): { words: string[]; unknown: string[] } {

@@ -13,10 +13,10 @@ import type { Target } from './means';
 import type { Look } from './readiness';
 import type { RollingPorts } from './rolling';
 
-/** What a rolling restart reads of the members. It shares the probes of the pages. */
+/** Reads the state of the members for a rolling restart. It shares its probes with the pages. */
 
 const freshMs = 500;
-/** These change without anybody changing the configuration. */
+/** These values change even if the configuration does not. */
 const changing = new Set(['dataDirSize', 'dataLogSize', 'version']);
 
 export async function lookAt(cluster: ClusterSettings): Promise<Look> {
@@ -37,7 +37,7 @@ export async function settingsOf(
 
 export type Targets = ReadonlyMap<string, Target & { readonly hidesSettings: boolean }>;
 
-/** The members by their names. */
+/** Returns the targets by member name. */
 export async function targetsOf(cluster: ClusterSettings, { members }: Look): Promise<Targets> {
   const targets = cluster.members.map(async (member, index) => {
     const settings = await settingsOf(cluster, memberName(member));

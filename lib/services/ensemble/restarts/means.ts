@@ -14,7 +14,7 @@ import { reason } from './reasons';
 import type { Ran } from './rolling';
 import { type Exit, runHere, runOverSsh, type Running } from './run-command';
 
-/** Restarts one member by the means that the configuration names. */
+/** Restarts one member with the configured method. */
 
 const outputMax = 4_000;
 const lastLineMax = 200;
@@ -74,7 +74,7 @@ function exitFault(exit: Exit): Words | null {
   return say(`the command ended with exit code ${exit}`, `命令的退出码为 ${exit}`);
 }
 
-/** After these, nothing has run. */
+/** These error codes prove that the restart was not started. */
 const notStarted = ['ENOENT', 'EACCES', 'ECONNREFUSED', 'ENOTFOUND'];
 
 export async function restartMember(cluster: ClusterSettings, target: Target, seconds: number): Promise<Ran> {

@@ -2,24 +2,24 @@ import type { RestartOptions, RestartView, RestartWay } from '@/lib/api/restarts
 import type { Mark } from './process-mark';
 import type { Reason } from './reasons';
 
-/** A rolling restart as the database keeps it. */
+/** The stored form of a rolling restart. */
 
 /** What `conf` reports, with the server lines. */
 export type Settings = Readonly<Record<string, string>>;
 
-/** One try to restart a member. It is on disk before the command runs. */
+/** One attempt to restart a member. It is saved before the command runs. */
 export interface Attempt {
   readonly beganAt: number;
   readonly before: Mark;
   readonly version: string | null;
-  /** Null where the member does not report them. */
+  /** Null if the member does not report them. */
   readonly settings: Settings | null;
   readonly latencyMs: number;
-  /** Its entry in the history. */
+  /** The id of its history entry. */
   readonly change: number;
   /** Until then the command may still take effect. */
   actsUntil: number;
-  /** Nothing listened at its port. */
+  /** Its port refused a connection during the attempt. */
   wasGone: boolean;
   isRestarted: boolean;
 }
@@ -42,9 +42,9 @@ export interface Plan {
   state: RestartView['state'];
   isClosed: boolean;
   endedAt: number | null;
-  /** Those that are done come first. */
+  /** Finished steps come first. */
   readonly steps: Step[];
-  /** What it waits for while it runs, and why it stopped afterwards. */
+  /** What the running plan is waiting for, or why it stopped. */
   reason: Reason | null;
 }
 
@@ -52,6 +52,6 @@ export type OpenStep = Step & { readonly attempt: Attempt };
 
 export const nextStep = ({ steps }: Plan): Step | undefined => steps.find(({ doneAt }) => doneAt === null);
 
-/** The step that began and is not done. There is one at most. */
+/** Returns the step that has started but not finished. There is at most one. */
 export const openStep = ({ steps }: Plan): OpenStep | undefined =>
   steps.find((step): step is OpenStep => step.attempt !== null && step.doneAt === null);

@@ -1,9 +1,12 @@
 import type { Reading } from '@/lib/services/core/probes/reading';
 
-/** Whether a member still runs the same process. No member reports that: even its uptime begins anew with each election. Pure. */
+/**
+ * Detects whether a member still runs the same process. Members do not report that: each election resets even the
+ * uptime.
+ */
 
 export interface Mark {
-  /** It began to serve between these times; null before ZooKeeper 3.6 and without `mntr`. */
+  /** It began to serve between these times. Null before ZooKeeper 3.6, or without `mntr`. */
   readonly began: { readonly earliest: number; readonly latest: number } | null;
   /** Counted since it began to serve. */
   readonly packets: number | null;
@@ -35,7 +38,7 @@ export function servesAnew(before: Mark, after: Mark): boolean {
   return after.began.earliest > before.began.latest + slackMs;
 }
 
-/** Returns null where it serves anew and nothing shows whether an election or a restart caused that. */
+/** Returns null if it began to serve again and the cause, an election or a restart, cannot be determined. */
 export function isNewProcess(before: Mark, after: Mark, wasGone: boolean): boolean | null {
   const isTimed = before.began !== null && after.began !== null;
   if (!servesAnew(before, after)) return wasGone && !isTimed;

@@ -2,9 +2,9 @@ import { type EnsembleFacts, restartRefusals } from '../members/restart-advice';
 import type { Reading } from '@/lib/services/core/probes/reading';
 import { reason, type Reason } from './reasons';
 
-/** Whether an ensemble is whole, and may lose a member now. Pure. */
+/** Checks whether an ensemble is healthy and can lose a member now. Pure. */
 
-/** All members at one moment. */
+/** The state of all members at one point in time. */
 export interface Look extends EnsembleFacts {
   readonly readings: ReadonlyMap<string, Reading>;
 }
@@ -20,13 +20,16 @@ export function absence(member: string, reading: Reading): Reason | null {
   return serves(reading) ? null : reason(reading.up ? 'unread' : 'down', member);
 }
 
-/** A new leader reports the start of its epoch, which is no transaction: followers reach it only with the first write. */
+/**
+ * A new leader reports the start of its epoch, which is not a transaction. Followers reach it only with the first
+ * write.
+ */
 function isBehind(zxid: string | null, goal: string | null | undefined): boolean {
   if (zxid === null || goal === null || goal === undefined) return false;
   return BigInt.asUintN(32, BigInt(goal)) !== 0n && BigInt(zxid) < BigInt(goal);
 }
 
-/** Null if all serve one leader and have what it had at the look before. */
+/** Returns null if all members serve under one leader and have reached its zxid from the previous snapshot. */
 export function whyNotWhole(look: Look, before: Look): Reason | null {
   const all = [...look.readings];
   const [absent] = all.flatMap(([member, reading]) => absence(member, reading) ?? []);
@@ -43,7 +46,7 @@ export function whyNotWhole(look: Look, before: Look): Reason | null {
   return behind === undefined ? null : reason('behind', behind[0]);
 }
 
-/** Null if this member may restart now. */
+/** Returns null if this member can be restarted now. */
 export function whyNotReady(look: Look, before: Look, member: string, calmMs: number): Reason | null {
   const broken = whyNotWhole(look, before);
   const [refusal] = restartRefusals(look, member, calmMs);
@@ -53,7 +56,7 @@ export function whyNotReady(look: Look, before: Look, member: string, calmMs: nu
   return reason(why, members.join(', '));
 }
 
-/** What no waiting changes. */
+/** Returns an obstacle that waiting cannot remove, or null. */
 export function whyNever(look: Look): Reason | null {
   const { quorum, members, readings } = look;
   if (quorum.mode === 'standalone') return reason('standalone');

@@ -13,7 +13,7 @@ const checkCommand = say(
   'Check the key restart in the console’s configuration.',
   '请检查控制台配置中的 restart。',
 );
-const checkMetrics = say('Look at the page Metrics.', '请查看指标页。');
+const checkMetrics = say('Check the Metrics page.', '请查看指标页。');
 
 const reasons = {
   standalone: () => [
@@ -145,7 +145,7 @@ const reasons = {
   ],
   settings: (member: string, changes: string) => [
     say(
-      `${member} came back with another configuration: ${changes}`,
+      `${member} came back with a different configuration: ${changes}`,
       `${member} 恢复后的配置不同：${changes}`,
     ),
     say(
@@ -161,7 +161,10 @@ const reasons = {
     say('Continue the plan, and change any znode meanwhile.', '请继续该计划，并在此期间修改任意 znode。'),
   ],
   data: (member: string) => [
-    say(`${member} came back with other data than the leader has`, `${member} 恢复后的数据与 Leader 不同`),
+    say(
+      `${member} came back with data that differs from the leader’s`,
+      `${member} 恢复后的数据与 Leader 不同`,
+    ),
     say(
       'Stop it, move version-2 out of its data folders, and start it. It then gets the leader’s data. Continue the plan afterwards.',
       '请停止它，把 version-2 移出其数据目录，然后启动。它会重新获得 Leader 的数据，之后请继续该计划。',
@@ -180,7 +183,7 @@ const reasons = {
     say('Somebody else can continue it.', '其他人可以继续该计划。'),
   ],
   membersChanged: () => [
-    say('The connection string has other members than the plan', '连接字符串中的成员与计划不同'),
+    say('The connection string and the plan list different members', '连接字符串中的成员与计划不同'),
     say('End this plan, and start a new one.', '请结束此计划并新建一个。'),
   ],
   failed: (message: string) => [

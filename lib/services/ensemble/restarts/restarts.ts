@@ -20,13 +20,16 @@ import { putInOrder } from './rolling';
 import { clusterRestarts } from './runs';
 import { notesOf } from './views';
 
-/** Starts, continues and stops rolling restarts. Nothing is awaited between deciding and starting, so two requests start one plan. */
+/**
+ * Starts, continues and stops rolling restarts. Nothing is awaited between the check and the start, so concurrent
+ * requests start only one plan.
+ */
 
 function refuse(why: Reason | null): void {
   if (why !== null) throw new ApiError('RESTART_REFUSED', explanation(why).en, { cause: why.cause });
 }
 
-/** Why no other plan may begin, and this one may not be closed. */
+/** Returns why this plan cannot be closed and blocks other plans, or null. */
 function unfinished(plan: Plan, { readings, now }: Look): Reason | null {
   if (plan.state === 'running') return reason('running');
   const step = plan.isClosed ? undefined : openStep(plan);
@@ -38,11 +41,11 @@ function unfinished(plan: Plan, { readings, now }: Look): Reason | null {
   return reason('mayRestart', step.member, Math.ceil((actsUntil - now) / 1000));
 }
 
-/** A new plan could make that member the leader, so somebody must continue or end this one first. */
+/** A new plan could make the member with wrong data the leader, so a user must continue or end this plan first. */
 const withWrongData = ({ isClosed, reason: why }: Plan): Reason | null =>
   !isClosed && why?.cause === 'data' ? why : null;
 
-/** Several clusters of the configuration may be one ensemble. */
+/** Several configured clusters may point to the same ensemble. */
 function refusalOf(look: Look, continued: Plan | null): Reason | null {
   const [busy] = consoleHost()
     .settings.clusters.filter(({ members }) =>
@@ -50,7 +53,7 @@ function refusalOf(look: Look, continued: Plan | null): Reason | null {
     )
     .flatMap((cluster) => clusterRestarts(cluster).plans.slice(0, 1))
     .flatMap((plan) => (plan === continued ? [] : (unfinished(plan, look) ?? withWrongData(plan) ?? [])))
-    // A plan that continues waits for a missing member by itself.
+    // A continued plan waits for a missing member.
     .filter(({ cause }) => continued === null || cause !== 'missing');
   return busy ?? whyNever(look);
 }
@@ -68,7 +71,7 @@ function newSteps(look: Look): Step[] {
   return steps;
 }
 
-/** Gives the remaining steps their commands. Returns the first placeholder that is unknown. */
+/** Sets the commands of the remaining steps. Returns the reason for the first unknown placeholder, or null. */
 function fillIn({ restart }: ClusterSettings, steps: readonly Step[], targets: Targets): Reason | null {
   const run = 'run' in restart ? restart.run : 'url' in restart ? [restart.url.reveal()] : [];
   let fault: Reason | null = null;
@@ -101,7 +104,7 @@ function launch(cluster: ClusterSettings, draft: Draft, look: Look, targets: Tar
   if (!journalIsDurable())
     throw new ApiError(
       'NOT_KEPT',
-      'Nothing was restarted, because the console cannot keep the plan on its disk.',
+      'Nothing was restarted, because the console cannot save the plan to its disk.',
     );
   const unknown = fillIn(cluster, draft.steps, targets);
   const plan: Plan = {
@@ -173,11 +176,11 @@ export async function continueRestart(
   const plan = stoppedPlan(cluster, id);
   const isSame = plan.steps.length === targets.size && plan.steps.every(({ member }) => targets.has(member));
   refuse(isSame ? refusalOf(look, plan) : reason('membersChanged'));
-  // A copy: the run that was stopped may still wait for a look, and must find its own plan stopped.
+  // Copy the plan: the stopped run may still be waiting for a snapshot, and must then see its own plan as stopped.
   return launch(cluster, { ...structuredClone(plan), options: { ...plan.options, ...asked } }, look, targets);
 }
 
-/** Changes nothing if the plan does not run. */
+/** Does nothing if the plan is not running. */
 export function stopRestart(cluster: ClusterSettings, id: string | undefined): Plan {
   const plan = findRestart(cluster, id);
   if (plan.state !== 'running') return plan;
@@ -186,7 +189,7 @@ export function stopRestart(cluster: ClusterSettings, id: string | undefined): P
   return plan;
 }
 
-/** Gives a stopped plan up, unless a member has not returned. */
+/** Abandons a stopped plan, unless a member has not returned. */
 export async function closeRestart(cluster: ClusterSettings, id: string | undefined): Promise<Plan> {
   stoppedPlan(cluster, id);
   const look = await lookAt(cluster);

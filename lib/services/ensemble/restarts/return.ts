@@ -4,13 +4,16 @@ import type { OpenStep, Plan, Settings } from './plan';
 import { leaderOf, type Look } from './readiness';
 import { reason, type Reason } from './reasons';
 
-/** Whether a member came back as it should. Pure. */
+/** Verifies a member after its restart. Pure. */
 
-/** Latency is back below this, or below so many times what it was. */
+/** Latency is acceptable below `fastMs`, or below `slowTimes` times its value before the restart. */
 const [fastMs, slowTimes] = [100, 3];
 const changesShown = 5;
 
-/** The average of the slowest member between two looks. One that counts no sums reports its average since it began to serve. */
+/**
+ * Returns the slowest member's average between two snapshots. A member without sums reports its average since it began
+ * to serve.
+ */
 export function latencyMs(before: Look, look: Look): number {
   const averages = [...look.readings].flatMap(([member, reading]) => {
     if (reading.updateCount === null) return reading.latencyAvg ?? [];
@@ -28,7 +31,7 @@ export function whySlow({ attempt }: OpenStep, before: Look, look: Look): Reason
   return ms > limit ? reason('slow', Math.ceil(ms), Math.floor(limit)) : null;
 }
 
-/** `3.9` stands for each `3.9.x`. */
+/** `3.9` matches any `3.9.x`. */
 export function wrongVersion(
   { member, attempt }: OpenStep,
   { version }: Reading,
@@ -67,7 +70,7 @@ export function whyUncompared({ member }: OpenStep, first: Reading, look: Look):
   return (digestMismatches ?? 0) === 0 || hasApplied ? null : reason('uncompared', member, digestMismatches!);
 }
 
-/** The member counts more digest mismatches than at its `first` reading. Or it has the leader's zxid and another number of znodes. */
+/** Detects more digest mismatches than in the `first` reading, or a different znode count at the leader's zxid. */
 export function wrongData({ member }: OpenStep, first: Reading, before: Look, look: Look): Reason | null {
   const { digestMismatches, zxid, version } = look.readings.get(member)!;
   const differs = (one: Look): boolean => {

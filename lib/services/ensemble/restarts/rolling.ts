@@ -8,37 +8,38 @@ import { reason, type Reason } from './reasons';
 import { latencyMs, whySlow, whyUncompared, wrongData, wrongSettings, wrongVersion } from './return';
 
 /**
- * Runs one plan until it is done or stops. Two rules hold: a member restarts only right after a look found the ensemble whole, and no
- * step begins while another is open. Time and effects go through ports, so tests run it against a simulated ensemble.
+ * Runs one plan until it finishes or stops. Invariants: a member restarts only directly after a snapshot showed a
+ * healthy ensemble, and no step begins while another is open. Time and effects go through ports, so tests can simulate
+ * the ensemble.
  */
 
 export interface Ran {
   readonly output: string;
   readonly fault: Reason | null;
-  /** It failed, and may restart the member all the same: its answer was lost. */
+  /** The command failed because its reply was lost, so it may still restart the member. */
   readonly mayAct?: boolean;
 }
 
 export interface RollingPorts {
   /** Reads all members, about once a second. */
   look(): Promise<Look>;
-  /** Null where the member does not allow the question, and undefined where it did not answer. */
+  /** Returns null if the member does not allow `conf`, and undefined if it did not reply. */
   settings(member: string): Promise<Settings | null | undefined>;
-  /** Why nobody may restart a member any more. */
+  /** Returns why the plan is no longer authorized, or null. */
   forbidden(): Reason | null;
-  /** Writes the history before a restart, and returns the entry. */
+  /** Records the restart in the history before it happens, and returns the id of the entry. */
   note(member: string): number;
   /** Never rejects. */
   restart(member: string): Promise<Ran>;
   /** Causes a transaction that changes no znode. */
   transact(): void;
-  /** A step is done, or the plan stopped in it. */
+  /** Records that a step finished, or that the plan stopped during it. */
   settle(step: OpenStep, stopped: Reason | null): void;
-  /** Throws where the plan cannot be kept. */
+  /** Throws if the plan cannot be saved. */
   save(): void;
 }
 
-/** A member that crashes soon after its start must not count as back. */
+/** Healthy snapshots needed in a row. A member that crashes soon after its start must not count as back. */
 const goodLooks = 3;
 const readyMinutes = 10;
 
@@ -52,7 +53,7 @@ function stopFor(why: Reason | null): void {
   if (why !== null) throw new Stopped(why);
 }
 
-/** Observers, followers, the leader. Roles may change while a plan waits. */
+/** Sorts observers first, then followers, then the leader. Roles may change while a plan waits. */
 export function putInOrder(steps: Step[], { members, config }: Look): void {
   for (const step of steps)
     if (step.doneAt === null)
@@ -66,7 +67,7 @@ export function putInOrder(steps: Step[], { members, config }: Look): void {
 
 export class RollingRestart {
   private before: Look;
-  /** The first reading of the restarted member since it serves. */
+  /** The first reading of the restarted member after it began to serve. */
   private returned: Reading | null = null;
 
   constructor(
@@ -78,7 +79,7 @@ export class RollingRestart {
     this.before = last;
   }
 
-  /** Rejects only where a port throws. */
+  /** Rejects only if a port throws. */
   async run(): Promise<void> {
     const { plan } = this;
     try {
@@ -96,7 +97,7 @@ export class RollingRestart {
     }
   }
 
-  /** No further command starts. One that runs may finish, because ending it could leave its member down. */
+  /** Starts no further command. A running command may finish, because killing it could leave its member down. */
   stop(why: Reason, now: number): void {
     const { plan } = this;
     if (plan.state !== 'running') return;
@@ -122,7 +123,7 @@ export class RollingRestart {
     return settings;
   }
 
-  /** A plan that continues finishes its open step first. It tries again only if the last try can have no effect any more. */
+  /** A continued plan finishes its open step first. It retries only if the last attempt can no longer take effect. */
   private async takeUp(): Promise<void> {
     const step = openStep(this.plan);
     if (step === undefined) return;
@@ -147,7 +148,7 @@ export class RollingRestart {
       const step = nextStep(plan)!;
       const wait = whyNotReady(look, this.before, step.member, calmMs);
       if (wait === null && ready?.step === step) return this.open(step, ready.settings);
-      // Reading settings takes time, so one more look follows.
+      // Reading the settings takes time, so another snapshot is checked before the restart.
       const settings: Settings | null | undefined =
         wait === null ? await this.settings(step.member) : undefined;
       ready = settings === undefined ? null : { step, settings };
@@ -205,7 +206,7 @@ export class RollingRestart {
       if (ran?.fault && ran.mayAct !== true) attempt.actsUntil = 0;
       stopFor(others.fault(look) ?? ran?.fault ?? null);
       if (reading.role === 'standalone') stopFor(reason('alone', member));
-      // A person has all the time until the member goes down.
+      // In a manual restart, the timeout starts only when the member goes down.
       if (plan.way === 'person' && serves(reading) && !attempt.isRestarted) {
         since = look.now;
         plan.reason = whyNotWhole(look, this.before) ?? reason('person', member);
@@ -224,7 +225,7 @@ export class RollingRestart {
     ports.save();
   }
 
-  /** For a member that serves: returns what to wait for, and stops the plan for what waiting does not change. */
+  /** Verifies a serving member. Returns what to wait for, and stops the plan if waiting cannot help. */
   private async judge(step: OpenStep, good: number): Promise<Reason | null> {
     const { before, last, plan } = this;
     const { member, attempt } = step;

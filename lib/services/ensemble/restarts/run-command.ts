@@ -8,7 +8,7 @@ import { logIn } from '@/lib/connect/tunnel/login';
 import type { Hop } from '@/lib/connect/tunnel/route';
 import { loginMs } from '@/lib/connect/tunnel/ssh-tunnel';
 
-/** Runs a command beside the console or on another host. It gets no input and no terminal, so it cannot wait for a password. */
+/** Runs a command locally or over SSH. It gets no input and no terminal, so it cannot wait for a password. */
 
 /** The exit code, or the name of the signal. */
 export type Exit = number | string;
@@ -19,7 +19,7 @@ export interface Running {
   readonly print: (text: string) => void;
 }
 
-/** A server that the command started may keep the output open for ever. So the last lines are awaited only briefly. */
+/** A server started by the command may keep the output open forever, so the last lines are awaited only briefly. */
 const lastLinesMs = 500;
 
 function ending(
@@ -41,7 +41,7 @@ function ending(
   return abortable(ended, signal);
 }
 
-/** It has a process group of its own, so Ctrl-C at the console does not reach a member that it started. */
+/** The command gets its own process group, so Ctrl-C at the console does not reach a member that it started. */
 export async function runHere(
   [program, ...args]: readonly string[],
   folder: string,
@@ -56,7 +56,7 @@ export async function runHere(
   try {
     return await ending(child, [child.stdout, child.stderr], running);
   } finally {
-    // Only the command itself: a member that it started must live on.
+    // Kill only the command: a member that it started must keep running.
     if (running.signal.aborted) child.kill('SIGKILL');
   }
 }

@@ -28,20 +28,20 @@ class ClusterRestarts {
 
   constructor(private readonly cluster: ClusterSettings) {
     this.plans = storedPlans(cluster.id);
-    // It never continues by itself.
+    // A plan never continues automatically after the console restarts.
     for (const plan of this.plans.filter(({ state }) => state === 'running')) {
       interrupt(plan);
       journalSafely(() => putPlan(cluster.id, plan));
     }
   }
 
-  /** Makes it the newest. Throws where it cannot be kept. */
+  /** Saves the plan as the newest. Throws if it cannot be saved. */
   keep(plan: Plan): void {
     journalFirst(() => putPlan(this.cluster.id, plan));
     this.plans = [plan, ...this.plans.filter(({ id }) => id !== plan.id)].slice(0, plansKept);
   }
 
-  /** It runs for whoever asks now. */
+  /** Runs the plan on behalf of the current user. */
   run(plan: Plan, first: Look, targets: Targets): void {
     const { id, restart } = this.cluster;
     const rolling = new RollingRestart(plan, first, restart.calmSeconds * 1000, this.ports(plan, targets));
@@ -55,12 +55,12 @@ class ClusterRestarts {
     });
   }
 
-  /** Also on a full disk. */
+  /** Works even if the disk is full. */
   stop(why: Reason): void {
     journalSafely(() => this.rolling?.stop(why, clock.now()));
   }
 
-  /** The database may be closed already. The next start finds the plan as it was last kept. */
+  /** Does not save, because the database may already be closed. The next start loads the last saved state. */
   end(): void {
     if (this.rolling?.plan.state === 'running') interrupt(this.rolling.plan);
     this.rolling = null;
@@ -83,7 +83,7 @@ class ClusterRestarts {
           : stopped?.cause === 'commandFailed'
             ? 'failed'
             : 'unknown';
-        // The reason may quote the command's output, which readers of the history have no right to.
+        // The reason may quote the command's output, which readers of the history have no permission to see.
         const message = stopped === null ? undefined : `The rolling restart stopped here (${stopped.cause}).`;
         journalSafely((store) => store.settle(attempt.change, { outcome, message }));
       },

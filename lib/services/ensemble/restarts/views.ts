@@ -4,7 +4,7 @@ import type { Targets } from './look';
 import { nextStep, type Plan, type Step } from './plan';
 import { leaderOf, type Look } from './readiness';
 
-/** Rolling restarts in the shapes of the HTTP contract. Pure. */
+/** Converts rolling restarts to the types of the HTTP API. Pure. */
 
 function stepView({ attempt, ...step }: Step): RestartView['steps'][number] {
   const open = attempt?.isRestarted === true ? 'checking' : 'restarting';
@@ -26,7 +26,7 @@ export function viewOfRestart(plan: Plan, locale: string): RestartView {
   };
 }
 
-/** What a plan would leave out, or could not check. */
+/** Lists what a plan would skip or could not verify. */
 export function notesOf(look: Look, targets: Targets): Words[] {
   const hiding = [...targets]
     .flatMap(([name, { hidesSettings }]) => (hidesSettings ? [name] : []))

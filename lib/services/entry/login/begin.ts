@@ -6,18 +6,18 @@ import { accounts } from '@/lib/services/core/access/accounts';
 import { cookieOf, loginCookie } from '@/lib/services/core/access/identify';
 import { writeLine } from '@/lib/services/core/audit/note';
 
-/** Somebody whom a way to log in knows. */
+/** A user who was authenticated by a login method. */
 export interface Known {
   readonly name: string;
   readonly groups: readonly string[];
   readonly way: LoginWay;
-  /** What the way said, for the page that explains rights: short texts, never a secret. */
+  /** Details from the login method, for the page that explains permissions. Short texts only, never a secret. */
   readonly facts: Readonly<Record<string, string>>;
-  /** With which the provider ends its own login. */
+  /** Needed to log out at the provider. */
   readonly idToken?: string | undefined;
 }
 
-/** The server knows when a login ends. After that, the id only shows that this browser was logged in before. */
+/** The server decides when a login expires. After that, the id only shows that this browser was logged in before. */
 const cookieSeconds = 90 * 86_400;
 
 export function cookieLine(request: Request, id: string): string {
@@ -26,7 +26,7 @@ export function cookieLine(request: Request, id: string): string {
   return `${loginCookie()}=${id}; Path=${path}; Max-Age=${cookieSeconds}; HttpOnly; SameSite=Lax${isSecure ? '; Secure' : ''}`;
 }
 
-/** Logs somebody in who proved who they are; every way ends here. The answer must carry the returned text as `Set-Cookie`. */
+/** Logs in an authenticated user. All login methods call this. Returns the `Set-Cookie` value for the response. */
 export function beginLogin(request: Request, known: Known): string {
   const { logins, tokens } = accounts();
   const address = request.headers.get(remoteAddressHeader);
@@ -55,7 +55,7 @@ export function beginLogin(request: Request, known: Known): string {
   return cookieLine(request, id);
 }
 
-/** Notes and logs somebody who was not let in. `name` is what was typed or claimed; null where none was. */
+/** Audits and logs a rejected login. `name` is the name that was typed or claimed, if any. */
 export function refuseLogin(request: Request, way: LoginWay, name: string | null, reason: string): void {
   const address = request.headers.get(remoteAddressHeader);
   consoleHost().log.warn({ event: 'loginRefused', way, name, address, reason }, 'login refused');

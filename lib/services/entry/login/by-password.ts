@@ -12,7 +12,7 @@ import { Turnstile } from './turnstile';
 const waitingMax = 50;
 
 const guesses = () => processSingleton('guesses', () => new Guesses());
-/** Each place has its own: while a directory is slow, people whom the console itself knows still get in. */
+/** Each method has its own limit, so local users can still log in while a directory is slow. */
 const turnstile = ({ way, atOnceMax }: PasswordCheck) =>
   processSingleton(`${way}Turnstile`, () => new Turnstile(atOnceMax, waitingMax));
 
@@ -31,7 +31,7 @@ function tooMany(waitMs: number, message: string): ApiError {
 
 type Result = { readonly known: Known | null };
 
-/** Null where too many wait. */
+/** Returns null if too many logins are waiting. */
 async function checked(name: string, password: string): Promise<Result | null> {
   for (const check of passwordChecks()) {
     const result = await turnstile(check).pass(async () => ({ known: await check.known(name, password) }));
@@ -40,7 +40,10 @@ async function checked(name: string, password: string): Promise<Result | null> {
   return { known: null };
 }
 
-/** Who logged in, and the `Set-Cookie` of the new login. The answer to a wrong name and to a wrong password is the same, after the same time. */
+/**
+ * Returns the user and the `Set-Cookie` value. A wrong name and a wrong password get the same reply, after the same
+ * time.
+ */
 export async function loginByPassword(
   request: Request,
   name: string,
@@ -51,13 +54,13 @@ export async function loginByPassword(
   if (waitMs > 0)
     throw tooMany(waitMs, `Too many logins failed. Try again in ${Math.ceil(waitMs / 1_000)} s.`);
   const result = await checked(name, password).catch((error: unknown) => {
-    // A directory that is down says nothing about the password. Another place that was asked before it did.
+    // A directory outage is not a wrong guess, unless another method has already rejected the password.
     if (passwordChecks().length === 1) guesses().forgive(guesser, clock.now());
     throw error;
   });
   if (result === null) {
     guesses().forgive(guesser, clock.now());
-    throw tooMany(2_000, 'Many people log in at this moment. Try again in a few seconds.');
+    throw tooMany(2_000, 'Too many logins are in progress. Try again in a few seconds.');
   }
   const { known } = result;
   if (known === null) {

@@ -8,14 +8,14 @@ import { cookieLine } from './begin';
 import { logoutAddress } from './logout-address';
 
 export interface Ended {
-  /** Where the provider ends its own login; null for ways without such a page. */
+  /** The provider's logout address, or null if the login method has none. */
   readonly next: string | null;
   readonly cookie: string;
 }
 
 /**
- * Ends the login of this browser; null where it has none. Its cookie changes, so that the browser cannot show a page from before, and
- * shows from now on only that the browser is known (guesses.ts).
+ * Logs this browser out, or returns null if it is not logged in. The cookie changes, so the browser cannot show a
+ * cached page. The new cookie only identifies the browser as known to the login throttle.
  */
 export async function endLogin(request: Request): Promise<Ended | null> {
   const { logins } = accounts();

@@ -14,8 +14,8 @@ import { reachFor, type Person } from '@/lib/services/core/access/person';
 import { findCluster, knownClusters } from '@/lib/services/core/clusters/find';
 
 /**
- * Answers "Why can I (not) do this?". Roles name people, clusters and paths, so a reader sees their own, and of others only those for
- * clusters whose audit they may read.
+ * Answers "Why can I (not) do this?". Roles name users, clusters and paths, so callers see only their own roles and the
+ * roles for clusters whose audit log they may read.
  */
 
 type Query = z.output<typeof accessQuery>;
@@ -24,7 +24,7 @@ const mayAudit = (cluster: string): boolean => currentReach(cluster).hasAll('aud
 
 function requireAudit(where: readonly string[]): void {
   if (where.some(mayAudit)) return;
-  throw new ApiError('FORBIDDEN', 'Only people with the right "audit" may ask about others.', {
+  throw new ApiError('FORBIDDEN', 'You need the "audit" permission to check other users.', {
     right: 'audit',
     ...(where.length === 1 && { cluster: where[0] }),
   });
@@ -33,7 +33,7 @@ function requireAudit(where: readonly string[]): void {
 interface Asked {
   readonly claims: Claims;
   readonly person: AccessResponse['person'];
-  /** Null for somebody whose name was typed. */
+  /** Null if the caller asks about another user. */
   readonly self: Person | null;
 }
 
@@ -67,7 +67,8 @@ function questionOf({ cluster, right, path }: Query): Question | null {
   const { id } = findCluster(cluster);
   if (path === undefined || path === '') return { cluster: id, right, path: null, isDeep: true };
   const fault = patternFault(path);
-  if (fault !== null) throw new ApiError('BAD_PATH', `"${path.slice(0, 200)}" is no path: ${fault}.`);
+  if (fault !== null)
+    throw new ApiError('BAD_PATH', `"${path.slice(0, 200)}" is not a valid path: ${fault}.`);
   const { isDeep } = pathPattern(path);
   return { cluster: id, right, path: isDeep ? path.slice(0, -'/**'.length) || '/' : path, isDeep };
 }

@@ -4,8 +4,8 @@ import { processSingleton } from '@/lib/config/host';
 import { newLoginId } from '@/lib/access/accounts/hashes';
 
 /**
- * Why a provider's login failed, for the login page that the browser is sent back to. The address has only an id: a link with words in it
- * could put anything on the page.
+ * Stores why a provider login failed, for the login page that the browser returns to. The URL contains only an id,
+ * because a link with the text in it could put anything on the page.
  */
 const faults = () => processSingleton('loginFaults', () => new LRUCache<string, string>({ max: 200 }));
 

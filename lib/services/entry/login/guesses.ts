@@ -1,18 +1,19 @@
 import { LRUCache } from 'lru-cache';
 
 /**
- * Slows the guessing of passwords without locking anybody out. Each try counts until it proves right, so that many at once gain
- * nothing. A browser that was logged in under this name before is counted by itself: others who guess do not hold it up.
+ * Slows down password guessing without locking anybody out. Each attempt counts as failed until it succeeds, so
+ * parallel attempts gain nothing. A browser that was logged in under this name before has its own counter, so attackers
+ * cannot delay it.
  */
 
 interface Allowance {
-  /** So many wrong tries cost no wait. */
+  /** The number of failed attempts without a delay. */
   readonly free: number;
-  /** After these, the wait doubles from one second up to this. */
+  /** After those, the delay doubles from one second up to this limit. */
   readonly waitMaxMs: number;
 }
 
-/** The last is against many addresses together, and short: the right person from a new place must get in soon. */
+/** `name` counts attempts from all addresses. Its delay is short, so that the real user can log in from a new device. */
 const allowances = {
   browser: { free: 10, waitMaxMs: 60_000 },
   here: { free: 5, waitMaxMs: 60_000 },
@@ -32,11 +33,11 @@ interface Counter {
 export interface Guesser {
   readonly name: string;
   readonly address: string;
-  /** Of a browser that was logged in under this name before. */
+  /** Identifies a browser that was logged in under this name before. */
   readonly browser: string | null;
 }
 
-/** Names that a directory takes for the same; and of an IPv6 address the network, since its owner has all addresses in it. */
+/** Normalizes the name as a directory does. An IPv6 address counts by its /64 network, which has a single owner. */
 function keysOf({ name, address, browser }: Guesser): readonly (readonly [Kind, string])[] {
   if (browser !== null) return [['browser', browser]];
   const folded = name.normalize('NFKC').toLowerCase().slice(0, 300);
@@ -71,7 +72,7 @@ export class Guesses {
     return counter === undefined || now - counter.at > forgottenAfterMs ? { tries: 0, at: now } : counter;
   }
 
-  /** Counts a try and returns 0, or returns how many milliseconds it must wait. */
+  /** Counts an attempt and returns 0, or returns how many milliseconds the caller must wait. */
   take(guesser: Guesser, now: number): number {
     const keys = keysOf(guesser);
     const waitMs = Math.max(...keys.map(([kind, key]) => waitOf(kind, this.counter(kind, key, now), now)));
@@ -81,7 +82,7 @@ export class Guesses {
     return 0;
   }
 
-  /** The try was no guess. What others did from the same address still counts. */
+  /** Takes back an attempt that was not a wrong guess. Other attempts from the same address still count. */
   forgive(guesser: Guesser, now: number): void {
     for (const [kind, key] of keysOf(guesser)) {
       const { tries, at } = this.counter(kind, key, now);

@@ -1,22 +1,25 @@
 import type { Entry } from 'ldapts';
 
-/** Names in a directory: of people by an attribute, of groups by their DN. */
+/** Extracts user names from LDAP attributes, and group names from DNs. */
 
 export function textsOf(value: Entry[string] | undefined): readonly string[] {
   return [value ?? []].flat().map(String);
 }
 
-/** An attribute that has a person's name, with the text around it: `mail`, nothing and `@example.org` in `(mail={user}@example.org)`. */
+/**
+ * An attribute with a user name, and the text around the name: `mail` and `@example.org` in
+ * `(mail={user}@example.org)`.
+ */
 interface NameSource {
   readonly attribute: string;
   readonly before: string;
   readonly after: string;
 }
 
-/** For filters that compare with no readable attribute, such as Active Directory's `(anr={user})`. */
+/** Fallbacks for filters that use no readable attribute, such as Active Directory's `(anr={user})`. */
 const usualSources = ['sAMAccountName', 'uid'].map((attribute) => ({ attribute, before: '', after: '' }));
 
-/** Those that are the name alone come first. */
+/** Attributes that contain only the name come first. */
 function nameSources(userFilter: string): readonly NameSource[] {
   const comparisons = userFilter.matchAll(/\(\s*([\w-]+)[\w:.;-]*\s*=([^()*]*)\{user\}([^()*]*)\)/g);
   const found = [...comparisons].map(([, attribute, before, after]) => ({
@@ -32,14 +35,14 @@ export const nameAttributes = (userFilter: string): readonly string[] => [
   ...new Set(nameSources(userFilter).map(({ attribute }) => attribute)),
 ];
 
-/** Names of attributes ignore case, and a server answers with its own spelling. */
+/** Attribute names are case-insensitive, and the server replies with its own spelling. */
 function valuesOf(entry: Entry, attribute: string): readonly string[] {
   return Object.entries(entry)
     .filter(([name]) => name.toLowerCase() === attribute.toLowerCase())
     .flatMap(([, value]) => textsOf(value));
 }
 
-/** The name of the person as the entry spells it. It does not depend on what was typed. Null if the entry shows none. */
+/** Returns the user name as the entry spells it, regardless of what was typed, or null if the entry has none. */
 export function nameIn(entry: Entry, userFilter: string): string | null {
   for (const { attribute, before, after } of nameSources(userFilter))
     for (const text of valuesOf(entry, attribute)) {
@@ -59,7 +62,7 @@ export function domainOf(base: string): string | null {
 function shortName(dn: string): string | null {
   const [, text] = /^[^=,]+=((?:\\.|[^,+\\])*)/.exec(dn) ?? [];
   if (text === undefined) return null;
-  // Bytes of UTF-8 are escaped one by one, so adjacent ones are one text.
+  // UTF-8 bytes are escaped one by one, so adjacent escapes are decoded together.
   return text
     .replace(/(?:\\[\da-f]{2})+/gi, (bytes) =>
       Buffer.from(bytes.replaceAll('\\', ''), 'hex').toString('utf8'),
@@ -68,7 +71,7 @@ function shortName(dn: string): string | null {
     .trim();
 }
 
-/** Roles may name a group by its short name, or by its whole DN where several have the same. */
+/** Roles may name a group by its short name, or by its full DN if the short name is ambiguous. */
 export function groupNames(dns: readonly string[]): readonly string[] {
   return [...new Set(dns.flatMap((dn) => [shortName(dn) ?? dn, dn]))];
 }

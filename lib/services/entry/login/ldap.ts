@@ -17,11 +17,11 @@ import type { Known } from './begin';
 import { domainOf, groupNames, nameAttributes, nameIn, textsOf } from './ldap-names';
 
 /**
- * Login at a directory: it finds the person's entry, and proves the password by a bind with it. Referrals to other servers are not
- * followed, because these would get the password.
+ * LDAP login: finds the user's entry, and verifies the password by binding as that entry. Referrals are not followed,
+ * because the other server would receive the password.
  */
 
-/** People wait for an answer meanwhile. */
+/** Short, because the user is waiting. */
 const withinMs = 8_000;
 const groupsMax = 5_000;
 
@@ -31,7 +31,7 @@ function tlsOf({ url, ca }: LdapLogin): ConnectionOptions {
   return isIP(host) === 0 ? { ...trusted, servername: host } : trusted;
 }
 
-/** A filter of the configuration, with what it names. Values cannot end it: `*`, brackets and backslashes in them are escaped. */
+/** Fills in a configured filter. `*`, parentheses and backslashes in values are escaped to prevent LDAP injection. */
 function filterOf(template: string, values: Readonly<Record<string, string>>): string {
   return template.replace(/\{(\w+)\}/g, (whole, name: string) => {
     const value = values[name];
@@ -46,7 +46,7 @@ class Directory {
   constructor(private readonly login: LdapLogin) {
     const limits = { url: login.url, timeout: withinMs, connectTimeout: withinMs };
     const opened = <Connection>(open: () => Connection): Connection => {
-      // ldapts connects again by itself, and would send the next password without StartTLS.
+      // ldapts reconnects automatically, and would then send the next password without StartTLS.
       if (this.isUsed) throw new Error('the server closed the connection');
       this.isUsed = true;
       return open();
@@ -54,7 +54,7 @@ class Directory {
     const options: ClientOptions = login.url.startsWith('ldaps:')
       ? {
           ...limits,
-          // With these, ldapts would speak TLS to an ldap:// port too.
+          // Only for ldaps: with these options, ldapts would use TLS on an ldap:// port too.
           tlsOptions: tlsOf(login),
           createSecureConnection: ((port: number, host: string, tls: ConnectionOptions) =>
             opened(() => connectTls(port, host, tls))) as typeof connectTls,
@@ -68,7 +68,7 @@ class Directory {
   }
 
   close(): void {
-    // It waits for the server to close the connection.
+    // Not awaited, because it waits for the server to close the connection.
     this.client.unbind().catch(() => undefined);
   }
 
@@ -96,7 +96,7 @@ class Directory {
       return await this.entries(user);
     } catch (error) {
       const domain = domainOf(this.login.base);
-      // Active Directory answers nobody who has not logged in, and takes such a name in place of a DN.
+      // Active Directory rejects anonymous searches, but accepts user@domain instead of a DN.
       if (!(error instanceof OperationsError) || domain === null) throw error;
       if (!(await this.accepts(user.includes('@') ? user : `${user}@${domain}`, password))) return [];
       return this.entries(user);
@@ -109,10 +109,10 @@ class Directory {
       return true;
     } catch (error) {
       if (!(error instanceof InvalidCredentialsError)) throw error;
-      // Active Directory says here whether the password has ended or the account is locked.
+      // Active Directory reports here whether the password has expired or the account is locked.
       consoleHost().log.info(
         { event: 'ldapRefused', dn, reason: error.message },
-        'the LDAP server refuses a password',
+        'the LDAP server rejected a password',
       );
       return false;
     }
@@ -140,7 +140,7 @@ class Directory {
         'several LDAP entries have this name, so nobody can log in with it',
       );
     if (entry === undefined || entries.length > 1 || !(await this.accepts(entry.dn, password))) return null;
-    // The directory ignores case and blanks; roles do not, so its own writing counts.
+    // The directory ignores case and spaces, but roles do not, so use the directory's spelling.
     const { userFilter } = this.login;
     const name = nameIn(entry, userFilter);
     if (name === null)
@@ -153,9 +153,9 @@ class Directory {
   }
 }
 
-/** Null where nobody has this name and password. */
+/** Returns null if the name or the password is wrong. */
 export async function knownByLdap(login: LdapLogin, name: string, password: string): Promise<Known | null> {
-  // A bind without a password succeeds for everybody: it is anonymous.
+  // A bind without a password is anonymous, and always succeeds.
   if (name.trim() === '' || password === '') return null;
   const directory = new Directory(login);
   let timer: NodeJS.Timeout | undefined;
@@ -167,7 +167,7 @@ export async function knownByLdap(login: LdapLogin, name: string, password: stri
   } catch (cause) {
     consoleHost().log.error(
       { event: 'ldapFailed', server: login.url, err: cause },
-      'the LDAP server cannot be asked',
+      'the LDAP request failed',
     );
     throw new ApiError(
       'LOGIN_UNAVAILABLE',

@@ -5,14 +5,14 @@ import { accounts } from '@/lib/services/core/access/accounts';
 import { publicUrl } from './oidc-attempt';
 import { providerOf } from './oidc-client';
 
-/** A logout waits no longer for the provider, and then ends at the console alone. */
+/** If the provider does not reply within this time, the user is logged out only at the console. */
 const withinMs = 3_000;
-/** Servers refuse longer addresses. The token of somebody with many groups alone can be longer. */
+/** Servers reject longer URLs. The ID token of a user with many groups can exceed this. */
 const addressLengthMax = 6_000;
 
 /**
- * Where the provider ends its own login: without that, the next login would need no password. Null where it has no such page. `id` is
- * what the browser's cookie holds, so ask before the login ends.
+ * Returns the provider's logout URL, or null if it has none. Without that logout, the next login would need no
+ * password. `id` is the value of the login cookie, so call this before the login ends.
  */
 export async function logoutAddress(id: string): Promise<string | null> {
   const login = consoleHost().settings.access.login?.oidc ?? null;
@@ -30,7 +30,7 @@ export async function logoutAddress(id: string): Promise<string | null> {
   } catch (error) {
     consoleHost().log.warn(
       { event: 'logoutAtProviderFailed', err: error },
-      'the provider does not end its login',
+      'the logout at the provider failed',
     );
     return null;
   }

@@ -4,7 +4,7 @@ import { isLoopback } from '@/lib/base/loopback';
 import { consoleHost } from '@/lib/config/host';
 import type { Person } from '@/lib/services/core/access/person';
 
-/** Who asks, and which ways to log in there are. Everybody may read it, so it names nothing else. */
+/** Returns the caller and the available login methods. This needs no login, so it must reveal nothing else. */
 export function visitorOf(person: Person | null): Visitor {
   const { host, access } = consoleHost().settings;
   const { login } = access;

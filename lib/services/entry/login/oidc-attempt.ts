@@ -5,26 +5,27 @@ import { consoleHost } from '@/lib/config/host';
 import { cookieOf, loginCookie } from '@/lib/services/core/access/identify';
 
 /**
- * One way to the provider and back. Its cookie has a name of its own, so that two tabs can log in at once, and holds a random text alone.
- * Nonce and PKCE verifier are made of that text and the state, so the console keeps nothing, and no part of the state can be changed.
+ * One round trip to the provider. Its cookie has a unique name, so two tabs can log in at once, and contains only a
+ * random secret. The nonce and the PKCE verifier are derived from the secret and the state, so the console stores
+ * nothing, and the state cannot be modified.
  */
 export interface Attempt {
-  /** Goes to the provider and comes back from there. */
+  /** Sent to the provider, which returns it. */
   readonly state: string;
   readonly nonce: string;
   readonly verifier: string;
 }
 
-/** What the state says by itself, without the cookie. */
+/** The data in the state, which can be read without the cookie. */
 export interface Trip {
-  /** Where the person goes on: an address of the console, without the sub-path. */
+  /** The console page to open after the login, without the sub-path. */
   readonly next: string;
-  /** The first try lost its cookie. */
+  /** The first attempt lost its cookie. */
   readonly isSecond: boolean;
 }
 
 const cookieSeconds = 3_600;
-/** Each of them is some 100 bytes, and abandoned ones stay for an hour. */
+/** Each cookie has about 100 bytes, and abandoned ones remain for an hour. */
 const cookiesMax = 10;
 /** Providers and proxies refuse very long addresses. */
 const nextLengthMax = 1_000;
@@ -47,7 +48,7 @@ function attemptOf(state: string, secret: string): Attempt {
   return { state, nonce: made('nonce'), verifier: made('verifier') };
 }
 
-/** The names of this browser's attempts, the oldest first. */
+/** Returns the names of this browser's attempt cookies, the oldest first. */
 function cookiesOf(request: Request): readonly string[] {
   const pairs = (request.headers.get('cookie') ?? '').split(';').map((pair) => pair.trim().split('=', 1)[0]!);
   return pairs.filter((name) => name.startsWith(prefix()));
@@ -71,14 +72,16 @@ export function newAttempt(
   };
 }
 
-/** Null for a text that is no state of this console. */
+/** Returns null if the text is not a valid state. */
 export function tripOf(state: string): Trip | null {
   const [, , number, next] = statePattern.exec(state) ?? [];
   if (next === undefined) return null;
   return { next: ownPath(Buffer.from(next, 'base64url').toString()), isSecond: number === '2' };
 }
 
-/** Null where the browser has no cookie for this state: it was lost, is used already, or somebody else began. */
+/**
+ * Returns null if the browser has no cookie for this state: it was lost or used, or another browser started the login.
+ */
 export function attemptBack(
   request: Request,
   state: string,

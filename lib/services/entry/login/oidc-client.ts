@@ -17,14 +17,14 @@ import type { OidcLogin } from '@/lib/config/access-settings';
 import { fetchOutside } from '@/lib/services/core/http/outbound';
 
 /**
- * The provider as it describes itself now. Nothing of it is kept between logins, so new keys and endpoints count at once, and a console
- * that started while the provider was down needs nothing.
+ * Runs OIDC discovery for each login. Nothing is cached, so new keys and endpoints apply immediately, and the console
+ * can start while the provider is down.
  */
 
-/** Clocks differ by seconds; tokens are told to be "issued in the future" then. */
+/** Without a tolerance, a few seconds of clock skew make a token "issued in the future". */
 export const clockToleranceSeconds = 60;
 
-/** Some take the secret in one place only, and not all of them say in which. */
+/** Some providers accept the secret only in the header or only in the body, and not all of them announce which. */
 export type SecretIn = 'usual' | 'other';
 
 function authentication({ secret }: OidcLogin, place: SecretIn): ClientAuth {
@@ -37,7 +37,7 @@ function authentication({ secret }: OidcLogin, place: SecretIn): ClientAuth {
   };
 }
 
-/** All requests of one step share its deadline: each by itself could take the whole time. */
+/** All requests of one step share its deadline. Otherwise each of them could take the whole time. */
 function fetchUntil(deadline: AbortSignal): CustomFetch {
   return async (url, { method, headers, body, redirect }) =>
     (await fetchOutside(url, {
@@ -49,7 +49,7 @@ function fetchUntil(deadline: AbortSignal): CustomFetch {
     })) as unknown as Response;
 }
 
-/** The provider's own way to write its address, where only a slash at the end differs. */
+/** Returns the provider's spelling of the issuer if it differs only in a trailing slash. */
 function issuerWithSlash(error: unknown, issuer: string): string | null {
   if (!(error instanceof ClientError)) return null;
   const { attribute, body } = (error.cause ?? {}) as { attribute?: unknown; body?: { issuer?: unknown } };

@@ -9,18 +9,18 @@ import { clock } from '@/lib/config/clock';
 import { oneLine } from '@/lib/services/core/access/one-line';
 import { LoginFaultError } from './fault-words';
 
-/** What failures of openid-client mean to people. */
+/** Converts errors of openid-client to messages for users. */
 
 const reasonLengthMax = 500;
 
-/** The error and what caused it, the nearest first. */
+/** Returns the error, followed by its chain of causes. */
 function chainOf(error: unknown): readonly Error[] {
   const chain: Error[] = [];
   for (let link = error; link instanceof Error && chain.length < 8; link = link.cause) chain.push(link);
   return chain;
 }
 
-/** True where it refuses the console itself, rather than the person. */
+/** Whether the provider rejects the console's client credentials, rather than the user. */
 export function isClientRefused(error: unknown): boolean {
   if (error instanceof WWWAuthenticateChallengeError) return error.status === 401;
   return (
@@ -28,10 +28,10 @@ export function isClientRefused(error: unknown): boolean {
   );
 }
 
-/** Messages of errors alone: what they carry besides may be a token. */
+/** Uses only the messages of the errors, because their other fields may contain a token. */
 function detailOf(error: unknown): string {
   if (isClientRefused(error))
-    return 'the provider refuses the client: clientId or its secret is wrong, or it takes another way to authenticate';
+    return 'the provider refuses the client: clientId or its secret is wrong, or it needs a different authentication method';
   const texts = chainOf(error).map((link) => {
     const { expected, body } = (link.cause ?? {}) as { expected?: unknown; body?: { issuer?: unknown } };
     const compared =
@@ -46,13 +46,13 @@ function detailOf(error: unknown): string {
 function isUnavailable(error: unknown): boolean {
   if (error instanceof ClientError && ['OAUTH_TIMEOUT', 'OAUTH_ABORT'].includes(error.code ?? ''))
     return true;
-  // fetch fails with a TypeError of its own; those of a wrong call have a code.
+  // fetch reports a network failure as a TypeError. TypeErrors for invalid arguments have a code.
   if (error instanceof TypeError) return !('code' in error);
   const status = chainOf(error).map(({ cause }) => (cause as { status?: unknown } | undefined)?.status);
   return status.some((code) => typeof code === 'number' && code >= 500);
 }
 
-/** Seconds since 1970 at which the token was issued, where its time is what is wrong. */
+/** If the token was rejected for its time, returns when it was issued, in seconds since 1970. */
 function issuedAt(error: unknown): number | null {
   for (const { cause } of chainOf(error)) {
     const { claims, now } = (cause ?? {}) as { claims?: { iat?: unknown }; now?: unknown };

@@ -8,15 +8,15 @@ import { oneLine } from '@/lib/services/core/access/one-line';
 import type { Known } from './begin';
 import { LoginFaultError } from './fault-words';
 
-/** Who somebody is, by what the provider says of them. */
+/** Reads the user's name and groups from the provider's claims. */
 
 type Tokens = Awaited<ReturnType<typeof authorizationCodeGrant>>;
 
-/** Where groups were found; facts carry it to the page that explains rights. */
+/** Where the groups were found. The page that explains permissions shows it. */
 type GroupsFrom = 'idToken' | 'userinfo' | 'accessToken';
 type Source = readonly [GroupsFrom, ProviderClaims];
 
-/** Not every provider has this page, and a login works without it where the ID token says enough. */
+/** Not every provider has this endpoint, and a login works without it if the ID token has all needed claims. */
 async function userinfo(
   provider: Configuration,
   tokens: Tokens,
@@ -26,14 +26,14 @@ async function userinfo(
   try {
     return await fetchUserInfo(provider, tokens.access_token, subject);
   } catch (error) {
-    consoleHost().log.warn({ event: 'userinfoFailed', err: error }, 'the provider gives no userinfo');
+    consoleHost().log.warn({ event: 'userinfoFailed', err: error }, 'the userinfo request failed');
     return null;
   }
 }
 
 /**
- * Keycloak puts roles only here unless it is configured otherwise. The token came from the provider itself, over the same connection as the
- * ID token; elsewhere it may be no JWT, which then says nothing.
+ * By default, Keycloak puts roles only in the access token. It came directly from the provider with the ID token, so
+ * its signature is not checked. Returns null if it is not a JWT.
  */
 function claimsInAccessToken(token: string): ProviderClaims | null {
   const [, payload, signature] = token.split('.');
@@ -58,7 +58,7 @@ function nameOf(login: OidcLogin, sources: readonly Source[], provider: string):
       { kind: 'noName', values: { provider, claim: login.userClaim } },
       `it sent ${listed(sources)}`,
     );
-  // Whoever may write any address into their profile could be anybody.
+  // A user who can put an unverified address in their profile could impersonate anybody.
   if (login.userClaim === 'email' && sources.some(([, said]) => isUnverified(said)))
     throw new LoginFaultError({ kind: 'emailUnverified', values: { provider } }, name);
   return oneLine(name);

@@ -18,9 +18,9 @@ import { clockToleranceSeconds, providerOf } from './oidc-client';
 import { clockFault, faultErrorOf, isClientRefused } from './oidc-faults';
 import { identityOf } from './oidc-identity';
 
-/** Login by OpenID Connect: the way to the provider, and the way back. Both answer with the next address, whatever happens. */
+/** OpenID Connect login: the redirect to the provider, and the callback. Both reply with a redirect, even on failure. */
 
-/** People wait for a page meanwhile. */
+/** Short, because the user is waiting. */
 const withinMs = 8_000;
 
 function settings(): OidcLogin {
@@ -81,7 +81,7 @@ async function loggedIn(request: Request, attempt: Attempt): Promise<string> {
       },
     );
     const claims = tokens.claims()!;
-    // The library looks only at when a token ends.
+    // The library checks only when a token expires.
     if (claims.iat > clock.now() / 1_000 + clockToleranceSeconds)
       throw clockFault(new URL(login.issuer).host, claims.iat);
     return identityOf(login, provider, tokens, claims);
@@ -98,7 +98,7 @@ export async function backFromOidc(request: Request): Promise<Response> {
   const state = new URL(request.url).searchParams.get('state') ?? '';
   const trip = tripOf(state);
   if (trip === null) {
-    // To begin again could go on for ever. What the address says besides may be anybody's words.
+    // A retry could loop forever. The other parameters of the URL are untrusted, so they are not shown.
     const fault = {
       kind: 'misconfigured',
       values: { provider: new URL(settings().issuer).host },
@@ -107,7 +107,7 @@ export async function backFromOidc(request: Request): Promise<Response> {
   }
   const back = attemptBack(request, state);
   if (back === null) {
-    // A browser that was closed, or one that began at another address than publicUrl: from here, the second try works.
+    // The browser was closed, or the login started at an address other than publicUrl. A retry from here works.
     if (!trip.isSecond) return toProvider(request, { next: trip.next, isSecond: true });
     const fault = { kind: 'cookieLost', values: { address: publicUrl() } } as const;
     return failed(request, new LoginFaultError(fault, 'the browser sends no cookie back'), trip.next, []);

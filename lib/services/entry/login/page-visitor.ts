@@ -8,18 +8,18 @@ import { visitorOf } from './me';
 
 export interface PageVisitor {
   readonly visitor: Visitor;
-  /** The page to come back to after the login that this one needs; null where it needs none. */
+  /** The page to return to after the login, or null if no login is needed. */
   readonly loginFor: string | null;
 }
 
-/** These pages are for people who are not logged in. */
+/** These pages need no login. */
 const openPages = /^\/(login|logged-out)(\/|\?|$)/;
 
 function personOrNull(asked: Asked): Person | null {
   try {
     return personOf(asked);
   } catch {
-    // The page is shown, and says of its first request what is wrong with the token.
+    // Show the page. Its first API request reports what is wrong with the token.
     return null;
   }
 }

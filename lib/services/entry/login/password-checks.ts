@@ -5,18 +5,18 @@ import { accounts } from '@/lib/services/core/access/accounts';
 import type { Known } from './begin';
 import { knownByLdap } from './ldap';
 
-/** One of the places that know passwords. */
+/** A login method that verifies passwords. */
 export interface PasswordCheck {
   readonly way: 'password' | 'ldap';
-  /** So many are asked together. */
+  /** The maximum number of concurrent checks. */
   readonly atOnceMax: number;
-  /** Who has this name and password; null where nobody has. Throws where it cannot be known, such as a server that is down. */
+  /** Returns the user, or null if the name or password is wrong. Throws if it cannot check, as when a server is down. */
   readonly known: (name: string, password: string) => Promise<Known | null>;
 }
 
 const localUser: PasswordCheck = {
   way: 'password',
-  // Two of Node's four threads, so that files are still read and names found while many try.
+  // Two of Node's four pool threads, so that file reads and DNS lookups still work during many login attempts.
   atOnceMax: 2,
   async known(name, password) {
     const user = await accounts().users.verified(name, password);
@@ -30,7 +30,7 @@ const inDirectory = (login: LdapLogin): PasswordCheck => ({
   known: (name, password) => knownByLdap(login, name, password),
 });
 
-/** In the order in which they are asked. */
+/** Returns the methods in the order in which they are tried. */
 export function passwordChecks(): readonly PasswordCheck[] {
   const login = consoleHost().settings.access.login;
   if (login === null) return [];

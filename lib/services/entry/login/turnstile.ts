@@ -1,4 +1,4 @@
-/** Lets a few at a time through, and a bounded number wait: checking a password keeps a thread busy. */
+/** Limits concurrency, with a bounded queue. Each password check occupies a thread. */
 export class Turnstile {
   private inside = 0;
   private readonly waiting: (() => void)[] = [];
@@ -8,11 +8,11 @@ export class Turnstile {
     private readonly waitingMax: number,
   ) {}
 
-  /** Null where too many wait. */
+  /** Returns null if the queue is full. */
   async pass<T>(work: () => Promise<T>): Promise<T | null> {
     if (this.inside >= this.insideMax) {
       if (this.waiting.length >= this.waitingMax) return null;
-      // Whoever leaves hands over the place, so nobody who comes in between can take it.
+      // A finishing task passes its slot on directly, so a new caller cannot jump the queue.
       await new Promise<void>((resolve) => this.waiting.push(resolve));
     } else this.inside += 1;
     try {

@@ -5,7 +5,7 @@ import { originSentences, problemFigures } from '@/lib/api/problem-figures';
 import { problems } from '@/lib/i18n/en/problems';
 import type { Translation } from '@/lib/i18n/shape';
 
-/** A problem in the very words of the overview. Alerts are in English. */
+/** Formats a problem with the same texts as the Overview page. Alerts are in English. */
 
 type Texts = Pick<Translation<typeof problems>, 'is' | 'next' | 'origin'>;
 
@@ -30,7 +30,7 @@ export function sentenceOf(problem: Problem, texts: Texts = problems): string {
   return worded(texts.is[problem.kind], problemFigures(problem, 'en'));
 }
 
-/** What members said of its place and client, then what to do. */
+/** Returns the path and the client that cause the problem, followed by the advice. */
 export function nextStepOf(problem: Problem, texts: Texts = problems): string {
   const origin = originSentences(problem, 'en').map(({ key, values, subject }) =>
     worded(texts.origin[key], { ...values, subject: () => subject.text }),

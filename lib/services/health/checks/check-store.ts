@@ -3,7 +3,7 @@ import { check as checkSchema, type Check } from '@/lib/api/checks';
 import { parseStored } from '@/lib/base/stored-json';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
 
-/** Checks that were made on the page. */
+/** Stores the checks that users created on the page. */
 
 const storedCheck = checkSchema.loose();
 

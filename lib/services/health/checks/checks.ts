@@ -21,7 +21,7 @@ import { dropCheck, putCheck } from './check-store';
 import { clusterChecks, type KnownCheck, type Ran, runCheck } from './rounds';
 import { otherSources, seesCheck } from './sources';
 
-/** Lists, previews, saves and removes checks. People see a check if they may read all that it reads. */
+/** Lists, previews, saves and removes checks. Users see a check if they may read everything that it reads. */
 
 export const placeOf = ({ path }: Check): { below: string[] } => ({ below: [rootOf(path)] });
 
@@ -43,7 +43,7 @@ function seenChecks(cluster: ClusterSettings): KnownCheck[] {
   return clusterChecks(cluster).checks.filter(({ check }) => seesCheck(viewer, check));
 }
 
-/** Those that do not pass come first. */
+/** Checks that are not passing come first. */
 export function listChecks(cluster: ClusterSettings, locale: string): ChecksResponse {
   const { everyMs, isStale } = clusterChecks(cluster);
   const ordered = seenChecks(cluster).sort(
@@ -90,7 +90,7 @@ function note(act: 'saveCheck' | 'removeCheck', cluster: ClusterSettings, check:
   noteAct({ act, cluster: cluster.id, paths: [rootOf(check.path)], details });
 }
 
-/** Without an id it is a new one. */
+/** Creates a new check if `id` is undefined. */
 export async function saveCheck(
   cluster: ClusterSettings,
   id: string | undefined,

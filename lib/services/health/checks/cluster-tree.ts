@@ -22,17 +22,20 @@ import { Turn } from '@/lib/services/core/meter/turn';
 import { parseOne } from '@/lib/services/core/parser-pool/parse';
 import { schemasByPath } from '@/lib/services/tree/protobuf/schemas';
 
-/** A cluster as one run of a check reads it. A Stat comes first, so the size of each list and value is known before it is read. */
+/**
+ * Reads a cluster for one run of a check. It reads the Stat first, so it knows the size of each list and value in
+ * advance.
+ */
 
 const listMax = 1_000;
 const readsMax = 5_000;
 const valueMiBMax = 8;
 const unpackedBytesMax = 2 << 20;
 
-/** For all checks and previews of a cluster. */
+/** One rate limit for all checks and previews of a cluster. */
 const paceOf = perCluster('checkPaces', () => new Pacer(1_000));
 
-/** Values that did not change are not read again. */
+/** Caches values, so that unchanged ones are not read again. */
 const knownValues = () =>
   processSingleton(
     'checkedValues',
@@ -43,11 +46,11 @@ const knownValues = () =>
       }),
   );
 
-/** What one run has used, in both of its clusters. */
+/** The resources that one run has used, in both of its clusters. */
 export interface Spent {
   /** Requests that were sent. */
   reads: number;
-  /** These count known values too, so that a limit holds in each round alike. */
+  /** These include cached values, so that the limits have the same effect in each round. */
   steps: number;
   bytes: number;
 }
@@ -58,13 +61,16 @@ export class ClusterTree implements CheckedTree {
   private readonly gate: ValueGate;
   private schemas: ReturnType<typeof schemasByPath> | undefined;
 
-  /** `isOther`: the cluster of `sameAs`. Its outage is a finding, while that of the check's own cluster ends the run. */
+  /**
+   * `isOther`: this is the cluster of `sameAs`. Its outage is a finding, but an outage of the check's own cluster ends
+   * the run.
+   */
   constructor(
     private readonly cluster: ClusterSettings,
     private readonly spent: Spent,
     private readonly isOther: boolean,
   ) {
-    // A result is shared by all who see the check.
+    // All users who see the check share its result.
     this.gate = new ValueGate(cluster, { reach: everything });
   }
 
@@ -88,7 +94,7 @@ export class ClusterTree implements CheckedTree {
   }
 
   async value(path: string, stat: Stat): Promise<CheckedValue | null> {
-    // Whoever can write a check could otherwise guess a secret.
+    // Otherwise, a user who can write checks could guess a secret.
     if (await this.gate.hides(path)) throw this.unread(path, 'its value is masked', '它的值已被遮蔽');
     this.spend(path, stat.dataLength);
     const { set, messageAt } = await (this.schemas ??= schemasByPath(this.cluster));
@@ -140,7 +146,7 @@ export class ClusterTree implements CheckedTree {
     spent.bytes += bytes;
   }
 
-  /** Null where the znode does not exist. */
+  /** Returns null if the znode does not exist. */
   private async ask<T>(path: string, read: (client: ZooKeeperClient) => Promise<T>): Promise<T | null> {
     const lost = (): Unread => this.unread(path, 'the console has no connection', '控制台未连接');
     if (this.isLost) throw lost();

@@ -28,11 +28,11 @@ export interface KnownCheck {
   readonly check: Check;
   readonly isConfigured: boolean;
   last: Ran | null;
-  /** Since when it has not passed. */
+  /** When it stopped passing. */
   since: number | null;
 }
 
-/** Rejects where the cluster cannot be reached. */
+/** Rejects if the cluster cannot be reached. */
 export async function runCheck(cluster: ClusterSettings, check: Check): Promise<Ran> {
   const spent = { reads: 0, steps: 0, bytes: 0 };
   let other: ClusterTree | undefined;
@@ -51,7 +51,7 @@ export async function runCheck(cluster: ClusterSettings, check: Check): Promise<
 class ClusterChecks {
   checks: readonly KnownCheck[];
   everyMs = usualEveryMs;
-  /** Results stay as they were meanwhile: an outage has problems of its own, and corrects nothing. */
+  /** The cluster is unreachable. The last results remain, because the outage is reported separately and fixes nothing. */
   isStale = false;
   private pauseMs = usualEveryMs;
   private readonly loop = every(
@@ -69,7 +69,7 @@ class ClusterChecks {
       check,
       isConfigured: true,
     }));
-    // Names identify problems, so the file's check replaces one of the page.
+    // Names identify problems, so a configured check replaces a stored one with the same name.
     const stored = storedChecks(cluster.id).filter(
       ({ check }) => !cluster.checks.some(({ name }) => name === check.name),
     );

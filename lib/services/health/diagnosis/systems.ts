@@ -4,7 +4,7 @@ import { say, type Words } from '@/lib/base/words';
 import type { SystemFinding } from '../lenses/problems';
 import type { Judge } from './facts';
 
-/** One problem for each system that has any: its worst finding speaks for the others. Pure. */
+/** Reports one problem for each system with findings, based on its worst finding. Pure. */
 
 const tones = { danger: 0, warn: 1 } as const;
 

@@ -14,11 +14,11 @@ import { shownStat } from '@/lib/services/core/clusters/shown-stat';
 import { persistently } from '@/lib/services/core/clusters/walk';
 
 /**
- * What lenses have read, for all of them together. A round begins with what is known not to have changed: all of it where a recorder follows the
- * leader, else what is below a watch.
+ * The znode cache that all lenses share. Between rounds it keeps the entries that are known to be current: all
+ * unchanged ones if a recorder follows the leader, otherwise those below a watch.
  */
 
-/** Half of what all reads in the background may take, so that a plan or a search goes on beside it. */
+/** Half of the limit for background reads, so that a plan or a search can run at the same time. */
 const readsPerSecond = 4_000;
 const together = 200;
 const keptMax = 300_000;
@@ -41,20 +41,20 @@ export class KnownZnodes {
     private readonly isStopped: () => boolean,
   ) {}
 
-  /** Drops a znode that changed, and the list of its siblings. */
+  /** Evicts a changed znode and its parent. */
   changed(path: string): void {
     this.values.delete(path);
     this.figures.delete(path);
     this.lists.delete(path);
     if (path === '/') return;
     const parent = parentPath(path);
-    // A value read before has an old Stat as well.
+    // The parent's cached value includes a Stat, which is now stale too.
     this.values.delete(parent);
     this.figures.delete(parent);
     this.lists.delete(parent);
   }
 
-  /** Drops all but what is below these paths. */
+  /** Evicts everything outside these subtrees. */
   keepOnly(tops: readonly string[]): void {
     if (tops.length === 0 || this.values.size + this.figures.size > keptMax) {
       this.moments = new Moments();
@@ -88,7 +88,7 @@ export class KnownZnodes {
     });
   }
 
-  /** Null where the list is too long to be read. */
+  /** Returns null if the list is too long to read. */
   async children(path: string): Promise<readonly string[] | null> {
     const [stat = null] = await this.stats([path]);
     if (stat === null || stat.numChildren === 0) return [];
@@ -104,7 +104,7 @@ export class KnownZnodes {
     return names;
   }
 
-  /** Each path once, however many ask; one that failed is asked for again. */
+  /** Reads each path once for all callers. Failures are not cached. */
   private async read<T>(
     paths: readonly string[],
     kept: Kept<T>,
@@ -127,7 +127,7 @@ export class KnownZnodes {
     return Promise.all(paths.map((path) => kept.get(path) ?? this.again(path, kept, one)));
   }
 
-  /** It failed a moment ago, or was dropped since. */
+  /** Reads a path whose read has just failed, or whose entry was evicted in the meantime. */
   private again<T>(
     path: string,
     kept: Kept<T>,

@@ -1,7 +1,7 @@
 import 'server-only';
 import { localeCookie, pickLocale, type Locale } from '@/lib/i18n/locale';
 
-/** The language of the page that asks; of a program, that of its `Accept-Language`. */
+/** Returns the language from the locale cookie, or else from `Accept-Language`. */
 export function languageOf(request: Request): Locale {
   const cookies = (request.headers.get('cookie') ?? '').split(/;\s*/);
   const chosen = cookies.find((cookie) => cookie.startsWith(`${localeCookie}=`));

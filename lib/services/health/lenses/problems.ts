@@ -5,7 +5,7 @@ import type { Command } from '@/lib/lenses/command';
 import type { Words } from '@/lib/lenses/lens';
 import { clusterLenses, type SeenFinding, type SeenRoot } from './rounds';
 
-/** What lenses found that somebody should do something about, for the problems of a cluster. */
+/** The lens findings that need action. They become problems of the cluster. */
 
 export interface SystemFinding {
   readonly system: System;
@@ -20,7 +20,7 @@ export interface SystemFinding {
 }
 
 function labelOf({ lens, path, report }: SeenRoot, { is }: SeenFinding): string {
-  // Many a sentence names its place itself, by the path or by the name that people use.
+  // Many findings already name their root, by its path or by its title.
   const isNamed = [path, report?.title ?? path].some((name) => is.en.includes(name));
   return isNamed || path === '/' ? lens.name : `${lens.name} (${path})`;
 }

@@ -5,13 +5,13 @@ import { clusterHistory } from '@/lib/services/core/journal/recorded-history';
 import { Turn } from '@/lib/services/core/meter/turn';
 import { clusterRecorder } from '@/lib/services/history/recorder/recorder';
 
-/** Which znodes changed since the last round, from a recorder that follows the leader. Then lenses read only these again. */
+/** Gets the changed znodes from a recorder that follows the leader, so that lenses read only those again. */
 
-/** More are not looked through: reading all again costs less. */
+/** With more changes, it is cheaper to read everything again. */
 const changesMax = 50_000;
 
 export class RecordedChanges {
-  /** The newest change when the last round began; null where something may be missing since. */
+  /** The newest change at the start of the last round, or null if changes may be missing. */
   private seen: number | null = null;
 
   constructor(private readonly cluster: ClusterSettings) {}
@@ -22,7 +22,7 @@ export class RecordedChanges {
     return 0;
   }
 
-  /** Null where nobody knows all changes since the last call. */
+  /** Returns the paths changed since the last call, or null if they are not all known. */
   async since(): Promise<readonly string[] | null> {
     const before = this.seen;
     this.seen = this.newestId();

@@ -23,33 +23,33 @@ import { KnownZnodes } from './known-znodes';
 import { RecordedChanges } from './recorded';
 
 /**
- * Finds the systems of a cluster and reads their state, in rounds. The more a round reads, the later comes the next, so that all lenses together
- * need at most some 100 reads a second.
+ * Finds the systems of a cluster and reads their state, in rounds. The more a round reads, the later the next one
+ * begins, so all lenses together need at most about 100 reads a second.
  */
 
 const msPerRead = 10;
 const roundMs = { least: 10_000, most: 600_000 };
-/** After the first round, so that what is ordinary for a moment is told apart soon. */
+/** The second round comes early, to confirm or dismiss transient findings quickly. */
 const secondRoundMs = 4_000;
 const searchMs = { least: 30_000, most: 900_000 };
-/** Roots of one system. More are counted and not read. */
+/** The limit for each system. Further roots are counted but not read. */
 export const rootsMax = 1_000;
 const concurrency = 4;
 const sessionsBytesMax = 200_000;
-/** What only looked like a system is not asked again for so long. */
+/** A false match is not read again for this long. */
 const mistakenMs = 120_000;
-/** What is kept by watches is read again now and then, for nobody knows what a member forgot to report. */
+/** Watched znodes are read again at this interval, in case a member missed an event. */
 const watchedMs = 1_800_000;
 
 export interface SeenFinding extends Omit<Finding, 'since'> {
-  /** From the znodes, or since when this console finds it. */
+  /** When it began, according to the znodes, or else when it appeared between two rounds. */
   readonly since: number | null;
-  /** When the console found it first. */
+  /** When the console first found it. */
   readonly seen: number;
 }
 
 export interface SeenRoot extends Root {
-  /** Null where it could not be read. */
+  /** Null if the root could not be read. */
   readonly report: Report | null;
   readonly findings: readonly SeenFinding[];
   readonly fault: string | null;
@@ -68,17 +68,17 @@ const wordsOf = (error: unknown): string =>
 export class ClusterLenses {
   private seen = new Map<string, SeenRoot>();
   private roots: readonly Root[] = [];
-  /** How many roots of a system were found, where that is more than are read. */
+  /** The number of roots of each system that has more than `rootsMax`. */
   readonly uncounted = new Map<string, number>();
   private readonly mistaken = new Map<string, number>();
   private readonly firstSeen = new Map<string, { readonly at: number; readonly isNew: boolean }>();
-  /** Roots with a finding that was seen once. */
+  /** Roots with a transient finding that has been seen only once. */
   private readonly pending = new Set<string>();
   private readonly followed = new Map<string, boolean>();
   private readonly znodes: KnownZnodes;
   private readonly recorded: RecordedChanges;
   private sessions: SessionReading | null = null;
-  /** Null before `start`, and while the cluster has no system and nobody looks at it. */
+  /** Null before `start`, and while the cluster has no system and no viewer. */
   private pauseMs: number | null = null;
   private readonly loop = every(
     'lenses',
@@ -97,12 +97,12 @@ export class ClusterLenses {
     this.recorded = new RecordedChanges(cluster);
   }
 
-  /** Begins the rounds; nothing where they go on. */
+  /** Starts the rounds, unless they are running. */
   start(): void {
     if (this.loop.isIdle) this.loop.runIn(0);
   }
 
-  /** Resolves when all systems were read once, or `ms` later with false. */
+  /** Resolves with true when all systems have been read once, or with false after `ms`. */
   async ready(ms: number): Promise<boolean> {
     this.start();
     const deadline = performance.now() + ms;
@@ -143,7 +143,7 @@ export class ClusterLenses {
         consoleHost().log.warn(fields, 'the systems of a cluster could not be read');
       this.lastFault = String(error);
     }
-    // Without any system, the session may end once nobody looks.
+    // Without any system, the session may close when the last viewer leaves.
     if (this.roots.length === 0) {
       this.release?.();
       this.release = null;
@@ -185,7 +185,10 @@ export class ClusterLenses {
     this.searchAt = now + Math.min(searchMs.most, Math.max(searchMs.least, cost));
   }
 
-  /** A system that lost all its servers may not look like one any more, which is when people want to see it. */
+  /**
+   * Keeps known roots that still exist. A system that lost all its servers may no longer match, just when users need
+   * it.
+   */
   private async stillThere(found: readonly Root[]): Promise<Root[]> {
     const keys = new Set(found.map(keyOf));
     const others = [...this.seen.values()].filter((root) => !keys.has(keyOf(root)));
@@ -201,7 +204,7 @@ export class ClusterLenses {
     const wanted = this.roots.filter(
       (root) => now - (this.mistaken.get(keyOf(root)) ?? -Infinity) > mistakenMs,
     );
-    // The second round follows at once, and only settles what may have been ordinary for a moment.
+    // The second round follows quickly, and reads only the roots with transient findings.
     const isDue = (root: Root): boolean => this.rounds !== 1 || this.pending.has(keyOf(root));
     const again = (root: Root): Promise<SeenRoot | null> | SeenRoot =>
       (isDue(root) ? null : this.seen.get(keyOf(root))) ?? this.readOne(root, now);
@@ -233,7 +236,7 @@ export class ClusterLenses {
     }
   }
 
-  /** Null for what may be over in a moment. */
+  /** Returns null for a transient finding that is seen for the first time. */
   private settled(root: Root, finding: Finding, now: number): SeenFinding | null {
     const key = `${keyOf(root)} ${finding.kind}`;
     const known = this.firstSeen.get(key);
@@ -246,7 +249,7 @@ export class ClusterLenses {
     return { ...finding, since: finding.since ?? (isNew ? at : null), seen: at };
   }
 
-  /** What a root that could not be read had before is still known. */
+  /** Forgets resolved findings. The findings of a root that could not be read are kept. */
   private forgetFindings(next: ReadonlyMap<string, SeenRoot>): void {
     const kept = new Set<string>();
     for (const [key, { report }] of next)
@@ -256,7 +259,7 @@ export class ClusterLenses {
       if (!kept.has(key) && !failed.some((start) => key.startsWith(start))) this.firstSeen.delete(key);
   }
 
-  /** Only where it costs members little. */
+  /** Queries the members only if that is cheap for them. */
   private async readSessions(now: number): Promise<void> {
     const reading = clusterSessions(this.cluster);
     const figures = clusterProber(this.cluster)
@@ -329,7 +332,7 @@ export const clusterLenses = perCluster(
   (one) => one.stop(),
 );
 
-/** Every cluster is looked at when the console starts, so that findings are known before somebody comes. */
+/** Scans every cluster at startup, so that findings are ready before the first visit. */
 export function startLenses(): void {
   for (const cluster of consoleHost().settings.clusters) clusterLenses(cluster).start();
 }

@@ -20,15 +20,16 @@ import { currentReach } from '@/lib/services/core/access/decide';
 import { clusterLenses, rootsMax, type SeenFinding, type SeenRoot } from './rounds';
 
 /**
- * What lenses found, for whoever asks. A report speaks of everything below its root, so that only those get it who may read all of that.
+ * Converts lens reports for the caller. A report covers the whole subtree of its root, so the caller needs permission
+ * to read all of it.
  */
 
-/** The first visitor may come before the first round is over. */
+/** The first request may arrive before the first round has finished. */
 const readyMs = 25_000;
 const namesMax = 5_000;
 const warningsMax = 5;
 
-/** An empty list would say that there is no system. */
+/** An empty list would wrongly suggest that there is no system. */
 async function requireRead(cluster: ClusterSettings): Promise<void> {
   if (await clusterLenses(cluster).ready(readyMs)) return;
   throw new ApiError(
@@ -77,7 +78,7 @@ function findingsOf({ findings, fault, path }: SeenRoot, locale: Locale): LensRe
   return [...failed, ...found];
 }
 
-/** One line for what is not read, where a system has very many roots. */
+/** Adds one note for each system that has too many roots to read. */
 function unread(cluster: ClusterSettings, reach: Reach, locale: Locale): LensesResponse['lenses'] {
   if (!reach.hasAll('read')) return [];
   return [...clusterLenses(cluster).uncounted].map(([system, total]) => {
@@ -165,7 +166,7 @@ function concerns(warning: Warning, path: string): boolean {
 
 const isAbove = (path: string, root: string): boolean => path === '/' || root.startsWith(`${path}/`);
 
-/** The most specific warning of each system at the path; of those below it, what would go with it. */
+/** Returns each system's most specific warning for the path, and a warning for each system below the path. */
 export function lensWarningsOf(cluster: ClusterSettings, path: string, locale: Locale): LensWarnings {
   const roots = seenRoots(cluster, currentReach(cluster.id));
   const warnings = roots.flatMap(({ lens, path: root, report }): LensWarnings['warnings'] => {

@@ -59,7 +59,7 @@ test('followers of a leader that has written nothing yet are not behind', async 
 test.each<[Partial<Reading>, string]>([
   [{ version: '3.6.3' }, 'b came back with version 3.6.3 instead of 3.8.0'],
   [{ role: 'standalone' }, 'b came back as a standalone server'],
-  [{ znodes: 5 }, 'b came back with other data'],
+  [{ znodes: 5 }, 'b came back with data that differs'],
   [{ zxid: '0x100000001' }, 'b is not back after 120 s. b is behind'],
   [{ latencyAvg: 900 }, 'b is not back after 120 s. Requests take 900 ms'],
 ])('a member that returns with %o stops the plan', async (reports, text) => {
@@ -84,7 +84,7 @@ test('other settings stop the plan until somebody allows them', async () => {
     sim.kill('b', 5);
     sim.members['b']!.settings = { tickTime: '500', newInThisRelease: '1' };
   });
-  expect(await why()).toBe('b came back with another configuration: tickTime 2000 → 500, server.1 a → –');
+  expect(await why()).toBe('b came back with a different configuration: tickTime 2000 → 500, server.1 a → –');
   expect([(await sim.run({ newSettings: true })).state, sim.order]).toEqual(['done', 'obca']);
 });
 

@@ -111,7 +111,7 @@ test.each([
   [
     '/conf/*',
     "sameAs: 'staging:/conf'",
-    ['/conf/db/url has another value than staging:/conf/db/url', 'staging:/conf/flag is missing'],
+    ['/conf/db/url has a different value than staging:/conf/db/url', 'staging:/conf/flag is missing'],
   ],
 ])('%s with { %s }', async (path, expected, texts) => {
   expect(await run(path, expected)).toMatchObject({
