@@ -16,7 +16,7 @@ import {
 
 /** Bytes that the systems' own classes wrote, by path. */
 const samples = new Map(
-  readFileSync(path.join(import.meta.dirname, '../values/products/samples.tsv'), 'utf8')
+  readFileSync(path.join(import.meta.dirname, '../data/values/products/samples.tsv'), 'utf8')
     .trimEnd()
     .split('\n')
     .map((line) => line.split('\t'))

@@ -17,7 +17,7 @@ import { removeDir, tempDir } from '@/tests/support/temp';
 
 // What the explanations of settings say of names, defaults and the bundled server is what the server does.
 
-const folder = path.resolve(import.meta.dirname, '../../../server/config');
+const folder = path.resolve(import.meta.dirname, '../../../../server/config');
 
 /** Names of all settings that the server's own tables have. */
 async function servedKeys(): Promise<string[]> {
