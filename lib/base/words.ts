@@ -4,8 +4,6 @@ export interface Words {
   readonly zh: string;
 }
 
-export const say = (en: string, zh: string): Words => ({ en, zh });
-
 export const inLanguage = ({ en, zh }: Words, locale: string): string => (locale.startsWith('zh') ? zh : en);
 
 /** A problem (`is`, without a full stop) and what to do about it (`next`, in whole sentences). */
@@ -15,7 +13,3 @@ export interface Explained {
   /** A line in `next` that users copy. */
   readonly line?: string;
 }
-
-/** Both parts as one text. */
-export const explanation = ({ is, next }: Explained): Words =>
-  say(`${is.en}. ${next.en}`.trimEnd(), `${is.zh}。${next.zh}`);

@@ -1,4 +1,4 @@
-/** The same keys as `Messages`, any words: what a translation must have, no more and no less. */
+/** A translation has exactly the keys of `Messages`, and as many paragraphs in each list. */
 export type Translation<Messages> = {
   readonly [Key in keyof Messages]: Messages[Key] extends string ? string : Translation<Messages[Key]>;
 };

@@ -1,5 +1,5 @@
 import type { System } from '@/lib/base/systems';
-import { say, type Words } from '@/lib/base/words';
+import type { Words } from '@/lib/base/words';
 import type { Stat } from '@/lib/protocol/data';
 import type { Command } from './command';
 
@@ -8,7 +8,9 @@ import type { Command } from './command';
  * `TreeReader`, so tests can pass it an in-memory tree. docs/lenses.md shows how to write one.
  */
 
-export { say, type Words };
+export type { Words };
+/** Only lenses write their texts inline, so that a system needs just one folder. Other code uses lib/i18n. */
+export const say = (en: string, zh: string): Words => ({ en, zh });
 /** A plain string is the same in all languages, such as a name. */
 export type Say = string | Words;
 

@@ -1,20 +1,24 @@
+import compile from 'icu-minify/compile';
 import { expect, test } from 'vitest';
 import { en } from '@/lib/i18n/en';
-import { loginFaults as loginFaultsEn } from '@/lib/i18n/en/login-faults';
+import { guide as guideEn } from '@/lib/i18n/en/guide';
 import { sample as sampleEn } from '@/lib/i18n/en/sample';
+import { en as serverEn } from '@/lib/i18n/en/server';
 import { startPage as startPageEn } from '@/lib/i18n/en/start-page';
+import { texts as termsEn } from '@/lib/i18n/terms/en';
+import { texts as termsZh } from '@/lib/i18n/terms/zh-CN';
 import { zhCN } from '@/lib/i18n/zh-CN';
-import { loginFaults as loginFaultsZh } from '@/lib/i18n/zh-CN/login-faults';
+import { guide as guideZh } from '@/lib/i18n/zh-CN/guide';
 import { sample as sampleZh } from '@/lib/i18n/zh-CN/sample';
+import { zhCN as serverZh } from '@/lib/i18n/zh-CN/server';
 import { startPage as startPageZh } from '@/lib/i18n/zh-CN/start-page';
+import { sources } from '../support/sources';
 
 // Both languages say the same things: the same keys, and in each message the same arguments and tags.
 
-type Catalogue = { readonly [key: string]: string | Catalogue };
-
-function flatten(catalogue: Catalogue, prefix = ''): Map<string, string> {
+function flatten(catalogue: object, prefix = ''): Map<string, string> {
   const messages = new Map<string, string>();
-  for (const [key, value] of Object.entries(catalogue)) {
+  for (const [key, value] of Object.entries(catalogue) as [string, string | object][]) {
     if (typeof value === 'string') messages.set(`${prefix}${key}`, value);
     else for (const [inner, message] of flatten(value, `${prefix}${key}.`)) messages.set(inner, message);
   }
@@ -29,19 +33,23 @@ function slots(message: string): string[] {
   return [...new Set(names)].sort();
 }
 
-// These words are loaded apart from the pages.
+// The added catalogues are loaded separately from the pages.
 const english = flatten({
   ...en,
+  guide: guideEn,
   sample: sampleEn,
-  loginFaults: loginFaultsEn,
+  server: serverEn,
   startPage: startPageEn,
-} as Catalogue);
+  terms: termsEn,
+});
 const chinese = flatten({
   ...zhCN,
+  guide: guideZh,
   sample: sampleZh,
-  loginFaults: loginFaultsZh,
+  server: serverZh,
   startPage: startPageZh,
-} as Catalogue);
+  terms: termsZh,
+});
 
 test('both catalogues have the same keys', () => {
   expect([...chinese.keys()].sort()).toEqual([...english.keys()].sort());
@@ -61,4 +69,31 @@ test('a Chinese message of several words is not left in English', () => {
     ([key, message]) => english.get(key) === message && /[a-z]+ [a-z]+ [a-z]+/.test(message),
   );
   expect(left).toEqual([]);
+});
+
+test('each message of the server is valid ICU', () => {
+  for (const [key, message] of flatten({ en: serverEn, zh: serverZh }))
+    expect(() => compile(message), key).not.toThrow();
+});
+
+const code = sources(/^(app|components|lib|server)\/.*\.tsx?$/);
+const filesWith = (pattern: RegExp, allowed: RegExp): string[] =>
+  code.filter(({ file, text }) => !allowed.test(file) && pattern.test(text)).map(({ file }) => file);
+
+test('only lenses have inline translations', () => {
+  const inline = /import \{[^}]*\bsay\b[^}]*\} from '[^']*lenses\/|\bzh: ['"`]/;
+  expect(filesWith(inline, /^lib\/lenses\//)).toEqual([]);
+});
+
+test('browsers load neither the ICU compiler nor the texts of the server', () => {
+  // layers.json keeps components from importing the allowed folders, except lib/i18n.
+  const serverOnly = /from '(icu-minify\/compile|[^']*\/(localize|compiled|(en|zh-CN)\/server(\/\w+)?))'/;
+  const allowed =
+    /^(app\/layout\.tsx|lib\/(services|connect|data\/checks|i18n\/(localize|compiled|zh-CN\/server)))/;
+  expect(filesWith(serverOnly, allowed)).toEqual([]);
+});
+
+test('the explanations of terms are loaded only on demand', () => {
+  const eager = /^import (?!type )[^;]*from '(@\/lib\/i18n\/terms|\.)\/(en|zh-CN)\b/m;
+  expect(filesWith(eager, /^lib\/i18n\/(?!terms\/)/)).toEqual([]);
 });

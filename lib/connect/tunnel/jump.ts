@@ -30,9 +30,9 @@ export class Jump {
         resolve(stream.once('close', () => this.channels.delete(stream)));
       });
     }).catch(({ reason, message }: Error & { reason?: number }) => {
-      if (reason === prohibited) throw hopFault(this.hop, 'forbidden', memberName(target));
+      if (reason === prohibited) throw hopFault(this.hop, 'forbidden', { target: memberName(target) });
       if (reason === connectFailed) throw targetFault(this.hop, message.replace(/^.*?failure: /, ''));
-      throw hopFault(this.hop, 'closed', message);
+      throw hopFault(this.hop, 'closed', { why: message });
     });
     return abortable(opening, signal, (late) => late.destroy());
   }
@@ -53,7 +53,7 @@ export class Jump {
   }
 
   close(): void {
-    const fault = hopFault(this.hop, 'closed', 'connection lost');
+    const fault = hopFault(this.hop, 'closed', { why: 'connection lost' });
     for (const channel of this.channels) channel.destroy(fault);
     this.login.client.end();
     this.login.stream.destroy();

@@ -47,13 +47,13 @@ export interface TrustedHost extends NamedHop {
 export function hostKeyFault(hop: TrustedHost, known: readonly KnownKey[], key: Buffer): HopFault | null {
   const same = known.filter((one) => one.key.equals(key));
   const revoked = same.find(({ isRevoked }) => isRevoked);
-  if (revoked !== undefined) return hopFault(hop, 'revokedKey', revoked.place);
+  if (revoked !== undefined) return hopFault(hop, 'revokedKey', { place: revoked.place });
   if (same.length > 0) return null;
   const type = key.subarray(4, 4 + key.readUInt32BE(0)).toString('latin1');
   const fingerprint = `SHA256:${createHash('sha256').update(key).digest('base64').replace(/=+$/, '')}`;
   const valid = known.filter(({ isRevoked }) => !isRevoked);
   const old = valid.find((one) => one.type === type) ?? valid[0];
-  if (old !== undefined) return hopFault(hop, 'changedKey', fingerprint, old.place);
+  if (old !== undefined) return hopFault(hop, 'changedKey', { fingerprint, place: old.place });
   const line = `${hop.knownAs} ${type} ${key.toString('base64')}`;
-  return hopFault(hop, 'unknownKey', fingerprint, hop.knownHosts[0] ?? 'known_hosts', line);
+  return hopFault(hop, 'unknownKey', { fingerprint, file: hop.knownHosts[0] ?? 'known_hosts', line });
 }

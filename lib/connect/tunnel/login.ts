@@ -59,15 +59,15 @@ function offersOf(hop: Hop, passphrase: string | undefined, parseKey: typeof uti
 
 function refusal(hop: Hop, { names, faults }: Offers): HopFault {
   if (names.length > 0)
-    return hopFault(hop, 'keyRefused', hop.user, [names.join(', '), ...faults].join('; '));
-  return hopFault(hop, 'noKey', faults.join('; ') || `missing: ${hop.keyFiles.join(', ')}`);
+    return hopFault(hop, 'keyRefused', { user: hop.user, offered: [names.join(', '), ...faults].join('; ') });
+  return hopFault(hop, 'noKey', { why: faults.join('; ') || `missing: ${hop.keyFiles.join(', ')}` });
 }
 
 function keysKnownOf(hop: Hop): KnownKey[] {
   try {
     return hop.knownHosts.flatMap((file) => knownKeys(file, readIfThere(file) ?? '', hop.knownAs));
   } catch (error) {
-    throw hopFault(hop, 'configuration', (error as Error).message);
+    throw hopFault(hop, 'configuration', { why: (error as Error).message });
   }
 }
 
@@ -92,11 +92,11 @@ export async function logIn(
   const client = new ssh2.Client();
   const ready = new Promise<void>((resolve, reject) => {
     client.once('ready', resolve);
-    client.once('close', () => reject(hopFault(hop, 'closed', 'before the login')));
+    client.once('close', () => reject(hopFault(hop, 'closed', { why: 'before the login' })));
     client.on('error', ({ level, message }) => {
       if (level === 'agent') return void offers.faults.push(message);
       const isRefused = level === 'client-authentication' || /authentication failures/.test(message);
-      reject(isRefused ? refusal(hop, offers) : hopFault(hop, 'closed', message.slice(0, 200)));
+      reject(isRefused ? refusal(hop, offers) : hopFault(hop, 'closed', { why: message.slice(0, 200) }));
       stream.destroy();
     });
     client.connect({

@@ -106,7 +106,7 @@ function configured<T>({ host }: SshTarget, read: () => T): T {
     return read();
   } catch (error) {
     if (isHopFault(error)) throw error;
-    throw hopFault({ kind: 'host', label: host }, 'configuration', (error as Error).message);
+    throw hopFault({ kind: 'host', label: host }, 'configuration', { why: (error as Error).message });
   }
 }
 

@@ -31,8 +31,8 @@ export function throughSocks({ proxy, login }: SocksSettings): Way {
       // Only the message is used: the library's error also holds the password.
       const { message } = error as Error;
       if (/authentication/i.test(message)) throw hopFault(hop, 'proxyLogin');
-      if (/NotAllowed/.test(message)) throw hopFault(hop, 'proxyRule', memberName(target));
-      if (!hasGreeted || /invalid/i.test(message)) throw hopFault(hop, 'closed', message);
+      if (/NotAllowed/.test(message)) throw hopFault(hop, 'proxyRule', { target: memberName(target) });
+      if (!hasGreeted || /invalid/i.test(message)) throw hopFault(hop, 'closed', { why: message });
       throw targetFault(hop, message);
     }
   };

@@ -78,7 +78,7 @@ export class SshTunnel {
     const jump = new Jump(hop, await logIn(hop, open, this.passphrase, signal));
     this.jumps.push(jump);
     jump.onClose(() => {
-      if (this.jumps.includes(jump)) this.close(hopFault(hop, 'closed', 'connection lost'));
+      if (this.jumps.includes(jump)) this.close(hopFault(hop, 'closed', { why: 'connection lost' }));
     });
   }
 

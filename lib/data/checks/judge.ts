@@ -2,12 +2,13 @@ import pMap from 'p-map';
 import { pathPattern } from '@/lib/access/path-pattern';
 import type { Check } from '@/lib/api/checks';
 import { formatDuration } from '@/lib/base/format';
-import { say, type Words } from '@/lib/base/words';
+import type { Words } from '@/lib/base/words';
+import { localize } from '@/lib/i18n/localize';
 import type { Stat } from '@/lib/protocol/data';
 import { isSystem, joinPath } from '@/lib/protocol/path';
 import { counterpart, parseAge, parseCount, parseSameAs } from '@/lib/api/check-grammar';
 import { firstDifference, missingAt } from './same';
-import { type CheckedTree, parserLimit, Unread } from './tree';
+import { type CheckedTree, Unread } from './tree';
 
 /** Runs one check against a tree. */
 
@@ -35,7 +36,7 @@ const findingsMax = 20;
 const matchesMax = 5_000;
 const together = { concurrency: 20 };
 
-const missing = (path: string): Words => say(`${path} is missing`, `${path} 不存在`);
+const missing = (path: string): Words => localize('checks.missing', { path });
 
 async function findingAt(path: string, judge: () => Promise<Words | null>): Promise<Finding[]> {
   try {
@@ -64,17 +65,14 @@ async function expand(
       if (stat === null) return expect.exists === false ? null : missing(parent);
       const requireRoom = (count: number): void => {
         if (paths.length + count <= matchesMax) return;
-        throw new Unread(
-          parent,
-          say(`the path matches more than ${matchesMax} znodes`, `该路径匹配的节点超过 ${matchesMax} 个`),
-        );
+        throw new Unread(parent, localize('checks.why.matchLimit', { max: matchesMax }));
       };
       requireRoom(1);
       const children = (await tree.children(parent, stat)).map((child) => joinPath(parent, child));
       requireRoom(children.length);
       paths.push(...children.filter((child) => parent !== '/' || !isSystem(child)));
       const isEmpty = children.length === 0 && expect.exists === true && depth === names.length - 1;
-      return isEmpty ? say(`${parent} has no children`, `${parent} 没有子节点`) : null;
+      return isEmpty ? localize('checks.noChildren', { path: parent }) : null;
     };
     findings.push(
       ...(await pMap(parents, (parent) => findingAt(parent, () => list(parent)), together)).flat(),
@@ -92,16 +90,11 @@ function statFault(
 ): Words | null {
   const count = stat.numChildren;
   if (children !== undefined && !parseCount(String(children))!(count))
-    return say(
-      `${path} has ${count} ${count === 1 ? 'child' : 'children'}, not ${children}`,
-      `${path} 有 ${count} 个子节点，要求 ${children}`,
-    );
+    return localize('checks.childCount', { path, count, expected: children });
   const age = now - Number(stat.mtime);
   if (ageBelow === undefined || age < parseAge(ageBelow)!) return null;
-  return say(
-    `The value of ${path} last changed ${formatDuration(age, 'en')} ago, and the limit is ${ageBelow}`,
-    `${path} 的值上次变更是在 ${formatDuration(age, 'zh-CN')}前，上限为 ${ageBelow}`,
-  );
+  const duration = { en: formatDuration(age, 'en'), zh: formatDuration(age, 'zh-CN') };
+  return localize('checks.tooOld', { path, age: duration, limit: ageBelow });
 }
 
 async function faultAt(
@@ -111,7 +104,7 @@ async function faultAt(
 ): Promise<Words | null> {
   const { expect } = check;
   const stat = await tree.stat(path);
-  if (expect.exists === false) return stat && say(`${path} exists`, `${path} 存在`);
+  if (expect.exists === false) return stat && localize('checks.exists', { path });
   // A child that was deleted after its parent was listed no longer matches.
   const gone = check.path.endsWith('*') ? null : missing(path);
   if (stat === null) return gone;
@@ -120,8 +113,8 @@ async function faultAt(
   if (expect.value !== undefined) {
     const value = await tree.value(path, stat);
     if (value === null) return gone;
-    if (value.exceedsLimit === true) throw new Unread(path, parserLimit);
-    if (value.text === null) throw new Unread(path, say('its value is not text', '它的值不是文本'));
+    if (value.exceedsLimit === true) throw new Unread(path, localize('checks.why.parserLimit'));
+    if (value.text === null) throw new Unread(path, localize('checks.why.notText'));
     const wrong = await tree.valueFault(path, value.text, expect.value);
     if (wrong !== null) return wrong;
   }

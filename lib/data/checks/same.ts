@@ -1,4 +1,5 @@
-import { say, type Words } from '@/lib/base/words';
+import type { Words } from '@/lib/base/words';
+import { localize } from '@/lib/i18n/localize';
 import type { Stat } from '@/lib/protocol/data';
 import { isSystem, joinPath } from '@/lib/protocol/path';
 import type { CheckedTree } from './tree';
@@ -25,13 +26,12 @@ async function lastingChildren({ tree, path, stat }: Side): Promise<Map<string, 
 }
 
 export const missingAt = (cluster: string, path: string): Words =>
-  say(`${cluster}:${path} is missing`, `${cluster}:${path} 不存在`);
+  localize('checks.missing', { path: `${cluster}:${path}` });
 
 export async function firstDifference(own: Side, other: Side, cluster: string): Promise<Words | null> {
-  const there = `${cluster}:${other.path}`;
+  const paths = { path: own.path, other: `${cluster}:${other.path}` };
   const hashOf = async ({ tree, path, stat }: Side) => (await tree.value(path, stat))?.hash;
-  if ((await hashOf(own)) !== (await hashOf(other)))
-    return say(`${own.path} has a different value than ${there}`, `${own.path} 的值与 ${there} 不同`);
+  if ((await hashOf(own)) !== (await hashOf(other))) return localize('checks.differentValue', paths);
   const [ours, theirs] = [await lastingChildren(own), await lastingChildren(other)];
   for (const [name, child] of ours) {
     const twin = theirs.get(name);
@@ -41,7 +41,5 @@ export async function firstDifference(own: Side, other: Side, cluster: string): 
         : await firstDifference(child, twin, cluster);
     if (difference !== null) return difference;
   }
-  return ours.size === theirs.size
-    ? null
-    : say(`${own.path} lacks children that ${there} has`, `${own.path} 缺少 ${there} 中的部分子节点`);
+  return ours.size === theirs.size ? null : localize('checks.lacksChildren', paths);
 }

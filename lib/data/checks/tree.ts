@@ -1,5 +1,6 @@
 import type { ExpectedValue } from '@/lib/api/checks';
-import { say, type Words } from '@/lib/base/words';
+import type { Words } from '@/lib/base/words';
+import { localize } from '@/lib/i18n/localize';
 import type { Stat } from '@/lib/protocol/data';
 
 /** How a check reads a tree. Each method may throw `Unread`. */
@@ -20,17 +21,13 @@ export interface CheckedValue {
   readonly exceedsLimit?: true;
 }
 
-export const parserLimit = say(
-  'parsing its value takes too much time or memory',
-  '解析它的值所需的时间或内存超出限制',
-);
-
 /** A znode cannot be read. It never counts as passing. */
 export class Unread extends Error {
   readonly words: Words;
 
-  constructor(place: string, why: Words) {
-    super(`${place} cannot be read: ${why.en}`);
-    this.words = say(this.message, `无法读取 ${place}：${why.zh}`);
+  constructor(path: string, why: Words | string) {
+    const words = localize('checks.unreadable', { path, why });
+    super(words.en);
+    this.words = words;
   }
 }

@@ -1,7 +1,8 @@
 import { findNodeAtLocation, type Node, type ParseError, parseTree } from 'jsonc-parser';
 import type { ExpectedValue } from '@/lib/api/checks';
-import { say, type Words } from '@/lib/base/words';
 import { parseJsonPath } from '@/lib/api/check-grammar';
+import type { Words } from '@/lib/base/words';
+import { localize } from '@/lib/i18n/localize';
 
 /** Compares a value with the expectation. Numbers stay text, so 64-bit ids keep their digits. */
 
@@ -33,25 +34,25 @@ function compare(
   { is, isNot, contains }: ExpectedValue,
   isJsonNumber = false,
 ): Words | null {
-  const { en, zh } = subject;
   if (is !== undefined && !equals(found, is, isJsonNumber))
-    return say(`${en} is ${shown(found)}, not ${shown(is)}`, `${zh}是 ${shown(found)}，而不是 ${shown(is)}`);
+    return localize('checks.unexpected', { subject, found: shown(found), expected: shown(is) });
   if (isNot !== undefined && equals(found, isNot, isJsonNumber))
-    return say(`${en} is ${shown(found)}`, `${zh}是 ${shown(found)}`);
+    return localize('checks.forbidden', { subject, found: shown(found) });
   if (contains === undefined || found.includes(contains)) return null;
-  return say(`${en} does not contain ${shown(contains)}`, `${zh}不包含 ${shown(contains)}`);
+  return localize('checks.notContained', { subject, expected: shown(contains) });
 }
 
 /** Ignores whitespace and a byte order mark around the value. */
 export function valueFault(path: string, whole: string, expected: ExpectedValue): Words | null {
   const { json } = expected;
   const text = whole.trim();
-  if (json === undefined) return compare(say(`The value of ${path}`, `${path} 的值`), text, expected);
+  if (json === undefined) return compare(localize('checks.subjects.value', { path }), text, expected);
   const root = jsonOf(text);
-  if (root === undefined) return say(`The value of ${path} is not JSON`, `${path} 的值不是 JSON`);
+  if (root === undefined) return localize('checks.notJson', { path });
   const node = findNodeAtLocation(root, parseJsonPath(json)!);
-  if (node === undefined) return say(`${path} has no ${json}`, `${path} 中没有 ${json}`);
+  if (node === undefined) return localize('checks.noField', { path, field: json });
   const found =
     node.type === 'string' ? String(node.value) : text.slice(node.offset, node.offset + node.length);
-  return compare(say(`${json} of ${path}`, `${path} 的 ${json} `), found, expected, node.type === 'number');
+  const subject = localize('checks.subjects.field', { path, field: json });
+  return compare(subject, found, expected, node.type === 'number');
 }

@@ -1,19 +1,9 @@
+import type { Translation } from '../shape';
 import type { commands } from './en/commands';
 import type { labels } from './en/labels';
 import type { words } from './en/words';
 import type { settings } from './settings';
-import type { Word, Entry } from './word';
-
-/** The same keys in another language. */
-export type Translated<Source> = {
-  readonly [Key in keyof Source]: Source[Key] extends string
-    ? string
-    : Source[Key] extends Word
-      ? Word
-      : Source[Key] extends Entry
-        ? Entry
-        : Translated<Source[Key]>;
-};
+import type { Entry } from './word';
 
 type Settings = typeof settings;
 
@@ -28,8 +18,8 @@ export type SettingTexts = {
 
 /** All explanations in one language. */
 export interface Texts {
-  readonly labels: Translated<typeof labels>;
-  readonly words: Translated<typeof words>;
-  readonly commands: { readonly [Key in keyof typeof commands]: Entry };
+  readonly labels: Translation<typeof labels>;
+  readonly words: Translation<typeof words>;
+  readonly commands: Translation<typeof commands>;
   readonly settings: SettingTexts;
 }

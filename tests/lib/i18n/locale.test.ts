@@ -29,24 +29,9 @@ function flat(words: Words, prefix = ''): Map<string, string> {
   );
 }
 
-/** The names of a message's arguments: `{name}` and `{name, plural, …}`; braces of a plural's branches hold words. */
-function argumentsOf(message: string): string[] {
-  const names = [...message.matchAll(/\{\s*([A-Za-z]\w*)\s*(?=[,}])/g)].map((match) => match[1]!);
-  return [...new Set(names)].sort();
-}
-
 describe('the catalogues', () => {
   const english = flat(messagesFor('en') as unknown as Words);
   const chinese = flat(messagesFor('zh-CN') as unknown as Words);
-  test('have the same keys', () => {
-    expect([...chinese.keys()].sort()).toEqual([...english.keys()].sort());
-  });
-  test('take no argument that English does not give', () => {
-    for (const [key, message] of chinese) {
-      const given = argumentsOf(english.get(key)!);
-      for (const name of argumentsOf(message)) expect(given, key).toContain(name);
-    }
-  });
   test('put a blank between a Chinese character and a number or a time', () => {
     const words = ['day', 'what'];
     for (const [key, message] of chinese)

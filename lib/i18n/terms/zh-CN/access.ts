@@ -1,7 +1,7 @@
 import type { access as source } from '../en/access';
-import type { Translated } from '../text';
+import type { Translation } from '../../shape';
 
-export const access: Translated<typeof source> = {
+export const access: Translation<typeof source> = {
   acl: [
     'ACL',
     'ACL（访问控制列表）规定谁可以对 znode 做什么。',

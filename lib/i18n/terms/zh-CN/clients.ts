@@ -1,7 +1,7 @@
 import type { clients as source } from '../en/clients';
-import type { Translated } from '../text';
+import type { Translation } from '../../shape';
 
-export const clients: Translated<typeof source> = {
+export const clients: Translation<typeof source> = {
   session: [
     '会话',
     '会话是客户端与集群之间的联系，更换成员后仍然有效。',

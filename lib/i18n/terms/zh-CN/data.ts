@@ -1,7 +1,7 @@
 import type { data as source } from '../en/data';
-import type { Translated } from '../text';
+import type { Translation } from '../../shape';
 
-export const data: Translated<typeof source> = {
+export const data: Translation<typeof source> = {
   znode: [
     'Znode',
     'Znode 是 ZooKeeper 树中的一个节点，有路径、值和子节点。',

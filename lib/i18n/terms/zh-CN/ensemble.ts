@@ -1,7 +1,7 @@
 import type { ensemble as source } from '../en/ensemble';
-import type { Translated } from '../text';
+import type { Translation } from '../../shape';
 
-export const ensemble: Translated<typeof source> = {
+export const ensemble: Translation<typeof source> = {
   zookeeper: [
     'ZooKeeper',
     'ZooKeeper 是一个小而可靠的存储，供多台机器上的程序彼此协调、达成一致。',

@@ -1,7 +1,7 @@
 import type { labels as source } from '../en/labels';
-import type { Translated } from '../text';
+import type { Translation } from '../../shape';
 
-export const labels: Translated<typeof source> = {
+export const labels: Translation<typeof source> = {
   title: 'ZooKeeper 术语',
   search: '搜索术语、命令和设置',
   groups: {

@@ -1,7 +1,7 @@
 import type { guarantees as guaranteesSource, uses as usesSource } from '../en/uses';
-import type { Translated } from '../text';
+import type { Translation } from '../../shape';
 
-export const guarantees: Translated<typeof guaranteesSource> = {
+export const guarantees: Translation<typeof guaranteesSource> = {
   order: [
     '顺序性',
     '同一个客户端的更改按发送的顺序生效。',
@@ -34,7 +34,7 @@ export const guarantees: Translated<typeof guaranteesSource> = {
   ],
 };
 
-export const uses: Translated<typeof usesSource> = {
+export const uses: Translation<typeof usesSource> = {
   lock: [
     '锁',
     '锁保证同一时间只有一个客户端做某件事。',

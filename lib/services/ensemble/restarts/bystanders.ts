@@ -28,12 +28,12 @@ export class Bystanders {
       const { silence, role } = reading;
       const silent = silence === undefined || silence === 'hop' ? 0 : (this.silentLooks.get(member) ?? 0) + 1;
       this.silentLooks.set(member, silent);
-      if (silence === 'refused' || silent >= silentLooksMax) return reason('otherDown', member);
+      if (silence === 'refused' || silent >= silentLooksMax) return reason('otherDown', { member });
       if (!serves(reading)) continue;
-      if (isNewProcess(mark, markOf(reading), false) === true) return reason('otherRestarted', member);
+      if (isNewProcess(mark, markOf(reading), false) === true) return reason('otherRestarted', { member });
       // An observer may follow the member that restarts.
       if (!this.mayElect && role !== 'observer' && servesAnew(mark, markOf(reading))) anew.push(member);
     }
-    return anew.length === 0 ? null : reason('otherRestarted', anew.join(', '));
+    return anew.length === 0 ? null : reason('otherRestarted', { member: anew.join(', ') });
   }
 }

@@ -1,12 +1,13 @@
 import 'server-only';
 import { type Member, memberName } from '@/lib/base/connection-string';
 import { shellLine } from '@/lib/base/shell-line';
-import { say, type Words } from '@/lib/base/words';
+import type { Words } from '@/lib/base/words';
 import { bundledControl } from '@/lib/config/bundled-control';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { usualSsh } from '@/lib/config/tunnel-schema';
 import { isHopFault } from '@/lib/connect/tunnel/hop-fault';
 import { lastHop } from '@/lib/connect/tunnel/route';
+import { localize } from '@/lib/i18n/localize';
 import { clusterTunnels } from '@/lib/services/core/clusters/dialer';
 import { fetchOutside } from '@/lib/services/core/http/outbound';
 import { filled, type Placeholders } from './command';
@@ -36,7 +37,7 @@ async function attempt(
       return null;
     case 'bundled':
       if (bundledControl()?.stop(memberName(member), 0) === true) return null;
-      return say('this console did not start its process', '它的进程不是本控制台启动的');
+      return localize('restarts.failures.notOwnProcess');
     case 'console':
       return exitFault(await runHere(filled(restart.run, values).words, restart.folder, running));
     case 'ssh': {
@@ -63,44 +64,41 @@ async function attempt(
         redirect: 'manual',
       });
       await body?.cancel();
-      return ok ? null : say(`the webhook answered with status ${status}`, `webhook 返回了状态 ${status}`);
+      return ok ? null : localize('restarts.failures.webhook', { status });
     }
   }
 }
 
 function exitFault(exit: Exit): Words | null {
   if (exit === 0) return null;
-  if (typeof exit === 'string') return say(`${exit} ended the command`, `命令被 ${exit} 终止`);
-  return say(`the command ended with exit code ${exit}`, `命令的退出码为 ${exit}`);
+  return localize(`restarts.failures.${typeof exit === 'string' ? 'signal' : 'exitCode'}`, { exit });
 }
 
 /** These error codes prove that the restart was not started. */
 const notStarted = ['ENOENT', 'EACCES', 'ECONNREFUSED', 'ENOTFOUND'];
 
 export async function restartMember(cluster: ClusterSettings, target: Target, seconds: number): Promise<Ran> {
-  const name = memberName(target.member);
+  const member = memberName(target.member);
   const signal = AbortSignal.timeout(seconds * 1000);
   let output = '';
   const print = (text: string): void => void (output = (output + text).slice(-outputMax));
   try {
-    const why = await attempt(cluster, target, { signal, print });
+    const failure = await attempt(cluster, target, { signal, print });
+    if (failure === null) return { output, fault: null };
     const line = output.trim().split('\n').at(-1)!.slice(0, lastLineMax);
-    const said = line === '' ? '' : ` (${line})`;
-    return { output, fault: why && reason('commandFailed', name, say(why.en + said, why.zh + said)) };
+    const why = line === '' ? failure : localize('restarts.failures.withOutput', { why: failure, line });
+    return { output, fault: reason('commandFailed', { member, why }) };
   } catch (error) {
-    if (isHopFault(error))
-      return {
-        output,
-        fault: { ...reason('commandFailed', name, error.explained.is), next: error.explained.next },
-      };
-    if (signal.aborted)
-      return { output, fault: reason('notBack', name, seconds, reason('commandRuns', name)), mayAct: true };
+    if (isHopFault(error)) {
+      const { is: why, next } = error.explained;
+      return { output, fault: { ...reason('commandFailed', { member, why }), next } };
+    }
+    if (signal.aborted) {
+      const { is: why, next: advice } = reason('commandRuns', { member });
+      return { output, fault: reason('notBack', { member, seconds, why, advice }), mayAct: true };
+    }
     const { code = '', message } = ((error as Error).cause ?? error) as NodeJS.ErrnoException;
-    const why = message || code;
-    return {
-      output,
-      fault: reason('commandFailed', name, say(why, why)),
-      mayAct: !notStarted.includes(code),
-    };
+    const fault = reason('commandFailed', { member, why: message || code });
+    return { output, fault, mayAct: !notStarted.includes(code) };
   }
 }

@@ -17,7 +17,7 @@ export const leaderOf = ({ readings }: Look): Reading | undefined =>
 
 export function absence(member: string, reading: Reading): Reason | null {
   if (reading.hop !== undefined) return { cause: 'tunnel', ...reading.hop };
-  return serves(reading) ? null : reason(reading.up ? 'unread' : 'down', member);
+  return serves(reading) ? null : reason(reading.up ? 'unread' : 'down', { member });
 }
 
 /**
@@ -39,11 +39,11 @@ export function whyNotWhole(look: Look, before: Look): Reason | null {
   const { syncedFollowers, syncedObservers, learners } = leaderOf(look)!;
   const followers = Math.max(count('follower'), (look.quorum.voters ?? 0) - 1);
   if (syncedFollowers !== null && syncedFollowers < followers)
-    return reason('notSynced', syncedFollowers, followers);
+    return reason('notSynced', { synced: syncedFollowers, all: followers });
   if (learners !== null && syncedFollowers !== null && syncedObservers !== null)
     if (learners > syncedFollowers + syncedObservers) return reason('snapshot');
   const behind = all.find(([, { zxid }]) => isBehind(zxid, leaderOf(before)?.zxid));
-  return behind === undefined ? null : reason('behind', behind[0]);
+  return behind === undefined ? null : reason('behind', { member: behind[0] });
 }
 
 /** Returns null if this member can be restarted now. */
@@ -52,8 +52,8 @@ export function whyNotReady(look: Look, before: Look, member: string, calmMs: nu
   const [refusal] = restartRefusals(look, member, calmMs);
   if (broken !== null || refusal === undefined) return broken;
   const { why, members, waitMs } = refusal;
-  if (why === 'recentElection') return reason(why, Math.ceil((waitMs ?? 0) / 1000));
-  return reason(why, members.join(', '));
+  if (why === 'recentElection') return reason(why, { seconds: Math.ceil((waitMs ?? 0) / 1000) });
+  return reason(why, { member: members.join(', ') });
 }
 
 /** Returns an obstacle that waiting cannot remove, or null. */
@@ -66,5 +66,5 @@ export function whyNever(look: Look): Reason | null {
   const needed = members.find(({ name }) =>
     restartRefusals(look, name, 0).some(({ why }) => why === 'noSpare'),
   );
-  return needed === undefined ? null : reason('noSpare', needed.name);
+  return needed === undefined ? null : reason('noSpare', { member: needed.name });
 }

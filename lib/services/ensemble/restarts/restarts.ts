@@ -4,9 +4,10 @@ import { ApiError } from '@/lib/api/errors';
 import type { RestartOptions, RestartPreview } from '@/lib/api/restarts';
 import { memberName } from '@/lib/base/connection-string';
 import { shellLine } from '@/lib/base/shell-line';
-import { explanation, inLanguage } from '@/lib/base/words';
+import { inLanguage } from '@/lib/base/words';
 import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { explanation, localize } from '@/lib/i18n/localize';
 import { currentActor } from '@/lib/services/core/access/actor';
 import { noteAct } from '@/lib/services/core/audit/note';
 import { journalIsDurable } from '@/lib/services/core/databases/journal-database';
@@ -35,10 +36,10 @@ function unfinished(plan: Plan, { readings, now }: Look): Reason | null {
   const step = plan.isClosed ? undefined : openStep(plan);
   const reading = step && readings.get(step.member);
   if (step === undefined || reading === undefined) return null;
-  if (!serves(reading)) return reason('missing', step.member);
+  if (!serves(reading)) return reason('missing', { member: step.member });
   const { before, wasGone, actsUntil } = step.attempt;
   if (now >= actsUntil || isNewProcess(before, markOf(reading), wasGone) !== false) return null;
-  return reason('mayRestart', step.member, Math.ceil((actsUntil - now) / 1000));
+  return reason('mayRestart', { member: step.member, seconds: Math.ceil((actsUntil - now) / 1000) });
 }
 
 /** A new plan could make the member with wrong data the leader, so a user must continue or end this plan first. */
@@ -78,7 +79,7 @@ function fillIn({ restart }: ClusterSettings, steps: readonly Step[], targets: T
   for (const step of steps.filter(({ doneAt }) => doneAt === null)) {
     const { words, unknown } = filled(run, targets.get(step.member)!.values);
     step.command = 'run' in restart ? shellLine(words) : null;
-    if (unknown[0] !== undefined) fault ??= reason('placeholder', unknown[0], step.member);
+    if (unknown[0] !== undefined) fault ??= reason('placeholder', { name: unknown[0], member: step.member });
   }
   return fault;
 }
@@ -184,7 +185,9 @@ export async function continueRestart(
 export function stopRestart(cluster: ClusterSettings, id: string | undefined): Plan {
   const plan = findRestart(cluster, id);
   if (plan.state !== 'running') return plan;
-  clusterRestarts(cluster).stop(reason('asked', currentActor().name));
+  clusterRestarts(cluster).stop(
+    reason('asked', { name: currentActor().name ?? localize('restarts.somebody') }),
+  );
   noteAct({ act: 'stopRestart', cluster: cluster.id, details: { plan: plan.id } });
   return plan;
 }

@@ -28,7 +28,7 @@ export function latencyMs(before: Look, look: Look): number {
 
 export function whySlow({ attempt }: OpenStep, before: Look, look: Look): Reason | null {
   const [ms, limit] = [latencyMs(before, look), Math.max(fastMs, slowTimes * attempt.latencyMs)];
-  return ms > limit ? reason('slow', Math.ceil(ms), Math.floor(limit)) : null;
+  return ms > limit ? reason('slow', { ms: Math.ceil(ms), limit: Math.floor(limit) }) : null;
 }
 
 /** `3.9` matches any `3.9.x`. */
@@ -40,7 +40,7 @@ export function wrongVersion(
   const wanted = options.version ?? attempt.version;
   if (wanted === null || version === wanted) return null;
   const isOfLine = options.version !== null && ['.', '-'].some((mark) => version?.startsWith(wanted + mark));
-  return isOfLine ? null : reason('version', member, version ?? '?', wanted);
+  return isOfLine ? null : reason('version', { member, runs: version ?? '?', wanted });
 }
 
 export function wrongSettings(
@@ -56,7 +56,9 @@ export function wrongSettings(
     )
     .filter((key) => !newSettings || key === 'serverId')
     .map((key) => `${key} ${was[key] ?? '–'} → ${now[key] ?? '–'}`);
-  return changes.length === 0 ? null : reason('settings', member, changes.slice(0, changesShown).join(', '));
+  return changes.length === 0
+    ? null
+    : reason('settings', { member, changes: changes.slice(0, changesShown).join(', ') });
 }
 
 /**
@@ -67,7 +69,9 @@ export function wrongSettings(
 export function whyUncompared({ member }: OpenStep, first: Reading, look: Look): Reason | null {
   const { digestMismatches, zxid } = look.readings.get(member)!;
   const hasApplied = zxid !== null && first.zxid !== null && zxid !== first.zxid;
-  return (digestMismatches ?? 0) === 0 || hasApplied ? null : reason('uncompared', member, digestMismatches!);
+  return (digestMismatches ?? 0) === 0 || hasApplied
+    ? null
+    : reason('uncompared', { member, count: digestMismatches! });
 }
 
 /** Detects more digest mismatches than in the `first` reading, or a different znode count at the leader's zxid. */
@@ -80,5 +84,5 @@ export function wrongData({ member }: OpenStep, first: Reading, before: Look, lo
     return own.znodes !== null && leader.znodes !== null && own.znodes !== leader.znodes;
   };
   const isRising = (digestMismatches ?? 0) > (first.digestMismatches ?? Infinity);
-  return isRising || (differs(before) && differs(look)) ? reason('data', member) : null;
+  return isRising || (differs(before) && differs(look)) ? reason('data', { member }) : null;
 }

@@ -152,8 +152,10 @@ export class RollingRestart {
       const settings: Settings | null | undefined =
         wait === null ? await this.settings(step.member) : undefined;
       ready = settings === undefined ? null : { step, settings };
-      plan.reason = wait ?? (ready === null ? reason('settingsUnread', step.member) : reason('looking'));
-      if (ready === null && look.now > deadline) stopFor(reason('notReady', readyMinutes, plan.reason));
+      plan.reason =
+        wait ?? (ready === null ? reason('settingsUnread', { member: step.member }) : reason('looking'));
+      if (ready === null && look.now > deadline)
+        stopFor(reason('notReady', { minutes: readyMinutes, why: plan.reason.is, advice: plan.reason.next }));
     }
   }
 
@@ -205,20 +207,20 @@ export class RollingRestart {
       if (ran !== null) step.output = ran.output;
       if (ran?.fault && ran.mayAct !== true) attempt.actsUntil = 0;
       stopFor(others.fault(look) ?? ran?.fault ?? null);
-      if (reading.role === 'standalone') stopFor(reason('alone', member));
+      if (reading.role === 'standalone') stopFor(reason('alone', { member }));
       // In a manual restart, the timeout starts only when the member goes down.
       if (plan.way === 'person' && serves(reading) && !attempt.isRestarted) {
         since = look.now;
-        plan.reason = whyNotWhole(look, this.before) ?? reason('person', member);
+        plan.reason = whyNotWhole(look, this.before) ?? reason('person', { member });
         continue;
       }
       const wait =
         absence(member, reading) ??
-        (ran === null ? reason('commandRuns', member) : await this.judge(step, good));
+        (ran === null ? reason('commandRuns', { member }) : await this.judge(step, good));
       good = wait === null ? good + 1 : 0;
       plan.reason = wait ?? reason('looking');
       if (wait !== null && look.now - since > returnSeconds * 1000)
-        stopFor(reason('notBack', member, returnSeconds, wait));
+        stopFor(reason('notBack', { member, seconds: returnSeconds, why: wait.is, advice: wait.next }));
     }
     step.doneAt = this.last.now;
     ports.settle(step, null);
@@ -229,7 +231,7 @@ export class RollingRestart {
   private async judge(step: OpenStep, good: number): Promise<Reason | null> {
     const { before, last, plan } = this;
     const { member, attempt } = step;
-    if (!attempt.isRestarted) return reason('notRestarted', member);
+    if (!attempt.isRestarted) return reason('notRestarted', { member });
     const reading = last.readings.get(member)!;
     // A reading from another source than `mntr` has no count.
     if ((this.returned?.digestMismatches ?? null) === null) {
@@ -242,7 +244,7 @@ export class RollingRestart {
     if (wait !== null || good > 0 || attempt.settings === null) return wait;
     const settings = await this.settings(member);
     if (settings === null && plan.options.newSettings) return null;
-    if (settings === null || settings === undefined) return reason('settingsUnread', member);
+    if (settings === null || settings === undefined) return reason('settingsUnread', { member });
     stopFor(wrongSettings(step, settings, plan.options));
     return null;
   }

@@ -51,7 +51,7 @@ class ClusterRestarts {
         { event: 'restartFailed', cluster: id, err: error },
         'a rolling restart failed',
       );
-      if (this.rolling === rolling) this.stop(reason('failed', error.message));
+      if (this.rolling === rolling) this.stop(reason('failed', { message: error.message }));
     });
   }
 

@@ -1,5 +1,6 @@
 import type { RestartView } from '@/lib/api/restarts';
-import { explanation, inLanguage, say, type Words } from '@/lib/base/words';
+import { inLanguage, type Words } from '@/lib/base/words';
+import { explanation, localize } from '@/lib/i18n/localize';
 import type { Targets } from './look';
 import { nextStep, type Plan, type Step } from './plan';
 import { leaderOf, type Look } from './readiness';
@@ -33,26 +34,8 @@ export function notesOf(look: Look, targets: Targets): Words[] {
     .join(', ');
   const unlisted = look.quorum.unlisted.join(', ');
   const notes: Words[] = [];
-  if (unlisted !== '')
-    notes.push(
-      say(
-        `Not in the connection string, so not restarted: ${unlisted}.`,
-        `不在连接字符串中，因此不会重启：${unlisted}。`,
-      ),
-    );
-  if (hiding !== '')
-    notes.push(
-      say(
-        `The console cannot compare the settings of ${hiding}. Allow the word conf.`,
-        `控制台无法比较 ${hiding} 的配置。请允许 conf 命令。`,
-      ),
-    );
-  if (leaderOf(look)?.syncedFollowers === null)
-    notes.push(
-      say(
-        'The leader does not report its synced followers, so the console uses roles and zxids. Allow the word mntr.',
-        'Leader 没有报告已同步的 Follower，控制台只能依据角色和 zxid。请允许 mntr 命令。',
-      ),
-    );
+  if (unlisted !== '') notes.push(localize('restarts.notes.unlisted', { members: unlisted }));
+  if (hiding !== '') notes.push(localize('restarts.notes.noConf', { members: hiding }));
+  if (leaderOf(look)?.syncedFollowers === null) notes.push(localize('restarts.notes.noMntr'));
   return notes;
 }

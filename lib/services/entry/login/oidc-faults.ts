@@ -69,7 +69,8 @@ export function clockFault(provider: string, issuedSeconds: number): LoginFaultE
   ];
   const minutes = String(Math.round(Math.abs(issued - now) / 60_000));
   return new LoginFaultError(
-    { kind: 'clock', values: { provider, theirs, ours, minutes } },
+    'clock',
+    { provider, theirs, ours, minutes },
     `the provider's clock shows ${theirs}, the console's ${ours}`,
   );
 }
@@ -78,13 +79,10 @@ export function faultErrorOf(error: unknown, provider: string): LoginFaultError 
   if (error instanceof LoginFaultError) return error;
   if (error instanceof AuthorizationResponseError) {
     const reason = oneLine(error.error_description ?? error.error).slice(0, reasonLengthMax);
-    return new LoginFaultError(
-      { kind: 'refused', values: { provider, reason } },
-      `${error.error}: ${reason}`,
-    );
+    return new LoginFaultError('refused', { provider, reason }, `${error.error}: ${reason}`);
   }
   const seconds = issuedAt(error);
   if (seconds !== null) return clockFault(provider, seconds);
   const kind = isUnavailable(error) ? 'unavailable' : 'misconfigured';
-  return new LoginFaultError({ kind, values: { provider } }, detailOf(error), { cause: error });
+  return new LoginFaultError(kind, { provider }, detailOf(error), { cause: error });
 }

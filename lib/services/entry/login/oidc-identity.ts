@@ -54,13 +54,10 @@ function nameOf(login: OidcLogin, sources: readonly Source[], provider: string):
   const [, claims] = sources.find(([, found]) => textAt(found, login.userClaim) !== null) ?? [];
   const name = claims === undefined ? null : textAt(claims, login.userClaim);
   if (claims === undefined || name === null)
-    throw new LoginFaultError(
-      { kind: 'noName', values: { provider, claim: login.userClaim } },
-      `it sent ${listed(sources)}`,
-    );
+    throw new LoginFaultError('noName', { provider, claim: login.userClaim }, `it sent ${listed(sources)}`);
   // A user who can put an unverified address in their profile could impersonate anybody.
   if (login.userClaim === 'email' && sources.some(([, said]) => isUnverified(said)))
-    throw new LoginFaultError({ kind: 'emailUnverified', values: { provider } }, name);
+    throw new LoginFaultError('emailUnverified', { provider }, name);
   return oneLine(name);
 }
 

@@ -7,11 +7,13 @@ import {
 } from 'openid-client';
 import { ApiError } from '@/lib/api/errors';
 import { ownPath } from '@/lib/base/own-path';
+import { inLanguage } from '@/lib/base/words';
 import type { OidcLogin } from '@/lib/config/access-settings';
 import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
+import { languageOf } from '@/lib/services/health/lenses/language';
 import { beginLogin, refuseLogin } from './begin';
-import { LoginFaultError, wordsOf } from './fault-words';
+import { LoginFaultError } from './fault-words';
 import { keepFault } from './faults';
 import { attemptBack, backUrl, newAttempt, publicUrl, tripOf, type Attempt, type Trip } from './oidc-attempt';
 import { clockToleranceSeconds, providerOf } from './oidc-client';
@@ -36,9 +38,9 @@ function goTo(address: string, cookies: readonly string[]): Response {
 }
 
 function failed(request: Request, error: unknown, next: string, cookies: readonly string[]): Response {
-  const { fault, message } = faultErrorOf(error, new URL(settings().issuer).host);
+  const { text, message } = faultErrorOf(error, new URL(settings().issuer).host);
   refuseLogin(request, 'oidc', null, message);
-  const query = new URLSearchParams({ next, fault: keepFault(wordsOf(fault, request)) });
+  const query = new URLSearchParams({ next, fault: keepFault(inLanguage(text, languageOf(request))) });
   return goTo(`${publicUrl()}/login?${query.toString()}`, cookies);
 }
 
@@ -99,18 +101,20 @@ export async function backFromOidc(request: Request): Promise<Response> {
   const trip = tripOf(state);
   if (trip === null) {
     // A retry could loop forever. The other parameters of the URL are untrusted, so they are not shown.
-    const fault = {
-      kind: 'misconfigured',
-      values: { provider: new URL(settings().issuer).host },
-    } as const;
-    return failed(request, new LoginFaultError(fault, 'the provider sends no state back'), '/', []);
+    const provider = new URL(settings().issuer).host;
+    const error = new LoginFaultError('misconfigured', { provider }, 'the provider sends no state back');
+    return failed(request, error, '/', []);
   }
   const back = attemptBack(request, state);
   if (back === null) {
     // The browser was closed, or the login started at an address other than publicUrl. A retry from here works.
     if (!trip.isSecond) return toProvider(request, { next: trip.next, isSecond: true });
-    const fault = { kind: 'cookieLost', values: { address: publicUrl() } } as const;
-    return failed(request, new LoginFaultError(fault, 'the browser sends no cookie back'), trip.next, []);
+    const error = new LoginFaultError(
+      'cookieLost',
+      { address: publicUrl() },
+      'the browser sends no cookie back',
+    );
+    return failed(request, error, trip.next, []);
   }
   try {
     const cookie = await loggedIn(request, back.attempt);

@@ -3,9 +3,10 @@ import { createHash } from 'node:crypto';
 import { LRUCache } from 'lru-cache';
 import { everything } from '@/lib/access/roles';
 import type { ExpectedValue } from '@/lib/api/checks';
-import { say, type Words } from '@/lib/base/words';
-import { type CheckedTree, type CheckedValue, parserLimit, Unread } from '@/lib/data/checks/tree';
+import type { Words } from '@/lib/base/words';
+import { type CheckedTree, type CheckedValue, Unread } from '@/lib/data/checks/tree';
 import { valueFault } from '@/lib/data/checks/value';
+import { localize } from '@/lib/i18n/localize';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { isConnectionFault } from '@/lib/client/faults';
 import { processSingleton } from '@/lib/config/host';
@@ -81,12 +82,7 @@ export class ClusterTree implements CheckedTree {
 
   async children(path: string, { numChildren: count }: Stat): Promise<readonly string[]> {
     if (count === 0) return [];
-    if (count > listMax)
-      throw this.unread(
-        path,
-        `it has ${count} children, and a check lists ${listMax} at most`,
-        `它有 ${count} 个子节点，检查最多列出 ${listMax} 个`,
-      );
+    if (count > listMax) throw this.unread(path, localize('checks.why.childLimit', { count, max: listMax }));
     this.spend(path, 0);
     return (
       (await this.ask(path, async (client) => (await client.getChildren(path)).value.children.sort())) ?? []
@@ -95,7 +91,7 @@ export class ClusterTree implements CheckedTree {
 
   async value(path: string, stat: Stat): Promise<CheckedValue | null> {
     // Otherwise, a user who can write checks could guess a secret.
-    if (await this.gate.hides(path)) throw this.unread(path, 'its value is masked', '它的值已被遮蔽');
+    if (await this.gate.hides(path)) throw this.unread(path, localize('checks.why.masked'));
     this.spend(path, stat.dataLength);
     const { set, messageAt } = await (this.schemas ??= schemasByPath(this.cluster));
     const message = messageAt(path);
@@ -119,36 +115,27 @@ export class ClusterTree implements CheckedTree {
   async valueFault(path: string, text: string, expected: ExpectedValue): Promise<Words | null> {
     if (expected.json === undefined) return valueFault(path, text, expected);
     const outcome = await parseOne('checkValue', null, { path, text, expected });
-    if ('exceeded' in outcome) throw new Unread(path, parserLimit);
+    if ('exceeded' in outcome) throw new Unread(path, localize('checks.why.parserLimit'));
     return outcome.value;
   }
 
   /** Names in the other cluster stay hidden from the check's readers. */
-  private unread(path: string, en: string, zh: string): Unread {
-    return new Unread(this.isOther ? `${this.cluster.id}:…` : path, say(en, zh));
+  private unread(path: string, why: Words | string): Unread {
+    return new Unread(this.isOther ? `${this.cluster.id}:…` : path, why);
   }
 
   private spend(path: string, bytes: number): void {
     const { spent } = this;
-    if (spent.steps >= readsMax)
-      throw this.unread(
-        path,
-        `the check needs more than ${readsMax} reads`,
-        `该检查需要的读取超过 ${readsMax} 次`,
-      );
+    if (spent.steps >= readsMax) throw this.unread(path, localize('checks.why.readLimit', { max: readsMax }));
     if (spent.bytes + bytes > valueMiBMax << 20)
-      throw this.unread(
-        path,
-        `the check needs more than ${valueMiBMax} MiB of values`,
-        `该检查需要读取的值超过 ${valueMiBMax} MiB`,
-      );
+      throw this.unread(path, localize('checks.why.byteLimit', { max: valueMiBMax }));
     spent.steps += 1;
     spent.bytes += bytes;
   }
 
   /** Returns null if the znode does not exist. */
   private async ask<T>(path: string, read: (client: ZooKeeperClient) => Promise<T>): Promise<T | null> {
-    const lost = (): Unread => this.unread(path, 'the console has no connection', '控制台未连接');
+    const lost = (): Unread => this.unread(path, localize('checks.why.disconnected'));
     if (this.isLost) throw lost();
     this.spent.reads += 1;
     await paceOf(this.cluster).wait(1);
@@ -157,10 +144,8 @@ export class ClusterTree implements CheckedTree {
       return await read(clusterSession(this.cluster).use());
     } catch (error) {
       if (isKeeperError(error, 'NONODE')) return null;
-      if (isKeeperError(error, 'NOAUTH'))
-        throw this.unread(path, 'its ACL does not allow the console', '它的 ACL 不允许控制台读取');
-      if (!isConnectionFault(error))
-        throw this.unread(path, (error as Error).message, (error as Error).message);
+      if (isKeeperError(error, 'NOAUTH')) throw this.unread(path, localize('checks.why.acl'));
+      if (!isConnectionFault(error)) throw this.unread(path, (error as Error).message);
       if (!this.isOther) throw error;
       this.isLost = true;
       throw lost();

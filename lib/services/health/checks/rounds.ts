@@ -1,8 +1,8 @@
 import 'server-only';
 import type { Check } from '@/lib/api/checks';
-import { say } from '@/lib/base/words';
 import { judge, type Verdict } from '@/lib/data/checks/judge';
 import { Unread } from '@/lib/data/checks/tree';
+import { localize } from '@/lib/i18n/localize';
 import { isConnectionFault } from '@/lib/client/faults';
 import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
@@ -38,8 +38,7 @@ export async function runCheck(cluster: ClusterSettings, check: Check): Promise<
   let other: ClusterTree | undefined;
   const treeOf = (id: string): ClusterTree => {
     const found = consoleHost().settings.clusters.find((one) => one.id === id);
-    if (found === undefined)
-      throw new Unread(id, say('the configuration has no such cluster', '配置中没有该集群'));
+    if (found === undefined) throw new Unread(id, localize('checks.why.unknownCluster'));
     return (other ??= new ClusterTree(found, spent, true));
   };
   const now = clock.now();

@@ -1,6 +1,7 @@
 import { systems } from '@/lib/base/systems';
 import type { Problem } from '@/lib/api/problems';
-import { say, type Words } from '@/lib/base/words';
+import type { Words } from '@/lib/base/words';
+import { localize } from '@/lib/i18n/localize';
 import type { SystemFinding } from '../lenses/problems';
 import type { Judge } from './facts';
 
@@ -12,11 +13,8 @@ const tones = { danger: 0, warn: 1 } as const;
 function adviceOf({ next, command }: SystemFinding): Words {
   if (command === null) return next;
   const { line, dataLoss } = command;
-  if (dataLoss === null) return say(`${next.en} ${line}`, `${next.zh} ${line}`);
-  return say(
-    `${next.en} (Warning: this command can lose data. ${dataLoss.en}) ${line}`,
-    `${next.zh}（警告：此命令可能丢失数据。${dataLoss.zh}）${line}`,
-  );
+  if (dataLoss === null) return localize('lenses.command', { next, line });
+  return localize('lenses.destructiveCommand', { next, dataLoss, line });
 }
 
 export const systemProblems: Judge = ({ systems: findings }) =>

@@ -1,9 +1,8 @@
 import 'server-only';
+import { cookieValue } from '@/lib/base/cookie';
 import { localeCookie, pickLocale, type Locale } from '@/lib/i18n/locale';
 
 /** Returns the language from the locale cookie, or else from `Accept-Language`. */
-export function languageOf(request: Request): Locale {
-  const cookies = (request.headers.get('cookie') ?? '').split(/;\s*/);
-  const chosen = cookies.find((cookie) => cookie.startsWith(`${localeCookie}=`));
-  return pickLocale(chosen?.slice(localeCookie.length + 1), request.headers.get('accept-language'));
+export function languageOf({ headers }: Request): Locale {
+  return pickLocale(cookieValue(headers.get('cookie'), localeCookie), headers.get('accept-language'));
 }

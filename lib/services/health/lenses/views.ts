@@ -10,11 +10,12 @@ import type {
   LensWarnings,
   SuggestedCommand,
 } from '@/lib/api/lenses';
+import { inLanguage } from '@/lib/base/words';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { Locale } from '@/lib/i18n/locale';
+import { explanation, localize } from '@/lib/i18n/localize';
 import type { Command } from '@/lib/lenses/command';
-import { say, type Cell, type Say, type Warning, type Words } from '@/lib/lenses/lens';
-import { figure } from '@/lib/lenses/words';
+import type { Cell, Say, Warning } from '@/lib/lenses/lens';
 import { formatSessionId } from '@/lib/protocol/session-id';
 import { currentReach } from '@/lib/services/core/access/decide';
 import { clusterLenses, rootsMax, type SeenFinding, type SeenRoot } from './rounds';
@@ -39,7 +40,7 @@ async function requireRead(cluster: ClusterSettings): Promise<void> {
 }
 
 const wordIn = (locale: Locale, text: Say): string =>
-  typeof text === 'string' ? text : locale === 'zh-CN' ? text.zh : text.en;
+  typeof text === 'string' ? text : inLanguage(text, locale);
 
 const tones = { danger: 0, warn: 1, note: 2 } as const;
 export const worstFirst = (left: SeenFinding, right: SeenFinding): number =>
@@ -50,13 +51,6 @@ export const seenRoots = (cluster: ClusterSettings, reach: Reach): SeenRoot[] =>
     .list()
     .filter(({ path }) => reach.below('read', path));
 
-const notRead = (fault: string): Words => say(`This could not be read: ${fault}`, `无法读取：${fault}`);
-
-/** What is wrong, then what to do. */
-function sentence(locale: Locale, { is, next }: Pick<SeenFinding, 'is' | 'next'>): string {
-  return locale === 'zh-CN' ? `${is.zh}。${next.zh}` : `${is.en}. ${next.en}`;
-}
-
 const commandIn = (locale: Locale, command: Command | null): SuggestedCommand => ({
   command: command?.line ?? null,
   dataLoss: command?.dataLoss ? wordIn(locale, command.dataLoss) : null,
@@ -64,13 +58,11 @@ const commandIn = (locale: Locale, command: Command | null): SuggestedCommand =>
 const noCommand: SuggestedCommand = { command: null, dataLoss: null };
 
 function findingsOf({ findings, fault, path }: SeenRoot, locale: Locale): LensReport['findings'] {
-  const failed =
-    fault === null
-      ? []
-      : [{ tone: 'note' as const, text: wordIn(locale, notRead(fault)), since: null, ...noCommand, path }];
+  const why = fault === null ? null : wordIn(locale, localize('lenses.notRead', { why: fault }));
+  const failed = why === null ? [] : [{ tone: 'note' as const, text: why, since: null, ...noCommand, path }];
   const found = [...findings].sort(worstFirst).map((finding) => ({
     tone: finding.tone,
-    text: sentence(locale, finding),
+    text: wordIn(locale, explanation(finding)),
     since: finding.since,
     ...commandIn(locale, finding.command),
     path: finding.path,
@@ -82,11 +74,7 @@ function findingsOf({ findings, fault, path }: SeenRoot, locale: Locale): LensRe
 function unread(cluster: ClusterSettings, reach: Reach, locale: Locale): LensesResponse['lenses'] {
   if (!reach.hasAll('read')) return [];
   return [...clusterLenses(cluster).uncounted].map(([system, total]) => {
-    const words = say(
-      `${figure(rootsMax).en} of ${figure(total).en} were read`,
-      `已读取 ${figure(total).zh} 个中的 ${figure(rootsMax).zh} 个`,
-    );
-    const text = wordIn(locale, words);
+    const text = wordIn(locale, localize('lenses.partlyRead', { read: rootsMax, total }));
     return { system, root: '/', facts: [], findings: [{ tone: 'note', text, since: null, ...noCommand }] };
   });
 }
@@ -177,10 +165,7 @@ export function lensWarningsOf(cluster: ClusterSettings, path: string, locale: L
         { system, name, tone: own.tone, text: wordIn(locale, own.text), ...commandIn(locale, own.command) },
       ];
     if (report === null || !isAbove(path, root)) return [];
-    const text = say(
-      `${name} keeps what it needs at ${root}. It goes with this znode.`,
-      `${name} 在 ${root} 保存所需数据，它会随此 znode 一起被删除。`,
-    );
+    const text = localize('lenses.rootBelow', { name, root });
     return [{ system, name, tone: 'danger', text: wordIn(locale, text), ...noCommand }];
   });
   return { warnings: warnings.slice(0, warningsMax) };

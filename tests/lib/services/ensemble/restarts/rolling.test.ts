@@ -109,7 +109,7 @@ test.each<[string, Simulated['command']]>([
 });
 
 test('a command that failed runs again when the plan continues', async () => {
-  atB(async () => (sim.order === 'ob' ? { fault: reason('failed', 'no') } : sim.kill('b', 5)));
+  atB(async () => (sim.order === 'ob' ? { fault: reason('failed', { message: 'no' }) } : sim.kill('b', 5)));
   expect((await sim.run()).state).toBe('stopped');
   expect([(await sim.run()).state, sim.order]).toEqual(['done', 'obbca']);
 });

@@ -1,7 +1,7 @@
-import type { loginFaults as source } from '../en/login-faults';
-import type { Translation } from '../shape';
+import type { login as source } from '../../en/server/login';
+import type { Translation } from '../../shape';
 
-export const loginFaults: Translation<typeof source> = {
+export const login: Translation<typeof source> = {
   unavailable: '{provider} 没有响应。请重试或使用其他登录方式。原因记录在控制台日志中。',
   misconfigured: '{provider} 的登录配置不正确。请联系控制台的运维人员：原因记录在控制台日志中。',
   clock:

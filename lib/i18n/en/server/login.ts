@@ -1,5 +1,5 @@
-/** Why a provider sent somebody back without a login. The server fills them in, so pages load none of them. */
-export const loginFaults = {
+/** Why a login at an OpenID Connect provider failed. */
+export const login = {
   unavailable:
     '{provider} does not answer. Try again, or log in another way. The console’s log has the reason.',
   misconfigured:

@@ -1,0 +1,8 @@
+import { checks } from './checks';
+import { lenses } from './lenses';
+import { login } from './login';
+import { restarts } from './restarts';
+import { tunnel } from './tunnel';
+
+/** The texts that the server formats (lib/i18n/localize.ts). Browsers never load them. */
+export const en = { explanation: '{is}. {next}', checks, lenses, login, restarts, tunnel } as const;
