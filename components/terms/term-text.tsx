@@ -13,7 +13,6 @@ export interface TermTextProps {
   readonly onOpen: (id: TermId) => void;
 }
 
-/** Shows the explanation of a term, the facts of a setting, and links to related terms. */
 export function TermText({ texts, groups, term, onOpen }: TermTextProps) {
   const { labels } = texts;
   const terms = groups.flatMap((group) => group.terms);

@@ -78,7 +78,6 @@ export function MoreAbout({ id }: { readonly id: TermId }) {
   );
 }
 
-/** Shows the one-sentence summary of a term. */
 export function Sentence({ id }: { readonly id: TermId }) {
   const texts = useTexts(true);
   return texts === null ? null : sentenceOf(texts, id);

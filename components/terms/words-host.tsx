@@ -18,13 +18,12 @@ function subscribe(listener: () => void): () => void {
   return () => listeners.delete(listener);
 }
 
-/** Opens the list of all terms from any page. */
 export function openWords(): void {
   dialogs.request();
   set(true);
 }
 
-/** Renders the dialog of `openWords`. It is mounted once, at the root. */
+/** Renders the dialog of `openGlossary`. It is mounted once, at the root. */
 export function WordsHost() {
   const open = useSyncExternalStore(
     subscribe,

@@ -75,10 +75,7 @@ class Search {
     return (await this.among(path, others, depth)) || found.length > 0;
   }
 
-  /**
-   * ClickHouse's default path, `tables/{uuid}/{shard}`, has names like service instances, but instances have no
-   * children.
-   */
+  /** ClickHouse's default path `tables/{uuid}/{shard}` looks like service instances, but those have no children. */
   private async areFoldersWithIds(path: string, names: readonly string[]): Promise<boolean> {
     if (!looksLikeInstances(names)) return false;
     // A dropped table leaves an empty folder, which once had children.

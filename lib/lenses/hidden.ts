@@ -1,6 +1,6 @@
 /** The console is not allowed to read a znode. Lenses must not report it as missing. */
 export class Hidden extends Error {
-  override readonly name = 'Hidden';
+  override readonly name = 'HiddenZnodeError';
 
   constructor(readonly path: string) {
     super(`The console may not read ${path}.`);

@@ -5,7 +5,7 @@ import type { Command } from './command';
 
 /**
  * A lens recognises the data that another system stores in ZooKeeper, and explains its state. It reads only through a
- * `TreeReader`, so tests can pass it an in-memory tree. docs/lenses.md shows how to write one.
+ * `LensReader`, so tests can pass it an in-memory tree. docs/lenses.md shows how to write one.
  */
 
 export type { Words };
@@ -62,7 +62,6 @@ export interface Finding {
   readonly since: number | null;
   /** Null if the system has no suitable command. */
   readonly command: Command | null;
-  /** The znode that shows the problem. */
   readonly path: string;
   /** The state is normal for a short time, as in an election. It is reported only if the next round finds it again. */
   readonly isBrief?: boolean;
@@ -145,9 +144,6 @@ export interface Lens {
     /** The children by which `rootAt` recognises a root that has secrets. */
     readonly signs: readonly string[];
   };
-  /**
-   * Returns null if the root was a false match. `wasSeen`: it was recognised earlier, and may have lost its typical
-   * znodes.
-   */
+  /** Returns null for a false match. `wasSeen`: the root was recognised earlier, and may have lost its typical znodes. */
   readonly report: (look: Look, root: string, wasSeen: boolean) => Promise<Report | null>;
 }

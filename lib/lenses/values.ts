@@ -23,7 +23,6 @@ export function numberOf(value: unknown): number | null {
   return typeof number === 'number' && Number.isFinite(number) ? number : null;
 }
 
-/** Whether the text is a valid znode name. */
 export const isName = (text: string): boolean => /^[^/]{1,255}$/.test(text) && pathFault(`/${text}`) === null;
 
 export const isTrue = (value: unknown): boolean => value === true || value === 'true';

@@ -2,8 +2,6 @@ import { formatBytes, formatNumber } from '@/lib/base/format';
 import { visibleName } from '@/lib/base/visible-name';
 import { say, type Words } from './lens';
 
-/** Parts of sentences that several lenses need. */
-
 const shownNames = 3;
 
 /** `a, b and 4 more`. */

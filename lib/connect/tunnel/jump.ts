@@ -9,7 +9,6 @@ import type { Hop } from './route';
 /** Reasons of RFC 4254, section 5.1. */
 const [prohibited, connectFailed] = [1, 2];
 
-/** An SSH connection to one jump host. */
 export class Jump {
   readonly channels = new Set<Duplex>();
   /** True while `ping` waits for its answer. */

@@ -26,7 +26,6 @@ function lists(names: string, name: string): boolean {
   return fitting.length > 0 && !fitting.some((pattern) => pattern.startsWith('!'));
 }
 
-/** Returns the keys that one file lists for a host name. */
 export function knownKeys(file: string, text: string, name: string): KnownKey[] {
   return text.split(/\r\n?|\n/).flatMap((line, index) => {
     const fields = line.trim().split(/\s+/);

@@ -110,9 +110,7 @@ function configured<T>({ host }: SshTarget, read: () => T): T {
   }
 }
 
-/**
- * Returns the jump hosts on the route to a host, if any. As in OpenSSH, only the first one may have jump hosts itself.
- */
+/** Returns the jump hosts before a host, if any. As in OpenSSH, only the first one may have jump hosts itself. */
 export function jumpsTo(settings: SshSettings, host: string): Hop[] {
   const target = { user: null, host, port: null };
   return configured(settings.jump[0] ?? target, () => {

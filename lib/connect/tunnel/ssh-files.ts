@@ -4,8 +4,6 @@ import path from 'node:path';
 import { readTextFile } from '@/lib/store/files/text-file';
 import { fitsWildcard } from './wildcard';
 
-/** Reads the files of OpenSSH's client. */
-
 const includeDepthMax = 16;
 
 export const withHome = (file: string): string => file.replace(/^~(?=$|[/\\])/, () => os.homedir());

@@ -10,8 +10,6 @@ import { counterpart, parseAge, parseCount, parseSameAs } from '@/lib/api/check-
 import { firstDifference, missingAt } from './same';
 import { type CheckedTree, Unread } from './tree';
 
-/** Runs one check against a tree. */
-
 export interface Finding {
   readonly path: string;
   readonly is: Words;

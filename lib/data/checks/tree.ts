@@ -3,7 +3,7 @@ import type { Words } from '@/lib/base/words';
 import { localize } from '@/lib/i18n/localize';
 import type { Stat } from '@/lib/protocol/data';
 
-/** How a check reads a tree. Each method may throw `Unread`. */
+/** How a check reads a tree. Each method may throw `UnreadableError`. */
 export interface CheckedTree {
   stat(path: string): Promise<Stat | null>;
   children(path: string, stat: Stat): Promise<readonly string[]>;

@@ -3,7 +3,6 @@ import { onlyProperties, refusedHere, settingOf, settings, unusedHere, type Sett
 import type { CommandId, TermId, WordId } from './terms';
 import type { Texts } from './text';
 
-/** The explanation of one term in one language. */
 export interface Explanation {
   readonly id: TermId;
   readonly name: string;

@@ -294,7 +294,6 @@ export const refusedHere: ReadonlySet<SettingId> = new Set<SettingId>([
   ...(['oraclePath', 'ensembleAuthName', 'ssl.crl', 'ssl.ocsp', 'ssl.context.supplier.class'] as const),
 ]);
 
-/** Settings that the bundled server ignores. */
 export const unusedHere: ReadonlySet<SettingId> = new Set<SettingId>([
   ...Object.keys(settings.inside).map((key) => key as keyof typeof settings.inside),
   ...(['quorumCnxnTimeoutMs', 'leader.maxTimeToWaitForEpoch', 'leader.maxConcurrentSnapshots'] as const),

@@ -16,7 +16,6 @@ export type SettingTexts = {
   };
 };
 
-/** All explanations in one language. */
 export interface Texts {
   readonly labels: Translation<typeof labels>;
   readonly words: Translation<typeof words>;

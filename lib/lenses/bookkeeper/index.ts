@@ -4,10 +4,7 @@ import { say, type Cell, type Finding, type Lens, type Look, type Report } from 
 import { createdAt, plain } from '../values';
 import { counted, few, figure, short } from '../words';
 
-/**
- * Based on BookKeeperConstants.java and ZkLedgerUnderreplicationManager.java. There may be millions of ledgers, so they
- * are never listed.
- */
+/** Based on BookKeeperConstants.java and ZkLedgerUnderreplicationManager.java. Ledgers are too many to list. */
 
 const listsMax = 300;
 const ledgersRead = 50;

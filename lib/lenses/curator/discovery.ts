@@ -188,10 +188,7 @@ function instanceTable(instances: readonly Instance[]): Report['tables'][number]
   };
 }
 
-/**
- * Reports the services of one flavour, or returns null if there are none. Services without instances are reported only
- * if no other flavour uses the root.
- */
+/** Reports one flavour, or returns null. Empty services are reported only if no other flavour uses the root. */
 export async function discoveryReport(
   look: Look,
   root: string,

@@ -3,7 +3,6 @@ import type { Lens } from '../lens';
 import { discoveryReport, looksLikeInstances } from './discovery';
 import { isLatch, isLongQueue, isQueue, latchReport, queueReport } from './recipes';
 
-/** The Apache Curator recipes whose state is useful to an operator. */
 export const curator: Lens = {
   system: 'curator',
   name: 'Curator',

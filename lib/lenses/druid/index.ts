@@ -44,7 +44,6 @@ async function readRoles(look: Look, root: string): Promise<Role[]> {
   );
 }
 
-/** Returns undefined if the znode was deleted in the meantime, or was not read. */
 const timeOf = (stat: Stat | null | undefined): number | undefined =>
   stat === null || stat === undefined ? undefined : createdAt(stat);
 

@@ -4,8 +4,6 @@ import { say, type Finding, type Look } from '../lens';
 import { createdAt, fieldsIn, numberOf } from '../values';
 import { few, short } from '../words';
 
-/** The current controller and its pending work. */
-
 const deletionMs = 600_000;
 
 export interface Controller {

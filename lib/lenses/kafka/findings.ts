@@ -4,8 +4,6 @@ import { say, type Finding, type Look } from '../lens';
 import { counted, few, figure, short } from '../words';
 import type { Broker, Partition, Topic } from './partitions';
 
-/** Problems of brokers and partitions, as Kafka itself defines them. */
-
 export interface Cluster {
   readonly root: string;
   readonly brokers: readonly Broker[];

@@ -205,8 +205,7 @@ async function report(look: Look, root: string): Promise<Report | null> {
   const isDown = !isMoving && ids.numChildren === 0;
   const partitions = isDown ? written.map((partition) => ({ ...partition, leader: -1 })) : written;
   const cluster: Cluster = { root, brokers, topics, partitions, address, isMoving };
-  // KRaft's `controller` is persistent, and nothing marks the end of the migration. Without brokers, the states may be
-  // stale.
+  // KRaft's `controller` is persistent, and nothing marks a finished migration. Without brokers, states may be stale.
   const isLeft = isMoving && brokers.length === 0;
   const found = isLeft ? [] : await partitionFindings(look, cluster);
   const findings = [

@@ -5,8 +5,6 @@ import { counted, figure } from '../words';
 import type { Controller } from './admin';
 import type { Cluster } from './findings';
 
-/** Warns about the effect of manual changes on Kafka, and suggests Kafka's own commands. */
-
 function ofMove(root: string, kraft: number): Warning {
   return {
     at: `${root === '/' ? '' : root}/**`,

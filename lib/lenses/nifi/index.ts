@@ -68,8 +68,7 @@ function findingsOf(
         ]
       : [],
   );
-  // Elections are containers, which ZooKeeper deletes when empty. NiFi can also elect elsewhere and store only its
-  // state here.
+  // ZooKeeper deletes empty elections (containers). NiFi can also elect elsewhere and store only its state here.
   if (lines.every((line) => line === null))
     leaderless.push({
       kind: 'elections',

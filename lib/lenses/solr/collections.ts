@@ -2,10 +2,7 @@ import { joinPath } from '@/lib/protocol/path';
 import type { Look } from '../lens';
 import { fieldsIn, fieldsOf, isName, isTrue, numberOf, objectIn, textOf, type Fields } from '../values';
 
-/**
- * Collections with their shards and replicas, based on ZkStateReader.java, DocCollection.java and
- * PerReplicaStates.java.
- */
+/** Collections, shards and replicas, based on ZkStateReader.java, DocCollection.java and PerReplicaStates.java. */
 
 export interface Replica {
   readonly name: string;

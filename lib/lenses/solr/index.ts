@@ -12,10 +12,7 @@ import {
   type Shard,
 } from './collections';
 
-/**
- * SolrCloud, based on ZkStateReader.java and ShardTerms.java. As in Solr, a replica is up only if its node is in
- * `live_nodes`.
- */
+/** Based on ZkStateReader.java and ShardTerms.java. As in Solr, a replica is up only if its node is in `live_nodes`. */
 
 const queueMax = 1_000;
 /** By default, ZooKeeper rejects values above about a megabyte. */

@@ -1,8 +1,6 @@
 import { isIP } from 'node:net';
 import type { Member } from '@/lib/base/connection-string';
 
-/** The configured command for one member. Pure. */
-
 /** The value of each placeholder, or null if it is unknown. */
 export type Placeholders = Readonly<Record<'name' | 'host' | 'port' | 'id', string | null>>;
 

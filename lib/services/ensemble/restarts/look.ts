@@ -37,7 +37,6 @@ export async function settingsOf(
 
 export type Targets = ReadonlyMap<string, Target & { readonly hidesSettings: boolean }>;
 
-/** Returns the targets by member name. */
 export async function targetsOf(cluster: ClusterSettings, { members }: Look): Promise<Targets> {
   const targets = cluster.members.map(async (member, index) => {
     const settings = await settingsOf(cluster, memberName(member));

@@ -15,8 +15,6 @@ import { reason } from './reasons';
 import type { Ran } from './rolling';
 import { type Exit, runHere, runOverSsh, type Running } from './run-command';
 
-/** Restarts one member with the configured method. */
-
 const outputMax = 4_000;
 const lastLineMax = 200;
 

@@ -4,8 +4,6 @@ import { journalDatabase } from '@/lib/services/core/databases/journal-database'
 import type { Plan } from './plan';
 import { storedPlan } from './stored-plan';
 
-/** The last rolling restarts of each cluster. */
-
 export const plansKept = 20;
 
 export function putPlan(cluster: string, plan: Plan): void {

@@ -2,8 +2,6 @@ import type { RestartOptions, RestartView, RestartWay } from '@/lib/api/restarts
 import type { Mark } from './process-mark';
 import type { Reason } from './reasons';
 
-/** The stored form of a rolling restart. */
-
 /** What `conf` reports, with the server lines. */
 export type Settings = Readonly<Record<string, string>>;
 

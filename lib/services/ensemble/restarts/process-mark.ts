@@ -1,9 +1,6 @@
 import type { Reading } from '@/lib/services/core/probes/reading';
 
-/**
- * Detects whether a member still runs the same process. Members do not report that: each election resets even the
- * uptime.
- */
+/** Detects whether a member runs the same process. Members do not report that: elections reset even the uptime. */
 
 export interface Mark {
   /** It began to serve between these times. Null before ZooKeeper 3.6, or without `mntr`. */

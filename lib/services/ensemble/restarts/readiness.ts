@@ -20,10 +20,7 @@ export function absence(member: string, reading: Reading): Reason | null {
   return serves(reading) ? null : reason(reading.up ? 'unread' : 'down', { member });
 }
 
-/**
- * A new leader reports the start of its epoch, which is not a transaction. Followers reach it only with the first
- * write.
- */
+/** A new leader reports the start of its epoch, not a transaction. Followers reach it only with the first write. */
 function isBehind(zxid: string | null, goal: string | null | undefined): boolean {
   if (zxid === null || goal === null || goal === undefined) return false;
   return BigInt.asUintN(32, BigInt(goal)) !== 0n && BigInt(zxid) < BigInt(goal);
@@ -46,7 +43,6 @@ export function whyNotWhole(look: Look, before: Look): Reason | null {
   return behind === undefined ? null : reason('behind', { member: behind[0] });
 }
 
-/** Returns null if this member can be restarted now. */
 export function whyNotReady(look: Look, before: Look, member: string, calmMs: number): Reason | null {
   const broken = whyNotWhole(look, before);
   const [refusal] = restartRefusals(look, member, calmMs);

@@ -21,10 +21,7 @@ import { putInOrder } from './rolling';
 import { clusterRestarts } from './runs';
 import { notesOf } from './views';
 
-/**
- * Starts, continues and stops rolling restarts. Nothing is awaited between the check and the start, so concurrent
- * requests start only one plan.
- */
+/** Nothing is awaited between checking and starting a plan, so concurrent requests start only one. */
 
 function refuse(why: Reason | null): void {
   if (why !== null) throw new ApiError('RESTART_REFUSED', explanation(why).en, { cause: why.cause });

@@ -4,16 +4,11 @@ import type { OpenStep, Plan, Settings } from './plan';
 import { leaderOf, type Look } from './readiness';
 import { reason, type Reason } from './reasons';
 
-/** Verifies a member after its restart. Pure. */
-
 /** Latency is acceptable below `fastMs`, or below `slowTimes` times its value before the restart. */
 const [fastMs, slowTimes] = [100, 3];
 const changesShown = 5;
 
-/**
- * Returns the slowest member's average between two snapshots. A member without sums reports its average since it began
- * to serve.
- */
+/** Returns the slowest member's average between two snapshots, or its overall average if it reports no sums. */
 export function latencyMs(before: Look, look: Look): number {
   const averages = [...look.readings].flatMap(([member, reading]) => {
     if (reading.updateCount === null) return reading.latencyAvg ?? [];

@@ -5,8 +5,6 @@ import type { Targets } from './look';
 import { nextStep, type Plan, type Step } from './plan';
 import { leaderOf, type Look } from './readiness';
 
-/** Converts rolling restarts to the types of the HTTP API. Pure. */
-
 function stepView({ attempt, ...step }: Step): RestartView['steps'][number] {
   const open = attempt?.isRestarted === true ? 'checking' : 'restarting';
   const state = step.doneAt !== null ? 'done' : attempt === null ? 'waiting' : open;
@@ -27,7 +25,6 @@ export function viewOfRestart(plan: Plan, locale: string): RestartView {
   };
 }
 
-/** Lists what a plan would skip or could not verify. */
 export function notesOf(look: Look, targets: Targets): Words[] {
   const hiding = [...targets]
     .flatMap(([name, { hidesSettings }]) => (hidesSettings ? [name] : []))

@@ -40,10 +40,7 @@ async function checked(name: string, password: string): Promise<Result | null> {
   return { known: null };
 }
 
-/**
- * Returns the user and the `Set-Cookie` value. A wrong name and a wrong password get the same reply, after the same
- * time.
- */
+/** Returns the user and the cookie. A wrong name and a wrong password get the same reply, after the same time. */
 export async function loginByPassword(
   request: Request,
   name: string,

@@ -1,15 +1,10 @@
 import type { Entry } from 'ldapts';
 
-/** Extracts user names from LDAP attributes, and group names from DNs. */
-
 export function textsOf(value: Entry[string] | undefined): readonly string[] {
   return [value ?? []].flat().map(String);
 }
 
-/**
- * An attribute with a user name, and the text around the name: `mail` and `@example.org` in
- * `(mail={user}@example.org)`.
- */
+/** An attribute with a user name, and the text around the name, as in `(mail={user}@example.org)`. */
 interface NameSource {
   readonly attribute: string;
   readonly before: string;

@@ -79,9 +79,7 @@ export function tripOf(state: string): Trip | null {
   return { next: ownPath(Buffer.from(next, 'base64url').toString()), isSecond: number === '2' };
 }
 
-/**
- * Returns null if the browser has no cookie for this state: it was lost or used, or another browser started the login.
- */
+/** Returns null if the cookie for this state is missing: it was lost or used, or another browser started the login. */
 export function attemptBack(
   request: Request,
   state: string,

@@ -9,8 +9,6 @@ import { clock } from '@/lib/config/clock';
 import { oneLine } from '@/lib/services/core/access/one-line';
 import { LoginFaultError } from './fault-words';
 
-/** Converts errors of openid-client to messages for users. */
-
 const reasonLengthMax = 500;
 
 /** Returns the error, followed by its chain of causes. */

@@ -8,8 +8,6 @@ import { oneLine } from '@/lib/services/core/access/one-line';
 import type { Known } from './begin';
 import { LoginFaultError } from './fault-words';
 
-/** Reads the user's name and groups from the provider's claims. */
-
 type Tokens = Awaited<ReturnType<typeof authorizationCodeGrant>>;
 
 /** Where the groups were found. The page that explains permissions shows it. */

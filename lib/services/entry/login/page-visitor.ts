@@ -12,7 +12,6 @@ export interface PageVisitor {
   readonly loginFor: string | null;
 }
 
-/** These pages need no login. */
 const openPages = /^\/(login|logged-out)(\/|\?|$)/;
 
 function personOrNull(asked: Asked): Person | null {

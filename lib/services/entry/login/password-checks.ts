@@ -8,7 +8,6 @@ import { knownByLdap } from './ldap';
 /** A login method that verifies passwords. */
 export interface PasswordCheck {
   readonly way: 'password' | 'ldap';
-  /** The maximum number of concurrent checks. */
   readonly atOnceMax: number;
   /** Returns the user, or null if the name or password is wrong. Throws if it cannot check, as when a server is down. */
   readonly known: (name: string, password: string) => Promise<Known | null>;

@@ -3,8 +3,6 @@ import { check as checkSchema, type Check } from '@/lib/api/checks';
 import { parseStored } from '@/lib/base/stored-json';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
 
-/** Stores the checks that users created on the page. */
-
 const storedCheck = checkSchema.loose();
 
 export function storedChecks(cluster: string): { id: string; check: Check }[] {

@@ -43,7 +43,6 @@ function seenChecks(cluster: ClusterSettings): KnownCheck[] {
   return clusterChecks(cluster).checks.filter(({ check }) => seesCheck(viewer, check));
 }
 
-/** Checks that are not passing come first. */
 export function listChecks(cluster: ClusterSettings, locale: string): ChecksResponse {
   const { everyMs, isStale } = clusterChecks(cluster);
   const ordered = seenChecks(cluster).sort(

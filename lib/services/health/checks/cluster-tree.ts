@@ -23,10 +23,7 @@ import { Turn } from '@/lib/services/core/meter/turn';
 import { parseOne } from '@/lib/services/core/parser-pool/parse';
 import { schemasByPath } from '@/lib/services/tree/protobuf/schemas';
 
-/**
- * Reads a cluster for one run of a check. It reads the Stat first, so it knows the size of each list and value in
- * advance.
- */
+/** Reads a cluster for one run of a check. The Stat is read first, so the size of each list and value is known. */
 
 const listMax = 1_000;
 const readsMax = 5_000;
@@ -62,10 +59,7 @@ export class ClusterTree implements CheckedTree {
   private readonly gate: ValueGate;
   private schemas: ReturnType<typeof schemasByPath> | undefined;
 
-  /**
-   * `isOther`: this is the cluster of `sameAs`. Its outage is a finding, but an outage of the check's own cluster ends
-   * the run.
-   */
+  /** `isOther`: the cluster of `sameAs`. Its outage is a finding, but that of the check's own cluster ends the run. */
   constructor(
     private readonly cluster: ClusterSettings,
     private readonly spent: Spent,

@@ -185,10 +185,7 @@ export class ClusterLenses {
     this.searchAt = now + Math.min(searchMs.most, Math.max(searchMs.least, cost));
   }
 
-  /**
-   * Keeps known roots that still exist. A system that lost all its servers may no longer match, just when users need
-   * it.
-   */
+  /** Keeps known roots that still exist. A system without servers may no longer match, just when users need it. */
   private async stillThere(found: readonly Root[]): Promise<Root[]> {
     const keys = new Set(found.map(keyOf));
     const others = [...this.seen.values()].filter((root) => !keys.has(keyOf(root)));

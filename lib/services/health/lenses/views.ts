@@ -20,10 +20,7 @@ import { formatSessionId } from '@/lib/protocol/session-id';
 import { currentReach } from '@/lib/services/core/access/decide';
 import { clusterLenses, rootsMax, type SeenFinding, type SeenRoot } from './rounds';
 
-/**
- * Converts lens reports for the caller. A report covers the whole subtree of its root, so the caller needs permission
- * to read all of it.
- */
+/** A lens report covers the whole subtree of its root, so the caller needs permission to read all of it. */
 
 /** The first request may arrive before the first round has finished. */
 const readyMs = 25_000;
