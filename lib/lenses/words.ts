@@ -2,8 +2,6 @@ import { formatBytes, formatNumber } from '@/lib/base/format';
 import { visibleName } from '@/lib/base/visible-name';
 import { say, type Words } from './lens';
 
-/** Parts of sentences that several lenses need. */
-
 const shownNames = 3;
 
 /** `a, b and 4 more`. */
@@ -27,7 +25,7 @@ export const bytes = (value: number): string => formatBytes(value, 'en');
 export const counted = (count: number, one: string, many = `${one}s`): string =>
   `${formatNumber(count, 'en')} ${count === 1 ? one : many}`;
 
-/** Names from values are others' text. They are shortened for sentences. */
+/** Shortens an untrusted name for use in a sentence. */
 export function short(text: string, max = 80): string {
   const line = visibleName(text.replace(/\s+/g, ' ').trim());
   return line.length <= max ? line : `${line.slice(0, max - 1)}…`;

@@ -9,7 +9,6 @@ import type { Hop } from './route';
 /** Reasons of RFC 4254, section 5.1. */
 const [prohibited, connectFailed] = [1, 2];
 
-/** One jump host at which the console is logged in. */
 export class Jump {
   readonly channels = new Set<Duplex>();
   /** True while `ping` waits for its answer. */
@@ -30,9 +29,9 @@ export class Jump {
         resolve(stream.once('close', () => this.channels.delete(stream)));
       });
     }).catch(({ reason, message }: Error & { reason?: number }) => {
-      if (reason === prohibited) throw hopFault(this.hop, 'forbidden', memberName(target));
+      if (reason === prohibited) throw hopFault(this.hop, 'forbidden', { target: memberName(target) });
       if (reason === connectFailed) throw targetFault(this.hop, message.replace(/^.*?failure: /, ''));
-      throw hopFault(this.hop, 'closed', message);
+      throw hopFault(this.hop, 'closed', { why: message });
     });
     return abortable(opening, signal, (late) => late.destroy());
   }
@@ -44,7 +43,7 @@ export class Jump {
     try {
       this.login.client.unforwardIn('127.0.0.1', 0, () => (this.owesAnswer = false));
     } catch {
-      // The connection has just ended, so the answer stays owed.
+      // The connection has just ended, so the ping stays unanswered.
     }
   }
 
@@ -53,7 +52,7 @@ export class Jump {
   }
 
   close(): void {
-    const fault = hopFault(this.hop, 'closed', 'connection lost');
+    const fault = hopFault(this.hop, 'closed', { why: 'connection lost' });
     for (const channel of this.channels) channel.destroy(fault);
     this.login.client.end();
     this.login.stream.destroy();

@@ -2,7 +2,7 @@ import { createHash, createHmac } from 'node:crypto';
 import { hopFault, type HopFault, type NamedHop } from './hop-fault';
 import { fitsWildcard } from './wildcard';
 
-/** OpenSSH's `known_hosts`: plain and hashed names, patterns and `@revoked`. Lines of `@cert-authority` count for nothing. */
+/** Reads OpenSSH's `known_hosts`: plain and hashed names, patterns and `@revoked`. It ignores `@cert-authority`. */
 
 export interface KnownKey {
   readonly type: string;
@@ -26,7 +26,6 @@ function lists(names: string, name: string): boolean {
   return fitting.length > 0 && !fitting.some((pattern) => pattern.startsWith('!'));
 }
 
-/** The keys that the text of one file has for a name. */
 export function knownKeys(file: string, text: string, name: string): KnownKey[] {
   return text.split(/\r\n?|\n/).flatMap((line, index) => {
     const fields = line.trim().split(/\s+/);
@@ -39,21 +38,21 @@ export function knownKeys(file: string, text: string, name: string): KnownKey[] 
 
 export interface TrustedHost extends NamedHop {
   readonly knownAs: string;
-  /** A new line belongs in the first file. */
+  /** The user is asked to add new keys to the first file. */
   readonly knownHosts: readonly string[];
 }
 
-/** Returns null if the host may show this key. */
+/** Returns null if the key is trusted for this host. */
 export function hostKeyFault(hop: TrustedHost, known: readonly KnownKey[], key: Buffer): HopFault | null {
   const same = known.filter((one) => one.key.equals(key));
   const revoked = same.find(({ isRevoked }) => isRevoked);
-  if (revoked !== undefined) return hopFault(hop, 'revokedKey', revoked.place);
+  if (revoked !== undefined) return hopFault(hop, 'revokedKey', { place: revoked.place });
   if (same.length > 0) return null;
   const type = key.subarray(4, 4 + key.readUInt32BE(0)).toString('latin1');
   const fingerprint = `SHA256:${createHash('sha256').update(key).digest('base64').replace(/=+$/, '')}`;
   const valid = known.filter(({ isRevoked }) => !isRevoked);
   const old = valid.find((one) => one.type === type) ?? valid[0];
-  if (old !== undefined) return hopFault(hop, 'changedKey', fingerprint, old.place);
+  if (old !== undefined) return hopFault(hop, 'changedKey', { fingerprint, place: old.place });
   const line = `${hop.knownAs} ${type} ${key.toString('base64')}`;
-  return hopFault(hop, 'unknownKey', fingerprint, hop.knownHosts[0] ?? 'known_hosts', line);
+  return hopFault(hop, 'unknownKey', { fingerprint, file: hop.knownHosts[0] ?? 'known_hosts', line });
 }

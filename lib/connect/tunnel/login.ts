@@ -20,7 +20,7 @@ const algorithms: readonly ServerHostKeyAlgorithm[] = [
   'rsa-sha2-256',
 ];
 
-/** A host has several keys and shows one. It must show a known one if it can. */
+/** A host has several keys and presents one. Preferring the known types makes it present a known key. */
 function knownFirst(known: readonly KnownKey[]): ServerHostKeyAlgorithm[] {
   const isKnown = (algorithm: string): boolean =>
     known.some(({ type, isRevoked }) => !isRevoked && type === algorithm.replace(/^rsa-.*/, 'ssh-rsa'));
@@ -30,7 +30,7 @@ function knownFirst(known: readonly KnownKey[]): ServerHostKeyAlgorithm[] {
 interface Offers {
   readonly methods: AnyAuthMethod[];
   readonly names: string[];
-  /** Why other keys are not offered. */
+  /** Why the other keys cannot be used. */
   readonly faults: string[];
 }
 
@@ -59,15 +59,15 @@ function offersOf(hop: Hop, passphrase: string | undefined, parseKey: typeof uti
 
 function refusal(hop: Hop, { names, faults }: Offers): HopFault {
   if (names.length > 0)
-    return hopFault(hop, 'keyRefused', hop.user, [names.join(', '), ...faults].join('; '));
-  return hopFault(hop, 'noKey', faults.join('; ') || `missing: ${hop.keyFiles.join(', ')}`);
+    return hopFault(hop, 'keyRefused', { user: hop.user, offered: [names.join(', '), ...faults].join('; ') });
+  return hopFault(hop, 'noKey', { why: faults.join('; ') || `missing: ${hop.keyFiles.join(', ')}` });
 }
 
 function keysKnownOf(hop: Hop): KnownKey[] {
   try {
     return hop.knownHosts.flatMap((file) => knownKeys(file, readIfThere(file) ?? '', hop.knownAs));
   } catch (error) {
-    throw hopFault(hop, 'configuration', (error as Error).message);
+    throw hopFault(hop, 'configuration', { why: (error as Error).message });
   }
 }
 
@@ -77,14 +77,14 @@ export interface Login {
   readonly stream: Duplex;
 }
 
-/** `open` connects to the host. Rejects with a `HopFault`, and leaves nothing open then. */
+/** `open` connects to the host. On failure, closes the connection and rejects with a `HopError`. */
 export async function logIn(
   hop: Hop,
   open: () => Promise<Duplex>,
   passphrase: string | undefined,
   signal: AbortSignal,
 ): Promise<Login> {
-  // Most consoles have no jump host, and never load it.
+  // Loaded lazily, because most consoles use no jump host.
   const { default: ssh2 } = await import('ssh2');
   const known = keysKnownOf(hop);
   const offers = offersOf(hop, passphrase, ssh2.utils.parseKey);
@@ -92,11 +92,11 @@ export async function logIn(
   const client = new ssh2.Client();
   const ready = new Promise<void>((resolve, reject) => {
     client.once('ready', resolve);
-    client.once('close', () => reject(hopFault(hop, 'closed', 'before the login')));
+    client.once('close', () => reject(hopFault(hop, 'closed', { why: 'before the login' })));
     client.on('error', ({ level, message }) => {
       if (level === 'agent') return void offers.faults.push(message);
       const isRefused = level === 'client-authentication' || /authentication failures/.test(message);
-      reject(isRefused ? refusal(hop, offers) : hopFault(hop, 'closed', message.slice(0, 200)));
+      reject(isRefused ? refusal(hop, offers) : hopFault(hop, 'closed', { why: message.slice(0, 200) }));
       stream.destroy();
     });
     client.connect({

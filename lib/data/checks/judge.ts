@@ -2,14 +2,13 @@ import pMap from 'p-map';
 import { pathPattern } from '@/lib/access/path-pattern';
 import type { Check } from '@/lib/api/checks';
 import { formatDuration } from '@/lib/base/format';
-import { say, type Words } from '@/lib/base/words';
+import type { Words } from '@/lib/base/words';
+import { localize } from '@/lib/i18n/localize';
 import type { Stat } from '@/lib/protocol/data';
 import { isSystem, joinPath } from '@/lib/protocol/path';
 import { counterpart, parseAge, parseCount, parseSameAs } from '@/lib/api/check-grammar';
 import { firstDifference, missingAt } from './same';
-import { type CheckedTree, parserLimit, Unread } from './tree';
-
-/** Runs one check against a tree. */
+import { type CheckedTree, Unread } from './tree';
 
 export interface Finding {
   readonly path: string;
@@ -21,7 +20,7 @@ export interface Verdict {
   readonly total: number;
   readonly wrong: number;
   readonly unread: number;
-  /** The first ones; wrong znodes come before unread ones. */
+  /** The first `findingsMax` findings. Failing znodes come before unreadable ones. */
   readonly findings: readonly Finding[];
 }
 
@@ -35,7 +34,7 @@ const findingsMax = 20;
 const matchesMax = 5_000;
 const together = { concurrency: 20 };
 
-const missing = (path: string): Words => say(`${path} is missing`, `${path} 不存在`);
+const missing = (path: string): Words => localize('checks.missing', { path });
 
 async function findingAt(path: string, judge: () => Promise<Words | null>): Promise<Finding[]> {
   try {
@@ -47,7 +46,7 @@ async function findingAt(path: string, judge: () => Promise<Words | null>): Prom
   }
 }
 
-/** The paths that the pattern stands for, whether they exist or not, and what was wrong on the way to them. */
+/** Expands the wildcards of the path. Returns the paths, which need not exist, and the findings about their parents. */
 async function expand(
   { path, expect }: Check,
   tree: CheckedTree,
@@ -64,17 +63,14 @@ async function expand(
       if (stat === null) return expect.exists === false ? null : missing(parent);
       const requireRoom = (count: number): void => {
         if (paths.length + count <= matchesMax) return;
-        throw new Unread(
-          parent,
-          say(`the path matches more than ${matchesMax} znodes`, `该路径匹配的节点超过 ${matchesMax} 个`),
-        );
+        throw new Unread(parent, localize('checks.why.matchLimit', { max: matchesMax }));
       };
       requireRoom(1);
       const children = (await tree.children(parent, stat)).map((child) => joinPath(parent, child));
       requireRoom(children.length);
       paths.push(...children.filter((child) => parent !== '/' || !isSystem(child)));
       const isEmpty = children.length === 0 && expect.exists === true && depth === names.length - 1;
-      return isEmpty ? say(`${parent} has no children`, `${parent} 没有子节点`) : null;
+      return isEmpty ? localize('checks.noChildren', { path: parent }) : null;
     };
     findings.push(
       ...(await pMap(parents, (parent) => findingAt(parent, () => list(parent)), together)).flat(),
@@ -92,16 +88,11 @@ function statFault(
 ): Words | null {
   const count = stat.numChildren;
   if (children !== undefined && !parseCount(String(children))!(count))
-    return say(
-      `${path} has ${count} ${count === 1 ? 'child' : 'children'}, not ${children}`,
-      `${path} 有 ${count} 个子节点，要求 ${children}`,
-    );
+    return localize('checks.childCount', { path, count, expected: children });
   const age = now - Number(stat.mtime);
   if (ageBelow === undefined || age < parseAge(ageBelow)!) return null;
-  return say(
-    `The value of ${path} last changed ${formatDuration(age, 'en')} ago, and the limit is ${ageBelow}`,
-    `${path} 的值上次变更是在 ${formatDuration(age, 'zh-CN')}前，上限为 ${ageBelow}`,
-  );
+  const duration = { en: formatDuration(age, 'en'), zh: formatDuration(age, 'zh-CN') };
+  return localize('checks.tooOld', { path, age: duration, limit: ageBelow });
 }
 
 async function faultAt(
@@ -111,8 +102,8 @@ async function faultAt(
 ): Promise<Words | null> {
   const { expect } = check;
   const stat = await tree.stat(path);
-  if (expect.exists === false) return stat && say(`${path} exists`, `${path} 存在`);
-  // A child that went away after its parent was listed is no match any more.
+  if (expect.exists === false) return stat && localize('checks.exists', { path });
+  // A child that was deleted after its parent was listed no longer matches.
   const gone = check.path.endsWith('*') ? null : missing(path);
   if (stat === null) return gone;
   const fault = statFault(expect, path, stat, now);
@@ -120,8 +111,8 @@ async function faultAt(
   if (expect.value !== undefined) {
     const value = await tree.value(path, stat);
     if (value === null) return gone;
-    if (value.exceedsLimit === true) throw new Unread(path, parserLimit);
-    if (value.text === null) throw new Unread(path, say('its value is not text', '它的值不是文本'));
+    if (value.exceedsLimit === true) throw new Unread(path, localize('checks.why.parserLimit'));
+    if (value.text === null) throw new Unread(path, localize('checks.why.notText'));
     const wrong = await tree.valueFault(path, value.text, expect.value);
     if (wrong !== null) return wrong;
   }

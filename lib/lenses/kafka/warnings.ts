@@ -5,8 +5,6 @@ import { counted, figure } from '../words';
 import type { Controller } from './admin';
 import type { Cluster } from './findings';
 
-/** What a deletion or a change by hand does to Kafka, and the command for the same. */
-
 function ofMove(root: string, kraft: number): Warning {
   return {
     at: `${root === '/' ? '' : root}/**`,

@@ -5,12 +5,12 @@ import { reason, type Reason } from './reasons';
 /** A busy member may miss a probe or two. The plan restarts nothing meanwhile. */
 const silentLooksMax = 3;
 
-/** Watches the members whose turn it is not. Pure. */
+/** Monitors the members that are not being restarted. Pure. */
 export class Bystanders {
   private readonly marks = new Map<string, Mark>();
   private readonly silentLooks = new Map<string, number>();
 
-  /** `mayElect`: the leader restarts, so all others serve anew. */
+  /** `mayElect`: an election is expected, so the other members may stop serving and start again. */
   constructor(
     first: Look,
     restarting: string | null,
@@ -20,7 +20,7 @@ export class Bystanders {
       if (member !== restarting && serves(reading)) this.marks.set(member, markOf(reading));
   }
 
-  /** Takes each look once. */
+  /** Call it once for each snapshot. */
   fault({ readings }: Look): Reason | null {
     const anew: string[] = [];
     for (const [member, mark] of this.marks) {
@@ -28,12 +28,12 @@ export class Bystanders {
       const { silence, role } = reading;
       const silent = silence === undefined || silence === 'hop' ? 0 : (this.silentLooks.get(member) ?? 0) + 1;
       this.silentLooks.set(member, silent);
-      if (silence === 'refused' || silent >= silentLooksMax) return reason('otherDown', member);
+      if (silence === 'refused' || silent >= silentLooksMax) return reason('otherDown', { member });
       if (!serves(reading)) continue;
-      if (isNewProcess(mark, markOf(reading), false) === true) return reason('otherRestarted', member);
+      if (isNewProcess(mark, markOf(reading), false) === true) return reason('otherRestarted', { member });
       // An observer may follow the member that restarts.
       if (!this.mayElect && role !== 'observer' && servesAnew(mark, markOf(reading))) anew.push(member);
     }
-    return anew.length === 0 ? null : reason('otherRestarted', anew.join(', '));
+    return anew.length === 0 ? null : reason('otherRestarted', { member: anew.join(', ') });
   }
 }

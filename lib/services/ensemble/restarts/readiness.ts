@@ -2,9 +2,9 @@ import { type EnsembleFacts, restartRefusals } from '../members/restart-advice';
 import type { Reading } from '@/lib/services/core/probes/reading';
 import { reason, type Reason } from './reasons';
 
-/** Whether an ensemble is whole, and may lose a member now. Pure. */
+/** Checks whether an ensemble is healthy and can lose a member now. Pure. */
 
-/** All members at one moment. */
+/** The state of all members at one point in time. */
 export interface Look extends EnsembleFacts {
   readonly readings: ReadonlyMap<string, Reading>;
 }
@@ -17,16 +17,16 @@ export const leaderOf = ({ readings }: Look): Reading | undefined =>
 
 export function absence(member: string, reading: Reading): Reason | null {
   if (reading.hop !== undefined) return { cause: 'tunnel', ...reading.hop };
-  return serves(reading) ? null : reason(reading.up ? 'unread' : 'down', member);
+  return serves(reading) ? null : reason(reading.up ? 'unread' : 'down', { member });
 }
 
-/** A new leader reports the start of its epoch, which is no transaction: followers reach it only with the first write. */
+/** A new leader reports the start of its epoch, not a transaction. Followers reach it only with the first write. */
 function isBehind(zxid: string | null, goal: string | null | undefined): boolean {
   if (zxid === null || goal === null || goal === undefined) return false;
   return BigInt.asUintN(32, BigInt(goal)) !== 0n && BigInt(zxid) < BigInt(goal);
 }
 
-/** Null if all serve one leader and have what it had at the look before. */
+/** Returns null if all members serve under one leader and have reached its zxid from the previous snapshot. */
 export function whyNotWhole(look: Look, before: Look): Reason | null {
   const all = [...look.readings];
   const [absent] = all.flatMap(([member, reading]) => absence(member, reading) ?? []);
@@ -36,24 +36,23 @@ export function whyNotWhole(look: Look, before: Look): Reason | null {
   const { syncedFollowers, syncedObservers, learners } = leaderOf(look)!;
   const followers = Math.max(count('follower'), (look.quorum.voters ?? 0) - 1);
   if (syncedFollowers !== null && syncedFollowers < followers)
-    return reason('notSynced', syncedFollowers, followers);
+    return reason('notSynced', { synced: syncedFollowers, all: followers });
   if (learners !== null && syncedFollowers !== null && syncedObservers !== null)
     if (learners > syncedFollowers + syncedObservers) return reason('snapshot');
   const behind = all.find(([, { zxid }]) => isBehind(zxid, leaderOf(before)?.zxid));
-  return behind === undefined ? null : reason('behind', behind[0]);
+  return behind === undefined ? null : reason('behind', { member: behind[0] });
 }
 
-/** Null if this member may restart now. */
 export function whyNotReady(look: Look, before: Look, member: string, calmMs: number): Reason | null {
   const broken = whyNotWhole(look, before);
   const [refusal] = restartRefusals(look, member, calmMs);
   if (broken !== null || refusal === undefined) return broken;
   const { why, members, waitMs } = refusal;
-  if (why === 'recentElection') return reason(why, Math.ceil((waitMs ?? 0) / 1000));
-  return reason(why, members.join(', '));
+  if (why === 'recentElection') return reason(why, { seconds: Math.ceil((waitMs ?? 0) / 1000) });
+  return reason(why, { member: members.join(', ') });
 }
 
-/** What no waiting changes. */
+/** Returns an obstacle that waiting cannot remove, or null. */
 export function whyNever(look: Look): Reason | null {
   const { quorum, members, readings } = look;
   if (quorum.mode === 'standalone') return reason('standalone');
@@ -63,5 +62,5 @@ export function whyNever(look: Look): Reason | null {
   const needed = members.find(({ name }) =>
     restartRefusals(look, name, 0).some(({ why }) => why === 'noSpare'),
   );
-  return needed === undefined ? null : reason('noSpare', needed.name);
+  return needed === undefined ? null : reason('noSpare', { member: needed.name });
 }

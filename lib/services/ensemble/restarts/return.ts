@@ -4,13 +4,11 @@ import type { OpenStep, Plan, Settings } from './plan';
 import { leaderOf, type Look } from './readiness';
 import { reason, type Reason } from './reasons';
 
-/** Whether a member came back as it should. Pure. */
-
-/** Latency is back below this, or below so many times what it was. */
+/** Latency is acceptable below `fastMs`, or below `slowTimes` times its value before the restart. */
 const [fastMs, slowTimes] = [100, 3];
 const changesShown = 5;
 
-/** The average of the slowest member between two looks. One that counts no sums reports its average since it began to serve. */
+/** Returns the slowest member's average between two snapshots, or its overall average if it reports no sums. */
 export function latencyMs(before: Look, look: Look): number {
   const averages = [...look.readings].flatMap(([member, reading]) => {
     if (reading.updateCount === null) return reading.latencyAvg ?? [];
@@ -25,10 +23,10 @@ export function latencyMs(before: Look, look: Look): number {
 
 export function whySlow({ attempt }: OpenStep, before: Look, look: Look): Reason | null {
   const [ms, limit] = [latencyMs(before, look), Math.max(fastMs, slowTimes * attempt.latencyMs)];
-  return ms > limit ? reason('slow', Math.ceil(ms), Math.floor(limit)) : null;
+  return ms > limit ? reason('slow', { ms: Math.ceil(ms), limit: Math.floor(limit) }) : null;
 }
 
-/** `3.9` stands for each `3.9.x`. */
+/** `3.9` matches any `3.9.x`. */
 export function wrongVersion(
   { member, attempt }: OpenStep,
   { version }: Reading,
@@ -37,7 +35,7 @@ export function wrongVersion(
   const wanted = options.version ?? attempt.version;
   if (wanted === null || version === wanted) return null;
   const isOfLine = options.version !== null && ['.', '-'].some((mark) => version?.startsWith(wanted + mark));
-  return isOfLine ? null : reason('version', member, version ?? '?', wanted);
+  return isOfLine ? null : reason('version', { member, runs: version ?? '?', wanted });
 }
 
 export function wrongSettings(
@@ -53,7 +51,9 @@ export function wrongSettings(
     )
     .filter((key) => !newSettings || key === 'serverId')
     .map((key) => `${key} ${was[key] ?? '–'} → ${now[key] ?? '–'}`);
-  return changes.length === 0 ? null : reason('settings', member, changes.slice(0, changesShown).join(', '));
+  return changes.length === 0
+    ? null
+    : reason('settings', { member, changes: changes.slice(0, changesShown).join(', ') });
 }
 
 /**
@@ -64,10 +64,12 @@ export function wrongSettings(
 export function whyUncompared({ member }: OpenStep, first: Reading, look: Look): Reason | null {
   const { digestMismatches, zxid } = look.readings.get(member)!;
   const hasApplied = zxid !== null && first.zxid !== null && zxid !== first.zxid;
-  return (digestMismatches ?? 0) === 0 || hasApplied ? null : reason('uncompared', member, digestMismatches!);
+  return (digestMismatches ?? 0) === 0 || hasApplied
+    ? null
+    : reason('uncompared', { member, count: digestMismatches! });
 }
 
-/** The member counts more digest mismatches than at its `first` reading. Or it has the leader's zxid and another number of znodes. */
+/** Detects more digest mismatches than in the `first` reading, or a different znode count at the leader's zxid. */
 export function wrongData({ member }: OpenStep, first: Reading, before: Look, look: Look): Reason | null {
   const { digestMismatches, zxid, version } = look.readings.get(member)!;
   const differs = (one: Look): boolean => {
@@ -77,5 +79,5 @@ export function wrongData({ member }: OpenStep, first: Reading, before: Look, lo
     return own.znodes !== null && leader.znodes !== null && own.znodes !== leader.znodes;
   };
   const isRising = (digestMismatches ?? 0) > (first.digestMismatches ?? Infinity);
-  return isRising || (differs(before) && differs(look)) ? reason('data', member) : null;
+  return isRising || (differs(before) && differs(look)) ? reason('data', { member }) : null;
 }

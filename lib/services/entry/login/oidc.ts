@@ -7,20 +7,22 @@ import {
 } from 'openid-client';
 import { ApiError } from '@/lib/api/errors';
 import { ownPath } from '@/lib/base/own-path';
+import { inLanguage } from '@/lib/base/words';
 import type { OidcLogin } from '@/lib/config/access-settings';
 import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
+import { languageOf } from '@/lib/services/health/lenses/language';
 import { beginLogin, refuseLogin } from './begin';
-import { LoginFaultError, wordsOf } from './fault-words';
+import { LoginFaultError } from './fault-words';
 import { keepFault } from './faults';
 import { attemptBack, backUrl, newAttempt, publicUrl, tripOf, type Attempt, type Trip } from './oidc-attempt';
 import { clockToleranceSeconds, providerOf } from './oidc-client';
 import { clockFault, faultErrorOf, isClientRefused } from './oidc-faults';
 import { identityOf } from './oidc-identity';
 
-/** Login by OpenID Connect: the way to the provider, and the way back. Both answer with the next address, whatever happens. */
+/** OpenID Connect login: the redirect to the provider, and the callback. Both reply with a redirect, even on failure. */
 
-/** People wait for a page meanwhile. */
+/** Short, because the user is waiting. */
 const withinMs = 8_000;
 
 function settings(): OidcLogin {
@@ -36,9 +38,9 @@ function goTo(address: string, cookies: readonly string[]): Response {
 }
 
 function failed(request: Request, error: unknown, next: string, cookies: readonly string[]): Response {
-  const { fault, message } = faultErrorOf(error, new URL(settings().issuer).host);
+  const { text, message } = faultErrorOf(error, new URL(settings().issuer).host);
   refuseLogin(request, 'oidc', null, message);
-  const query = new URLSearchParams({ next, fault: keepFault(wordsOf(fault, request)) });
+  const query = new URLSearchParams({ next, fault: keepFault(inLanguage(text, languageOf(request))) });
   return goTo(`${publicUrl()}/login?${query.toString()}`, cookies);
 }
 
@@ -81,7 +83,7 @@ async function loggedIn(request: Request, attempt: Attempt): Promise<string> {
       },
     );
     const claims = tokens.claims()!;
-    // The library looks only at when a token ends.
+    // The library checks only when a token expires.
     if (claims.iat > clock.now() / 1_000 + clockToleranceSeconds)
       throw clockFault(new URL(login.issuer).host, claims.iat);
     return identityOf(login, provider, tokens, claims);
@@ -98,19 +100,21 @@ export async function backFromOidc(request: Request): Promise<Response> {
   const state = new URL(request.url).searchParams.get('state') ?? '';
   const trip = tripOf(state);
   if (trip === null) {
-    // To begin again could go on for ever. What the address says besides may be anybody's words.
-    const fault = {
-      kind: 'misconfigured',
-      values: { provider: new URL(settings().issuer).host },
-    } as const;
-    return failed(request, new LoginFaultError(fault, 'the provider sends no state back'), '/', []);
+    // A retry could loop forever. The other parameters of the URL are untrusted, so they are not shown.
+    const provider = new URL(settings().issuer).host;
+    const error = new LoginFaultError('misconfigured', { provider }, 'the provider sends no state back');
+    return failed(request, error, '/', []);
   }
   const back = attemptBack(request, state);
   if (back === null) {
-    // A browser that was closed, or one that began at another address than publicUrl: from here, the second try works.
+    // The browser was closed, or the login started at an address other than publicUrl. A retry from here works.
     if (!trip.isSecond) return toProvider(request, { next: trip.next, isSecond: true });
-    const fault = { kind: 'cookieLost', values: { address: publicUrl() } } as const;
-    return failed(request, new LoginFaultError(fault, 'the browser sends no cookie back'), trip.next, []);
+    const error = new LoginFaultError(
+      'cookieLost',
+      { address: publicUrl() },
+      'the browser sends no cookie back',
+    );
+    return failed(request, error, trip.next, []);
   }
   try {
     const cookie = await loggedIn(request, back.attempt);
