@@ -53,7 +53,7 @@ test('a value is changed once somebody else approved it', async () => {
   await plan.getByRole('button', { name: 'Ask for approval' }).click();
   await ann.page
     .getByRole('dialog')
-    .getByText('Somebody else with the right to approve must decide.')
+    .getByText('Another user with permission to approve must decide.')
     .waitFor();
   expect(await valueOf('/live')).toBe('of /live');
 

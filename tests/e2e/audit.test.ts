@@ -77,7 +77,7 @@ test('the audit shows who did what, filters it by the address, and goes to stand
   await page.waitForURL(/who=bob/);
   await page.reload();
   expect(await page.getByLabel('Name or address').inputValue()).toBe('bob');
-  await page.getByLabel('Search the audit').last().fill('nothing like this');
+  await page.getByLabel('Search the audit log').last().fill('nothing like this');
   await page.getByText('No line matches these filters').waitFor();
   expect(faults).toEqual([]);
   await close();

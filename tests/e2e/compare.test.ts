@@ -66,7 +66,7 @@ test('differences are found, five of them left out by rules, and the rest is bro
     .waitFor();
   await dialog.getByLabel('Type config to confirm').fill('config');
   await dialog.getByRole('button', { name: 'Make 15 changes in production' }).click();
-  await page.getByText('Brought over 15 changes').waitFor();
+  await page.getByText('Synced 15 changes').waitFor();
   await page.getByText('Both sides are equal').waitFor();
 
   // What differs on purpose is as it was, and so is everything else.
@@ -93,7 +93,7 @@ test('differences are found, five of them left out by rules, and the rest is bro
   // The plan counts and marks substitutions.
   await clients[0]!.create('/config/report', Buffer.from('url=dev-db:1'), openAcl, 'persistent');
   await page.getByRole('button', { name: 'Compare again' }).click();
-  await page.getByRole('button', { name: 'Bring over what is new' }).click();
+  await page.getByRole('button', { name: 'Copy missing znodes' }).click();
   await dialog.getByText('Rules make 1 substitution in 1 znode:').waitFor();
   expect(await dialog.getByRole('insertion').first().textContent()).toBe('prod-db');
   expect(faults).toEqual([]);

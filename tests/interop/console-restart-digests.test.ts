@@ -84,5 +84,5 @@ test('an idle plan passes a member that logged transactions twice, and stops at 
   expect(restarted).toHaveLength(2);
   expect(await restarted[0]!.word('mntr')).toMatch(/^zk_digest_mismatches_count\t[1-9]/m);
   expect(plan).toMatchObject({ state: 'stopped', cause: 'data' });
-  expect(JSON.stringify(plan)).toContain(`${restarted[1]!.address} came back with other data`);
+  expect(JSON.stringify(plan)).toContain(`${restarted[1]!.address} came back with data that differs`);
 });

@@ -127,7 +127,7 @@ test('a webhook restarts each member once, although one stays away and returns w
   await observer.wipe();
   await observer.start();
   await plan.goOn({ returnSeconds: 120 });
-  expect((await plan.ended()).why).toContain('another configuration: maxClientCnxns 0 → 500');
+  expect((await plan.ended()).why).toContain('a different configuration: maxClientCnxns 0 → 500');
   onCall = restart;
   await plan.goOn({ newSettings: true });
   expect(await plan.ended()).toMatchObject({ state: 'done', step: null, why: null, by: 'ann' });
