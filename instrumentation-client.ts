@@ -1,4 +1,4 @@
-import { Leaving } from '@/components/layout/leaving';
+import { NavigationGuard } from '@/components/layout/leaving';
 import { basePath } from '@/lib/queries/paths';
 
 /** Normalizes a URL. Links and the router omit the base path, while `location` includes it and encodes differently. */
@@ -8,10 +8,11 @@ function addressOf(url: string): string {
   return `${page}?${searchParams}${hash}`;
 }
 
-const leaving = new Leaving(window.history, () => location.href, addressOf);
-for (const event of ['click', 'keydown']) window.addEventListener(event, () => leaving.acted(), true);
+const navigationGuard = new NavigationGuard(window.history, () => location.href, addressOf);
+for (const event of ['click', 'keydown'])
+  window.addEventListener(event, () => navigationGuard.noteInteraction(), true);
 
 /** Next calls this when a navigation starts. */
 export function onRouterTransitionStart(url: string): void {
-  leaving.start(url);
+  navigationGuard.start(url);
 }

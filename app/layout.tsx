@@ -3,7 +3,7 @@ import { cookies, headers } from 'next/headers';
 import { redirect } from 'next/navigation';
 import type { ReactNode } from 'react';
 import { Providers } from '@/components/layout/providers';
-import { WordsHost } from '@/components/terms/words-host';
+import { GlossaryHost } from '@/components/terms/words-host';
 import { pagePaths } from '@/lib/queries/paths';
 import { pageVisitor } from '@/lib/services/entry/login/page-visitor';
 import { compiledMessagesFor } from '@/lib/i18n/compiled';
@@ -36,7 +36,7 @@ export default async function RootLayout({ children }: { readonly children: Reac
           nonce={nonceOf(head.get('content-security-policy'))}
         >
           {children}
-          <WordsHost />
+          <GlossaryHost />
         </Providers>
       </body>
     </html>

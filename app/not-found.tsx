@@ -1,12 +1,12 @@
 import { HomeBar } from '@/components/layout/home-bar';
-import { Missing } from '@/components/layout/missing';
+import { PageNotFound } from '@/components/layout/missing';
 
 export default function NotFound() {
   return (
     <>
       <HomeBar />
       <main>
-        <Missing />
+        <PageNotFound />
       </main>
     </>
   );

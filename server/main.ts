@@ -1,14 +1,14 @@
 import { isMainThread } from 'node:worker_threads';
-import { takesFaultsVariable } from '@/lib/base/staged-faults';
+import { failureInjectionVariable } from '@/lib/base/staged-faults';
 import { ConfigError } from '@/server/config/faults';
 import { loadConfig } from '@/server/config/load';
 import { crcThread, runCrcThread } from '@/server/storage/crc-thread';
 import { StorageError } from '@/server/storage/errors';
 import { ServerFailure, startServer } from './node/node';
-import { keepHeapRoom } from './runtime/heap-room';
+import { tuneHeapGrowth } from './runtime/heap-room';
 import { createLog, type Log } from './runtime/log';
 import { stopOnSignals } from './runtime/stop-signals';
-import { StagedFaults } from './node/staged-faults';
+import { FailureInjector } from './node/staged-faults';
 
 /**
  * The server process: `main.js [-Dname=value …] zoo.cfg`. It exits with 0 after SIGTERM or SIGINT. The other exit codes
@@ -24,8 +24,8 @@ async function main(): Promise<void> {
   const { config, warnings } = loadConfig(process.argv.slice(2), process.env);
   for (const warning of warnings) log.warn(warning);
   const signals = stopOnSignals(log, end);
-  const faults = stagedFaults(log);
-  keepHeapRoom();
+  const faults = failureInjector(log);
+  tuneHeapGrowth();
   const crcHelper = crcThread(new URL(import.meta.url));
   signals.started(
     await startServer(config, { log, faults, crcHelper, onFailure: (failure) => end(failure) }),
@@ -33,9 +33,9 @@ async function main(): Promise<void> {
 }
 
 /** Only for a member that `npm start` started. */
-function stagedFaults(log: Log): StagedFaults | undefined {
-  if (process.env[takesFaultsVariable] === undefined) return undefined;
-  const faults = new StagedFaults(log);
+function failureInjector(log: Log): FailureInjector | undefined {
+  if (process.env[failureInjectionVariable] === undefined) return undefined;
+  const faults = new FailureInjector(log);
   faults.listenTo(process);
   return faults;
 }

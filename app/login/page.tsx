@@ -3,8 +3,8 @@ import { headers } from 'next/headers';
 import { redirect } from 'next/navigation';
 import { LoginPage } from '@/components/account/login-page';
 import { HomeBar } from '@/components/layout/home-bar';
-import { ownPath } from '@/lib/base/own-path';
-import { faultOf } from '@/lib/services/entry/login/faults';
+import { safeRedirectPath } from '@/lib/base/own-path';
+import { storedLoginError } from '@/lib/services/entry/login/faults';
 import { pageVisitor } from '@/lib/services/entry/login/page-visitor';
 import { pageTitle } from '../c/page-title';
 
@@ -18,13 +18,13 @@ export interface LoginRouteProps {
 
 export default async function Page({ searchParams }: LoginRouteProps) {
   const { next, fault } = await searchParams;
-  const target = ownPath(typeof next === 'string' ? next : null);
+  const target = safeRedirectPath(typeof next === 'string' ? next : null);
   const { visitor } = pageVisitor(await headers());
   if (!visitor.needsLogin || visitor.person !== null) redirect(target);
   return (
     <>
       <HomeBar />
-      <LoginPage next={target} fault={faultOf(typeof fault === 'string' ? fault : undefined)} />
+      <LoginPage next={target} fault={storedLoginError(typeof fault === 'string' ? fault : undefined)} />
     </>
   );
 }

@@ -5,7 +5,7 @@ import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { Field, Input } from '@/components/ui/input';
 import { Select } from '@/components/ui/select';
-import { rights, type Right } from '@/lib/access/rights';
+import { rolePermissions, type RolePermission } from '@/lib/access/rights';
 import type { AccessQuestion } from '@/lib/queries/access';
 import { useClusters } from '@/lib/queries/clusters';
 
@@ -18,7 +18,9 @@ export interface AccessFormProps {
 export function AccessForm({ question, mayAskOthers, onAsk }: AccessFormProps) {
   const t = useTranslations('account.rights');
   const clusters = useClusters().data?.clusters ?? [];
-  const [right, setRight] = useState<Right>(rights.find((name) => name === question.right) ?? 'edit');
+  const [right, setRight] = useState<RolePermission>(
+    rolePermissions.find((name) => name === question.right) ?? 'edit',
+  );
   const [chosen, setCluster] = useState(question.cluster ?? null);
   const cluster = chosen ?? clusters[0]?.id;
   const submit = (event: FormEvent<HTMLFormElement>) => {
@@ -43,7 +45,7 @@ export function AccessForm({ question, mayAskOthers, onAsk }: AccessFormProps) {
         <Select
           value={right}
           onChange={setRight}
-          options={rights.map((value) => ({ value, label: t(`names.${value}`) }))}
+          options={rolePermissions.map((value) => ({ value, label: t(`names.${value}`) }))}
         />
       </Field>
       <Field label={t('cluster')}>

@@ -4,13 +4,13 @@ import { CircleCheck } from 'lucide-react';
 import { useEffect } from 'react';
 import { useTranslations } from 'use-intl';
 import { EmptyState } from '@/components/ui/states';
-import { tellLogin } from './login-channel';
+import { broadcastLogin } from './login-channel';
 
 /** The last page of a login in a popup window. It notifies the page that opened it, then closes. */
 export function LoggedInPage() {
   const t = useTranslations('account.loggedIn');
   useEffect(() => {
-    tellLogin();
+    broadcastLogin();
     window.close();
   }, []);
   return (

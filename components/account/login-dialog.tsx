@@ -8,13 +8,13 @@ import type { Me } from '@/lib/api/login';
 import { loginGate } from '@/lib/queries/login-gate';
 import { readMe } from '@/lib/queries/login';
 import { apiPaths } from '@/lib/queries/paths';
-import { onLogin, tellLogin } from './login-channel';
+import { onLogin, broadcastLogin } from './login-channel';
 import { LoginForm } from './login-form';
 import { useTopmost } from './use-topmost';
 import { useVisitor } from './visitor';
 
 /** Resumes after a login. Reloads if a different user logged in, because the page holds the previous user's data. */
-function goOn(before: string | undefined, { person }: Me): void {
+function resume(before: string | undefined, { person }: Me): void {
   if (person === null) return;
   if (before !== undefined && person.name !== before) return void window.location.reload();
   loginGate.back();
@@ -25,29 +25,29 @@ export function LoginDialog({ open }: { readonly open: boolean }) {
   const login = useTranslations('account.login');
   const { person, ways } = useVisitor();
   const name = person?.name;
-  const turn = useTopmost(open, '[data-login]');
+  const remountKey = useTopmost(open, '[data-login]');
   useEffect(() => {
     if (!open) return;
     // The user may have logged in through another tab, the provider's popup or the proxy.
-    const look = () =>
+    const checkLogin = () =>
       void readMe().then(
-        (me) => goOn(name, me),
+        (me) => resume(name, me),
         () => undefined,
       );
-    const forget = onLogin(look);
-    window.addEventListener('focus', look);
+    const unsubscribe = onLogin(checkLogin);
+    window.addEventListener('focus', checkLogin);
     return () => {
-      forget();
-      window.removeEventListener('focus', look);
+      unsubscribe();
+      window.removeEventListener('focus', checkLogin);
     };
   }, [open, name]);
   const onDone = (me: Me) => {
-    tellLogin();
-    goOn(name, me);
+    broadcastLogin();
+    resume(name, me);
   };
   return (
     <Dialog
-      key={turn}
+      key={remountKey}
       open={open}
       onOpenChange={(on) => !on && loginGate.dismiss()}
       size="small"

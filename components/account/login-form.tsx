@@ -9,7 +9,7 @@ import { ErrorNote } from '@/components/ui/states';
 import type { Me } from '@/lib/api/login';
 import { useLogIn } from './use-log-in';
 
-const nothingChanges = () => () => undefined;
+const subscribeToNothing = () => () => undefined;
 
 export interface LoginFormProps {
   /** Prefills the user name. */
@@ -25,7 +25,7 @@ export function LoginForm({ name, onDone }: LoginFormProps) {
   const [capsLock, setCapsLock] = useState(false);
   // Before hydration, the browser would submit the form natively.
   const isReady = useSyncExternalStore(
-    nothingChanges,
+    subscribeToNothing,
     () => true,
     () => false,
   );
@@ -38,7 +38,7 @@ export function LoginForm({ name, onDone }: LoginFormProps) {
   const onKey = (event: KeyboardEvent) => setCapsLock(event.getModifierState('CapsLock'));
   return (
     <form method="post" onSubmit={(event) => void onSubmit(event)} className="flex flex-col gap-3">
-      <LoginFault error={state.error} waitsUntil={state.waitsUntil} />
+      <LoginErrorNote error={state.error} waitsUntil={state.waitsUntil} />
       <Field label={t('name')}>
         <Input
           name="username"
@@ -71,12 +71,18 @@ export function LoginForm({ name, onDone }: LoginFormProps) {
   );
 }
 
-function LoginFault({ error, waitsUntil }: { readonly error: unknown; readonly waitsUntil: number | null }) {
+function LoginErrorNote({
+  error,
+  waitsUntil,
+}: {
+  readonly error: unknown;
+  readonly waitsUntil: number | null;
+}) {
   const t = useTranslations('account.login');
   if (waitsUntil !== null) return <Wait until={waitsUntil} />;
   if (error === null) return null;
   if (error instanceof Error && error.name === 'CookieLostError')
-    return <Fault title={t('cookieLost')} next={t('cookieLostNext')} />;
+    return <LoginAlert title={t('cookieLost')} next={t('cookieLostNext')} />;
   return <ErrorNote error={error} />;
 }
 
@@ -91,7 +97,7 @@ function Wait({ until }: { readonly until: number }) {
   );
 }
 
-export function Fault({ title, next }: { readonly title: string; readonly next: string }) {
+export function LoginAlert({ title, next }: { readonly title: string; readonly next: string }) {
   return (
     <div role="alert" className="rounded-base bg-danger-soft px-3 py-2 text-sm">
       <p className="font-medium text-danger-text">{title}</p>

@@ -3,7 +3,7 @@
 import { useTranslations } from 'use-intl';
 import { buttonClass } from '@/components/ui/button';
 import { apiPaths, basePath } from '@/lib/queries/paths';
-import { Fault, LoginForm } from './login-form';
+import { LoginAlert, LoginForm } from './login-form';
 import { useVisitor } from './visitor';
 
 export interface LoginPageProps {
@@ -20,8 +20,8 @@ export function LoginPage({ next, fault }: LoginPageProps) {
   return (
     <main className="mx-auto flex w-full max-w-90 flex-col gap-4 px-4 pt-[12vh] pb-8">
       <h1 className="text-xl">{t('to')}</h1>
-      {fault !== null && <Fault title={t('failed')} next={fault} />}
-      {isProxyAlone && <Fault title={t('noWay')} next={t('noWayNext')} />}
+      {fault !== null && <LoginAlert title={t('failed')} next={fault} />}
+      {isProxyAlone && <LoginAlert title={t('noWay')} next={t('noWayNext')} />}
       {ways.password && (
         // A full page load clears all previous state, and makes browsers offer to save the password.
         <LoginForm onDone={() => window.location.replace(`${basePath}${next}`)} />

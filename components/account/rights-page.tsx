@@ -4,20 +4,20 @@ import { ShieldCheck } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { Badge } from '@/components/ui/badge';
 import { Page, PageHeader, Panel, Skeleton } from '@/components/ui/panel';
-import { EmptyState, ErrorState, Nothing } from '@/components/ui/states';
-import { withRead } from '@/lib/access/rights';
+import { EmptyState, ErrorState, CompactEmptyState } from '@/components/ui/states';
+import { permissionsImplyingRead } from '@/lib/access/rights';
 import type { AccessResponse } from '@/lib/api/access';
 import { useAccess } from '@/lib/queries/access';
 import { AccessAnswer } from './access-answer';
 import { AccessForm } from './access-form';
 import { RoleList } from './role-list';
-import { useAccessAddress } from './use-access-address';
+import { useAccessUrlState } from './use-access-address';
 import { useVisitor } from './visitor';
 
 /** Explains why a user has or lacks a permission: the details from the login, and the roles that apply. */
-export function RightsPage() {
+export function PermissionsPage() {
   const t = useTranslations('account.rights');
-  if (useVisitor().needsLogin) return <Rights />;
+  if (useVisitor().needsLogin) return <PermissionDetails />;
   return (
     <EmptyState heading="h1" icon={ShieldCheck} title={t('noLogin')}>
       {t('noLoginNext')}
@@ -25,9 +25,9 @@ export function RightsPage() {
   );
 }
 
-function Rights() {
+function PermissionDetails() {
   const t = useTranslations('account.rights');
-  const address = useAccessAddress();
+  const address = useAccessUrlState();
   const { data, error, refetch } = useAccess(address.question);
   const isOther = address.question.user !== undefined;
   if (data === undefined)
@@ -58,19 +58,21 @@ function Rights() {
           </Panel>
           <Panel title={t('roles')} flush>
             {data.roles.length === 0 ? (
-              <Nothing title={t('noRoles', { name: person.name })}>{t('noRolesNext')}</Nothing>
+              <CompactEmptyState title={t('noRoles', { name: person.name })}>
+                {t('noRolesNext')}
+              </CompactEmptyState>
             ) : (
               <RoleList roles={data.roles} />
             )}
             <p className="border-t border-line px-3 py-2 text-xs text-ink-3">
               {t('includeRead', {
-                permissions: [...withRead].map((right) => t(`names.${right}`)).join(' · '),
+                permissions: [...permissionsImplyingRead].map((right) => t(`names.${right}`)).join(' · '),
               })}
             </p>
           </Panel>
         </div>
         <Panel title={t('arrived')}>
-          <Arrived person={person} />
+          <LoginDetails person={person} />
           <GroupsNote facts={person.facts} />
         </Panel>
       </div>
@@ -78,7 +80,7 @@ function Rights() {
   );
 }
 
-function Arrived({ person }: { readonly person: AccessResponse['person'] }) {
+function LoginDetails({ person }: { readonly person: AccessResponse['person'] }) {
   const t = useTranslations('account.rights');
   return (
     <dl className="grid grid-cols-[auto_minmax(0,1fr)] gap-x-4 gap-y-1.5 text-sm">

@@ -14,7 +14,7 @@ const fields = {
 const orNull = (text: string | undefined): string | null => text || null;
 
 /** Keeps the query in the URL, so that a permission error can link to it and users can share it. */
-export function useAccessAddress() {
+export function useAccessUrlState() {
   const [query, setQuery] = useQueryStates(fields, { history: 'push' });
   const { user, groups, cluster, right, path } = query;
   const question: AccessQuestion = {

@@ -19,14 +19,14 @@ function hasOther(nodes: NodeList, mark: string): boolean {
  * remounts it. The other dialog's code may still have been loading when the request failed.
  */
 export function useTopmost(open: boolean, mark: string): number {
-  const [turn, setTurn] = useState(0);
+  const [remountKey, setRemountKey] = useState(0);
   useEffect(() => {
     if (!open) return;
     const observer = new MutationObserver((records) => {
-      if (records.some(({ addedNodes }) => hasOther(addedNodes, mark))) setTurn((before) => before + 1);
+      if (records.some(({ addedNodes }) => hasOther(addedNodes, mark))) setRemountKey((before) => before + 1);
     });
     observer.observe(document.body, { childList: true, subtree: true });
     return () => observer.disconnect();
   }, [open, mark]);
-  return turn;
+  return remountKey;
 }

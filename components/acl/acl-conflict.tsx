@@ -4,7 +4,7 @@ import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import type { AclEntry } from '@/lib/api/common';
-import { SameCommand } from '@/components/ui/same-command';
+import { EquivalentCommands } from '@/components/ui/same-command';
 import type { ClusterView } from '@/lib/api/clusters';
 import { aclCommands } from '@/lib/shell/changes';
 import { AclLines } from './acl-changes';
@@ -49,7 +49,7 @@ export function AclConflict({ cluster, base, save, onKeep, onDiscard }: AclConfl
         <Side label={t('theirs')} acl={theirs} />
         <Side label={t('yours')} acl={entries} />
       </div>
-      <SameCommand cluster={cluster} commands={() => aclCommands(details.path, entries, version)} />
+      <EquivalentCommands cluster={cluster} commands={() => aclCommands(details.path, entries, version)} />
     </Dialog>
   );
 }

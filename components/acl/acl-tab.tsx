@@ -5,7 +5,7 @@ import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { EmptyState } from '@/components/ui/states';
 import { useToast } from '@/components/ui/toast';
-import { aclFaults, sameAcl } from '@/lib/api/acl-rules';
+import { aclEntryErrors, sameAcl } from '@/lib/api/acl-rules';
 import type { ClusterView } from '@/lib/api/clusters';
 import type { AclEntry } from '@/lib/api/common';
 import type { NodeResponse } from '@/lib/api/znodes';
@@ -57,7 +57,7 @@ function AclEditor({
   // ZooKeeper's own znodes have ACL version -1, so a save cannot be version-checked.
   const system = node.stat.aversion < 0;
   const locked = system ? t('system') : readOnly;
-  const faults = aclFaults(entries);
+  const faults = aclEntryErrors(entries);
   const save = useSaveAcl(cluster.id, node.path, () => {
     setEdited(null);
     toast({ tone: 'good', title: t('save.saved'), detail: node.path });

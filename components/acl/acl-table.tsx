@@ -7,14 +7,14 @@ import { IconButton } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
 import { Input } from '@/components/ui/input';
 import { Select } from '@/components/ui/select';
-import { MoreAbout, Sentence } from '@/components/terms/term';
+import { MoreAbout, TermSummary } from '@/components/terms/term';
 import { Tooltip } from '@/components/ui/tooltip';
-import { allPermissions, isScheme, schemes, type EntryFault } from '@/lib/api/acl-rules';
+import { allPermissions, isScheme, schemes, type AclEntryError } from '@/lib/api/acl-rules';
 import type { AclEntry, PermissionName } from '@/lib/api/common';
 
 export interface AclTableProps {
   readonly entries: readonly AclEntry[];
-  readonly faults: readonly (EntryFault | null)[];
+  readonly faults: readonly (AclEntryError | null)[];
   readonly locked: boolean;
   readonly onChange: (entries: readonly AclEntry[]) => void;
 }
@@ -45,7 +45,7 @@ interface AclRowProps {
   readonly entry: AclEntry;
   /** Whether this is the first entry with its scheme. */
   readonly isFirst: boolean;
-  readonly fault: EntryFault | null;
+  readonly fault: AclEntryError | null;
   readonly locked: boolean;
   readonly onChange: (entry: AclEntry | null) => void;
 }
@@ -62,7 +62,7 @@ function AclRow({ number, entry, isFirst, fault: found, locked, onChange }: AclR
     onChange({
       ...entry,
       scheme,
-      id: scheme === 'world' ? 'anyone' : scheme === 'auth' ? '' : withoutFixed(entry),
+      id: scheme === 'world' ? 'anyone' : scheme === 'auth' ? '' : reusableId(entry),
     });
   return (
     <li className="flex flex-col gap-1.5 border-b border-line px-3 py-2">
@@ -114,13 +114,13 @@ function SchemeHelp({ scheme, isFirst }: { readonly scheme: string; readonly isF
   if (!isScheme(scheme)) return t('otherScheme');
   return (
     <>
-      <Sentence id={scheme} /> {isFirst && <MoreAbout id={scheme} />}
+      <TermSummary id={scheme} /> {isFirst && <MoreAbout id={scheme} />}
     </>
   );
 }
 
 /** Returns the id to keep when the scheme changes. The fixed id of `world` is not valid for other schemes. */
-function withoutFixed(entry: AclEntry): string {
+function reusableId(entry: AclEntry): string {
   return entry.scheme === 'world' ? '' : entry.id;
 }
 
@@ -154,7 +154,7 @@ function Permissions({
       {allPermissions.map((permission) => {
         const on = entry.permissions.includes(permission);
         return (
-          <Tooltip key={permission} content={<Sentence id={permissionTerms[permission]} />}>
+          <Tooltip key={permission} content={<TermSummary id={permissionTerms[permission]} />}>
             <button
               type="button"
               aria-pressed={on}

@@ -2,13 +2,13 @@
 
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
-import { ChangedPlace } from '@/components/ui/changed-place';
+import { ChangeTargetNote } from '@/components/ui/changed-place';
 import { AlertDialog, Dialog } from '@/components/ui/dialog';
 import { ReasonField, reasonMissing } from '@/components/ui/reason-field';
 import { ErrorNote } from '@/components/ui/states';
 import type { ClusterView } from '@/lib/api/clusters';
 import type { AclEntry } from '@/lib/api/common';
-import { SameCommand } from '@/components/ui/same-command';
+import { EquivalentCommands } from '@/components/ui/same-command';
 import { aclCommands } from '@/lib/shell/changes';
 import { AclChanges } from './acl-changes';
 import type { SaveAcl } from './use-save-acl';
@@ -50,7 +50,7 @@ export function SaveAclDialog({ base, save, cluster, path }: SaveAclDialogProps)
           }
         >
           <div className="flex flex-col gap-3">
-            <ChangedPlace cluster={cluster} path={path} />
+            <ChangeTargetNote cluster={cluster} path={path} />
             {step.error !== null && <ErrorNote error={step.error} subject={path} />}
             <AclChanges before={base.acl} after={step.entries} />
             <ReasonField
@@ -58,7 +58,10 @@ export function SaveAclDialog({ base, save, cluster, path }: SaveAclDialogProps)
               value={save.reason.text}
               onChange={save.reason.set}
             />
-            <SameCommand cluster={cluster} commands={() => aclCommands(path, step.entries, base.aversion)} />
+            <EquivalentCommands
+              cluster={cluster}
+              commands={() => aclCommands(path, step.entries, base.aversion)}
+            />
           </div>
         </Dialog>
       )}
@@ -71,7 +74,7 @@ export function SaveAclDialog({ base, save, cluster, path }: SaveAclDialogProps)
         busy={step.kind === 'lockout' && step.busy}
         onConfirm={() => step.kind === 'lockout' && void save.send(step.aversion, true)}
       >
-        <ChangedPlace cluster={cluster} path={path} />
+        <ChangeTargetNote cluster={cluster} path={path} />
         <p className="mt-2">{t('lockout.body')}</p>
       </AlertDialog>
     </>

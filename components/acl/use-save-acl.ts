@@ -3,7 +3,7 @@
 import { useState } from 'react';
 import type { AclEntry } from '@/lib/api/common';
 import { isApiError } from '@/lib/api/errors';
-import { lostCheck } from '@/lib/api/lost-check';
+import { outcomeCheckOf } from '@/lib/api/lost-check';
 import type { ConflictDetails } from '@/lib/api/znodes';
 import { useReasonRequired } from '@/lib/queries/clusters';
 import { useSetAcl } from '@/lib/queries/znodes';
@@ -62,7 +62,7 @@ export function useSaveAcl(cluster: string, path: string, onSaved: () => void): 
       await setAcl.mutateAsync({ path, acl: [...entries], aversion, allowLockout, reason });
       end();
     } catch (error) {
-      if (lostCheck(error)?.found === 'applied') return end();
+      if (outcomeCheckOf(error)?.found === 'applied') return end();
       if (isApiError(error, 'LOCKOUT')) return setStep({ kind: 'lockout', entries, aversion, busy: false });
       if (isApiError(error, 'VERSION_CONFLICT')) {
         return setStep({ kind: 'conflict', entries, details: error.details as unknown as ConflictDetails });

@@ -1,4 +1,4 @@
-import type { OperationText, SchemaText } from '@/lib/api/description';
+import type { OpenApiOperation, OpenApiSchema } from '@/lib/api/description';
 
 /** Pure functions that format example requests and readable types for the API page. */
 
@@ -6,10 +6,10 @@ export interface Call {
   readonly method: string;
   /** `/api/clusters/{cluster}/node` */
   readonly path: string;
-  readonly operation: OperationText;
+  readonly operation: OpenApiOperation;
 }
 
-export interface Place {
+export interface ExampleTarget {
   /** The part of the URL before `/api`. */
   readonly origin: string;
   readonly cluster: string | undefined;
@@ -18,7 +18,7 @@ export interface Place {
 /** A placeholder for an ID that comes from an earlier response. */
 const unknownId = 'ID';
 
-function addressOf({ path, operation }: Call, { origin, cluster }: Place): string {
+function addressOf({ path, operation }: Call, { origin, cluster }: ExampleTarget): string {
   const inPath = path.replace(/\{(\w+)\}/g, (_, name: string) =>
     encodeURIComponent(name === 'cluster' ? (cluster ?? unknownId) : unknownId),
   );
@@ -32,7 +32,7 @@ const bodyOf = ({ operation }: Call): unknown => operation.requestBody?.content[
 const needsToken = ({ operation }: Call): boolean => operation.security.length > 0;
 const quoted = (text: string): string => `'${text.replaceAll("'", `'\\''`)}'`;
 
-export function curlOf(call: Call, place: Place): string {
+export function curlOf(call: Call, place: ExampleTarget): string {
   const body = bodyOf(call);
   return [
     'curl',
@@ -43,7 +43,7 @@ export function curlOf(call: Call, place: Place): string {
   ].join(' ');
 }
 
-export function typescriptOf(call: Call, place: Place): string {
+export function typescriptOf(call: Call, place: ExampleTarget): string {
   const body = bodyOf(call);
   const headers = [
     ...(needsToken(call) ? ['authorization: `Bearer ${process.env.ZOODECK_TOKEN}`'] : []),
@@ -61,7 +61,7 @@ export function typescriptOf(call: Call, place: Place): string {
 }
 
 /** Formats a JSON schema as a TypeScript type. */
-export function typeOf(schema: SchemaText, indent = ''): string {
+export function typeOf(schema: OpenApiSchema, indent = ''): string {
   if (schema.const !== undefined) return JSON.stringify(schema.const);
   if (schema.enum !== undefined) return schema.enum.map((value) => JSON.stringify(value)).join(' | ');
   const options = schema.anyOf ?? schema.oneOf;

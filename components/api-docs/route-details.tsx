@@ -4,11 +4,11 @@ import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
 import { CopyButton } from '@/components/ui/values';
-import { curlOf, typeOf, typescriptOf, type Call, type Place } from './code';
+import { curlOf, typeOf, typescriptOf, type Call, type ExampleTarget } from './code';
 
 export interface RouteDetailsProps {
   readonly call: Call;
-  readonly place: Place;
+  readonly place: ExampleTarget;
 }
 
 /** One route: a single line that expands to show examples. */

@@ -5,20 +5,20 @@ import { Button } from '@/components/ui/button';
 import { Input, SearchInput } from '@/components/ui/input';
 import { Select } from '@/components/ui/select';
 import { useClusters } from '@/lib/queries/clusters';
-import { actNames, useActName, type ActName } from './act-name';
+import { auditActionNames, useAuditActionLabel, type AuditActionName } from './act-name';
 import { auditPeriods } from './periods';
-import type { AuditAddress } from './use-audit-address';
+import type { AuditUrlState } from './use-audit-address';
 
 const results = ['done', 'started', 'refused', 'failed', 'unknown'] as const;
 const all = '*';
 
 /** The audit log's filters. Each one is also stored in the URL. */
-export function AuditFilter({ query, isFiltered, set, clear }: AuditAddress) {
+export function AuditFilter({ query, isFiltered, set, clear }: AuditUrlState) {
   const t = useTranslations('audit');
-  const nameOf = useActName();
+  const nameOf = useAuditActionLabel();
   const clusters = useClusters().data?.clusters ?? [];
   const optional = (value: string): string | null => (value === all ? null : value);
-  const acts = actNames.map((act: ActName) => ({ value: act as string, label: nameOf(act) }));
+  const acts = auditActionNames.map((act: AuditActionName) => ({ value: act as string, label: nameOf(act) }));
   return (
     <div role="search" aria-label={t('search')} className="mb-3 flex flex-wrap gap-2">
       <SearchInput

@@ -13,14 +13,14 @@ import { Table, type Column } from '@/components/ui/table';
 import type { AuditLineView } from '@/lib/api/audit';
 import { useAudit, type AuditFilters } from '@/lib/queries/audit';
 import { apiPaths } from '@/lib/queries/paths';
-import { useActName } from './act-name';
+import { useAuditActionLabel } from './act-name';
 import { AuditFilter } from './audit-filter';
 import { DetailsCell, ResultCell, WhereCell, WhoCell } from './line-cells';
-import { beginningOf } from './periods';
-import { useAuditAddress, type AuditAddress } from './use-audit-address';
+import { periodStartOf } from './periods';
+import { useAuditUrlState, type AuditUrlState } from './use-audit-address';
 
 /** Ignores empty filters, and removes trailing slashes from the path. */
-function filtersOf({ query }: AuditAddress, now: number): AuditFilters {
+function filtersOf({ query }: AuditUrlState, now: number): AuditFilters {
   const { q, who, act, result, cluster, path, since } = query;
   const given = (text: string | null) => (text === null || text.trim() === '' ? undefined : text.trim());
   return {
@@ -30,14 +30,14 @@ function filtersOf({ query }: AuditAddress, now: number): AuditFilters {
     result: given(result),
     cluster: given(cluster),
     path: given(path)?.replace(/(.)\/+$/, '$1'),
-    from: beginningOf(since, now),
+    from: periodStartOf(since, now),
   };
 }
 
 /** The audit log, newest entries first. */
 export function AuditPage() {
   const t = useTranslations('audit');
-  const address = useAuditAddress();
+  const address = useAuditUrlState();
   const filters = filtersOf(address, useNow());
   const audit = useAudit(filters);
   const lines = useMemo(() => audit.data?.pages.flat() ?? [], [audit.data]);
@@ -90,7 +90,7 @@ interface LineTableProps {
 /** Memoized, because the page renders every second as the clock ticks. */
 const LineTable = memo(function LineTable({ lines, onWho }: LineTableProps) {
   const t = useTranslations('audit');
-  const nameOf = useActName();
+  const nameOf = useAuditActionLabel();
   const columns: readonly Column<AuditLineView>[] = [
     {
       key: 'at',

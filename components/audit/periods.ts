@@ -6,7 +6,7 @@ const lengths = { hour: hourMs, day: 24 * hourMs, week: 7 * 24 * hourMs, month: 
 /** Start times are rounded to the minute, so that the query does not change every second. */
 const stepMs = 60_000;
 
-export function beginningOf(period: AuditPeriod, now: number): string | undefined {
+export function periodStartOf(period: AuditPeriod, now: number): string | undefined {
   if (period === 'all') return undefined;
   return String(Math.floor((now - lengths[period]) / stepMs) * stepMs);
 }

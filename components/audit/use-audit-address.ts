@@ -8,7 +8,7 @@ const results = ['done', 'started', 'refused', 'failed', 'unknown'] as const;
 const noFilter = { q: null, who: null, act: null, result: null, cluster: null, path: null, since: null };
 
 /** The filters of the audit log, stored in the URL. */
-export function useAuditAddress() {
+export function useAuditUrlState() {
   const [query, setQuery] = useQueryStates(
     {
       q: parseAsString.withDefault(''),
@@ -33,4 +33,4 @@ export function useAuditAddress() {
   };
 }
 
-export type AuditAddress = ReturnType<typeof useAuditAddress>;
+export type AuditUrlState = ReturnType<typeof useAuditUrlState>;

@@ -11,7 +11,13 @@ import { useToast } from '@/components/ui/toast';
 import type { BackupSchedule, BackupsResponse } from '@/lib/api/backups';
 import { backupKeepMax, backupNameMax, backupPathsMax } from '@/lib/api/limits';
 import { useBackupStep } from '@/lib/queries/backups';
-import { faultsOf, formOf, pathsOf, settingsOf, type ScheduleForm } from './schedule-form';
+import {
+  scheduleFormErrorsOf,
+  scheduleFormOf,
+  pathsOf,
+  settingsOf,
+  type ScheduleForm,
+} from './schedule-form';
 import { TimesFields } from './times-fields';
 
 export interface ScheduleDialogProps {
@@ -30,15 +36,15 @@ export function ScheduleDialog({ cluster, schedule, path, offered, onClose }: Sc
   const common = useTranslations('common');
   const toast = useToast();
   const step = useBackupStep(cluster);
-  const [form, setForm] = useState<ScheduleForm>(() => formOf(schedule, path, offered));
+  const [form, setForm] = useState<ScheduleForm>(() => scheduleFormOf(schedule, path, offered));
   const first = useRef<HTMLInputElement>(null);
-  const faults = faultsOf(form);
+  const errors = scheduleFormErrorsOf(form);
   const ready =
-    faults.path === null &&
-    !faults.tooManyPaths &&
-    !faults.keep &&
+    errors.path === null &&
+    !errors.tooManyPaths &&
+    !errors.keep &&
     pathsOf(form).length > 0 &&
-    !faults.timeZone &&
+    !errors.timeZone &&
     form.name.trim() !== '';
   const submit = (event: FormEvent): void => {
     event.preventDefault();
@@ -94,11 +100,11 @@ interface ScheduleFieldsProps {
 
 function ScheduleFields({ form, onForm, isNew, folders, first }: ScheduleFieldsProps) {
   const t = useTranslations('backups.form');
-  const faults = faultsOf(form);
+  const errors = scheduleFormErrorsOf(form);
   const pathsError =
-    faults.path !== null
-      ? t('pathsWrong', { path: faults.path })
-      : faults.tooManyPaths
+    errors.path !== null
+      ? t('pathsWrong', { path: errors.path })
+      : errors.tooManyPaths
         ? t('pathsMany', { max: String(backupPathsMax) })
         : undefined;
   return (
@@ -122,7 +128,7 @@ function ScheduleFields({ form, onForm, isNew, folders, first }: ScheduleFieldsP
         />
       </Field>
       <TimesFields form={form} onForm={onForm} />
-      <Field label={t('zone')} error={faults.timeZone ? t('zoneWrong') : undefined}>
+      <Field label={t('zone')} error={errors.timeZone ? t('zoneWrong') : undefined}>
         <Input value={form.timeZone} onChange={(event) => onForm({ timeZone: event.target.value })} />
       </Field>
       <Field label={t('folder')} help={t('folderHelp')}>
@@ -135,7 +141,7 @@ function ScheduleFields({ form, onForm, isNew, folders, first }: ScheduleFieldsP
       </Field>
       <Field
         label={t('keep')}
-        error={faults.keep ? t('keepWrong', { max: String(backupKeepMax) }) : undefined}
+        error={errors.keep ? t('keepWrong', { max: String(backupKeepMax) }) : undefined}
       >
         <Input
           type="number"

@@ -8,7 +8,7 @@ import {
 import { isZone } from '@/lib/base/format';
 import type { BackupSettings, BackupsResponse } from '@/lib/api/backups';
 import { backupKeepMax, backupPathsMax } from '@/lib/api/limits';
-import { pathFault } from '@/lib/protocol/path';
+import { pathError } from '@/lib/protocol/path';
 
 /** The values of the schedule form, as text that may still be invalid. */
 
@@ -26,19 +26,26 @@ export interface ScheduleForm {
   readonly keep: string;
 }
 
-const usual = { kind: 'daily', every: 6, at: '02:30', day: 'sunday', line: '30 2 * * 1-5' } as const;
-const keepUsual = 7;
+const defaultTimes = { kind: 'daily', every: 6, at: '02:30', day: 'sunday', line: '30 2 * * 1-5' } as const;
+const defaultKeepCount = 7;
 
-export function formOf(
+export function scheduleFormOf(
   settings: BackupSettings | null,
   path: string,
   { folders, timeZone }: Pick<BackupsResponse, 'folders' | 'timeZone'>,
 ): ScheduleForm {
   if (settings === null)
-    return { ...usual, name: path, paths: path, timeZone, folder: folders[0] ?? '', keep: String(keepUsual) };
+    return {
+      ...defaultTimes,
+      name: path,
+      paths: path,
+      timeZone,
+      folder: folders[0] ?? '',
+      keep: String(defaultKeepCount),
+    };
   const times = parseBackupTimes(settings.when);
   return {
-    ...usual,
+    ...defaultTimes,
     ...(typeof times === 'string' ? { kind: 'cron', line: settings.when } : times),
     name: settings.name,
     paths: settings.paths.join('\n'),
@@ -75,7 +82,7 @@ function isTimeZone(name: string): boolean {
   return isZone(name.toUpperCase() === 'UTC' ? 'utc' : name);
 }
 
-export interface FormFaults {
+export interface ScheduleFormErrors {
   /** The first invalid path. */
   readonly path: string | null;
   readonly tooManyPaths: boolean;
@@ -83,11 +90,11 @@ export interface FormFaults {
   readonly timeZone: boolean;
 }
 
-export function faultsOf(form: ScheduleForm): FormFaults {
+export function scheduleFormErrorsOf(form: ScheduleForm): ScheduleFormErrors {
   const paths = pathsOf(form);
   const keep = Number(form.keep);
   return {
-    path: paths.find((path) => pathFault(path) !== null) ?? null,
+    path: paths.find((path) => pathError(path) !== null) ?? null,
     tooManyPaths: paths.length > backupPathsMax,
     keep: !Number.isInteger(keep) || keep < 1 || keep > backupKeepMax,
     timeZone: !isTimeZone(form.timeZone.trim()),

@@ -14,7 +14,7 @@ import { AbsoluteTime, RelativeTime } from '@/components/ui/values';
 import type { BackupSchedule } from '@/lib/api/backups';
 import { useBackupStep } from '@/lib/queries/backups';
 import { FileTable, type FileTableProps } from './file-table';
-import { useTimesWords } from './use-times-words';
+import { useScheduleText } from './use-times-words';
 
 export interface SchedulePanelProps {
   readonly cluster: string;
@@ -48,7 +48,7 @@ export function SchedulePanel({ cluster, schedule, onEdit, onRestore }: Schedule
           >
             {t('now')}
           </Button>
-          {origin === 'page' && <Changes cluster={cluster} schedule={schedule} onEdit={onEdit} />}
+          {origin === 'page' && <ScheduleActions cluster={cluster} schedule={schedule} onEdit={onEdit} />}
         </>
       }
     >
@@ -78,7 +78,7 @@ function ProblemLine({ problem }: { readonly problem: NonNullable<BackupSchedule
   );
 }
 
-function Changes({ cluster, schedule, onEdit }: Omit<SchedulePanelProps, 'onRestore'>) {
+function ScheduleActions({ cluster, schedule, onEdit }: Omit<SchedulePanelProps, 'onRestore'>) {
   const t = useTranslations('backups');
   const step = useBackupStep(cluster);
   const toast = useToast();
@@ -110,14 +110,14 @@ function Changes({ cluster, schedule, onEdit }: Omit<SchedulePanelProps, 'onRest
 
 function ScheduleFacts({ schedule }: { readonly schedule: BackupSchedule }) {
   const t = useTranslations('backups.facts');
-  const timesWords = useTimesWords();
+  const describeSchedule = useScheduleText();
   const { paths, when, timeZone, folder, keep, nextAt, running, asked } = schedule;
   return (
     <dl className="flex flex-wrap gap-x-8 gap-y-2 px-3 py-2.5">
       <Fact name={t('paths')}>
         <span className="font-mono text-xs break-all">{paths.join('  ')}</span>
       </Fact>
-      <Fact name={t('times')}>{timesWords(when, timeZone)}</Fact>
+      <Fact name={t('times')}>{describeSchedule(when, timeZone)}</Fact>
       <Fact name={t('last')}>
         <LastRun schedule={schedule} />
       </Fact>

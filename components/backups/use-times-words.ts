@@ -13,10 +13,10 @@ export function useWeekdayNames(): (day: Weekday) => string {
 }
 
 /** Returns a function that describes a schedule's times in the user's language. */
-export function useTimesWords(): (when: string, timeZone: string) => string {
+export function useScheduleText(): (when: string, timeZone: string) => string {
   const t = useTranslations('backups.times');
   const dayName = useWeekdayNames();
-  const wordsOf = (times: BackupTimes): string => {
+  const textOf = (times: BackupTimes): string => {
     switch (times.kind) {
       case 'hours':
         return t('hours', { every: times.every });
@@ -30,6 +30,6 @@ export function useTimesWords(): (when: string, timeZone: string) => string {
   };
   return (when, zone) => {
     const times = parseBackupTimes(when);
-    return typeof times === 'string' ? when : t('inZone', { times: wordsOf(times), zone });
+    return typeof times === 'string' ? when : t('inZone', { times: textOf(times), zone });
   };
 }

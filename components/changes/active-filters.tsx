@@ -8,7 +8,7 @@ import { PlanContext } from '@/components/ui/plan-offer';
 import { Switch } from '@/components/ui/switch';
 import { VisibleText } from '@/components/ui/visible-text';
 import type { JobRequest } from '@/lib/api/jobs';
-import { isOfSomeone, unfiltered, type ChangesAddress, type FilterProps } from './use-change-items';
+import { hasJournalOnlyFilter, unfiltered, type ChangesAddress, type FilterProps } from './use-change-items';
 
 export interface ActiveFiltersProps extends FilterProps {
   /** Whether the listed changes may be undone together. */
@@ -22,7 +22,7 @@ export function ActiveFilters({ address, onAddress, mayUndo }: ActiveFiltersProp
   const { path, below, session, client, zxid } = address;
   const request = mayUndo && plan !== null ? undoOf(address) : null;
   const ids = { session, client, zxid };
-  if (path === null && !isOfSomeone(address)) return null;
+  if (path === null && !hasJournalOnlyFilter(address)) return null;
   return (
     <div
       role="group"
@@ -73,7 +73,8 @@ export function ActiveFilters({ address, onAddress, mayUndo }: ActiveFiltersProp
 /** Returns the request that undoes the filtered changes, or null if an undo job cannot express the filter. */
 function undoOf(address: ChangesAddress): JobRequest | null {
   const { path, below, session, client, zxid, from, to, kinds, by, q } = address;
-  if (!isOfSomeone(address) || by === 'console' || q !== '' || (path !== null && !below)) return null;
+  if (!hasJournalOnlyFilter(address) || by === 'console' || q !== '' || (path !== null && !below))
+    return null;
   return {
     kind: 'undoChanges',
     path: path ?? '/',

@@ -15,7 +15,7 @@ import type { ChangeResponse } from '@/lib/api/changes';
 import type { JobRequest } from '@/lib/api/jobs';
 import { useChange, useUndo } from '@/lib/queries/changes';
 import { useCluster, useClusters } from '@/lib/queries/clusters';
-import { SameCommand } from '@/components/ui/same-command';
+import { EquivalentCommands } from '@/components/ui/same-command';
 import { undoCommands } from '@/lib/shell/changes';
 import { ChangeFacts, UndoFacts } from './change-facts';
 import { ChangeMenu } from './change-menu';
@@ -102,7 +102,7 @@ export function ChangeDialog(props: ChangeDialogProps) {
           </>
         )}
         {possible && <ReasonField required={required} value={reason} onChange={setReason} />}
-        {possible && <SameCommand cluster={view} commands={() => undoCommands(data)} />}
+        {possible && <EquivalentCommands cluster={view} commands={() => undoCommands(data)} />}
       </div>
     </Dialog>
   );

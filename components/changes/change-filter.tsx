@@ -6,9 +6,9 @@ import { Button } from '@/components/ui/button';
 import { SearchInput } from '@/components/ui/input';
 import { Segmented } from '@/components/ui/segmented';
 import { Select } from '@/components/ui/select';
-import { makers } from './merge';
+import { authorFilters } from './merge';
 import { TimeFilter } from './time-filter';
-import { meaningOf } from './typed-filter';
+import { parseTypedFilter } from './typed-filter';
 import { shownKinds, type FilterProps } from './use-change-items';
 
 /** Filters by author, kind and time. The text field takes a path, an id, a client address or free text. */
@@ -23,7 +23,7 @@ export function ChangeFilter({ address, onAddress }: FilterProps) {
         label={t('by')}
         value={by}
         onChange={(next) => onAddress({ by: next })}
-        options={makers.map((value) => ({ value, label: t(`makers.${value}`) }))}
+        options={authorFilters.map((value) => ({ value, label: t(`makers.${value}`) }))}
       />
       <Select<'any' | (typeof shownKinds)[number]>
         label={t('kind')}
@@ -44,7 +44,7 @@ function TypedFilter({ address, onAddress }: FilterProps) {
   const [typed, setTyped] = useState(address.q);
   const submit = (event: FormEvent): void => {
     event.preventDefault();
-    const meant = meaningOf(typed);
+    const meant = parseTypedFilter(typed);
     // A path, id or address is added to the active filters and appears as a chip below.
     const asked = Object.fromEntries(Object.entries(meant).filter(([, value]) => value !== null));
     onAddress({ ...asked, q: meant.q });

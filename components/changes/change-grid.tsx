@@ -14,9 +14,9 @@ import type { ZnodeEventKind } from '@/lib/api/live';
 import { useClusters } from '@/lib/queries/clusters';
 import type { EventRow } from '@/lib/queries/live-feed';
 import { Outcome } from './change-table';
-import { eventLooks, useEventDetails, useGapText } from './event-words';
+import { eventIcons, useEventDetails, useGapText } from './event-words';
 import type { ChangeItem } from './merge';
-import { recordedWho, useRecordedDetails } from './recorded-words';
+import { recordedAuthor, useRecordedDetails } from './recorded-words';
 
 export interface ChangeGridProps {
   readonly cluster: string;
@@ -43,16 +43,16 @@ export function ChangeGrid({ cluster, items, openId, onChange, onPath }: ChangeG
       key: 'what',
       head: t('what'),
       width: 'clamp(92px, 13vw, 170px)',
-      cell: (item) => <What item={item} />,
+      cell: (item) => <KindCell item={item} />,
     },
     {
       key: 'path',
       head: t('path'),
       width: 'minmax(190px, 1.3fr)',
-      cell: (item) => <Where cluster={cluster} item={item} />,
+      cell: (item) => <PathCell cluster={cluster} item={item} />,
     },
-    { key: 'who', head: t('who'), width: 'minmax(168px, 0.7fr)', cell: (item) => <Who item={item} /> },
-    { key: 'why', head: t('why'), width: 'minmax(150px, 0.9fr)', cell: (item) => <Why item={item} /> },
+    { key: 'who', head: t('who'), width: 'minmax(168px, 0.7fr)', cell: (item) => <AuthorCell item={item} /> },
+    { key: 'why', head: t('why'), width: 'minmax(150px, 0.9fr)', cell: (item) => <ReasonCell item={item} /> },
     { key: 'undo', head: t('undo'), width: '88px', cell: (item) => <Undo item={item} /> },
   ];
   return (
@@ -116,13 +116,13 @@ const looksLike: Readonly<Record<ChangeKind, ZnodeEventKind>> = {
   change: 'dataChanged',
 };
 
-function What({ item }: { readonly item: ChangeItem }) {
+function KindCell({ item }: { readonly item: ChangeItem }) {
   const t = useTranslations('changes.seen');
   const history = useTranslations('journal');
   if (item.kind === 'gap') return null;
   const made = item.kind === 'made' ? item.change : null;
   const seen = item.kind === 'seen' ? item.row.event.kind : looksLike[item.change.kind];
-  const { icon: Icon, color } = eventLooks[seen];
+  const { icon: Icon, color } = eventIcons[seen];
   return (
     <span>
       <Icon aria-hidden size={13} className={cx('mr-1.5 inline align-[-2px]', color)} />
@@ -137,7 +137,7 @@ function What({ item }: { readonly item: ChangeItem }) {
   );
 }
 
-function Where({ cluster, item }: { readonly cluster: string; readonly item: ChangeItem }) {
+function PathCell({ cluster, item }: { readonly cluster: string; readonly item: ChangeItem }) {
   const clusters = useClusters().data?.clusters ?? [];
   if (item.kind === 'gap') return null;
   if (item.kind === 'made' && item.change.copy !== null) {
@@ -156,7 +156,7 @@ function Where({ cluster, item }: { readonly cluster: string; readonly item: Cha
 }
 
 /** The icon distinguishes console users from other clients, because they may have the same address. */
-function Maker({ isOwn, title, children }: { isOwn: boolean; title?: string; children: ReactNode }) {
+function Author({ isOwn, title, children }: { isOwn: boolean; title?: string; children: ReactNode }) {
   const t = useTranslations('changes');
   const Icon = isOwn ? UserRound : Cable;
   return (
@@ -171,18 +171,18 @@ function Maker({ isOwn, title, children }: { isOwn: boolean; title?: string; chi
   );
 }
 
-function Who({ item }: { readonly item: ChangeItem }) {
+function AuthorCell({ item }: { readonly item: ChangeItem }) {
   const t = useTranslations('changes');
   if (item.kind === 'gap') return null;
   if (item.kind === 'made') {
     const { name, address, recorded, client, session } = item.change;
     const isOwn = !recorded;
-    const who = isOwn ? (name ?? address) : recordedWho(item.change);
+    const who = isOwn ? (name ?? address) : recordedAuthor(item.change);
     const title = isOwn ? address : [client, session].filter((one) => typeof one === 'string').join(' · ');
     return (
-      <Maker isOwn={isOwn} title={title ?? undefined}>
+      <Author isOwn={isOwn} title={title ?? undefined}>
         {who ?? <Unknown />}
-      </Maker>
+      </Author>
     );
   }
   // The creator of an ephemeral znode is its owner. For other events, members do not report the client.
@@ -190,13 +190,13 @@ function Who({ item }: { readonly item: ChangeItem }) {
   const owner =
     kind === 'created' && stat !== null && stat.ephemeralOwner !== '0x0' ? stat.ephemeralOwner : null;
   return (
-    <Maker isOwn={false} title={owner === null ? t('otherHint') : undefined}>
+    <Author isOwn={false} title={owner === null ? t('otherHint') : undefined}>
       {owner === null ? t('other') : t('session', { id: owner })}
-    </Maker>
+    </Author>
   );
 }
 
-function Why({ item }: { readonly item: ChangeItem }) {
+function ReasonCell({ item }: { readonly item: ChangeItem }) {
   const recordedDetails = useRecordedDetails();
   if (item.kind === 'gap') return null;
   if (item.kind === 'seen') return <Details row={item.row} />;

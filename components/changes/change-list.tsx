@@ -54,7 +54,7 @@ export function ChangeList({ cluster, filter, withPath, onOpen }: ChangeListProp
         />
       )}
       <div className="flex flex-wrap items-center gap-3 border-t border-line px-3 py-1.5">
-        {since === null && <Kept kept={pages[0]?.kept} durable={pages[0]?.durable ?? true} />}
+        {since === null && <JournalRetention kept={pages[0]?.kept} durable={pages[0]?.durable ?? true} />}
         {since !== null && (
           <span className="text-xs text-ink-3">
             {reach('oldest')} <AbsoluteTime at={since} toSecond />
@@ -74,12 +74,12 @@ export function ChangeList({ cluster, filter, withPath, onOpen }: ChangeListProp
   );
 }
 
-interface KeptProps {
+interface JournalRetentionProps {
   readonly kept: ChangesResponse['kept'] | undefined;
   readonly durable: boolean;
 }
 
-export function Kept({ kept, durable }: KeptProps) {
+export function JournalRetention({ kept, durable }: JournalRetentionProps) {
   const t = useTranslations('journal');
   const { locale } = useDisplay();
   if (kept === undefined || kept === null) return null;

@@ -9,7 +9,7 @@ import { Table, type Column } from '@/components/ui/table';
 import { RelativeTime } from '@/components/ui/values';
 import type { ChangeOutcome, ChangeRow } from '@/lib/api/changes';
 import { useClusters } from '@/lib/queries/clusters';
-import { recordedWho, useRecordedDetails } from './recorded-words';
+import { recordedAuthor, useRecordedDetails } from './recorded-words';
 
 const outcomes = {
   done: { tone: 'neutral', icon: CircleCheck },
@@ -55,7 +55,7 @@ export function ChangeTable({ cluster, label, changes, withPath, onOpen }: Chang
       cell: (row) => (
         <WhoCell
           name={row.name ?? row.recorded?.user ?? null}
-          address={row.recorded ? recordedWho(row) : row.address}
+          address={row.recorded ? recordedAuthor(row) : row.address}
         />
       ),
       className: 'whitespace-nowrap',

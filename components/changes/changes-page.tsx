@@ -16,12 +16,12 @@ import { formatNumber } from '@/lib/base/format';
 import { useCluster } from '@/lib/queries/clusters';
 import { useFeedState, useLive } from '@/lib/queries/live';
 import { pagePaths } from '@/lib/queries/paths';
-import { records, useRecorder } from '@/lib/queries/recorder';
+import { isRecorderActive, useRecorder } from '@/lib/queries/recorder';
 import { ActiveFilters } from './active-filters';
 import { ChangeDialog } from './change-dialog';
 import { ChangeFilter } from './change-filter';
 import { ChangeGrid } from './change-grid';
-import { Kept } from './change-list';
+import { JournalRetention } from './change-list';
 import { LiveBadge } from './live-badge';
 import { NoChanges } from './no-changes';
 import { RecorderOffer } from './recorder-offer';
@@ -29,7 +29,7 @@ import { RecorderState } from './recorder-state';
 import { saveChanges } from './save-changes';
 import {
   isFiltered,
-  isOfSomeone,
+  hasJournalOnlyFilter,
   unfiltered,
   useChangeItems,
   useChangesAddress,
@@ -57,7 +57,7 @@ export function ChangesPage(props: ChangesPageProps) {
   const view = recorder.data;
   // Users who see only part of the tree get no recorder status, but they get the same list.
   const isKnown = !recorder.isPending;
-  const isRecorded = view !== undefined && records(view);
+  const isRecorded = view !== undefined && isRecorderActive(view);
   return (
     <div className="flex h-full min-h-[480px] flex-col px-3 py-4 sm:px-5">
       <header className="mb-3 flex flex-wrap items-center gap-x-3 gap-y-2">
@@ -84,7 +84,7 @@ interface ListProps extends ChangesPageProps {
 function List({ cluster, recorder, onRestore, valueChange }: ListProps) {
   const router = useRouter();
   const [address, setAddress] = useChangesAddress();
-  const isRecorded = recorder !== null && records(recorder);
+  const isRecorded = recorder !== null && isRecorderActive(recorder);
   const watched = useWatched(cluster, address.path, !isRecorded);
   const list = useChangeItems(cluster, address, isRecorded);
   const mayChange = useCluster(cluster)?.refusesChanges === null;
@@ -105,7 +105,7 @@ function List({ cluster, recorder, onRestore, valueChange }: ListProps) {
         <WatchList targets={watched.targets} onChange={watched.set} />
       )}
       {/* The unfiltered list already has a row for each gap. */}
-      {(isOfSomeone(address) || address.kinds !== null || list.items.length === 0) && (
+      {(hasJournalOnlyFilter(address) || address.kinds !== null || list.items.length === 0) && (
         <CertaintyNote certainty={list.kept?.certainty} className="border-b border-line" />
       )}
       {list.error !== null && <ErrorNote error={list.error} onRetry={list.retry} className="m-3" />}
@@ -217,7 +217,7 @@ function Foot({ cluster, list, recorder }: FootProps) {
           {reach('oldest')} <AbsoluteTime at={recorder.kept.since} toSecond />
         </span>
       ) : (
-        kept !== undefined && <Kept kept={kept.kept} durable={kept.durable} />
+        kept !== undefined && <JournalRetention kept={kept.kept} durable={kept.durable} />
       )}
       <span className="ml-auto flex gap-2">
         <Button

@@ -7,7 +7,7 @@ import { formatBytes, formatNumber } from '@/lib/base/format';
 import type { ZnodeEventKind } from '@/lib/api/live';
 import type { EventRow, GapRow } from '@/lib/queries/live-feed';
 
-export const eventLooks: Record<ZnodeEventKind, { readonly icon: LucideIcon; readonly color: string }> = {
+export const eventIcons: Record<ZnodeEventKind, { readonly icon: LucideIcon; readonly color: string }> = {
   created: { icon: CirclePlus, color: 'text-good-text' },
   deleted: { icon: CircleMinus, color: 'text-danger-text' },
   dataChanged: { icon: PencilLine, color: 'text-accent-text' },

@@ -12,8 +12,8 @@ export type ChangeItem =
   | { readonly kind: 'seen'; readonly key: string; readonly at: number; readonly row: EventRow }
   | { readonly kind: 'gap'; readonly key: string; readonly at: number; readonly row: GapRow };
 
-export const makers = ['all', 'console', 'others'] as const;
-export type Maker = (typeof makers)[number];
+export const authorFilters = ['all', 'console', 'others'] as const;
+export type AuthorFilter = (typeof authorFilters)[number];
 
 export interface ItemFilter {
   /** Only this znode, and with `below` its subtree. */
@@ -21,7 +21,7 @@ export interface ItemFilter {
   readonly below: boolean;
   /** Part of a path, a name, an address or a reason. */
   readonly text: string;
-  readonly by: Maker;
+  readonly by: AuthorFilter;
   readonly kinds: 'create' | 'set' | 'acl' | 'delete' | null;
 }
 

@@ -11,7 +11,7 @@ import type { ChangeRow } from '@/lib/api/changes';
 import type { ReadersResponse, ReaderState } from '@/lib/api/readers';
 import { pagePaths } from '@/lib/queries/paths';
 import { useReaders } from '@/lib/queries/readers';
-import { useMay } from '@/lib/queries/rights';
+import { usePermissions } from '@/lib/queries/rights';
 
 const tones: Readonly<Record<ReaderState, Tone>> = {
   again: 'good',
@@ -29,7 +29,7 @@ export interface ReadersProps {
 export function Readers({ cluster, change }: ReadersProps) {
   const t = useTranslations('journal.readers');
   const read = useReaders(cluster);
-  const mayAsk = useMay(cluster).at('clients', change.path);
+  const mayAsk = usePermissions(cluster).at('clients', change.path);
   const isValue = change.kind === 'set' && change.outcome !== 'failed';
   if (!isValue || !mayAsk) return null;
   return (

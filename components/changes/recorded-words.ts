@@ -7,7 +7,7 @@ import { formatNumber } from '@/lib/base/format';
 import { useClock } from './use-clock';
 
 /** Returns the best known name for the author of a recorded change. */
-export function recordedWho({ recorded, client, session }: ChangeRow): string | null {
+export function recordedAuthor({ recorded, client, session }: ChangeRow): string | null {
   return recorded?.user ?? client ?? session ?? null;
 }
 
@@ -25,7 +25,7 @@ export function useRecordedDetails(): (change: ChangeRow) => string {
       recorded.since !== null && t('between', times),
       recorded.sessionEnded && t('sessionEnded'),
       recorded.thinned > 0 && t('thinned', { count: formatNumber(recorded.thinned, locale) }),
-      typeof session === 'string' && recordedWho(change) !== session && t('session', { id: session }),
+      typeof session === 'string' && recordedAuthor(change) !== session && t('session', { id: session }),
     ];
     return parts.filter((part) => part !== false).join(' · ');
   };

@@ -10,10 +10,10 @@ import { Field, Input } from '@/components/ui/input';
 import { ErrorNote } from '@/components/ui/states';
 import type { RecorderView } from '@/lib/api/recorder';
 import { formatBytes, formatList, formatNumber } from '@/lib/base/format';
-import { pathFault } from '@/lib/protocol/path';
+import { pathError } from '@/lib/protocol/path';
 import { browserStore } from '@/lib/queries/browser-store';
 import { useSetRecorder } from '@/lib/queries/recorder';
-import { useMay } from '@/lib/queries/rights';
+import { usePermissions } from '@/lib/queries/rights';
 
 const store = browserStore('recorderOffer', (text) => text === 'closed');
 
@@ -31,11 +31,11 @@ export function RecorderOffer({ cluster, view }: RecorderOfferProps) {
     () => true,
   );
   const set = useSetRecorder(cluster);
-  const mayStart = useMay(cluster).hasAll('members');
+  const mayStart = usePermissions(cluster).hasAll('members');
   const { state, fault, reason, isConfigured } = view;
   // The recorder was started but is not recording. This warning cannot be dismissed.
-  const isFaulty = state !== 'off';
-  if (isClosed && !isFaulty)
+  const isFailing = state !== 'off';
+  if (isClosed && !isFailing)
     return (
       <p className="flex flex-wrap items-center gap-x-2 border-b border-line px-3 py-1 text-xs text-ink-2">
         {t('offer.closed')}
@@ -49,14 +49,14 @@ export function RecorderOffer({ cluster, view }: RecorderOfferProps) {
       aria-label={t('offer.title')}
       className={cx(
         'flex flex-wrap items-start gap-x-6 gap-y-2 border-b border-line px-3 py-2.5 text-sm',
-        isFaulty ? 'bg-warn-soft' : 'bg-accent-soft',
+        isFailing ? 'bg-warn-soft' : 'bg-accent-soft',
       )}
     >
       <div className="min-w-0 grow basis-96">
         <h2 className="text-sm font-medium">{t('offer.title')}</h2>
         {fault !== null && <p>{t(`faults.${fault}`)}</p>}
         {reason !== null && <p className="font-mono text-xs wrap-anywhere text-ink-2">{reason}</p>}
-        {!isFaulty && (
+        {!isFailing && (
           <>
             <p className="text-ink-2">{t('offer.what')}</p>
             <Costs view={view} />
@@ -65,7 +65,7 @@ export function RecorderOffer({ cluster, view }: RecorderOfferProps) {
         {set.error !== null && <ErrorNote error={set.error} className="mt-2" />}
       </div>
       {isConfigured ? (
-        <p className="text-ink-2">{t(isFaulty ? 'configured' : 'configuredOff')}</p>
+        <p className="text-ink-2">{t(isFailing ? 'configured' : 'configuredOff')}</p>
       ) : fault === 'tooLarge' ? (
         <Subtrees
           view={view}
@@ -75,16 +75,16 @@ export function RecorderOffer({ cluster, view }: RecorderOfferProps) {
       ) : (
         <div className="flex items-center gap-1">
           <Button
-            tone={isFaulty ? 'default' : 'primary'}
-            icon={isFaulty ? CircleStop : Radio}
+            tone={isFailing ? 'default' : 'primary'}
+            icon={isFailing ? CircleStop : Radio}
             busy={set.isPending}
             disabled={!mayStart}
             title={mayStart ? undefined : t('offer.noRight')}
-            onClick={() => set.mutate({ on: !isFaulty })}
+            onClick={() => set.mutate({ on: !isFailing })}
           >
-            {isFaulty ? t('stop') : t('offer.start')}
+            {isFailing ? t('stop') : t('offer.start')}
           </Button>
-          {!isFaulty && (
+          {!isFailing && (
             <IconButton icon={X} label={t('offer.close')} onClick={() => store.write(cluster, 'closed')} />
           )}
         </div>
@@ -104,7 +104,7 @@ function Subtrees({ view, disabled, onStart }: SubtreesProps) {
   const t = useTranslations('recorder');
   const [typed, setTyped] = useState(view.subtrees.join(' '));
   const paths = typed.split(/\s+/).filter((path) => path !== '');
-  const isReady = paths.length > 0 && paths.every((path) => pathFault(path) === null);
+  const isReady = paths.length > 0 && paths.every((path) => pathError(path) === null);
   return (
     <form
       className="flex flex-wrap items-end gap-2"

@@ -10,7 +10,7 @@ import { AbsoluteTime } from '@/components/ui/values';
 import type { RecorderView } from '@/lib/api/recorder';
 import { formatBytes, formatList, formatNumber } from '@/lib/base/format';
 import { useSetRecorder } from '@/lib/queries/recorder';
-import { useMay } from '@/lib/queries/rights';
+import { usePermissions } from '@/lib/queries/rights';
 
 export interface RecorderStateProps {
   readonly cluster: string;
@@ -43,7 +43,7 @@ function RecorderFacts({ cluster, view }: RecorderStateProps) {
   const t = useTranslations('recorder');
   const { locale } = useDisplay();
   const set = useSetRecorder(cluster);
-  const mayStop = useMay(cluster).hasAll('members');
+  const mayStop = usePermissions(cluster).hasAll('members');
   const { state, source, fault, reason, addresses, kept, isConfigured, behindSeconds, pause } = view;
   return (
     <div className="flex flex-col gap-2 text-sm text-ink-2">

@@ -1,6 +1,6 @@
 import { saveText } from '@/components/ui/save-text';
 import { csvLine, csvMark } from '@/lib/base/csv';
-import { keptCell } from '@/lib/base/csv-texts';
+import { protectCell } from '@/lib/base/csv-texts';
 import type { ChangeItem } from './merge';
 
 const head = ['time', 'change', 'path', 'name', 'address', 'reason', 'outcome', 'zxid', 'client', 'session'];
@@ -15,8 +15,8 @@ export function saveChanges(cluster: string, items: readonly ChangeItem[]): void
       return [csvLine([at, kind, path, '', '', '', '', zxid ?? '', '', ''])];
     }
     const { kind, path, name, address, reason, outcome, zxid, client, session, recorded } = item.change;
-    const who = keptCell(name ?? recorded?.user ?? '');
-    const what = [at, kind, path, who, address ?? '', keptCell(reason ?? ''), outcome];
+    const who = protectCell(name ?? recorded?.user ?? '');
+    const what = [at, kind, path, who, address ?? '', protectCell(reason ?? ''), outcome];
     return [csvLine([...what, zxid ?? '', client ?? '', session ?? ''])];
   });
   saveText(`zoodeck-changes-${cluster}.csv`, 'text/csv', csvMark + csvLine(head) + lines.join(''));

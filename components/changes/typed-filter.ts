@@ -20,7 +20,7 @@ const ip6 = /^\[?[0-9a-f:.]+(%\w+)?(\]:\d+|\])?$/i;
 const isIp6 = (text: string): boolean => ip6.test(text) && /::|(:[^:]*){7}/.test(text);
 
 /** Recognizes a path, a session id, a zxid or a client address. Anything else is free text. */
-export function meaningOf(typed: string): TypedFilter {
+export function parseTypedFilter(typed: string): TypedFilter {
   const path = typed.trimStart();
   if (path.startsWith('/')) return { ...nothing, path };
   const text = typed.trim();

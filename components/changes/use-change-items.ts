@@ -13,7 +13,7 @@ import type { ChangesQuery, ChangesResponse } from '@/lib/api/changes';
 import { useChanges, type ChangesFilter } from '@/lib/queries/changes';
 import { useFeedState, useLive } from '@/lib/queries/live';
 import { shownRows } from '@/lib/queries/live-feed';
-import { makers, mergeChanges, type ChangeItem } from './merge';
+import { authorFilters, mergeChanges, type ChangeItem } from './merge';
 
 // Repeats the API contract's values, because importing its module would add its parser to the bundle.
 export const shownKinds = ['create', 'set', 'acl', 'delete'] as const satisfies NonNullable<
@@ -26,7 +26,7 @@ const parsers = {
   path: parseAsString.withOptions(push),
   below: parseAsBoolean.withDefault(true),
   q: parseAsString.withDefault(''),
-  by: parseAsStringLiteral(makers).withDefault('all'),
+  by: parseAsStringLiteral(authorFilters).withDefault('all'),
   kinds: parseAsStringLiteral(shownKinds),
   session: parseAsString.withOptions(push),
   client: parseAsString.withOptions(push),
@@ -63,12 +63,12 @@ export const unfiltered: AddressChange = {
 };
 
 /** Whether a filter on session, client, zxid or time is set. Watch events cannot be filtered by these. */
-export const isOfSomeone = ({ session, client, zxid, from, to }: ChangesAddress): boolean =>
+export const hasJournalOnlyFilter = ({ session, client, zxid, from, to }: ChangesAddress): boolean =>
   [session, client, zxid, from, to].some((one) => one !== null);
 
 export function isFiltered(address: ChangesAddress): boolean {
   const { path, q, by, kinds } = address;
-  return path !== null || q !== '' || by !== 'all' || kinds !== null || isOfSomeone(address);
+  return path !== null || q !== '' || by !== 'all' || kinds !== null || hasJournalOnlyFilter(address);
 }
 
 function filterOf(address: ChangesAddress): ChangesFilter {
@@ -108,7 +108,7 @@ export function useChangeItems(cluster: string, address: ChangesAddress, isRecor
   const query = useChanges(cluster, filterOf(address), feed.pausedAt === null ? follows : 'once');
   const pages = query.data?.pages;
   const { rows, waiting } = useMemo(() => shownRows(feed, ''), [feed]);
-  const usesFeed = !isRecorded && !isOfSomeone(address);
+  const usesFeed = !isRecorded && !hasJournalOnlyFilter(address);
   const items = useMemo(() => {
     const changes = pages?.flatMap((page) => page.changes) ?? [];
     const filter =

@@ -20,16 +20,16 @@ export function useDeletedTogether(cluster: string, change: ChangeRow | undefine
   const { path, session, recorded, kind } = change ?? {};
   const isDeletion = kind === 'delete' && recorded !== null && recorded !== undefined;
   const since = recorded?.since ?? null;
-  const hand = typeof session === 'string' ? { session } : since !== null ? { from: since } : null;
+  const origin = typeof session === 'string' ? { session } : since !== null ? { from: since } : null;
   const filter =
-    isDeletion && !recorded.sessionEnded && path !== undefined && hand !== null
-      ? ({ by: 'others', path, below: true, kinds: ['delete'], ...hand } as const)
+    isDeletion && !recorded.sessionEnded && path !== undefined && origin !== null
+      ? ({ by: 'others', path, below: true, kinds: ['delete'], ...origin } as const)
       : null;
   const { data } = useNewestChanges(cluster, filter, countedMax);
   if (filter === null || data === undefined) return null;
   const deleted = data.changes.filter((row) => row.path !== path && row.recorded?.sessionEnded !== true);
   const below = new Set(deleted.map((row) => row.path)).size;
   if (below === 0) return null;
-  const request: JobRequest = { kind: 'undoChanges', path: filter.path, kinds: ['delete'], ...hand };
+  const request: JobRequest = { kind: 'undoChanges', path: filter.path, kinds: ['delete'], ...origin };
   return { below, more: data.more, request };
 }

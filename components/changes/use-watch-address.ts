@@ -2,11 +2,11 @@
 
 import { parseAsArrayOf, parseAsString, useQueryState } from 'nuqs';
 import { useCallback, useSyncExternalStore } from 'react';
-import { firstInAddress } from '@/lib/base/short-address';
+import { truncateForUrl } from '@/lib/base/short-address';
 import { browserStore } from '@/lib/queries/browser-store';
-import { listFrom, moreText, wholeList } from './watch-address';
+import { parseStoredList, moreText, wholeList } from './watch-address';
 
-const store = browserStore('watches', listFrom);
+const store = browserStore('watches', parseStoredList);
 
 /**
  * Returns the watch list from the URL, and its setter. A list that is too long for the URL is completed from browser
@@ -23,7 +23,7 @@ export function useWatchAddress(
   );
   const set = useCallback(
     (texts: readonly string[]): void => {
-      const first = firstInAddress(texts);
+      const first = truncateForUrl(texts);
       const isWhole = first.length === texts.length;
       if (!isWhole) store.write(cluster, JSON.stringify(texts));
       void setInAddress(isWhole ? [...texts] : [...first, moreText]);

@@ -7,7 +7,7 @@ import { coveredBy } from '@/lib/queries/live-feed';
 import { useOverview } from '@/lib/queries/overview';
 import { changeRate, newestZxid, watchAllRateMax, type ZxidReading } from './change-rate';
 import { useWatchAddress } from './use-watch-address';
-import { targetsFrom, textOf } from './watch-address';
+import { parseWatchTargets, formatWatchTarget } from './watch-address';
 
 export const wholeTree: readonly WatchTarget[] = [{ path: '/', mode: 'subtree' }];
 /** Marks in the URL that the user removed all watches. Without it, the page would apply its default again. */
@@ -28,17 +28,17 @@ export function useWatched(cluster: string, asked: string | null, isNeeded: bool
   const live = useLive();
   const [inAddress, setInAddress] = useWatchAddress(cluster);
   const [kept, setKept] = useState<readonly string[] | null>(() =>
-    live.watched.length === 0 ? null : live.watched.map(textOf),
+    live.watched.length === 0 ? null : live.watched.map(formatWatchTarget),
   );
   // During navigation the URL already belongs to the next page, while this page is still mounted.
   if (inAddress !== null && inAddress.join() !== kept?.join()) setKept(inAddress);
   const rate = useChangeRate(cluster);
   const chosen = inAddress ?? kept;
   const isCalm = rate !== null && rate <= watchAllRateMax;
-  const texts = !isNeeded ? [] : (chosen ?? (isCalm ? wholeTree.map(textOf) : []));
-  const targets = targetsFrom(texts);
+  const texts = !isNeeded ? [] : (chosen ?? (isCalm ? wholeTree.map(formatWatchTarget) : []));
+  const targets = parseWatchTargets(texts);
   const set = (next: readonly WatchTarget[]): void =>
-    setInAddress(next.length === 0 ? [noneText] : next.map(textOf));
+    setInAddress(next.length === 0 ? [noneText] : next.map(formatWatchTarget));
 
   const key = texts.join(',');
   useEffect(() => {
@@ -49,7 +49,7 @@ export function useWatched(cluster: string, asked: string | null, isNeeded: bool
   useEffect(() => {
     // Restores the user's previous choice (not the default) to the URL. The write is deferred, because nuqs drops URL
     // updates while the navigation to this page finishes.
-    if (isNeeded && inAddress === null && kept !== null && key !== wholeTree.map(textOf).join())
+    if (isNeeded && inAddress === null && kept !== null && key !== wholeTree.map(formatWatchTarget).join())
       queueMicrotask(() => setInAddress(kept));
     // eslint-disable-next-line react-hooks/exhaustive-deps -- once, when the page opens
   }, []);

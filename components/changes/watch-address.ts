@@ -1,23 +1,23 @@
 import type { WatchTarget } from '@/lib/api/live';
-import { pathFault } from '@/lib/protocol/path';
+import { pathError } from '@/lib/protocol/path';
 
 /** In the URL, a plain path watches its subtree, and `node:PATH` watches the single znode. */
 const nodePrefix = 'node:';
 
-export function textOf(target: WatchTarget): string {
+export function formatWatchTarget(target: WatchTarget): string {
   return target.mode === 'node' ? `${nodePrefix}${target.path}` : target.path;
 }
 
 /** Skips invalid paths and duplicates, because people type and paste URLs. */
-export function targetsFrom(texts: readonly string[]): WatchTarget[] {
+export function parseWatchTargets(texts: readonly string[]): WatchTarget[] {
   const targets = texts.map((text): WatchTarget => {
     const node = text.startsWith(nodePrefix);
     return { path: node ? text.slice(nodePrefix.length) : text, mode: node ? 'node' : 'subtree' };
   });
   const seen = new Set<string>();
   return targets.filter((target) => {
-    const key = textOf(target);
-    if (pathFault(target.path) !== null || seen.has(key)) return false;
+    const key = formatWatchTarget(target);
+    if (pathError(target.path) !== null || seen.has(key)) return false;
     seen.add(key);
     return true;
   });
@@ -37,7 +37,7 @@ export function wholeList(
   return first.every((text, index) => text === kept[index]) ? kept : first;
 }
 
-export function listFrom(text: string | null): readonly string[] {
+export function parseStoredList(text: string | null): readonly string[] {
   try {
     const list = JSON.parse(text ?? '[]') as unknown;
     return Array.isArray(list) ? list.filter((one) => typeof one === 'string') : [];

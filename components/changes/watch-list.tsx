@@ -8,7 +8,7 @@ import { cx } from '@/components/ui/cx';
 import { Input } from '@/components/ui/input';
 import { Segmented } from '@/components/ui/segmented';
 import type { WatchMode, WatchTarget } from '@/lib/api/live';
-import { pathFault } from '@/lib/protocol/path';
+import { pathError } from '@/lib/protocol/path';
 import { useLiveState } from '@/lib/queries/live';
 import { watchKey, type LiveState } from '@/lib/queries/live-client';
 
@@ -59,7 +59,7 @@ function WatchForm({ onAdd }: { readonly onAdd: (target: WatchTarget) => void })
   const [path, setPath] = useState('');
   const [mode, setMode] = useState<WatchMode>('subtree');
   const [tried, setTried] = useState(false);
-  const fault = pathFault(path.trimStart());
+  const fault = pathError(path.trimStart());
   const add = (event: FormEvent): void => {
     event.preventDefault();
     setTried(true);

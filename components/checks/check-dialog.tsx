@@ -13,8 +13,14 @@ import type { Check, CheckView } from '@/lib/api/checks';
 import { checkNameMax } from '@/lib/api/check-grammar';
 import { useCheckChange, useCheckPreview } from '@/lib/queries/checks';
 import { useCluster } from '@/lib/queries/clusters';
-import { type CheckForm, checkOf, faultsOf, formOf, type TextField } from './check-form';
-import { Result } from './result';
+import {
+  type CheckForm,
+  checkOf,
+  invalidCheckFieldsOf,
+  checkFormOf,
+  type CheckTextField,
+} from './check-form';
+import { CheckResultSummary } from './result';
 
 interface CheckDialogProps {
   readonly cluster: string;
@@ -30,9 +36,9 @@ export function CheckDialog({ cluster, edited, onClose }: CheckDialogProps) {
   const label = useCluster(cluster)?.label ?? cluster;
   const change = useCheckChange(cluster);
   const first = useRef<HTMLInputElement>(null);
-  const [form, setForm] = useState(() => formOf(edited?.check ?? null));
+  const [form, setForm] = useState(() => checkFormOf(edited?.check ?? null));
   const check = checkOf(form, edited?.check ?? null);
-  const faults = faultsOf(check);
+  const faults = invalidCheckFieldsOf(check);
   const canRun = faults.length === 0 && check.path !== '';
   const ready = canRun && check.name !== '';
   const submit = (event: FormEvent): void => {
@@ -72,12 +78,12 @@ export function CheckDialog({ cluster, edited, onClose }: CheckDialogProps) {
 
 interface FieldsProps {
   readonly form: CheckForm;
-  readonly faults: readonly TextField[];
+  readonly faults: readonly CheckTextField[];
   readonly first: RefObject<HTMLInputElement | null>;
   readonly onForm: (part: Partial<CheckForm>) => void;
 }
 
-const examples: Partial<Record<TextField, string>> = {
+const examples: Partial<Record<CheckTextField, string>> = {
   path: '/app/*/leader',
   children: '3, >=3, 2..5',
   ageBelow: '90s, 5m, 2h',
@@ -87,7 +93,7 @@ const examples: Partial<Record<TextField, string>> = {
 
 function Fields({ form, faults, first, onForm }: FieldsProps) {
   const t = useTranslations('checks');
-  const text = (field: TextField, className?: string) => {
+  const text = (field: CheckTextField, className?: string) => {
     const example = examples[field];
     const help = example && t('form.example', { example });
     return (
@@ -141,7 +147,7 @@ function Fields({ form, faults, first, onForm }: FieldsProps) {
   );
 }
 
-const grounds = { passing: 'bg-good-soft', failing: 'bg-danger-soft', unread: 'bg-warn-soft' } as const;
+const backgrounds = { passing: 'bg-good-soft', failing: 'bg-danger-soft', unread: 'bg-warn-soft' } as const;
 
 function Preview({ cluster, check }: { readonly cluster: string; readonly check: Check | null }) {
   const t = useTranslations('checks.form');
@@ -150,14 +156,14 @@ function Preview({ cluster, check }: { readonly cluster: string; readonly check:
   return (
     <div
       role="status"
-      className={cx('min-h-24 rounded-base px-3 py-2', data ? grounds[data.state] : 'bg-sunken')}
+      className={cx('min-h-24 rounded-base px-3 py-2', data ? backgrounds[data.state] : 'bg-sunken')}
     >
       <p className="text-xs font-medium text-ink-2">
         {t('preview')}
         {data && ` · ${t('reads', { count: data.reads })}`}
       </p>
       {data ? (
-        <Result isPreview cluster={cluster} result={data} />
+        <CheckResultSummary isPreview cluster={cluster} result={data} />
       ) : (
         <p className="text-ink-2">{t(check === null ? 'incomplete' : 'reading')}</p>
       )}

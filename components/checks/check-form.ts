@@ -1,12 +1,12 @@
 import type { Check } from '@/lib/api/checks';
-import { checkPathFault, parseAge, parseCount, parseJsonPath, parseSameAs } from '@/lib/api/check-grammar';
+import { checkPathError, parseAge, parseCount, parseValuePath, parseSameAs } from '@/lib/api/check-grammar';
 
 /** The text fields of the check form. An empty field sets no expectation. */
 
-export type TextField =
+export type CheckTextField =
   'name' | 'path' | 'children' | 'ageBelow' | 'json' | 'is' | 'isNot' | 'contains' | 'sameAs';
 
-export interface CheckForm extends Readonly<Record<TextField, string>> {
+export interface CheckForm extends Readonly<Record<CheckTextField, string>> {
   readonly exists: boolean;
   readonly severity: Check['severity'];
 }
@@ -15,7 +15,7 @@ export interface CheckForm extends Readonly<Record<TextField, string>> {
 const empty = '""';
 const typed = (value: unknown): string => (value === undefined ? '' : String(value) || empty);
 
-export function formOf(check: Check | null): CheckForm {
+export function checkFormOf(check: Check | null): CheckForm {
   const { name = '', path = '', severity = 'warn' } = check ?? {};
   const { exists = true, children, ageBelow = '', sameAs = '', value = {} } = check?.expect ?? {};
   const { json = '', contains = '', is, isNot } = value;
@@ -38,7 +38,7 @@ export function formOf(check: Check | null): CheckForm {
 export function checkOf(form: CheckForm, before: Check | null): Check {
   const head = { name: form.name.trim(), path: form.path.trim(), severity: form.severity };
   if (!form.exists) return { ...head, expect: { exists: false } };
-  const given = (field: TextField): string | undefined => form[field].trim() || undefined;
+  const given = (field: CheckTextField): string | undefined => form[field].trim() || undefined;
   const scalar = (field: 'is' | 'isNot') => {
     const was = before?.expect.value?.[field];
     return form[field] === typed(was) ? was : given(field) === empty ? '' : given(field);
@@ -60,12 +60,15 @@ export function checkOf(form: CheckForm, before: Check | null): Check {
   return { ...head, expect: { exists: staysOpen ? undefined : true, ...more } };
 }
 
-export function faultsOf({ path, expect: { children, ageBelow, value, sameAs } }: Check): TextField[] {
+export function invalidCheckFieldsOf({
+  path,
+  expect: { children, ageBelow, value, sameAs },
+}: Check): CheckTextField[] {
   const wrong = {
-    path: path !== '' && checkPathFault(path) !== null,
+    path: path !== '' && checkPathError(path) !== null,
     children: children !== undefined && parseCount(String(children)) === null,
     ageBelow: ageBelow !== undefined && parseAge(ageBelow) === null,
-    json: value?.json !== undefined && parseJsonPath(value.json) === null,
+    json: value?.json !== undefined && parseValuePath(value.json) === null,
     sameAs: sameAs !== undefined && parseSameAs(sameAs, path) === null,
   };
   return (Object.keys(wrong) as (keyof typeof wrong)[]).filter((field) => wrong[field]);

@@ -8,9 +8,9 @@ import { AbsoluteTime, CopyButton, RelativeTime } from '@/components/ui/values';
 import { VisibleText } from '@/components/ui/visible-text';
 import type { CheckView } from '@/lib/api/checks';
 import { rootOf } from '@/lib/api/check-grammar';
-import { useMay } from '@/lib/queries/rights';
-import { formOf } from './check-form';
-import { Result } from './result';
+import { usePermissions } from '@/lib/queries/rights';
+import { checkFormOf } from './check-form';
+import { CheckResultSummary } from './result';
 
 interface CheckRowProps {
   readonly cluster: string;
@@ -31,8 +31,8 @@ export function CheckRow({ cluster, view, onEdit, onRemove }: CheckRowProps) {
   const t = useTranslations('checks');
   const { check, result, since, isConfigured } = view;
   const { name } = check;
-  const mayChange = useMay(cluster).below('edit', rootOf(check.path)) && !isConfigured;
-  const form = formOf(check);
+  const mayChange = usePermissions(cluster).below('edit', rootOf(check.path)) && !isConfigured;
+  const form = checkFormOf(check);
   return (
     <li className="flex flex-col gap-1 px-3 py-2">
       <div className="flex min-h-7 flex-wrap items-center gap-x-2">
@@ -67,7 +67,7 @@ export function CheckRow({ cluster, view, onEdit, onRemove }: CheckRowProps) {
             </span>
           ))}
       </p>
-      {result !== null && <Result cluster={cluster} result={result} />}
+      {result !== null && <CheckResultSummary cluster={cluster} result={result} />}
     </li>
   );
 }

@@ -11,7 +11,7 @@ import { EmptyState, ErrorNote } from '@/components/ui/states';
 import { useToast } from '@/components/ui/toast';
 import type { CheckView } from '@/lib/api/checks';
 import { useCheckChange, useChecks } from '@/lib/queries/checks';
-import { useMay } from '@/lib/queries/rights';
+import { usePermissions } from '@/lib/queries/rights';
 import { CheckRow } from './check-row';
 
 const CheckDialog = dynamic(() => import('./check-dialog').then((module) => module.CheckDialog), {
@@ -24,7 +24,7 @@ export function ChecksPage({ cluster }: { readonly cluster: string }) {
   const { data, error, refetch } = useChecks(cluster, useDisplay().locale);
   const change = useCheckChange(cluster);
   const toast = useToast();
-  const mayAdd = useMay(cluster).has('edit');
+  const mayAdd = usePermissions(cluster).has('edit');
   const add = useRef<HTMLButtonElement>(null);
   const [open, setOpen] = useState<CheckView | 'new' | null>(null);
   const remove = ({ id, check }: CheckView): void => {

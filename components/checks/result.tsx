@@ -5,7 +5,7 @@ import { Link } from '@/components/ui/link';
 import type { CheckResult } from '@/lib/api/checks';
 import { pagePaths } from '@/lib/queries/paths';
 
-interface ResultProps {
+interface CheckResultSummaryProps {
   readonly cluster: string;
   readonly result: CheckResult;
   /** Shows fewer findings, and no links that would leave the form. */
@@ -15,7 +15,7 @@ interface ResultProps {
 const previewed = 5;
 
 /** Shows how many znodes fail the check, and lists the first ones. */
-export function Result({ cluster, result, isPreview = false }: ResultProps) {
+export function CheckResultSummary({ cluster, result, isPreview = false }: CheckResultSummaryProps) {
   const t = useTranslations('checks.result');
   const { state, total, wrong, unread } = result;
   const findings = isPreview ? result.findings.slice(0, previewed) : result.findings;

@@ -29,7 +29,7 @@ export function CommandRunner({ cluster, member, word }: CommandRunnerProps) {
   const t = useTranslations('commands');
   const cost = costOf(word);
   const note = isKeeperWord(word) ? 'keeperNote' : 'mutatingNote';
-  const [asking, setAsking] = useState(false);
+  const [isConfirming, setConfirming] = useState(false);
   const [reason, setReason] = useState('');
   const { data, error, isFetching, refetch } = useCommand(
     cluster.id,
@@ -38,7 +38,7 @@ export function CommandRunner({ cluster, member, word }: CommandRunnerProps) {
   );
   const forbidden = cost === 'mutating' && cluster.refusesChanges !== null;
   const run = () => {
-    setAsking(false);
+    setConfirming(false);
     void refetch();
   };
   return (
@@ -59,7 +59,7 @@ export function CommandRunner({ cluster, member, word }: CommandRunnerProps) {
           icon={data === undefined ? Play : RotateCw}
           busy={isFetching}
           disabled={forbidden}
-          onClick={cost === 'mutating' ? () => setAsking(true) : run}
+          onClick={cost === 'mutating' ? () => setConfirming(true) : run}
         >
           {data === undefined ? t('run') : t('runAgain')}
         </Button>
@@ -82,8 +82,8 @@ export function CommandRunner({ cluster, member, word }: CommandRunnerProps) {
         </EmptyState>
       )}
       <AlertDialog
-        open={asking}
-        onOpenChange={setAsking}
+        open={isConfirming}
+        onOpenChange={setConfirming}
         title={t('confirmTitle', { word, member })}
         confirm={t('run')}
         danger
@@ -96,14 +96,14 @@ export function CommandRunner({ cluster, member, word }: CommandRunnerProps) {
             <span className="block">{t(note)}</span>
           </p>
           <ReasonField required={cluster.requireReason} value={reason} onChange={setReason} />
-          <SameWord word={word} member={member} />
+          <EquivalentCommand word={word} member={member} />
         </div>
       </AlertDialog>
     </Panel>
   );
 }
 
-function SameWord({ word, member }: Omit<CommandRunnerProps, 'cluster'>) {
+function EquivalentCommand({ word, member }: Omit<CommandRunnerProps, 'cluster'>) {
   const t = useTranslations('terminal');
   return (
     <CommandDetails>

@@ -27,7 +27,7 @@ export function CommandsPage({ cluster, terminal }: CommandsPageProps) {
       {view !== undefined ? (
         <>
           {terminal(view)}
-          <Words cluster={view} />
+          <FourLetterWords cluster={view} />
         </>
       ) : error !== null ? (
         <ErrorState error={error} onRetry={() => void refetch()} />
@@ -38,7 +38,7 @@ export function CommandsPage({ cluster, terminal }: CommandsPageProps) {
   );
 }
 
-function Words({ cluster }: { readonly cluster: ClusterView }) {
+function FourLetterWords({ cluster }: { readonly cluster: ClusterView }) {
   const t = useTranslations('commands');
   const [query, setQuery] = useQueryStates({
     member: parseAsString,

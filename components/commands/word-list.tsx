@@ -5,7 +5,7 @@ import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
 import { Select } from '@/components/ui/select';
 import type { ChangeRefusal } from '@/lib/api/clusters';
-import { costOf, isWordOf, offeredWords, type FourLetterWord } from '@/lib/api/words';
+import { costOf, supportsWord, offeredWords, type FourLetterWord } from '@/lib/api/words';
 
 export interface WordListProps {
   readonly word: FourLetterWord;
@@ -21,7 +21,7 @@ const costs = ['plain', 'expensive', 'mutating'] as const;
 /** Lists the four-letter words with their descriptions, grouped by cost. Phones get a select instead. */
 export function WordList({ word, refusal, isKeeper, onChange }: WordListProps) {
   const t = useTranslations('commands');
-  const offered = offeredWords.filter((item) => isWordOf(isKeeper, item));
+  const offered = offeredWords.filter((item) => supportsWord(isKeeper, item));
   const groups = costs
     .filter((cost) => refusal === null || cost !== 'mutating')
     .map((cost) => ({ cost, words: offered.filter((item) => costOf(item) === cost) }));

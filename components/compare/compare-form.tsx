@@ -5,9 +5,9 @@ import { useState, type FormEvent } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import type { ComparedSide } from '@/lib/api/comparisons';
-import { pathFault } from '@/lib/protocol/path';
+import { pathError } from '@/lib/protocol/path';
 import { RulesFields, type TypedRules } from './rules-fields';
-import { linesIn } from './side-text';
+import { nonBlankLines } from './side-text';
 import { SideFields } from './side-fields';
 
 export interface CompareChoice extends TypedRules {
@@ -29,12 +29,12 @@ export function CompareForm({ cluster, choice, busy, canApply, onCompare, onRule
   const t = useTranslations('compare');
   const [form, setForm] = useState(choice);
   const set = (change: Partial<CompareChoice>): void => setForm((now) => ({ ...now, ...change }));
-  const wrong = [form.left, form.right].some(({ path }) => pathFault(path) !== null);
+  const wrong = [form.left, form.right].some(({ path }) => pathError(path) !== null);
   const submit = (event: FormEvent): void => {
     event.preventDefault();
     if (!wrong) onCompare(form);
   };
-  const count = linesIn(form.ignore).length + linesIn(form.substitute).length;
+  const count = nonBlankLines(form.ignore).length + nonBlankLines(form.substitute).length;
   const isChanged =
     form.ignore !== choice.ignore || form.substitute !== choice.substitute || form.all !== choice.all;
   // The fields keep their own input state, so a swap has to remount them.

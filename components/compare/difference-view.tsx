@@ -10,7 +10,7 @@ import { Skeleton } from '@/components/ui/panel';
 import { ErrorNote } from '@/components/ui/states';
 import type { ValueChangeProps } from '@/components/ui/value-change';
 import type { NodeImage } from '@/lib/api/changes';
-import type { ComparedSide, ComparisonView, PlaceRow } from '@/lib/api/comparisons';
+import type { ComparedSide, ComparisonView, FieldDifferenceRow } from '@/lib/api/comparisons';
 import { formatBytes } from '@/lib/base/format';
 import { useDifference } from '@/lib/queries/comparisons';
 import { pagePaths } from '@/lib/queries/paths';
@@ -61,11 +61,11 @@ export function DifferenceView({ cluster, view, path, valueChange: Value, onRule
       {(difference.in.includes('acl') || left === null || right === null) && (
         <AclChange before={left} after={right} />
       )}
-      {places !== null && places.length > 0 && <Places places={places} onRule={onRule} />}
+      {places !== null && places.length > 0 && <FieldDifferences places={places} onRule={onRule} />}
       <div className="flex flex-wrap gap-2">
         <Button onClick={() => onRule({ ignore: path })}>{t('ignorePath')}</Button>
         {[view.left.side, view.right.side].map((side, index) => {
-          const at = placeOf(side, path);
+          const at = znodeLocationOf(side, path);
           const there = index === 0 ? left : right;
           return at === null || there === null ? null : (
             <Link key={index} href={pagePaths.tree(at.cluster, at.path)} className={buttonClass()}>
@@ -78,7 +78,7 @@ export function DifferenceView({ cluster, view, path, valueChange: Value, onRule
   );
 }
 
-function placeOf(side: ComparedSide, path: string): { cluster: string; path: string } | null {
+function znodeLocationOf(side: ComparedSide, path: string): { cluster: string; path: string } | null {
   if (side.kind !== 'tree') return null;
   const at = path === '/' ? side.path : `${side.path === '/' ? '' : side.path}${path}`;
   return { cluster: side.cluster, path: at };
@@ -95,12 +95,12 @@ function Omitted({ image }: { readonly image: NodeImage }) {
   return <p className="text-ink-2">{t(dataOmitted, { size: formatBytes(dataLength, locale) })}</p>;
 }
 
-interface PlacesProps {
-  readonly places: readonly PlaceRow[];
+interface FieldDifferencesProps {
+  readonly places: readonly FieldDifferenceRow[];
   readonly onRule: (rule: NewRule) => void;
 }
 
-function Places({ places, onRule }: PlacesProps) {
+function FieldDifferences({ places, onRule }: FieldDifferencesProps) {
   const t = useTranslations('compare.detail');
   return (
     <section aria-label={t('places')}>
@@ -134,7 +134,10 @@ function Places({ places, onRule }: PlacesProps) {
 const wordChars = 16;
 
 /** Truncates long words, so that the end of the label still shows where the rule applies. */
-function shortened({ from, to }: NonNullable<PlaceRow['words']>): NonNullable<PlaceRow['words']> {
+function shortened({
+  from,
+  to,
+}: NonNullable<FieldDifferenceRow['words']>): NonNullable<FieldDifferenceRow['words']> {
   const cut = (word: string): string => (word.length > wordChars ? `${word.slice(0, wordChars - 1)}…` : word);
   return { from: cut(from), to: cut(to) };
 }

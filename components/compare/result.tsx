@@ -126,7 +126,7 @@ function Lists({ counts, ...props }: Omit<ResultProps, 'onStop'> & { readonly co
         onRule={props.onRule}
         valueChange={props.valueChange}
       />
-      <Bring view={view} counts={counts} marked={marked} onBring={onBring} />
+      <SyncActions view={view} counts={counts} marked={marked} onBring={onBring} />
     </Panel>
   );
 }
@@ -176,20 +176,20 @@ function Summary({ view, counts }: { readonly view: ComparisonView; readonly cou
   );
 }
 
-interface BringProps {
+interface SyncActionsProps {
   readonly view: ComparisonView;
   readonly counts: Counts;
   readonly marked: ReadonlySet<string>;
   readonly onBring: ResultProps['onBring'];
 }
 
-function Bring({ view, counts, marked, onBring }: BringProps) {
+function SyncActions({ view, counts, marked, onBring }: SyncActionsProps) {
   const t = useTranslations('compare.bring');
   const { side } = view.right;
   if (counts.left + counts.right + counts.different === 0) return null;
   if (side.kind !== 'tree' || side.at !== undefined)
     return <p className="border-t border-line px-3 py-2 text-xs text-ink-2">{t('onlyNow')}</p>;
-  const bring = (change: Partial<JobRequest & { kind: 'bringOver' }>): void =>
+  const sync = (change: Partial<JobRequest & { kind: 'bringOver' }>): void =>
     onBring(side.cluster, {
       kind: 'bringOver',
       path: side.path,
@@ -200,13 +200,13 @@ function Bring({ view, counts, marked, onBring }: BringProps) {
     });
   return (
     <div className="flex flex-wrap items-center gap-2 border-t border-line px-3 py-2">
-      <Button tone="primary" disabled={marked.size === 0} onClick={() => bring({ paths: [...marked] })}>
+      <Button tone="primary" disabled={marked.size === 0} onClick={() => sync({ paths: [...marked] })}>
         {t('selected', { count: marked.size })}
       </Button>
-      <Button disabled={counts.left === 0} onClick={() => bring({ lists: ['left'] })}>
+      <Button disabled={counts.left === 0} onClick={() => sync({ lists: ['left'] })}>
         {t('fresh')}
       </Button>
-      <Button onClick={() => bring({ lists: ['left', 'different', 'right'] })}>{t('all')}</Button>
+      <Button onClick={() => sync({ lists: ['left', 'different', 'right'] })}>{t('all')}</Button>
       <span className="text-xs text-ink-3">{t('hint')}</span>
     </div>
   );

@@ -11,7 +11,7 @@ import { ErrorNote } from '@/components/ui/states';
 import { TimeField } from '@/components/ui/time-field';
 import { AbsoluteTime } from '@/components/ui/values';
 import type { ComparedSide } from '@/lib/api/comparisons';
-import { pathFault } from '@/lib/protocol/path';
+import { pathError } from '@/lib/protocol/path';
 import { useBackups } from '@/lib/queries/backups';
 import { useClusters } from '@/lib/queries/clusters';
 import { useUpload } from '@/lib/queries/uploads';
@@ -86,7 +86,7 @@ interface PathFieldProps {
 function PathField({ label, path, onPath }: PathFieldProps) {
   const t = useTranslations('compare');
   return (
-    <Field label={label} error={pathFault(path) === null ? undefined : t('pathWrong')}>
+    <Field label={label} error={pathError(path) === null ? undefined : t('pathWrong')}>
       <Input mono value={path} onChange={(event) => onPath(event.target.value)} />
     </Field>
   );

@@ -1,7 +1,7 @@
 'use client';
 
 import { useTranslations } from 'use-intl';
-import { NamedPlace } from '@/components/ui/copy-route';
+import { ClusterPathLabel } from '@/components/ui/copy-route';
 import { AbsoluteTime } from '@/components/ui/values';
 import type { ComparedSide } from '@/lib/api/comparisons';
 import { useClusters } from '@/lib/queries/clusters';
@@ -17,7 +17,7 @@ export function SideName({ side }: { readonly side: ComparedSide }) {
     );
   return (
     <span className="inline-flex flex-wrap items-center gap-x-2">
-      <NamedPlace cluster={side.cluster} path={side.path} clusters={clusters} />
+      <ClusterPathLabel cluster={side.cluster} path={side.path} clusters={clusters} />
       {side.kind === 'tree' && side.at !== undefined && <AbsoluteTime at={side.at} toSecond />}
       {side.kind === 'backup' && (
         <span className="text-xs text-ink-2">{side.file ?? `${t('kinds.backup')}: ${t('newest')}`}</span>

@@ -12,7 +12,7 @@ function decode(text: string): string {
   }
 }
 
-export function sideText(side: ComparedSide): string {
+export function formatComparedSide(side: ComparedSide): string {
   if (side.kind === 'tree')
     return `tree:${side.cluster}${side.at === undefined ? '' : `@${side.at}`}:${side.path}`;
   if (side.kind === 'upload') return `upload:${side.upload}:${encode(side.name ?? '')}:${side.path}`;
@@ -20,7 +20,7 @@ export function sideText(side: ComparedSide): string {
 }
 
 /** Returns null if the text is not a valid side. */
-export function sideOf(text: string | null): ComparedSide | null {
+export function parseComparedSide(text: string | null): ComparedSide | null {
   const tree = /^tree:([^:@]+)(?:@(\d{1,15}))?:(\/.*)$/s.exec(text ?? '');
   if (tree !== null) {
     const [, cluster = '', at, path = '/'] = tree;
@@ -37,7 +37,7 @@ export function sideOf(text: string | null): ComparedSide | null {
   return { kind: 'backup', cluster, schedule, path, ...(file !== '' && { file: decode(file) }) };
 }
 
-export const linesIn = (text: string): string[] =>
+export const nonBlankLines = (text: string): string[] =>
   text
     .split('\n')
     .map((line) => line.trim())

@@ -3,7 +3,7 @@ import type { ComparedSide, ComparisonRequest } from '@/lib/api/comparisons';
 import { useClusters } from '@/lib/queries/clusters';
 import type { CompareChoice } from './compare-form';
 import { lists } from './lists';
-import { linesIn, sideOf, sideText } from './side-text';
+import { nonBlankLines, parseComparedSide, formatComparedSide } from './side-text';
 
 /** The page's URL state: both sides, the rules, the id of the run, and the open list and difference. */
 export function useCompareAddress(cluster: string) {
@@ -19,10 +19,10 @@ export function useCompareAddress(cluster: string) {
   });
   const clusters = useClusters().data?.clusters ?? [];
   const { ignore, substitute, all } = address;
-  const left = sideOf(address.left) ?? { kind: 'tree', cluster, path: '/' };
+  const left = parseComparedSide(address.left) ?? { kind: 'tree', cluster, path: '/' };
   const choice: CompareChoice = {
     left,
-    right: sideOf(address.right) ?? counterpartOf(left, cluster, clusters),
+    right: parseComparedSide(address.right) ?? counterpartOf(left, cluster, clusters),
     ignore,
     substitute,
     all,
@@ -44,15 +44,15 @@ function counterpartOf(
 export const requestOf = ({ left, right, ignore, substitute, all }: CompareChoice): ComparisonRequest => ({
   left,
   right,
-  ignore: linesIn(ignore),
-  substitute: linesIn(substitute),
+  ignore: nonBlankLines(ignore),
+  substitute: nonBlankLines(substitute),
   all,
 });
 
 /** Returns the URL parameters that define the comparison. */
 export const addressOf = ({ left, right, ignore, substitute, all }: CompareChoice) => ({
-  left: sideText(left),
-  right: sideText(right),
+  left: formatComparedSide(left),
+  right: formatComparedSide(right),
   ignore: ignore.trim() === '' ? null : ignore,
   substitute: substitute.trim() === '' ? null : substitute,
   all: all || null,

@@ -9,7 +9,7 @@ import type { ConsoleResponse } from '@/lib/api/console';
 import { Facts } from './facts';
 
 /** Shows the limits on the console's load on a cluster, and how long the console retains data. */
-export function BoundsPanel({ report }: { readonly report: ConsoleResponse }) {
+export function ConsoleLimitsPanel({ report }: { readonly report: ConsoleResponse }) {
   const t = useTranslations('console');
   const { locale } = useDisplay();
   const { limits, retention } = report;

@@ -10,7 +10,7 @@ import type { ConsoleResponse } from '@/lib/api/console';
 import { consolePollMs, useConsoleReport } from '@/lib/queries/console';
 import { pagePaths } from '@/lib/queries/paths';
 import { setRefreshChoice, useRefreshChoice } from '@/lib/queries/refresh';
-import { BoundsPanel } from './bounds-panel';
+import { ConsoleLimitsPanel } from './bounds-panel';
 import { ClusterCosts } from './cluster-costs';
 import { ProcessPanel } from './process-panel';
 import { PurposeTable } from './purpose-table';
@@ -58,7 +58,7 @@ function Report({ report, cluster }: { readonly report: ConsoleResponse; readonl
       <PurposeTable report={report} />
       <div className="grid items-start gap-3 lg:grid-cols-2">
         <ProcessPanel report={report} />
-        <BoundsPanel report={report} />
+        <ConsoleLimitsPanel report={report} />
       </div>
     </>
   );

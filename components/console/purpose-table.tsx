@@ -38,7 +38,7 @@ export function PurposeTable({ report }: { readonly report: ConsoleResponse }) {
           </span>
         ),
       },
-      ...(isOne ? columnsOfOne(t) : clusters.map(columnOfMany)),
+      ...(isOne ? singleClusterColumns(t) : clusters.map(clusterColumn)),
     ],
     [t, clusters, isOne],
   );
@@ -49,9 +49,9 @@ export function PurposeTable({ report }: { readonly report: ConsoleResponse }) {
   );
 }
 
-type Words = ReturnType<typeof useTranslations<'console'>>;
+type Translate = ReturnType<typeof useTranslations<'console'>>;
 
-function columnsOfOne(t: Words): Column<PurposeRow>[] {
+function singleClusterColumns(t: Translate): Column<PurposeRow>[] {
   return [
     {
       key: 'rate',
@@ -69,7 +69,10 @@ function columnsOfOne(t: Words): Column<PurposeRow>[] {
 }
 
 /** With several clusters, each gets a single column so that they fit side by side. */
-function columnOfMany({ id, label }: ConsoleResponse['clusters'][number], index: number): Column<PurposeRow> {
+function clusterColumn(
+  { id, label }: ConsoleResponse['clusters'][number],
+  index: number,
+): Column<PurposeRow> {
   return {
     key: id,
     numeric: true,

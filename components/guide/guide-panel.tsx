@@ -11,14 +11,14 @@ import { ErrorNote } from '@/components/ui/states';
 import type { GuideResponse } from '@/lib/api/guide';
 import { isSceneId, sceneOf, type SceneId } from '@/lib/base/scenes';
 import { useGuide } from '@/lib/queries/guide';
-import { setGuidePlace, type GuidePlace } from '@/lib/queries/guide-place';
+import { setGuidePosition, type GuidePosition } from '@/lib/queries/guide-place';
 import { pagePaths } from '@/lib/queries/paths';
 import { SceneView } from './scene-view';
 import { loadTexts, sceneTexts, type GuideTexts } from './texts';
 
 export interface GuidePanelProps {
   readonly cluster: string;
-  readonly place: NonNullable<GuidePlace>;
+  readonly place: NonNullable<GuidePosition>;
 }
 
 /** A column next to the page, or a sheet below it on a phone. The page stays fully usable. */
@@ -60,7 +60,7 @@ function Loaded({ cluster, place, texts, guide }: LoadedProps) {
   // Move the focus to the heading when the guide or a scene opens.
   useEffect(() => heading.current?.focus(), [scene]);
   const open = (next: SceneId): void => {
-    setGuidePlace(cluster, next);
+    setGuidePosition(cluster, next);
     router.push(pagePaths[sceneOf(next).page](cluster));
   };
   return (
@@ -69,7 +69,7 @@ function Loaded({ cluster, place, texts, guide }: LoadedProps) {
         <h2 ref={heading} tabIndex={-1} className="grow text-md outline-none">
           {scene === null ? texts.title : sceneTexts(texts, scene).title}
         </h2>
-        <IconButton icon={X} label={texts.close} onClick={() => setGuidePlace(cluster, null)} />
+        <IconButton icon={X} label={texts.close} onClick={() => setGuidePosition(cluster, null)} />
       </header>
       <div className="min-h-0 grow overflow-y-auto px-4 py-3">
         {scene === null ? (

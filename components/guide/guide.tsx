@@ -2,10 +2,10 @@
 
 import { Clapperboard } from 'lucide-react';
 import { useTranslations } from 'use-intl';
-import { useOffer } from '@/components/ui/actions';
+import { useRegisterActions } from '@/components/ui/actions';
 import { onDemand, useOnDemand } from '@/components/ui/on-demand';
 import { useCluster } from '@/lib/queries/clusters';
-import { setGuidePlace, useGuidePlace } from '@/lib/queries/guide-place';
+import { setGuidePosition, useGuidePosition } from '@/lib/queries/guide-place';
 
 const panels = onDemand(() => import('./guide-panel'));
 
@@ -18,12 +18,17 @@ export function Guide({ cluster }: { readonly cluster: string }) {
 
 function OfferedGuide({ cluster }: { readonly cluster: string }) {
   const t = useTranslations('overview.guide');
-  const place = useGuidePlace(cluster);
+  const place = useGuidePosition(cluster);
   const panel = useOnDemand(panels, place !== null);
-  useOffer({
+  useRegisterActions({
     subject: '',
     actions: [
-      { id: 'guide', label: t('title'), icon: Clapperboard, run: () => setGuidePlace(cluster, place ?? '') },
+      {
+        id: 'guide',
+        label: t('title'),
+        icon: Clapperboard,
+        run: () => setGuidePosition(cluster, place ?? ''),
+      },
     ],
   });
   return panel !== null && place !== null && <panel.GuidePanel cluster={cluster} place={place} />;

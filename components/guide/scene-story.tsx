@@ -7,9 +7,9 @@ import type { SceneRun } from '@/lib/api/guide';
 import { sceneOf } from '@/lib/base/scenes';
 import { fill, sceneTexts, type GuideTexts } from './texts';
 
-type MomentState = 'done' | 'next' | 'later';
+type StepState = 'done' | 'next' | 'later';
 
-const looks = {
+const styles = {
   done: { icon: CircleCheck, color: 'text-good-text', text: '' },
   next: { icon: LoaderCircle, color: 'animate-spin text-accent-text', text: '' },
   later: { icon: CircleDashed, color: '', text: 'text-ink-3' },
@@ -26,15 +26,15 @@ export function SceneStory({ run, texts }: { readonly run: SceneRun; readonly te
           const moment = run.moments[index];
           if (moment !== undefined)
             return (
-              <Moment key={id} state="done">
+              <SceneStep key={id} state="done">
                 {fill(words[id]!.done, moment.facts, locale)}
-              </Moment>
+              </SceneStep>
             );
           if (run.state !== 'running') return null;
           return (
-            <Moment key={id} state={index === run.moments.length ? 'next' : 'later'}>
+            <SceneStep key={id} state={index === run.moments.length ? 'next' : 'later'}>
               {words[id]!.waits}
-            </Moment>
+            </SceneStep>
           );
         })}
       </ol>
@@ -48,8 +48,8 @@ export function SceneStory({ run, texts }: { readonly run: SceneRun; readonly te
   );
 }
 
-function Moment({ state, children }: { readonly state: MomentState; readonly children: string }) {
-  const { icon: Icon, color, text } = looks[state];
+function SceneStep({ state, children }: { readonly state: StepState; readonly children: string }) {
+  const { icon: Icon, color, text } = styles[state];
   return (
     <li className={cx('flex gap-2', text)}>
       <Icon aria-hidden size={16} className={cx('mt-0.5 shrink-0', color)} />

@@ -10,7 +10,7 @@ import { ErrorNote } from '@/components/ui/states';
 import type { GuideResponse, SceneRun } from '@/lib/api/guide';
 import { sceneOf, type SceneId } from '@/lib/base/scenes';
 import { usePlay } from '@/lib/queries/guide';
-import { setGuidePlace } from '@/lib/queries/guide-place';
+import { setGuidePosition } from '@/lib/queries/guide-place';
 import { pagePaths } from '@/lib/queries/paths';
 import { SceneStory } from './scene-story';
 import { fill, sceneTexts, type GuideTexts } from './texts';
@@ -66,7 +66,7 @@ export function SceneView({ cluster, scene, texts, guide, onOpen }: SceneViewPro
           busy={play.isPending}
           onPress={press}
         />
-        <Button tone="quiet" icon={ArrowLeft} onClick={() => setGuidePlace(cluster, '')}>
+        <Button tone="quiet" icon={ArrowLeft} onClick={() => setGuidePosition(cluster, '')}>
           {texts.all}
         </Button>
       </div>

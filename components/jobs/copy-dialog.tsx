@@ -9,7 +9,7 @@ import { Field, Input } from '@/components/ui/input';
 import { Segmented } from '@/components/ui/segmented';
 import { Select } from '@/components/ui/select';
 import type { JobRequest } from '@/lib/api/jobs';
-import { parentPath, pathFault } from '@/lib/protocol/path';
+import { parentPath, pathError } from '@/lib/protocol/path';
 import { useClusters } from '@/lib/queries/clusters';
 
 export interface CopyDialogProps {
@@ -37,7 +37,7 @@ export function CopyDialog({ cluster, paths, onClose, onPlan }: CopyDialogProps)
   const within = (path: string): boolean => `${to}/`.startsWith(`${path}/`);
   const clash = into && paths.some((path) => parentPath(path) === to);
   const wrong =
-    pathFault(to) !== null || (to === '/' && !into) || (target === cluster && (clash || paths.some(within)));
+    pathError(to) !== null || (to === '/' && !into) || (target === cluster && (clash || paths.some(within)));
   const submit = (event: FormEvent): void => {
     event.preventDefault();
     if (!wrong) onPlan(target, { kind, from: { cluster, paths: [...paths] }, to, into });

@@ -16,9 +16,9 @@ export function JobApproval({ view }: { readonly view: JobView }) {
   if (approval === null) return null;
   return (
     <section aria-label={t('title')} className="flex flex-col gap-2 rounded-base bg-sunken px-3 py-2 text-sm">
-      <Said words={t('asked', { name: approval.asked.name ?? '?' })} said={approval.asked} />
+      <ApprovalEntry words={t('asked', { name: approval.asked.name ?? '?' })} said={approval.asked} />
       {approval.decided !== null && (
-        <Said
+        <ApprovalEntry
           words={t(approval.decided.how, { name: approval.decided.name ?? '?' })}
           // An emergency run has only one reason, which is already shown above.
           said={approval.decided.how === 'emergency' ? { ...approval.decided, note: null } : approval.decided}
@@ -36,13 +36,13 @@ export function JobProposal({ view: { proposal } }: { readonly view: JobView }) 
   const { name } = proposal;
   return (
     <div className="flex flex-col gap-1 rounded-base bg-warn-soft px-3 py-2 text-sm">
-      <Said words={name === null ? t('made') : t('madeAs', { name })} said={proposal} />
+      <ApprovalEntry words={name === null ? t('made') : t('madeAs', { name })} said={proposal} />
       <p>{t('check')}</p>
     </div>
   );
 }
 
-function Said({ words, said }: { readonly words: string; readonly said: ApprovalView['asked'] }) {
+function ApprovalEntry({ words, said }: { readonly words: string; readonly said: ApprovalView['asked'] }) {
   return (
     <p className="wrap-anywhere">
       {words} <RelativeTime at={said.at} />

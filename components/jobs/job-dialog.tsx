@@ -25,9 +25,9 @@ export interface JobDialogProps {
 export function JobDialog({ cluster, request, onClose, onDone, valueChange }: JobDialogProps) {
   const t = useTranslations('jobs');
   const kinds = useTranslations('journal.kinds');
-  const tell = useDoneToast();
+  const showDoneToast = useDoneToast();
   const { view, step, error, plan, drop } = usePlannedJob(cluster.id, request, (done) => {
-    tell(done);
+    showDoneToast(done);
     onDone(done);
   });
   const close = () => {
@@ -56,7 +56,7 @@ export function JobDialog({ cluster, request, onClose, onDone, valueChange }: Jo
         request.kind === 'undoChanges' ? (
           <UndoScope request={request} />
         ) : (
-          touchedBy(request, cluster.id).map((path) => (
+          pathsToWarnAbout(request, cluster.id).map((path) => (
             <SystemWarnings key={path} cluster={cluster.id} path={path} />
           ))
         )
@@ -66,7 +66,7 @@ export function JobDialog({ cluster, request, onClose, onDone, valueChange }: Jo
 }
 
 /** Returns the first few paths that the job deletes from this cluster, to show warnings for them. */
-function touchedBy(request: JobRequest, cluster: string): readonly string[] {
+function pathsToWarnAbout(request: JobRequest, cluster: string): readonly string[] {
   if (request.kind === 'deleteTree') return request.paths.slice(0, warnedMax);
   const isMoved = request.kind === 'moveTree' && request.from.cluster === cluster;
   return isMoved ? request.from.paths.slice(0, warnedMax) : [];

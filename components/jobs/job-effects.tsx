@@ -22,12 +22,12 @@ export function JobEffects({ cluster, id }: { readonly cluster: string; readonly
         <span className="text-xs text-ink-3">{read.data && <ReadAgo at={read.data.at} />}</span>
       </div>
       {read.error !== null && <ErrorNote error={read.error} />}
-      <div role="status">{read.data && <Told effects={read.data} />}</div>
+      <div role="status">{read.data && <EffectsReport effects={read.data} />}</div>
     </section>
   );
 }
 
-function Told({ effects }: { readonly effects: Effects }) {
+function EffectsReport({ effects }: { readonly effects: Effects }) {
   const t = useTranslations('jobs.effects');
   const { watches, watchedPaths, sessions, paths, owners } = effects;
   return (

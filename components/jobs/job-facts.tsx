@@ -52,9 +52,9 @@ export function JobFacts({ view }: { readonly view: JobView }) {
       <Warning
         icon={Zap}
         count={view.ephemeralCount}
-        words={t(`ephemerals.${ephemeralWords(view)}`, { count: view.ephemeralCount })}
+        words={t(`ephemerals.${ephemeralEffect(view)}`, { count: view.ephemeralCount })}
         next={
-          ephemeralWords(view) === 'delete' && tenseOf(view) === 'ahead'
+          ephemeralEffect(view) === 'delete' && tenseOf(view) === 'ahead'
             ? t('ephemerals.deleteNext')
             : undefined
         }
@@ -167,7 +167,7 @@ function LeftOut({ view }: { readonly view: JobView }) {
 function Quotas({ quotas }: Pick<JobView, 'quotas'>) {
   const t = useTranslations('jobs.quotas');
   const { locale } = useDisplay();
-  const told = { count: formatNumber, bytes: formatBytes };
+  const formatters = { count: formatNumber, bytes: formatBytes };
   const isSure = quotas.every(({ enforced }) => enforced === 'on');
   return (
     <Warning
@@ -177,7 +177,7 @@ function Quotas({ quotas }: Pick<JobView, 'quotas'>) {
       next={isSure ? t('enforced') : t('unknown')}
     >
       {quotas.map(({ path, what, used, added, limit }) => {
-        const form = (value: number) => told[what](value, locale);
+        const form = (value: number) => formatters[what](value, locale);
         const figures = { used: form(used), added: form(added), limit: form(limit) };
         return { path, note: t(what, figures) };
       })}
@@ -193,7 +193,7 @@ function tenseOf({ state, resumable }: JobView): 'ahead' | 'now' | 'over' | 'cut
 }
 
 /** Returns what the job does with ephemerals. An import can delete them too; copies and moves leave them alone. */
-function ephemeralWords({ kind }: Pick<JobView, 'kind'>): 'delete' | 'stay' {
+function ephemeralEffect({ kind }: Pick<JobView, 'kind'>): 'delete' | 'stay' {
   return kind === 'deleteTree' || kind === 'import' ? 'delete' : 'stay';
 }
 
@@ -215,35 +215,35 @@ function Summary({ view }: { readonly view: JobView }) {
             })}
       </strong>{' '}
       {view.unchanged > 0 && <>{t('unchanged', { count: view.unchanged })} </>}
-      {tenseOf(view) === 'ahead' && <Ahead view={view} />}
+      {tenseOf(view) === 'ahead' && <Forecast view={view} />}
     </p>
   );
 }
 
 /** Shorter durations are not worth showing. */
-const toldSeconds = 20;
+const shownSecondsMin = 20;
 
 /** Shows how long a job will take, and whether it can be undone. */
-function Ahead({ view }: { readonly view: JobView }) {
+function Forecast({ view }: { readonly view: JobView }) {
   const { leastSeconds } = view;
   const t = useTranslations('jobs');
   const { locale } = useDisplay();
   return (
     <>
-      {leastSeconds >= toldSeconds && (
+      {leastSeconds >= shownSecondsMin && (
         <>{t('takes', { time: formatDuration(leastSeconds * 1_000, locale) })} </>
       )}
-      {t(`undo.${undoWords(view)}`)}
+      {t(`undo.${undoCoverage(view)}`)}
     </>
   );
 }
 
 /** Returns how much of the job can be undone. */
-function undoWords({ undo, ops, items, lostCount, ...view }: JobView) {
+function undoCoverage({ undo, ops, items, lostCount, ...view }: JobView) {
   // Undoing a create or an ACL change needs no stored values.
   const needsValues = ops.delete > 0 || ops.set > 0;
   if (undo.kept !== 'all' && (undo.kept !== 'versions' || needsValues)) return undo.kept;
-  const ephemerals = ephemeralWords(view) === 'delete' ? view.ephemeralCount : 0;
+  const ephemerals = ephemeralEffect(view) === 'delete' ? view.ephemeralCount : 0;
   const lost = lostCount + ephemerals;
   return lost === 0 ? 'all' : lost < items ? 'some' : 'none';
 }

@@ -24,7 +24,7 @@ import type { JobState, JobView } from '@/lib/api/jobs';
 import { useClusters } from '@/lib/queries/clusters';
 import { useJobs } from '@/lib/queries/jobs';
 
-const looks = {
+const stateBadges = {
   planning: { tone: 'neutral', icon: LoaderCircle },
   planned: { tone: 'neutral', icon: CircleDashed },
   running: { tone: 'accent', icon: LoaderCircle },
@@ -74,7 +74,7 @@ function useColumns(onOpen: (id: string) => void): Column<JobView>[] {
       key: 'state',
       head: t('state'),
       cell: ({ state, error }) => (
-        <Badge {...looks[state]} title={error?.message}>
+        <Badge {...stateBadges[state]} title={error?.message}>
           {t(`states.${state}`)}
         </Badge>
       ),

@@ -1,18 +1,18 @@
 'use client';
 
 import { useTranslations } from 'use-intl';
-import { NamedPlace } from '@/components/ui/copy-route';
+import { ClusterPathLabel } from '@/components/ui/copy-route';
 import type { ClusterView } from '@/lib/api/clusters';
 import type { JobView } from '@/lib/api/jobs';
 import { useClusters } from '@/lib/queries/clusters';
 
-export interface JobPlacesProps {
+export interface JobTargetsProps {
   readonly cluster: ClusterView;
   readonly view: Pick<JobView, 'copy' | 'path'>;
 }
 
 /** Shows the cluster and path that a job changes. It stays visible from the plan to the report. */
-export function JobPlaces({ cluster, view: { copy, path } }: JobPlacesProps) {
+export function JobTargets({ cluster, view: { copy, path } }: JobTargetsProps) {
   const t = useTranslations('jobs.places');
   const clusters = useClusters().data?.clusters ?? [cluster];
   const places =
@@ -28,7 +28,7 @@ export function JobPlaces({ cluster, view: { copy, path } }: JobPlacesProps) {
         <div key={name} className="contents">
           <dt className="text-ink-2">{t(name)}</dt>
           <dd className="min-w-0">
-            <NamedPlace cluster={id} path={at} clusters={clusters} />
+            <ClusterPathLabel cluster={id} path={at} clusters={clusters} />
           </dd>
         </div>
       ))}

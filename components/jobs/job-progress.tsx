@@ -7,13 +7,14 @@ import type { JobView } from '@/lib/api/jobs';
 import { ProgressBar } from '@/components/ui/progress-bar';
 
 /** Shorter durations are not worth showing. */
-const toldSeconds = 20;
+const shownSecondsMin = 20;
 
 /** Shows a job's progress and its failed operations. */
 export function JobProgress({ view }: { readonly view: JobView }) {
   const t = useTranslations('jobs');
   const { locale } = useDisplay();
-  const left = view.leastSeconds >= toldSeconds ? formatDuration(view.leastSeconds * 1_000, locale) : null;
+  const left =
+    view.leastSeconds >= shownSecondsMin ? formatDuration(view.leastSeconds * 1_000, locale) : null;
   const counts = { done: formatNumber(view.done, locale), items: formatNumber(view.items, locale) };
   const words = {
     running: t('running', counts),

@@ -20,7 +20,7 @@ import { JobEffects } from './job-effects';
 import { JobFacts, Planning } from './job-facts';
 import type { ValueChangeProps } from '@/components/ui/value-change';
 import { JobItems } from './job-items';
-import { JobPlaces } from './job-places';
+import { JobTargets } from './job-places';
 import { JobProgress } from './job-progress';
 
 export interface JobWindowProps {
@@ -54,7 +54,7 @@ export function JobWindow(props: JobWindowProps) {
   const [allowLockout, setAllowLockout] = useState(false);
   const wanted = view === undefined ? null : confirmOf(view);
   const waiting = view !== undefined && isRunnable(view) && cluster.refusesChanges === null;
-  const asks = view !== undefined && needsSecond(view);
+  const asks = view !== undefined && needsApprovalRequest(view);
   const ready =
     (wanted === null || typed === wanted) &&
     !reasonMissing(cluster.requireReason || asks, reason) &&
@@ -82,7 +82,7 @@ export function JobWindow(props: JobWindowProps) {
       }
     >
       <div className="flex flex-col gap-3">
-        {view !== undefined && <JobPlaces cluster={cluster} view={view} />}
+        {view !== undefined && <JobTargets cluster={cluster} view={view} />}
         {view?.state !== 'done' && props.warnings}
         {error !== null && <ErrorNote error={error} onRetry={onRetry} />}
         {step.error !== null && <ErrorNote error={step.error} />}
@@ -141,7 +141,7 @@ function isSavable({ state, items, kind }: JobView): boolean {
   return state === 'planned' && items > 0 && kind !== 'copyTree' && kind !== 'moveTree';
 }
 
-function needsSecond({ needsApproval, approval }: JobView): boolean {
+function needsApprovalRequest({ needsApproval, approval }: JobView): boolean {
   return needsApproval && approval === null;
 }
 
@@ -167,7 +167,7 @@ interface FooterProps extends JobWindowProps {
 }
 
 /** A shared key keeps this the same button across job states, so that it keeps the focus. */
-const wayOut = 'wayOut';
+const cancelKey = 'wayOut';
 
 function Footer(props: FooterProps) {
   const { cluster, view, step, waiting, ready, cancelRef, onClose, onRun, onStop } = props;
@@ -178,7 +178,7 @@ function Footer(props: FooterProps) {
     return (
       <>
         {view.state === 'running' && <Button onClick={onClose}>{t('hide')}</Button>}
-        <Button key={wayOut} ref={cancelRef} onClick={onStop}>
+        <Button key={cancelKey} ref={cancelRef} onClick={onStop}>
           {view.state === 'planning' ? t('stopPlanning') : t('stop')}
         </Button>
       </>
@@ -188,7 +188,7 @@ function Footer(props: FooterProps) {
   const isStorable = view?.error?.storable === true && onStore !== null;
   const begun =
     view !== undefined && view.items > 0 && !['planned', 'waiting', 'refused'].includes(view.state);
-  const asks = view !== undefined && needsSecond(view);
+  const asks = view !== undefined && needsApprovalRequest(view);
   return (
     <>
       {view !== undefined && isSavable(view) && (
@@ -207,7 +207,7 @@ function Footer(props: FooterProps) {
           {t(view.state === 'waiting' ? 'approval.withdraw' : 'giveUp')}
         </Button>
       )}
-      <Button key={wayOut} ref={cancelRef} onClick={onClose}>
+      <Button key={cancelKey} ref={cancelRef} onClick={onClose}>
         {ended ? common('close') : common('cancel')}
       </Button>
       {ended && view.state !== 'done' && !waiting && onPlan !== null && (

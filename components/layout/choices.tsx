@@ -13,7 +13,7 @@ import {
 import { setCookie } from './cookies';
 
 /** The user's display preferences, and their setters. */
-export interface Choices {
+export interface Preferences {
   readonly theme: Theme;
   readonly zone: ZoneChoice;
   readonly setTheme: (theme: Theme) => void;
@@ -21,16 +21,16 @@ export interface Choices {
   readonly setLocale: (locale: Locale) => void;
 }
 
-const ChoicesContext = createContext<Choices | null>(null);
+const PreferencesContext = createContext<Preferences | null>(null);
 
-export interface ChoicesProviderProps {
+export interface PreferencesProviderProps {
   readonly theme: Theme;
   readonly zone: ZoneChoice;
   readonly onZone: (zone: ZoneChoice) => void;
   readonly children: ReactNode;
 }
 
-export function ChoicesProvider({ theme: firstTheme, zone, onZone, children }: ChoicesProviderProps) {
+export function PreferencesProvider({ theme: firstTheme, zone, onZone, children }: PreferencesProviderProps) {
   const router = useRouter();
   const [theme, putTheme] = useState(firstTheme);
   const setTheme = useCallback((next: Theme) => {
@@ -56,11 +56,11 @@ export function ChoicesProvider({ theme: firstTheme, zone, onZone, children }: C
     () => ({ theme, zone, setTheme, setZone, setLocale }),
     [theme, zone, setTheme, setZone, setLocale],
   );
-  return <ChoicesContext value={value}>{children}</ChoicesContext>;
+  return <PreferencesContext value={value}>{children}</PreferencesContext>;
 }
 
-export function useChoices(): Choices {
-  const choices = useContext(ChoicesContext);
+export function usePreferences(): Preferences {
+  const choices = useContext(PreferencesContext);
   if (choices === null) throw new Error('The preferences are available only inside Providers.');
   return choices;
 }

@@ -20,7 +20,7 @@ export interface ClusterListProps {
 }
 
 /** Returns a cluster's sort rank, worst problem first. Clusters not probed yet rank before healthy ones. */
-export function gravity({ health }: Pick<ClusterView, 'health'>): number {
+export function severityRankOf({ health }: Pick<ClusterView, 'health'>): number {
   const kinds = problemKindNames.length;
   if (health === null) return 2 * kinds;
   const { problem } = health;
@@ -29,7 +29,7 @@ export function gravity({ health }: Pick<ClusterView, 'health'>): number {
 }
 
 /** The texts of these problems already name the unreachable members. */
-const namesSilent: ReadonlySet<ProblemKind> = new Set([
+const kindsThatNameMembers: ReadonlySet<ProblemKind> = new Set([
   'noneAnswers',
   'noLeader',
   'memberDown',
@@ -38,14 +38,14 @@ const namesSilent: ReadonlySet<ProblemKind> = new Set([
 
 const isTroubled = ({ health }: ClusterView): boolean => health !== null && health.problem !== null;
 
-const filterFrom = 8;
+const filterThreshold = 8;
 
 /** Filters the clusters and sorts them worst first. Equal ones keep the order of the configuration. */
 function sorted(clusters: readonly ClusterView[], filter: string): ClusterView[] {
   const wanted = filter.trim().toLowerCase();
   return clusters
     .filter(({ id, label, members }) => `${id} ${label} ${members.join()}`.toLowerCase().includes(wanted))
-    .sort((left, right) => gravity(left) - gravity(right));
+    .sort((left, right) => severityRankOf(left) - severityRankOf(right));
 }
 
 /** Lists the clusters. If none is configured, the list contains the bundled one. */
@@ -58,7 +58,7 @@ export function ClusterList({ unknown, clusters }: ClusterListProps) {
     <Page>
       <PageHeader title={unknown === undefined ? t('choice') : t('unknownTitle', { id: unknown })} />
       {unknown !== undefined && <p className="mb-3 text-ink-2">{t('unknownNext')}</p>}
-      {clusters.length >= filterFrom && (
+      {clusters.length >= filterThreshold && (
         <div className="mb-3 flex flex-wrap items-center gap-3">
           <SearchInput
             label={t('filter')}
@@ -98,7 +98,7 @@ function Health({ health }: { readonly health: ClusterHealth | null }) {
       >
         {t('up', { up: String(up), members: String(members) })}
       </Badge>
-      {down.length > 0 && !(problem !== null && namesSilent.has(problem.kind)) && (
+      {down.length > 0 && !(problem !== null && kindsThatNameMembers.has(problem.kind)) && (
         <span className="text-warn-text">{t('down', { members: down.join(', ') })}</span>
       )}
       {problem !== null && (

@@ -6,14 +6,14 @@ import { useRef, useState } from 'react';
 import { useLocale, useTranslations } from 'use-intl';
 import { Button, IconButton } from '@/components/ui/button';
 import { Menu, MenuChoice, MenuItem, MenuSeparator } from '@/components/ui/menu';
-import { useChoices } from './choices';
+import { usePreferences } from './choices';
 
 const ZoneDialog = dynamic(() => import('./zone-dialog').then((module) => module.ZoneDialog));
 
 /** The menu for theme, time zone and language. */
 export function DisplayMenu() {
   const t = useTranslations('frame.display');
-  const { theme, zone, setTheme, setZone, setLocale } = useChoices();
+  const { theme, zone, setTheme, setZone, setLocale } = usePreferences();
   const locale = useLocale();
   const [choosing, setChoosing] = useState(false);
   const button = useRef<HTMLButtonElement>(null);
@@ -72,7 +72,7 @@ export function DisplayMenu() {
 /** A button that switches to the other language, labelled in that language. */
 export function LanguageSwitch() {
   const t = useTranslations('frame.display');
-  const { setLocale } = useChoices();
+  const { setLocale } = usePreferences();
   const other = useLocale() === 'en' ? 'zh-CN' : 'en';
   return (
     <Button tone="quiet" aria-label={t('language')} className="!px-2" onClick={() => setLocale(other)}>

@@ -2,12 +2,12 @@
  * Buffers the keys typed between opening the palette and its input getting the focus. The first time, that lasts until
  * the palette's code has loaded.
  */
-const waitsMs = 30_000;
+const timeoutMs = 30_000;
 
 let end: (() => string) | null = null;
 
 /** Starts buffering keys. It stops when the palette takes them, on Escape or a click, or after a timeout. */
-export function keepTyped(): void {
+export function startKeyBuffer(): void {
   if (end !== null || isOpen()) return;
   let text = '';
   const onKey = (event: KeyboardEvent): void => {
@@ -23,7 +23,7 @@ export function keepTyped(): void {
   window.addEventListener('keydown', onKey, true);
   const giveUp = (): void => void end?.();
   window.addEventListener('pointerdown', giveUp, true);
-  const timer = setTimeout(giveUp, waitsMs);
+  const timer = setTimeout(giveUp, timeoutMs);
   end = () => {
     window.removeEventListener('keydown', onKey, true);
     window.removeEventListener('pointerdown', giveUp, true);
@@ -33,7 +33,7 @@ export function keepTyped(): void {
   };
 }
 
-export function takeTyped(): string {
+export function takeBufferedKeys(): string {
   return end?.() ?? '';
 }
 

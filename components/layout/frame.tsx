@@ -6,8 +6,8 @@ import { onDemand, useOnDemand } from '@/components/ui/on-demand';
 import { useClusters } from '@/lib/queries/clusters';
 import { ClusterList } from './cluster-list';
 import { railCookie, setCookie } from './cookies';
-import { keepTyped } from './early-keys';
-import { Granted } from './granted';
+import { startKeyBuffer } from './early-keys';
+import { PermissionGate } from './granted';
 import { Rail } from './rail';
 import { ShortcutSheet } from './shortcut-sheet';
 import { TopBar } from './top-bar';
@@ -29,7 +29,7 @@ export function Frame({ cluster: clusterId, railCollapsed, children }: FrameProp
   const returnTo = useRef<HTMLElement | null>(null);
   const openPalette = useCallback(() => {
     returnTo.current = document.activeElement as HTMLElement | null;
-    keepTyped();
+    startKeyBuffer();
     setOpen('palette');
   }, []);
   const openSheet = useCallback(() => setOpen('sheet'), []);
@@ -63,7 +63,7 @@ export function Frame({ cluster: clusterId, railCollapsed, children }: FrameProp
           {data !== undefined && cluster === undefined ? (
             <ClusterList unknown={clusterId} clusters={clusters} />
           ) : (
-            <Granted cluster={clusterId}>{children}</Granted>
+            <PermissionGate cluster={clusterId}>{children}</PermissionGate>
           )}
         </main>
       </div>

@@ -9,11 +9,11 @@ import type { ClusterView } from '@/lib/api/clusters';
 import { pagePaths } from '@/lib/queries/paths';
 
 /** Links to the jobs that are running, waiting, or were interrupted by a console shutdown. Hidden if there are none. */
-export function JobsUnderWay({ cluster }: { readonly cluster: ClusterView }) {
+export function ActiveJobsLink({ cluster }: { readonly cluster: ClusterView }) {
   const t = useTranslations('jobs.list');
   const { running, interrupted, waiting } = cluster.jobs;
   if (running + interrupted + waiting === 0) return null;
-  const [Icon, words] =
+  const [Icon, label] =
     running > 0
       ? ([LoaderCircle, t('running', { count: running })] as const)
       : waiting > 0
@@ -22,11 +22,11 @@ export function JobsUnderWay({ cluster }: { readonly cluster: ClusterView }) {
   return (
     <Link
       href={pagePaths.jobs(cluster.id)}
-      title={words}
+      title={label}
       className={cx(buttonClass('quiet'), '!px-2', running === 0 && '!text-warn-text')}
     >
       <Icon aria-hidden size={14} />
-      <span className="sr-only lg:not-sr-only">{words}</span>
+      <span className="sr-only lg:not-sr-only">{label}</span>
     </Link>
   );
 }

@@ -9,16 +9,16 @@ interface RouterState {
   readonly __NA?: boolean;
 }
 
-interface Way {
+interface PendingNavigation {
   readonly from: string;
   readonly to: string;
   /** The user has interacted since the navigation started, so a new `pushState` takes priority. */
-  isOld: boolean;
+  isInterrupted: boolean;
 }
 
-export class Leaving {
-  private way: Way | null = null;
-  private listens = false;
+export class NavigationGuard {
+  private pendingNavigation: PendingNavigation | null = null;
+  private isInstalled = false;
 
   /** `addressOf` normalizes the URLs from links and from the router, so that they can be compared. */
   constructor(
@@ -29,34 +29,44 @@ export class Leaving {
 
   /** Called when a navigation starts. The router has already patched the history by then. */
   start(to: string): void {
-    this.way = { from: this.addressOf(this.here()), to: this.addressOf(to), isOld: false };
-    if (this.listens) return;
-    this.listens = true;
+    this.pendingNavigation = {
+      from: this.addressOf(this.here()),
+      to: this.addressOf(to),
+      isInterrupted: false,
+    };
+    if (this.isInstalled) return;
+    this.isInstalled = true;
     const { history } = this;
     const push = history.pushState.bind(history);
     const replace = history.replaceState.bind(history);
     history.pushState = (state: unknown, title, url) => {
-      const isUnheard = this.way !== null && !this.way.isOld && !isRouters(state);
-      if (!isUnheard) this.way = null;
-      push(isUnheard ? history.state : state, title, url);
+      const isHiddenFromRouter =
+        this.pendingNavigation !== null && !this.pendingNavigation.isInterrupted && !isRouterState(state);
+      if (!isHiddenFromRouter) this.pendingNavigation = null;
+      push(isHiddenFromRouter ? history.state : state, title, url);
     };
     history.replaceState = (state: unknown, title, url) => {
-      if (this.way !== null && isRouters(state) && this.hasCome(this.way, url)) this.way = null;
-      replace(this.way !== null && !isRouters(state) ? history.state : state, title, url);
+      if (
+        this.pendingNavigation !== null &&
+        isRouterState(state) &&
+        this.hasArrived(this.pendingNavigation, url)
+      )
+        this.pendingNavigation = null;
+      replace(this.pendingNavigation !== null && !isRouterState(state) ? history.state : state, title, url);
     };
   }
 
   /** Called when the user clicks or presses a key. */
-  acted(): void {
-    if (this.way !== null) this.way.isOld = true;
+  noteInteraction(): void {
+    if (this.pendingNavigation !== null) this.pendingNavigation.isInterrupted = true;
   }
 
   /** Whether the navigation has arrived. A late write of the old page's earlier URL does not count. */
-  private hasCome({ from, to }: Way, url: string | URL | null | undefined): boolean {
+  private hasArrived({ from, to }: PendingNavigation, url: string | URL | null | undefined): boolean {
     const address = this.addressOf(String(url ?? this.here()));
     return address === to || pageOf(address) !== pageOf(from);
   }
 }
 
-const isRouters = (state: unknown): boolean => (state as RouterState | null)?.__NA === true;
+const isRouterState = (state: unknown): boolean => (state as RouterState | null)?.__NA === true;
 const pageOf = (address: string): string => address.split('?')[0]!;

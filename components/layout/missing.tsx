@@ -7,7 +7,7 @@ import { Link } from '@/components/ui/link';
 import { EmptyState } from '@/components/ui/states';
 import { pagePaths } from '@/lib/queries/paths';
 
-export function Missing() {
+export function PageNotFound() {
   const t = useTranslations('frame.notFound');
   return (
     <EmptyState

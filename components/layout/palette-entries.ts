@@ -1,5 +1,5 @@
-import type { Action, Offer } from '@/components/ui/actions';
-import type { Places } from '@/lib/base/places';
+import type { Action, ActionGroup } from '@/components/ui/actions';
+import type { SavedPaths } from '@/lib/base/places';
 import { formatSessionId, parseSessionId } from '@/lib/protocol/session-id';
 import type { PageName } from './pages';
 
@@ -21,14 +21,14 @@ export interface PalettePage {
 }
 
 /** The destinations and actions that the palette offers in addition to paths and sessions. */
-export interface PalettePlaces {
+export interface PaletteSources {
   readonly pages: readonly PalettePage[];
   /** The current page's actions for its selection. */
-  readonly offers: readonly Offer[];
+  readonly offers: readonly ActionGroup[];
   /** Bookmarks and recent paths of the cluster. */
-  readonly kept: Places;
+  readonly kept: SavedPaths;
   /** The actions that are available on every page. */
-  readonly everywhere: Offer;
+  readonly everywhere: ActionGroup;
   /** Names of the cluster's members, `host:port`. */
   readonly members: readonly string[];
   /** The other clusters. */
@@ -37,7 +37,7 @@ export interface PalettePlaces {
 
 const entriesMax = 40;
 /** The most bookmarks, and the most recent paths, that are offered for an empty text. */
-const keptMax = 5;
+const savedMax = 5;
 
 /**
  * Returns the palette's entries for a text, in this order:
@@ -49,14 +49,14 @@ const keptMax = 5;
  */
 export function paletteEntries(
   text: string,
-  places: PalettePlaces,
+  places: PaletteSources,
   known: readonly string[],
 ): PaletteEntry[] {
   // A znode's name may end in a space, so a path is trimmed only at the start.
   const isPath = text.trimStart().startsWith('/');
   const typed = isPath ? text.trimStart() : text.trim();
   const path = { kind: 'path' as const, path: normalPath(typed) };
-  const kept = keptEntries(places.kept);
+  const kept = savedEntries(places.kept);
   if (isPath) {
     const trimmed = normalPath(typed.trimEnd());
     const beside = kept.filter((entry) => entry.path !== path.path && entry.path.includes(path.path));
@@ -65,7 +65,7 @@ export function paletteEntries(
       .filter((candidate) => !taken.has(candidate))
       .map((candidate) => ({ kind: 'path' as const, path: candidate }));
     const meant = trimmed === path.path ? [path] : [path, { ...path, path: trimmed }];
-    return [...meant, ...beside.slice(0, keptMax), ...completed].slice(0, entriesMax);
+    return [...meant, ...beside.slice(0, savedMax), ...completed].slice(0, entriesMax);
   }
   const named = [
     ...places.offers.flatMap(actionsOf),
@@ -85,10 +85,10 @@ export function paletteEntries(
   return [...matching(named, typed).slice(0, entriesMax - last.length), ...last];
 }
 
-type Kept = Extract<PaletteEntry, { readonly kind: 'bookmark' | 'recent' }>;
+type SavedEntry = Extract<PaletteEntry, { readonly kind: 'bookmark' | 'recent' }>;
 
 /** Lists each path once. A bookmark takes priority over a recent path. */
-function keptEntries({ bookmarks, recent }: Places): Kept[] {
+function savedEntries({ bookmarks, recent }: SavedPaths): SavedEntry[] {
   const marked = new Set(bookmarks.map(({ path }) => path));
   return [
     ...bookmarks.map((bookmark) => ({ kind: 'bookmark' as const, ...bookmark })),
@@ -96,13 +96,13 @@ function keptEntries({ bookmarks, recent }: Places): Kept[] {
   ];
 }
 
-function firstOfEach(kept: readonly Kept[]): Kept[] {
+function firstOfEach(kept: readonly SavedEntry[]): SavedEntry[] {
   return (['bookmark', 'recent'] as const).flatMap((kind) =>
-    kept.filter((entry) => entry.kind === kind).slice(0, keptMax),
+    kept.filter((entry) => entry.kind === kind).slice(0, savedMax),
   );
 }
 
-function actionsOf({ subject, actions }: Offer): PaletteEntry[] {
+function actionsOf({ subject, actions }: ActionGroup): PaletteEntry[] {
   return actions.map((action) => ({ kind: 'action', action, subject }));
 }
 
@@ -128,11 +128,11 @@ function namesOf(entry: PaletteEntry): string[] {
         ? [entry.name, entry.path]
         : entry.kind === 'page' && entry.once !== undefined
           ? [entry.title, ...entry.once.split(' ')]
-          : [nameOf(entry)];
+          : [paletteLabelOf(entry)];
   return names.map((name) => name.toLowerCase());
 }
 
-export function nameOf(entry: PaletteEntry): string {
+export function paletteLabelOf(entry: PaletteEntry): string {
   switch (entry.kind) {
     case 'action':
       return entry.action.label;

@@ -13,7 +13,7 @@ import {
   type RefObject,
 } from 'react';
 import { useTranslations } from 'use-intl';
-import { useOffers } from '@/components/ui/actions';
+import { useRegisteredActions } from '@/components/ui/actions';
 import { cx } from '@/components/ui/cx';
 import { Dialog } from '@/components/ui/dialog';
 import { Input } from '@/components/ui/input';
@@ -23,12 +23,12 @@ import { clustersQuery } from '@/lib/queries/clusters';
 import { completionQuery } from '@/lib/queries/completion';
 import { pagePaths } from '@/lib/queries/paths';
 import { usePlaces } from '@/lib/queries/places';
-import { useMay } from '@/lib/queries/rights';
-import { takeTyped } from './early-keys';
-import { completionOf, nameOf, paletteEntries, type PaletteEntry } from './palette-entries';
+import { usePermissions } from '@/lib/queries/rights';
+import { takeBufferedKeys } from './early-keys';
+import { completionOf, paletteLabelOf, paletteEntries, type PaletteEntry } from './palette-entries';
 import { pages } from './pages';
 import type { SheetProps } from './shortcut-sheet';
-import { useEverywhere } from './use-everywhere';
+import { useGlobalActions } from './use-everywhere';
 
 export interface PaletteProps extends SheetProps {
   readonly cluster: string;
@@ -125,7 +125,7 @@ function PaletteBox({ cluster, input, onSheet, onChoose }: PaletteBoxProps) {
         value={text}
         onKeyDown={onKey}
         onFocus={() => {
-          const typed = takeTyped();
+          const typed = takeBufferedKeys();
           if (typed !== '') setText((before) => before + typed);
         }}
         onChange={(event) => {
@@ -159,7 +159,7 @@ function PaletteBox({ cluster, input, onSheet, onChoose }: PaletteBoxProps) {
 
 function useEntries(cluster: string, text: string, onSheet: () => void): PaletteEntry[] {
   const t = useTranslations('frame');
-  const may = useMay(cluster);
+  const may = usePermissions(cluster);
   const completion = completionOf(useDeferredValue(text));
   const known = useQuery(completionQuery(cluster, completion)).data ?? [];
   const clusters = useQuery(clustersQuery).data?.clusters ?? [];
@@ -171,9 +171,9 @@ function useEntries(cluster: string, text: string, onSheet: () => void): Palette
         title: t(`pages.${name}`),
         ...(name === 'changes' && { once: t('changesOnce') }),
       })),
-    offers: useOffers(),
+    offers: useRegisteredActions(),
     kept: usePlaces(cluster).places,
-    everywhere: useEverywhere(onSheet),
+    everywhere: useGlobalActions(onSheet),
     members: clusters.find(({ id: own }) => own === cluster)?.members ?? [],
     clusters: clusters
       .filter(({ id: other }) => other !== cluster)
@@ -220,7 +220,7 @@ function EntryRow({ id, entry, current, onPoint, onChoose }: EntryRowProps) {
           off ? 'text-ink-3' : action?.danger === true && 'text-danger-text',
         )}
       >
-        {nameOf(entry)}
+        {paletteLabelOf(entry)}
       </span>
       <span className="ml-auto flex min-w-0 items-center gap-2 text-xs text-ink-3">
         <span className="truncate">

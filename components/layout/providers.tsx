@@ -15,7 +15,7 @@ import { TooltipLayer } from '@/components/ui/tooltip';
 import type { Locale, Theme, ZoneChoice } from '@/lib/i18n/locale';
 import type { Messages } from '@/lib/i18n/messages';
 import { newQueryClient } from '@/lib/queries/client';
-import { ChoicesProvider } from './choices';
+import { PreferencesProvider } from './choices';
 
 export interface ProvidersProps {
   readonly locale: Locale;
@@ -34,7 +34,7 @@ export function Providers(props: ProvidersProps) {
   const messages = useMemo(() => JSON.parse(props.messages) as Messages, [props.messages]);
   const [client] = useState(newQueryClient);
   const [chosen, setZone] = useState<ZoneChoice | null>(null);
-  const sent = useSyncExternalStore(nothingChanges, sentZone, () => '');
+  const sent = useSyncExternalStore(subscribeToNothing, zoneFromLink, () => '');
   const zone = chosen ?? (sent || firstZone);
   const display = useMemo(() => ({ zone }), [zone]);
   return (
@@ -43,14 +43,14 @@ export function Providers(props: ProvidersProps) {
         <QueryClientProvider client={client}>
           <NuqsAdapter>
             <DisplayProvider value={display}>
-              <ChoicesProvider theme={theme} zone={zone} onZone={setZone}>
+              <PreferencesProvider theme={theme} zone={zone} onZone={setZone}>
                 <VisitorProvider value={visitor}>
                   {children}
                   <LoginAgain />
                 </VisitorProvider>
                 <Toaster />
                 <TooltipLayer />
-              </ChoicesProvider>
+              </PreferencesProvider>
             </DisplayProvider>
           </NuqsAdapter>
         </QueryClientProvider>
@@ -59,11 +59,11 @@ export function Providers(props: ProvidersProps) {
   );
 }
 
-const nothingChanges = () => () => undefined;
-let sentByLink: string | null = null;
+const subscribeToNothing = () => () => undefined;
+let cachedLinkZone: string | null = null;
 
 /** Returns the time zone from the tab's first URL, or an empty string. It applies to this tab only and is not stored. */
-function sentZone(): string {
-  const sent = (sentByLink ??= new URLSearchParams(location.search).get('zone') ?? '');
+function zoneFromLink(): string {
+  const sent = (cachedLinkZone ??= new URLSearchParams(location.search).get('zone') ?? '');
   return isZone(sent) ? sent : '';
 }

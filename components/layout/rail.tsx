@@ -7,7 +7,7 @@ import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
 import { Link } from '@/components/ui/link';
 import { Tooltip } from '@/components/ui/tooltip';
-import { useMay } from '@/lib/queries/rights';
+import { usePermissions } from '@/lib/queries/rights';
 import { pageGroups, type PageEntry } from './pages';
 
 export interface RailLinksProps {
@@ -24,7 +24,7 @@ const tool = cx(item, '!text-xs whitespace-nowrap !text-ink-3 hover:!text-ink');
 export function RailLinks({ cluster, collapsed = false, onFollow }: RailLinksProps) {
   const t = useTranslations('frame');
   const id = useId();
-  const may = useMay(cluster);
+  const may = usePermissions(cluster);
   const groups = pageGroups
     .map(({ name, pages }) => ({
       name,

@@ -19,7 +19,7 @@ import { Popover } from '@/components/ui/popover';
 import { CopyId, Duration, RelativeTime } from '@/components/ui/values';
 import type { ClusterView, SessionState, SessionView } from '@/lib/api/clusters';
 
-const looks: Record<SessionState | 'offline', { readonly icon: LucideIcon; readonly color: string }> = {
+const styles: Record<SessionState | 'offline', { readonly icon: LucideIcon; readonly color: string }> = {
   connected: { icon: CircleCheck, color: '' },
   connecting: { icon: CircleDashed, color: '' },
   readOnly: { icon: Lock, color: '!text-warn-text' },
@@ -40,7 +40,7 @@ export function SessionStatus({ cluster, offline }: SessionStatusProps) {
   const t = useTranslations('frame.session');
   const { session } = cluster;
   const state = offline ? 'offline' : session.state;
-  const { icon: Icon, color } = looks[state];
+  const { icon: Icon, color } = styles[state];
   return (
     <Popover
       align="end"

@@ -3,7 +3,7 @@
 import { BookOpen } from 'lucide-react';
 import { useRef } from 'react';
 import { useTranslations } from 'use-intl';
-import { openWords } from '@/components/terms/words-host';
+import { openGlossary } from '@/components/terms/words-host';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { keysOf, shortcutTable, type ShortcutGroup, type ShortcutId } from '@/components/ui/shortcuts';
@@ -20,7 +20,7 @@ export interface SheetProps {
 export function ShortcutSheet({ open, onOpenChange }: SheetProps) {
   const t = useTranslations('frame');
   const list = useRef<HTMLDivElement>(null);
-  const toWords = useRef(false);
+  const opensGlossary = useRef(false);
   return (
     <Dialog
       open={open}
@@ -29,14 +29,14 @@ export function ShortcutSheet({ open, onOpenChange }: SheetProps) {
       size="large"
       initialFocus={list}
       onClosed={() => {
-        if (toWords.current) openWords();
-        toWords.current = false;
+        if (opensGlossary.current) openGlossary();
+        opensGlossary.current = false;
       }}
       footer={
         <Button
           icon={BookOpen}
           onClick={() => {
-            toWords.current = true;
+            opensGlossary.current = true;
             onOpenChange(false);
           }}
         >

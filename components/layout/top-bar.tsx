@@ -10,7 +10,7 @@ import { CopyId, KeyHint } from '@/components/ui/values';
 import type { ClusterView } from '@/lib/api/clusters';
 import { ClusterSwitcher, MarkStrip } from './cluster-switcher';
 import { DisplayMenu, LanguageSwitch } from './display-menu';
-import { JobsUnderWay } from './jobs-under-way';
+import { ActiveJobsLink } from './jobs-under-way';
 import { RailSheet } from './rail-sheet';
 import { SessionStatus } from './session-status';
 
@@ -59,7 +59,7 @@ export function TopBar({ clusterId, cluster, clusters, offline, onPalette }: Top
         <span className="ml-auto flex shrink-0 items-center gap-0.5">
           {cluster !== undefined && (
             <>
-              <JobsUnderWay cluster={cluster} />
+              <ActiveJobsLink cluster={cluster} />
               <SessionStatus cluster={cluster} offline={offline} />
               {cluster.session.zxid !== '0x0' && (
                 <span

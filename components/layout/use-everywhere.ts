@@ -2,16 +2,16 @@
 
 import { BookOpen, Clock, Globe, Keyboard, Languages, Monitor, Moon, Pause, Play, Sun } from 'lucide-react';
 import { useLocale, useTranslations } from 'use-intl';
-import { openWords } from '@/components/terms/words-host';
-import type { Offer } from '@/components/ui/actions';
+import { openGlossary } from '@/components/terms/words-host';
+import type { ActionGroup } from '@/components/ui/actions';
 import { setRefreshChoice, useRefreshChoice } from '@/lib/queries/refresh';
-import { useChoices } from './choices';
+import { usePreferences } from './choices';
 
 /** Returns the palette actions that every page has: theme, time zone, language, auto-refresh and help. */
-export function useEverywhere(openSheet: () => void): Offer {
+export function useGlobalActions(openSheet: () => void): ActionGroup {
   const t = useTranslations('frame.palette');
   const display = useTranslations('frame.display');
-  const { theme, zone, setTheme, setZone, setLocale } = useChoices();
+  const { theme, zone, setTheme, setZone, setLocale } = usePreferences();
   const other = useLocale() === 'en' ? 'zh-CN' : 'en';
   const paused = useRefreshChoice() === 'off';
   const themes = [
@@ -47,7 +47,7 @@ export function useEverywhere(openSheet: () => void): Offer {
         ? { id: 'resume', icon: Play, label: t('resume'), run: () => setRefreshChoice('auto') }
         : { id: 'pause', icon: Pause, label: t('pause'), run: () => setRefreshChoice('off') },
       { id: 'keys', icon: Keyboard, label: t('keys'), run: openSheet },
-      { id: 'words', icon: BookOpen, label: t('words'), run: openWords },
+      { id: 'words', icon: BookOpen, label: t('words'), run: openGlossary },
     ],
   };
 }

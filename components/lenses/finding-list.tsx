@@ -10,7 +10,7 @@ import { pagePaths } from '@/lib/queries/paths';
 import { CommandLine } from './command-line';
 import { firstSentence } from './system-names';
 
-const toneLooks = {
+const toneStyles = {
   danger: { icon: OctagonAlert, mark: 'text-danger-text' },
   warn: { icon: TriangleAlert, mark: 'text-warn-text' },
   note: { icon: Info, mark: 'text-ink-2' },
@@ -18,9 +18,9 @@ const toneLooks = {
   good: { icon: CircleCheck, mark: 'text-good-text' },
 } as const;
 
-export function ToneIcon({ tone }: { readonly tone: keyof typeof toneLooks }) {
+export function ToneIcon({ tone }: { readonly tone: keyof typeof toneStyles }) {
   const t = useTranslations('lenses');
-  const { icon: Icon, mark } = toneLooks[tone];
+  const { icon: Icon, mark } = toneStyles[tone];
   return (
     <Icon role="img" aria-label={t(`tones.${tone}`)} size={16} className={cx('mt-0.5 shrink-0', mark)} />
   );

@@ -8,9 +8,9 @@ import { Panel } from '@/components/ui/panel';
 import { VisibleText } from '@/components/ui/visible-text';
 import type { LensView } from '@/lib/api/lenses';
 import { ToneIcon } from './finding-list';
-import { keyOf, labelOf, stateOf } from './system-names';
+import { systemKeyOf, systemLabelOf, systemStateOf } from './system-names';
 
-const filterFrom = 8;
+const filterThreshold = 8;
 
 interface SystemListProps {
   readonly lenses: readonly LensView[];
@@ -27,10 +27,10 @@ export function SystemList({ lenses, chosen, onChoose }: SystemListProps) {
     list.current?.querySelector('[aria-pressed=true]')?.scrollIntoView({ block: 'nearest' });
   }, []);
   const wanted = filter.trim().toLowerCase();
-  const shown = lenses.filter((lens) => `${labelOf(lens)} ${lens.root}`.toLowerCase().includes(wanted));
+  const shown = lenses.filter((lens) => `${systemLabelOf(lens)} ${lens.root}`.toLowerCase().includes(wanted));
   return (
     <Panel flush className="shrink-0 overflow-hidden lg:w-72">
-      {(lenses.length >= filterFrom || filter !== '') && (
+      {(lenses.length >= filterThreshold || filter !== '') && (
         <div className="border-b border-line p-2">
           <Input
             type="search"
@@ -51,7 +51,7 @@ export function SystemList({ lenses, chosen, onChoose }: SystemListProps) {
         className="max-h-44 divide-y divide-line overflow-y-auto lg:max-h-[calc(100dvh-12rem)]"
       >
         {shown.map((lens) => (
-          <li key={keyOf(lens)}>
+          <li key={systemKeyOf(lens)}>
             <button
               type="button"
               aria-pressed={lens === chosen}
@@ -61,10 +61,10 @@ export function SystemList({ lenses, chosen, onChoose }: SystemListProps) {
                 lens === chosen ? 'bg-selected' : 'hover:bg-sunken',
               )}
             >
-              <ToneIcon tone={stateOf(lens)} />
+              <ToneIcon tone={systemStateOf(lens)} />
               <span className="min-w-0 wrap-anywhere">
                 <span className="block text-sm font-medium">
-                  <VisibleText text={labelOf(lens)} />
+                  <VisibleText text={systemLabelOf(lens)} />
                 </span>
                 <span className="block font-mono text-xs text-ink-2">
                   <VisibleText text={lens.root} />

@@ -22,10 +22,10 @@ export const systemNames = Object.values(names);
 export const systemName = (system: string): string => names[system as System] ?? system;
 
 const ranks = { danger: 0, warn: 1, note: 2 } as const;
-export type State = 'danger' | 'warn' | 'unread' | 'good';
+export type SystemState = 'danger' | 'warn' | 'unread' | 'good';
 
 /** Notes do not count as problems. A system without facts could not be read. */
-export function stateOf({ findings, facts }: LensView): State {
+export function systemStateOf({ findings, facts }: LensView): SystemState {
   if (facts.length === 0) return 'unread';
   const [worst] = findings.map(({ tone }) => tone).sort((left, right) => ranks[left] - ranks[right]);
   return worst === undefined || worst === 'note' ? 'good' : worst;
@@ -33,10 +33,10 @@ export function stateOf({ findings, facts }: LensView): State {
 
 const states = { danger: 0, warn: 1, unread: 2, good: 3 } as const;
 export const worstFirst = (left: LensView, right: LensView): number =>
-  states[stateOf(left)] - states[stateOf(right)];
+  states[systemStateOf(left)] - states[systemStateOf(right)];
 
 /** The path of a ClickHouse table is often a UUID, so its name is shown too. */
-export function labelOf({ system, facts }: LensView): string {
+export function systemLabelOf({ system, facts }: LensView): string {
   const table = facts.find(({ name }) => name === 'table');
   return table === undefined ? systemName(system) : `${systemName(system)} ${table.value}`;
 }
@@ -44,4 +44,5 @@ export function labelOf({ system, facts }: LensView): string {
 /** The first sentence of a finding states the problem. The rest is advice. */
 export const firstSentence = (text: string): string => /^.*?(?:。|\.(?= ))/.exec(text)?.[0] ?? text;
 
-export const keyOf = ({ system, root }: Pick<LensView, 'system' | 'root'>): string => `${system} ${root}`;
+export const systemKeyOf = ({ system, root }: Pick<LensView, 'system' | 'root'>): string =>
+  `${system} ${root}`;

@@ -9,7 +9,7 @@ import type { LensView } from '@/lib/api/lenses';
 import { useLenses } from '@/lib/queries/lenses';
 import { pagePaths } from '@/lib/queries/paths';
 import { ToneIcon } from './finding-list';
-import { firstSentence, keyOf, stateOf, systemName, worstFirst } from './system-names';
+import { firstSentence, systemKeyOf, systemStateOf, systemName, worstFirst } from './system-names';
 
 const shownMax = 8;
 
@@ -19,7 +19,7 @@ export function SystemsCard({ cluster }: { readonly cluster: string }) {
   const { data } = useLenses(cluster);
   if (data === undefined || data.lenses.length === 0) return null;
   const sorted = [...data.lenses].sort(worstFirst);
-  const wrong = sorted.filter((lens) => stateOf(lens) !== 'good').length;
+  const wrong = sorted.filter((lens) => systemStateOf(lens) !== 'good').length;
   return (
     <Panel
       title={t('title')}
@@ -33,7 +33,7 @@ export function SystemsCard({ cluster }: { readonly cluster: string }) {
     >
       <ul className="divide-y divide-line">
         {sorted.slice(0, shownMax).map((lens) => (
-          <SystemRow key={keyOf(lens)} cluster={cluster} lens={lens} />
+          <SystemRow key={systemKeyOf(lens)} cluster={cluster} lens={lens} />
         ))}
       </ul>
       {sorted.length > shownMax && (
@@ -48,7 +48,7 @@ export function SystemsCard({ cluster }: { readonly cluster: string }) {
 function SystemRow({ cluster, lens }: { readonly cluster: string; readonly lens: LensView }) {
   const { system, root, facts, findings } = lens;
   const [worst] = findings;
-  const state = stateOf(lens);
+  const state = systemStateOf(lens);
   return (
     <li data-system={system} className="flex items-start gap-2 px-3 py-2">
       <ToneIcon tone={state === 'good' ? (worst?.tone ?? state) : state} />

@@ -9,7 +9,7 @@ import { useLenses } from '@/lib/queries/lenses';
 import { FindingList } from './finding-list';
 import { SystemList } from './system-list';
 import { SystemReport } from './system-report';
-import { keyOf, labelOf, stateOf, systemNames, worstFirst } from './system-names';
+import { systemKeyOf, systemLabelOf, systemStateOf, systemNames, worstFirst } from './system-names';
 
 /** Lists the systems that use the cluster, worst first, with the report on the selected one. */
 export function SystemsPage({ cluster }: { readonly cluster: string }) {
@@ -17,7 +17,7 @@ export function SystemsPage({ cluster }: { readonly cluster: string }) {
   const [{ system, root }, choose] = useQueryStates({ system: parseAsString, root: parseAsString });
   const { data, error, refetch } = useLenses(cluster);
   const sorted = [...(data?.lenses ?? [])].sort(worstFirst);
-  const wrong = sorted.filter((lens) => stateOf(lens) !== 'good').length;
+  const wrong = sorted.filter((lens) => systemStateOf(lens) !== 'good').length;
   const chosen = sorted.find((lens) => lens.system === system && lens.root === root) ?? sorted[0];
   return (
     <Page>
@@ -49,12 +49,17 @@ export function SystemsPage({ cluster }: { readonly cluster: string }) {
             />
           )}
           <div className="flex min-w-0 flex-1 flex-col gap-3">
-            {stateOf(chosen) === 'unread' ? (
-              <Panel title={labelOf(chosen)}>
+            {systemStateOf(chosen) === 'unread' ? (
+              <Panel title={systemLabelOf(chosen)}>
                 <FindingList cluster={cluster} findings={chosen.findings} />
               </Panel>
             ) : (
-              <SystemReport key={keyOf(chosen)} cluster={cluster} system={chosen.system} root={chosen.root} />
+              <SystemReport
+                key={systemKeyOf(chosen)}
+                cluster={cluster}
+                system={chosen.system}
+                root={chosen.root}
+              />
             )}
           </div>
         </div>

@@ -2,10 +2,10 @@
 
 import { TriangleAlert } from 'lucide-react';
 import { useTranslations } from 'use-intl';
-import type { WaitCircle } from '@/lib/api/locks';
+import type { DeadlockCycle } from '@/lib/api/locks';
 
 /** Shows a cycle of sessions that wait for each other. */
-export function Deadlock({ circle }: { readonly circle: WaitCircle }) {
+export function Deadlock({ circle }: { readonly circle: DeadlockCycle }) {
   const t = useTranslations('locks');
   const name = (index: number) => {
     const { session, address } = circle[index % circle.length]!;

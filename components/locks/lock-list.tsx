@@ -18,14 +18,14 @@ import { joinPath } from '@/lib/protocol/path';
 import { Deadlock } from './deadlock';
 import { LongWait } from './long-wait';
 import { OwnerCell, SessionEnd } from './owner-cell';
-import type { Release } from './release';
+import type { LockRelease } from './release';
 
 export interface LockListProps {
   readonly cluster: string;
   readonly list: LockListResponse;
   readonly onOpen: (path: string) => void;
   /** Null if the cluster does not allow changes. */
-  readonly onRelease: ((release: Release) => void) | null;
+  readonly onRelease: ((release: LockRelease) => void) | null;
 }
 
 /** Lists all locks and elections. Groups have no waiters, and get a separate table. */

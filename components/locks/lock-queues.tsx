@@ -9,7 +9,7 @@ import { useDisplay } from '@/components/ui/display';
 import { Link } from '@/components/ui/link';
 import { formatNumber } from '@/lib/base/format';
 import { NodeName } from '@/components/ui/node-name';
-import { NumbersNote } from '@/components/ui/numbers-note';
+import { SequenceLimitNote } from '@/components/ui/numbers-note';
 import { Panel } from '@/components/ui/panel';
 import { useAgo } from '@/components/ui/reading-notes';
 import { EmptyState, ErrorNote } from '@/components/ui/states';
@@ -22,7 +22,7 @@ import { useReadOnOpen, useWatchesBytes } from '@/lib/queries/read-on-open';
 import { useReadWatches } from '@/lib/queries/watches';
 import { LongWait } from './long-wait';
 import { OwnerCell } from './owner-cell';
-import type { Release } from './release';
+import type { LockRelease } from './release';
 
 export interface LockQueuesProps {
   readonly cluster: string;
@@ -32,7 +32,7 @@ export interface LockQueuesProps {
   readonly onRefresh: () => void;
   readonly onBack: () => void;
   /** Null if the cluster does not allow changes. */
-  readonly onRelease: ((release: Release) => void) | null;
+  readonly onRelease: ((release: LockRelease) => void) | null;
 }
 
 /** Shows the holders and waiters under one znode. */
@@ -44,7 +44,7 @@ export function LockQueues(props: LockQueuesProps) {
   const watches = useReadWatches(cluster);
   const waits = locks.queues.some(({ entries }) => entries.some(({ waitsFor }) => waitsFor !== null));
   const bytes = useWatchesBytes(cluster);
-  const asks = useReadOnOpen(watches, cluster, waits ? bytes : undefined);
+  const needsConfirmation = useReadOnOpen(watches, cluster, waits ? bytes : undefined);
   const { locale } = useDisplay();
   const ago = useAgo();
   const entries = locks.queues.reduce((sum, queue) => sum + queue.entries.length, 0);
@@ -65,7 +65,7 @@ export function LockQueues(props: LockQueuesProps) {
           {locks.watchesAt !== null && ` · ${t('watchesAgo', { ago: ago(locks.watchesAt) })}`}
         </span>
         <span className="ml-auto flex flex-wrap gap-2">
-          {asks && (
+          {needsConfirmation && (
             <Button busy={watches.isPending} title={words('watches.cost')} onClick={() => watches.mutate()}>
               {t('readWatches')}
             </Button>
@@ -74,14 +74,14 @@ export function LockQueues(props: LockQueuesProps) {
             icon={RotateCw}
             onClick={() => {
               onRefresh();
-              if (waits && !asks) watches.mutate();
+              if (waits && !needsConfirmation) watches.mutate();
             }}
           >
             {common('refresh')}
           </Button>
         </span>
       </div>
-      <NumbersNote used={locks.numbersUsed} className="rounded-base" />
+      <SequenceLimitNote used={locks.numbersUsed} className="rounded-base" />
       {watches.error !== null && <ErrorNote error={watches.error} />}
       {locks.queues.map((queue) => (
         <QueuePanel
@@ -116,7 +116,7 @@ interface QueueProps {
   readonly onRelease: LockQueuesProps['onRelease'];
 }
 
-const queues = new Set(['lock', 'readWrite', 'latch', 'plain']);
+const queuedKinds = new Set(['lock', 'readWrite', 'latch', 'plain']);
 
 function QueuePanel(props: QueueProps) {
   const { queue } = props;
@@ -125,7 +125,7 @@ function QueuePanel(props: QueueProps) {
   const columns = useColumns(props);
   const counts = { holders: holders.length, waiting: queue.entries.length - holders.length };
   // If there are other holders, no waiter takes over when one holder leaves.
-  const told = holders.filter(({ next }) => next.length > 0 || counts.waiting === 0);
+  const describedHolders = holders.filter(({ next }) => next.length > 0 || counts.waiting === 0);
   return (
     <Panel
       flush
@@ -149,9 +149,9 @@ function QueuePanel(props: QueueProps) {
         rowKey={({ name }) => name}
         className="max-h-[max(320px,calc(100dvh-300px))]"
       />
-      {queues.has(queue.kind) && (
+      {queuedKinds.has(queue.kind) && (
         <ul className="border-t border-line px-3 py-1.5 text-xs text-ink-2">
-          {told.slice(0, 5).map(({ name, next }) => (
+          {describedHolders.slice(0, 5).map(({ name, next }) => (
             <li key={name} className="wrap-anywhere">
               {next.length === 0
                 ? t('nextNobody', { name })
@@ -167,7 +167,7 @@ function QueuePanel(props: QueueProps) {
 function useColumns({ cluster, path, queue, onRelease }: QueueProps): readonly Column<LockEntry>[] {
   const t = useTranslations('locks');
   return useMemo((): readonly Column<LockEntry>[] => {
-    const places = new Map(queue.entries.map(({ name }, index) => [name, index + 1]));
+    const positions = new Map(queue.entries.map(({ name }, index) => [name, index + 1]));
     const next = new Set(queue.entries.flatMap((entry) => entry.next));
     const waitsAnywhere = queue.entries.some(({ waitsFor }) => waitsFor !== null);
     const watches: Column<LockEntry> = {
@@ -204,7 +204,7 @@ function useColumns({ cluster, path, queue, onRelease }: QueueProps): readonly C
         className: 'whitespace-nowrap',
         cell: ({ name, holds, reads }) => (
           <span className="flex items-center gap-1.5">
-            <span className="tnum w-5 text-right text-ink-3">{places.get(name)}</span>
+            <span className="tnum w-5 text-right text-ink-3">{positions.get(name)}</span>
             <Badge tone={holds ? 'accent' : 'neutral'}>
               {queue.kind === 'member'
                 ? t('serves')

@@ -18,8 +18,8 @@ import { useLockList, useLocks, useStartLockScan } from '@/lib/queries/locks';
 import { useReadOnOpen, useSessionsBytes } from '@/lib/queries/read-on-open';
 import { useReadSessions, useSessions } from '@/lib/queries/sessions';
 import { PathForm } from './path-form';
-import type { Release } from './release';
-import { useLocksAddress } from './use-locks-address';
+import type { LockRelease } from './release';
+import { useLocksUrlState } from './use-locks-address';
 
 const loading = () => <Skeleton className="h-48" />;
 const LockQueues = dynamic(() => import('./lock-queues').then((module) => module.LockQueues), {
@@ -42,14 +42,14 @@ const ScanPanel = dynamic(() => import('./scan-panel').then((module) => module.S
 export function LocksPage({ cluster }: { readonly cluster: string }) {
   const t = useTranslations('locks');
   const words = useTranslations('sessions');
-  const address = useLocksAddress();
-  const [release, setRelease] = useState<Release | null>(null);
+  const address = useLocksUrlState();
+  const [release, setRelease] = useState<LockRelease | null>(null);
   const view = useCluster(cluster);
   const sessions = useSessions(cluster);
   const read = useReadSessions(cluster);
   const bytes = useSessionsBytes(cluster);
-  const asks = useReadOnOpen(read, cluster, sessions.isPending ? undefined : bytes);
-  const question = useQuestion(bytes);
+  const needsConfirmation = useReadOnOpen(read, cluster, sessions.isPending ? undefined : bytes);
+  const readPrompt = useReadPrompt(bytes);
   const start = useStartLockScan(cluster);
   const scan = (path: string) => start.mutate(path, { onSuccess: ({ id }) => address.setScan(id) });
   const onRelease = view?.refusesChanges === null ? setRelease : null;
@@ -61,7 +61,7 @@ export function LocksPage({ cluster }: { readonly cluster: string }) {
         title={<Term id="lock">{t('title')}</Term>}
         note={isList && reading !== null && <ReadAgo at={reading.at} />}
       >
-        {isList && <ReadButton read={read} again={!asks || reading !== null} text={words} />}
+        {isList && <ReadButton read={read} again={!needsConfirmation || reading !== null} text={words} />}
       </PageHeader>
       <div className="flex flex-col gap-3">
         {address.scan !== null && (
@@ -78,13 +78,13 @@ export function LocksPage({ cluster }: { readonly cluster: string }) {
             cluster={cluster}
             path={address.path}
             searched={address.scan !== null}
-            onRefresh={() => asks || read.mutate()}
+            onRefresh={() => needsConfirmation || read.mutate()}
             onBack={() => address.setPath(null)}
             onRelease={onRelease}
           />
         ) : (
           address.scan === null && (
-            <OnRequest query={sessions} read={read} asks={asks ? question : null}>
+            <OnRequest query={sessions} read={read} asks={needsConfirmation ? readPrompt : null}>
               {reading !== null && (
                 <AllLocks
                   cluster={cluster}
@@ -121,7 +121,7 @@ export function LocksPage({ cluster }: { readonly cluster: string }) {
 }
 
 /** Returns the prompt that the page shows before an expensive read. */
-function useQuestion(bytes: number | null | undefined): { icon: typeof Lock; title: string; next: string } {
+function useReadPrompt(bytes: number | null | undefined): { icon: typeof Lock; title: string; next: string } {
   const t = useTranslations('locks');
   const words = useTranslations('sessions');
   const { locale } = useDisplay();
@@ -133,7 +133,7 @@ interface AllLocksProps {
   readonly cluster: string;
   readonly sources: readonly ReadingSource[];
   readonly onOpen: (path: string) => void;
-  readonly onRelease: ((release: Release) => void) | null;
+  readonly onRelease: ((release: LockRelease) => void) | null;
 }
 
 function AllLocks({ cluster, sources, onOpen, onRelease }: AllLocksProps) {
@@ -162,7 +162,7 @@ function OneLock(props: {
   /** Reloads the sessions that own the lock's znodes. */
   readonly onRefresh: () => void;
   readonly onBack: () => void;
-  readonly onRelease: ((release: Release) => void) | null;
+  readonly onRelease: ((release: LockRelease) => void) | null;
 }) {
   const { cluster, path } = props;
   const { data, error, refetch } = useLocks(cluster, path);

@@ -5,7 +5,7 @@ import { useState, type FormEvent } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { Input } from '@/components/ui/input';
-import { pathFault } from '@/lib/protocol/path';
+import { pathError } from '@/lib/protocol/path';
 
 export interface PathFormProps {
   readonly initial: string;
@@ -20,7 +20,7 @@ export function PathForm({ initial, searching, onShow, onScan }: PathFormProps) 
   const [text, setText] = useState(initial);
   const [tried, setTried] = useState(false);
   const path = text.trimStart();
-  const fault = pathFault(path);
+  const fault = pathError(path);
   const checked = (onPath: (path: string) => void) => {
     setTried(true);
     if (fault === null) onPath(path);

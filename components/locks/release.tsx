@@ -17,11 +17,11 @@ import type { JobView } from '@/lib/api/jobs';
 import type { LockOwner } from '@/lib/api/locks';
 import { joinPath } from '@/lib/protocol/path';
 import { usePlannedJob } from '@/lib/queries/planned-job';
-import { SameCommand } from '@/components/ui/same-command';
+import { EquivalentCommands } from '@/components/ui/same-command';
 import { deleteCommands } from '@/lib/shell/changes';
 
 /** A request to take a lock away from its holder. */
-export interface Release {
+export interface LockRelease {
   /** The lock's path, which is the parent of its queue. */
   readonly path: string;
   readonly holder: LockOwner & { readonly name: string; readonly value: string | null };
@@ -33,7 +33,7 @@ export interface Release {
 
 interface ReleaseDialogProps {
   readonly cluster: ClusterView;
-  readonly release: Release;
+  readonly release: LockRelease;
   readonly onClose: () => void;
   readonly onDone: () => void;
 }
@@ -116,7 +116,7 @@ export function ReleaseDialog({ cluster, release, onClose, onDone }: ReleaseDial
         <Consequence holder={holder} />
         {isGone ? <p role="alert">{t('gone')}</p> : <Problems errors={[error, step.error]} view={view} />}
         <ReasonField required={cluster.requireReason} value={reason} onChange={setReason} />
-        <SameCommand cluster={cluster} commands={() => deleteCommands(znode)} />
+        <EquivalentCommands cluster={cluster} commands={() => deleteCommands(znode)} />
       </div>
     </Dialog>
   );

@@ -3,7 +3,7 @@
 import { parseAsString, useQueryStates } from 'nuqs';
 
 /** The page's state in the URL: the path of the selected lock, and the ID of a running or finished search. */
-export function useLocksAddress() {
+export function useLocksUrlState() {
   const [query, setQuery] = useQueryStates({ path: parseAsString, scan: parseAsString });
   return {
     ...query,

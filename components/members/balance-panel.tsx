@@ -48,7 +48,7 @@ export function BalancePanel({
     },
     { key: 'limit', head: t('perHost'), numeric: true, cell: ({ max }) => limit(max) },
   ];
-  const note = useSum(balance);
+  const note = useConnectionSummary(balance);
   return (
     <Panel
       flush
@@ -84,7 +84,7 @@ export function BalancePanel({
 }
 
 /** Summarizes the connections. It makes no claim about members that do not report theirs. */
-function useSum({ members, total, skew }: BalanceView): string {
+function useConnectionSummary({ members, total, skew }: BalanceView): string {
   const t = useTranslations('members.balance');
   const { locale } = useDisplay();
   const count = formatNumber(total, locale);

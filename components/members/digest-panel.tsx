@@ -7,7 +7,7 @@ import { Panel } from '@/components/ui/panel';
 import { CopyId, CopyLine } from '@/components/ui/values';
 import type { DigestView } from '@/lib/api/members';
 
-const looks = {
+const styles = {
   equal: { icon: Equal, color: 'text-accent-text' },
   diverged: { icon: OctagonAlert, color: 'text-danger-text' },
   unknown: { icon: CircleQuestionMark, color: 'text-ink-3' },
@@ -18,7 +18,7 @@ export function DigestPanel({ digests }: { readonly digests: DigestView }) {
   const t = useTranslations('members.digests');
   const common = useTranslations('common');
   const { verdict, why, compared, zxid, refusing, enableWith } = digests;
-  const { icon: Icon, color } = looks[verdict];
+  const { icon: Icon, color } = styles[verdict];
   const diverged = verdict === 'diverged';
   return (
     <Panel flush title={t('title')} className={diverged ? 'border-danger' : undefined}>

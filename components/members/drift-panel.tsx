@@ -4,20 +4,20 @@ import { Equal } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
 import { Panel } from '@/components/ui/panel';
-import { Nothing } from '@/components/ui/states';
+import { CompactEmptyState } from '@/components/ui/states';
 import { Switch } from '@/components/ui/switch';
 import { Term } from '@/components/terms/term';
 import { Table, type Column } from '@/components/ui/table';
 import { Unknown } from '@/components/ui/values';
 import type { DriftRow, MembersView } from '@/lib/api/members';
 import { termOfSetting } from '@/lib/i18n/terms/terms';
-import type { useMembersAddress } from './use-members-address';
+import type { useMembersUrlState } from './use-members-address';
 
 /** Compares the settings, version and process of all members, and highlights values that should be equal but differ. */
 export function DriftPanel(props: {
   readonly members: MembersView['members'];
   readonly rows: readonly DriftRow[];
-  readonly address: ReturnType<typeof useMembersAddress>;
+  readonly address: ReturnType<typeof useMembersUrlState>;
 }) {
   const { members, rows, address } = props;
   const t = useTranslations('members.drift');
@@ -60,9 +60,9 @@ export function DriftPanel(props: {
       }
     >
       {shown.length === 0 ? (
-        <Nothing icon={Equal} title={t('none')}>
+        <CompactEmptyState icon={Equal} title={t('none')}>
           {t('noneNext')}
-        </Nothing>
+        </CompactEmptyState>
       ) : (
         <Table
           label={t('title')}

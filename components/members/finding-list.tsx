@@ -3,7 +3,7 @@
 import { CircleQuestionMark, Link2, TriangleAlert } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { Panel } from '@/components/ui/panel';
-import { Nothing } from '@/components/ui/states';
+import { CompactEmptyState } from '@/components/ui/states';
 import type { MemberFinding } from '@/lib/api/members';
 
 interface FindingListProps {
@@ -20,9 +20,12 @@ export function FindingList({ findings, unjudged, members }: FindingListProps) {
   return (
     <Panel flush title={t('title')} note={findings.length > 0 ? findings.length : undefined}>
       {findings.length === 0 ? (
-        <Nothing icon={judged ? Link2 : CircleQuestionMark} title={judged ? t('none') : t('unknown')}>
+        <CompactEmptyState
+          icon={judged ? Link2 : CircleQuestionMark}
+          title={judged ? t('none') : t('unknown')}
+        >
           {unjudged.length === 0 ? t('noneNext') : t('unjudged', { members: unjudged.join(', ') })}
-        </Nothing>
+        </CompactEmptyState>
       ) : (
         <ul className="divide-y divide-line">
           {findings.map(({ kind, member, is, expected }) => (

@@ -12,7 +12,7 @@ import { useMembers, useReadMembers } from '@/lib/queries/members';
 import { useReadOnOpen } from '@/lib/queries/read-on-open';
 import { ProbeList } from './probe-list';
 import { RestartPanel } from './restart/restart-panel';
-import { useMembersAddress } from './use-members-address';
+import { useMembersUrlState } from './use-members-address';
 
 const ReadingView = dynamic(() => import('./reading-view').then((module) => module.ReadingView), {
   ssr: false,
@@ -32,7 +32,7 @@ const MembersDialog = dynamic(
 export function MembersPage({ cluster }: { readonly cluster: string }) {
   const t = useTranslations('members');
   const reconfig = useTranslations('reconfig');
-  const address = useMembersAddress();
+  const address = useMembersUrlState();
   const query = useMembers(cluster);
   const read = useReadMembers(cluster);
   const reading = query.data?.reading ?? null;

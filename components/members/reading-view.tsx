@@ -7,13 +7,13 @@ import { DigestPanel } from './digest-panel';
 import { DriftPanel } from './drift-panel';
 import { FindingList } from './finding-list';
 import { PacePanel } from './pace-panel';
-import type { useMembersAddress } from './use-members-address';
+import type { useMembersUrlState } from './use-members-address';
 
 /** Shows the members' reports, most important first. */
 export function ReadingView(props: {
   readonly cluster: string;
   readonly reading: MembersView;
-  readonly address: ReturnType<typeof useMembersAddress>;
+  readonly address: ReturnType<typeof useMembersUrlState>;
 }) {
   const { cluster, reading, address } = props;
   return (

@@ -3,7 +3,7 @@
 import { parseAsBoolean, parseAsInteger, useQueryStates } from 'nuqs';
 
 /** The Members page's state in the URL. */
-export function useMembersAddress() {
+export function useMembersUrlState() {
   const [query, setQuery] = useQueryStates({
     all: parseAsBoolean.withDefault(false),
     since: parseAsInteger,

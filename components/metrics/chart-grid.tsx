@@ -11,12 +11,12 @@ import { ChartPanel } from './chart-panel';
 import { CursorStore } from './cursor';
 import { EventStrip } from './timeline/event-strip';
 import type { MetricsState } from './use-metrics-state';
-import { chartSpecs, hasData, sinceResetSpecs, type ChartSpec, type MemberLook } from './shape';
+import { chartSpecs, hasData, sinceResetSpecs, type ChartSpec, type MemberLineStyle } from './shape';
 
 interface GridProps {
   /** Contains only the selected members. */
   readonly metrics: MetricsResponse;
-  readonly looks: readonly MemberLook[];
+  readonly looks: readonly MemberLineStyle[];
   readonly held: number | null;
   readonly onHold: (at: number) => void;
 }

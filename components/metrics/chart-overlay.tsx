@@ -3,7 +3,7 @@
 import { useMemo } from 'react';
 import { usePlotArea, useXAxisScale, useYAxisScale, useYAxisTicks } from 'recharts';
 import { useCursor, type CursorStore } from './cursor';
-import { lineKey, lonePoints, nearestIndex, type ChartRow, type MemberLook } from './shape';
+import { lineKey, lonePoints, nearestIndex, type ChartRow, type MemberLineStyle } from './shape';
 
 /**
  * Chart decorations, drawn with recharts' scales. Its own grid, reference lines and tooltip would be an eighth of the
@@ -47,7 +47,7 @@ export interface ChartCursorProps {
   readonly rows: readonly ChartRow[];
   /** The number of series per member. */
   readonly lines: number;
-  readonly looks: readonly MemberLook[];
+  readonly looks: readonly MemberLineStyle[];
 }
 
 /** Draws the cursor, which all charts share, and the points under it. Their values appear in the chart headings. */

@@ -6,12 +6,12 @@ import type { MetricsResponse } from '@/lib/api/metrics';
 import { ChartValues } from './chart-values';
 import type { CursorStore } from './cursor';
 import { MetricChart } from './metric-chart';
-import { chartRows, type ChartSpec, type MemberLook } from './shape';
+import { chartRows, type ChartSpec, type MemberLineStyle } from './shape';
 
 export interface ChartPanelProps {
   readonly spec: ChartSpec;
   readonly metrics: MetricsResponse;
-  readonly looks: readonly MemberLook[];
+  readonly looks: readonly MemberLineStyle[];
   readonly cursor: CursorStore;
   readonly held: number | null;
   readonly onHold: (at: number) => void;

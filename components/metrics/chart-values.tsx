@@ -4,21 +4,21 @@ import { useDisplay } from '@/components/ui/display';
 import { formatClock } from '@/lib/base/format';
 import type { MetricsResponse } from '@/lib/api/metrics';
 import { useCursor, type CursorStore } from './cursor';
-import { latestValue, valueAt, type ChartSpec, type MemberLook } from './shape';
+import { latestValue, valueAt, type ChartSpec, type MemberLineStyle } from './shape';
 import { Swatch } from './swatch';
-import { useValueWords } from './use-value-words';
+import { useMetricFormatter } from './use-value-words';
 import { type SeriesName } from '@/lib/api/measures';
 
 export interface ChartValuesProps {
   readonly spec: ChartSpec;
   readonly metrics: MetricsResponse;
-  readonly looks: readonly MemberLook[];
+  readonly looks: readonly MemberLineStyle[];
   readonly cursor: CursorStore;
 }
 
 /** Shows each member's value under the cursor, or else its latest value. A gap is shown as a dash. */
 export function ChartValues({ spec, metrics, looks, cursor }: ChartValuesProps) {
-  const words = useValueWords();
+  const formatValue = useMetricFormatter();
   const { locale, zone } = useDisplay();
   const at = useCursor(cursor);
   const alone = looks.length === 1;
@@ -27,7 +27,7 @@ export function ChartValues({ spec, metrics, looks, cursor }: ChartValuesProps) 
   const read = (series: SeriesName, member: MetricsResponse['members'][number]) => {
     const values = member.series[series];
     const value = at === null ? latestValue(values) : valueAt(metrics.times, values, at);
-    return value === null ? '–' : words(value, spec.unit, form);
+    return value === null ? '–' : formatValue(value, spec.unit, form);
   };
   return (
     <p className="tnum flex min-h-6 flex-wrap items-center gap-x-3 text-xs whitespace-nowrap">

@@ -6,12 +6,12 @@ import { Button } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
 import { formatDuration } from '@/lib/base/format';
 import type { MetricsResponse } from '@/lib/api/metrics';
-import type { MemberLook } from './shape';
+import type { MemberLineStyle } from './shape';
 import { Swatch } from './swatch';
 
 export interface MemberFilterProps {
   readonly metrics: MetricsResponse;
-  readonly looks: readonly MemberLook[];
+  readonly looks: readonly MemberLineStyle[];
   readonly shown: readonly string[];
   /** Null means all members. */
   readonly onChange: (members: string[] | null) => void;

@@ -15,9 +15,9 @@ import {
   timeTicks,
   type ChartRow,
   type ChartSpec,
-  type MemberLook,
+  type MemberLineStyle,
 } from './shape';
-import { useValueWords } from './use-value-words';
+import { useMetricFormatter } from './use-value-words';
 
 export interface MetricChartProps {
   readonly spec: ChartSpec;
@@ -25,7 +25,7 @@ export interface MetricChartProps {
   readonly from: number;
   readonly to: number;
   readonly marks: MetricsResponse['marks'];
-  readonly looks: readonly MemberLook[];
+  readonly looks: readonly MemberLineStyle[];
   readonly cursor: CursorStore;
   readonly held: number | null;
   readonly onHold: (at: number) => void;
@@ -40,7 +40,7 @@ export function MetricChart(props: MetricChartProps) {
   const { spec, rows, from, to, marks, looks, cursor, held, onHold } = props;
   const t = useTranslations('metrics');
   const { locale, zone } = useDisplay();
-  const words = useValueWords();
+  const formatValue = useMetricFormatter();
   const ticks = useMemo(() => timeTicks(from, to, ticksMax, zoneOffsetMs(to, zone)), [from, to, zone]);
   const title = t('chartLabel', { title: t(`charts.${spec.id}`) });
   return (
@@ -75,7 +75,7 @@ export function MetricChart(props: MetricChartProps) {
           tick={tick}
           tickLine={false}
           axisLine={false}
-          tickFormatter={(value: number) => words(value, spec.unit, 'axis')}
+          tickFormatter={(value: number) => formatValue(value, spec.unit, 'axis')}
         />
         {spec.band !== undefined &&
           looks.map((look, index) => (

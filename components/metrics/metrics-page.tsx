@@ -15,7 +15,7 @@ import { setRefreshChoice, useRefreshChoice } from '@/lib/queries/refresh';
 import { ChartsSkeleton } from './charts-skeleton';
 import { MemberFilter } from './member-filter';
 import { MetricsToolbar } from './metrics-toolbar';
-import { memberLooks, shownMembers } from './shape';
+import { memberLineStyles, shownMembers } from './shape';
 import { useMetricsState, views, type MetricsState } from './use-metrics-state';
 import { ValueTable } from './value-table';
 
@@ -96,7 +96,7 @@ function MetricsBody({
   const t = useTranslations('metrics');
   const names = metrics.members.map(({ name }) => name);
   const shown = shownMembers(names, state.members);
-  const looks = memberLooks(names);
+  const looks = memberLineStyles(names);
   const members = metrics.members.filter(({ name }) => shown.includes(name));
   const shownLooks = looks.filter(({ name }) => shown.includes(name));
   const sampled = metrics.members.some(({ series }) =>

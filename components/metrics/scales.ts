@@ -13,7 +13,7 @@ export interface Scale {
 }
 
 /** Returns a value's relative position in the domain: 0 at the start, 1 at the end. */
-type PartOf = (value: unknown, domain: readonly unknown[]) => number | undefined;
+type FractionOf = (value: unknown, domain: readonly unknown[]) => number | undefined;
 
 /** A numeric scale. If the domain is a single number, it maps to the middle. */
 export function scaleLinear(): Scale {
@@ -34,14 +34,14 @@ export function scalePoint(): Scale {
 }
 
 function scaleOf(
-  partOf: PartOf,
+  fractionOf: FractionOf,
   values: readonly unknown[] = [0, 1],
   ends: readonly number[] = [0, 1],
 ): Scale {
   let domain = values;
   let range = ends;
   const scale = (value: unknown): number | undefined => {
-    const part = partOf(value, domain);
+    const part = fractionOf(value, domain);
     const [start = 0, end = 0] = range;
     return part === undefined ? undefined : start + part * (end - start);
   };
@@ -49,7 +49,7 @@ function scaleOf(
     domain: (next?: Iterable<unknown>) => (next === undefined ? domain : ((domain = [...next]), made)),
     range: (next?: Iterable<unknown>) =>
       next === undefined ? range : ((range = Array.from(next, Number)), made),
-    copy: () => scaleOf(partOf, domain, range),
+    copy: () => scaleOf(fractionOf, domain, range),
   }) as Scale;
   return made;
 }

@@ -97,7 +97,7 @@ export function unitOf(series: SeriesName): Unit {
 
 type MemberSeries = MetricsResponse['members'][number];
 
-export interface MemberLook {
+export interface MemberLineStyle {
   readonly name: string;
   /** A CSS colour. A member has the same colour on every chart, regardless of the filter. */
   readonly color: string;
@@ -108,7 +108,7 @@ export interface MemberLook {
 const seriesColors = 6;
 const dashes = [undefined, '6 3', '2 3'];
 
-export function memberLooks(names: readonly string[]): MemberLook[] {
+export function memberLineStyles(names: readonly string[]): MemberLineStyle[] {
   return names.map((name, index) => ({
     name,
     color: `var(--series-${(index % seriesColors) + 1})`,
@@ -220,6 +220,6 @@ export function markTimes(marks: readonly { readonly at: number }[], from: numbe
 }
 
 /** Returns the members that the URL selects, or all if it has no selection. Unknown names are ignored. */
-export function shownMembers(all: readonly string[], asked: readonly string[] | null): string[] {
-  return asked === null ? [...all] : all.filter((name) => asked.includes(name));
+export function shownMembers(all: readonly string[], selected: readonly string[] | null): string[] {
+  return selected === null ? [...all] : all.filter((name) => selected.includes(name));
 }

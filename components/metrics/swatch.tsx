@@ -1,7 +1,7 @@
-import type { MemberLook } from './shape';
+import type { MemberLineStyle } from './shape';
 
 /** A sample of a member's line, as the charts draw it. */
-export function Swatch({ look }: { readonly look: MemberLook }) {
+export function Swatch({ look }: { readonly look: MemberLineStyle }) {
   return (
     <svg aria-hidden width={14} height={4} className="shrink-0">
       <line x1={0} x2={14} y1={2} y2={2} stroke={look.color} strokeWidth={3} strokeDasharray={look.dash} />

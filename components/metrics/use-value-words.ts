@@ -6,7 +6,7 @@ import { formatBytes, formatCompact, formatMeasure } from '@/lib/base/format';
 import type { Unit } from './shape';
 
 /** Formats a value with its unit. `bare` omits a unit that the heading shows, and `axis` is the short form. */
-export function useValueWords(): (value: number, unit: Unit, form?: 'full' | 'bare' | 'axis') => string {
+export function useMetricFormatter(): (value: number, unit: Unit, form?: 'full' | 'bare' | 'axis') => string {
   const { locale } = useDisplay();
   const t = useTranslations('metrics.units');
   return (value, unit, form = 'full') => {

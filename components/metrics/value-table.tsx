@@ -9,14 +9,14 @@ import { Panel } from '@/components/ui/panel';
 import { Table, type Column } from '@/components/ui/table';
 import { Unknown } from '@/components/ui/values';
 import type { MetricsResponse } from '@/lib/api/metrics';
-import { latestValue, unitOf, valueAt, type MemberLook } from './shape';
+import { latestValue, unitOf, valueAt, type MemberLineStyle } from './shape';
 import { Swatch } from './swatch';
-import { useValueWords } from './use-value-words';
+import { useMetricFormatter } from './use-value-words';
 import { seriesNames, type SeriesName, type SpanName } from '@/lib/api/measures';
 
 export interface ValueTableProps {
   readonly metrics: MetricsResponse;
-  readonly looks: readonly MemberLook[];
+  readonly looks: readonly MemberLineStyle[];
   /** The pinned time, or null for the latest values. */
   readonly at: number | null;
   readonly onRelease: () => void;
@@ -30,7 +30,7 @@ const tableSeries = seriesNames.filter((name): name is TableSeries => !name.ends
 export function ValueTable({ metrics, looks, at, onRelease }: ValueTableProps) {
   const t = useTranslations('metrics');
   const { locale, zone } = useDisplay();
-  const words = useValueWords();
+  const formatValue = useMetricFormatter();
   const rows = tableSeries.filter((series) =>
     metrics.members.some((member) => member.series[series] !== undefined),
   );
@@ -49,11 +49,11 @@ export function ValueTable({ metrics, looks, at, onRelease }: ValueTableProps) {
         cell: (series: TableSeries) => {
           const values = member.series[series];
           const value = at === null ? latestValue(values) : valueAt(metrics.times, values, at);
-          return value === null ? <Unknown /> : words(value, unitOf(series));
+          return value === null ? <Unknown /> : formatValue(value, unitOf(series));
         },
       })),
     ],
-    [metrics, looks, at, t, words],
+    [metrics, looks, at, t, formatValue],
   );
   const title = at === null ? t('table.latest') : t('table.at', { time: formatAbsolute(at, locale, zone) });
   return (

@@ -6,7 +6,7 @@ import { Button, buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
 import { EmptyState } from '@/components/ui/states';
 import { nodeName, parentPath } from '@/lib/protocol/path';
-import { useMoment } from '@/lib/queries/moment';
+import { usePointInTime } from '@/lib/queries/moment';
 import { pagePaths } from '@/lib/queries/paths';
 import { LastChange } from './last-change';
 import type { BookmarkState } from './use-bookmark';
@@ -25,7 +25,7 @@ export interface GoneStateProps {
 export function GoneState({ cluster, path, seen, bookmark, onCreate, onGo }: GoneStateProps) {
   const t = useTranslations('node');
   const places = useTranslations('places');
-  const isPast = useMoment() !== null;
+  const isPast = usePointInTime() !== null;
   // Trailing spaces are part of a path, but they are usually pasted by accident.
   const meant = path.trimEnd();
   const actions = (

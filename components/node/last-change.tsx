@@ -15,10 +15,10 @@ export interface LastChangeProps {
 }
 
 /** The recorder normally has a change within this time. */
-const soonMs = 500;
-const looksMax = 4;
+const retryDelayMs = 500;
+const attemptsMax = 4;
 
-const isOf = (row: ChangeRow | undefined, mzxid: string | null): row is ChangeRow =>
+const isLatestChange = (row: ChangeRow | undefined, mzxid: string | null): row is ChangeRow =>
   row !== undefined &&
   (mzxid === null
     ? row.kind === 'delete'
@@ -29,10 +29,11 @@ export function LastChange({ cluster, path, mzxid }: LastChangeProps) {
   const t = useTranslations('node.last');
   const { data } = useNewestChanges(cluster, { by: 'all', path }, 1, {
     mark: mzxid,
-    again: ({ changes: [row] }, looks) => !isOf(row, mzxid) && looks < looksMax && soonMs,
+    again: ({ changes: [row] }, attempts) =>
+      !isLatestChange(row, mzxid) && attempts < attemptsMax && retryDelayMs,
   });
   const row = data?.changes[0];
-  if (!isOf(row, mzxid)) return null;
+  if (!isLatestChange(row, mzxid)) return null;
   const who = row.name ?? row.address ?? row.recorded?.user ?? row.client ?? row.session ?? null;
   return (
     <Link href={pagePaths.change(cluster, row.id)} className="text-accent-text hover:underline">

@@ -6,7 +6,7 @@ import { useState, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import type { Action } from '@/components/ui/actions';
 import { IconButton } from '@/components/ui/button';
-import { NumbersNote } from '@/components/ui/numbers-note';
+import { SequenceLimitNote } from '@/components/ui/numbers-note';
 import { ErrorNote, ErrorState } from '@/components/ui/states';
 import { Tabs } from '@/components/ui/tabs';
 import { Num } from '@/components/ui/values';
@@ -16,7 +16,7 @@ import type { NodeResponse } from '@/lib/api/znodes';
 import { nextSequence } from '@/lib/base/sequence-numbers';
 import { useLiveNode } from '@/lib/queries/live';
 import { useReadersBefore } from '@/lib/queries/readers';
-import { isWay, useNode } from '@/lib/queries/znodes';
+import { isAncestorOnlyError, useNode } from '@/lib/queries/znodes';
 import { ChangedBanner, UnsavedBar } from './edit-bars';
 import { GoneState } from './gone-state';
 import { LastChange } from './last-change';
@@ -98,7 +98,7 @@ export function NodePane(props: NodePaneProps) {
     path,
     node: present,
     refusal,
-    isWay: isWay(query.error),
+    isAncestorOnly: isAncestorOnlyError(query.error),
     bookmark,
     sync,
     onSync: setSync,
@@ -130,7 +130,7 @@ export function NodePane(props: NodePaneProps) {
       {node !== undefined && !gone && <PastNote node={node} />}
       {node !== undefined && !gone && node.stat.ephemeralOwner !== '0x0' && props.owner(node)}
       {node !== undefined && !gone && (
-        <NumbersNote used={nextSequence(node.stat)} className="border-b border-line" />
+        <SequenceLimitNote used={nextSequence(node.stat)} className="border-b border-line" />
       )}
       {gone && (
         <GoneState
@@ -158,7 +158,7 @@ export function NodePane(props: NodePaneProps) {
           loadingFull={query.isFetching}
         />
       ) : query.error !== null && !gone ? (
-        <Unread {...props} error={query.error} onRetry={() => void query.refetch()} />
+        <ReadError {...props} error={query.error} onRetry={() => void query.refetch()} />
       ) : (
         !gone && <ValueSkeleton />
       )}
@@ -166,13 +166,13 @@ export function NodePane(props: NodePaneProps) {
   );
 }
 
-interface UnreadProps extends NodePaneProps {
+interface ReadErrorProps extends NodePaneProps {
   readonly error: Error;
   readonly onRetry: () => void;
 }
 
 /** Explains why the znode could not be read. */
-function Unread({ cluster, path, error, onGo, onRetry }: UnreadProps) {
+function ReadError({ cluster, path, error, onGo, onRetry }: ReadErrorProps) {
   if (isApiError(error, 'FORBIDDEN'))
     return <RestrictedState cluster={cluster.id} path={path} error={error} onGo={onGo} />;
   // Retrying an invalid path cannot help. The user corrects it in the path bar.

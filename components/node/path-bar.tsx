@@ -8,11 +8,11 @@ import { cx } from '@/components/ui/cx';
 import { Input } from '@/components/ui/input';
 import { CopyButton } from '@/components/ui/values';
 import { VisibleText } from '@/components/ui/visible-text';
-import { pathFault } from '@/lib/protocol/path';
+import { pathError } from '@/lib/protocol/path';
 import type { BookmarkState } from './use-bookmark';
 
 /** In a narrow container, the path gets its own line. */
-const place = '@max-lg:order-last @max-lg:w-full @max-lg:flex-none';
+const layoutClass = '@max-lg:order-last @max-lg:w-full @max-lg:flex-none';
 
 interface CrumbsProps {
   readonly path: string;
@@ -35,7 +35,7 @@ export function PathBar({ path, onGo, bookmark }: PathBarProps) {
   };
   if (editing) return <PathForm path={path} onGo={onGo} onDone={stop} />;
   return (
-    <nav aria-label={t('label')} className={cx(place, 'flex min-w-0 grow items-start gap-1')}>
+    <nav aria-label={t('label')} className={cx(layoutClass, 'flex min-w-0 grow items-start gap-1')}>
       <Crumbs path={path} onGo={onGo} />
       <CopyButton text={path} what={t('what')} className="my-1" />
       <IconButton
@@ -58,7 +58,7 @@ function Crumbs({ path, onGo }: CrumbsProps) {
     list.current?.scrollTo({ top: list.current.scrollHeight });
   }, [path]);
   // An invalid path has no breadcrumbs and is shown as entered.
-  if (pathFault(path) !== null)
+  if (pathError(path) !== null)
     return <span className="min-w-0 py-1 pr-1 font-mono text-xs break-all">{path}</span>;
   const names = path === '/' ? [] : path.slice(1).split('/');
   const crumb = 'min-h-6 min-w-6 rounded-base px-1 py-0.5 font-mono text-xs hover:bg-hover';
@@ -114,7 +114,7 @@ function PathForm({ path, onGo, onDone }: CrumbsProps & { readonly onDone: () =>
   const input = useRef<HTMLInputElement>(null);
   useEffect(() => input.current?.select(), []);
   const wanted = normalised(text);
-  const fault = pathFault(wanted);
+  const fault = pathError(wanted);
   const submit = (event: FormEvent): void => {
     event.preventDefault();
     if (fault !== null) return;
@@ -122,7 +122,7 @@ function PathForm({ path, onGo, onDone }: CrumbsProps & { readonly onDone: () =>
     onDone();
   };
   return (
-    <form onSubmit={submit} className={cx(place, 'flex min-w-0 grow items-start gap-1')}>
+    <form onSubmit={submit} className={cx(layoutClass, 'flex min-w-0 grow items-start gap-1')}>
       <div className="min-w-0 grow">
         <Input
           ref={input}

@@ -6,7 +6,7 @@ import { Skeleton } from '@/components/ui/panel';
 import { Switch } from '@/components/ui/switch';
 import { AbsoluteTime, RelativeTime } from '@/components/ui/values';
 import type { NodeResponse } from '@/lib/api/znodes';
-import { useMoment } from '@/lib/queries/moment';
+import { usePointInTime } from '@/lib/queries/moment';
 
 export interface ProvenanceLineProps {
   readonly node: NodeResponse | undefined;
@@ -22,7 +22,7 @@ export interface ProvenanceLineProps {
 export function ProvenanceLine({ node, pending, sync, onSync, children }: ProvenanceLineProps) {
   const t = useTranslations('node');
   const zxid = node?.provenance.zxid ?? '0x0';
-  const moment = useMoment();
+  const moment = usePointInTime();
   if (moment !== null)
     return (
       <p className="min-h-5 text-xs text-ink-3">

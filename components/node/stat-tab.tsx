@@ -4,7 +4,7 @@ import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
 import { formatNumber } from '@/lib/base/format';
-import { Sentence, Term } from '@/components/terms/term';
+import { TermSummary, Term } from '@/components/terms/term';
 import { AbsoluteTime, Bytes, CopyButton, CopyId, RelativeTime } from '@/components/ui/values';
 import type { StatView } from '@/lib/api/common';
 import type { ReactNode } from 'react';
@@ -39,11 +39,11 @@ export function StatTab({ stat }: { readonly stat: StatView }) {
           <Line
             key={field}
             name={
-              <Term id={field} told>
+              <Term id={field} isSummaryShown>
                 {field}
               </Term>
             }
-            help={<Sentence id={field} />}
+            help={<TermSummary id={field} />}
           >
             <FieldValue field={field} stat={stat} />
           </Line>

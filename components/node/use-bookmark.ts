@@ -13,14 +13,14 @@ export interface BookmarkState {
 }
 
 /** Returns the znode's bookmark state and binds the bookmark shortcut. Records an existing znode as visited. */
-export function useBookmark(cluster: string, path: string, isThere: boolean): BookmarkState {
+export function useBookmark(cluster: string, path: string, exists: boolean): BookmarkState {
   const t = useTranslations('places');
   const toast = useToast();
   const places = usePlaces(cluster);
   const { visit } = places;
   useEffect(() => {
-    if (isThere) visit(path);
-  }, [isThere, path, visit]);
+    if (exists) visit(path);
+  }, [exists, path, visit]);
   const toggle = (): void => {
     if (places.toggle(path)) return;
     toast({ tone: 'danger', title: t('full', { max: String(bookmarksMax) }), detail: t('fullNext') });

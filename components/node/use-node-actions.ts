@@ -14,7 +14,7 @@ import {
   Zap,
 } from 'lucide-react';
 import { useTranslations } from 'use-intl';
-import { useOffer, type Action } from '@/components/ui/actions';
+import { useRegisterActions, type Action } from '@/components/ui/actions';
 import { copyText } from '@/components/ui/values';
 import type { NodeResponse } from '@/lib/api/znodes';
 import { isSystem } from '@/lib/protocol/path';
@@ -27,7 +27,7 @@ export interface NodeActionsInput {
   readonly node: NodeResponse | undefined;
   readonly refusal: Refusal;
   /** The user sees only this znode's name. They may still need to create the granted paths below it. */
-  readonly isWay: boolean;
+  readonly isAncestorOnly: boolean;
   readonly bookmark: BookmarkState;
   readonly sync: boolean;
   readonly onSync: (sync: boolean) => void;
@@ -69,7 +69,7 @@ export function useNodeActions(input: NodeActionsInput): NodeActionGroups {
     icon: FilePlus2,
     label: t('create'),
     ...offered(refusal('edit', 'child', path)),
-    ...(input.isWay && { disabled: refusal('edit', 'child', path) !== null }),
+    ...(input.isAncestorOnly && { disabled: refusal('edit', 'child', path) !== null }),
     run: input.onCreate,
   };
   const edit: Action = {
@@ -102,7 +102,7 @@ export function useNodeActions(input: NodeActionsInput): NodeActionGroups {
     label: input.bookmark.is ? places('remove') : places('add'),
     run: input.bookmark.toggle,
   };
-  const looks: Action[] = [
+  const viewActions: Action[] = [
     { id: 'copyPath', icon: Copy, label: t('copyPath'), run: () => void copyText(path) },
     { id: 'watch', icon: Radio, label: t('watch'), run: input.onWatch },
     { id: 'watchers', icon: Eye, label: t('watchers'), ...ofClients, run: input.onWatchers },
@@ -111,9 +111,9 @@ export function useNodeActions(input: NodeActionsInput): NodeActionGroups {
       ? []
       : [{ id: 'session', icon: Zap, label: t('session'), run: () => input.onSession(owner) }]),
   ];
-  useOffer({
+  useRegisterActions({
     subject: path,
-    actions: [create, edit, ...looks, ...input.more, bookmark, refresh, sync, remove],
+    actions: [create, edit, ...viewActions, ...input.more, bookmark, refresh, sync, remove],
   });
-  return { create, refresh, menu: [looks, input.more, [remove]] };
+  return { create, refresh, menu: [viewActions, input.more, [remove]] };
 }

@@ -3,27 +3,27 @@
 import { useCallback } from 'react';
 import { useTranslations } from 'use-intl';
 import type { ClusterView, Grant } from '@/lib/api/clusters';
-import { useMoment } from '@/lib/queries/moment';
-import { useMay } from '@/lib/queries/rights';
+import { usePointInTime } from '@/lib/queries/moment';
+import { usePermissions } from '@/lib/queries/rights';
 
-type Right = Grant['can'][number];
+type Permission = Grant['can'][number];
 
-const changes: readonly Right[] = ['edit', 'delete', 'acl', 'jobs'];
+const changes: readonly Permission[] = ['edit', 'delete', 'acl', 'jobs'];
 
 /**
  * Returns why the user cannot use a permission on a znode (`at`), on its subtree (`below`) or on any child (`child`),
  * or null if they can. Menus show the reason beside the disabled item.
  */
-export type Refusal = (right: Right, place: 'at' | 'below' | 'child', path: string) => string | null;
+export type Refusal = (right: Permission, place: 'at' | 'below' | 'child', path: string) => string | null;
 
 export function useRefusal(
   { id, refusesChanges }: Pick<ClusterView, 'id' | 'refusesChanges'>,
   /** Checks against the live tree, even if the page shows a point in time. */
-  ofNow = false,
+  ignoresPointInTime = false,
 ): Refusal {
-  const may = useMay(id);
+  const may = usePermissions(id);
   const t = useTranslations('node.actions');
-  const isPast = useMoment() !== null && !ofNow;
+  const isPast = usePointInTime() !== null && !ignoresPointInTime;
   return useCallback(
     (right, place, path) => {
       if (isPast && changes.includes(right)) return t('past');

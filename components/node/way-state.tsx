@@ -10,7 +10,7 @@ import { VisibleText } from '@/components/ui/visible-text';
 import { joinPath } from '@/lib/protocol/path';
 import { useChildren } from '@/lib/queries/children';
 import { pagePaths } from '@/lib/queries/paths';
-import { isWay } from '@/lib/queries/znodes';
+import { isAncestorOnlyError } from '@/lib/queries/znodes';
 
 export interface RestrictedStateProps {
   readonly cluster: string;
@@ -30,7 +30,7 @@ export function RestrictedState({ cluster, path, error, onGo }: RestrictedStateP
       {t('rights')}
     </Link>
   );
-  if (!isWay(error)) {
+  if (!isAncestorOnlyError(error)) {
     return (
       <EmptyState icon={EyeOff} title={t('hiddenTitle')}>
         {t('hiddenNext')} {rights}
@@ -41,14 +41,14 @@ export function RestrictedState({ cluster, path, error, onGo }: RestrictedStateP
     <EmptyState
       icon={Milestone}
       title={t('title')}
-      actions={<Onward cluster={cluster} path={path} onGo={onGo} />}
+      actions={<ChildLinks cluster={cluster} path={path} onGo={onGo} />}
     >
       {t('next')} {rights}
     </EmptyState>
   );
 }
 
-function Onward({ cluster, path, onGo }: Omit<RestrictedStateProps, 'error'>) {
+function ChildLinks({ cluster, path, onGo }: Omit<RestrictedStateProps, 'error'>) {
   const { data } = useChildren(useQueryClient(), cluster, path, '');
   return data?.names.slice(0, namesMax).map((name) => (
     <Button key={name} onClick={() => onGo(joinPath(path, name))}>

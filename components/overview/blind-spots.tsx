@@ -3,7 +3,7 @@
 import { EyeOff, ScanEye } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { Panel } from '@/components/ui/panel';
-import { Nothing } from '@/components/ui/states';
+import { CompactEmptyState } from '@/components/ui/states';
 import { CopyLine } from '@/components/ui/values';
 import type { MemberView, OverviewResponse } from '@/lib/api/overview';
 import { blindGroups, ensembleBlindGroups } from './verdict';
@@ -22,9 +22,9 @@ export function BlindSpots({
   return (
     <Panel flush title={t('title')} note={groups.length > 0 ? groups.length : undefined}>
       {groups.length === 0 ? (
-        <Nothing icon={ScanEye} title={t('none')}>
+        <CompactEmptyState icon={ScanEye} title={t('none')}>
           {t('noneNext')}
-        </Nothing>
+        </CompactEmptyState>
       ) : (
         <ul className="divide-y divide-line">
           {groups.map(({ what, enableWith, members: names, details }) => (

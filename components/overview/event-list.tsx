@@ -15,14 +15,14 @@ import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
 import { Link } from '@/components/ui/link';
 import { Panel } from '@/components/ui/panel';
-import { Nothing } from '@/components/ui/states';
+import { CompactEmptyState } from '@/components/ui/states';
 import type { MemberRole, OverviewResponse } from '@/lib/api/overview';
 import { pagePaths } from '@/lib/queries/paths';
 import { ClockAge } from '@/components/ui/clock-age';
 
 type ClusterEvent = OverviewResponse['events'][number];
 
-const looks: Record<ClusterEvent['kind'], { readonly icon: LucideIcon; readonly color: string }> = {
+const styles: Record<ClusterEvent['kind'], { readonly icon: LucideIcon; readonly color: string }> = {
   memberUp: { icon: CircleArrowUp, color: 'text-good-text' },
   memberDown: { icon: CircleX, color: 'text-danger-text' },
   roleChanged: { icon: ArrowLeftRight, color: 'text-ink-2' },
@@ -55,9 +55,9 @@ export function EventList({ cluster, events }: EventListProps) {
       }
     >
       {events.length === 0 ? (
-        <Nothing icon={History} title={t('none')}>
+        <CompactEmptyState icon={History} title={t('none')}>
           {t('noneNext')}
-        </Nothing>
+        </CompactEmptyState>
       ) : (
         <ol tabIndex={0} aria-label={t('title')} className="max-h-80 overflow-y-auto py-1">
           {events.map((event) => (
@@ -78,13 +78,13 @@ const afterMs = 5 * 60_000;
 
 function EventRow({ cluster, event }: { readonly cluster: string; readonly event: ClusterEvent }) {
   const t = useTranslations('overview.events');
-  const words = useEventWords(event);
-  const { icon: Icon, color } = looks[event.kind];
+  const eventText = useEventText(event);
+  const { icon: Icon, color } = styles[event.kind];
   return (
     <li className="group flex min-h-7 items-center gap-2.5 px-3 hover:bg-hover">
       <Icon aria-hidden size={14} className={cx('shrink-0', color)} />
-      <span className="min-w-0 grow truncate max-sm:whitespace-normal" title={words}>
-        {words}
+      <span className="min-w-0 grow truncate max-sm:whitespace-normal" title={eventText}>
+        {eventText}
       </span>
       <Link
         href={pagePaths.metrics(cluster, { range: '15m', at: Math.round(event.at) + afterMs })}
@@ -97,7 +97,7 @@ function EventRow({ cluster, event }: { readonly cluster: string; readonly event
   );
 }
 
-function useEventWords({ kind, member, from, to }: ClusterEvent): string {
+function useEventText({ kind, member, from, to }: ClusterEvent): string {
   const t = useTranslations('overview.events');
   const roles = useTranslations('roles');
   const role = (name: string | null) =>

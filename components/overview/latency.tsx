@@ -13,7 +13,9 @@ const trendPointsMax = 60;
 /** Returns each member's latency over the last 15 minutes, downsampled for a sparkline. */
 export function useLatencyTrend(cluster: string): ReadonlyMap<string, readonly (number | null)[]> {
   const { data } = useMetrics(cluster, { range: '15m', to: null, refresh: useRefreshChoice() });
-  return new Map(data?.members.map(({ name, series }) => [name, thin(latencyOf(series), trendPointsMax)]));
+  return new Map(
+    data?.members.map(({ name, series }) => [name, downsample(latencyOf(series), trendPointsMax)]),
+  );
 }
 
 /** The higher of read and write latency per interval. Without `mntr`, only the average since the last reset is known. */
@@ -31,7 +33,7 @@ function latencyOf({
 }
 
 /** Keeps the maximum of each bucket, so that spikes stay visible. A bucket with only gaps stays a gap. */
-export function thin(values: readonly (number | null)[], pointsMax: number): (number | null)[] {
+export function downsample(values: readonly (number | null)[], pointsMax: number): (number | null)[] {
   if (values.length <= pointsMax) return [...values];
   const size = values.length / pointsMax;
   return Array.from({ length: pointsMax }, (_, index) => {

@@ -7,7 +7,7 @@ import { cx } from '@/components/ui/cx';
 import { Link } from '@/components/ui/link';
 import { Panel } from '@/components/ui/panel';
 import { sortFromText, sortToText } from '@/components/ui/sort';
-import { TermSign } from '@/components/terms/term';
+import { TermIcon } from '@/components/terms/term';
 import { Table, type Column } from '@/components/ui/table';
 import { Bytes, Num, Since, Unknown } from '@/components/ui/values';
 import type { MemberView } from '@/lib/api/overview';
@@ -48,11 +48,11 @@ export function MemberTable({ cluster, members }: MemberTableProps) {
   );
 }
 
-type Words = ReturnType<typeof useTranslations<'overview.members'>>;
+type Translate = ReturnType<typeof useTranslations<'overview.members'>>;
 type MemberColumn = Column<MemberView>;
 
 /** For cells with two short lines instead of two columns, so that the table fits in 1280 pixels. */
-const two = '!py-1.5';
+const twoLines = '!py-1.5';
 
 function useColumns(cluster: string, members: readonly MemberView[]): readonly MemberColumn[] {
   const t = useTranslations('overview.members');
@@ -72,7 +72,7 @@ function useColumns(cluster: string, members: readonly MemberView[]): readonly M
         key: 'zxid',
         head: t('zxid'),
         sortKey: (member) => (member.zxid === null ? null : BigInt(member.zxid)),
-        className: two,
+        className: twoLines,
         cell: (member) => <ZxidLag member={member} newest={newest} />,
       },
       {
@@ -83,7 +83,7 @@ function useColumns(cluster: string, members: readonly MemberView[]): readonly M
         cell: (member) => <Latency latency={member.latencyMs} trend={trend.get(member.name)} />,
       },
       ...countColumns(t),
-      originColumn(t),
+      versionColumn(t),
       {
         key: 'actions',
         head: <span className="sr-only">{t('actions', { member: '' })}</span>,
@@ -94,7 +94,7 @@ function useColumns(cluster: string, members: readonly MemberView[]): readonly M
 }
 
 /** The member's name, ID and role, and how long it has been up or down. */
-function identityColumns(t: Words, cluster: string, members: readonly MemberView[]): MemberColumn[] {
+function identityColumns(t: Translate, cluster: string, members: readonly MemberView[]): MemberColumn[] {
   const id: MemberColumn = {
     key: 'id',
     head: <span title={t('idHint')}>{t('id')}</span>,
@@ -122,9 +122,9 @@ function identityColumns(t: Words, cluster: string, members: readonly MemberView
     {
       key: 'role',
       head: t('role'),
-      aside: <TermSign id="role" word={t('role')} />,
+      aside: <TermIcon id="role" word={t('role')} />,
       sortKey: (member) => member.role,
-      className: two,
+      className: twoLines,
       cell: (member) => (
         <>
           <MemberRoleCell member={member} />
@@ -138,7 +138,7 @@ function identityColumns(t: Words, cluster: string, members: readonly MemberView
   ];
 }
 
-function countColumns(t: Words): MemberColumn[] {
+function countColumns(t: Translate): MemberColumn[] {
   return [
     ...(['connections', 'outstanding', 'znodes', 'watches'] as const).map((key) => ({
       key,
@@ -158,12 +158,12 @@ function countColumns(t: Words): MemberColumn[] {
 }
 
 /** The product and version, and how the console probed the member. */
-function originColumn(t: Words): MemberColumn {
+function versionColumn(t: Translate): MemberColumn {
   return {
     key: 'version',
     head: t('version'),
     sortKey: (member) => member.version,
-    className: cx(two, 'text-xs whitespace-nowrap'),
+    className: cx(twoLines, 'text-xs whitespace-nowrap'),
     cell: ({ version, product, productName, source, fault }) => (
       <>
         <span className="block leading-3.5" title={product === null ? undefined : t(`product.${product}`)}>

@@ -5,9 +5,9 @@ import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
 import { subjectOf } from '@/lib/api/problem-kinds';
 import type { Problem, Silence } from '@/lib/api/problems';
-import { ProblemButtons, ProblemWords } from './problem-words';
+import { ProblemButtons, ProblemDescription } from './problem-words';
 
-const looks = {
+const styles = {
   danger: { icon: OctagonAlert, box: 'border-danger bg-danger-soft', mark: 'text-danger-text' },
   warn: { icon: TriangleAlert, box: 'border-warn bg-warn-soft', mark: 'text-warn-text' },
   note: { icon: Info, box: 'border-line bg-surface', mark: 'text-ink-2' },
@@ -27,7 +27,7 @@ export function ProblemList({ cluster, problems, silences }: ProblemListProps) {
   return (
     <ul aria-label={t('label')} className="flex flex-col gap-2">
       {problems.map((problem) => {
-        const { icon: Icon, box, mark } = looks[problem.tone];
+        const { icon: Icon, box, mark } = styles[problem.tone];
         return (
           <li
             key={`${problem.kind} ${subjectOf(problem)}`}
@@ -36,7 +36,7 @@ export function ProblemList({ cluster, problems, silences }: ProblemListProps) {
           >
             <Icon aria-hidden size={18} className={cx('mt-0.5 shrink-0', mark)} />
             <div className="min-w-0 grow basis-64">
-              <ProblemWords cluster={cluster} problem={problem} />
+              <ProblemDescription cluster={cluster} problem={problem} />
             </div>
             <ProblemButtons cluster={cluster} problem={problem} silences={silences} />
           </li>

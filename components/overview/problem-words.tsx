@@ -34,7 +34,7 @@ const pages = {
 } as const;
 
 /** The problems that znode changes cause, with the kind of change. Null means any kind. */
-const madeWith: Partial<Record<ProblemKind, 'create' | 'set' | null>> = {
+const causingChangeKinds: Partial<Record<ProblemKind, 'create' | 'set' | null>> = {
   moreZnodes: 'create',
   newZnodes: 'create',
   moreEphemerals: 'create',
@@ -43,21 +43,21 @@ const madeWith: Partial<Record<ProblemKind, 'create' | 'set' | null>> = {
 };
 
 /** Returns the link to the changes that caused a problem, from the time it began. */
-function makersPage(cluster: string, { kind, origin, since }: Problem): string {
+function causingChangesLink(cluster: string, { kind, origin, since }: Problem): string {
   return pagePaths.changes(cluster, origin?.place?.path, {
-    kinds: madeWith[kind] ?? undefined,
+    kinds: causingChangeKinds[kind] ?? undefined,
     from: Math.round(since),
   });
 }
 
-export interface ProblemWordsProps {
+export interface ProblemDescriptionProps {
   readonly cluster: string;
   readonly problem: Problem;
   /** Whether this is the page's headline. */
   readonly isFirst?: boolean;
 }
 
-export function ProblemWords({ cluster, problem, isFirst = false }: ProblemWordsProps) {
+export function ProblemDescription({ cluster, problem, isFirst = false }: ProblemDescriptionProps) {
   const t = useTranslations('problems');
   const { is, next } = useProblemText();
   const { kind, since, isCertain } = problem;
@@ -95,8 +95,8 @@ export function ProblemButtons({ cluster, problem, silences }: ProblemButtonsPro
       {silences !== null && problem.tone !== 'note' && (
         <SilenceButton cluster={cluster} problem={problem} silences={silences} />
       )}
-      {madeWith[problem.kind] !== undefined && isRecorded && (
-        <Link href={makersPage(cluster, problem)} className={buttonClass()}>
+      {causingChangeKinds[problem.kind] !== undefined && isRecorded && (
+        <Link href={causingChangesLink(cluster, problem)} className={buttonClass()}>
           {t('makers')}
         </Link>
       )}

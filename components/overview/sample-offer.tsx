@@ -3,12 +3,12 @@
 import { FlaskConical } from 'lucide-react';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
-import { useOffer } from '@/components/ui/actions';
+import { useRegisterActions } from '@/components/ui/actions';
 import { Button } from '@/components/ui/button';
 import { onDemand, useOnDemand } from '@/components/ui/on-demand';
 import type { OverviewResponse } from '@/lib/api/overview';
 import { useCluster } from '@/lib/queries/clusters';
-import { useStartLiving } from '@/lib/queries/living';
+import { useStartSampleClients } from '@/lib/queries/living';
 import { sampleTreePath } from '@/lib/queries/paths';
 import { Banner } from './banner';
 import { GuideButton } from './guide-button';
@@ -51,9 +51,9 @@ interface SampleAbsentProps {
 
 function SampleAbsent({ cluster, isEmpty, onLoaded }: SampleAbsentProps) {
   const t = useTranslations('overview.sample');
-  const start = useStartLiving(cluster);
+  const start = useStartSampleClients(cluster);
   const run = () => start.mutate(undefined, { onSuccess: onLoaded });
-  useOffer({
+  useRegisterActions({
     subject: '',
     actions: [{ id: 'sample', label: t('start'), icon: FlaskConical, run, disabled: start.isPending }],
   });

@@ -3,10 +3,10 @@
 import { Replace } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { RelativeTime } from '@/components/ui/values';
-import type { SetBack } from '@/lib/api/overview';
+import type { ZxidRegression } from '@/lib/api/overview';
 
 /** Warns that the cluster has been replaced or reset to older data. Hidden if `setBack` is null. */
-export function SetBackNote({ setBack }: { readonly setBack: SetBack | null }) {
+export function SetBackNote({ setBack }: { readonly setBack: ZxidRegression | null }) {
   const t = useTranslations('overview.setBack');
   if (setBack === null) return null;
   const { at, from, to } = setBack;

@@ -8,7 +8,7 @@ import { departureFigures } from '@/lib/api/departure-figures';
 import { formatSpan } from '@/lib/base/format';
 import { Panel } from '@/components/ui/panel';
 import { Term } from '@/components/terms/term';
-import { Nothing } from '@/components/ui/states';
+import { CompactEmptyState } from '@/components/ui/states';
 import { Duration, Since } from '@/components/ui/values';
 import type { LeaderTerm, MemberView } from '@/lib/api/overview';
 import { ClockAge } from '@/components/ui/clock-age';
@@ -31,9 +31,9 @@ export function TermList({ terms, members }: TermListProps) {
       note={terms.length > 0 ? terms.length : undefined}
     >
       {newest === undefined ? (
-        <Nothing icon={Crown} title={t('none')}>
+        <CompactEmptyState icon={Crown} title={t('none')}>
           {t('noneNext')}
-        </Nothing>
+        </CompactEmptyState>
       ) : (
         <ol tabIndex={0} aria-label={t('title')} className="max-h-80 overflow-y-auto py-1">
           {!leads && <Leaderless since={newest.to} />}

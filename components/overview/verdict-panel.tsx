@@ -7,16 +7,22 @@ import { cx } from '@/components/ui/cx';
 import { Term } from '@/components/terms/term';
 import { CopyId, Since, Unknown } from '@/components/ui/values';
 import type { OverviewResponse } from '@/lib/api/overview';
-import { ProblemButtons, ProblemWords } from './problem-words';
-import { epochOf, newestZxid, standingOf, type Standing, type StandingKind } from './verdict';
+import { ProblemButtons, ProblemDescription } from './problem-words';
+import {
+  epochOf,
+  newestZxid,
+  ensembleStatusOf,
+  type EnsembleStatus,
+  type EnsembleStatusKind,
+} from './verdict';
 
-const looks = {
+const styles = {
   calm: { icon: ShieldCheck, box: 'border-line bg-surface', mark: 'text-accent-text' },
   warn: { icon: ShieldAlert, box: 'border-warn bg-warn-soft', mark: 'text-warn-text' },
   danger: { icon: ShieldX, box: 'border-danger bg-danger-soft', mark: 'text-danger-text' },
 } as const;
 
-const calm: ReadonlySet<StandingKind> = new Set(['safe', 'standaloneUp', 'reading']);
+const calm: ReadonlySet<EnsembleStatusKind> = new Set(['safe', 'standaloneUp', 'reading']);
 
 export interface VerdictPanelProps {
   readonly cluster: string;
@@ -28,14 +34,14 @@ export function VerdictPanel({ cluster, overview }: VerdictPanelProps) {
   const t = useTranslations('overview.verdict');
   const facts = useTranslations('overview.facts');
   const [problem] = overview.problems;
-  const standing = standingOf(overview);
+  const standing = ensembleStatusOf(overview);
   const { kind } = standing;
   const tone = problem === undefined ? (calm.has(kind) ? 'calm' : 'warn') : problem.tone;
-  const { icon: Icon, box, mark } = looks[tone === 'note' ? 'calm' : tone];
+  const { icon: Icon, box, mark } = styles[tone === 'note' ? 'calm' : tone];
   const figures = { down: standing.voters - standing.votersUp, canLose: standing.canLose ?? 0 };
   // If the jump host fails, the members behind it may still be healthy.
-  const isBlind = problem?.kind === 'tunnel';
-  const isTold = !isBlind && kind !== 'stopped' && kind !== 'reading';
+  const isTunnelDown = problem?.kind === 'tunnel';
+  const showsDetail = !isTunnelDown && kind !== 'stopped' && kind !== 'reading';
   // Next to a problem, omit the note that this is the only server.
   const detail = problem !== undefined && kind === 'standaloneUp' ? kind : (`${kind}Detail` as const);
   return (
@@ -50,15 +56,15 @@ export function VerdictPanel({ cluster, overview }: VerdictPanelProps) {
           {problem === undefined ? (
             <p className="text-md font-semibold">{t(kind, figures)}</p>
           ) : (
-            <ProblemWords cluster={cluster} problem={problem} isFirst />
+            <ProblemDescription cluster={cluster} problem={problem} isFirst />
           )}
-          {(problem === undefined || isTold) && <p className="text-ink-2">{t(detail, figures)}</p>}
+          {(problem === undefined || showsDetail) && <p className="text-ink-2">{t(detail, figures)}</p>}
         </div>
       </div>
       {problem !== undefined && (
         <ProblemButtons cluster={cluster} problem={problem} silences={overview.silences} />
       )}
-      {!isBlind && (
+      {!isTunnelDown && (
         <dl className="flex flex-wrap gap-x-8 gap-y-2">
           {overview.quorum.mode === 'ensemble' ? (
             <EnsembleFacts standing={standing} overview={overview} />
@@ -84,7 +90,7 @@ function EnsembleFacts({
   standing,
   overview,
 }: {
-  readonly standing: Standing;
+  readonly standing: EnsembleStatus;
   readonly overview: OverviewResponse;
 }) {
   const t = useTranslations('overview.facts');

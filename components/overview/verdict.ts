@@ -2,7 +2,7 @@ import type { MemberView, OverviewResponse } from '@/lib/api/overview';
 
 /** The ensemble's overall state, apart from its problems. The server computes those once, for all pages and alerts. */
 
-export type StandingKind =
+export type EnsembleStatusKind =
   /** Some members have not been probed yet. */
   | 'reading'
   | 'standaloneUp'
@@ -14,8 +14,8 @@ export type StandingKind =
   /** The ensemble accepts no writes. A problem explains why. */
   | 'stopped';
 
-export interface Standing {
-  readonly kind: StandingKind;
+export interface EnsembleStatus {
+  readonly kind: EnsembleStatusKind;
   /** The leader's name. The console may be unable to reach it. */
   readonly leader: string | null;
   readonly zxid: string | null;
@@ -27,21 +27,21 @@ export interface Standing {
 
 type Health = Pick<OverviewResponse, 'members' | 'quorum' | 'problems'>;
 
-const followed: ReadonlySet<string> = new Set(['leader', 'follower', 'observer']);
+const servingRoles: ReadonlySet<string> = new Set(['leader', 'follower', 'observer']);
 
-function kindOf({ members, quorum }: Health, votersUp: number, voters: number): StandingKind {
+function kindOf({ members, quorum }: Health, votersUp: number, voters: number): EnsembleStatusKind {
   if (members.some(({ role, up }) => role === 'unknown' && !up)) return 'reading';
   if (!members.some(({ up }) => up)) return 'stopped';
   if (quorum.mode === 'standalone') return 'standaloneUp';
   if (quorum.mode === 'unknown')
     return members.some(({ role }) => role === 'looking') ? 'stopped' : 'unknown';
-  if (quorum.holds === false || !members.some(({ role }) => followed.has(role))) return 'stopped';
+  if (quorum.holds === false || !members.some(({ role }) => servingRoles.has(role))) return 'stopped';
   if (quorum.canLose === null) return 'partly';
   if (quorum.canLose <= 0) return 'noSpare';
   return votersUp < voters ? 'degraded' : 'safe';
 }
 
-export function standingOf(health: Health): Standing {
+export function ensembleStatusOf(health: Health): EnsembleStatus {
   const { members, quorum, problems } = health;
   const voters = quorum.voters ?? members.filter(({ role }) => role !== 'observer').length;
   const votersUp = quorum.votersUp ?? members.filter(({ role, up }) => up && role !== 'observer').length;
@@ -80,7 +80,7 @@ export function lagOf(zxid: string | null, newest: string | null): Lag | null {
 }
 
 /** Members are probed at different times, so a lag below this still counts as in sync. */
-const momentMs = 1_000;
+const lagToleranceMs = 1_000;
 
 /** Returns a member's lag, allowing for the time at which it was probed. */
 export function lagOfMember(
@@ -88,8 +88,8 @@ export function lagOfMember(
   newest: string | null,
 ): Lag | null {
   const distance = lagOf(zxid, newest);
-  const isMoment = lag === null || (!lag.atLeast && lag.ms < momentMs);
-  return distance?.kind === 'behind' && isMoment ? { kind: 'inStep' } : distance;
+  const isWithinTolerance = lag === null || (!lag.atLeast && lag.ms < lagToleranceMs);
+  return distance?.kind === 'behind' && isWithinTolerance ? { kind: 'inStep' } : distance;
 }
 
 /** Returns the highest of the hex zxids, or null if there are none. */
@@ -128,7 +128,7 @@ export interface BlindGroup {
 
 export function blindGroups(members: readonly MemberView[]): BlindGroup[] {
   const groups = new Map<string, BlindGroup>();
-  const othersServe = members.some(({ role }) => followed.has(role));
+  const othersServe = members.some(({ role }) => servingRoles.has(role));
   for (const { name, blindSpots, lastSeen } of members) {
     for (const { what: spot, enableWith, message } of blindSpots) {
       // Only a serving member reports a zxid. This one did so on the same port, so TLS or a limit is an unlikely cause.

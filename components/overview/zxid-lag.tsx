@@ -20,12 +20,12 @@ export function ZxidLag({ member, newest }: ZxidLagProps) {
   return (
     <span className="inline-flex flex-col items-start align-middle leading-3.5 whitespace-nowrap">
       <CopyId id={member.zxid} what={common('zxid')} />
-      <LagWords lag={lag} time={member.lag} />
+      <LagLabel lag={lag} time={member.lag} />
     </span>
   );
 }
 
-function LagWords({ lag, time }: { readonly lag: Lag; readonly time: MemberView['lag'] }) {
+function LagLabel({ lag, time }: { readonly lag: Lag; readonly time: MemberView['lag'] }) {
   const t = useTranslations('overview.members');
   const { locale } = useDisplay();
   if (lag.kind === 'inStep') return <span className="text-xs text-ink-3">{t('inStep')}</span>;
@@ -51,13 +51,13 @@ function LagWords({ lag, time }: { readonly lag: Lag; readonly time: MemberView[
 function TimeBehind({ time }: { readonly time: NonNullable<MemberView['lag']> }) {
   const t = useTranslations('overview.members');
   const { locale } = useDisplay();
-  const words =
+  const lagText =
     time.ms < 1_000
       ? t('behindMoment')
       : t(time.atLeast ? 'behindAtLeast' : 'behindTime', { time: formatDuration(time.ms, locale) });
   return (
     <span className="tnum text-ink-3" title={t('behindTimeHint')}>
-      {words}
+      {lagText}
     </span>
   );
 }

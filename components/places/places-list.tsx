@@ -5,7 +5,7 @@ import { useState, type FormEvent, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button, IconButton } from '@/components/ui/button';
 import { Input } from '@/components/ui/input';
-import { Nothing } from '@/components/ui/states';
+import { CompactEmptyState } from '@/components/ui/states';
 import { VisibleText } from '@/components/ui/visible-text';
 import { bookmarkNameMax, bookmarksMax, type Bookmark } from '@/lib/base/places';
 import { usePlaces, type PlacesStore } from '@/lib/queries/places';
@@ -30,9 +30,9 @@ export function PlacesList({ cluster, onGo }: PlacesProps) {
           </span>
         </Heading>
         {bookmarks.length === 0 ? (
-          <Nothing icon={Star} title={t('noBookmarks')}>
+          <CompactEmptyState icon={Star} title={t('noBookmarks')}>
             {t('noBookmarksNext')}
-          </Nothing>
+          </CompactEmptyState>
         ) : (
           <ul>
             {bookmarks.map((bookmark) => (
@@ -50,7 +50,7 @@ export function PlacesList({ cluster, onGo }: PlacesProps) {
           )}
         </Heading>
         {recent.length === 0 ? (
-          <Nothing title={t('noRecent')}>{t('noRecentNext')}</Nothing>
+          <CompactEmptyState title={t('noRecent')}>{t('noRecentNext')}</CompactEmptyState>
         ) : (
           <ul>
             {recent.map((path) => (

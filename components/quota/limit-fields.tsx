@@ -5,7 +5,7 @@ import { useTranslations } from 'use-intl';
 import { useDisplay } from '@/components/ui/display';
 import { formatBytes } from '@/lib/base/format';
 import { Field, Input } from '@/components/ui/input';
-import { isCount, isFaulty, limitNames, type LimitName, type QuotaForm } from './quota-form';
+import { isCount, isInvalidLimit, limitNames, type LimitName, type QuotaForm } from './quota-form';
 
 export interface LimitFieldsProps {
   readonly first: RefObject<HTMLInputElement | null>;
@@ -23,7 +23,7 @@ export function LimitFields({ first, form, locked, onChange }: LimitFieldsProps)
           key={name}
           label={t(`limits.${name}`)}
           help={<LimitHelp name={name} text={form[name]} />}
-          error={isFaulty(name, form[name]) ? t('faulty') : undefined}
+          error={isInvalidLimit(name, form[name]) ? t('faulty') : undefined}
         >
           <Input
             ref={name === 'count' ? first : undefined}

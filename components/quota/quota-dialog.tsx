@@ -3,7 +3,7 @@
 import { useRef, useState, type FormEvent } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
-import { ChangedPlace } from '@/components/ui/changed-place';
+import { ChangeTargetNote } from '@/components/ui/changed-place';
 import { AlertDialog, Dialog } from '@/components/ui/dialog';
 import { Skeleton } from '@/components/ui/panel';
 import { ReasonField, reasonMissing } from '@/components/ui/reason-field';
@@ -12,10 +12,10 @@ import { useToast } from '@/components/ui/toast';
 import type { ClusterView } from '@/lib/api/clusters';
 import type { QuotaLimits, QuotaResponse } from '@/lib/api/quotas';
 import { useQuota, useSetQuota } from '@/lib/queries/quotas';
-import { SameCommand } from '@/components/ui/same-command';
+import { EquivalentCommands } from '@/components/ui/same-command';
 import { quotaCommands } from '@/lib/shell/changes';
 import { LimitFields } from './limit-fields';
-import { Enforcement, OtherQuotas, QuotaChanges, Used } from './quota-facts';
+import { Enforcement, OtherQuotas, QuotaChanges, QuotaUsageFacts } from './quota-facts';
 import { formOf, planOf, type QuotaForm } from './quota-form';
 
 export interface QuotaDialogProps {
@@ -112,15 +112,15 @@ function QuotaEditor({
             if (ready) send(plan.limits);
           }}
         >
-          <ChangedPlace cluster={cluster} path={path} />
-          <Used quota={quota} />
+          <ChangeTargetNote cluster={cluster} path={path} />
+          <QuotaUsageFacts quota={quota} />
           <OtherQuotas quota={quota} />
           {refused !== null && <p className="text-sm text-ink-2">{refused}</p>}
           <LimitFields first={first} form={form} locked={locked} onChange={setForm} />
           <Enforcement quota={quota} />
           <QuotaChanges plan={plan} quota={quota} />
           <ReasonField required={cluster.requireReason} value={reason} onChange={setReason} />
-          <SameCommand
+          <EquivalentCommands
             cluster={cluster}
             commands={() => plan.limits && quotaCommands(path, quota.limits, plan.limits)}
           />
@@ -161,7 +161,7 @@ function DeletionQuestion({ cluster, path, open, busy, onClose, onConfirm }: Del
       onConfirm={onConfirm}
     >
       <p>{t('deleteBody')}</p>
-      <SameCommand cluster={cluster} commands={() => quotaCommands(path, null, null)} />
+      <EquivalentCommands cluster={cluster} commands={() => quotaCommands(path, null, null)} />
     </AlertDialog>
   );
 }

@@ -9,7 +9,7 @@ import type { QuotaResponse } from '@/lib/api/quotas';
 import { exceeded, isCount, isHard, type LimitName, type QuotaPlan } from './quota-form';
 
 /** Shows the usage that the members counted for the path. */
-export function Used({ quota }: { readonly quota: QuotaResponse }) {
+export function QuotaUsageFacts({ quota }: { readonly quota: QuotaResponse }) {
   const t = useTranslations('quota');
   if (quota.used === null) return <p className="text-sm text-ink-2">{t('notCounted')}</p>;
   return (

@@ -33,14 +33,14 @@ export function formOf(limits: QuotaLimits | null): QuotaForm {
   };
 }
 
-export function isFaulty(name: LimitName, text: string): boolean {
+export function isInvalidLimit(name: LimitName, text: string): boolean {
   const trimmed = text.trim();
   return trimmed !== '' && !(/^\d+$/.test(trimmed) && Number(trimmed) <= limitMax[name]);
 }
 
 /** Returns null if a field is not a valid limit. */
 export function limitsOf(form: QuotaForm): QuotaLimits | null {
-  if (limitNames.some((name) => isFaulty(name, form[name]))) return null;
+  if (limitNames.some((name) => isInvalidLimit(name, form[name]))) return null;
   const of = (name: LimitName) => (form[name].trim() === '' ? null : Number(form[name]));
   return { count: of('count'), countHard: of('countHard'), bytes: of('bytes'), bytesHard: of('bytesHard') };
 }

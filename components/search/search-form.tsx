@@ -6,7 +6,7 @@ import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { Field, Input } from '@/components/ui/input';
 import { Switch } from '@/components/ui/switch';
-import { pathFault } from '@/lib/protocol/path';
+import { pathError } from '@/lib/protocol/path';
 
 export interface SearchChoice {
   readonly path: string;
@@ -27,7 +27,7 @@ export function SearchForm({ choice, busy, onSearch }: SearchFormProps) {
   const t = useTranslations('search');
   const [form, setForm] = useState(choice);
   const set = (change: Partial<SearchChoice>): void => setForm((now) => ({ ...now, ...change }));
-  const wrong = pathFault(form.path) !== null;
+  const wrong = pathError(form.path) !== null;
   const nowhere = !form.name && !form.whole && !form.value;
   const submit = (event: FormEvent): void => {
     event.preventDefault();

@@ -13,7 +13,7 @@ import { Bytes, RelativeTime } from '@/components/ui/values';
 import { VisibleText } from '@/components/ui/visible-text';
 import type { SearchResult, SearchView } from '@/lib/api/searches';
 import { csvLine, csvMark } from '@/lib/base/csv';
-import { keptCell } from '@/lib/base/csv-texts';
+import { protectCell } from '@/lib/base/csv-texts';
 import { pagePaths } from '@/lib/queries/paths';
 
 export interface SearchResultsProps {
@@ -81,7 +81,7 @@ export function SearchResults({ cluster, view }: SearchResultsProps) {
 /** Saves the results as CSV. The file is built in the browser, which already has the data. */
 function save(view: SearchView): void {
   const lines = view.results.map(({ path, places, excerpt, bytes }) =>
-    csvLine([path, places.join(' '), keptCell(excerpt ?? ''), bytes]),
+    csvLine([path, places.join(' '), protectCell(excerpt ?? ''), bytes]),
   );
   const head = csvLine(['path', 'where', 'excerpt', 'bytes']);
   saveText('zoodeck-search.csv', 'text/csv', csvMark + head + lines.join(''));

@@ -17,7 +17,7 @@ import {
   RelativeTime,
   Unknown,
 } from '@/components/ui/values';
-import type { SessionResponse, SessionRow, SomePaths } from '@/lib/api/sessions';
+import type { SessionResponse, SessionRow, TruncatedPaths } from '@/lib/api/sessions';
 import { pagePaths } from '@/lib/queries/paths';
 import { useReadWatches } from '@/lib/queries/watches';
 import { ReadAgo } from '@/components/ui/reading-notes';
@@ -48,15 +48,15 @@ export function SessionFacts({
         </Fact>
         {session !== null && <RowFacts session={session} readAt={found.head?.at ?? null} />}
       </dl>
-      <Held
+      <SessionPaths
         cluster={cluster}
         title={<Term id="ephemeral">{t('ephemerals')}</Term>}
         paths={found.ephemerals}
         empty={t('noEphemerals')}
       >
         {t('ephemeralsUnknown')}
-      </Held>
-      <Held
+      </SessionPaths>
+      <SessionPaths
         cluster={cluster}
         title={<Term id="watch">{t('watches')}</Term>}
         paths={found.watches}
@@ -64,7 +64,7 @@ export function SessionFacts({
         note={found.watchesAt !== null && <ReadAgo at={found.watchesAt} />}
       >
         <UnreadWatches cluster={cluster} />
-      </Held>
+      </SessionPaths>
     </div>
   );
 }
@@ -164,18 +164,18 @@ function UnreadWatches({ cluster }: { readonly cluster: string }) {
   );
 }
 
-interface HeldProps {
+interface SessionPathsProps {
   readonly cluster: string;
   readonly title: ReactNode;
   /** Null if unknown. `children` is shown instead. */
-  readonly paths: SomePaths | null;
+  readonly paths: TruncatedPaths | null;
   readonly empty: string;
   readonly note?: ReactNode;
   readonly children: ReactNode;
 }
 
 /** Lists a session's paths as links into the tree. */
-function Held({ cluster, title, paths, empty, note, children }: HeldProps) {
+function SessionPaths({ cluster, title, paths, empty, note, children }: SessionPathsProps) {
   const t = useTranslations('sessions.detail');
   const { locale } = useDisplay();
   const more = paths === null ? 0 : paths.total - paths.outside - paths.paths.length;

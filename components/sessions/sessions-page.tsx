@@ -16,15 +16,15 @@ import { Segmented } from '@/components/ui/segmented';
 import { EmptyState } from '@/components/ui/states';
 import type { SessionsReading } from '@/lib/api/sessions';
 import { ownReadBytesMax } from '@/lib/base/readings';
-import { useMay } from '@/lib/queries/rights';
+import { usePermissions } from '@/lib/queries/rights';
 import { useReadOnOpen, useSessionsBytes } from '@/lib/queries/read-on-open';
 import { useReadSessions, useSessions } from '@/lib/queries/sessions';
 import { ReadAgo, ReadingNotes } from '@/components/ui/reading-notes';
 import { matchingSessions } from './session-rows';
 import {
   sessionViews,
-  useSessionsAddress,
-  type SessionsAddress,
+  useSessionsUrlState,
+  type SessionsUrlState,
   type SessionView,
 } from './use-sessions-address';
 
@@ -48,14 +48,14 @@ const WatchesView = dynamic(() => import('./watches-view').then((module) => modu
 /** Shows the ensemble's clients, with their ephemeral znodes and watches. */
 export function SessionsPage({ cluster }: { readonly cluster: string }) {
   const t = useTranslations('sessions');
-  const address = useSessionsAddress();
+  const address = useSessionsUrlState();
   const query = useSessions(cluster);
   const read = useReadSessions(cluster);
   const reading = query.data?.reading ?? null;
   const watching = address.view === 'watches';
   const { locale } = useDisplay();
   const bytes = useSessionsBytes(cluster);
-  const asks = useReadOnOpen(read, cluster, query.isPending || watching ? undefined : bytes);
+  const needsConfirmation = useReadOnOpen(read, cluster, query.isPending || watching ? undefined : bytes);
   const sizes = { size: formatBytes(bytes ?? 0, locale), limit: formatBytes(ownReadBytesMax, locale) };
   return (
     <Page>
@@ -69,7 +69,7 @@ export function SessionsPage({ cluster }: { readonly cluster: string }) {
           onChange={address.setView}
           options={sessionViews.map((value) => ({ value, label: t(`views.${value}`) }))}
         />
-        {!watching && <ReadButton read={read} again={!asks || reading !== null} text={t} />}
+        {!watching && <ReadButton read={read} again={!needsConfirmation || reading !== null} text={t} />}
       </PageHeader>
       {watching ? (
         <WatchesView cluster={cluster} address={address} />
@@ -79,7 +79,7 @@ export function SessionsPage({ cluster }: { readonly cluster: string }) {
             query={query}
             read={read}
             asks={
-              asks
+              needsConfirmation
                 ? { icon: Users, title: t('notRead'), next: bytes === null ? t('cost') : t('large', sizes) }
                 : null
             }
@@ -95,12 +95,12 @@ export function SessionsPage({ cluster }: { readonly cluster: string }) {
 function SessionsBody(props: {
   readonly cluster: string;
   readonly reading: SessionsReading;
-  readonly address: SessionsAddress;
+  readonly address: SessionsUrlState;
 }) {
   const { cluster, reading, address } = props;
   const t = useTranslations('sessions');
   const { locale } = useDisplay();
-  const isPart = !useMay(cluster).hasAll('clients');
+  const isPart = !usePermissions(cluster).hasAll('clients');
   const filter = useDeferredValue(address.q);
   const rows = useMemo(() => matchingSessions(reading.sessions, filter), [reading, filter]);
   const number = (value: number) => formatNumber(value, locale);

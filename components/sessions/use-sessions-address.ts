@@ -11,7 +11,7 @@ export type WatchSide = (typeof watchSides)[number];
 const typed = { history: 'replace', throttleMs: 200 } as const;
 
 /** The Sessions page's state in the URL. */
-export function useSessionsAddress() {
+export function useSessionsUrlState() {
   const [query, setQuery] = useQueryStates({
     view: parseAsStringLiteral(sessionViews).withDefault('clients'),
     q: parseAsString.withDefault(''),
@@ -41,4 +41,4 @@ export function useSessionsAddress() {
   };
 }
 
-export type SessionsAddress = ReturnType<typeof useSessionsAddress>;
+export type SessionsUrlState = ReturnType<typeof useSessionsUrlState>;

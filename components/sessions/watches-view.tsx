@@ -23,10 +23,10 @@ import { useReadOnOpen } from '@/lib/queries/read-on-open';
 import { useReadWatches, useWatchers, useWatchReading } from '@/lib/queries/watches';
 import { ReadAgo, ReadingNotes, useAgo } from '@/components/ui/reading-notes';
 import { SessionDetail } from './session-detail';
-import { watchSides, type SessionsAddress, type WatchSide } from './use-sessions-address';
+import { watchSides, type SessionsUrlState, type WatchSide } from './use-sessions-address';
 
 /** Shows which sessions watch which paths. Opening it counts the watches, and also lists them if the list is small. */
-export function WatchesView(props: { readonly cluster: string; readonly address: SessionsAddress }) {
+export function WatchesView(props: { readonly cluster: string; readonly address: SessionsUrlState }) {
   const { cluster, address } = props;
   const t = useTranslations('sessions.watches');
   const filter = useDeferredValue(address.q);
@@ -34,7 +34,7 @@ export function WatchesView(props: { readonly cluster: string; readonly address:
   const read = useReadWatches(cluster);
   const { data } = query;
   const bytes = data === undefined ? undefined : watchesBytes(data.counts);
-  const asks = useReadOnOpen(read, cluster, bytes);
+  const needsConfirmation = useReadOnOpen(read, cluster, bytes);
   if (data === undefined) {
     return query.error === null ? (
       <Skeleton className="h-96" />
@@ -53,21 +53,21 @@ export function WatchesView(props: { readonly cluster: string; readonly address:
           </span>
         )}
         <Button
-          tone={asks && reading === null ? 'primary' : 'default'}
+          tone={needsConfirmation && reading === null ? 'primary' : 'default'}
           icon={RotateCw}
           busy={read.isPending}
           className="ml-auto"
           onClick={() => read.mutate()}
         >
-          {t(asks && reading === null ? 'read' : 'readAgain')}
+          {t(needsConfirmation && reading === null ? 'read' : 'readAgain')}
         </Button>
-        {asks && <CostNote counts={counts} />}
+        {needsConfirmation && <CostNote counts={counts} />}
       </div>
       {read.error !== null && <ErrorNote error={read.error} />}
       <ReadingNotes sources={reading?.sources ?? counts.sources} />
       {reading !== null ? (
         <WatchTables cluster={cluster} reading={reading} filter={filter} address={address} />
-      ) : asks && !read.isPending ? (
+      ) : needsConfirmation && !read.isPending ? (
         <EmptyState icon={Eye} title={t('notRead')} />
       ) : (
         read.error === null && <Skeleton className="h-96" />
@@ -119,7 +119,7 @@ interface WatchTablesProps {
   readonly cluster: string;
   readonly reading: WatchesReading;
   readonly filter: string;
-  readonly address: SessionsAddress;
+  readonly address: SessionsUrlState;
 }
 
 function WatchTables({ cluster, reading, filter, address }: WatchTablesProps) {
@@ -181,7 +181,7 @@ function WatchTables({ cluster, reading, filter, address }: WatchTablesProps) {
 
 interface TableProps {
   readonly reading: WatchesReading;
-  readonly address: SessionsAddress;
+  readonly address: SessionsUrlState;
 }
 
 const tableHeight = 'max-h-[max(320px,calc(100dvh-330px))]';
@@ -279,7 +279,7 @@ function WatcherTable({ reading, address }: TableProps) {
 function useOrdered<Row>(
   rows: readonly Row[],
   columns: readonly WideColumn<Row>[],
-  { sort }: SessionsAddress,
+  { sort }: SessionsUrlState,
 ): readonly Row[] {
   const { locale } = useDisplay();
   const column = columns.find(({ key }) => key === sort?.column);

@@ -8,15 +8,15 @@ import { CopyButton } from '@/components/ui/values';
 import type { JobView } from '@/lib/api/jobs';
 import type { terminal } from '@/lib/i18n/en/terminal';
 import { CommandError } from '@/lib/shell/words';
-import type { Note, Output } from './commands/context';
+import type { TerminalNote, Output } from './commands/context';
 import { usages } from './commands/help';
-import type { Entry } from './commands/terminal';
+import type { TerminalEntry } from './commands/terminal';
 
 export type JobBrief = ComponentType<{ readonly view: JobView }>;
 
 const mono = 'font-mono whitespace-pre-wrap wrap-anywhere';
 
-function Away({ href, text }: { readonly href: string; readonly text: string }) {
+function OutputLink({ href, text }: { readonly href: string; readonly text: string }) {
   return (
     <Link href={href} className="text-accent-text underline">
       {text}
@@ -24,11 +24,12 @@ function Away({ href, text }: { readonly href: string; readonly text: string }) 
   );
 }
 
-export function NoteText({ note, values, href }: Note) {
+export function NoteText({ note, values, href }: TerminalNote) {
   const t = useTranslations('terminal');
   return (
     <>
-      {t(`notes.${note}`, values as never)} {href !== undefined && <Away href={href} text={t('open')} />}
+      {t(`notes.${note}`, values as never)}{' '}
+      {href !== undefined && <OutputLink href={href} text={t('open')} />}
     </>
   );
 }
@@ -69,7 +70,9 @@ function OutputView({ output, jobBrief: Job }: { readonly output: Output; readon
   if ('text' in output)
     return (
       <p className={mono}>
-        {output.text.map((span, index) => (typeof span === 'string' ? span : <Away key={index} {...span} />))}
+        {output.text.map((span, index) =>
+          typeof span === 'string' ? span : <OutputLink key={index} {...span} />,
+        )}
       </p>
     );
   if (output.failure instanceof CommandError)
@@ -79,7 +82,7 @@ function OutputView({ output, jobBrief: Job }: { readonly output: Output; readon
 
 /** One command line and its output. */
 export const EntryView = memo(function EntryView(props: {
-  readonly entry: Entry;
+  readonly entry: TerminalEntry;
   readonly jobBrief: JobBrief;
 }) {
   const t = useTranslations('terminal');

@@ -8,7 +8,7 @@ import { Textarea } from '@/components/ui/input';
 import { Panel } from '@/components/ui/panel';
 import type { ClusterView } from '@/lib/api/clusters';
 import { visibleName } from '@/lib/base/visible-name';
-import type { Entry } from './commands/terminal';
+import type { TerminalEntry } from './commands/terminal';
 import { EntryView, NoteText, type JobBrief } from './entry-view';
 import { useLine } from './use-line';
 import { useTerminal } from './use-terminal';
@@ -105,7 +105,7 @@ export function TerminalPanel({
 }
 
 /** Scrolls to the newest output. A watch event does not scroll if the user has scrolled up. */
-function useFollowedLog(entries: readonly Entry[]): RefObject<HTMLDivElement | null> {
+function useFollowedLog(entries: readonly TerminalEntry[]): RefObject<HTMLDivElement | null> {
   const log = useRef<HTMLDivElement>(null);
   const height = useRef(0);
   useLayoutEffect(() => {

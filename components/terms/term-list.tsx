@@ -8,10 +8,10 @@ import { SearchInput } from '@/components/ui/input';
 import { EmptyState } from '@/components/ui/states';
 import { findTerms, type TermGroup } from '@/lib/i18n/terms/explain';
 import type { TermId } from '@/lib/i18n/terms/terms';
-import type { Texts } from '@/lib/i18n/terms/text';
+import type { TermTexts } from '@/lib/i18n/terms/text';
 
 export interface TermListProps {
-  readonly texts: Texts;
+  readonly texts: TermTexts;
   readonly groups: readonly TermGroup[];
   /** The search text. The dialog keeps it while the user reads a term. */
   readonly typed: string;

@@ -4,10 +4,10 @@ import type { ReactNode } from 'react';
 import { cx } from '@/components/ui/cx';
 import { piecesOf, type Explanation, type TermGroup } from '@/lib/i18n/terms/explain';
 import type { TermId } from '@/lib/i18n/terms/terms';
-import type { Texts } from '@/lib/i18n/terms/text';
+import type { TermTexts } from '@/lib/i18n/terms/text';
 
 export interface TermTextProps {
-  readonly texts: Texts;
+  readonly texts: TermTexts;
   readonly groups: readonly TermGroup[];
   readonly term: Explanation;
   readonly onOpen: (id: TermId) => void;
@@ -54,7 +54,7 @@ export function TermText({ texts, groups, term, onOpen }: TermTextProps) {
 }
 
 function SettingFacts(props: {
-  readonly texts: Texts;
+  readonly texts: TermTexts;
   readonly term: Explanation;
   readonly shown: (text: string) => ReactNode;
 }) {
@@ -81,7 +81,7 @@ function SettingFacts(props: {
 
 /** Renders a paragraph. Names of other settings and commands become links. */
 function Text(props: {
-  readonly texts: Texts;
+  readonly texts: TermTexts;
   readonly own: TermId;
   readonly text: string;
   readonly onOpen: (id: TermId) => void;

@@ -6,16 +6,16 @@ import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
 import { onDemand, useOnDemand } from '@/components/ui/on-demand';
 import { Tooltip } from '@/components/ui/tooltip';
-import { sentenceOf } from '@/lib/i18n/terms/sentence';
+import { termSummaryOf } from '@/lib/i18n/terms/sentence';
 import type { TermId } from '@/lib/i18n/terms/terms';
-import { useTexts } from './texts';
+import { useTermTexts } from './texts';
 
 const dialogs = onDemand(() => import('./terms-dialog'));
 
 export interface TermProps {
   readonly id: TermId;
   /** The page already shows the summary, so the term needs no tooltip. */
-  readonly told?: boolean;
+  readonly isSummaryShown?: boolean;
   /** The accessible name, if the children are not text. */
   readonly label?: string;
   readonly className?: string;
@@ -26,10 +26,10 @@ export interface TermProps {
  * A ZooKeeper term on a page. Hover or focus shows a one-sentence summary, and a click opens the full explanation. Use
  * one for each heading, label or column, not for each value.
  */
-export function Term({ id, told = false, label, className, children }: TermProps) {
+export function Term({ id, isSummaryShown = false, label, className, children }: TermProps) {
   const [wanted, setWanted] = useState(false);
   const [isOpen, setOpen] = useState(false);
-  const texts = useTexts(wanted);
+  const texts = useTermTexts(wanted);
   const dialog = useOnDemand(dialogs, isOpen);
   const button = (
     <button
@@ -52,14 +52,18 @@ export function Term({ id, told = false, label, className, children }: TermProps
   );
   return (
     <>
-      {told ? button : <Tooltip content={texts === null ? '…' : sentenceOf(texts, id)}>{button}</Tooltip>}
+      {isSummaryShown ? (
+        button
+      ) : (
+        <Tooltip content={texts === null ? '…' : termSummaryOf(texts, id)}>{button}</Tooltip>
+      )}
       {isOpen && dialog !== null && <dialog.TermsDialog start={id} onClose={() => setOpen(false)} />}
     </>
   );
 }
 
 /** A `Term` as a small icon, for a word that has its own click action. */
-export function TermSign({ id, word }: { readonly id: TermId; readonly word: string }) {
+export function TermIcon({ id, word }: { readonly id: TermId; readonly word: string }) {
   const t = useTranslations('common');
   return (
     <Term id={id} label={t('explain', { word })} className="align-middle text-ink-3 hover:text-ink">
@@ -72,13 +76,13 @@ export function TermSign({ id, word }: { readonly id: TermId; readonly word: str
 export function MoreAbout({ id }: { readonly id: TermId }) {
   const t = useTranslations('common');
   return (
-    <Term id={id} told>
+    <Term id={id} isSummaryShown>
       {t('moreAbout')}
     </Term>
   );
 }
 
-export function Sentence({ id }: { readonly id: TermId }) {
-  const texts = useTexts(true);
-  return texts === null ? null : sentenceOf(texts, id);
+export function TermSummary({ id }: { readonly id: TermId }) {
+  const texts = useTermTexts(true);
+  return texts === null ? null : termSummaryOf(texts, id);
 }

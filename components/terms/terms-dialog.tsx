@@ -7,10 +7,10 @@ import { Dialog } from '@/components/ui/dialog';
 import { Skeleton } from '@/components/ui/panel';
 import { allTerms } from '@/lib/i18n/terms/explain';
 import type { TermId } from '@/lib/i18n/terms/terms';
-import type { Texts } from '@/lib/i18n/terms/text';
+import type { TermTexts } from '@/lib/i18n/terms/text';
 import { TermList } from './term-list';
 import { TermText } from './term-text';
-import { useTexts } from './texts';
+import { useTermTexts } from './texts';
 
 export interface TermsDialogProps {
   /** The term to show first, or null for the list of all terms. */
@@ -19,7 +19,7 @@ export interface TermsDialogProps {
 }
 
 export function TermsDialog({ start, onClose }: TermsDialogProps) {
-  const texts = useTexts(true);
+  const texts = useTermTexts(true);
   if (texts !== null) return <Loaded texts={texts} start={start} onClose={onClose} />;
   return (
     <Dialog open onOpenChange={onClose} title="…">
@@ -29,17 +29,17 @@ export function TermsDialog({ start, onClose }: TermsDialogProps) {
 }
 
 /** Null is the list of all terms. */
-type Place = TermId | null;
+type DialogPage = TermId | null;
 
-function Loaded({ texts, start, onClose }: TermsDialogProps & { readonly texts: Texts }) {
+function Loaded({ texts, start, onClose }: TermsDialogProps & { readonly texts: TermTexts }) {
   const { labels } = texts;
   const groups = useMemo(() => allTerms(texts), [texts]);
-  const [visited, setVisited] = useState<readonly [Place, ...Place[]]>([start]);
+  const [visited, setVisited] = useState<readonly [DialogPage, ...DialogPage[]]>([start]);
   const [typed, setTyped] = useState('');
   const body = useRef<HTMLDivElement>(null);
   const [id] = visited;
   const term = groups.flatMap(({ terms }) => terms).find((one) => one.id === id);
-  const go = (next: readonly [Place, ...Place[]]): void => {
+  const go = (next: readonly [DialogPage, ...DialogPage[]]): void => {
     setVisited(next);
     // The clicked link is gone, so move the focus to the start of the new text.
     requestAnimationFrame(() => {

@@ -18,13 +18,13 @@ function subscribe(listener: () => void): () => void {
   return () => listeners.delete(listener);
 }
 
-export function openWords(): void {
+export function openGlossary(): void {
   dialogs.request();
   set(true);
 }
 
 /** Renders the dialog of `openGlossary`. It is mounted once, at the root. */
-export function WordsHost() {
+export function GlossaryHost() {
   const open = useSyncExternalStore(
     subscribe,
     () => isOpen,

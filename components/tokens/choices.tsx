@@ -1,6 +1,6 @@
 'use client';
 
-export interface ChoicesProps {
+export interface CheckboxGroupProps {
   readonly label: string;
   /** The label of the "all" checkbox. */
   readonly all: string;
@@ -11,7 +11,7 @@ export interface ChoicesProps {
 }
 
 /** A checkbox for "all", or else one checkbox per option. */
-export function Choices({ label, all, options, chosen, onChosen }: ChoicesProps) {
+export function CheckboxGroup({ label, all, options, chosen, onChosen }: CheckboxGroupProps) {
   const tick = (value: string, isOn: boolean): void => {
     const others = (chosen ?? []).filter((one) => one !== value);
     onChosen(isOn ? [...others, value] : others);

@@ -7,13 +7,13 @@ import { CopyLine } from '@/components/ui/values';
 import type { NewTokenResponse } from '@/lib/api/tokens';
 import { apiPaths } from '@/lib/queries/paths';
 
-export interface MadeDialogProps {
+export interface TokenCreatedDialogProps {
   readonly made: NewTokenResponse;
   readonly onClose: () => void;
 }
 
 /** Shows a new token. This is the only time that it can be read. */
-export function MadeDialog({ made: { text, token }, onClose }: MadeDialogProps) {
+export function TokenCreatedDialog({ made: { text, token }, onClose }: TokenCreatedDialogProps) {
   const t = useTranslations('tokens.made');
   const command = `curl -H 'Authorization: Bearer ${text}' '${window.location.origin}${apiPaths.clusters()}'`;
   return (

@@ -10,7 +10,7 @@ import { ErrorNote } from '@/components/ui/states';
 import { tokenNameMax } from '@/lib/api/limits';
 import type { NewTokenResponse, TokensResponse } from '@/lib/api/tokens';
 import { useNewToken } from '@/lib/queries/tokens';
-import { Choices } from './choices';
+import { CheckboxGroup } from './choices';
 
 export interface NewTokenDialogProps {
   readonly offered: TokensResponse;
@@ -18,11 +18,11 @@ export interface NewTokenDialogProps {
   readonly onMade: (made: NewTokenResponse) => void;
 }
 
-const lengths = { days7: 7, days30: 30, days90: 90, days365: 365, daysNever: null } as const;
-type Length = keyof typeof lengths;
-const lengthNames = Object.keys(lengths) as Length[];
+const lifetimes = { days7: 7, days30: 30, days90: 90, days365: 365, daysNever: null } as const;
+type Lifetime = keyof typeof lifetimes;
+const lifetimeNames = Object.keys(lifetimes) as Lifetime[];
 
-const rightNames = [
+const permissionNames = [
   ...['read', 'edit', 'delete', 'acl', 'jobs', 'members', 'clients', 'backups', 'reveal', 'approve', 'audit'],
 ] as const;
 
@@ -36,9 +36,9 @@ const linesOf = (text: string): string[] =>
 export function NewTokenDialog({ offered, onClose, onMade }: NewTokenDialogProps) {
   const t = useTranslations('tokens.form');
   const common = useTranslations('common');
-  const making = useNewToken();
+  const creation = useNewToken();
   const [name, setName] = useState('');
-  const [length, setLength] = useState<Length>('days90');
+  const [length, setLength] = useState<Lifetime>('days90');
   /** Null means all. */
   const [can, setCan] = useState<readonly string[] | null>(null);
   const [clusters, setClusters] = useState<readonly string[] | null>(null);
@@ -48,19 +48,19 @@ export function NewTokenDialog({ offered, onClose, onMade }: NewTokenDialogProps
   const submit = (event: FormEvent): void => {
     event.preventDefault();
     if (!isReady) return;
-    const asked = linesOf(paths);
-    making.mutate(
+    const pathLines = linesOf(paths);
+    creation.mutate(
       {
         name: name.trim(),
-        days: lengths[length],
+        days: lifetimes[length],
         can: can === null ? null : [...can],
         clusters: clusters === null ? null : [...clusters],
-        paths: asked.length === 0 ? null : asked,
+        paths: pathLines.length === 0 ? null : pathLines,
       },
       { onSuccess: onMade },
     );
   };
-  const rights = rightNames.filter((right) => offered.rights.includes(right));
+  const rights = permissionNames.filter((right) => offered.rights.includes(right));
   return (
     <Dialog
       open
@@ -70,14 +70,14 @@ export function NewTokenDialog({ offered, onClose, onMade }: NewTokenDialogProps
       footer={
         <>
           <Button onClick={onClose}>{common('cancel')}</Button>
-          <Button type="submit" form="new-token" tone="primary" disabled={!isReady} busy={making.isPending}>
+          <Button type="submit" form="new-token" tone="primary" disabled={!isReady} busy={creation.isPending}>
             {t('title')}
           </Button>
         </>
       }
     >
       <form id="new-token" onSubmit={submit} className="flex flex-col gap-4">
-        {making.error !== null && <ErrorNote error={making.error} />}
+        {creation.error !== null && <ErrorNote error={creation.error} />}
         <Field label={t('name')} help={t('nameHelp')}>
           <Input
             ref={first}
@@ -89,11 +89,11 @@ export function NewTokenDialog({ offered, onClose, onMade }: NewTokenDialogProps
         <Field label={t('days')}>
           <Select
             value={length}
-            options={lengthNames.map((one) => ({ value: one, label: t(one) }))}
+            options={lifetimeNames.map((one) => ({ value: one, label: t(one) }))}
             onChange={setLength}
           />
         </Field>
-        <Choices
+        <CheckboxGroup
           label={t('can')}
           all={t('allRights')}
           options={rights.map((right) => ({ value: right, label: t(`rights.${right}`) }))}
@@ -101,7 +101,7 @@ export function NewTokenDialog({ offered, onClose, onMade }: NewTokenDialogProps
           onChosen={setCan}
         />
         {offered.clusters.length > 1 && (
-          <Choices
+          <CheckboxGroup
             label={t('clusters')}
             all={t('allClusters')}
             options={offered.clusters.map((id) => ({ value: id, label: id }))}

@@ -16,7 +16,7 @@ import { useTokenRemoval } from '@/lib/queries/tokens';
 
 export function TokenTable({ tokens: { tokens, seesAll } }: { readonly tokens: TokensResponse }) {
   const t = useTranslations('tokens');
-  const [leaving, setLeaving] = useState<TokenView | null>(null);
+  const [tokenToRemove, setTokenToRemove] = useState<TokenView | null>(null);
   const owner: Column<TokenView> = {
     key: 'owner',
     head: t('columns.owner'),
@@ -26,7 +26,7 @@ export function TokenTable({ tokens: { tokens, seesAll } }: { readonly tokens: T
     { key: 'name', head: t('columns.name'), cell: ({ name }) => <span className="font-medium">{name}</span> },
     ...(seesAll ? [owner] : []),
     { key: 'limits', head: t('columns.limits'), cell: (token) => <Limits token={token} /> },
-    { key: 'ends', head: t('columns.ends'), cell: (token) => <End token={token} /> },
+    { key: 'ends', head: t('columns.ends'), cell: (token) => <Expiry token={token} /> },
     { key: 'used', head: t('columns.used'), cell: (token) => <LastUse token={token} /> },
     {
       key: 'remove',
@@ -36,7 +36,7 @@ export function TokenTable({ tokens: { tokens, seesAll } }: { readonly tokens: T
         <IconButton
           icon={Trash2}
           label={t('remove', { name: token.name })}
-          onClick={() => setLeaving(token)}
+          onClick={() => setTokenToRemove(token)}
         />
       ),
     },
@@ -44,7 +44,9 @@ export function TokenTable({ tokens: { tokens, seesAll } }: { readonly tokens: T
   return (
     <>
       <Table stacks label={t('title')} columns={columns} rows={tokens} rowKey={({ id }) => id} />
-      {leaving !== null && <RemovalDialog token={leaving} onClose={() => setLeaving(null)} />}
+      {tokenToRemove !== null && (
+        <RemovalDialog token={tokenToRemove} onClose={() => setTokenToRemove(null)} />
+      )}
     </>
   );
 }
@@ -60,7 +62,7 @@ function Limits({ token: { can, clusters, paths } }: { readonly token: TokenView
   );
 }
 
-function End({ token: { ends } }: { readonly token: TokenView }) {
+function Expiry({ token: { ends } }: { readonly token: TokenView }) {
   const t = useTranslations('tokens');
   const now = useNow();
   if (ends === null) return t('noEnd');

@@ -10,7 +10,7 @@ import { EmptyState, ErrorState } from '@/components/ui/states';
 import type { NewTokenResponse, TokensResponse } from '@/lib/api/tokens';
 import { pagePaths } from '@/lib/queries/paths';
 import { useTokens } from '@/lib/queries/tokens';
-import { MadeDialog } from './made-dialog';
+import { TokenCreatedDialog } from './made-dialog';
 import { NewTokenDialog } from './new-token-dialog';
 import { TokenTable } from './token-table';
 
@@ -51,7 +51,7 @@ export function TokensPage() {
           }}
         />
       )}
-      {made !== null && <MadeDialog made={made} onClose={() => setMade(null)} />}
+      {made !== null && <TokenCreatedDialog made={made} onClose={() => setMade(null)} />}
     </Page>
   );
 }

@@ -12,7 +12,7 @@ export interface ChosenFile {
   readonly file: File | null;
 }
 
-export interface Chosen {
+export interface FileSelection {
   readonly files: readonly ChosenFile[];
   /** The names of the files that become znodes. Null for a single file that the server parses. */
   readonly names: readonly string[] | null;
@@ -82,7 +82,7 @@ async function zipNames(file: File): Promise<string[] | null> {
   return names;
 }
 
-export async function chosenOf(files: readonly ChosenFile[]): Promise<Chosen | null> {
+export async function fileSelectionOf(files: readonly ChosenFile[]): Promise<FileSelection | null> {
   const [only] = files;
   if (only === undefined) return null;
   const isOne = files.length === 1 && only.file !== null && !only.name.includes('/');
@@ -92,7 +92,7 @@ export async function chosenOf(files: readonly ChosenFile[]): Promise<Chosen | n
 }
 
 /** Junk files are included without content, so that the plan can list them as skipped. */
-export async function packed(files: readonly ChosenFile[], name: string): Promise<File> {
+export async function zipChosenFiles(files: readonly ChosenFile[], name: string): Promise<File> {
   const { zipSync } = await import('fflate');
   const contents: Zippable = {};
   for (const one of files) {

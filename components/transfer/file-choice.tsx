@@ -8,7 +8,7 @@ import { cx } from '@/components/ui/cx';
 import { Field, Input } from '@/components/ui/input';
 import { Switch } from '@/components/ui/switch';
 import { joinPath } from '@/lib/protocol/path';
-import { droppedFiles, listedFiles, type Chosen } from './chosen-files';
+import { droppedFiles, listedFiles, type FileSelection } from './chosen-files';
 import { useChosenFiles, type FileToSend } from './use-chosen-files';
 
 export interface FileChoiceProps {
@@ -20,7 +20,7 @@ export interface FileChoiceProps {
 }
 
 /** Makes the file input show files that were dropped or picked as a folder. */
-function nameIn(field: HTMLInputElement | null, files: FileList | null): void {
+function showInField(field: HTMLInputElement | null, files: FileList | null): void {
   if (field !== null) field.files = files;
 }
 
@@ -33,7 +33,7 @@ export function FileChoice({ to, input, onChoose }: FileChoiceProps) {
   const drop = (event: DragEvent): void => {
     event.preventDefault();
     setOver(false);
-    nameIn(input.current, event.dataTransfer.files);
+    showInField(input.current, event.dataTransfer.files);
     void choose(droppedFiles(event.dataTransfer));
   };
   const over = (event: DragEvent): void => {
@@ -70,7 +70,7 @@ export function FileChoice({ to, input, onChoose }: FileChoiceProps) {
           hidden
           aria-label={t('folder')}
           onChange={(event) => {
-            nameIn(input.current, event.target.files);
+            showInField(input.current, event.target.files);
             void choose(listedFiles(event.target.files));
           }}
         />
@@ -78,7 +78,7 @@ export function FileChoice({ to, input, onChoose }: FileChoiceProps) {
       {chosen === null ? (
         <p className="text-xs text-ink-3">{t('drop')}</p>
       ) : (
-        <Becomes to={to} chosen={chosen} keepTop={keepTop} asItIs={asItIs} />
+        <ZnodePreview to={to} chosen={chosen} keepTop={keepTop} asItIs={asItIs} />
       )}
       {typeof chosen?.top === 'string' && (
         <Switch checked={keepTop} onChange={(kept) => treat({ keepTop: kept })}>
@@ -94,14 +94,14 @@ export function FileChoice({ to, input, onChoose }: FileChoiceProps) {
   );
 }
 
-interface BecomesProps {
+interface ZnodePreviewProps {
   readonly to: string;
-  readonly chosen: Chosen;
+  readonly chosen: FileSelection;
   readonly keepTop: boolean;
   readonly asItIs: boolean;
 }
 
-function Becomes({ to, chosen, keepTop, asItIs }: BecomesProps) {
+function ZnodePreview({ to, chosen, keepTop, asItIs }: ZnodePreviewProps) {
   const t = useTranslations('transfer');
   const names = asItIs ? chosen.files.map(({ name }) => name) : chosen.names;
   if (names === null) return null;

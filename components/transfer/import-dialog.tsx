@@ -7,7 +7,7 @@ import { Dialog } from '@/components/ui/dialog';
 import { ErrorNote } from '@/components/ui/states';
 import { Switch } from '@/components/ui/switch';
 import type { JobRequest } from '@/lib/api/jobs';
-import { pathFault } from '@/lib/protocol/path';
+import { pathError } from '@/lib/protocol/path';
 import { useUpload } from '@/lib/queries/uploads';
 import { FileChoice } from './file-choice';
 import { PathFields, type RestorePaths } from './path-fields';
@@ -37,7 +37,7 @@ export function ImportDialog({ cluster, path, onClose, onPlan }: ImportDialogPro
   const root = treatment.asItIs ? null : (sent?.root ?? null);
   const from = typedFrom ?? root ?? '/';
   const subtree = root === null ? '/' : subtreeInBackup(root, from);
-  const wrong = subtree === null || pathFault(to) !== null;
+  const wrong = subtree === null || pathError(to) !== null;
   const setPaths = (paths: RestorePaths): void => {
     if (root !== null) setTypedFrom(paths.from);
     setTo(paths.to);

@@ -3,7 +3,7 @@
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { Field, Input } from '@/components/ui/input';
-import { pathFault } from '@/lib/protocol/path';
+import { pathError } from '@/lib/protocol/path';
 import { nestedCopy, subtreeInBackup } from './restore-paths';
 
 export interface RestorePaths {
@@ -31,7 +31,7 @@ export function PathFields({
 }: PathFieldsProps) {
   const t = useTranslations('transfer');
   const isFromWrong = root !== null && subtreeInBackup(root, from) === null;
-  const isToWrong = pathFault(to) !== null;
+  const isToWrong = pathError(to) !== null;
   const nested = root === null || isFromWrong ? null : nestedCopy(from, to);
   return (
     <>

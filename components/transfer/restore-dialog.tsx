@@ -7,7 +7,7 @@ import { Dialog } from '@/components/ui/dialog';
 import { ErrorNote } from '@/components/ui/states';
 import { Switch } from '@/components/ui/switch';
 import type { JobRequest } from '@/lib/api/jobs';
-import { pathFault } from '@/lib/protocol/path';
+import { pathError } from '@/lib/protocol/path';
 import { useBackupUpload, type RestoredFile } from '@/lib/queries/backups';
 import { PathFields, type RestorePaths } from './path-fields';
 import { subtreeInBackup } from './restore-paths';
@@ -39,7 +39,7 @@ export function RestoreDialog({ cluster, file, onClose, onPlan }: RestoreDialogP
   const root = data?.root ?? '/';
   const paths = typed ?? { from: root, to: root };
   const subtree = subtreeInBackup(root, paths.from);
-  const wrong = subtree === null || pathFault(paths.to) !== null;
+  const wrong = subtree === null || pathError(paths.to) !== null;
   const submit = (event: FormEvent): void => {
     event.preventDefault();
     if (data === undefined || wrong) return;

@@ -1,4 +1,4 @@
-import { pathFault } from '@/lib/protocol/path';
+import { pathError } from '@/lib/protocol/path';
 
 /** Users name a subtree of a backup by its original path. The API names it relative to the backup's root. */
 
@@ -7,7 +7,7 @@ const isBelow = (path: string, above: string): boolean =>
 
 /** Null if the path is not valid, or is outside the backup. */
 export function subtreeInBackup(root: string, path: string): string | null {
-  if (pathFault(path) !== null) return null;
+  if (pathError(path) !== null) return null;
   if (path === root) return '/';
   if (!isBelow(path, root)) return null;
   return root === '/' ? path : path.slice(root.length);

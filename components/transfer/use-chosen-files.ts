@@ -1,36 +1,36 @@
 import { useEffect, useRef, useState } from 'react';
-import { chosenOf, packed, type Chosen, type ChosenFile } from './chosen-files';
+import { fileSelectionOf, zipChosenFiles, type FileSelection, type ChosenFile } from './chosen-files';
 
-interface Treatment {
+interface ImportOptions {
   /** Whether the single top-level folder also becomes a znode. */
   readonly keepTop: boolean;
   /** Whether the file is stored as one value, without parsing it. */
   readonly asItIs: boolean;
 }
 
-export interface FileToSend extends Treatment {
+export interface FileToSend extends ImportOptions {
   readonly file: File;
 }
 
-const untouched: Treatment = { keepTop: false, asItIs: false };
+const untouched: ImportOptions = { keepTop: false, asItIs: false };
 
 /** A single file is sent unchanged. Several files or a folder are zipped. */
-async function fileOf({ files, top }: Chosen): Promise<File | null> {
+async function fileOf({ files, top }: FileSelection): Promise<File | null> {
   const [first] = files;
   if (first === undefined) return null;
   const isOne = files.length === 1 && first.file !== null && !first.name.includes('/');
-  return isOne ? first.file : packed(files, top ?? first.name);
+  return isOne ? first.file : zipChosenFiles(files, top ?? first.name);
 }
 
 /** Holds the selected files and their options. Calls `onChoose` on each change, with null if nothing can be sent. */
 export function useChosenFiles(onChoose: (chosen: FileToSend | null) => void) {
-  const [chosen, setChosen] = useState<Chosen | null>(null);
+  const [chosen, setChosen] = useState<FileSelection | null>(null);
   const [file, setFile] = useState<File | null>(null);
   const [treatment, setTreatment] = useState(untouched);
   const [failed, setFailed] = useState(false);
 
   // Reading and zipping are slow. Only the latest selection is sent, with its latest options, and none after unmount.
-  const last = useRef<{ treatment: Treatment } | null>(null);
+  const last = useRef<{ treatment: ImportOptions } | null>(null);
   useEffect(
     () => () => {
       last.current = null;
@@ -45,7 +45,7 @@ export function useChosenFiles(onChoose: (chosen: FileToSend | null) => void) {
     setFile(null);
     onChoose(null);
     try {
-      const now = await chosenOf(await reading);
+      const now = await fileSelectionOf(await reading);
       if (last.current !== own) return;
       setChosen(now);
       setTreatment(untouched);
@@ -57,7 +57,7 @@ export function useChosenFiles(onChoose: (chosen: FileToSend | null) => void) {
       if (last.current === own) setFailed(true);
     }
   };
-  const treat = (more: Partial<Treatment>): void => {
+  const treat = (more: Partial<ImportOptions>): void => {
     const now = { ...treatment, ...more };
     setTreatment(now);
     if (last.current !== null) last.current.treatment = now;

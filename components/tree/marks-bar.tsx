@@ -2,7 +2,7 @@
 
 import { X } from 'lucide-react';
 import { useTranslations } from 'use-intl';
-import { useOffer, type Action } from '@/components/ui/actions';
+import { useRegisterActions, type Action } from '@/components/ui/actions';
 import { IconButton } from '@/components/ui/button';
 
 export interface MarksBarProps {
@@ -16,7 +16,7 @@ export function MarksBar({ count, actions, onClear }: MarksBarProps) {
   const t = useTranslations('tree.marks');
   const words = t('count', { count });
   const clear: Action = { id: 'unmark', icon: X, label: t('clear'), run: onClear };
-  useOffer({ subject: words, actions: [...actions, clear] });
+  useRegisterActions({ subject: words, actions: [...actions, clear] });
   return (
     <div
       role="toolbar"

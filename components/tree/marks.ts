@@ -21,7 +21,7 @@ export function toggled(marks: Marks, path: string): Marks {
 }
 
 /** Returns the paths of the rows from `from` to `to`, inclusive and in that direction. */
-export function between(rows: readonly TreeRow[], from: number, to: number): string[] {
+export function pathsBetweenRows(rows: readonly TreeRow[], from: number, to: number): string[] {
   const part = rows.slice(Math.min(from, to), Math.max(from, to) + 1);
   const paths = part.flatMap((row) => (row.kind === 'node' ? [row.path] : []));
   return from <= to ? paths : paths.reverse();
@@ -36,7 +36,7 @@ export function siblings(rows: readonly TreeRow[], path: string): string[] {
 }
 
 /** Removes paths that are missing from their parent's fully loaded list. Returns the same set if none is missing. */
-export function stillThere(marks: Marks, folders: ReadonlyMap<string, Folder>): Marks {
+export function withoutDeletedMarks(marks: Marks, folders: ReadonlyMap<string, Folder>): Marks {
   const gone = new Set<string>();
   const names = new Map<Folder, ReadonlySet<string>>();
   for (const path of marks) {

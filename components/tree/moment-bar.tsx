@@ -5,9 +5,9 @@ import { useTranslations } from 'use-intl';
 import { Button, IconButton } from '@/components/ui/button';
 import { AbsoluteTime, RelativeTime } from '@/components/ui/values';
 import { useRecorder } from '@/lib/queries/recorder';
-import { MomentPicker } from './moment-picker';
+import { PointInTimePicker } from './moment-picker';
 
-export interface MomentBarProps {
+export interface PointInTimeBarProps {
   readonly cluster: string;
   readonly at: number;
   /** The selected znode, whose subtree a restore applies to. */
@@ -20,7 +20,7 @@ export interface MomentBarProps {
 }
 
 /** A banner for the tree at a point in time. It offers to return to the live tree, or to restore the subtree. */
-export function MomentBar({ cluster, at, path, onMoment, refused, onBringBack }: MomentBarProps) {
+export function PointInTimeBar({ cluster, at, path, onMoment, refused, onBringBack }: PointInTimeBarProps) {
   const t = useTranslations('tree.moment');
   const since = useRecorder(cluster).data?.kept?.since ?? null;
   return (
@@ -38,7 +38,7 @@ export function MomentBar({ cluster, at, path, onMoment, refused, onBringBack }:
       </p>
       <span className="ml-auto flex flex-wrap gap-2">
         {since !== null && (
-          <MomentPicker
+          <PointInTimePicker
             key={at}
             at={at}
             since={since}
@@ -62,18 +62,18 @@ export function MomentBar({ cluster, at, path, onMoment, refused, onBringBack }:
   );
 }
 
-export interface MomentButtonProps {
+export interface PointInTimeButtonProps {
   readonly cluster: string;
   readonly onMoment: (at: number) => void;
 }
 
 /** Opens the picker for a point in time. Renders nothing if no history is recorded. */
-export function MomentButton({ cluster, onMoment }: MomentButtonProps) {
+export function PointInTimeButton({ cluster, onMoment }: PointInTimeButtonProps) {
   const t = useTranslations('tree.moment');
   const since = useRecorder(cluster).data?.kept?.since ?? null;
   if (since === null) return null;
   return (
-    <MomentPicker
+    <PointInTimePicker
       at={null}
       since={since}
       onChange={onMoment}

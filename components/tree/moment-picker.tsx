@@ -10,10 +10,10 @@ import { AbsoluteTime } from '@/components/ui/values';
 
 const minuteMs = 60_000;
 const dayMs = 1_440 * minuteMs;
-const agos = { minutes: 10 * minuteMs, hour: 60 * minuteMs, day: dayMs, week: 7 * dayMs } as const;
-type Ago = keyof typeof agos;
+const presetOffsetsMs = { minutes: 10 * minuteMs, hour: 60 * minuteMs, day: dayMs, week: 7 * dayMs } as const;
+type PresetOffset = keyof typeof presetOffsetsMs;
 
-export interface MomentPickerProps {
+export interface PointInTimePickerProps {
   readonly trigger: ReactElement<object>;
   /** The point in time that is shown. Null for the live tree. */
   readonly at: number | null;
@@ -23,7 +23,7 @@ export interface MomentPickerProps {
 }
 
 /** Selects a point in time, from presets or by date. */
-export function MomentPicker({ trigger, at, since, onChange }: MomentPickerProps) {
+export function PointInTimePicker({ trigger, at, since, onChange }: PointInTimePickerProps) {
   const t = useTranslations('tree.moment');
   return (
     <Popover title={t('choose')} trigger={trigger} align="end">
@@ -35,10 +35,12 @@ export function MomentPicker({ trigger, at, since, onChange }: MomentPickerProps
   );
 }
 
-function Choice({ at, since, onChange }: Omit<MomentPickerProps, 'trigger'>) {
+function Choice({ at, since, onChange }: Omit<PointInTimePickerProps, 'trigger'>) {
   const t = useTranslations('tree.moment');
   const now = useNow();
-  const [typed, setTyped] = useState<number | null>(at ?? Math.floor(Math.max(since, now - agos.hour)));
+  const [typed, setTyped] = useState<number | null>(
+    at ?? Math.floor(Math.max(since, now - presetOffsetsMs.hour)),
+  );
   const isKnown = typed !== null && typed >= since && typed <= now;
   const submit = (event: FormEvent): void => {
     event.preventDefault();
@@ -47,11 +49,11 @@ function Choice({ at, since, onChange }: Omit<MomentPickerProps, 'trigger'>) {
   return (
     <form onSubmit={submit} className="flex flex-col gap-3">
       <div className="flex flex-wrap gap-1.5">
-        {(Object.keys(agos) as Ago[]).map((ago) => (
+        {(Object.keys(presetOffsetsMs) as PresetOffset[]).map((ago) => (
           <Button
             key={ago}
-            disabled={now - agos[ago] < since}
-            onClick={() => onChange(Math.round(now - agos[ago]))}
+            disabled={now - presetOffsetsMs[ago] < since}
+            onClick={() => onChange(Math.round(now - presetOffsetsMs[ago]))}
           >
             {t(`ago.${ago}`)}
           </Button>

@@ -18,7 +18,7 @@ export function TreeMenu({ children, ...props }: TreeMenuProps) {
     const index = pointed === null ? activeIndex : Number(pointed.dataset['index']);
     const row = rows[index];
     if (row?.kind !== 'node') return;
-    setTarget({ row, ...placeOf(event, pointed, index) });
+    setTarget({ row, ...menuPositionOf(event, pointed, index) });
     setOpen(true);
   };
   return (
@@ -32,7 +32,7 @@ export function TreeMenu({ children, ...props }: TreeMenuProps) {
 }
 
 /** Returns the pointer's position. A keyboard event targets the whole tree, so it gets the position of the row. */
-function placeOf(
+function menuPositionOf(
   event: MouseEvent<HTMLElement>,
   pointed: HTMLElement | null,
   index: number,

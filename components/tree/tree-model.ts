@@ -8,7 +8,7 @@ import { joinPath } from '@/lib/protocol/path';
  * If a folder's list is partial (`names.length < matching`), a note row after its rows shows how much is missing.
  */
 
-export interface FolderFault {
+export interface FolderError {
   readonly code: string;
   readonly message: string;
 }
@@ -23,7 +23,7 @@ export interface Folder {
   /** The filter the server already applied to `names`. */
   readonly serverFilter: string;
   readonly loading: boolean;
-  readonly fault: FolderFault | null;
+  readonly fault: FolderError | null;
 }
 
 export interface NodeRow {
@@ -49,7 +49,7 @@ export interface NoteRow {
   readonly level: number;
   readonly shown: number;
   readonly total: number | null;
-  readonly fault: FolderFault | null;
+  readonly fault: FolderError | null;
 }
 
 export type TreeRow = NodeRow | NoteRow;

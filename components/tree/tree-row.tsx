@@ -25,7 +25,7 @@ function indent(level: number): { paddingLeft: number } {
 }
 
 /** Outlines the active row while the tree has the focus. */
-const activeLook =
+const activeClass =
   'group-focus-visible/tree:outline-2 group-focus-visible/tree:-outline-offset-2 group-focus-visible/tree:outline-accent-text';
 
 export interface NodeRowProps {
@@ -66,7 +66,7 @@ export const TreeNodeRow = memo(function TreeNodeRow(props: NodeRowProps & { rea
       className={cx(
         '@container absolute top-0 left-0 flex w-full items-center pr-2 text-sm',
         shown ? 'bg-selected' : marked ? 'bg-accent-soft' : 'hover:bg-hover',
-        active && activeLook,
+        active && activeClass,
       )}
     >
       {changes > 0 && <span key={changes} data-glow aria-hidden className="absolute inset-0" />}
@@ -118,7 +118,7 @@ export interface NoteRowProps {
 /** A status row in place of children: loading, empty, no match, or an error. */
 export const TreeNoteRow = memo(function TreeNoteRow({ id, row, active, top, index }: NoteRowProps) {
   const t = useTranslations('tree');
-  const words = useNoteWords(row);
+  const words = useNoteText(row);
   const fault = row.note === 'fault';
   const busy = row.note === 'loading' || row.note === 'loadingMore';
   return (
@@ -133,7 +133,7 @@ export const TreeNoteRow = memo(function TreeNoteRow({ id, row, active, top, ind
       className={cx(
         'absolute top-0 left-0 flex w-full items-center gap-1.5 pr-2 text-xs',
         fault ? 'text-warn-text' : 'text-ink-3',
-        active && activeLook,
+        active && activeClass,
       )}
     >
       <span className="flex size-5 shrink-0 items-center justify-center" aria-hidden>
@@ -154,7 +154,7 @@ export const TreeNoteRow = memo(function TreeNoteRow({ id, row, active, top, ind
   );
 });
 
-function useNoteWords(row: NoteRow): string {
+function useNoteText(row: NoteRow): string {
   const t = useTranslations('tree');
   const { locale } = useDisplay();
   const total = formatNumber(row.total ?? 0, locale);
@@ -168,11 +168,11 @@ function useNoteWords(row: NoteRow): string {
     case 'noMatch':
       return t('noMatch', { total });
     case 'fault':
-      return faultWords(t, row.fault?.code ?? 'INTERNAL');
+      return errorText(t, row.fault?.code ?? 'INTERNAL');
   }
 }
 
-function faultWords(t: ReturnType<typeof useTranslations<'tree'>>, code: string): string {
+function errorText(t: ReturnType<typeof useTranslations<'tree'>>, code: string): string {
   switch (code) {
     case 'TOO_LARGE':
       return t('tooLargeNote');

@@ -14,7 +14,7 @@ import {
 import { useTranslations } from 'use-intl';
 import { useRowStats } from '@/lib/queries/live';
 import type { RowStats } from '@/lib/queries/row-stats';
-import { between, siblings, type Marks } from './marks';
+import { pathsBetweenRows, siblings, type Marks } from './marks';
 import { commandFor, typeAhead, type KeyContext, type TreeCommand } from './tree-keys';
 import { TreeMenu } from './tree-menu';
 import { namesAround, nearestRow, type Folder, type NodeRow, type TreeRow } from './tree-model';
@@ -136,7 +136,7 @@ function useTreeCommands(
     if (row === undefined) return;
     const from = range.current.to === active ? range.current.from : active;
     range.current = { from, to: activeKey(row) };
-    marking.set(between(rows, indexOf(rows, from), index));
+    marking.set(pathsBetweenRows(rows, indexOf(rows, from), index));
     focusRow(index);
   };
   const perform = (command: TreeCommand): void => {
@@ -278,11 +278,11 @@ function useReveal(
     revealed.current = selected;
     setActive(selected);
     // Centers the row, so that its neighbors are visible too.
-    if (!isInSight(scroller.current, index)) scrollToIndex(index, { align: 'center' });
+    if (!isInViewport(scroller.current, index)) scrollToIndex(index, { align: 'center' });
   }, [selected, rows, setActive, scroller, scrollToIndex]);
 }
 
-function isInSight(scroller: HTMLDivElement | null, index: number): boolean {
+function isInViewport(scroller: HTMLDivElement | null, index: number): boolean {
   if (scroller === null) return false;
   const top = index * rowHeightPx - scroller.scrollTop;
   return top >= 0 && top + rowHeightPx <= scroller.clientHeight;

@@ -2,7 +2,7 @@
 
 import { parseAsArrayOf, parseAsString, useQueryState } from 'nuqs';
 import { useCallback, useEffect, useRef, useState } from 'react';
-import { firstInAddress } from '@/lib/base/short-address';
+import { truncateForUrl } from '@/lib/base/short-address';
 import { ancestors, withExpanded, withoutSubtree } from './tree-model';
 
 export interface Expansion {
@@ -32,9 +32,9 @@ export function useExpanded(path: string, start: string): Expansion {
       first.current = false;
       return;
     }
-    const onTheWay = new Set(['/', start, ...ancestors(start), ...ancestors(path)]);
-    const rest = [...expanded].filter((other) => !onTheWay.has(other));
-    void setInAddress(rest.length === 0 ? null : [...firstInAddress(rest)]);
+    const implied = new Set(['/', start, ...ancestors(start), ...ancestors(path)]);
+    const rest = [...expanded].filter((other) => !implied.has(other));
+    void setInAddress(rest.length === 0 ? null : [...truncateForUrl(rest)]);
   }, [expanded, path, start, setInAddress]);
   const expand = useCallback(
     (paths: readonly string[]) => setExpanded((now) => withExpanded(now, paths)),

@@ -3,7 +3,7 @@
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { useToast } from '@/components/ui/toast';
-import { marksMax, marksOf, noMarks, stillThere, toggled, type Marks } from './marks';
+import { marksMax, marksOf, noMarks, withoutDeletedMarks, toggled, type Marks } from './marks';
 import type { Folder } from './tree-model';
 
 export interface Marking {
@@ -19,7 +19,7 @@ export function useMarks(folders: ReadonlyMap<string, Folder>): Marking {
   const t = useTranslations('tree.marks');
   const toast = useToast();
   const [kept, setKept] = useState(noMarks);
-  const marks = stillThere(kept, folders);
+  const marks = withoutDeletedMarks(kept, folders);
   if (marks !== kept) setKept(marks);
   const put = (next: Marks, wanted: number): void => {
     if (wanted > next.size) toast({ title: t('full', { max: String(marksMax) }) });

@@ -6,7 +6,7 @@ import { useDisplay } from '@/components/ui/display';
 import { clockOf } from '@/lib/base/format';
 import { ApiError } from '@/lib/api/errors';
 import { childrenKey, listsKey, useChildLists, type ChildList } from '@/lib/queries/children';
-import { useMoment } from '@/lib/queries/moment';
+import { usePointInTime } from '@/lib/queries/moment';
 import { countRows, reachable, visibleRows, type Folder, type TreeCounts, type TreeRow } from './tree-model';
 
 /** Above this many children, the server also applies the filter, so that results do not wait for the whole list. */
@@ -24,7 +24,7 @@ export interface Tree {
 /** Returns the tree's rows, and loads each list of children when it is first needed. */
 export function useTree(cluster: string, root: string, expanded: ReadonlySet<string>, filter: string): Tree {
   const client = useQueryClient();
-  const at = useMoment()?.at ?? null;
+  const at = usePointInTime()?.at ?? null;
   const { zone } = useDisplay();
   const deferredFilter = useDeferredValue(filter.trim());
   const open = useMemo(() => reachable({ root, expanded }), [root, expanded]);

@@ -15,20 +15,20 @@ export interface Action {
   readonly danger?: boolean;
 }
 
-export interface Offer {
+export interface ActionGroup {
   /** The target of the actions, such as a znode's path. */
   readonly subject: string;
   readonly actions: readonly Action[];
 }
 
-const offers = new Map<object, Offer>();
+const groups = new Map<object, ActionGroup>();
 const listeners = new Set<() => void>();
-let all: readonly Offer[] = [];
+let all: readonly ActionGroup[] = [];
 
-function put(key: object, offer: Offer | null): void {
-  if (offer === null) offers.delete(key);
-  else offers.set(key, offer);
-  all = [...offers.values()];
+function put(key: object, group: ActionGroup | null): void {
+  if (group === null) groups.delete(key);
+  else groups.set(key, group);
+  all = [...groups.values()];
   for (const listener of listeners) listener();
 }
 
@@ -38,19 +38,19 @@ function subscribe(listener: () => void): () => void {
 }
 
 /** Adds the actions to the command palette while the component is mounted. */
-export function useOffer(offer: Offer): void {
+export function useRegisterActions(group: ActionGroup): void {
   const key = useRef({});
-  useEffect(() => put(key.current, offer));
+  useEffect(() => put(key.current, group));
   useEffect(() => {
     const mine = key.current;
     return () => put(mine, null);
   }, []);
 }
 
-const none: readonly Offer[] = [];
+const none: readonly ActionGroup[] = [];
 
 /** Returns all registered actions, in the order of their components. */
-export function useOffers(): readonly Offer[] {
+export function useRegisteredActions(): readonly ActionGroup[] {
   return useSyncExternalStore(
     subscribe,
     () => all,

@@ -2,15 +2,15 @@
 
 import type { ClusterView } from '@/lib/api/clusters';
 import { cx } from './cx';
-import { NamedPlace } from './copy-route';
+import { ClusterPathLabel } from './copy-route';
 
-export interface ChangedPlaceProps {
+export interface ChangeTargetNoteProps {
   readonly cluster: ClusterView;
   readonly path: string;
 }
 
 /** Shows the target of a pending change: the cluster with its colour and production badge, and the full path. */
-export function ChangedPlace({ cluster, path }: ChangedPlaceProps) {
+export function ChangeTargetNote({ cluster, path }: ChangeTargetNoteProps) {
   return (
     <p
       className={cx(
@@ -18,7 +18,7 @@ export function ChangedPlace({ cluster, path }: ChangedPlaceProps) {
         cluster.production ? 'border-danger' : 'border-line',
       )}
     >
-      <NamedPlace cluster={cluster.id} path={path} clusters={[cluster]} />
+      <ClusterPathLabel cluster={cluster.id} path={path} clusters={[cluster]} />
     </p>
   );
 }

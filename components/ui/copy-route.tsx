@@ -2,13 +2,13 @@
 
 import { ArrowRight } from 'lucide-react';
 import { useTranslations } from 'use-intl';
-import type { CopyPlaces } from '@/lib/api/changes';
+import type { CopyEndpoints } from '@/lib/api/changes';
 import type { ClusterView } from '@/lib/api/clusters';
 import { ClusterName } from './cluster-name';
 import { VisibleText } from './visible-text';
 
 export interface CopyRouteProps {
-  readonly copy: CopyPlaces;
+  readonly copy: CopyEndpoints;
   /** The destination cluster. */
   readonly target: string;
   readonly clusters: readonly ClusterView[];
@@ -19,9 +19,9 @@ export function CopyRoute({ copy, target, clusters }: CopyRouteProps) {
   const t = useTranslations('common');
   return (
     <span className="inline-flex flex-wrap items-center gap-x-2 gap-y-1">
-      <NamedPlace cluster={copy.from.cluster} path={copy.from.path} clusters={clusters} />
+      <ClusterPathLabel cluster={copy.from.cluster} path={copy.from.path} clusters={clusters} />
       <ArrowRight aria-label={t('to')} size={13} className="shrink-0 text-ink-3" />
-      <NamedPlace
+      <ClusterPathLabel
         cluster={target}
         path={copy.into ? `${copy.to === '/' ? '' : copy.to}/…` : copy.to}
         clusters={clusters}
@@ -30,13 +30,13 @@ export function CopyRoute({ copy, target, clusters }: CopyRouteProps) {
   );
 }
 
-interface NamedPlaceProps {
+interface ClusterPathLabelProps {
   readonly cluster: string;
   readonly path: string;
   readonly clusters: readonly ClusterView[];
 }
 
-export function NamedPlace({ cluster, path, clusters }: NamedPlaceProps) {
+export function ClusterPathLabel({ cluster, path, clusters }: ClusterPathLabelProps) {
   const view = clusters.find(({ id }) => id === cluster);
   return (
     <span className="inline-flex flex-wrap items-center gap-x-2">

@@ -40,7 +40,7 @@ export interface AlertDialogProps {
 
 const backdrop =
   'fixed inset-0 z-40 bg-scrim transition-opacity duration-150 data-ending-style:opacity-0 data-starting-style:opacity-0';
-const place = 'fixed top-[8vh] left-1/2 z-40 -translate-x-1/2 max-h-[84vh]';
+const position = 'fixed top-[8vh] left-1/2 z-40 -translate-x-1/2 max-h-[84vh]';
 const sheet = 'flex w-[calc(100vw-24px)] flex-col rounded-base bg-surface shadow-lift';
 const widths = {
   small: 'max-w-[440px]',
@@ -68,7 +68,7 @@ export function Dialog(props: DialogProps) {
             props.initialFocus ?? (() => body.current?.querySelector<HTMLElement>(controls) ?? true)
           }
           finalFocus={() => props.finalFocus?.() ?? true}
-          className={cx('pop', place, sheet, widths[props.size ?? 'medium'])}
+          className={cx('pop', position, sheet, widths[props.size ?? 'medium'])}
         >
           <header className="flex items-start gap-3 border-b border-line px-4 py-3">
             <div className="min-w-0 grow pt-1">
@@ -105,7 +105,7 @@ export function AlertDialog(props: AlertDialogProps) {
     <BaseAlert.Root open={props.open} onOpenChange={props.onOpenChange}>
       <BaseAlert.Portal>
         <BaseAlert.Backdrop className={backdrop} />
-        <BaseAlert.Popup className={cx('pop', place, sheet, widths.small)}>
+        <BaseAlert.Popup className={cx('pop', position, sheet, widths.small)}>
           <div className="min-h-0 overflow-y-auto px-4 pt-4 pb-3">
             <BaseAlert.Title className="text-md break-words">{props.title}</BaseAlert.Title>
             <BaseAlert.Description render={<div />} className="mt-2 text-sm text-ink-2">

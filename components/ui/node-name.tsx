@@ -16,23 +16,23 @@ export interface NodeNameProps {
 
 /** A znode's name, truncated to fit without hiding the part that differs from its siblings. */
 export function NodeName({ name, quietFrom = name.length, title = name, difference = null }: NodeNameProps) {
-  const places = cutsOf(name, difference);
+  const boundaries = cutsOf(name, difference);
   const part = (from: number, to: number) => <Part name={name} from={from} to={to} quietFrom={quietFrom} />;
-  if (places.length === 0) {
+  if (boundaries.length === 0) {
     return (
       <span className="block min-w-0 truncate font-mono text-xs whitespace-pre" title={title}>
         {part(0, name.length)}
       </span>
     );
   }
-  const last = places.length - 1;
+  const last = boundaries.length - 1;
   return (
     <span className="flex min-w-0 font-mono text-xs whitespace-pre" title={title}>
       {/* Screen readers would read the segments as separate words, so they get the whole name here. */}
       <span className="sr-only select-none">{name}</span>
-      {[0, ...places].map((from, index) => (
-        <span key={index} aria-hidden className={look(index, last, difference !== null)}>
-          {part(from, places[index] ?? name.length)}
+      {[0, ...boundaries].map((from, index) => (
+        <span key={index} aria-hidden className={segmentClass(index, last, difference !== null)}>
+          {part(from, boundaries[index] ?? name.length)}
         </span>
       ))}
     </span>
@@ -49,7 +49,7 @@ function cutsOf(name: string, difference: Difference | null): number[] {
 }
 
 /** Segments shrink in turn: the common prefix first, and the differing part last. */
-function look(index: number, last: number, differs: boolean): string {
+function segmentClass(index: number, last: number, differs: boolean): string {
   if (!differs) return index === 0 ? 'truncate' : 'shrink-0';
   if (index === 0) return 'min-w-[5ch] shrink-[100000] truncate';
   return index <= last ? 'min-w-[12ch] shrink-[300] truncate' : 'min-w-0 truncate';

@@ -7,14 +7,14 @@ import { sequenceMax, sequenceNearEnd } from '@/lib/base/sequence-numbers';
 import { cx } from './cx';
 import { useDisplay } from './display';
 
-export interface NumbersNoteProps {
+export interface SequenceLimitNoteProps {
   /** How many sequence numbers the znode has assigned to its children. */
   readonly used: number;
   readonly className?: string;
 }
 
 /** Warns when a znode is about to run out of sequence numbers. */
-export function NumbersNote({ used, className }: NumbersNoteProps) {
+export function SequenceLimitNote({ used, className }: SequenceLimitNoteProps) {
   const t = useTranslations('problems');
   const { locale } = useDisplay();
   if (used < sequenceNearEnd) return null;

@@ -15,13 +15,13 @@ interface Read {
 }
 
 /** The translation function of the surrounding page. */
-type Words = (key: 'read' | 'readAgain' | 'cost') => string;
+type Translate = (key: 'read' | 'readAgain' | 'cost') => string;
 
 export function ReadButton(props: {
   readonly read: Read;
   /** Whether the data has been read before. */
   readonly again: boolean;
-  readonly text: Words;
+  readonly text: Translate;
 }) {
   const { read, again, text } = props;
   return (

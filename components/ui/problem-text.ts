@@ -4,11 +4,11 @@ import type { Problem } from '@/lib/api/problems';
 import { useDisplay } from './display';
 
 /** Untyped, because each kind of problem has different placeholder values. */
-type Say = (key: string, values: Readonly<Record<string, string>>) => string;
+type Translate = (key: string, values: Readonly<Record<string, string>>) => string;
 
 /** Returns translators for a problem's description (`is`) and its advice (`next`). */
 export function useProblemText(): Readonly<Record<'is' | 'next', (problem: Problem) => string>> {
-  const t = useTranslations('problems') as unknown as Say;
+  const t = useTranslations('problems') as unknown as Translate;
   const { locale } = useDisplay();
   const text = (part: 'is' | 'next') => (problem: Problem) =>
     t(`${part}.${problem.kind}`, problemFigures(problem, locale));

@@ -25,7 +25,7 @@ export function RefreshControl(props: RefreshControlProps) {
   const { at, busy, everyMs, onRefresh, choice, onChoice } = props;
   const t = useTranslations('common.refreshing');
   const common = useTranslations('common');
-  const words = (of: RefreshChoice) => {
+  const labelOf = (of: RefreshChoice) => {
     if (of === 'off') return t('off');
     const seconds = of === 'auto' ? everyMs / 1000 : Number(of);
     return t(of === 'auto' ? 'auto' : 'every', { seconds: String(seconds) });
@@ -42,8 +42,8 @@ export function RefreshControl(props: RefreshControlProps) {
       <Menu
         align="end"
         trigger={
-          <Button aria-label={t('label', { choice: words(choice) })}>
-            <span>{words(choice)}</span>
+          <Button aria-label={t('label', { choice: labelOf(choice) })}>
+            <span>{labelOf(choice)}</span>
             <ChevronDown aria-hidden size={13} className="text-ink-3" />
           </Button>
         }
@@ -52,7 +52,7 @@ export function RefreshControl(props: RefreshControlProps) {
           label={t('title')}
           value={choice}
           onChange={onChoice}
-          options={refreshChoices.map((value) => ({ value, label: words(value) }))}
+          options={refreshChoices.map((value) => ({ value, label: labelOf(value) }))}
         />
       </Menu>
     </span>

@@ -53,14 +53,14 @@ export function CommandLines({
   );
 }
 
-export interface SameCommandProps {
+export interface EquivalentCommandsProps {
   readonly cluster: Connection | undefined;
   /** Returns null while the form is incomplete. */
   readonly commands: () => CommandList | null;
 }
 
 /** Shows a dialog's action as commands for the terminal and for zkCli.sh. */
-export function SameCommand({ cluster, commands }: SameCommandProps) {
+export function EquivalentCommands({ cluster, commands }: EquivalentCommandsProps) {
   return (
     cluster && <CommandDetails>{() => <CommandLines cluster={cluster} list={commands()} />}</CommandDetails>
   );

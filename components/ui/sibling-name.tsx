@@ -6,12 +6,12 @@ import { clockOf } from '@/lib/base/format';
 import { NodeName } from './node-name';
 
 /** The number of neighbours to compare on each side: about one screen. */
-const reach = 30;
+const neighboursMax = 30;
 
 /** Joins a name's neighbours into one string, so that an unchanged string means an unchanged rendering. */
 export function namesAround(names: readonly string[], index: number): string {
   if ((names[index]?.length ?? 0) <= shortNameMax) return '';
-  return names.slice(Math.max(0, index - reach), index + reach + 1).join('/');
+  return names.slice(Math.max(0, index - neighboursMax), index + neighboursMax + 1).join('/');
 }
 
 /** A child's readable name, truncated so that it still differs from its neighbours. The stored name shows on hover. */

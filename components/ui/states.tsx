@@ -5,7 +5,7 @@ import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import type { Certainty } from '@/lib/api/certainty';
 import { ApiError, isApiError } from '@/lib/api/errors';
-import { lostCheck } from '@/lib/api/lost-check';
+import { outcomeCheckOf } from '@/lib/api/lost-check';
 import { formatAbsolute } from '@/lib/base/format';
 import { pagePaths } from '@/lib/queries/paths';
 import { Button, buttonClass } from './button';
@@ -42,7 +42,7 @@ export function EmptyState(props: EmptyStateProps) {
 }
 
 /** A compact empty state for a panel: one line with the reason, and one about what will appear there. */
-export function Nothing({ icon: Icon = Inbox, title, children }: EmptyStateProps) {
+export function CompactEmptyState({ icon: Icon = Inbox, title, children }: EmptyStateProps) {
   return (
     <div className="flex gap-2.5 px-3 py-2.5">
       <Icon aria-hidden size={14} className="mt-[3px] shrink-0 text-ink-3" />
@@ -66,17 +66,17 @@ export interface ErrorStateProps {
 
 /** Shows an error, its subject and the next step in the user's language, with the server's message as a detail. */
 export function ErrorState({ error, subject, onRetry, actions, className }: ErrorStateProps) {
-  const words = useErrorWords(error);
+  const errorText = useErrorText(error);
   const t = useTranslations('common');
   return (
     <div role="alert" className={cx('flex flex-col items-center gap-2 px-4 py-8 text-center', className)}>
       <CircleAlert aria-hidden size={20} className="text-danger-text" />
-      <p className="text-sm font-medium">{words.title}</p>
+      <p className="text-sm font-medium">{errorText.title}</p>
       {subject !== undefined && <p className="font-mono text-xs break-all text-ink-2">{subject}</p>}
-      <p className="max-w-prose text-sm text-balance text-ink-2">{words.next}</p>
-      {words.enableWith !== null && <CopyLine line={words.enableWith} what={t('configLine')} />}
-      {words.detail !== null && (
-        <p className="max-w-prose font-mono text-xs break-words text-ink-3">{words.detail}</p>
+      <p className="max-w-prose text-sm text-balance text-ink-2">{errorText.next}</p>
+      {errorText.enableWith !== null && <CopyLine line={errorText.enableWith} what={t('configLine')} />}
+      {errorText.detail !== null && (
+        <p className="max-w-prose font-mono text-xs break-words text-ink-3">{errorText.detail}</p>
       )}
       <div className="mt-1 flex flex-wrap justify-center gap-2">
         {onRetry !== undefined && (
@@ -105,33 +105,33 @@ function WhyLink({ error }: { readonly error: unknown }) {
 
 /** A compact `ErrorState`, for a form or above content that stays on screen. */
 export function ErrorNote({ error, subject, onRetry, actions, className }: ErrorStateProps) {
-  const words = useErrorWords(error);
+  const errorText = useErrorText(error);
   const t = useTranslations('common');
   // The change was applied, and only the response was lost.
-  const isMade = lostCheck(error)?.found === 'applied';
-  const Icon = isMade ? CircleCheck : CircleAlert;
-  const tone = isMade ? 'text-good-text' : 'text-danger-text';
+  const isApplied = outcomeCheckOf(error)?.found === 'applied';
+  const Icon = isApplied ? CircleCheck : CircleAlert;
+  const tone = isApplied ? 'text-good-text' : 'text-danger-text';
   return (
     <div
       role="alert"
       className={cx(
         'flex items-start gap-2 rounded-base px-3 py-2 text-sm',
-        isMade ? 'bg-good-soft' : 'bg-danger-soft',
+        isApplied ? 'bg-good-soft' : 'bg-danger-soft',
         className,
       )}
     >
       <Icon aria-hidden size={15} className={cx('mt-0.5 shrink-0', tone)} />
       <div className="min-w-0 grow">
         <p className={cx('font-medium', tone)}>
-          {words.title}
+          {errorText.title}
           {subject !== undefined && (
             <span className="ml-1.5 font-mono text-xs font-normal break-all">{subject}</span>
           )}
         </p>
-        <p className="text-ink-2">{words.next}</p>
-        {words.enableWith !== null && <CopyLine line={words.enableWith} what={t('configLine')} />}
-        {words.detail !== null && (
-          <p className="mt-0.5 font-mono text-xs break-words text-ink-2">{words.detail}</p>
+        <p className="text-ink-2">{errorText.next}</p>
+        {errorText.enableWith !== null && <CopyLine line={errorText.enableWith} what={t('configLine')} />}
+        {errorText.detail !== null && (
+          <p className="mt-0.5 font-mono text-xs break-words text-ink-2">{errorText.detail}</p>
         )}
       </div>
       {onRetry !== undefined && <Button onClick={onRetry}>{t('retry')}</Button>}
@@ -142,7 +142,7 @@ export function ErrorNote({ error, subject, onRetry, actions, className }: Error
   );
 }
 
-export interface ErrorWords {
+export interface ErrorText {
   readonly title: string;
   readonly next: string;
   /** The server's message, in English. */
@@ -152,11 +152,11 @@ export interface ErrorWords {
 }
 
 /** Translates an error. Every `ApiErrorCode` needs its own text, or this does not compile. */
-export function useErrorWords(error: unknown): ErrorWords {
+export function useErrorText(error: unknown): ErrorText {
   const t = useTranslations('errors');
   const past = useTranslations('recorder.certainty');
   const { locale, zone } = useDisplay();
-  const check = lostCheck(error);
+  const check = outcomeCheckOf(error);
   if (check !== null) {
     const { found, why, path } = check;
     const next = t(`lost.${why}`, { path: path ?? '' });

@@ -75,7 +75,7 @@ export function VirtualTable<Row>(props: VirtualTableProps<Row>) {
       }
       tabIndex={0}
       onKeyDown={onKey}
-      className={cx('group/grid relative overflow-auto', focusLook(current), props.className)}
+      className={cx('group/grid relative overflow-auto', focusClass(current), props.className)}
     >
       <div style={{ minWidth: props.minWidthPx }}>
         <Head {...props} grid={grid} />
@@ -139,7 +139,7 @@ function Cells<Row>({ columns, row, across }: CellsProps<Row>) {
 }
 
 /** The active row shows the focus ring. Without an active row, the grid does. */
-function focusLook(current: number | null): string {
+function focusClass(current: number | null): string {
   return current === null ? 'focus-visible:-outline-offset-2' : 'focus-visible:outline-none';
 }
 

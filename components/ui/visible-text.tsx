@@ -11,14 +11,14 @@ export interface VisibleTextProps {
 export function VisibleText({ text, from = 0, to = text.length }: VisibleTextProps) {
   const marks = [...text.matchAll(hiddenCharacters)].filter(({ index }) => index >= from && index < to);
   if (marks.length === 0) return text.slice(from, to);
-  return marks.flatMap(({ 0: found, index }, place) => {
+  return marks.flatMap(({ 0: found, index }, position) => {
     const end = index + found.length;
     return [
-      ...(place === 0 ? [text.slice(from, index)] : []),
+      ...(position === 0 ? [text.slice(from, index)] : []),
       <span key={index} className="rounded-base bg-warn-soft px-0.5 text-warn-text">
         {hiddenCode(found)}
       </span>,
-      text.slice(end, marks[place + 1]?.index ?? to),
+      text.slice(end, marks[position + 1]?.index ?? to),
     ];
   });
 }

@@ -1,12 +1,12 @@
-import { hasPath, hasSubtree } from './path-pattern';
-import type { Right } from './rights';
-import { concerns, namesFor, type Claims, type Role } from './roles';
+import { patternMatchesPath, patternCoversSubtree } from './path-pattern';
+import type { RolePermission } from './rights';
+import { appliesToCluster, roleSubjectsOf, type Claims, type Role } from './roles';
 
 /** Explains why a user has or lacks a permission. The pages and the command line share this code. */
 
-export interface Question {
+export interface PermissionQuery {
   readonly cluster: string;
-  readonly right: Right;
+  readonly right: RolePermission;
   /** Null for the whole cluster. */
   readonly path: string | null;
   /** Includes the znode's descendants. */
@@ -18,19 +18,19 @@ export type Verdict = 'grants' | 'who' | 'cluster' | 'right' | 'path';
 
 /** Returns the matching entries of `who`, which show the group that gave the user the role. */
 export function matchedBy(role: Role, claims: Claims): readonly string[] {
-  const names = namesFor(claims);
+  const names = roleSubjectsOf(claims);
   return role.who.filter((who) => names.has(who));
 }
 
-function hasPlace({ paths }: Role, { path, isDeep }: Question): boolean {
+function coversPath({ paths }: Role, { path, isDeep }: PermissionQuery): boolean {
   if (paths === null) return true;
-  if (path === null) return paths.some((pattern) => hasSubtree(pattern, '/'));
-  return paths.some((pattern) => (isDeep ? hasSubtree : hasPath)(pattern, path));
+  if (path === null) return paths.some((pattern) => patternCoversSubtree(pattern, '/'));
+  return paths.some((pattern) => (isDeep ? patternCoversSubtree : patternMatchesPath)(pattern, path));
 }
 
-export function verdictOf(role: Role, claims: Claims, question: Question): Verdict {
+export function verdictOf(role: Role, claims: Claims, question: PermissionQuery): Verdict {
   if (matchedBy(role, claims).length === 0) return 'who';
-  if (!concerns(role, question.cluster)) return 'cluster';
+  if (!appliesToCluster(role, question.cluster)) return 'cluster';
   if (!role.can.has(question.right)) return 'right';
-  return hasPlace(role, question) ? 'grants' : 'path';
+  return coversPath(role, question) ? 'grants' : 'path';
 }

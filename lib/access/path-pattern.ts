@@ -1,4 +1,4 @@
-import { pathFault } from '@/lib/protocol/path';
+import { pathError } from '@/lib/protocol/path';
 
 /**
  * A path pattern in a role: literal names, `*` for one whole name, and a final `/**` for a znode and its descendants.
@@ -15,9 +15,9 @@ export interface PathPattern {
 const namesOf = (path: string): string[] => (path === '/' ? [] : path.slice(1).split('/'));
 
 /** Returns why `text` is not a valid pattern, or null if it is valid. */
-export function patternFault(text: string): string | null {
+export function pathPatternError(text: string): string | null {
   const path = text.endsWith('/**') ? text.slice(0, -'/**'.length) || '/' : text;
-  const fault = pathFault(path);
+  const fault = pathError(path);
   if (fault !== null) return fault;
   const odd = namesOf(path).find((name) => name.includes('*') && name !== '*');
   if (odd === undefined) return null;
@@ -34,37 +34,37 @@ export function pathPattern(text: string): PathPattern {
 }
 
 /** Whether the pattern and the path match up to the length of the shorter one. */
-function agree({ names }: PathPattern, path: readonly string[]): boolean {
+function prefixMatches({ names }: PathPattern, path: readonly string[]): boolean {
   const common = Math.min(names.length, path.length);
   for (let at = 0; at < common; at += 1) if (names[at] !== null && names[at] !== path[at]) return false;
   return true;
 }
 
-export function hasPath(pattern: PathPattern, path: string): boolean {
+export function patternMatchesPath(pattern: PathPattern, path: string): boolean {
   const names = namesOf(path);
   const fits = pattern.isDeep ? names.length >= pattern.names.length : names.length === pattern.names.length;
-  return fits && agree(pattern, names);
+  return fits && prefixMatches(pattern, names);
 }
 
 /** Whether the pattern matches this znode and all of its present and future descendants. */
-export function hasSubtree(pattern: PathPattern, path: string): boolean {
-  return pattern.isDeep && hasPath(pattern, path);
+export function patternCoversSubtree(pattern: PathPattern, path: string): boolean {
+  return pattern.isDeep && patternMatchesPath(pattern, path);
 }
 
 /** Whether the pattern could match a descendant of this znode. */
-export function leadsBelow(pattern: PathPattern, path: string): boolean {
+export function mayMatchDescendant(pattern: PathPattern, path: string): boolean {
   const names = namesOf(path);
-  return (pattern.isDeep || names.length < pattern.names.length) && agree(pattern, names);
+  return (pattern.isDeep || names.length < pattern.names.length) && prefixMatches(pattern, names);
 }
 
 /** Returns which child of this znode matches or leads to a match: any (`null`), one name, or none (`undefined`). */
 export function childName(pattern: PathPattern, path: string): string | null | undefined {
-  if (!leadsBelow(pattern, path)) return undefined;
+  if (!mayMatchDescendant(pattern, path)) return undefined;
   return pattern.names[namesOf(path).length] ?? null;
 }
 
 /** Returns the pattern of the paths that match both, or null if there are none. */
-export function patternOfBoth(left: PathPattern, right: PathPattern): PathPattern | null {
+export function intersectPatterns(left: PathPattern, right: PathPattern): PathPattern | null {
   const [short, long] = left.names.length <= right.names.length ? [left, right] : [right, left];
   if (short.names.length < long.names.length && !short.isDeep) return null;
   const names = long.names.map((name, at) => name ?? short.names[at] ?? null);

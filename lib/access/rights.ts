@@ -1,6 +1,6 @@
 /** The permissions that roles can grant. The pages, the command line and the configuration all use this list. */
 
-export const rights = [
+export const rolePermissions = [
   'read',
   'edit',
   'delete',
@@ -13,10 +13,10 @@ export const rights = [
   'approve',
   'audit',
 ] as const;
-export type Right = (typeof rights)[number];
+export type RolePermission = (typeof rolePermissions)[number];
 
 /** These permissions include `read`, because they cannot be used without seeing znodes. */
-export const withRead: ReadonlySet<Right> = new Set([
+export const permissionsImplyingRead: ReadonlySet<RolePermission> = new Set([
   'edit',
   'delete',
   'acl',
@@ -29,10 +29,12 @@ export const withRead: ReadonlySet<Right> = new Set([
 ]);
 
 /** A permission as written in a role. `all` means every permission. */
-export type Granted = Right | 'all';
+export type GrantedPermission = RolePermission | 'all';
 
-export function grantedRights(names: readonly Granted[]): ReadonlySet<Right> {
-  const granted = new Set<Right>(names.flatMap((name) => (name === 'all' ? rights : [name])));
-  if ([...granted].some((right) => withRead.has(right))) granted.add('read');
+export function grantedPermissions(names: readonly GrantedPermission[]): ReadonlySet<RolePermission> {
+  const granted = new Set<RolePermission>(
+    names.flatMap((name) => (name === 'all' ? rolePermissions : [name])),
+  );
+  if ([...granted].some((right) => permissionsImplyingRead.has(right))) granted.add('read');
   return granted;
 }

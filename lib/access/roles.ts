@@ -1,19 +1,25 @@
-import { childName, hasPath, hasSubtree, leadsBelow, type PathPattern } from './path-pattern';
-import type { Right } from './rights';
+import {
+  childName,
+  patternMatchesPath,
+  patternCoversSubtree,
+  mayMatchDescendant,
+  type PathPattern,
+} from './path-pattern';
+import type { RolePermission } from './rights';
 
 /** Roles only grant permissions. Anything that no role grants is denied. */
 
 /** The clusters and paths that a rule applies to. Null means all. */
-export interface Place {
+export interface RuleScope {
   readonly clusters: readonly string[] | null;
   readonly paths: readonly PathPattern[] | null;
 }
 
-export interface Role extends Place {
+export interface Role extends RuleScope {
   readonly name: string;
   /** `*`, `user:ann`, `group:sre` or `token:deploy`. */
   readonly who: readonly string[];
-  readonly can: ReadonlySet<Right>;
+  readonly can: ReadonlySet<RolePermission>;
 }
 
 /** The caller's identity, as given by the login method. */
@@ -26,48 +32,52 @@ export interface Claims {
 }
 
 /** Returns the `who` entries that match these claims. Names must be exactly equal: a look-alike is another user. */
-export function namesFor(claims: Claims): ReadonlySet<string> {
+export function roleSubjectsOf(claims: Claims): ReadonlySet<string> {
   const names = new Set(['*', ...claims.groups.map((group) => `group:${group}`)]);
   if (claims.user !== null) names.add(`user:${claims.user}`);
   if (claims.token !== null) names.add(`token:${claims.token}`);
   return names;
 }
 
-export function isAmong(role: Role, names: ReadonlySet<string>): boolean {
+export function isAssignedTo(role: Role, names: ReadonlySet<string>): boolean {
   return role.who.some((who) => names.has(who));
 }
 
-export function concerns({ clusters }: Place, cluster: string): boolean {
+export function appliesToCluster({ clusters }: RuleScope, cluster: string): boolean {
   return clusters === null || clusters.includes(cluster);
 }
 
 /** Whether a rule such as `masked` or `approval` applies to this znode. */
-export function hasZnode(place: Place, cluster: string, path: string): boolean {
-  return concerns(place, cluster) && (place.paths?.some((pattern) => hasPath(pattern, path)) ?? true);
+export function appliesToZnode(scope: RuleScope, cluster: string, path: string): boolean {
+  return (
+    appliesToCluster(scope, cluster) &&
+    (scope.paths?.some((pattern) => patternMatchesPath(pattern, path)) ?? true)
+  );
 }
 
 /** Whether a rule applies to this znode or could apply to a descendant. */
-export function touchesSubtree(place: Place, cluster: string, path: string): boolean {
+export function touchesSubtree(scope: RuleScope, cluster: string, path: string): boolean {
   return (
-    concerns(place, cluster) &&
-    (place.paths?.some((pattern) => hasPath(pattern, path) || leadsBelow(pattern, path)) ?? true)
+    appliesToCluster(scope, cluster) &&
+    (scope.paths?.some((pattern) => patternMatchesPath(pattern, path) || mayMatchDescendant(pattern, path)) ??
+      true)
   );
 }
 
 /** A caller's permissions in one cluster. */
-export interface Reach {
+export interface ClusterPermissions {
   /** Granted somewhere in the cluster. */
-  has(right: Right): boolean;
+  has(right: RolePermission): boolean;
   /** Granted in the whole cluster. */
-  hasAll(right: Right): boolean;
+  hasAll(right: RolePermission): boolean;
   /** Granted on this znode. */
-  at(right: Right, path: string): boolean;
+  at(right: RolePermission, path: string): boolean;
   /** Granted on this znode and all of its present and future descendants. */
-  below(right: Right, path: string): boolean;
+  below(right: RolePermission, path: string): boolean;
   /** Granted on some possible descendant, so the caller must be able to navigate through this znode. */
-  leads(right: Right, path: string): boolean;
+  leads(right: RolePermission, path: string): boolean;
   /** The names of the children on or below which the permission is granted, or null for any name. */
-  children(right: Right, path: string): ReadonlySet<string> | null;
+  children(right: RolePermission, path: string): ReadonlySet<string> | null;
 }
 
 function childNames(patterns: readonly PathPattern[], path: string): ReadonlySet<string> | null {
@@ -81,24 +91,24 @@ function childNames(patterns: readonly PathPattern[], path: string): ReadonlySet
 }
 
 /** Merges roles and indexes them by permission. Users with the same roles can share the result. */
-export function reachOf(roles: readonly Role[]): Reach {
+export function permissionsOfRoles(roles: readonly Role[]): ClusterPermissions {
   // Null means the whole cluster.
-  const granted = new Map<Right, readonly PathPattern[] | null>();
+  const granted = new Map<RolePermission, readonly PathPattern[] | null>();
   for (const { can, paths } of roles)
     for (const right of can) {
       const before = granted.get(right);
       granted.set(right, before === null || paths === null ? null : [...(before ?? []), ...paths]);
     }
-  const some = (right: Right, fits: (pattern: PathPattern) => boolean): boolean => {
+  const some = (right: RolePermission, fits: (pattern: PathPattern) => boolean): boolean => {
     const patterns = granted.get(right);
     return patterns === null || patterns?.some(fits) === true;
   };
   return {
     has: (right) => granted.has(right),
-    hasAll: (right) => some(right, (pattern) => hasSubtree(pattern, '/')),
-    at: (right, path) => some(right, (pattern) => hasPath(pattern, path)),
-    below: (right, path) => some(right, (pattern) => hasSubtree(pattern, path)),
-    leads: (right, path) => some(right, (pattern) => leadsBelow(pattern, path)),
+    hasAll: (right) => some(right, (pattern) => patternCoversSubtree(pattern, '/')),
+    at: (right, path) => some(right, (pattern) => patternMatchesPath(pattern, path)),
+    below: (right, path) => some(right, (pattern) => patternCoversSubtree(pattern, path)),
+    leads: (right, path) => some(right, (pattern) => mayMatchDescendant(pattern, path)),
     children(right, path) {
       const patterns = granted.get(right) ?? null;
       if (patterns === null) return granted.has(right) ? null : new Set();
@@ -116,7 +126,10 @@ function inBoth(
 }
 
 /** A token may do no more than its owner, and no more than its own limits allow. */
-export function bothOf(left: Reach, right: Reach): Reach {
+export function intersectPermissions(
+  left: ClusterPermissions,
+  right: ClusterPermissions,
+): ClusterPermissions {
   return {
     has: (can) => left.has(can) && right.has(can),
     hasAll: (can) => left.hasAll(can) && right.hasAll(can),
@@ -130,7 +143,7 @@ export function bothOf(left: Reach, right: Reach): Reach {
 const yes = (): boolean => true;
 const no = (): boolean => false;
 /** Applies if the console requires no login. */
-export const everything: Reach = {
+export const fullAccess: ClusterPermissions = {
   has: yes,
   hasAll: yes,
   at: yes,
@@ -138,7 +151,7 @@ export const everything: Reach = {
   leads: yes,
   children: () => null,
 };
-export const nothing: Reach = {
+export const noAccess: ClusterPermissions = {
   has: no,
   hasAll: no,
   at: no,

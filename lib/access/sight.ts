@@ -1,11 +1,11 @@
 import { joinPath, nodeName, parentPath } from '@/lib/protocol/path';
-import type { Reach } from './roles';
+import type { ClusterPermissions } from './roles';
 
 /**
  * The part of a cluster's tree that a user can see. Of an ancestor that only leads to readable znodes, just the name is
  * shown. All other unreadable znodes appear not to exist, in lists, counts, events and errors.
  */
-export interface Sight {
+export interface Visibility {
   /** The whole tree is visible, so services can skip filtering. */
   readonly isWhole: boolean;
   /** Whether the znode's value, ACL and Stat are visible. A Stat also counts children, so see `seesBelow`. */
@@ -15,39 +15,39 @@ export interface Sight {
   /** Whether the roles could make a descendant visible. */
   leads(path: string): boolean;
   /** Whether the znode's name is visible. */
-  shows(path: string): boolean;
+  showsName(path: string): boolean;
   /** The names of the children that are shown if they exist, or null for any name, as with a `*` in a role. */
   children(path: string): ReadonlySet<string> | null;
   /** Filters a list of children. Returns the same array if any name is visible. */
-  among(path: string, names: readonly string[]): readonly string[];
+  visibleChildren(path: string, names: readonly string[]): readonly string[];
 }
 
 const yes = (): boolean => true;
-export const wholeSight: Sight = {
+export const fullVisibility: Visibility = {
   isWhole: true,
   sees: yes,
   seesBelow: yes,
   leads: yes,
-  shows: yes,
+  showsName: yes,
   children: () => null,
-  among: (_, names) => names,
+  visibleChildren: (_, names) => names,
 };
 
-export function sightOf(reach: Reach): Sight {
-  if (reach.hasAll('read')) return wholeSight;
-  const children = (path: string) => reach.children('read', path);
+export function visibilityOf(permissions: ClusterPermissions): Visibility {
+  if (permissions.hasAll('read')) return fullVisibility;
+  const children = (path: string) => permissions.children('read', path);
   return {
     isWhole: false,
-    sees: (path) => reach.at('read', path),
-    seesBelow: (path) => reach.below('read', path),
-    leads: (path) => reach.leads('read', path),
-    shows(path) {
-      if (path === '/') return reach.has('read');
+    sees: (path) => permissions.at('read', path),
+    seesBelow: (path) => permissions.below('read', path),
+    leads: (path) => permissions.leads('read', path),
+    showsName(path) {
+      if (path === '/') return permissions.has('read');
       const shown = children(parentPath(path));
       return shown === null || shown.has(nodeName(path));
     },
     children,
-    among(path, names) {
+    visibleChildren(path, names) {
       const shown = children(path);
       return shown === null ? names : names.filter((name) => shown.has(name));
     },
@@ -55,20 +55,22 @@ export function sightOf(reach: Reach): Sight {
 }
 
 /** Returns the topmost visible znodes of a partly visible subtree, as far as the roles name them. They may not exist. */
-export function rootsBelow(sight: Sight, path: string): string[] {
-  if (sight.sees(path)) return [path];
-  const names = sight.children(path);
-  return names === null ? [path] : [...names].flatMap((name) => rootsBelow(sight, joinPath(path, name)));
+export function visibleRoots(visibility: Visibility, path: string): string[] {
+  if (visibility.sees(path)) return [path];
+  const names = visibility.children(path);
+  return names === null
+    ? [path]
+    : [...names].flatMap((name) => visibleRoots(visibility, joinPath(path, name)));
 }
 
 /**
  * Returns the start page of a user who sees part of the tree: descends from the root while only one child is visible.
  * Returns null if the root is readable, or if no single child is visible.
  */
-export function homeOf(sight: Sight): string | null {
+export function homePathOf(visibility: Visibility): string | null {
   let path = '/';
-  while (!sight.sees(path)) {
-    const [name, ...others] = sight.children(path) ?? [];
+  while (!visibility.sees(path)) {
+    const [name, ...others] = visibility.children(path) ?? [];
     if (name === undefined || others.length > 0) break;
     path = joinPath(path, name);
   }

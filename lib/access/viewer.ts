@@ -1,16 +1,16 @@
-import { everything, type Reach } from './roles';
+import { fullAccess, type ClusterPermissions } from './roles';
 
 /** Checks and comparisons of one cluster can name others. So a user's permissions in all clusters decide whether they see one. */
 export interface Viewer {
   /** The permissions in the cluster that is being viewed. */
-  readonly reach: Reach;
-  reachAt(cluster: string): Reach;
+  readonly reach: ClusterPermissions;
+  permissionsIn(cluster: string): ClusterPermissions;
   /** Whether the user may read every znode of every cluster. */
   readonly readsAll: boolean;
 }
 
 /** For background work, such as alerts. */
-export const consoleViewer: Viewer = { reach: everything, reachAt: () => everything, readsAll: true };
+export const consoleViewer: Viewer = { reach: fullAccess, permissionsIn: () => fullAccess, readsAll: true };
 
 /** A subtree that a check or comparison reads. A null path means the cluster's backups. */
 export interface ReadSource {
@@ -20,6 +20,6 @@ export interface ReadSource {
 
 export const seesSources = (viewer: Viewer, sources: readonly ReadSource[]): boolean =>
   sources.every(({ cluster, path }) => {
-    const reach = viewer.reachAt(cluster);
+    const reach = viewer.permissionsIn(cluster);
     return path === null ? reach.hasAll('backups') : reach.below('read', path);
   });

@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { rights } from '@/lib/access/rights';
-import { loginWays } from './login';
+import { rolePermissions } from '@/lib/access/rights';
+import { loginMethodName } from './login';
 
 /** GET /api/access: what a user's roles allow, and why. Querying another user needs the `audit` permission. */
 
@@ -19,7 +19,7 @@ export const accessQuery = z.strictObject({
   user: z.string().trim().min(1).max(300).optional(),
   groups: names.optional(),
   cluster: z.string().max(60).optional(),
-  right: z.enum(rights).optional(),
+  right: z.enum(rolePermissions).optional(),
   /** A znode, or `/path/**` for its subtree. The default is the whole cluster. */
   path: z.string().max(10_000).optional(),
 });
@@ -34,7 +34,7 @@ export const accessRole = z.object({
   who: z.array(z.string()).nullable(),
   clusters: z.array(z.string()).nullable(),
   paths: z.array(z.string()).nullable(),
-  can: z.array(z.enum(rights)),
+  can: z.array(z.enum(rolePermissions)),
   /** `grants`, or the part of the role that does not match the query. Null if no permission was queried. */
   verdict: verdict.nullable(),
 });
@@ -44,7 +44,7 @@ export const accessResponse = z.object({
   person: z.object({
     name: z.string(),
     kind: z.enum(['user', 'token']),
-    way: loginWays.nullable(),
+    way: loginMethodName.nullable(),
     groups: z.array(z.string()),
     /** Attributes from the login method, by name. */
     facts: z.record(z.string(), z.string()),

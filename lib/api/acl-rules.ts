@@ -8,7 +8,7 @@ export type Scheme = (typeof schemes)[number];
 export const allPermissions: readonly PermissionName[] = ['READ', 'WRITE', 'CREATE', 'DELETE', 'ADMIN'];
 
 /** Each value has a message in the catalogue. */
-export type EntryFault =
+export type AclEntryError =
   | 'worldId'
   | 'digestShape'
   | 'digestHash'
@@ -26,7 +26,7 @@ export function isScheme(scheme: string): scheme is Scheme {
 }
 
 /** Validates an id for its scheme. Ids of custom schemes only have to be non-empty: the member validates them. */
-export function idFault(scheme: string, id: string): EntryFault | null {
+export function aclIdError(scheme: string, id: string): AclEntryError | null {
   switch (scheme) {
     case '':
       return 'schemeEmpty';
@@ -35,9 +35,9 @@ export function idFault(scheme: string, id: string): EntryFault | null {
     case 'auth':
       return null;
     case 'digest':
-      return digestFault(id);
+      return digestError(id);
     case 'ip':
-      return ipFault(id);
+      return ipError(id);
     case 'sasl':
       return id.trim() === '' ? 'saslEmpty' : null;
     case 'x509':
@@ -48,19 +48,19 @@ export function idFault(scheme: string, id: string): EntryFault | null {
 }
 
 /** The format is `user:base64(sha1(user:password))`, so 28 base64 characters follow the only colon. */
-function digestFault(id: string): EntryFault | null {
+function digestError(id: string): AclEntryError | null {
   const parts = id.split(':');
   if (parts.length !== 2 || parts[0] === '') return 'digestShape';
   return /^[A-Za-z0-9+/]{27}=$/.test(parts[1] as string) ? null : 'digestHash';
 }
 
-function ipFault(id: string): EntryFault | null {
+function ipError(id: string): AclEntryError | null {
   const [address = '', bits, ...rest] = id.split('/');
   if (rest.length > 0) return 'ipBits';
-  const four = isIpv4(address);
-  if (!four && !isIpv6(address)) return 'ipAddress';
+  const isV4 = isIpv4(address);
+  if (!isV4 && !isIpv6(address)) return 'ipAddress';
   if (bits === undefined) return null;
-  return /^\d{1,3}$/.test(bits) && Number(bits) <= (four ? 32 : 128) ? null : 'ipBits';
+  return /^\d{1,3}$/.test(bits) && Number(bits) <= (isV4 ? 32 : 128) ? null : 'ipBits';
 }
 
 function isIpv4(text: string): boolean {
@@ -78,11 +78,11 @@ function isIpv6(text: string): boolean {
 }
 
 /** Returns the first error of each entry, in list order. */
-export function aclFaults(acl: readonly AclEntry[]): (EntryFault | null)[] {
+export function aclEntryErrors(acl: readonly AclEntry[]): (AclEntryError | null)[] {
   return acl.map((entry, index) => {
     if (entry.permissions.length === 0) return 'noPermissions';
-    const fault = idFault(entry.scheme, entry.id);
-    if (fault !== null) return fault;
+    const error = aclIdError(entry.scheme, entry.id);
+    if (error !== null) return error;
     const same = (other: AclEntry): boolean => identity(other) === identity(entry);
     return acl.findIndex(same) < index ? 'duplicate' : null;
   });

@@ -6,7 +6,7 @@ export const auditLinesMax = 10_000;
 
 export const auditResults = ['done', 'started', 'refused', 'failed', 'unknown'] as const;
 
-const moment = z
+const timestamp = z
   .string()
   .max(40)
   .transform((text, context) => {
@@ -16,25 +16,25 @@ const moment = z
     context.addIssue({ code: 'custom', message, input: text });
     return z.NEVER;
   });
-const word = z.string().min(1).max(1_000);
+const filterText = z.string().min(1).max(1_000);
 
 /**
  * GET /api/audit: the newest lines, or the lines that follow `after`. To tail the log, pass the `id` of the last line.
  * `format=json` returns one object. `limit=all` downloads all retained lines.
  */
 export const auditQuery = z.object({
-  from: moment.optional(),
-  to: moment.optional(),
+  from: timestamp.optional(),
+  to: timestamp.optional(),
   /** `user:ann`, `token:deploy`, a name alone, or an address. */
-  who: word.optional(),
-  act: word.optional(),
-  cluster: word.optional(),
+  who: filterText.optional(),
+  act: filterText.optional(),
+  cluster: filterText.optional(),
   /** Includes the descendants. */
-  path: word.optional(),
+  path: filterText.optional(),
   result: z.enum(auditResults).optional(),
-  text: word.optional(),
-  after: word.optional(),
-  before: word.optional(),
+  text: filterText.optional(),
+  after: filterText.optional(),
+  before: filterText.optional(),
   limit: z.literal('all').or(z.coerce.number().int().min(1).max(auditLinesMax)).default(1_000),
   format: z.enum(['jsonl', 'json', 'csv']).default('jsonl'),
 });

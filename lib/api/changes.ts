@@ -10,8 +10,8 @@ import { changesPageMax } from './limits';
  */
 
 /** For a larger value or a longer ACL, an entry stores only the length and the hash. */
-export const keptValueBytes = 8 * 1_048_576;
-export const keptAclEntries = 200;
+export const journalValueBytesMax = 8 * 1_048_576;
+export const journalAclEntriesMax = 200;
 /** For the whole journal, across all clusters. */
 export const keptBytesMax = 268_435_456;
 export const keptEntriesMax = 500_000;
@@ -69,12 +69,12 @@ export const nodeImage = z.object({
 export type NodeImage = z.infer<typeof nodeImage>;
 
 /** The source and target of a copy or move. With `into`, `to` is the new parent. */
-export const copyPlaces = z.object({
+export const copyEndpoints = z.object({
   from: z.object({ cluster: z.string(), path: znodePath }),
   to: znodePath,
   into: z.boolean(),
 });
-export type CopyPlaces = z.infer<typeof copyPlaces>;
+export type CopyEndpoints = z.infer<typeof copyEndpoints>;
 
 export const changeRow = z.object({
   id: z.int(),
@@ -91,7 +91,7 @@ export const changeRow = z.object({
   /** The job that the change belongs to. A job's summary row counts its znodes in `items`. */
   job: z.string().nullable(),
   /** Set on the summary row of a copy or move. */
-  copy: copyPlaces.nullable(),
+  copy: copyEndpoints.nullable(),
   items: z.int().nullable(),
   /** The change that this one undoes, and the one that undid this one. */
   undoes: z.int().nullable(),

@@ -1,4 +1,4 @@
-import { patternFault } from '@/lib/access/path-pattern';
+import { pathPatternError } from '@/lib/access/path-pattern';
 import { parseDuration } from '@/lib/base/duration';
 import { parseJsonPath as parseSteps } from '@/lib/base/json-path';
 
@@ -30,30 +30,30 @@ export function parseAge(text: string): number | null {
 }
 
 /** Parses a JSON path that selects one value, so wildcards are not valid. */
-export function parseJsonPath(text: string): (string | number)[] | null {
+export function parseValuePath(text: string): (string | number)[] | null {
   const steps = parseSteps(text);
   if (steps === null || steps.some(({ kind }) => kind === 'wildcard')) return null;
   return steps.map((step) => (step.kind === 'index' ? Number(step.text) : step.text));
 }
 
 /** Returns why the text is not a valid path for a check, or null. `*` matches one name. */
-export const checkPathFault = (text: string): string | null =>
-  /\/\*\*(\/|$)/.test(text) ? 'a check cannot have **; write * for each level' : patternFault(text);
+export const checkPathError = (text: string): string | null =>
+  /\/\*\*(\/|$)/.test(text) ? 'a check cannot have **; write * for each level' : pathPatternError(text);
 
 /** The path up to its first `*`. A check reads nothing outside of it. */
 export const rootOf = (path: string): string => path.replace(/\/\*.*/s, '') || '/';
 
 const stars = (path: string): number => path.split('*').length - 1;
 
-export interface OtherPlace {
+export interface OtherClusterPath {
   readonly cluster: string;
   readonly path: string;
 }
 
 /** `staging:/app`. Its path has no `*`, or as many as the check's own. */
-export function parseSameAs(text: string, ownPath: string): OtherPlace | null {
+export function parseSameAs(text: string, ownPath: string): OtherClusterPath | null {
   const [, cluster, path] = /^([a-z0-9][a-z0-9-]*):\s*(\/.*)$/s.exec(text) ?? [];
-  if (cluster === undefined || path === undefined || checkPathFault(path) !== null) return null;
+  if (cluster === undefined || path === undefined || checkPathError(path) !== null) return null;
   return [0, stars(ownPath)].includes(stars(path)) ? { cluster, path } : null;
 }
 

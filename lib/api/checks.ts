@@ -1,10 +1,10 @@
 import { z } from 'zod';
 import {
   checkNameMax,
-  checkPathFault,
+  checkPathError,
   parseAge,
   parseCount,
-  parseJsonPath,
+  parseValuePath,
   parseSameAs,
 } from './check-grammar';
 import { epochMs } from './common';
@@ -29,7 +29,7 @@ const value = z
   .strictObject({
     json: text
       .trim()
-      .refine((path) => parseJsonPath(path) !== null, {
+      .refine((path) => parseValuePath(path) !== null, {
         error: 'must be a path such as $.state or $.hosts[0]',
       })
       .optional(),
@@ -40,8 +40,8 @@ const value = z
   .refine(hasAny, { error: 'must have json, is, isNot or contains' });
 export type ExpectedValue = z.infer<typeof value>;
 
-const countFault = { error: "must be a number such as 3, '>=3' or 2..5" };
-const ageFault = { error: 'must be a time such as 90s, 5m, 2h or 1d' };
+const countError = { error: "must be a number such as 3, '>=3' or 2..5" };
+const ageError = { error: 'must be a time such as 90s, 5m, 2h or 1d' };
 
 const expectation = z
   .strictObject({
@@ -50,10 +50,10 @@ const expectation = z
     children: z
       .int()
       .or(text)
-      .refine((count) => parseCount(String(count)) !== null, countFault)
+      .refine((count) => parseCount(String(count)) !== null, countError)
       .optional(),
     value: z.preprocess((given) => (typeof given === 'object' ? given : { is: given }), value).optional(),
-    ageBelow: text.refine((age) => parseAge(age) !== null, ageFault).optional(),
+    ageBelow: text.refine((age) => parseAge(age) !== null, ageError).optional(),
     sameAs: text.optional(),
   })
   .refine(hasAny, { error: 'must have exists, children, value, ageBelow or sameAs' })
@@ -70,7 +70,7 @@ export const check = z
       .max(checkNameMax)
       .regex(/^[^\r\n]*$/, { error: 'must be one line' }),
     path: text.superRefine((path, context) => {
-      const fault = checkPathFault(path);
+      const fault = checkPathError(path);
       if (fault !== null)
         context.addIssue({ code: 'custom', message: `is not a valid path: ${fault}`, input: path });
     }),

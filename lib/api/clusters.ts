@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { rights } from '@/lib/access/rights';
+import { rolePermissions } from '@/lib/access/rights';
 import { epochMs, hexId } from './common';
 import { problem } from './problems';
 
@@ -52,7 +52,10 @@ export const changeRefusal = z.enum(['readOnly', 'noRight']);
 export type ChangeRefusal = z.infer<typeof changeRefusal>;
 
 /** Permissions for path patterns as in roles. Null `paths` means the whole cluster. */
-export const grant = z.object({ can: z.array(z.enum(rights)), paths: z.array(z.string()).nullable() });
+export const grant = z.object({
+  can: z.array(z.enum(rolePermissions)),
+  paths: z.array(z.string()).nullable(),
+});
 export type Grant = z.infer<typeof grant>;
 
 export const clusterView = z.object({

@@ -39,5 +39,5 @@ export const provenance = z.object({ member: z.string(), at: epochMs, zxid: hexI
 export type Provenance = z.infer<typeof provenance>;
 
 /** The error of one item in a larger response, so that the other items can still be shown. */
-export const partFault = z.object({ code: z.string(), message: z.string() });
-export type PartFault = z.infer<typeof partFault>;
+export const partError = z.object({ code: z.string(), message: z.string() });
+export type PartError = z.infer<typeof partError>;

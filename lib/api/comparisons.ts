@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { certainty } from './certainty';
 import { nodeImage } from './changes';
-import { epochMs, partFault, znodePath } from './common';
+import { epochMs, partError, znodePath } from './common';
 import { comparisonRulesMax } from './limits';
 
 /**
@@ -97,7 +97,7 @@ export const comparisonView = z.object({
   rules: comparisonRules,
   /** Null until all znodes were compared. */
   counts: comparisonCounts.nullable(),
-  error: partFault.nullable(),
+  error: partError.nullable(),
 });
 export type ComparisonView = z.infer<typeof comparisonView>;
 
@@ -124,7 +124,7 @@ export const differencesResponse = z.object({ differences: z.array(differenceRow
 export type DifferencesResponse = z.infer<typeof differencesResponse>;
 
 /** A field in which the two values differ, and the rules that would remove the difference. */
-export const placeRow = z.object({
+export const fieldDifferenceRow = z.object({
   place: z.string(),
   left: z.string().nullable(),
   right: z.string().nullable(),
@@ -136,7 +136,7 @@ export const placeRow = z.object({
   /** The texts that both substitution rules replace and insert. */
   words: z.object({ from: z.string(), to: z.string() }).nullable(),
 });
-export type PlaceRow = z.infer<typeof placeRow>;
+export type FieldDifferenceRow = z.infer<typeof fieldDifferenceRow>;
 
 /** One replacement that a rule made. `at` is the offset of `to` in the new value, in UTF-16 code units. */
 export const substitution = z.object({ at: z.int(), from: z.string(), to: z.string() });
@@ -150,6 +150,6 @@ export const differenceResponse = z.object({
   left: nodeImage.nullable(),
   right: nodeImage.nullable(),
   /** Null if a value is not JSON, YAML, XML or .properties. */
-  places: z.array(placeRow).nullable(),
+  places: z.array(fieldDifferenceRow).nullable(),
 });
 export type DifferenceResponse = z.infer<typeof differenceResponse>;

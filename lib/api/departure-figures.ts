@@ -7,9 +7,9 @@ export function departureFigures(
   leader: string,
   locale: string,
 ) {
-  const form = (ms: number | null) => (ms === null ? '' : formatSpan(ms, locale));
+  const format = (ms: number | null) => (ms === null ? '' : formatSpan(ms, locale));
   const between = ({ leastMs, mostMs }: { leastMs: number; mostMs: number | null }) => {
-    const [least, most] = [form(leastMs), form(mostMs)];
+    const [least, most] = [format(leastMs), format(mostMs)];
     const isExact = least === most;
     const known = isExact ? 'exactly' : mostMs === null ? 'least' : leastMs === 0 ? 'most' : 'range';
     return { known, least, most };

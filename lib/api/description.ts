@@ -1,39 +1,39 @@
 /** The part of `/api/openapi.json` that the API page reads. */
 
-export interface SchemaText {
+export interface OpenApiSchema {
   readonly type?: string | readonly string[];
-  readonly properties?: Readonly<Record<string, SchemaText>>;
+  readonly properties?: Readonly<Record<string, OpenApiSchema>>;
   readonly required?: readonly string[];
-  readonly additionalProperties?: SchemaText | boolean;
-  readonly items?: SchemaText;
-  readonly anyOf?: readonly SchemaText[];
-  readonly oneOf?: readonly SchemaText[];
+  readonly additionalProperties?: OpenApiSchema | boolean;
+  readonly items?: OpenApiSchema;
+  readonly anyOf?: readonly OpenApiSchema[];
+  readonly oneOf?: readonly OpenApiSchema[];
   readonly enum?: readonly unknown[];
   readonly const?: unknown;
 }
 
-export interface ParameterText {
+export interface OpenApiParameter {
   readonly name: string;
   readonly in: 'path' | 'query';
   readonly required: boolean;
-  readonly schema: SchemaText;
+  readonly schema: OpenApiSchema;
   readonly example?: unknown;
 }
 
-type Content = Readonly<Record<string, { readonly schema?: SchemaText; readonly example?: unknown }>>;
+type Content = Readonly<Record<string, { readonly schema?: OpenApiSchema; readonly example?: unknown }>>;
 
-export interface OperationText {
+export interface OpenApiOperation {
   readonly operationId: string;
   /** Always in English. */
   readonly summary: string;
   readonly tags: readonly string[];
   readonly 'x-right'?: string;
   readonly security: readonly object[];
-  readonly parameters: readonly ParameterText[];
+  readonly parameters: readonly OpenApiParameter[];
   readonly requestBody?: { readonly content: Content };
   readonly responses: { readonly 200: { readonly content: Content } };
 }
 
 export interface ApiDescription {
-  readonly paths: Readonly<Record<string, Readonly<Record<string, OperationText>>>>;
+  readonly paths: Readonly<Record<string, Readonly<Record<string, OpenApiOperation>>>>;
 }

@@ -9,20 +9,20 @@ import { epochMs } from './common';
 export const sceneId = z.enum(sceneIds);
 
 /** An event that the console observed during the scene. */
-export const sceneMoment = z.object({
+export const sceneEvent = z.object({
   id: z.string(),
   at: epochMs,
   /** Parameters for the scene's texts. `ms` is a duration. */
   facts: z.record(z.string(), z.string().or(z.number())),
 });
-export type SceneMoment = z.infer<typeof sceneMoment>;
+export type SceneEvent = z.infer<typeof sceneEvent>;
 
 export const sceneRun = z.object({
   scene: sceneId,
   startedAt: epochMs,
   /** `ended`: the user stopped it early. In every state except `running`, all injected failures have been undone. */
   state: z.enum(['running', 'done', 'ended', 'failed']),
-  moments: z.array(sceneMoment),
+  moments: z.array(sceneEvent),
   fault: z.string().nullable(),
 });
 export type SceneRun = z.infer<typeof sceneRun>;

@@ -1,11 +1,11 @@
 import { z } from 'zod';
 import { certainty } from './certainty';
-import { inForce } from './quotas';
+import { settingState } from './quotas';
 import { readingHead } from './reading';
-import { changesFilter, copyPlaces, nodeImage, shownKinds } from './changes';
+import { changesFilter, copyEndpoints, nodeImage, shownKinds } from './changes';
 import { aclEntry, base64, epochMs, hexId, znodePath } from './common';
 import { comparisonLists, substitution } from './comparisons';
-import { broughtLinesMax, jobRootsMax } from './limits';
+import { syncPathsMax, jobRootsMax } from './limits';
 
 /**
  * Bulk changes. POST /jobs creates a plan and changes nothing. The plan is built in the background (`planning`), with
@@ -37,7 +37,7 @@ export type JobOp = (typeof jobOps)[number];
 
 const paths = z.array(znodePath).min(1).max(jobRootsMax);
 /** Without `into`, one znode is copied or moved to `to`. With it, any number become children of `to`. */
-const copying = {
+const copyFields = {
   from: z.object({ cluster: z.string().max(100), paths }),
   to: znodePath,
   into: z.boolean().default(false),
@@ -67,8 +67,8 @@ export const jobRequest = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('change'), change: plannedChange }),
   z.object({ kind: z.literal('deleteTree'), paths }),
   z.object({ kind: z.literal('aclTree'), paths, acl: z.array(aclEntry).min(1).max(1000) }),
-  z.object({ kind: z.literal('copyTree'), ...copying }),
-  z.object({ kind: z.literal('moveTree'), ...copying }),
+  z.object({ kind: z.literal('copyTree'), ...copyFields }),
+  z.object({ kind: z.literal('moveTree'), ...copyFields }),
   /** Undoes a job, as far as the journal has the previous states. */
   z.object({ kind: z.literal('restore'), job: z.string().max(100) }),
   /**
@@ -89,7 +89,7 @@ export const jobRequest = z.discriminatedUnion('kind', [
     path: znodePath,
     comparison: z.string().max(100),
     lists: z.array(z.enum(comparisonLists).exclude(['unread'])).default([]),
-    paths: z.array(znodePath).max(broughtLinesMax).default([]),
+    paths: z.array(znodePath).max(syncPathsMax).default([]),
   }),
   z.object({
     kind: z.literal('import'),
@@ -131,7 +131,7 @@ export const jobState = z.enum([
 export type JobState = z.infer<typeof jobState>;
 
 /** Why a znode is not in the plan. */
-export const leftWhy = z.enum([
+export const planSkipReason = z.enum([
   'unreadable',
   'ephemeral',
   'aboveEphemeral',
@@ -179,18 +179,18 @@ export const leftWhy = z.enum([
   /** Watches do not report when its ACL was changed, so the ACL stays. */
   'aclUncertain',
 ]);
-export type LeftWhy = z.infer<typeof leftWhy>;
+export type PlanSkipReason = z.infer<typeof planSkipReason>;
 
 /** Why undo cannot restore a znode that the plan changes or deletes. */
-export const lostWhy = z.enum(['unreadable', 'aclHidden', 'aclTooLong', 'tooLarge']);
-export type LostWhy = z.infer<typeof lostWhy>;
+export const irreversibleReason = z.enum(['unreadable', 'aclHidden', 'aclTooLong', 'tooLarge']);
+export type IrreversibleReason = z.infer<typeof irreversibleReason>;
 
-const said = z.object({ name: z.string().nullable(), at: epochMs, note: z.string().nullable() });
+const userNote = z.object({ name: z.string().nullable(), at: epochMs, note: z.string().nullable() });
 
 /** The approval request and its decision. An emergency run has no approver. */
 export const approvalView = z.object({
-  asked: said,
-  decided: said.extend({ how: z.enum(['approved', 'refused', 'emergency']) }).nullable(),
+  asked: userNote,
+  decided: userNote.extend({ how: z.enum(['approved', 'refused', 'emergency']) }).nullable(),
 });
 export type ApprovalView = z.infer<typeof approvalView>;
 
@@ -202,7 +202,7 @@ export const jobView = z.object({
   /** The root, or the common ancestor of several roots. */
   path: z.string(),
   roots: z.int(),
-  copy: copyPlaces.nullable().default(null),
+  copy: copyEndpoints.nullable().default(null),
   state: jobState,
   plannedAt: epochMs,
   /** The user who last ran or planned the job, as recorded in the journal. */
@@ -227,7 +227,7 @@ export const jobView = z.object({
   /** The imported file has no ACLs, so new znodes get the open ACL. */
   lacksAcls: z.boolean().default(false),
   leftCount: z.int(),
-  left: z.array(z.object({ path: z.string(), why: leftWhy })),
+  left: z.array(z.object({ path: z.string(), why: planSkipReason })),
   /** Set for a plan that is based on the recorded history. */
   certainty: certainty.optional(),
   /** Containers and TTL znodes that become persistent because the members cannot create them. */
@@ -261,14 +261,14 @@ export const jobView = z.object({
         /** The peak amount that the plan adds. */
         added: z.int(),
         limit: z.int(),
-        enforced: inForce,
+        enforced: settingState,
       }),
     )
     // Plans from earlier versions lack this field.
     .default([]),
   /** Znodes whose previous state cannot be stored in the history. */
   lostCount: z.int().default(0),
-  lost: z.array(z.object({ path: z.string(), why: lostWhy })).default([]),
+  lost: z.array(z.object({ path: z.string(), why: irreversibleReason })).default([]),
   /** Whether the history can store the deleted data, so that the job can be undone. */
   undo: z
     .object({
@@ -286,7 +286,7 @@ export const jobView = z.object({
   needsApproval: z.boolean().default(false),
   approval: approvalView.nullable().default(null),
   /** Set if an assistant made the plan: the token's owner and the reason. */
-  proposal: said.optional(),
+  proposal: userNote.optional(),
   /** The caller may approve or reject the job. */
   mayDecide: z.boolean().default(false),
   done: z.int(),

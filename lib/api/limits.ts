@@ -23,7 +23,7 @@ export const protoFilesMax = 200;
 export const tokenNameMax = 100;
 export const tokenDaysMax = 3_650;
 /** The number of individually selected paths in one sync. Whole lists have no limit. */
-export const broughtLinesMax = 5_000;
+export const syncPathsMax = 5_000;
 export const comparisonRulesMax = 200;
 export const comparisonNameMax = 100;
 

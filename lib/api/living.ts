@@ -7,10 +7,10 @@ import { epochMs, hexId } from './common';
  * GET /living returns their status, POST starts them and loads the sample tree, and DELETE removes them and their
  * znodes. GET /living/source?role= returns the source code of one role.
  */
-export const livingRole = z.enum(['worker', 'service', 'subscriber', 'candidate', 'customer', 'visitor']);
-export type LivingRole = z.infer<typeof livingRole>;
+export const sampleRole = z.enum(['worker', 'service', 'subscriber', 'candidate', 'customer', 'visitor']);
+export type SampleRole = z.infer<typeof sampleRole>;
 
-export const livingActivity = z.enum([
+export const sampleActivity = z.enum([
   'connects',
   /** Worker: queued for the lock, holding it, or pausing between turns. */
   'waits',
@@ -29,31 +29,31 @@ export const livingActivity = z.enum([
   /** It simulated a crash, and restarts automatically. */
   'crashed',
 ]);
-export type LivingActivity = z.infer<typeof livingActivity>;
+export type SampleActivity = z.infer<typeof sampleActivity>;
 
-export const livingActor = z.object({
+export const sampleActor = z.object({
   /** For example `worker-2`. The name also appears in the client's znodes. */
   name: z.string(),
-  role: livingRole,
+  role: sampleRole,
   /** The recipe of `lib/recipes` that it uses. */
   recipe: z.string(),
   /** The znode that shows its activity. */
   path: z.string(),
   /** Null until it connects. After a crash, this is the session that is about to expire. */
   session: hexId.nullable(),
-  doing: livingActivity,
+  doing: sampleActivity,
   detail: z.string().nullable(),
   since: epochMs,
 });
-export type LivingActor = z.infer<typeof livingActor>;
+export type SampleActor = z.infer<typeof sampleActor>;
 
-export const livingResponse = z.object({
+export const sampleClientsResponse = z.object({
   /** Also false after a restart of the console, although the clients' znodes remain. */
   running: z.boolean(),
-  actors: z.array(livingActor),
+  actors: z.array(sampleActor),
 });
-export type LivingResponse = z.infer<typeof livingResponse>;
+export type SampleClientsResponse = z.infer<typeof sampleClientsResponse>;
 
-export const livingSourceQuery = z.object({ role: livingRole });
-export const livingSourceResponse = z.object({ file: z.string(), text: z.string() });
-export type LivingSourceResponse = z.infer<typeof livingSourceResponse>;
+export const sampleSourceQuery = z.object({ role: sampleRole });
+export const sampleSourceResponse = z.object({ file: z.string(), text: z.string() });
+export type SampleSourceResponse = z.infer<typeof sampleSourceResponse>;

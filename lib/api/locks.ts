@@ -24,8 +24,8 @@ export const lockFamily = z.enum([
 export const lockKind = z.enum(['lock', 'readWrite', 'latch', 'leader', 'lease', 'member', 'plain']);
 
 /** A deadlock: each session waits at its path for the next one in the cycle. */
-const waitCircle = z.array(z.object({ session: hexId, address: z.string().nullable(), path: z.string() }));
-export type WaitCircle = z.infer<typeof waitCircle>;
+const deadlockCycle = z.array(z.object({ session: hexId, address: z.string().nullable(), path: z.string() }));
+export type DeadlockCycle = z.infer<typeof deadlockCycle>;
 
 export const locksQuery = z.object({ path: znodePath });
 /** The owner of a lock znode, from the last reading of sessions. */
@@ -120,7 +120,7 @@ export const lockListResponse = z.object({
       next: z.array(z.object({ session: hexId, address: z.string().nullable() })),
     }),
   ),
-  deadlocks: z.array(waitCircle),
+  deadlocks: z.array(deadlockCycle),
 });
 export type LockListResponse = z.infer<typeof lockListResponse>;
 export type LockRow = LockListResponse['locks'][number];
@@ -155,7 +155,7 @@ export const scanView = z.object({
       waitingSince: epochMs.nullable(),
     }),
   ),
-  deadlocks: z.array(waitCircle),
+  deadlocks: z.array(deadlockCycle),
   fault: z.string().nullable(),
 });
 export type ScanView = z.infer<typeof scanView>;

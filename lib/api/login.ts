@@ -7,7 +7,7 @@ export const loginRequest = z.strictObject({
   password: z.string().min(1).max(1_000),
 });
 
-export const loginWays = z.enum(['password', 'ldap', 'oidc', 'proxy', 'token']);
+export const loginMethodName = z.enum(['password', 'ldap', 'oidc', 'proxy', 'token']);
 
 /** The login state that every page receives. */
 export const visitor = z.object({
@@ -19,7 +19,7 @@ export const visitor = z.object({
       /** A `token` has its own permissions. Every other caller is a `user`. */
       kind: z.enum(['user', 'token']),
       name: z.string(),
-      way: loginWays,
+      way: loginMethodName,
     })
     .nullable(),
   ways: z.object({

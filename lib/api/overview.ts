@@ -167,8 +167,8 @@ export const ownCost = z.object({
 });
 
 /** The last time that the zxid went backwards, because the cluster was replaced or restored from older data. */
-export const setBack = z.object({ at: epochMs, from: hexId, to: hexId });
-export type SetBack = z.infer<typeof setBack>;
+export const zxidRegression = z.object({ at: epochMs, from: hexId, to: hexId });
+export type ZxidRegression = z.infer<typeof zxidRegression>;
 
 export const overviewResponse = z.object({
   members: z.array(memberView),
@@ -177,7 +177,7 @@ export const overviewResponse = z.object({
   terms: z.array(leaderTerm),
   events: z.array(clusterEvent),
   cost: ownCost,
-  setBack: setBack.nullable(),
+  setBack: zxidRegression.nullable(),
   /** Most severe first. */
   problems: z.array(problem),
   /** Informational findings that need no action. */

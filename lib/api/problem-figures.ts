@@ -1,4 +1,4 @@
-import { problemKinds, type PlaceKey, type ProblemKind } from '@/lib/api/problem-kinds';
+import { problemKinds, type OriginMessageKey, type ProblemKind } from '@/lib/api/problem-kinds';
 import type { Problem } from '@/lib/api/problems';
 import { formatBytes, formatDuration, formatNumber } from '@/lib/base/format';
 import { visibleName } from '@/lib/base/visible-name';
@@ -6,19 +6,19 @@ import type { Explained } from '@/lib/base/words';
 
 /** Formats the values of a problem as parameters for its message (`problems` in the catalogue). */
 
-type Form = (value: number, locale: string) => string;
+type Formatter = (value: number, locale: string) => string;
 
-const count: Form = (value, locale) => formatNumber(value, locale);
-const forms = {
+const count: Formatter = (value, locale) => formatNumber(value, locale);
+const formatters = {
   count,
   millis: (value, locale) => `${formatNumber(value, locale, value < 10 ? 1 : 0)} ms`,
   duration: formatDuration,
   bytes: formatBytes,
-} as const satisfies Readonly<Record<string, Form>>;
+} as const satisfies Readonly<Record<string, Formatter>>;
 
-const formOf = (kind: ProblemKind): Form => forms[problemKinds[kind].figure];
-const againstFormOf = (kind: ProblemKind): Form =>
-  forms[problemKinds[kind].against ?? problemKinds[kind].figure];
+const formatterOf = (kind: ProblemKind): Formatter => formatters[problemKinds[kind].figure];
+const againstFormatterOf = (kind: ProblemKind): Formatter =>
+  formatters[problemKinds[kind].against ?? problemKinds[kind].figure];
 
 /** Returns the `words` of a problem with server-written texts. The catalogue uses them as `finding` and `advice`. */
 export const explainedWords = ({ is, next, line }: Explained): Record<string, string> => ({
@@ -39,8 +39,8 @@ export function problemFigures(problem: Problem, locale: string) {
     finding: words?.[isChinese ? 'zh' : 'en'] ?? '',
     advice: words?.[isChinese ? 'nextZh' : 'nextEn'] ?? '',
     member: member ?? '',
-    value: formOf(kind)(value, locale),
-    against: against === null ? '' : againstFormOf(kind)(against, locale),
+    value: formatterOf(kind)(value, locale),
+    against: against === null ? '' : againstFormatterOf(kind)(against, locale),
     compared: against === null ? 'no' : 'yes',
     whose: member === null ? 'console' : 'member',
     over: value <= 0 ? 'yes' : 'no',
@@ -49,7 +49,7 @@ export function problemFigures(problem: Problem, locale: string) {
 
 export interface OriginSentence {
   /** A catalogue key below `problems.origin`. */
-  readonly key: PlaceKey | 'writes' | 'mayWrite' | 'owns' | 'reads';
+  readonly key: OriginMessageKey | 'writes' | 'mayWrite' | 'owns' | 'reads';
   readonly values: { readonly count: string; readonly watches: string };
   /** The content of the message's `subject` tag. */
   readonly subject:
@@ -60,7 +60,7 @@ export interface OriginSentence {
 
 /** Returns one sentence for the znode and one for the client that caused a problem, if they are known. */
 export function originSentences({ kind, origin }: Problem, locale: string): OriginSentence[] {
-  const form = formOf(kind);
+  const format = formatterOf(kind);
   const sentences: OriginSentence[] = [];
   const { place = null, client = null } = origin ?? {};
   const { place: placeKey = 'has' } = problemKinds[kind];
@@ -68,7 +68,7 @@ export function originSentences({ kind, origin }: Problem, locale: string): Orig
     const { path, count: figure, watches } = place;
     const isSmall = kind === 'watchStorm' && figure < 10;
     const values = {
-      count: isSmall ? formatNumber(figure, locale, 1) : form(figure, locale),
+      count: isSmall ? formatNumber(figure, locale, 1) : format(figure, locale),
       watches: count(watches ?? 0, locale),
     };
     sentences.push({

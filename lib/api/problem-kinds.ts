@@ -3,7 +3,7 @@
  * of the value, the page with details, and the message that names the znode.
  */
 
-type Figure = 'millis' | 'duration' | 'count' | 'bytes';
+type ValueFormat = 'millis' | 'duration' | 'count' | 'bytes';
 type Page =
   | 'metrics'
   | 'members'
@@ -16,18 +16,18 @@ type Page =
   | 'compare'
   | 'checks';
 /** A catalogue key below `problems.origin`. */
-export type PlaceKey = 'changes' | 'newZnodes' | 'newData' | 'at' | 'has';
+export type OriginMessageKey = 'changes' | 'newZnodes' | 'newData' | 'at' | 'has';
 
-interface KindFacts {
-  readonly figure: Figure;
+interface KindDefinition {
+  readonly figure: ValueFormat;
   /** The format of `against`, if it differs from `figure`. */
-  readonly against?: Figure;
+  readonly against?: ValueFormat;
   readonly page: Page;
   /** Null if the problem's own message already names the znode and the host. */
-  readonly place?: PlaceKey | null;
+  readonly place?: OriginMessageKey | null;
 }
 
-const ofSystem = { figure: 'count', page: 'systems', place: null } as const;
+const lensFinding = { figure: 'count', page: 'systems', place: null } as const;
 
 const kinds = {
   /** A jump host or proxy fails, so the console cannot reach the members. */
@@ -79,20 +79,20 @@ const kinds = {
   stuckLock: { figure: 'count', page: 'locks', place: null },
   /** Entries are added to a queue, but none are consumed. */
   stuckQueue: { figure: 'count', page: 'tree', place: null },
-  clickhouse: ofSystem,
-  kafka: ofSystem,
-  curator: ofSystem,
-  dubbo: ofSystem,
-  springcloud: ofSystem,
-  solr: ofSystem,
-  hbase: ofSystem,
-  hadoop: ofSystem,
-  patroni: ofSystem,
-  pulsar: ofSystem,
-  bookkeeper: ofSystem,
-  nifi: ofSystem,
-  druid: ofSystem,
-  flink: ofSystem,
+  clickhouse: lensFinding,
+  kafka: lensFinding,
+  curator: lensFinding,
+  dubbo: lensFinding,
+  springcloud: lensFinding,
+  solr: lensFinding,
+  hbase: lensFinding,
+  hadoop: lensFinding,
+  patroni: lensFinding,
+  pulsar: lensFinding,
+  bookkeeper: lensFinding,
+  nifi: lensFinding,
+  druid: lensFinding,
+  flink: lensFinding,
   /** A user-defined check fails, or cannot read its znodes. */
   check: { figure: 'count', page: 'checks', place: null },
   /** An ACL denies access to a subtree for the console, and for applications without the required user. */
@@ -119,10 +119,10 @@ const kinds = {
   newZnodes: { figure: 'count', page: 'tree', place: 'newZnodes' },
   moreData: { figure: 'bytes', page: 'tree', place: 'newData' },
   moreEphemerals: { figure: 'count', page: 'sessions' },
-} as const satisfies Readonly<Record<string, KindFacts>>;
+} as const satisfies Readonly<Record<string, KindDefinition>>;
 
 export type ProblemKind = keyof typeof kinds;
-export const problemKinds: Readonly<Record<ProblemKind, KindFacts>> = kinds;
+export const problemKinds: Readonly<Record<ProblemKind, KindDefinition>> = kinds;
 export const problemKindNames = Object.keys(kinds) as readonly ProblemKind[];
 
 /** Distinguishes problems of the same kind: by their check, or else by their member. */

@@ -20,8 +20,8 @@ export const quotaLimits = z.object({
 export type QuotaLimits = z.infer<typeof quotaLimits>;
 
 /** The state of a zoo.cfg setting, as reported by the members. */
-export const inForce = z.enum(['on', 'off', 'unknown']);
-export type InForce = z.infer<typeof inForce>;
+export const settingState = z.enum(['on', 'off', 'unknown']);
+export type SettingState = z.infer<typeof settingState>;
 
 /** The number of descendant quotas that a response lists. */
 export const quotasBelowMax = 20;
@@ -40,7 +40,7 @@ export const quotaResponse = z.object({
   above: z.string().nullable(),
   below: z.array(z.string()),
   /** Whether hard limits are enforced. `enforceWith` is the zoo.cfg line that enables this on each member. */
-  enforced: inForce,
+  enforced: settingState,
   enforceWith: z.string(),
   provenance,
 });

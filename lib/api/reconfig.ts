@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { memberRole } from './overview';
-import { inForce } from './quotas';
+import { settingState } from './quotas';
 
 /** Reads the members of an ensemble from `/zookeeper/config`, and reconfigures it while it runs (ZooKeeper 3.5+). */
 
@@ -28,7 +28,7 @@ export const reconfigResponse = z.object({
   /** The quorum uses groups or weights, so members cannot be changed incrementally. */
   grouped: z.boolean(),
   /** Whether reconfiguration is enabled. `enableWith` is the zoo.cfg line that enables it on each member. */
-  enabled: inForce,
+  enabled: settingState,
   enableWith: z.string(),
   /** Whether the ACL of /zookeeper/config allows the console to write. Null if it cannot be read. */
   permitted: z.boolean().nullable(),

@@ -32,7 +32,7 @@ export type RecorderState = (typeof recorderStates)[number];
  * Why the recorder cannot follow a leader. For `standalone`, `keeper` and `closed`, it falls back to a recursive watch,
  * and `source` is `watch`.
  */
-export const recorderFaults = [
+export const recorderFailures = [
   /** A single server has no leader. */
   'standalone',
   /** ClickHouse Keeper does not accept learners. */
@@ -52,13 +52,13 @@ export const recorderFaults = [
   /** The recorder exited. `reason` has its message. */
   'ended',
 ] as const;
-export type RecorderFault = (typeof recorderFaults)[number];
+export type RecorderFailure = (typeof recorderFailures)[number];
 
 export const recorderView = z.object({
   state: z.enum(recorderStates),
   /** `leader` records every transaction. `watch` may miss changes, and does not know who made them. */
   source: z.enum(['leader', 'watch']),
-  fault: z.enum(recorderFaults).nullable(),
+  fault: z.enum(recorderFailures).nullable(),
   /** The original error message. */
   reason: z.string().nullable(),
   /** How far it is behind the leader while it is `lagging`, or how long it has been `receiving`. */

@@ -18,8 +18,8 @@ export type RestartOptions = z.infer<typeof restartOptions>;
 
 export const restartStarted = z.object({ id: z.string() });
 
-const restartWay = z.enum(['ssh', 'console', 'webhook', 'bundled', 'person']);
-export type RestartWay = z.infer<typeof restartWay>;
+const restartMethodName = z.enum(['ssh', 'console', 'webhook', 'bundled', 'person']);
+export type RestartMethodName = z.infer<typeof restartMethodName>;
 
 const plannedStep = z.object({
   member: z.string(),
@@ -33,7 +33,7 @@ export const restartView = z.object({
   state: z.enum(['running', 'stopped', 'done']),
   /** A user closed the stopped plan. It cannot be resumed, and is no longer reported as a problem. */
   isClosed: z.boolean(),
-  way: restartWay,
+  way: restartMethodName,
   options: restartOptions.required(),
   by: z.string().nullable(),
   startedAt: epochMs,
@@ -64,7 +64,7 @@ export type RestartsResponse = z.infer<typeof restartsResponse>;
 
 /** GET /restarts/plan: a dry run. */
 export const restartPreview = z.object({
-  way: restartWay,
+  way: restartMethodName,
   returnSeconds: z.int(),
   steps: z.array(plannedStep),
   /** Why the restart cannot begin. */

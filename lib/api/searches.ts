@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { epochMs, partFault, znodePath } from './common';
+import { epochMs, partError, znodePath } from './common';
 
 /**
  * POST /searches starts a search of a subtree, GET /searches/:id returns its progress and results, and DELETE stops it.
@@ -9,20 +9,20 @@ import { epochMs, partFault, znodePath } from './common';
 export const searchResultsMax = 1_000;
 export const searchNodesMax = 200_000;
 
-export const searchPlaces = ['name', 'path', 'value'] as const;
-export type SearchPlace = (typeof searchPlaces)[number];
+export const searchFields = ['name', 'path', 'value'] as const;
+export type SearchField = (typeof searchFields)[number];
 
 export const searchRequest = z.object({
   path: znodePath,
   text: z.string().min(1).max(1_000),
-  places: z.array(z.enum(searchPlaces)).min(1).max(3),
+  places: z.array(z.enum(searchFields)).min(1).max(3),
   matchCase: z.boolean().default(false),
 });
 export type SearchRequest = z.input<typeof searchRequest>;
 
 export const searchResult = z.object({
   path: z.string(),
-  places: z.array(z.enum(searchPlaces)),
+  places: z.array(z.enum(searchFields)),
   /** One line of the value around its first match. Null if the value does not match. */
   excerpt: z.string().nullable(),
   bytes: z.int(),
@@ -40,6 +40,6 @@ export const searchView = z.object({
   results: z.array(searchResult),
   /** The search ended at `searchResultsMax` matches. */
   full: z.boolean(),
-  error: partFault.nullable(),
+  error: partError.nullable(),
 });
 export type SearchView = z.infer<typeof searchView>;

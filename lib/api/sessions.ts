@@ -52,8 +52,8 @@ export const sessionsResponse = z.object({ reading: sessionsReading.nullable() }
 export type SessionsResponse = z.infer<typeof sessionsResponse>;
 
 /** A truncated list of paths. `outside` counts those outside the cluster's chroot, which cannot be opened. */
-export const somePaths = z.object({ total: z.int(), outside: z.int(), paths: z.array(z.string()) });
-export type SomePaths = z.infer<typeof somePaths>;
+export const truncatedPaths = z.object({ total: z.int(), outside: z.int(), paths: z.array(z.string()) });
+export type TruncatedPaths = z.infer<typeof truncatedPaths>;
 
 /** GET /sessions/:id (`0x…` or decimal): one session from the last reading. It queries no member. */
 export const sessionResponse = z.object({
@@ -64,8 +64,8 @@ export const sessionResponse = z.object({
   head: readingHead.nullable(),
   /** Null if the session is not in the last reading. */
   session: sessionRow.nullable(),
-  ephemerals: somePaths.nullable(),
-  watches: somePaths.nullable(),
+  ephemerals: truncatedPaths.nullable(),
+  watches: truncatedPaths.nullable(),
   watchesAt: epochMs.nullable(),
 });
 export type SessionResponse = z.infer<typeof sessionResponse>;

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { epochMs, partFault, znodePath } from './common';
+import { epochMs, partError, znodePath } from './common';
 
 /**
  * POST /sizes starts to measure a subtree, GET /sizes/:id returns the progress, and DELETE stops it. It reads the Stat
@@ -29,6 +29,6 @@ export const sizesView = z.object({
   total: subtreeSize,
   /** Keyed by child name. Empty until everything is read. */
   children: z.record(z.string(), subtreeSize),
-  error: partFault.nullable(),
+  error: partError.nullable(),
 });
 export type SizesView = z.infer<typeof sizesView>;

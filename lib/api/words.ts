@@ -44,7 +44,7 @@ export const costOf = (word: FourLetterWord): WordCost => words[word].cost;
 export const isKeeperWord = (word: FourLetterWord): boolean => words[word].product === 'keeper';
 
 /** Whether the server supports the word: ClickHouse Keeper if `isKeeper`, otherwise Apache's or the bundled one. */
-export function isWordOf(isKeeper: boolean, word: FourLetterWord): boolean {
+export function supportsWord(isKeeper: boolean, word: FourLetterWord): boolean {
   const { product } = words[word];
   return product === 'any' || (product === 'keeper') === isKeeper;
 }

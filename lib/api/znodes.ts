@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { certainty } from './certainty';
-import { aclEntry, base64, epochMs, partFault, provenance, statView, version, znodePath } from './common';
+import { aclEntry, base64, epochMs, partError, provenance, statView, version, znodePath } from './common';
 import { childrenPageMax, statsPageMax, ttlMsMax } from './limits';
 import { protobufHint } from './protobuf';
 
@@ -12,8 +12,8 @@ export const valueBytesEager = 262_144;
  * MOMENT_UNKNOWN, and `details.oldest` or `details.certainty`. In the response, `provenance.at` is this time,
  * `provenance.member` is empty, and `certainty` is set.
  */
-const moment = epochMs.positive();
-const momentInQuery = z.coerce.number().pipe(moment).optional();
+const pointInTime = epochMs.positive();
+const pointInTimeParam = z.coerce.number().pipe(pointInTime).optional();
 
 /** GET /node?path=&full=0|1&sync=0|1&at= */
 export const nodeQuery = z.object({
@@ -22,7 +22,7 @@ export const nodeQuery = z.object({
   sync: z.enum(['0', '1']).default('0'),
   /** Returns a masked value too. The audit log records this. */
   reveal: z.enum(['0', '1']).default('0'),
-  at: momentInQuery,
+  at: pointInTimeParam,
 });
 export const nodeResponse = z.object({
   path: z.string(),
@@ -32,7 +32,7 @@ export const nodeResponse = z.object({
   dataOmitted: z.enum(['tooLarge', 'noAuth', 'masked']).nullable(),
   acl: z.array(aclEntry).nullable(),
   /** Why the ACL is null. */
-  aclFault: partFault.nullable(),
+  aclFault: partError.nullable(),
   /** A system znode such as /zookeeper, which cannot be deleted. */
   system: z.boolean(),
   /** The protobuf message type that is assigned to this path. */
@@ -43,9 +43,9 @@ export const nodeResponse = z.object({
 export type NodeResponse = z.infer<typeof nodeResponse>;
 
 /** The response for a path that is only visible as an ancestor of permitted paths, whether or not the znode exists. */
-export const wayResponse = z.object({ path: z.string(), isWay: z.literal(true) });
-export type WayResponse = z.infer<typeof wayResponse>;
-export const nodeOrWay = nodeResponse.or(wayResponse);
+export const ancestorOnlyResponse = z.object({ path: z.string(), isWay: z.literal(true) });
+export type AncestorOnlyResponse = z.infer<typeof ancestorOnlyResponse>;
+export const nodeOrAncestorResponse = nodeResponse.or(ancestorOnlyResponse);
 
 /** GET /children?path=&offset=&limit=&filter=&at= : one page of sorted names. Sequence suffixes sort numerically. */
 export const childrenQuery = z.object({
@@ -53,7 +53,7 @@ export const childrenQuery = z.object({
   offset: z.coerce.number().int().min(0).default(0),
   limit: z.coerce.number().int().min(1).max(childrenPageMax).default(childrenPageMax),
   filter: z.string().max(1000).default(''),
-  at: momentInQuery,
+  at: pointInTimeParam,
 });
 export const childrenResponse = z.object({
   path: z.string(),
@@ -76,13 +76,13 @@ export type ChildrenResponse = z.infer<typeof childrenResponse>;
 export const statsRequest = z.object({
   path: znodePath,
   names: z.array(z.string()).max(statsPageMax),
-  at: moment.optional(),
+  at: pointInTime.optional(),
 });
 export const childSummary = z.object({
   name: z.string(),
   /** For a znode that is only an ancestor of permitted paths, both `stat` and `fault` are null. */
   stat: statView.nullable(),
-  fault: partFault.nullable(),
+  fault: partError.nullable(),
   /** A system znode such as /zookeeper, which cannot be deleted. */
   system: z.boolean(),
   certainty: certainty.optional(),
@@ -134,7 +134,7 @@ export const createModesResponse = z.object({
 export type CreateModesResponse = z.infer<typeof createModesResponse>;
 
 /** The evidence from which the console decides whether a write with a lost response was applied. */
-const lostReason = z.enum([
+const outcomeEvidence = z.enum([
   'created',
   'saved',
   'deleted',
@@ -151,7 +151,7 @@ const lostReason = z.enum([
   'replaced',
   'unreachable',
 ]);
-export type LostReason = z.infer<typeof lostReason>;
+export type OutcomeEvidence = z.infer<typeof outcomeEvidence>;
 
 /**
  * `details.check` of OUTCOME_UNKNOWN: the result of rereading the znode after a write's response was lost.
@@ -159,7 +159,7 @@ export type LostReason = z.infer<typeof lostReason>;
  */
 export const outcomeCheck = z.object({
   found: z.enum(['applied', 'notApplied', 'unclear', 'unreachable']),
-  why: lostReason,
+  why: outcomeEvidence,
   message: z.string(),
   /** The affected znode, if known. For a sequential create, this is the generated path. */
   path: z.string().nullable(),

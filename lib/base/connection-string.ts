@@ -27,7 +27,7 @@ export function memberName(member: Member): string {
   return member.host.includes(':') ? `[${member.host}]:${member.port}` : `${member.host}:${member.port}`;
 }
 
-function faultOf(text: string): string {
+function memberSyntaxError(text: string): string {
   const host = quorumPorts.exec(text)?.[1];
   if (host !== undefined)
     return `"${text}" has the ports that members use among themselves; write ${host} and the port for clients`;
@@ -39,13 +39,13 @@ function faultOf(text: string): string {
 /** Returns the member, or an error message. */
 export function parseMember(text: string): Member | string {
   const match = memberPattern.exec(text);
-  if (match === null) return faultOf(text);
+  if (match === null) return memberSyntaxError(text);
   const port = match[3] === undefined ? defaultPort : Number(match[3]);
   if (port < 1 || port > 65_535) return `"${text}" has port ${port}, which is not between 1 and 65535`;
   return { host: (match[1] ?? match[2])!.toLowerCase(), port };
 }
 
-function chrootFault(chroot: string): string | null {
+function chrootError(chroot: string): string | null {
   if (chroot.includes('//')) return `the chroot "${chroot}" holds an empty name (//)`;
   if (/(^|\/)\.{1,2}(\/|$)/.test(chroot)) return `the chroot "${chroot}" holds a relative name (. or ..)`;
   return null;
@@ -72,8 +72,8 @@ function withOneChroot(text: string): { readonly text: string } | string {
   );
   const [first = ''] = chroots;
   if (chroots.every((chroot) => chroot === first)) return { text: hosts.join(',') + first };
-  const right = hosts.join(',') + chroots.find((chroot) => chroot !== '')!;
-  return `the chroot must appear only once, at the end: ${right}`;
+  const corrected = hosts.join(',') + chroots.find((chroot) => chroot !== '')!;
+  return `the chroot must appear only once, at the end: ${corrected}`;
 }
 
 /** Returns the connection, or an error message that never contains a password. */
@@ -95,7 +95,7 @@ function parsePlain(text: string): ConnectionString | string {
   if (names.length === 0) return 'no member is named';
   if (names.length > membersMax)
     return `${names.length} members are named, at most ${membersMax} are allowed`;
-  const fault = chrootFault(chroot);
+  const fault = chrootError(chroot);
   if (fault !== null) return fault;
   const members: Member[] = [];
   for (const name of names) {

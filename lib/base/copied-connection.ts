@@ -83,7 +83,7 @@ function addressOf(text: string, hasScheme: boolean): Address {
   return { text: all + (path.endsWith('.RegistryService') ? '' : path), settings };
 }
 
-const withPortOfAll = (text: string): string =>
+const withSharedPort = (text: string): string =>
   text.replace(clusterKey, (_, hosts: string, port: string) =>
     hosts
       .split(/[\s,;]+/)
@@ -109,7 +109,7 @@ export function copiedConnection(given: string): CopiedConnection {
   const credential = credentialOf(rest);
   const { text, settings } = addressOf(rest.slice(credential.length), known !== '');
   const isSecret = credential !== '' || settings.some(({ name }) => passwordSetting.test(name));
-  const plain = withPortOfAll(text);
+  const plain = withSharedPort(text);
   if (isSecret) return { text: plain, fault: 'set the user and password as credentials, not here' };
   if (other === '') return { text: plain, fault: null };
   // The rest is a database name or a page, not a chroot.

@@ -8,14 +8,14 @@ const longNumber = /^(0\d+|\d{12,})$/;
 const figures = /^(?=.*\d)(?=.*\D)[\d\s.,:/\-%$€£¥()年月日时時分秒년월일시분초]+([ap]m?)?$/i;
 const address = /^\d+(\.\d+){3}$/;
 const exponent = /^\d+([.,]\d+)?e[+-]?\d+$/i;
-const truth =
+const booleanWord =
   /^(true|false|wahr|falsch|vrai|faux|verdadero|verdadeiro|vero|falso|waar|onwaar|prawda|fałsz|pravda|nepravda|igaz|hamis|sant|falskt|sand|falsk|tosi|epätosi|doğru|yanlış|истина|ложь)$/i;
 
 /** The languages whose month names spreadsheets convert to dates. */
 const languages = 'en de fr es it pt nl pl cs sk hu ro sv da nb fi tr ru uk el bg hr sl et lv lt'.split(' ');
 
 /** Matches a number with a month name. Words that only start like a month also match, which is harmless. */
-function monthForm(): RegExp {
+function monthPattern(): RegExp {
   const days = Array.from({ length: 12 }, (_, month) => new Date(Date.UTC(2024, month, 15)));
   const names = languages.flatMap((language) =>
     (['short', 'long'] as const).flatMap((month) => {
@@ -33,17 +33,17 @@ let month: RegExp | null = null;
 /** Whether a spreadsheet would change the text. */
 function isRewritten(text: string): boolean {
   if (text.length > 40 && !formula.test(text)) return longNumber.test(text);
-  if ([formula, longNumber, exponent, truth].some((form) => form.test(text))) return true;
+  if ([formula, longNumber, exponent, booleanWord].some((form) => form.test(text))) return true;
   if (!/\d/.test(text)) return false;
-  return (figures.test(text) && !address.test(text)) || (month ??= monthForm()).test(text);
+  return (figures.test(text) && !address.test(text)) || (month ??= monthPattern()).test(text);
 }
 
 /** Prefixes an apostrophe if a spreadsheet would change the text. */
-export function keptCell(text: string): string {
+export function protectCell(text: string): string {
   return isRewritten(text.replace(/^'+/, '')) ? `'${text}` : text;
 }
 
 /** The inverse of `protectCell`. */
-export function keptText(cell: string): string {
+export function unprotectCell(cell: string): string {
   return cell.startsWith("'") && isRewritten(cell.replace(/^'+/, '')) ? cell.slice(1) : cell;
 }

@@ -10,49 +10,49 @@ export interface Bookmark {
   readonly name: string;
 }
 
-export interface Places {
+export interface SavedPaths {
   /** Newest first. */
   readonly recent: readonly string[];
   /** In order of creation. */
   readonly bookmarks: readonly Bookmark[];
 }
 
-export const noPlaces: Places = { recent: [], bookmarks: [] };
+export const noSavedPaths: SavedPaths = { recent: [], bookmarks: [] };
 
-export function visited(places: Places, path: string): Places {
-  if (places.recent[0] === path) return places;
-  const recent = [path, ...places.recent.filter((other) => other !== path)].slice(0, recentMax);
-  return { ...places, recent };
+export function withRecentPath(saved: SavedPaths, path: string): SavedPaths {
+  if (saved.recent[0] === path) return saved;
+  const recent = [path, ...saved.recent.filter((other) => other !== path)].slice(0, recentMax);
+  return { ...saved, recent };
 }
 
-export function isBookmarked(places: Places, path: string): boolean {
-  return places.bookmarks.some((bookmark) => bookmark.path === path);
+export function isBookmarked(saved: SavedPaths, path: string): boolean {
+  return saved.bookmarks.some((bookmark) => bookmark.path === path);
 }
 
 /** Returns null if the bookmark limit is reached. */
-export function bookmarked(places: Places, path: string): Places | null {
-  if (isBookmarked(places, path)) return places;
-  if (places.bookmarks.length >= bookmarksMax) return null;
-  return { ...places, bookmarks: [...places.bookmarks, { path, name: '' }] };
+export function withBookmark(saved: SavedPaths, path: string): SavedPaths | null {
+  if (isBookmarked(saved, path)) return saved;
+  if (saved.bookmarks.length >= bookmarksMax) return null;
+  return { ...saved, bookmarks: [...saved.bookmarks, { path, name: '' }] };
 }
 
-export function unbookmarked(places: Places, path: string): Places {
-  return { ...places, bookmarks: places.bookmarks.filter((bookmark) => bookmark.path !== path) };
+export function withoutBookmark(saved: SavedPaths, path: string): SavedPaths {
+  return { ...saved, bookmarks: saved.bookmarks.filter((bookmark) => bookmark.path !== path) };
 }
 
-export function renamed(places: Places, path: string, name: string): Places {
-  const bookmarks = places.bookmarks.map((bookmark) =>
+export function withBookmarkName(saved: SavedPaths, path: string, name: string): SavedPaths {
+  const bookmarks = saved.bookmarks.map((bookmark) =>
     bookmark.path === path ? { path, name: name.trim().slice(0, bookmarkNameMax) } : bookmark,
   );
-  return { ...places, bookmarks };
+  return { ...saved, bookmarks };
 }
 
 /** Parses the stored JSON, and ignores anything invalid. */
-export function parsePlaces(text: string | null): Places {
+export function parseSavedPaths(text: string | null): SavedPaths {
   try {
-    const kept = JSON.parse(text ?? '{}') as { recent?: unknown; bookmarks?: unknown } | null;
-    const recent = listOf(kept?.recent).filter((path) => isPath(path));
-    const bookmarks = listOf(kept?.bookmarks).flatMap((one) => {
+    const stored = JSON.parse(text ?? '{}') as { recent?: unknown; bookmarks?: unknown } | null;
+    const recent = listOf(stored?.recent).filter((path) => isPath(path));
+    const bookmarks = listOf(stored?.bookmarks).flatMap((one) => {
       const { path, name } = (one ?? {}) as { path?: unknown; name?: unknown };
       return isPath(path)
         ? [{ path, name: typeof name === 'string' ? name.slice(0, bookmarkNameMax) : '' }]
@@ -60,7 +60,7 @@ export function parsePlaces(text: string | null): Places {
     });
     return { recent: recent.slice(0, recentMax), bookmarks: bookmarks.slice(0, bookmarksMax) };
   } catch {
-    return noPlaces;
+    return noSavedPaths;
   }
 }
 

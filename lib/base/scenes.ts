@@ -37,7 +37,7 @@ export const scenes = {
 } as const satisfies Readonly<Record<string, Scene>>;
 
 export type SceneId = keyof typeof scenes;
-export type MomentOf<Id extends SceneId> = (typeof scenes)[Id]['moments'][number];
+export type SceneEventOf<Id extends SceneId> = (typeof scenes)[Id]['moments'][number];
 export const sceneIds = Object.keys(scenes) as SceneId[];
 export const sceneOf = (id: SceneId): Scene => scenes[id];
 

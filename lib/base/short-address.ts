@@ -6,7 +6,7 @@
 const encodedMax = 2_000;
 
 /** Returns the leading items that fit into a URL. */
-export function firstInAddress(texts: readonly string[]): readonly string[] {
+export function truncateForUrl(texts: readonly string[]): readonly string[] {
   let length = 0;
   const end = texts.findIndex((text) => (length += encodeURIComponent(text).length + 3) > encodedMax);
   return end < 0 ? texts : texts.slice(0, end);

@@ -21,8 +21,8 @@ export class ZoneTime {
   }
 
   /** Returns the wall-clock time at an instant. */
-  clockAt(moment: number): number {
-    const parts = new Map(this.format.formatToParts(moment).map(({ type, value }) => [type, Number(value)]));
+  clockAt(instant: number): number {
+    const parts = new Map(this.format.formatToParts(instant).map(({ type, value }) => [type, Number(value)]));
     const part = (type: Intl.DateTimeFormatPartTypes): number => parts.get(type) ?? 0;
     const seconds = Date.UTC(
       part('year'),
@@ -32,15 +32,15 @@ export class ZoneTime {
       part('minute'),
       part('second'),
     );
-    return seconds + (((moment % 1_000) + 1_000) % 1_000);
+    return seconds + (((instant % 1_000) + 1_000) % 1_000);
   }
 
   /** Returns the first instant at which the wall clock is at or past this time. */
-  momentOf(clock: number): number {
+  instantOf(clock: number): number {
     // No zone is more than a day from UTC, or shifts its clocks by more.
     let [before, from] = [clock - dayMs, clock + dayMs];
     // The wall clock is before the target at `before`, and at or past it at `from`. In between, it may go back once.
-    const offsets = [before, from].map((moment) => this.clockAt(moment) - moment);
+    const offsets = [before, from].map((instant) => this.clockAt(instant) - instant);
     for (const offset of [Math.max(...offsets), Math.min(...offsets)])
       if (this.clockAt(clock - offset) === clock) return clock - offset;
     while (from - before > 1) {

@@ -1,8 +1,8 @@
 import { FilterParser } from 'ldapts';
 import { z } from 'zod';
-import { pathPattern, patternFault } from '@/lib/access/path-pattern';
-import { grantedRights, rights } from '@/lib/access/rights';
-import type { Place, Role } from '@/lib/access/roles';
+import { pathPattern, pathPatternError } from '@/lib/access/path-pattern';
+import { grantedPermissions, rolePermissions } from '@/lib/access/rights';
+import type { RuleScope, Role } from '@/lib/access/roles';
 import { isLoopback } from '@/lib/base/loopback';
 import { filePath, secretReference } from './fields';
 
@@ -120,7 +120,7 @@ const pattern = z
   .string()
   .max(10_000)
   .transform((text, context) => {
-    const fault = patternFault(text);
+    const fault = pathPatternError(text);
     if (fault === null) return pathPattern(text);
     context.addIssue({
       code: 'custom',
@@ -130,21 +130,21 @@ const pattern = z
     return z.NEVER;
   });
 
-const place = z.strictObject({
+const scopeEntry = z.strictObject({
   clusters: z.array(z.string().max(60)).min(1).max(50).optional(),
   paths: z.array(pattern).min(1).max(200).optional(),
 });
-const placeOf = ({ clusters, paths }: z.output<typeof place>): Place => ({
+const scopeOf = ({ clusters, paths }: z.output<typeof scopeEntry>): RuleScope => ({
   clusters: clusters ?? null,
   paths: paths ?? null,
 });
 
 /** The schema of `masked` and `approval`. */
-export const places = z
-  .array(place)
+export const accessScopeEntries = z
+  .array(scopeEntry)
   .max(200)
   .default([])
-  .transform((entries) => entries.map(placeOf));
+  .transform((entries) => entries.map(scopeOf));
 
 const who = z
   .string()
@@ -155,9 +155,9 @@ const role = z
   .strictObject({
     name: z.string().min(1).max(60),
     who: z.array(who).min(1).max(500),
-    on: place.default({}),
+    on: scopeEntry.default({}),
     can: z
-      .array(z.enum([...rights, 'all']))
+      .array(z.enum([...rolePermissions, 'all']))
       .min(1)
       .max(20),
   })
@@ -166,7 +166,7 @@ const role = z
     error: 'has members, which concerns the whole cluster: it needs a role without paths',
   })
   .transform(({ name, who: names, on, can }): Role => {
-    const granted = new Set(grantedRights(can));
+    const granted = new Set(grantedPermissions(can));
     // `members` applies to the whole cluster, so a role with paths never grants it.
     if (on.paths !== undefined) granted.delete('members');
     return { name, who: names, can: granted, clusters: on.clusters ?? null, paths: on.paths ?? null };

@@ -1,4 +1,4 @@
-import type { Place, Role } from '@/lib/access/roles';
+import type { RuleScope, Role } from '@/lib/access/roles';
 import type { Secret } from './secret';
 
 /** The validated `login`, `roles`, `masked` and `approval` settings. */
@@ -50,7 +50,7 @@ export interface AccessSettings {
   readonly login: LoginSettings | null;
   readonly roles: readonly Role[];
   /** Values that are hidden until a user reveals them. */
-  readonly masked: readonly Place[];
+  readonly masked: readonly RuleScope[];
   /** Paths whose changes need approval. */
-  readonly approval: readonly Place[];
+  readonly approval: readonly RuleScope[];
 }

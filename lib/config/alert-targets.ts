@@ -7,7 +7,7 @@ import { Secret } from './secret';
 const notUsable = 'must be an http or https URL without a user name or password';
 
 /** `fetch` rejects a URL with a user name or password, and its error would leak them. */
-export function urlFault(text: string): string | null {
+export function webhookUrlError(text: string): string | null {
   const parsed = /^https?:\/\//i.test(text) && URL.canParse(text) ? new URL(text) : null;
   return parsed?.username === '' && parsed.password === '' ? null : notUsable;
 }
@@ -15,7 +15,7 @@ export function urlFault(text: string): string | null {
 const url = z
   .string()
   .max(2_000)
-  .refine((text) => urlFault(text) === null, { error: notUsable });
+  .refine((text) => webhookUrlError(text) === null, { error: notUsable });
 const common = {
   /** Cluster ids. The default is all clusters. */
   clusters: z.array(z.string()).max(50).optional(),
@@ -41,7 +41,7 @@ const address = z
     error: 'must be an e-mail address',
   });
 
-function smtpFault(text: string): string | null {
+function smtpUrlError(text: string): string | null {
   const form = 'must be smtp://host:port or smtps://host:port';
   if (!/^smtps?:\/\/[^/?#]/i.test(text)) return form;
   if (text.includes('@'))
@@ -57,7 +57,7 @@ const smtp = z
   .max(500)
   .trim()
   .superRefine((text, context) => {
-    const message = smtpFault(text);
+    const message = smtpUrlError(text);
     if (message !== null) context.addIssue({ code: 'custom', message });
   });
 
@@ -112,11 +112,11 @@ export type AlertTarget = ForClusters &
 /** `secretOf` reads the variable or file, checks the text with `validate`, and reports errors. */
 export function alertTargetOf(
   entry: AlertEntry,
-  secretOf: (reference: AlertEntry, faultOf?: (text: string) => string | null) => string | null,
+  secretOf: (reference: AlertEntry, validate?: (text: string) => string | null) => string | null,
 ): AlertTarget | null {
   const common = { clusters: entry.clusters ?? null, least: entry.least };
   const hasSecret = entry.secretEnv !== undefined || entry.secretFile !== undefined;
-  const text = hasSecret ? secretOf(entry, entry.type === 'email' ? undefined : urlFault) : null;
+  const text = hasSecret ? secretOf(entry, entry.type === 'email' ? undefined : webhookUrlError) : null;
   if (hasSecret && text === null) return null;
   if (entry.type !== 'email')
     return { ...common, type: entry.type, url: new Secret(entry.url ?? text ?? '') };

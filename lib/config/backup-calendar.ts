@@ -38,9 +38,9 @@ export class BackupCalendar {
     for (let clock = new Date(zone.clockAt(at)); ;) {
       const next = cron.nextRun(clock);
       if (next === null) return null;
-      const moment = zone.momentOf(next.getTime());
+      const instant = zone.instantOf(next.getTime());
       // After the clocks go back, this wall-clock time may already have run.
-      if (moment > at) return moment;
+      if (instant > at) return instant;
       clock = next;
     }
   }
@@ -55,4 +55,4 @@ export function isTimeZone(name: string): boolean {
   }
 }
 
-export const ownTimeZone = (): string => Intl.DateTimeFormat().resolvedOptions().timeZone;
+export const systemTimeZone = (): string => Intl.DateTimeFormat().resolvedOptions().timeZone;

@@ -1,14 +1,14 @@
 import { z } from 'zod';
 import { backupKeep, backupName, type BackupSettings } from '@/lib/api/backups';
 import { backupNameMax, backupPathsMax } from '@/lib/api/limits';
-import { pathFault } from '@/lib/protocol/path';
-import { BackupCalendar, ownTimeZone } from './backup-calendar';
+import { pathError } from '@/lib/protocol/path';
+import { BackupCalendar, systemTimeZone } from './backup-calendar';
 import { filePath } from './fields';
 
 /** `backups:` of a cluster in the configuration file. */
 
 const backedUpPath = z.string().superRefine((path, context) => {
-  const message = pathFault(path);
+  const message = pathError(path);
   if (message !== null)
     context.addIssue({ code: 'custom', message: `must be a path: ${message}`, input: path });
 });
@@ -23,7 +23,7 @@ const backupEntry = z
     keep: backupKeep.default(7),
   })
   .superRefine(({ when, timeZone }, context) => {
-    const fault = BackupCalendar.of(when, timeZone ?? ownTimeZone());
+    const fault = BackupCalendar.of(when, timeZone ?? systemTimeZone());
     if (typeof fault !== 'string') return;
     const path = [fault.endsWith('or UTC') ? 'timeZone' : 'when'];
     context.addIssue({ code: 'custom', message: fault, path });
@@ -55,7 +55,7 @@ export function backupSettingsOf(
     paths: entry.paths,
     when: entry.when,
     keep: entry.keep,
-    timeZone: entry.timeZone ?? ownTimeZone(),
+    timeZone: entry.timeZone ?? systemTimeZone(),
     folder: absoluteFolder(entry.folder),
   }));
 }

@@ -53,7 +53,7 @@ export function bundledAddresses(plan: BundledPlan): Member[] {
 }
 
 /** Returns an error message if the ports overlap or are out of range. */
-export function planFault(plan: BundledPlan): string | null {
+export function bundledPortsError(plan: BundledPlan): string | null {
   if (plan.kind === 'single') return null;
   const { serverPort, peerPort } = plan;
   const last = Math.max(serverPort, peerPort + electionPortOffset) + size - 1;

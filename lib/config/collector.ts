@@ -1,9 +1,9 @@
 import type { z } from 'zod';
-import { type ConfigFault, issueFaults } from './faults';
+import { type ConfigIssue, configIssuesOf } from './faults';
 
 /** Collects configuration errors, so that all of them are reported at once. */
-export class Collector {
-  readonly faults: ConfigFault[] = [];
+export class ConfigIssueCollector {
+  readonly faults: ConfigIssue[] = [];
 
   /** Validates the first source that has a value. Returns undefined if none has one, or if it is invalid. */
   pick<Schema extends z.ZodType>(
@@ -14,7 +14,7 @@ export class Collector {
     if (found === undefined) return undefined;
     const result = schema.safeParse(found[1], { reportInput: true });
     if (result.success) return result.data;
-    this.faults.push(...result.error.issues.flatMap((issue) => issueFaults(found[0], issue)));
+    this.faults.push(...result.error.issues.flatMap((issue) => configIssuesOf(found[0], issue)));
     return undefined;
   }
 

@@ -1,7 +1,7 @@
 import type { z } from 'zod';
 
 /** One error in the configuration. */
-export interface ConfigFault {
+export interface ConfigIssue {
   /** The file, option or environment variable that has the error. */
   readonly source: string;
   /** For example `clusters[1].label`. Empty if the error concerns the whole source. */
@@ -13,12 +13,12 @@ export interface ConfigFault {
 export class ConfigError extends Error {
   override readonly name = 'ConfigError';
 
-  constructor(readonly faults: readonly ConfigFault[]) {
-    super(faults.map(describeFault).join('\n'));
+  constructor(readonly faults: readonly ConfigIssue[]) {
+    super(faults.map(describeConfigIssue).join('\n'));
   }
 }
 
-export function describeFault(fault: ConfigFault): string {
+export function describeConfigIssue(fault: ConfigIssue): string {
   return [fault.source, fault.field, fault.message].filter((part) => part !== '').join(': ');
 }
 
@@ -64,8 +64,8 @@ const typeWords: Readonly<Record<string, string>> = {
 };
 
 /** Converts a zod issue to messages that name the limit and the actual value. */
-export function issueFaults(source: string, issue: z.core.$ZodIssue): ConfigFault[] {
-  const at = (message: string, path: readonly PropertyKey[] = issue.path): ConfigFault => ({
+export function configIssuesOf(source: string, issue: z.core.$ZodIssue): ConfigIssue[] {
+  const at = (message: string, path: readonly PropertyKey[] = issue.path): ConfigIssue => ({
     source,
     field: fieldName(path),
     message,

@@ -4,7 +4,7 @@ import { check, checksMax } from '@/lib/api/checks';
 import { clusterColors } from '@/lib/api/clusters';
 import { parseConnectionString } from '@/lib/base/connection-string';
 import { withoutPassword } from '@/lib/base/copied-connection';
-import { login, places, publicUrl, roles } from './access-schema';
+import { login, accessScopeEntries, publicUrl, roles } from './access-schema';
 import { audit } from './audit-schema';
 import { backupEntries } from './backup-schema';
 import { alertEntry } from './alert-targets';
@@ -181,8 +181,8 @@ export const configFile = z
     requireLogin: z.boolean().default(false),
     mcp: z.boolean().default(false),
     roles,
-    masked: places,
-    approval: places,
+    masked: accessScopeEntries,
+    approval: accessScopeEntries,
     audit,
     sampleEverySeconds: z.int().min(2).max(300).optional(),
     backupFolders: z.array(filePath).max(50).default([]),

@@ -1,7 +1,7 @@
 import { parseDocument } from 'yaml';
 import { noBreakSpaceLine, tabIndentLine } from '@/lib/base/hidden-spaces';
 import { keepCheckValuesAsWritten } from './check-values';
-import { ConfigError, type ConfigFault, issueFaults } from './faults';
+import { ConfigError, type ConfigIssue, configIssuesOf } from './faults';
 import { configFile, type ConfigFile } from './file-schema';
 
 /** Parses a configuration file as YAML, which includes JSON. Throws `ConfigError`. */
@@ -24,22 +24,22 @@ export function parseConfigFile(source: string, text: string): ConfigFile {
   const result = configFile.safeParse(document.toJS() ?? {}, { reportInput: true });
   if (result.success) return result.data;
   throw new ConfigError(
-    result.error.issues.flatMap((issue): ConfigFault[] =>
-      issue.code === 'invalid_union' ? unionFaults(source, issue) : issueFaults(source, issue),
+    result.error.issues.flatMap((issue): ConfigIssue[] =>
+      issue.code === 'invalid_union' ? unionIssues(source, issue) : configIssuesOf(source, issue),
     ),
   );
 }
 
 /** Reports the errors of a union's last alternative, which is the group of fields in a union such as `tls`. */
-function unionFaults(
+function unionIssues(
   source: string,
-  issue: Extract<Parameters<typeof issueFaults>[1], { code: 'invalid_union' }>,
+  issue: Extract<Parameters<typeof configIssuesOf>[1], { code: 'invalid_union' }>,
 ) {
   // The schema has a custom message.
-  if (issue.message.startsWith('must ')) return issueFaults(source, issue);
+  if (issue.message.startsWith('must ')) return configIssuesOf(source, issue);
   const alternatives = issue.errors.map((issues) =>
-    issues.flatMap((inner) => issueFaults(source, { ...inner, path: [...issue.path, ...inner.path] })),
+    issues.flatMap((inner) => configIssuesOf(source, { ...inner, path: [...issue.path, ...inner.path] })),
   );
   // There are no alternatives if the entry's `type` is unknown.
-  return alternatives.at(-1) ?? issueFaults(source, issue);
+  return alternatives.at(-1) ?? configIssuesOf(source, issue);
 }

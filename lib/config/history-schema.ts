@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { historyDefaults } from '@/lib/api/recorder';
 import { type Member, parseMember } from '@/lib/base/connection-string';
-import { pathFault } from '@/lib/protocol/path';
+import { pathError } from '@/lib/protocol/path';
 import { filePath, secretReference } from './fields';
 import { kerberosEntry, type KerberosSettings } from './kerberos-schema';
 import type { Secret } from './secret';
@@ -22,7 +22,7 @@ const quorumAddress = z
 const subtree = z
   .string()
   .max(10_000)
-  .refine((text) => pathFault(text) === null, { error: 'must be the path of a znode such as /app' });
+  .refine((text) => pathError(text) === null, { error: 'must be the path of a znode such as /app' });
 
 export const historyEntry = z
   .strictObject({
@@ -78,7 +78,7 @@ export interface HistorySettings {
   readonly auditLogs: readonly string[];
 }
 
-export const usualHistory: HistorySettings = {
+export const defaultHistorySettings: HistorySettings = {
   recorder: null,
   ...historyDefaults,
   quorum: [],

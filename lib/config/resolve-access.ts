@@ -1,8 +1,8 @@
 import { X509Certificate } from 'node:crypto';
-import type { Place } from '@/lib/access/roles';
+import type { RuleScope } from '@/lib/access/roles';
 import type { LoginEntry } from './access-schema';
 import type { AccessSettings, LdapLogin, LoginSettings, OidcLogin } from './access-settings';
-import type { Collector } from './collector';
+import type { ConfigIssueCollector } from './collector';
 import type { ConfigFile } from './file-schema';
 import { Secret } from './secret';
 import { secretOf, type SecretInputs } from './secrets';
@@ -25,14 +25,14 @@ export function accessOf(
   inputs: AccessInputs,
   clusters: readonly string[],
   trustsProxy: boolean,
-  collect: Collector,
+  collect: ConfigIssueCollector,
 ): AccessSettings {
   const content = inputs.file?.content;
   if (content === undefined) return openAccess;
   const { publicUrl = null, roles, masked, approval } = content;
   const fault = (field: string, message: string): void =>
     void collect.faults.push({ source: inputs.file?.name ?? '', field, message });
-  const rules: readonly (readonly [string, readonly Place[]])[] = [
+  const rules: readonly (readonly [string, readonly RuleScope[]])[] = [
     ['roles', roles],
     ['masked', masked],
     ['approval', approval],
@@ -60,7 +60,7 @@ export function accessOf(
   return { publicUrl, login: loginOf(content.login, inputs, collect), roles, masked, approval };
 }
 
-function loginOf(entry: LoginEntry, inputs: AccessInputs, collect: Collector): LoginSettings {
+function loginOf(entry: LoginEntry, inputs: AccessInputs, collect: ConfigIssueCollector): LoginSettings {
   const { proxy, users, oidc, ldap } = entry;
   return {
     proxy:
@@ -77,14 +77,18 @@ function optionalSecret(
   reference: Reference,
   field: string,
   inputs: AccessInputs,
-  collect: Collector,
+  collect: ConfigIssueCollector,
 ): Secret | null {
   if (reference.secretEnv === undefined && reference.secretFile === undefined) return null;
   const text = secretOf(reference, field, inputs, collect);
   return text === null ? null : new Secret(text);
 }
 
-function oidcOf(entry: NonNullable<LoginEntry['oidc']>, inputs: AccessInputs, collect: Collector): OidcLogin {
+function oidcOf(
+  entry: NonNullable<LoginEntry['oidc']>,
+  inputs: AccessInputs,
+  collect: ConfigIssueCollector,
+): OidcLogin {
   return {
     issuer: entry.issuer,
     clientId: entry.clientId,
@@ -96,7 +100,11 @@ function oidcOf(entry: NonNullable<LoginEntry['oidc']>, inputs: AccessInputs, co
   };
 }
 
-function ldapOf(entry: NonNullable<LoginEntry['ldap']>, inputs: AccessInputs, collect: Collector): LdapLogin {
+function ldapOf(
+  entry: NonNullable<LoginEntry['ldap']>,
+  inputs: AccessInputs,
+  collect: ConfigIssueCollector,
+): LdapLogin {
   const { url, base, bindDn, userFilter, groupFilter, ca, startTls } = entry;
   const password = optionalSecret(entry, 'login.ldap', inputs, collect);
   return {

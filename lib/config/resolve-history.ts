@@ -1,6 +1,6 @@
 import { parseMember } from '@/lib/base/connection-string';
-import type { Collector } from './collector';
-import { type HistoryEntry, type HistorySettings, usualHistory } from './history-schema';
+import type { ConfigIssueCollector } from './collector';
+import { type HistoryEntry, type HistorySettings, defaultHistorySettings } from './history-schema';
 import { type KerberosEntry, type KerberosSettings, kerberosSettingsOf } from './kerberos-schema';
 import { passwordOf, type SecretInputs } from './secrets';
 import { pemOf } from './tls';
@@ -8,11 +8,11 @@ import { pemOf } from './tls';
 type Inputs = SecretInputs & { readonly absolutePath: (name: string, from: 'file') => string };
 
 /** Resolves the recorder's Kerberos login for the quorum ports. */
-function ticketOf(
+function kerberosOf(
   entry: KerberosEntry,
   field: string,
   inputs: Inputs,
-  collect: Collector,
+  collect: ConfigIssueCollector,
 ): KerberosSettings | null {
   const { readText, file } = inputs;
   const absolutePath = (name: string): string => inputs.absolutePath(name, 'file');
@@ -27,9 +27,9 @@ export function historyOf(
   entry: HistoryEntry,
   field: string,
   inputs: Inputs,
-  collect: Collector,
+  collect: ConfigIssueCollector,
 ): HistorySettings {
-  if (entry === undefined) return usualHistory;
+  if (entry === undefined) return defaultHistorySettings;
   const { recorder = null, days, bytes, quorum, tls, sasl, kerberos, subtrees, auditLogs } = entry;
   return {
     recorder,
@@ -44,7 +44,7 @@ export function historyOf(
         ? null
         : { ...pemOf(tls, `${field}.tls`, inputs, collect), checksNames: tls.checkNames },
     sasl: sasl === undefined ? null : passwordOf(sasl, `${field}.sasl`, inputs, collect),
-    kerberos: kerberos === undefined ? null : ticketOf(kerberos, `${field}.kerberos`, inputs, collect),
+    kerberos: kerberos === undefined ? null : kerberosOf(kerberos, `${field}.kerberos`, inputs, collect),
     subtrees,
     auditLogs: auditLogs.map((name) => inputs.absolutePath(name, 'file')),
   };

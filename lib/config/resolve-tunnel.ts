@@ -1,8 +1,8 @@
-import type { Collector } from './collector';
+import type { ConfigIssueCollector } from './collector';
 import type { ClusterEntry } from './file-schema';
 import { Secret } from './secret';
 import { passwordOf, type SecretInputs, secretOf } from './secrets';
-import { type SocksSettings, type SshSettings, usualSsh } from './tunnel-schema';
+import { type SocksSettings, type SshSettings, defaultSshSettings } from './tunnel-schema';
 
 interface Inputs extends SecretInputs {
   readonly absolutePath: (path: string, from: 'file') => string;
@@ -13,7 +13,7 @@ export function sshOf(
   entry: ClusterEntry['ssh'],
   field: string,
   inputs: Inputs,
-  collect: Collector,
+  collect: ConfigIssueCollector,
 ): SshSettings | null {
   if (entry === undefined) return null;
   const file = (name: string): string => (name.startsWith('~') ? name : inputs.absolutePath(name, 'file'));
@@ -29,7 +29,7 @@ export function sshOf(
     keyFile: keyFile === undefined ? null : needed('keyFile', keyFile),
     passphrase: passphrase === null ? null : new Secret(passphrase),
     agent: typeof agent === 'string' ? file(agent) : agent,
-    config: typeof config === 'string' ? needed('config', config) : config ? usualSsh.config : null,
+    config: typeof config === 'string' ? needed('config', config) : config ? defaultSshSettings.config : null,
     knownHosts: knownHosts === undefined ? null : file(knownHosts),
   };
 }
@@ -38,7 +38,7 @@ export function socksOf(
   entry: ClusterEntry['socks5'],
   field: string,
   inputs: Inputs,
-  collect: Collector,
+  collect: ConfigIssueCollector,
 ): SocksSettings | null {
   if (entry === undefined) return null;
   const { proxy, username } = entry;

@@ -1,9 +1,9 @@
 import { isLoopback } from '@/lib/base/loopback';
 import { type ConnectionString, parseConnectionString } from '@/lib/base/connection-string';
 import { backupSettingsOf } from './backup-schema';
-import { bundledAddresses, type BundledPlan, peerPortOffset, planFault } from './bundled';
-import { checkFaults } from './check-faults';
-import { Collector } from './collector';
+import { bundledAddresses, type BundledPlan, peerPortOffset, bundledPortsError } from './bundled';
+import { checkReferenceIssues } from './check-faults';
+import { ConfigIssueCollector } from './collector';
 import { ConfigError } from './faults';
 import {
   basePath,
@@ -14,7 +14,7 @@ import {
   port,
   proxyAddress,
 } from './file-schema';
-import { usualHistory } from './history-schema';
+import { defaultHistorySettings } from './history-schema';
 import { type KerberosSettings, kerberosSettingsOf } from './kerberos-schema';
 import { protobufSettingsOf, type ProtobufSettings } from './protobuf-schema';
 import { credentialsOf, prometheusOf, saslOf, secretOf } from './secrets';
@@ -26,7 +26,7 @@ import { defaultAudit } from './audit-schema';
 import { accessOf, openAccess } from './resolve-access';
 import { historyOf } from './resolve-history';
 import { socksOf, sshOf } from './resolve-tunnel';
-import { restartSettingsOf, usualRestart } from './restart-schema';
+import { restartSettingsOf, defaultRestartSettings } from './restart-schema';
 
 /**
  * Builds the settings from the command line, the environment and the file, in that order of precedence. Files and
@@ -89,7 +89,7 @@ const textSeconds = z
 /** Returns the validated settings, or throws a `ConfigError` that lists all errors. */
 export function resolveConfig(inputs: ConfigInputs): Resolved {
   const { options, env, file } = inputs;
-  const collect = new Collector();
+  const collect = new ConfigIssueCollector();
   const chosenConnect = collect.pick(connect, [
     ['--connect', options.connect],
     ['ZOODECK_CONNECT', env.ZOODECK_CONNECT],
@@ -98,7 +98,7 @@ export function resolveConfig(inputs: ConfigInputs): Resolved {
   const configured = asksConnect || (file?.content.clusters.length ?? 0) > 0;
   const withServer = options.withServer === true || !configured;
   const plan = planOf(inputs, collect);
-  const unusable = withServer ? planFault(plan) : null;
+  const unusable = withServer ? bundledPortsError(plan) : null;
   if (unusable !== null) collect.faults.push({ source: '--server-port', field: '', message: unusable });
   const host =
     collect.pick(hostName, [
@@ -142,8 +142,8 @@ export function resolveConfig(inputs: ConfigInputs): Resolved {
         defaults.sampleEverySeconds),
     backupFolders: (file?.content.backupFolders ?? []).map((folder) => inputs.absolutePath(folder, 'file')),
     alerts: (file?.content.alerts ?? []).flatMap((entry, index) => {
-      const target = alertTargetOf(entry, (reference, faultOf) =>
-        secretOf(reference, `alerts[${index}]`, inputs, collect, faultOf),
+      const target = alertTargetOf(entry, (reference, validate) =>
+        secretOf(reference, `alerts[${index}]`, inputs, collect, validate),
       );
       return target === null ? [] : [target];
     }),
@@ -155,12 +155,12 @@ export function resolveConfig(inputs: ConfigInputs): Resolved {
       ...(file?.content.clusters ?? []).map((entry, index) => clusterOf(entry, index, inputs, collect)),
     ],
   };
-  reservedIdFaults(settings.clusters, file?.name ?? '', collect);
-  protobufFaults(inputs, collect);
+  checkReservedIds(settings.clusters, file?.name ?? '', collect);
+  checkProtobufFiles(inputs, collect);
   const ids = settings.clusters.map(({ id }) => id);
-  collect.faults.push(...checkFaults(file?.name ?? '', file?.content.clusters ?? [], ids));
+  collect.faults.push(...checkReferenceIssues(file?.name ?? '', file?.content.clusters ?? [], ids));
   const access = accessOf(inputs, ids, settings.trustedProxies.length > 0, collect);
-  publicPathFault(publicUrl, settings, file?.name ?? '', collect);
+  checkPublicPath(publicUrl, settings, file?.name ?? '', collect);
   if (file?.content.requireLogin === true && access.login === null && !isLoopback(settings.host))
     collect.faults.push({
       source: file.name,
@@ -172,11 +172,11 @@ export function resolveConfig(inputs: ConfigInputs): Resolved {
 }
 
 /** The paths may differ behind a trusted proxy, which can set its own prefix. */
-function publicPathFault(
+function checkPublicPath(
   publicUrl: URL | null,
   { basePath: own, trustedProxies }: ConsoleSettings,
   source: string,
-  collect: Collector,
+  collect: ConfigIssueCollector,
 ): void {
   const path = publicUrl?.pathname.replace(/\/$/, '') ?? own;
   if (path === own || trustedProxies.length > 0) return;
@@ -184,14 +184,14 @@ function publicPathFault(
   collect.faults.push({ source, field: 'publicUrl', message });
 }
 
-function trustedProxiesOf({ env, file }: ConfigInputs, collect: Collector): string[] {
+function trustedProxiesOf({ env, file }: ConfigInputs, collect: ConfigIssueCollector): string[] {
   const named = collect.pick(z.array(proxyAddress), [
     ['ZOODECK_TRUSTED_PROXIES', listOf(env.ZOODECK_TRUSTED_PROXIES)],
   ]);
   return [...(file?.content.trustedProxies ?? []), ...(named ?? [])];
 }
 
-function planOf({ options, env }: ConfigInputs, collect: Collector): BundledPlan {
+function planOf({ options, env }: ConfigInputs, collect: ConfigIssueCollector): BundledPlan {
   const serverPort =
     collect.pick(textPort, [
       ['--server-port', options.serverPort],
@@ -222,7 +222,11 @@ export function dataDirOf({ options, env, file, absolutePath, defaultDataDir }: 
   return defaultDataDir?.() ?? absolutePath(defaults.data, 'workingDirectory');
 }
 
-function reservedIdFaults(clusters: readonly ClusterSettings[], source: string, collect: Collector): void {
+function checkReservedIds(
+  clusters: readonly ClusterSettings[],
+  source: string,
+  collect: ConfigIssueCollector,
+): void {
   const ids = clusters.map((cluster) => cluster.id);
   for (const id of [bundledClusterId, connectedClusterId]) {
     if (ids.indexOf(id) === ids.lastIndexOf(id)) continue;
@@ -231,7 +235,7 @@ function reservedIdFaults(clusters: readonly ClusterSettings[], source: string, 
   }
 }
 
-const plain = {
+const clusterDefaults = {
   production: false,
   readOnly: false,
   requireReason: false,
@@ -242,22 +246,22 @@ const plain = {
   kerberos: null,
   ssh: null,
   socks5: null,
-  restart: usualRestart,
+  restart: defaultRestartSettings,
   checks: [],
   sessionTimeoutMs: defaultSessionTimeoutMs,
   juteMaxBuffer: null,
   backups: [],
-  history: usualHistory,
+  history: defaultHistorySettings,
 } as const;
 
 function bundledCluster(plan: BundledPlan, protobuf: ProtobufSettings): ClusterSettings {
   return {
-    ...plain,
+    ...clusterDefaults,
     id: bundledClusterId,
     label: plan.kind === 'single' ? 'Bundled server' : 'Bundled ensemble',
     color: 'teal',
     bundled: true,
-    restart: { ...usualRestart, way: 'bundled' },
+    restart: { ...defaultRestartSettings, way: 'bundled' },
     protobuf,
     members: bundledAddresses(plan),
     chroot: '',
@@ -277,7 +281,7 @@ function connectionOf(text: string): ConnectionString {
 function connectedCluster(text: string, protobuf: ProtobufSettings): ClusterSettings {
   const { members, chroot } = connectionOf(text);
   return {
-    ...plain,
+    ...clusterDefaults,
     protobuf,
     id: connectedClusterId,
     label: members[0]?.host ?? text,
@@ -294,7 +298,7 @@ function clusterOf(
   entry: ClusterEntry,
   index: number,
   inputs: ConfigInputs,
-  collect: Collector,
+  collect: ConfigIssueCollector,
 ): ClusterSettings {
   const { members, chroot } = connectionOf(entry.connect);
   return {
@@ -313,8 +317,8 @@ function clusterOf(
     kerberos: kerberosOf(entry, index, inputs, collect),
     ssh: sshOf(entry.ssh, `clusters[${index}].ssh`, inputs, collect),
     socks5: socksOf(entry.socks5, `clusters[${index}].socks5`, inputs, collect),
-    restart: restartSettingsOf(entry.restart, inputs.absolutePath('.', 'file'), (reference, faultOf) =>
-      secretOf(reference, `clusters[${index}].restart.webhook`, inputs, collect, faultOf),
+    restart: restartSettingsOf(entry.restart, inputs.absolutePath('.', 'file'), (reference, validate) =>
+      secretOf(reference, `clusters[${index}].restart.webhook`, inputs, collect, validate),
     ),
     checks: entry.checks,
     sessionTimeoutMs: entry.sessionTimeoutMs,
@@ -333,7 +337,7 @@ function kerberosOf(
   entry: ClusterEntry,
   index: number,
   { absolutePath, readText, file }: ConfigInputs,
-  collect: Collector,
+  collect: ConfigIssueCollector,
 ): KerberosSettings | null {
   if (entry.kerberos === undefined) return null;
   const fault = (message: string): null => {
@@ -351,7 +355,7 @@ function protobufOf(own: ClusterEntry['protobuf'], { file, absolutePath }: Confi
 }
 
 /** Without this check, a misspelled file name would only be noticed when a value is read. */
-function protobufFaults({ file, readText }: ConfigInputs, collect: Collector): void {
+function checkProtobufFiles({ file, readText }: ConfigInputs, collect: ConfigIssueCollector): void {
   const { protobuf, clusters = [] } = file?.content ?? {};
   const entries = [protobuf, ...clusters.map((cluster) => cluster.protobuf)];
   entries.forEach((entry, at) =>
@@ -373,7 +377,7 @@ function tlsOf(
   { tls }: ClusterEntry,
   index: number,
   inputs: ConfigInputs,
-  collect: Collector,
+  collect: ConfigIssueCollector,
 ): ClusterTls | null {
   if (tls === undefined) return null;
   if (tls === true) return { ca: null, cert: null, key: null, servername: null };

@@ -1,11 +1,11 @@
 import { z } from 'zod';
 import { returnSeconds } from '@/lib/api/restarts';
-import { urlFault, webhookAddress } from './alert-targets';
+import { webhookUrlError, webhookAddress } from './alert-targets';
 import { Secret } from './secret';
 
 /** `restart` of a cluster: how the console restarts one member. */
 
-export type RestartMeans =
+export type RestartMethodSettings =
   | {
       readonly way: 'ssh';
       readonly run: readonly string[];
@@ -16,13 +16,13 @@ export type RestartMeans =
   | { readonly way: 'webhook'; readonly url: Secret }
   | { readonly way: 'bundled' | 'person' };
 
-export type RestartSettings = RestartMeans & {
+export type RestartSettings = RestartMethodSettings & {
   readonly returnSeconds: number;
   /** The minimum time since the last election. */
   readonly calmSeconds: number;
 };
 
-export const usualRestart = {
+export const defaultRestartSettings = {
   way: 'person',
   returnSeconds: 120,
   calmSeconds: 60,
@@ -44,8 +44,8 @@ export const restartEntry = z
     webhook: z
       .preprocess((entry) => (typeof entry === 'string' ? { url: entry } : entry), webhookAddress)
       .optional(),
-    returnSeconds: returnSeconds.default(usualRestart.returnSeconds),
-    calmSeconds: z.int().min(0).max(3_600).default(usualRestart.calmSeconds),
+    returnSeconds: returnSeconds.default(defaultRestartSettings.returnSeconds),
+    calmSeconds: z.int().min(0).max(3_600).default(defaultRestartSettings.calmSeconds),
   })
   .refine(({ run, over }) => (run === undefined) === (over === undefined), {
     error: 'must have run together with over: ssh or over: console',
@@ -63,12 +63,16 @@ type Entry = z.output<typeof restartEntry>;
 export function restartSettingsOf(
   entry: Entry | undefined,
   folder: string,
-  secretOf: (reference: NonNullable<Entry['webhook']>, faultOf: typeof urlFault) => string | null,
+  secretOf: (reference: NonNullable<Entry['webhook']>, validate: typeof webhookUrlError) => string | null,
 ): RestartSettings {
-  if (entry === undefined) return usualRestart;
+  if (entry === undefined) return defaultRestartSettings;
   const { run, over, user = null, port = null, webhook, ...times } = entry;
   if (webhook !== undefined)
-    return { ...times, way: 'webhook', url: new Secret(webhook.url ?? secretOf(webhook, urlFault) ?? '') };
+    return {
+      ...times,
+      way: 'webhook',
+      url: new Secret(webhook.url ?? secretOf(webhook, webhookUrlError) ?? ''),
+    };
   if (run === undefined) return { ...times, way: 'person' };
   return over === 'ssh'
     ? { ...times, way: 'ssh', run, user, port }

@@ -1,5 +1,5 @@
 import { isPlaceholder } from '@/lib/base/placeholder';
-import type { Collector } from './collector';
+import type { ConfigIssueCollector } from './collector';
 import type { ClusterEntry } from './file-schema';
 import { Secret } from './secret';
 import type { ClusterCredential, ClusterSasl, PrometheusSettings } from './settings';
@@ -19,8 +19,8 @@ export function secretOf(
   reference: { readonly secretEnv?: string | undefined; readonly secretFile?: string | undefined },
   field: string,
   inputs: SecretInputs,
-  collect: Collector,
-  faultOf: (text: string) => string | null = () => null,
+  collect: ConfigIssueCollector,
+  validate: (text: string) => string | null = () => null,
 ): string | null {
   const source = inputs.file?.name ?? '';
   const name = reference.secretEnv !== undefined ? 'secretEnv' : 'secretFile';
@@ -41,7 +41,7 @@ export function secretOf(
   }
   if (Buffer.byteLength(text) > secretBytesMax) return fault(`is longer than ${secretBytesMax} bytes`);
   if (isPlaceholder(text)) return fault('contains a placeholder such as ${NAME} that was not expanded');
-  const wrong = faultOf(text);
+  const wrong = validate(text);
   return wrong === null ? text : fault(wrong);
 }
 
@@ -49,7 +49,7 @@ export function prometheusOf(
   entry: ClusterEntry,
   index: number,
   inputs: SecretInputs,
-  collect: Collector,
+  collect: ConfigIssueCollector,
 ): PrometheusSettings | null {
   if (entry.prometheus === undefined) return null;
   const { scheme, secretEnv, secretFile, ...settings } = entry.prometheus;
@@ -68,7 +68,7 @@ export function passwordOf(
   entry: { readonly username: string } & Parameters<typeof secretOf>[0],
   field: string,
   inputs: SecretInputs,
-  collect: Collector,
+  collect: ConfigIssueCollector,
 ): ClusterSasl | null {
   const password = secretOf(entry, field, inputs, collect);
   return password === null ? null : { username: entry.username, password: new Secret(password) };
@@ -78,7 +78,7 @@ export function saslOf(
   { sasl }: ClusterEntry,
   index: number,
   inputs: SecretInputs,
-  collect: Collector,
+  collect: ConfigIssueCollector,
 ): ClusterSasl | null {
   return sasl === undefined ? null : passwordOf(sasl, `clusters[${index}].sasl`, inputs, collect);
 }
@@ -87,7 +87,7 @@ export function credentialsOf(
   entry: ClusterEntry,
   index: number,
   inputs: SecretInputs,
-  collect: Collector,
+  collect: ConfigIssueCollector,
 ): ClusterCredential[] {
   return entry.auth.flatMap((reference, at) => {
     const field = `clusters[${index}].auth[${at}]`;

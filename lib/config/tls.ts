@@ -1,6 +1,6 @@
 import { X509Certificate } from 'node:crypto';
 import { createSecureContext } from 'node:tls';
-import type { Collector } from './collector';
+import type { ConfigIssueCollector } from './collector';
 import { Secret } from './secret';
 
 /** Loads the certificates and keys that the configuration references. */
@@ -27,7 +27,12 @@ interface PemInputs {
 }
 
 /** Reads and validates the PEM files of `field`, and records any errors. */
-export function pemOf(files: PemFiles, field: string, inputs: PemInputs, collect: Collector): PemTexts {
+export function pemOf(
+  files: PemFiles,
+  field: string,
+  inputs: PemInputs,
+  collect: ConfigIssueCollector,
+): PemTexts {
   const source = inputs.file?.name ?? '';
   const pem = (name: keyof PemFiles, header: RegExp): string | null => {
     const path = files[name];

@@ -23,7 +23,7 @@ export interface SocksSettings {
 }
 
 /** The same defaults as the `ssh` command. */
-export const usualSsh: SshSettings = {
+export const defaultSshSettings: SshSettings = {
   jump: [],
   keyFile: null,
   passphrase: null,

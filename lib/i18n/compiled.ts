@@ -14,9 +14,9 @@ export function compiledMessagesFor(locale: Locale): string {
   return text;
 }
 
-function compileAll(words: unknown): unknown {
-  if (typeof words === 'string') return compile(words);
+function compileAll(catalogue: unknown): unknown {
+  if (typeof catalogue === 'string') return compile(catalogue);
   return Object.fromEntries(
-    Object.entries(words as Record<string, unknown>).map(([key, inner]) => [key, compileAll(inner)]),
+    Object.entries(catalogue as Record<string, unknown>).map(([key, inner]) => [key, compileAll(inner)]),
   );
 }

@@ -1,7 +1,7 @@
 import compile from 'icu-minify/compile';
 import format, { type CompiledMessage, type FormatValues } from 'icu-minify/format';
 import type { ICUArgs, MessageKeys, NestedKeyOf, NestedValueOf } from 'use-intl/core';
-import { type Explained, inLanguage, type Words } from '@/lib/base/words';
+import { type Explained, inLanguage, type LocalizedText } from '@/lib/base/words';
 import { en } from './en/server';
 import type { Locale } from './locale';
 import type { Translation } from './shape';
@@ -12,7 +12,7 @@ import { zhCN } from './zh-CN/server';
 export type ServerTexts = typeof en;
 type Key = MessageKeys<ServerTexts, NestedKeyOf<ServerTexts>>;
 /** An argument that is itself localized is inserted in the language of the message. */
-type Value = string | number | Words;
+type Value = string | number | LocalizedText;
 
 /** The arguments of a message, as a parameter list. A wrapper names those that it adds itself in `Provided`. */
 export type Arguments<
@@ -35,7 +35,7 @@ export function formatMessage(message: string, locale: Locale, values: FormatVal
 }
 
 /** Like `localize`, for computed keys. The caller is responsible for passing the right arguments. */
-export function localizeKey(key: Key, values: object = {}): Words {
+export function localizeKey(key: Key, values: object = {}): LocalizedText {
   const text = (texts: Translation<ServerTexts>, locale: Locale): string => {
     const message: unknown = key.split('.').reduce((inner, name) => Reflect.get(inner, name), texts);
     const plain = Object.entries(values as Record<string, Value>).map(
@@ -50,10 +50,10 @@ export function localizeKey(key: Key, values: object = {}): Words {
 export const localize = <One extends Key>(
   key: One,
   ...[values]: Arguments<NestedValueOf<ServerTexts, One> & string>
-): Words => localizeKey(key, values);
+): LocalizedText => localizeKey(key, values);
 
 /** Joins a problem and its advice into one text. */
-export function explanation({ is, next }: Explained): Words {
+export function explanation({ is, next }: Explained): LocalizedText {
   const { en, zh } = localize('explanation', { is, next });
   return { en: en.trimEnd(), zh: zh.trimEnd() };
 }

@@ -1,11 +1,11 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { bundledHost, type BundledMember } from '@/lib/config/bundled';
-import { type BundledServers, folderFault, settledWithin, singleFolder } from './bundled-server';
-import { StartFault } from './fault';
+import { type BundledServers, unusableFolderError, withStartupTimeout, singleFolder } from './bundled-server';
+import { StartupError } from './fault';
 import { memberControl } from './member-control';
 import { serverCommand, ServerProcess } from './server-process';
-import { carrySingleData } from './upgrade-data';
+import { migrateStandaloneData } from './upgrade-data';
 import { memberZooCfg } from './zoo-cfg';
 
 /**
@@ -33,7 +33,7 @@ interface Started {
 
 /** Starts all members and waits until the ensemble serves. Throws a `StartupError` if it does not. */
 export async function startBundledEnsemble(options: EnsembleOptions): Promise<BundledServers> {
-  await carrySingleData(options.dataDir, options.members, options.printLine);
+  await migrateStandaloneData(options.dataDir, options.members, options.printLine);
   for (const member of options.members) prepare(options, member);
   const names = options.members.map(({ name, role }) => (role === 'observer' ? `${name} (observer)` : name));
   options.printLine(`Starting the ensemble: ${names.join(', ')} …`);
@@ -47,7 +47,7 @@ export async function startBundledEnsemble(options: EnsembleOptions): Promise<Bu
     await stop();
     throw error;
   }
-  for (const { process } of started) process.keep();
+  for (const { process } of started) process.supervise();
   const addresses = options.members.map(({ clientPort }) => `${bundledHost}:${clientPort}`);
   const summary = `ZooKeeper servers: ${addresses.join(',')}  (data in ${options.dataDir})`;
   const control = memberControl(new Map(started.map(({ member, process }) => [member.clientPort, process])));
@@ -70,11 +70,11 @@ function prepare({ dataDir, members }: EnsembleOptions, member: BundledMember): 
     text = memberZooCfg(configBefore(configFile, dataDir), folder, member, members);
     writeFileSync(configFile, text);
   } catch (cause) {
-    throw folderFault(`The folder of ${member.name}`, folder, cause);
+    throw unusableFolderError(`The folder of ${member.name}`, folder, cause);
   }
   const ownPort = new RegExp(`^\\s*clientPort\\s*=\\s*${member.clientPort}\\s*$`, 'm');
   if (ownPort.test(text) || /^\s*dynamicConfigFile\s*=/m.test(text)) return;
-  throw new StartFault(
+  throw new StartupError(
     `${configFile} was not written by Zoodeck and has no line clientPort=${member.clientPort}, ` +
       'where the console looks for it. Add that line, or move the file away.',
   );
@@ -110,7 +110,7 @@ async function untilServing(
   const voters = started.filter(({ member }) => member.role === 'participant').length;
   const spare = voters - (Math.floor(voters / 2) + 1);
   let votersEnded = 0;
-  let tooMany: (fault: StartFault) => void = () => undefined;
+  let tooMany: (fault: StartupError) => void = () => undefined;
   const impossible = new Promise<never>((_, reject) => (tooMany = reject));
   const each = started.map(async ({ member, process }) => {
     const first = await process.firstStart();
@@ -120,11 +120,11 @@ async function untilServing(
     }
     if (member.role === 'participant') votersEnded += 1;
     if (votersEnded > spare) {
-      tooMany(new StartFault(`Member ${member.name} stopped while starting ${first.ended}`));
+      tooMany(new StartupError(`Member ${member.name} stopped while starting ${first.ended}`));
     }
   });
   // A failed member is reported when it is restarted.
-  const all = await settledWithin(Promise.race([Promise.all(each), impossible]), signal);
+  const all = await withStartupTimeout(Promise.race([Promise.all(each), impossible]), signal);
   if (all === null)
-    throw new StartFault('The ensemble did not serve in time; see server.log of its members.');
+    throw new StartupError('The ensemble did not serve in time; see server.log of its members.');
 }

@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { bundledHost } from '@/lib/config/bundled';
 import type { BundledControl } from '@/lib/config/bundled-control';
-import { StartFault } from './fault';
+import { StartupError } from './fault';
 import { memberControl } from './member-control';
 import { serverCommand, ServerProcess } from './server-process';
 import { zooCfg } from './zoo-cfg';
@@ -44,7 +44,7 @@ export async function startBundledServer(options: BundledOptions): Promise<Bundl
     const before = existsSync(configFile) ? readFileSync(configFile, 'utf8') : null;
     writeFileSync(configFile, zooCfg(before, address));
   } catch (cause) {
-    throw folderFault("The bundled server's folder", folder, cause);
+    throw unusableFolderError("The bundled server's folder", folder, cause);
   }
   const logFile = path.join(folder, 'server.log');
   const server = new ServerProcess({
@@ -56,35 +56,35 @@ export async function startBundledServer(options: BundledOptions): Promise<Bundl
     command: serverCommand(options.root, configFile),
   });
   try {
-    const first = await settledWithin(server.firstStart(), options.signal);
+    const first = await withStartupTimeout(server.firstStart(), options.signal);
     if (first === null) {
-      throw new StartFault(
+      throw new StartupError(
         `The bundled server did not answer within ${readyTimeoutMs / 1000} s; see ${logFile}.`,
       );
     }
-    if ('ended' in first) throw new StartFault(`The bundled server stopped while starting ${first.ended}`);
+    if ('ended' in first) throw new StartupError(`The bundled server stopped while starting ${first.ended}`);
   } catch (error) {
     await server.stop();
     throw error;
   }
-  server.keep();
+  server.supervise();
   const summary = `ZooKeeper server:  ${bundledHost}:${options.port}  (data in ${options.dataDir})`;
   const control = memberControl(new Map([[options.port, server]]));
   return { summary, control, stop: () => server.stop() };
 }
 
-export function folderFault(what: string, folder: string, cause: unknown): StartFault {
+export function unusableFolderError(what: string, folder: string, cause: unknown): StartupError {
   const { code, message } = cause as NodeJS.ErrnoException;
-  return new StartFault(`${what} ${folder} cannot be used (${code ?? message}).`, { cause });
+  return new StartupError(`${what} ${folder} cannot be used (${code ?? message}).`, { cause });
 }
 
 /** Returns the result of `work`, or null after the startup timeout. Rejects if the start is cancelled. */
-export async function settledWithin<T>(work: Promise<T>, signal: AbortSignal): Promise<T | null> {
+export async function withStartupTimeout<T>(work: Promise<T>, signal: AbortSignal): Promise<T | null> {
   let timer: NodeJS.Timeout | undefined;
   let giveUp: (() => void) | undefined;
   const late = new Promise<null>((resolve, reject) => {
     timer = setTimeout(() => resolve(null), readyTimeoutMs);
-    giveUp = () => reject(new StartFault('Stopped while starting.'));
+    giveUp = () => reject(new StartupError('Stopped while starting.'));
     if (signal.aborted) giveUp();
     signal.addEventListener('abort', giveUp);
   });

@@ -2,13 +2,19 @@ import { type IncomingMessage, type ServerResponse } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { pageHeader, subPathHeader, type ConsoleHost } from '@/lib/config/host';
 import { builtBasePath } from './built-base-path.mjs';
-import { settleForwarded, settleTarget, trustedAddresses, withoutPrefix, type Forwarded } from './forwarded';
+import {
+  applyForwardedHeaders,
+  normalizeRequestTarget,
+  trustedAddresses,
+  withoutPrefix,
+  type Forwarded,
+} from './forwarded';
 import { contentSecurityPolicy, fixedHeaders, newNonce } from './headers';
 import { hostAsSent, hostNames, isAllowedHost, isInnerHost, isProbe, type HostNames } from './hosts';
 import { createHttpServer } from './http-server';
 import { startNext, type NextApp } from './next-app';
 import { refuse } from './refuse';
-import { encodingOf, rewriteAnswer } from './rewrite';
+import { encodingOf, rewriteResponse } from './rewrite';
 import type { Admitted, StartProgress } from './start-progress';
 import { StaticFiles } from './static-files';
 
@@ -19,7 +25,7 @@ import { StaticFiles } from './static-files';
 
 const stopHookTimeoutMs = 3_000;
 
-type Answer = (
+type Responder = (
   request: IncomingMessage,
   response: ServerResponse,
   admitted: Admitted,
@@ -35,7 +41,7 @@ export class ConsoleServer {
       response.end();
     });
   });
-  private answer: Answer | null = null;
+  private answer: Responder | null = null;
   private app: NextApp | null = null;
 
   constructor(
@@ -83,7 +89,7 @@ export class ConsoleServer {
     await this.app?.close();
   }
 
-  private async listen(answer: Answer): Promise<void> {
+  private async listen(answer: Responder): Promise<void> {
     this.answer = answer;
     const { host, port } = this.host.settings;
     if (!this.http.server.listening) await this.http.listen(host, port);
@@ -91,10 +97,10 @@ export class ConsoleServer {
 
   /** Resolves the client's address and the base path, and rejects unknown host names. */
   private async admit(request: IncomingMessage, response: ServerResponse): Promise<void> {
-    settleTarget(request);
+    normalizeRequestTarget(request);
     let forwarded: Forwarded;
     try {
-      forwarded = settleForwarded(request, this.trusts, this.host.settings.basePath);
+      forwarded = applyForwardedHeaders(request, this.trusts, this.host.settings.basePath);
     } catch (error) {
       if (error instanceof RangeError) return refuse(response, 'BAD_REQUEST', error.message);
       throw error;
@@ -104,20 +110,20 @@ export class ConsoleServer {
     const foreign = foreignHost(request, url, forwarded, this.names);
     if (foreign !== null) return refuseHost(foreign, response);
     const nonce = newNonce();
-    guard(request, response, contentSecurityPolicy(nonce, this.dev));
+    setSecurityHeaders(request, response, contentSecurityPolicy(nonce, this.dev));
     await this.answer?.(request, response, { url, prefix, nonce });
   }
 }
 
 /** Rewrites each URL to the base path that Next was built with. */
-function answerWithNext(app: NextApp, root: string, dev: boolean, basePath: string): Answer {
+function answerWithNext(app: NextApp, root: string, dev: boolean, basePath: string): Responder {
   const handle = app.getRequestHandler();
   const built = dev ? basePath : builtBasePath;
   const files = dev ? null : new StaticFiles(root);
   return async (request, response, { url, prefix }) => {
     if ((await files?.serve(request, response, url, prefix)) === true) return;
     if (!dev && !/^\/api(\/|\?|$)/.test(url)) {
-      rewriteAnswer(response, prefix, encodingOf(request.headers['accept-encoding']));
+      rewriteResponse(response, prefix, encodingOf(request.headers['accept-encoding']));
       // Rewriting needs the whole, uncompressed response. It is compressed afterwards.
       delete request.headers['accept-encoding'];
       delete request.headers.range;
@@ -152,7 +158,7 @@ function foreignHost(
 }
 
 /** Sets the security headers, and overrides any policy headers from the client. */
-function guard(request: IncomingMessage, response: ServerResponse, policy: string): void {
+function setSecurityHeaders(request: IncomingMessage, response: ServerResponse, policy: string): void {
   // Next reads the nonce for its own script elements from this request header.
   request.headers['content-security-policy'] = policy;
   delete request.headers['content-security-policy-report-only'];

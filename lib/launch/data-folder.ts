@@ -1,13 +1,13 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import Database from 'libsql';
-import { StartFault } from './fault';
+import { StartupError } from './fault';
 
 /**
  * Locks the data folder for this console, and returns the unlock function. It uses SQLite's file lock, which the
  * operating system releases however the process ends. A pid file would survive kill -9.
  */
-export function holdDataFolder(dataDir: string): () => void {
+export function lockDataFolder(dataDir: string): () => void {
   const folder = path.join(dataDir, 'console');
   const holderFile = path.join(folder, 'holder.txt');
   let database: InstanceType<typeof Database> | null = null;
@@ -22,13 +22,13 @@ export function holdDataFolder(dataDir: string): () => void {
     // SQLite's errors have an empty code, and messages that are not meant for users.
     const reason = code || `${path.join(folder, 'hold.db')} cannot be opened for writing`;
     if (String(code).startsWith('SQLITE_BUSY') || /locked/.test(message)) {
-      throw new StartFault(
+      throw new StartupError(
         `The data folder ${dataDir} is in use by another Zoodeck (process ${readHolder(holderFile)}). ` +
           'Stop that one, or choose another folder with --data.',
         { cause },
       );
     }
-    throw new StartFault(`The data folder ${dataDir} cannot be used (${reason}).`, { cause });
+    throw new StartupError(`The data folder ${dataDir} cannot be used (${reason}).`, { cause });
   }
   const held = database;
   return () => held.close();
@@ -39,7 +39,7 @@ export const restoreMarkOf = (dataDir: string): string => path.join(dataDir, 're
 
 export function refuseInterruptedRestore(dataDir: string, start: string): void {
   if (!existsSync(restoreMarkOf(dataDir))) return;
-  throw new StartFault(
+  throw new StartupError(
     `A restore into ${dataDir} was interrupted, so its data is incomplete. Run "${start} restore FILE --force" again.`,
   );
 }

@@ -20,14 +20,14 @@ export function trustedAddresses(entries: readonly string[]): TrustsAddress {
     else list.addSubnet(address, Number(bits), family);
   }
   return (text) => {
-    const address = plain(text);
+    const address = unmapped(text);
     const version = isIP(address);
     return version !== 0 && list.check(address, version === 6 ? 'ipv6' : 'ipv4');
   };
 }
 
 /** Unwraps an IPv4-mapped IPv6 address, as dual-stack sockets report it. */
-function plain(address: string): string {
+function unmapped(address: string): string {
   return address.replace(/^::ffff:(?=\d+\.)/i, '');
 }
 
@@ -42,7 +42,7 @@ export interface Forwarded {
  * Writes the client's address and the host name into the request's headers. Throws a RangeError if a trusted proxy
  * sends an invalid prefix.
  */
-export function settleForwarded(
+export function applyForwardedHeaders(
   request: IncomingMessage,
   trusts: TrustsAddress,
   configured: string,
@@ -50,21 +50,21 @@ export function settleForwarded(
   const { headers } = request;
   const remote = request.socket.remoteAddress ?? '';
   const trusted = trusts(remote);
-  const [said] = trusted ? listOf(headers['x-forwarded-prefix']) : [];
+  const [forwardedPrefix] = trusted ? listOf(headers['x-forwarded-prefix']) : [];
   const hops = trusted ? hopsOf(headers) : { hosts: [], clients: [] };
   const [host, ...passed] = hops.hosts;
   const innerHosts = host === undefined || headers.host === undefined ? passed : [...passed, headers.host];
   if (host !== undefined) headers.host = host;
-  headers[remoteAddressHeader] = trusted ? clientOf(hops.clients, trusts, remote) : plain(remote);
+  headers[remoteAddressHeader] = trusted ? clientOf(hops.clients, trusts, remote) : unmapped(remote);
   delete headers[trustedProxyHeader];
   if (trusted) headers[trustedProxyHeader] = '1';
   // Remove the headers, so that later code cannot interpret them differently.
   for (const name of ['x-forwarded-prefix', 'x-forwarded-host', 'x-forwarded-for', 'forwarded'])
     delete headers[name];
-  if (said === undefined) return { prefix: configured, innerHosts };
-  const parsed = parseBasePath(said);
+  if (forwardedPrefix === undefined) return { prefix: configured, innerHosts };
+  const parsed = parseBasePath(forwardedPrefix);
   if (parsed.fault === null) return { prefix: parsed.path, innerHosts };
-  throw new RangeError(`X-Forwarded-Prefix "${said.slice(0, 200)}" ${parsed.fault}.`);
+  throw new RangeError(`X-Forwarded-Prefix "${forwardedPrefix.slice(0, 200)}" ${parsed.fault}.`);
 }
 
 interface Hops {
@@ -112,7 +112,7 @@ function listOf(value: string | readonly string[] | undefined): readonly string[
  * the first. If one is hidden, returns the proxy that hid it.
  */
 function clientOf(hops: readonly string[], trusts: TrustsAddress, remote: string): string {
-  let client = plain(remote);
+  let client = unmapped(remote);
   for (const hop of hops.toReversed()) {
     const address = addressIn(hop);
     if (address === null) return client;
@@ -125,11 +125,11 @@ function clientOf(hops: readonly string[], trusts: TrustsAddress, remote: string
 /** Some proxies add the port: `192.0.2.1:4711`, `[2001:db8::1]:4711`. */
 function addressIn(hop: string): string | null {
   const bare = /^\[([^\]]+)\](?::\d+)?$/.exec(hop)?.[1] ?? /^([\d.]+):\d+$/.exec(hop)?.[1] ?? hop;
-  return isIP(bare) === 0 ? null : plain(bare);
+  return isIP(bare) === 0 ? null : unmapped(bare);
 }
 
 /** Handles an absolute URL as the request target. Its host overrides the Host header (RFC 9112). */
-export function settleTarget(request: IncomingMessage): void {
+export function normalizeRequestTarget(request: IncomingMessage): void {
   const [, host, rest = ''] = /^https?:\/\/([^/?#]+)(.*)$/i.exec(request.url ?? '') ?? [];
   if (host === undefined) return;
   request.headers.host = host;

@@ -1,7 +1,7 @@
 import { createServer, type RequestListener, type Server, type ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
-import { StartFault } from './fault';
-import { listenFault } from './ports';
+import { StartupError } from './fault';
+import { describeListenError } from './ports';
 import { endWhenStalled } from './stalled-uploads';
 
 /**
@@ -16,13 +16,13 @@ export const headerBytesMax = 262_144;
  * Must exceed the proxy's idle timeout. Otherwise the proxy may send a request just as the console closes the
  * connection, and return 502. Envoy has the longest timeout of the common proxies: one hour.
  */
-export const keptIdleMs = 3_620_000;
+export const httpIdleTimeoutMs = 3_620_000;
 
 const limits = {
   maxHeaderSize: headerBytesMax,
-  keepAliveTimeout: keptIdleMs,
+  keepAliveTimeout: httpIdleTimeoutMs,
   /** Equally long, because it also closes connections that a proxy opened in advance and has not used yet. */
-  headersTimeout: keptIdleMs,
+  headersTimeout: httpIdleTimeoutMs,
   /** No total limit: an upload may continue as long as it makes progress (stalled-uploads.ts). */
   requestTimeout: 0,
   /** TCP keepalive detects dead peers, and stops firewalls from dropping idle connections. */
@@ -64,7 +64,9 @@ export function createHttpServer(answer: RequestListener): HttpServer {
       new Promise((resolve, reject) => {
         // The listener stays, because a server also reports each connection that it could not accept.
         server.on('error', (error: NodeJS.ErrnoException) =>
-          reject(new StartFault(listenFault(host, port, error.code ?? error.message), { cause: error })),
+          reject(
+            new StartupError(describeListenError(host, port, error.code ?? error.message), { cause: error }),
+          ),
         );
         server.listen({ host, port }, resolve);
       }),

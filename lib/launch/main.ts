@@ -10,7 +10,7 @@ import { startBundledEnsemble } from './bundled-ensemble';
 import { type BundledServers, startBundledServer } from './bundled-server';
 import { isCommand, runCommand } from './cli/commands';
 import { ConsoleServer } from './console-server';
-import { holdDataFolder, refuseInterruptedRestore } from './data-folder';
+import { lockDataFolder, refuseInterruptedRestore } from './data-folder';
 import { type ConsoleLog, createLog } from './log';
 import { type Installation, parseOptions } from './options';
 import { requireFreePorts } from './ports';
@@ -52,7 +52,7 @@ export async function main(argv: readonly string[], builder: Builder): Promise<v
   const stopping = stopSignal(process.env);
   // Writes fail once the terminal is closed. That must not break the shutdown.
   for (const stream of [process.stdout, process.stderr]) stream.on('error', () => undefined);
-  const release = holdDataFolder(settings.dataDir);
+  const release = lockDataFolder(settings.dataDir);
   refuseInterruptedRestore(settings.dataDir, builder.start);
   const server = new ConsoleServer(hostOf(version, builder.root, settings, log), options.dev);
   const progress = new StartProgress(

@@ -1,5 +1,5 @@
 import { memberName } from '@/lib/base/connection-string';
-import { faultMsMax, memberFaults } from '@/lib/base/staged-faults';
+import { injectedFailureMsMax, injectedFailures } from '@/lib/base/staged-faults';
 import { bundledHost } from '@/lib/config/bundled';
 import type { BundledControl } from '@/lib/config/bundled-control';
 import type { ServerProcess } from './server-process';
@@ -9,7 +9,7 @@ export function memberControl(processes: ReadonlyMap<number, ServerProcess>): Bu
   const byName = new Map(
     [...processes].map(([port, process]) => [memberName({ host: bundledHost, port }), process]),
   );
-  const bounded = (ms: number): number => Math.min(ms, faultMsMax);
+  const bounded = (ms: number): number => Math.min(ms, injectedFailureMsMax);
   return {
     members: [...byName.keys()],
     stop: (member, forMs) => byName.get(member)?.stopFor(bounded(forMs)) ?? false,
@@ -17,7 +17,7 @@ export function memberControl(processes: ReadonlyMap<number, ServerProcess>): Bu
     restore() {
       for (const process of byName.values()) {
         process.startAgain();
-        for (const fault of memberFaults) process.send({ fault, forMs: 0 });
+        for (const fault of injectedFailures) process.send({ fault, forMs: 0 });
       }
     },
   };

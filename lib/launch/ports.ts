@@ -1,19 +1,19 @@
 import { createServer } from 'node:net';
 import { bundledHost, type BundledPlan, ensembleMembers, peerPortOffset } from '@/lib/config/bundled';
-import { StartFault } from './fault';
+import { StartupError } from './fault';
 
 /** Returns why the port cannot be used, or null. The port is released again. */
-export async function portFault(host: string, port: number): Promise<string | null> {
+export async function portErrorOf(host: string, port: number): Promise<string | null> {
   const server = createServer();
   const code = await new Promise<string | null>((resolve) => {
     server.once('error', (error: NodeJS.ErrnoException) => resolve(error.code ?? error.message));
     server.listen({ host, port, exclusive: true }, () => resolve(null));
   });
   if (code === null) await new Promise((resolve) => server.close(resolve));
-  return code === null ? null : listenFault(host, port, code);
+  return code === null ? null : describeListenError(host, port, code);
 }
 
-export function listenFault(
+export function describeListenError(
   host: string,
   port: number,
   code: string,
@@ -40,10 +40,10 @@ export async function requireFreePorts(
   plan: BundledPlan | null,
   start = 'npm start --',
 ): Promise<void> {
-  const consoleFault = await portFault(consoleAddress.host, consoleAddress.port);
-  if (consoleFault !== null) {
+  const consoleError = await portErrorOf(consoleAddress.host, consoleAddress.port);
+  if (consoleError !== null) {
     const hint = `Choose another for the console: ${start} --port ${consoleAddress.port + 1}`;
-    throw new StartFault(consoleFault.startsWith('Port ') ? `${consoleFault} ${hint}` : consoleFault);
+    throw new StartupError(consoleError.startsWith('Port ') ? `${consoleError} ${hint}` : consoleError);
   }
   if (plan === null) return;
   if (plan.kind === 'single') await requireFreeServerPort(plan.serverPort, start);
@@ -55,16 +55,16 @@ function connectHint(port: number, start: string): string {
 }
 
 async function requireFreeServerPort(port: number, start: string): Promise<void> {
-  const fault = await portFault(bundledHost, port);
+  const fault = await portErrorOf(bundledHost, port);
   if (fault === null) return;
-  throw new StartFault(
+  throw new StartupError(
     `${fault} ${connectHint(port, start)} ` +
       `To run the bundled server elsewhere: ${start} --single --server-port ${port + 1}`,
   );
 }
 
 /** The distance of the suggested ports from the taken ones. */
-const elsewhere = 100;
+const suggestedPortOffset = 100;
 
 async function requireFreeMemberPorts(plan: BundledPlan, start: string): Promise<void> {
   const uses = ensembleMembers(plan).flatMap(({ name, clientPort, quorumPort, electionPort }) => [
@@ -74,18 +74,20 @@ async function requireFreeMemberPorts(plan: BundledPlan, start: string): Promise
   ]);
   const faults: string[] = [];
   for (const { port, use } of uses) {
-    const fault = await portFault(bundledHost, port);
+    const fault = await portErrorOf(bundledHost, port);
     if (fault !== null) faults.push(`${fault} It would be ${use}.`);
   }
   if (faults.length === 0) return;
   const peers =
-    plan.peerPort === plan.serverPort + peerPortOffset ? '' : ` --peer-port ${plan.peerPort + elsewhere}`;
-  const clientTaken = (await portFault(bundledHost, plan.serverPort)) !== null;
+    plan.peerPort === plan.serverPort + peerPortOffset
+      ? ''
+      : ` --peer-port ${plan.peerPort + suggestedPortOffset}`;
+  const clientTaken = (await portErrorOf(bundledHost, plan.serverPort)) !== null;
   const hint = clientTaken ? `${connectHint(plan.serverPort, start)} ` : '';
-  throw new StartFault(
+  throw new StartupError(
     [
       ...faults,
-      `${hint}To run the bundled ensemble elsewhere: ${start} --server-port ${plan.serverPort + elsewhere}${peers}`,
+      `${hint}To run the bundled ensemble elsewhere: ${start} --server-port ${plan.serverPort + suggestedPortOffset}${peers}`,
     ].join('\n'),
   );
 }

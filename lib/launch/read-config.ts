@@ -3,7 +3,7 @@ import { ConfigError } from '@/lib/config/faults';
 import { parseConfigFile } from '@/lib/config/file';
 import { resolveConfig, type CommandLine, type ConfigInputs, type Resolved } from '@/lib/config/resolve';
 import { readTextFile } from '@/lib/store/files/text-file';
-import { StartFault } from './fault';
+import { StartupError } from './fault';
 import type { StartOptions } from './options';
 
 /** Gathers the inputs of the configuration. An unreadable file stops the start. */
@@ -31,7 +31,7 @@ export function withoutStack<T>(read: () => T): T {
   try {
     return read();
   } catch (error) {
-    if (error instanceof ConfigError) throw new StartFault(error.message);
+    if (error instanceof ConfigError) throw new StartupError(error.message);
     throw error;
   }
 }
@@ -51,6 +51,6 @@ function readFile(file: string): string {
     return readTextFile(file);
   } catch (cause) {
     const reason = (cause as NodeJS.ErrnoException).code ?? String(cause);
-    throw new StartFault(`The configuration file ${file} cannot be read (${reason}).`, { cause });
+    throw new StartupError(`The configuration file ${file} cannot be read (${reason}).`, { cause });
   }
 }

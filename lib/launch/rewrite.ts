@@ -12,7 +12,7 @@ import { builtBasePath } from './built-base-path.mjs';
 export type Encoding = 'br' | 'gzip' | null;
 
 /** The Vary header, for caches between the console and the browser. */
-export const varies = 'accept-encoding, x-forwarded-prefix';
+export const varyHeader = 'accept-encoding, x-forwarded-prefix';
 
 const compressedFromBytes = 1_024;
 /**
@@ -51,26 +51,26 @@ export async function compress(
 }
 
 /** Patches the response so that its text is rewritten and compressed. */
-export function rewriteAnswer(response: ServerResponse, prefix: string, encoding: Encoding): void {
+export function rewriteResponse(response: ServerResponse, prefix: string, encoding: Encoding): void {
   const originals = {
     writeHead: response.writeHead.bind(response),
     write: response.write.bind(response) as (...args: unknown[]) => boolean,
     end: response.end.bind(response) as (...args: unknown[]) => ServerResponse,
   };
   const kept: Buffer[] = [];
-  let keeps: boolean | null = null;
+  let isBuffering: boolean | null = null;
   /** Decides from the headers, at the first write or the end. A pass-through response sends its headers then. */
-  const isKept = (): boolean => {
-    if (keeps !== null) return keeps;
+  const shouldBuffer = (): boolean => {
+    if (isBuffering !== null) return isBuffering;
     for (const name of ['location', 'link']) {
       const value = response.getHeader(name);
       if (typeof value === 'string') response.setHeader(name, withPrefix(value, prefix) || '/');
     }
-    keeps = rewritten.test(String(response.getHeader('content-type') ?? '')) && mayHaveBody(response);
-    if (!keeps) originals.writeHead(response.statusCode);
-    return keeps;
+    isBuffering = rewritten.test(String(response.getHeader('content-type') ?? '')) && mayHaveBody(response);
+    if (!isBuffering) originals.writeHead(response.statusCode);
+    return isBuffering;
   };
-  const keep = (args: readonly unknown[]): void => {
+  const bufferChunk = (args: readonly unknown[]): void => {
     const [chunk, charset] = args;
     if (typeof chunk === 'string') {
       kept.push(Buffer.from(chunk, typeof charset === 'string' ? (charset as BufferEncoding) : 'utf8'));
@@ -90,13 +90,13 @@ export function rewriteAnswer(response: ServerResponse, prefix: string, encoding
     // Headers are sent with the first byte, and may change until then.
     flushHeaders: () => undefined,
     write: (...args: unknown[]) => {
-      if (!isKept()) return originals.write(...args);
-      keep(args);
+      if (!shouldBuffer()) return originals.write(...args);
+      bufferChunk(args);
       return true;
     },
     end: (...args: unknown[]) => {
-      if (!isKept()) return originals.end(...args);
-      keep(args);
+      if (!shouldBuffer()) return originals.end(...args);
+      bufferChunk(args);
       const text = withPrefix(Buffer.concat(kept).toString('utf8'), prefix);
       void sendText(response, Buffer.from(text), encoding, originals);
       return response;
@@ -117,7 +117,7 @@ async function sendText(
   const worth = encoding !== null && body.length >= compressedFromBytes;
   const sent = worth ? await compress(body, encoding) : body;
   if (response.destroyed) return;
-  response.setHeader('vary', [response.getHeader('vary'), varies].flat().filter(Boolean).join(', '));
+  response.setHeader('vary', [response.getHeader('vary'), varyHeader].flat().filter(Boolean).join(', '));
   response.removeHeader('transfer-encoding');
   response.setHeader('content-length', sent.length);
   if (worth) response.setHeader('content-encoding', encoding);

@@ -12,7 +12,7 @@ import {
 import { connect } from 'node:net';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { takesFaultsVariable, type FaultMessage } from '@/lib/base/staged-faults';
+import { failureInjectionVariable, type InjectedFailureMessage } from '@/lib/base/staged-faults';
 
 /**
  * Supervises one server process, whose output goes to a file. A crash is reported with the last log line, and the
@@ -68,7 +68,7 @@ export class ServerProcess {
   private restartDelayMs = 0;
   private restartTimer: NodeJS.Timeout | null = null;
   private stopping = false;
-  private kept = false;
+  private isSupervised = false;
   /** The downtime that `stopFor` requested, or null if it did not stop the process. */
   private pauseMs: number | null = null;
 
@@ -82,7 +82,7 @@ export class ServerProcess {
     const log = openSync(logFile, 'a');
     const child = spawn(program, args, {
       cwd: folder,
-      env: { ...process.env, [takesFaultsVariable]: '1' },
+      env: { ...process.env, [failureInjectionVariable]: '1' },
       stdio: ['ignore', log, log, 'ipc'],
       detached: true,
       windowsHide: true,
@@ -94,7 +94,7 @@ export class ServerProcess {
     if (child.pid !== undefined) writeFileSync(pidFile, `${child.pid}\n`);
     child.once('exit', () => {
       rmSync(pidFile, { force: true });
-      if (this.kept && !this.stopping) this.onEnded();
+      if (this.isSupervised && !this.stopping) this.onEnded();
     });
     return child;
   }
@@ -120,8 +120,8 @@ export class ServerProcess {
   }
 
   /** Enables automatic restarts, even if the process has already exited. */
-  keep(): void {
-    this.kept = true;
+  supervise(): void {
+    this.isSupervised = true;
     if (hasEnded(this.child)) this.restartLater();
   }
 
@@ -157,7 +157,7 @@ export class ServerProcess {
 
   /** Kills the process and restarts it after `ms`. Returns false if it is not running under this launcher. */
   stopFor(ms: number): boolean {
-    if (!this.kept || this.stopping || hasEnded(this.child) || this.pauseMs !== null) return false;
+    if (!this.isSupervised || this.stopping || hasEnded(this.child) || this.pauseMs !== null) return false;
     this.pauseMs = ms;
     const what = ms === 0 ? 'restarted by the console' : `stopped for ${ms / 1000} s by a guided scene`;
     this.options.printLine(`${this.options.name} is ${what}.`);
@@ -173,7 +173,7 @@ export class ServerProcess {
   }
 
   /** Returns false if the process is not running or not connected. */
-  send(message: FaultMessage): boolean {
+  send(message: InjectedFailureMessage): boolean {
     return !hasEnded(this.child) && this.child.connected && this.child.send(message, () => undefined);
   }
 

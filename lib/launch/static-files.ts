@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import path from 'node:path';
 import { LRUCache } from 'lru-cache';
-import { compress, encodingOf, varies, withPrefix, type Encoding } from './rewrite';
+import { compress, encodingOf, varyHeader, withPrefix, type Encoding } from './rewrite';
 
 /**
  * Serves the build's scripts and styles. Each is rewritten for the base path and compressed once, then cached in
@@ -50,7 +50,7 @@ export class StaticFiles {
       'content-type': types[path.extname(file)],
       'cache-control': 'public, max-age=31536000, immutable',
       'content-length': body.length,
-      vary: varies,
+      vary: varyHeader,
       ...(encoding === null ? {} : { 'content-encoding': encoding }),
     });
     response.end(request.method === 'HEAD' ? undefined : body);

@@ -3,7 +3,7 @@ import { isUnderNohup, npmWatch } from './npm-process';
 
 /** npm forwards a Ctrl-C that the terminal has already delivered, so one press can arrive twice. */
 const sameSignalMs = 1_000;
-const lookEveryMs = 300;
+const pollEveryMs = 300;
 
 /**
  * Requests a graceful stop on a signal, or when the parent npm exits. A second Ctrl-C exits immediately. Other repeated
@@ -46,6 +46,6 @@ function followNpm(env: NodeJS.ProcessEnv, stop: () => void): () => void {
     // Wait for a second check, so that a signal sent to both npm and this process is handled first.
     if (now && before) stop();
     before = now;
-  }, lookEveryMs).unref();
+  }, pollEveryMs).unref();
   return () => clearInterval(timer);
 }

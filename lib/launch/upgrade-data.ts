@@ -4,7 +4,7 @@ import path from 'node:path';
 import type { BundledMember } from '@/lib/config/bundled';
 import { syncFileNow, syncFolderNow } from '@/lib/store/files/durable-file';
 import { singleFolder } from './bundled-server';
-import { StartFault } from './fault';
+import { StartupError } from './fault';
 
 /**
  * Converts a standalone server's data folder to an ensemble's. Every member, including the observer, starts with the
@@ -42,21 +42,21 @@ export function refuseEnsembleData(dataDir: string, members: readonly BundledMem
   const { own, copies } = dataOf(dataDir, members);
   const [first] = [...own, ...copies];
   if (first === undefined) return;
-  throw new StartFault(
+  throw new StartupError(
     `The data folder ${dataDir} holds an ensemble's data (${first.name} …), which a single server would not see. ` +
       'Start it without --single, or choose another folder with --data.',
   );
 }
 
 /** Copies a standalone server's data to all members before the ensemble starts, unless that is already done. */
-export async function carrySingleData(
+export async function migrateStandaloneData(
   dataDir: string,
   members: readonly BundledMember[],
   printLine: (line: string) => void,
 ): Promise<void> {
   const { single, hasSingle, copies, own } = dataOf(dataDir, members);
   if (hasSingle && own.length > 0) {
-    throw new StartFault(
+    throw new StartupError(
       `${dataDir} holds both a single server's data (${single}) and an ensemble's (${own[0]!.name} …). ` +
         'Move one of them away: it is not known which is newer.',
     );
@@ -66,9 +66,9 @@ export async function carrySingleData(
     if (hasSingle) await copyToAll(dataDir, single, members);
     for (const member of members) await adopt(storeOf(dataDir, member));
   } catch (cause) {
-    if (cause instanceof StartFault) throw cause;
+    if (cause instanceof StartupError) throw cause;
     const { code, message } = cause as NodeJS.ErrnoException;
-    throw new StartFault(`The data of ${single} cannot be handed to the ensemble (${code ?? message}).`, {
+    throw new StartupError(`The data of ${single} cannot be handed to the ensemble (${code ?? message}).`, {
       cause,
     });
   }
@@ -88,7 +88,7 @@ async function copyToAll(dataDir: string, single: string, members: readonly Bund
     syncFolderNow(path.dirname(copy));
   }
   const kept = path.join(singleFolder(dataDir), keptName);
-  if (existsSync(kept)) throw new StartFault(`${kept} is there already; move it away first.`);
+  if (existsSync(kept)) throw new StartupError(`${kept} is there already; move it away first.`);
   await rename(single, kept);
   syncFolderNow(singleFolder(dataDir));
 }
@@ -106,7 +106,7 @@ function refuseSeparateLog(configFile: string): void {
   if (!existsSync(configFile)) return;
   const line = /^\s*dataLogDir\s*[=:].*$/m.exec(readFileSync(configFile, 'utf8'))?.[0].trim();
   if (line === undefined) return;
-  throw new StartFault(
+  throw new StartupError(
     `${configFile} keeps the log elsewhere (${line}), so its data cannot be handed to an ensemble as it is. ` +
       'Go on with --single, or move the log into the data folder and remove that line.',
   );

@@ -1,5 +1,5 @@
 import path from 'node:path';
-import { StartFault } from './fault';
+import { StartupError } from './fault';
 
 /**
  * Returns the default data folder of an installed Zoodeck: the platform's folder for user data. A relative
@@ -26,7 +26,7 @@ function homeOf(home: () => string): string {
   try {
     return home();
   } catch (cause) {
-    throw new StartFault('This user has no home folder. Name a data folder with --data or ZOODECK_DATA.', {
+    throw new StartupError('This user has no home folder. Name a data folder with --data or ZOODECK_DATA.', {
       cause,
     });
   }

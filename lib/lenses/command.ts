@@ -1,15 +1,15 @@
 import { shellWord } from '@/lib/base/shell-line';
-import type { Words } from '@/lib/base/words';
+import type { LocalizedText } from '@/lib/base/words';
 
 /** A command of the system itself, which a lens suggests and users copy. */
 export interface Command {
   readonly line: string;
   /** Which data it can destroy, and when, or null if it is safe. This warning is shown before the command. */
-  readonly dataLoss: Words | null;
+  readonly dataLoss: LocalizedText | null;
 }
 
 export const harmless = (line: string): Command => ({ line, dataLoss: null });
-export const destructive = (line: string, dataLoss: Words): Command => ({ line, dataLoss });
+export const destructive = (line: string, dataLoss: LocalizedText): Command => ({ line, dataLoss });
 
 /** Builds a shell command. Names from znodes are untrusted, so each value is quoted as one word. */
 export const shell = (parts: TemplateStringsArray, ...values: readonly (string | number)[]): string =>

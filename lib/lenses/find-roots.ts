@@ -2,20 +2,20 @@ import { nextSequence } from '@/lib/base/sequence-numbers';
 import type { Stat } from '@/lib/protocol/data';
 import { joinPath, nodeName } from '@/lib/protocol/path';
 import { looksLikeInstances } from './curator/discovery';
-import type { Lens, Look } from './lens';
+import type { Lens, LensReader } from './lens';
 
 /**
  * Finds the roots of systems, using only the names of children. An application's tree may have millions of znodes, so
  * the search abandons a branch after several siblings without a system.
  */
 
-export interface Root {
+export interface LensRoot {
   readonly lens: Lens;
   readonly path: string;
 }
 
-export interface Found {
-  readonly roots: readonly Root[];
+export interface RootSearchResult {
+  readonly roots: readonly LensRoot[];
   /** The search skipped a part of the tree. */
   readonly isPartial: boolean;
 }
@@ -25,8 +25,8 @@ const deepest = 9;
 const emptyMax = [200, 60, 30, 15];
 const emptyDeep = 8;
 /** If this many sampled siblings are leaves, the others are assumed to be leaves too. */
-const leavesLooked = 20;
-const together = 25;
+const leafSampleSize = 20;
+const batchSize = 25;
 
 const numbered = (prefix: string, number: number): string => `${prefix}${String(number).padStart(10, '0')}`;
 
@@ -36,16 +36,16 @@ function spaced(names: readonly string[], count: number): string[] {
 }
 
 class Search {
-  readonly roots = new Map<string, Root>();
+  readonly roots = new Map<string, LensRoot>();
   isPartial = false;
   private left: number;
 
   constructor(
-    private readonly look: Look,
+    private readonly reader: LensReader,
     private readonly lenses: readonly Lens[],
-    lookedMax: number,
+    visitsMax: number,
   ) {
-    this.left = lookedMax;
+    this.left = visitsMax;
   }
 
   private add(lens: Lens, path: string): void {
@@ -55,7 +55,7 @@ class Search {
   /** Whether a system is at or below the znode. */
   async below(path: string, stat: Stat, depth: number): Promise<boolean> {
     this.left -= 1;
-    const names = await this.look.children(path);
+    const names = await this.reader.children(path);
     if (names === null) return this.longList(path, stat);
     const areFolders = await this.areFoldersWithIds(path, names);
     const found = this.lenses.flatMap((lens) => {
@@ -79,15 +79,15 @@ class Search {
   private async areFoldersWithIds(path: string, names: readonly string[]): Promise<boolean> {
     if (!looksLikeInstances(names)) return false;
     // A dropped table leaves an empty folder, which once had children.
-    const [first = null] = await this.look.stats([joinPath(path, names[0]!)]);
+    const [first = null] = await this.reader.stats([joinPath(path, names[0]!)]);
     return first !== null && (first.numChildren > 0 || first.cversion > 0);
   }
 
   private async among(path: string, names: readonly string[], depth: number): Promise<boolean> {
-    const sample = await this.look.stats(spaced(names, leavesLooked).map((name) => joinPath(path, name)));
+    const sample = await this.reader.stats(spaced(names, leafSampleSize).map((name) => joinPath(path, name)));
     if (sample.every((stat) => (stat?.numChildren ?? 0) === 0)) return false;
     const paths = names.map((name) => joinPath(path, name));
-    const stats = await this.look.stats(paths);
+    const stats = await this.reader.stats(paths);
     this.left -= names.length;
     const parents = paths.flatMap((at, index) => {
       const stat = stats[index] ?? null;
@@ -95,12 +95,12 @@ class Search {
     });
     let isFound = false;
     let empty = 0;
-    for (let from = 0; from < parents.length; from += together) {
+    for (let from = 0; from < parents.length; from += batchSize) {
       if (this.left <= 0 || (!isFound && empty >= (emptyMax[depth] ?? emptyDeep))) {
         this.isPartial = true;
         break;
       }
-      const part = parents.slice(from, from + together);
+      const part = parents.slice(from, from + batchSize);
       const results = await Promise.all(part.map(({ at, stat }) => this.below(at, stat, depth + 1)));
       isFound ||= results.includes(true);
       empty += results.filter((one) => !one).length;
@@ -113,7 +113,7 @@ class Search {
     const candidates = this.lenses.flatMap((lens) =>
       lens.numbered === undefined ? [] : [{ lens, name: numbered(lens.numbered, nextSequence(stat) - 1) }],
     );
-    const stats = await this.look.stats(candidates.map(({ name }) => joinPath(path, name)));
+    const stats = await this.reader.stats(candidates.map(({ name }) => joinPath(path, name)));
     const found = candidates.filter((_, index) => (stats[index] ?? null) !== null);
     for (const { lens } of found) this.add(lens, path);
     if (found.length === 0) this.isPartial = true;
@@ -121,10 +121,14 @@ class Search {
   }
 }
 
-export async function findRoots(look: Look, lenses: readonly Lens[], lookedMax = 20_000): Promise<Found> {
-  const [top = null] = await look.stats(['/']);
+export async function findRoots(
+  reader: LensReader,
+  lenses: readonly Lens[],
+  visitsMax = 20_000,
+): Promise<RootSearchResult> {
+  const [top = null] = await reader.stats(['/']);
   if (top === null) return { roots: [], isPartial: true };
-  const search = new Search(look, lenses, lookedMax);
+  const search = new Search(reader, lenses, visitsMax);
   await search.below('/', top, 0);
   return { roots: [...search.roots.values()], isPartial: search.isPartial };
 }

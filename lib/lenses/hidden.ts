@@ -1,5 +1,5 @@
 /** The console is not allowed to read a znode. Lenses must not report it as missing. */
-export class Hidden extends Error {
+export class HiddenZnodeError extends Error {
   override readonly name = 'HiddenZnodeError';
 
   constructor(readonly path: string) {
@@ -12,7 +12,7 @@ export async function ifAllowed<T>(read: () => Promise<T>, otherwise: T): Promis
   try {
     return await read();
   } catch (error) {
-    if (error instanceof Hidden) return otherwise;
+    if (error instanceof HiddenZnodeError) return otherwise;
     throw error;
   }
 }

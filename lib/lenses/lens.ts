@@ -1,5 +1,5 @@
 import type { System } from '@/lib/base/systems';
-import type { Words } from '@/lib/base/words';
+import type { LocalizedText } from '@/lib/base/words';
 import type { Stat } from '@/lib/protocol/data';
 import type { Command } from './command';
 
@@ -8,11 +8,11 @@ import type { Command } from './command';
  * `LensReader`, so tests can pass it an in-memory tree. docs/lenses.md shows how to write one.
  */
 
-export type { Words };
+export type { LocalizedText };
 /** Only lenses write their texts inline, so that a system needs just one folder. Other code uses lib/i18n. */
-export const say = (en: string, zh: string): Words => ({ en, zh });
+export const say = (en: string, zh: string): LocalizedText => ({ en, zh });
 /** A plain string is the same in all languages, such as a name. */
-export type Say = string | Words;
+export type LensText = string | LocalizedText;
 
 export type Tone = 'note' | 'warn' | 'danger';
 
@@ -29,7 +29,7 @@ export const listMax = 1_000;
  * Reads the tree for a lens. Each path is read at most once per round, shared by all lenses. A read that is not allowed
  * throws, and the report of this root fails: hidden znodes must not look missing.
  */
-export interface Look {
+export interface LensReader {
   /** When this round began, by the console's clock. */
   readonly now: number;
   /** Returns null for each znode that does not exist. */
@@ -40,13 +40,13 @@ export interface Look {
   /** Decodes a value as the Tree page does. Returns null if no decoder can read it. */
   text(znode: Znode): Promise<string | null>;
   /** Estimates the time of a zxid from the Stats read so far. Returns null if the uncertainty exceeds two minutes. */
-  momentOf(zxid: bigint): number | null;
+  timeOfZxid(zxid: bigint): number | null;
   /** Whether the session has a connection, or null if the console has no recent data about it. */
   isConnected(session: bigint): boolean | null;
   /** Watches a subtree, so that many small values need not be read again in each round. */
   follow(path: string): Promise<void>;
   /** Yields to the event loop. Call it in long loops. */
-  rest(): Promise<void>;
+  yieldIfDue(): Promise<void>;
   /** Records a value that is not in the system's format. The report lists such values. */
   noteDamaged?(path: string): void;
 }
@@ -55,9 +55,9 @@ export interface Finding {
   /** Identifies the finding within its root, across rounds. */
   readonly kind: string;
   readonly tone: Tone;
-  readonly is: Words;
+  readonly is: LocalizedText;
   /** What to do. */
-  readonly next: Words;
+  readonly next: LocalizedText;
   /** Null if the znodes do not show when it began. */
   readonly since: number | null;
   /** Null if the system has no suitable command. */
@@ -69,15 +69,15 @@ export interface Finding {
 
 export interface Fact {
   readonly name: string;
-  readonly label: Words;
-  readonly value: Say;
+  readonly label: LocalizedText;
+  readonly value: LensText;
   /** When it got this value. */
   readonly since?: number;
   readonly path?: string;
 }
 
 export interface Cell {
-  readonly text: Say;
+  readonly text: LensText;
   readonly path?: string;
   /** A session id. Only users with the `clients` permission see it. */
   readonly session?: bigint;
@@ -87,8 +87,8 @@ export interface Cell {
 
 export interface Table {
   readonly name: string;
-  readonly label: Words;
-  readonly columns: readonly Words[];
+  readonly label: LocalizedText;
+  readonly columns: readonly LocalizedText[];
   readonly rows: readonly (readonly Cell[])[];
   /** The number of all items. `rows` may contain only the first or the worst. */
   readonly total: number;
@@ -99,7 +99,7 @@ export interface Warning {
   /** A path pattern as in roles: `*` is one name, and `/**` is a subtree. */
   readonly at: string;
   readonly tone: 'warn' | 'danger';
-  readonly text: Words;
+  readonly text: LocalizedText;
   /** The system's own command for the same purpose. */
   readonly command: Command | null;
 }
@@ -145,5 +145,5 @@ export interface Lens {
     readonly signs: readonly string[];
   };
   /** Returns null for a false match. `wasSeen`: the root was recognised earlier, and may have lost its typical znodes. */
-  readonly report: (look: Look, root: string, wasSeen: boolean) => Promise<Report | null>;
+  readonly report: (reader: LensReader, root: string, wasSeen: boolean) => Promise<Report | null>;
 }

@@ -4,10 +4,10 @@ import type { Stat } from '@/lib/protocol/data';
  * Estimates the time of a zxid. A deletion leaves only its zxid in the parent, without a time. Each Stat has zxids with
  * their times, so the event lies between the two nearest known zxids.
  */
-const openMsMax = 120_000;
+const uncertaintyMsMax = 120_000;
 const keptMax = 300_000;
 
-export class Moments {
+export class ZxidTimes {
   private readonly known = new Set<bigint>();
   private pairs: { readonly zxid: bigint; readonly at: number }[] = [];
   private isSorted = true;
@@ -47,6 +47,6 @@ export class Moments {
     const before = this.pairs[low - 1];
     if (before === undefined) return null;
     const end = after?.at ?? now;
-    return end - before.at <= openMsMax ? Math.min(before.at, end) : null;
+    return end - before.at <= uncertaintyMsMax ? Math.min(before.at, end) : null;
   }
 }

@@ -1,14 +1,23 @@
 import type { Command } from './command';
-import { listMax, say, type Finding, type Lens, type Look, type Report, type Say, type Words } from './lens';
-import { counted, few, figure } from './words';
+import {
+  listMax,
+  say,
+  type Finding,
+  type Lens,
+  type LensReader,
+  type Report,
+  type LensText,
+  type LocalizedText,
+} from './lens';
+import { counted, listSome, figure } from './words';
 
 /** Applies two rules to all reports: they list the data that was skipped, and their texts have a maximum length. */
 
 const textMax = 2_000;
 
 const cut = (text: string): string => (text.length <= textMax ? text : `${text.slice(0, textMax)}…`);
-const cutWords = ({ en, zh }: Words): Words => say(cut(en), cut(zh));
-const cutSay = (text: Say): Say => (typeof text === 'string' ? cut(text) : cutWords(text));
+const cutLocalized = ({ en, zh }: LocalizedText): LocalizedText => say(cut(en), cut(zh));
+const cutText = (text: LensText): LensText => (typeof text === 'string' ? cut(text) : cutLocalized(text));
 /** A truncated command could do something else, so it is dropped. */
 const whole = (command: Command | null): Command | null =>
   command !== null && command.line.length > textMax ? null : command;
@@ -16,54 +25,54 @@ const whole = (command: Command | null): Command | null =>
 function bounded({ title, facts, findings, tables, warnings, names }: Report): Report {
   return {
     title: cut(title),
-    facts: facts.map((fact) => ({ ...fact, value: cutSay(fact.value) })),
+    facts: facts.map((fact) => ({ ...fact, value: cutText(fact.value) })),
     findings: findings.map((one) => ({
       ...one,
       kind: cut(one.kind),
-      is: cutWords(one.is),
-      next: cutWords(one.next),
+      is: cutLocalized(one.is),
+      next: cutLocalized(one.next),
       command: whole(one.command),
     })),
     tables: tables.map((table) => ({
       ...table,
-      rows: table.rows.map((row) => row.map((cell) => ({ ...cell, text: cutSay(cell.text) }))),
+      rows: table.rows.map((row) => row.map((cell) => ({ ...cell, text: cutText(cell.text) }))),
     })),
-    warnings: warnings.map((one) => ({ ...one, text: cutWords(one.text), command: whole(one.command) })),
+    warnings: warnings.map((one) => ({ ...one, text: cutLocalized(one.text), command: whole(one.command) })),
     names: new Map([...(names ?? [])].map(([path, name]) => [path, cut(name)])),
   };
 }
 
-function leftOut(kind: string, [path]: readonly string[], is: Words): Finding[] {
+function leftOut(kind: string, [path]: readonly string[], is: LocalizedText): Finding[] {
   const next = say('The figures and findings may be incomplete.', '数据和问题列表可能不完整。');
   return path === undefined ? [] : [{ kind, tone: 'note', is, next, since: null, command: null, path }];
 }
 
-const damagedWords = (paths: readonly string[]): Words =>
+const damagedText = (paths: readonly string[]): LocalizedText =>
   say(
-    `${counted(paths.length, 'value is', 'values are')} damaged or in an unknown format: ${few(paths).en}`,
-    `${figure(paths.length).zh} 个值已损坏或格式未知：${few(paths).zh}`,
+    `${counted(paths.length, 'value is', 'values are')} damaged or in an unknown format: ${listSome(paths).en}`,
+    `${figure(paths.length).zh} 个值已损坏或格式未知：${listSome(paths).zh}`,
   );
 
-const unlistedWords = (paths: readonly string[]): Words =>
+const unlistedText = (paths: readonly string[]): LocalizedText =>
   say(
-    `The console does not list more than ${figure(listMax).en} children, so it left out ${few(paths).en}`,
-    `控制台不会列出超过 ${figure(listMax).zh} 个子节点，因此略过了 ${few(paths).zh}`,
+    `The console does not list more than ${figure(listMax).en} children, so it left out ${listSome(paths).en}`,
+    `控制台不会列出超过 ${figure(listMax).zh} 个子节点，因此略过了 ${listSome(paths).zh}`,
   );
 
 export async function readReport(
   lens: Lens,
-  look: Look,
+  reader: LensReader,
   root: string,
   wasSeen: boolean,
 ): Promise<Report | null> {
   const damaged = new Set<string>();
   const unlisted = new Set<string>();
-  const noting: Look = {
-    ...look,
-    znodes: (paths) => look.znodes(paths),
-    stats: (paths) => look.stats(paths),
+  const noting: LensReader = {
+    ...reader,
+    znodes: (paths) => reader.znodes(paths),
+    stats: (paths) => reader.stats(paths),
     async children(path) {
-      const names = await look.children(path);
+      const names = await reader.children(path);
       if (names === null && lens.countsLongLists?.(path, root) !== true) unlisted.add(path);
       return names;
     },
@@ -73,8 +82,8 @@ export async function readReport(
   if (report === null) return null;
   const findings = [
     ...report.findings,
-    ...leftOut('damaged', [...damaged], damagedWords([...damaged])),
-    ...leftOut('unlisted', [...unlisted], unlistedWords([...unlisted])),
+    ...leftOut('damaged', [...damaged], damagedText([...damaged])),
+    ...leftOut('unlisted', [...unlisted], unlistedText([...unlisted])),
   ];
   return bounded({ ...report, findings });
 }

@@ -1,7 +1,7 @@
-import { hasPath, pathPattern } from '@/lib/access/path-pattern';
+import { patternMatchesPath, pathPattern } from '@/lib/access/path-pattern';
 import { joinPath, nodeName } from '@/lib/protocol/path';
 import { lenses } from './all';
-import type { Root } from './find-roots';
+import type { LensRoot } from './find-roots';
 
 /** Decides from the path alone whether a value could be a credential of a system. Pure. */
 
@@ -10,13 +10,13 @@ const places = lenses.flatMap((lens) =>
 );
 
 /** The value is a credential if a system is, or was, at one of these roots. Most paths have none. */
-export function possibleRoots(path: string): Root[] {
-  const roots: Root[] = [];
+export function possibleRoots(path: string): LensRoot[] {
+  const roots: LensRoot[] = [];
   for (const { lens, pattern } of places) {
     if (lens.secrets?.name?.test(nodeName(path)) === false) continue;
     const start = `/${pattern.names[0] ?? ''}`;
     for (let at = path.indexOf(start); at >= 0; at = path.indexOf(start, at + 1))
-      if (hasPath(pattern, path.slice(at))) roots.push({ lens, path: path.slice(0, at) || '/' });
+      if (patternMatchesPath(pattern, path.slice(at))) roots.push({ lens, path: path.slice(0, at) || '/' });
   }
   return roots;
 }
@@ -27,7 +27,7 @@ const signs = new Set(lenses.flatMap(({ secrets }) => secrets?.signs ?? []));
 export const isSign = (path: string): boolean => signs.has(nodeName(path));
 
 export async function isSystemAt(
-  { lens, path }: Root,
+  { lens, path }: LensRoot,
   exists: (path: string) => Promise<boolean> | boolean,
 ): Promise<boolean> {
   const names = lens.secrets?.signs ?? [];

@@ -1,6 +1,6 @@
 import type { Stat } from '@/lib/protocol/data';
-import { pathFault } from '@/lib/protocol/path';
-import type { Look, Znode } from './lens';
+import { pathError } from '@/lib/protocol/path';
+import type { LensReader, Znode } from './lens';
 
 /** Reads fields of untrusted values. Each field is validated, and an invalid one is treated as missing. */
 
@@ -9,7 +9,7 @@ export type Fields = Readonly<Record<string, unknown>>;
 const none: Fields = {};
 const decoder = new TextDecoder();
 
-export const plain = (znode: Znode | null): string => (znode === null ? '' : decoder.decode(znode.data));
+export const utf8Text = (znode: Znode | null): string => (znode === null ? '' : decoder.decode(znode.data));
 
 export const fieldsOf = (value: unknown): Fields | null =>
   typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as Fields) : null;
@@ -23,7 +23,7 @@ export function numberOf(value: unknown): number | null {
   return typeof number === 'number' && Number.isFinite(number) ? number : null;
 }
 
-export const isName = (text: string): boolean => /^[^/]{1,255}$/.test(text) && pathFault(`/${text}`) === null;
+export const isName = (text: string): boolean => /^[^/]{1,255}$/.test(text) && pathError(`/${text}`) === null;
 
 export const isTrue = (value: unknown): boolean => value === true || value === 'true';
 
@@ -45,21 +45,25 @@ const brace = 0x7b;
 const guessedMax = 262_144;
 
 /** Decodes a value and returns it as a JSON object, or null if it is not one. */
-export async function objectIn(look: Look, znode: Znode | null): Promise<Fields | null> {
+export async function objectIn(reader: LensReader, znode: Znode | null): Promise<Fields | null> {
   if (znode === null || znode.data.length === 0) return null;
   if (!read.has(znode)) {
     const isGuessed = znode.data[0] !== brace;
-    const text = !isGuessed ? plain(znode) : znode.data.length > guessedMax ? null : await look.text(znode);
+    const text = !isGuessed
+      ? utf8Text(znode)
+      : znode.data.length > guessedMax
+        ? null
+        : await reader.text(znode);
     read.set(znode, text === null ? null : fieldsOf(jsonOf(text)));
   }
   const fields = read.get(znode) ?? null;
-  if (fields === null) look.noteDamaged?.(znode.path);
+  if (fields === null) reader.noteDamaged?.(znode.path);
   return fields;
 }
 
 /** Like `objectIn`, but returns an empty object instead of null. */
-export const fieldsIn = async (look: Look, znode: Znode | null): Promise<Fields> =>
-  (await objectIn(look, znode)) ?? none;
+export const fieldsIn = async (reader: LensReader, znode: Znode | null): Promise<Fields> =>
+  (await objectIn(reader, znode)) ?? none;
 
 /** Parses lines such as `host: a`. */
 export function linesOf(text: string): ReadonlyMap<string, string> {
@@ -83,6 +87,6 @@ const zonesMs = 14 * 3_600_000;
 export function beganAt(stat: Pick<Stat, 'ctime'>, written: string | undefined): number {
   const own = createdAt(stat);
   const match = /^(\d{4}-\d\d-\d\d)[ T](\d\d:\d\d:\d\d)/.exec(written ?? '');
-  const told = match === null ? NaN : Date.parse(`${match[1]}T${match[2]}Z`);
-  return told > 0 && told + zonesMs < own ? told : own;
+  const inValue = match === null ? NaN : Date.parse(`${match[1]}T${match[2]}Z`);
+  return inValue > 0 && inValue + zonesMs < own ? inValue : own;
 }

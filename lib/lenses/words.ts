@@ -1,12 +1,12 @@
 import { formatBytes, formatNumber } from '@/lib/base/format';
 import { visibleName } from '@/lib/base/visible-name';
-import { say, type Words } from './lens';
+import { say, type LocalizedText } from './lens';
 
 const shownNames = 3;
 
 /** `a, b and 4 more`. */
-export function few(names: readonly string[], max = shownNames): Words {
-  const shown = names.slice(0, max).map((name) => short(name, 200));
+export function listSome(names: readonly string[], max = shownNames): LocalizedText {
+  const shown = names.slice(0, max).map((name) => shorten(name, 200));
   const more = names.length - shown.length;
   if (more > 0)
     return say(
@@ -18,7 +18,8 @@ export function few(names: readonly string[], max = shownNames): Words {
   return say(first.length === 0 ? last : `${first.join(', ')} and ${last}`, shown.join('、'));
 }
 
-export const figure = (value: number): Words => say(formatNumber(value, 'en'), formatNumber(value, 'zh-CN'));
+export const figure = (value: number): LocalizedText =>
+  say(formatNumber(value, 'en'), formatNumber(value, 'zh-CN'));
 export const bytes = (value: number): string => formatBytes(value, 'en');
 
 /** `1 replica`, `2 replicas`. */
@@ -26,7 +27,7 @@ export const counted = (count: number, one: string, many = `${one}s`): string =>
   `${formatNumber(count, 'en')} ${count === 1 ? one : many}`;
 
 /** Shortens an untrusted name for use in a sentence. */
-export function short(text: string, max = 80): string {
+export function shorten(text: string, max = 80): string {
   const line = visibleName(text.replace(/\s+/g, ' ').trim());
   return line.length <= max ? line : `${line.slice(0, max - 1)}…`;
 }

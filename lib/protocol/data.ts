@@ -73,9 +73,9 @@ export const openAcl: readonly Acl[] = [{ perms: permissions.ALL, scheme: 'world
 export const aclList = list(acl);
 
 /** An ACL entry in a request. A null scheme or id is rejected by ACL validation, not by decoding. */
-export const askedAcl = record('ACL', { perms: int, scheme: ustring, id: ustring });
-export type AskedAcl = RecordOf<typeof askedAcl>;
-export const askedAclList = list(askedAcl);
+export const requestedAcl = record('ACL', { perms: int, scheme: ustring, id: ustring });
+export type RequestedAcl = RecordOf<typeof requestedAcl>;
+export const requestedAclList = list(requestedAcl);
 
 const openAclBytes = ((): Buffer => {
   const writer = new JuteWriter();
@@ -100,8 +100,8 @@ export function readAcl(reader: JuteReader): readonly Acl[] {
 }
 
 /** Like `requestedAclList.read`, with a fast path for the open ACL. */
-export function readAskedAcl(reader: JuteReader): readonly AskedAcl[] {
-  return readOpenAcl(reader) ? openAcl : askedAclList.read(reader);
+export function readRequestedAcl(reader: JuteReader): readonly RequestedAcl[] {
+  return readOpenAcl(reader) ? openAcl : requestedAclList.read(reader);
 }
 
 /** Like `aclList.write`, with a fast path for the open ACL. */

@@ -2,7 +2,7 @@ import { JuteError } from '@/lib/jute/error';
 import type { JuteReader } from '@/lib/jute/reader';
 import type { JuteWriter } from '@/lib/jute/writer';
 import { text, type RecordCodec, type RecordOf } from '@/lib/jute/codec';
-import { readAskedAcl, type AskedAcl, type Stat } from './data';
+import { readRequestedAcl, type RequestedAcl, type Stat } from './data';
 import { errorName, type ErrorName } from './errors';
 import { ops } from './ops';
 import * as proto from './proto';
@@ -18,7 +18,7 @@ import * as proto from './proto';
  */
 
 type CreateFields<Request extends { acl: unknown }> = Omit<Request, 'acl'> & {
-  readonly acl: readonly AskedAcl[];
+  readonly acl: readonly RequestedAcl[];
 };
 
 export type MultiOp =
@@ -95,13 +95,13 @@ function readOperation(reader: JuteReader, op: MultiOp['op']): MultiOp {
     case 'create':
     case 'create2':
     case 'createContainer':
-      return { op, path, data: reader.buffer(), acl: readAskedAcl(reader), flags: reader.int() };
+      return { op, path, data: reader.buffer(), acl: readRequestedAcl(reader), flags: reader.int() };
     case 'createTTL':
       return {
         op,
         path,
         data: reader.buffer(),
-        acl: readAskedAcl(reader),
+        acl: readRequestedAcl(reader),
         flags: reader.int(),
         ttl: reader.long(),
       };

@@ -302,7 +302,7 @@ export type ReadCode = Exclude<CodeWith<{ readonly write: false }>, typeof ops.a
  * Call this at the end of a `switch` over operations: it compiles only if every operation has a case. It does not
  * throw, because a type from the network may match no operation.
  */
-export function noOther(_code: never): void {}
+export function checkAllOpsHandled(_code: never): void {}
 
 const names = new Map<number, OpName>(Object.entries(ops).map(([name, op]) => [op.code, name as OpName]));
 

@@ -5,7 +5,7 @@
 export const forbiddenCharacter = /[\u0001-\u001f\u007f-\u009f\ud800-\uf8ff\ufff0-\uffff]/;
 
 /** Returns why a path is invalid for create, setData, setACL and check, or null if it is valid. */
-export function pathFault(path: string): string | null {
+export function pathError(path: string): string | null {
   if (isPlain(path)) return null;
   if (path === '') return 'the path is empty';
   if (path.charCodeAt(0) !== 47) return 'the path does not start with /';

@@ -10,7 +10,7 @@ import {
   vector,
   type RecordOf,
 } from '@/lib/jute/codec';
-import { aclList, askedAclList, stat } from './data';
+import { aclList, requestedAclList, stat } from './data';
 
 /** Module `org.apache.zookeeper.proto`: the messages between clients and servers. */
 
@@ -48,7 +48,7 @@ export type WatcherEvent = RecordOf<typeof watcherEvent>;
 export const createRequest = record('CreateRequest', {
   path: text,
   data: buffer,
-  acl: askedAclList,
+  acl: requestedAclList,
   flags: int,
 });
 export const createResponse = record('CreateResponse', { path: text });
@@ -56,7 +56,7 @@ export const create2Response = record('Create2Response', { path: text, stat });
 export const createTtlRequest = record('CreateTTLRequest', {
   path: text,
   data: buffer,
-  acl: askedAclList,
+  acl: requestedAclList,
   flags: int,
   ttl: long,
 });
@@ -72,7 +72,7 @@ export const setDataRequest = record('SetDataRequest', { path: text, data: buffe
 export const setDataResponse = record('SetDataResponse', { stat });
 export const getAclRequest = record('GetACLRequest', { path: text });
 export const getAclResponse = record('GetACLResponse', { acl: aclList, stat });
-export const setAclRequest = record('SetACLRequest', { path: text, acl: askedAclList, version: int });
+export const setAclRequest = record('SetACLRequest', { path: text, acl: requestedAclList, version: int });
 export const setAclResponse = record('SetACLResponse', { stat });
 export const getChildrenRequest = record('GetChildrenRequest', { path: text, watch: boolean });
 export const getChildrenResponse = record('GetChildrenResponse', { children: list(text) });

@@ -42,7 +42,7 @@ function readChanges(
 /** The poll interval of the Changes page. Other lists are read once. */
 const followMs = 5_000;
 /** The poll interval with a recorder, which gets every change immediately. */
-const followClosely = 2_000;
+const followCloselyMs = 2_000;
 
 export function useChanges(
   cluster: string,
@@ -58,7 +58,7 @@ export function useChanges(
     getNextPageParam: (page) => (page.more ? (page.next ?? page.changes.at(-1)?.id) : undefined),
     staleTime: 0,
     refetchInterval:
-      how !== 'once' && refreshEvery(choice, how === 'followsClosely' ? followClosely : followMs),
+      how !== 'once' && refreshEvery(choice, how === 'followsClosely' ? followCloselyMs : followMs),
   });
 }
 
@@ -66,7 +66,7 @@ export interface NewestOptions {
   /** Part of the query key: a different mark causes a new request. */
   readonly mark?: string | null;
   /** Returns the delay in ms before the next refetch, or false to stop. */
-  readonly again?: (answer: ChangesResponse, looks: number) => number | false;
+  readonly again?: (answer: ChangesResponse, fetchCount: number) => number | false;
 }
 
 /** Returns the newest few changes that match the filter. */

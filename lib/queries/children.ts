@@ -2,7 +2,7 @@ import { queryOptions, useQueries, useQuery, type QueryClient } from '@tanstack/
 import type { StatView } from '@/lib/api/common';
 import type { ChildrenResponse } from '@/lib/api/znodes';
 import { request } from './fetcher';
-import { useMoment } from './moment';
+import { usePointInTime } from './moment';
 import { apiPaths } from './paths';
 
 /**
@@ -37,14 +37,14 @@ export function childrenKey(
   return [...listsKey(cluster, at), path, ...(filter === undefined ? [] : [filter])];
 }
 
-interface Wanted {
+interface ListRequest {
   readonly cluster: string;
   readonly path: string;
   readonly filter: string;
   readonly at: number | null;
 }
 
-function readPage({ cluster, path, filter, at }: Wanted, offset: number, signal: AbortSignal) {
+function readPage({ cluster, path, filter, at }: ListRequest, offset: number, signal: AbortSignal) {
   const query = {
     path,
     offset,
@@ -91,7 +91,7 @@ export function childrenQuery(
 
 /** Returns null if the list changed between pages, unless `acceptTorn` is set. */
 async function readWhole(
-  wanted: Wanted,
+  wanted: ListRequest,
   signal: AbortSignal,
   acceptTorn: boolean,
   show: (list: ChildList) => void,
@@ -111,7 +111,7 @@ async function readWhole(
 }
 
 export function useChildren(client: QueryClient, cluster: string, path: string, filter: string) {
-  const at = useMoment()?.at ?? null;
+  const at = usePointInTime()?.at ?? null;
   return useQuery(childrenQuery(client, cluster, path, filter, at));
 }
 
@@ -121,7 +121,7 @@ export function useChildLists(
   cluster: string,
   wanted: readonly { readonly path: string; readonly filter: string }[],
 ) {
-  const at = useMoment()?.at ?? null;
+  const at = usePointInTime()?.at ?? null;
   return useQueries({
     queries: wanted.map(({ path, filter }) => childrenQuery(client, cluster, path, filter, at)),
   });

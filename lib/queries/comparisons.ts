@@ -9,7 +9,7 @@ import type {
 } from '@/lib/api/comparisons';
 import type { SavedComparison, SavedResponse } from '@/lib/api/saved-comparisons';
 import { request } from './fetcher';
-import { soonThenEvery } from './follow';
+import { pollBackoffMs } from './follow';
 import { apiPaths } from './paths';
 
 const pollMaxMs = 500;
@@ -36,7 +36,7 @@ export function useComparison(cluster: string, id: string | null) {
     enabled: id !== null,
     staleTime: 0,
     retry: false,
-    refetchInterval: ({ state }) => state.data?.state === 'running' && soonThenEvery(pollMaxMs, state),
+    refetchInterval: ({ state }) => state.data?.state === 'running' && pollBackoffMs(pollMaxMs, state),
   });
 }
 
@@ -59,7 +59,7 @@ export function useComparisonStep(cluster: string) {
   });
 }
 
-export interface DifferencesWish {
+export interface DifferencesPageRequest {
   readonly is: ComparisonList;
   readonly text: string;
   readonly after: number;
@@ -69,7 +69,11 @@ export interface DifferencesWish {
 export const differencesPage = 100;
 
 /** The rules of `view` are part of the key, because other rules give other differences. */
-export function useDifferences(cluster: string, view: ComparisonView, { is, text, after }: DifferencesWish) {
+export function useDifferences(
+  cluster: string,
+  view: ComparisonView,
+  { is, text, after }: DifferencesPageRequest,
+) {
   const query = { is, text: text === '' ? undefined : text, after, limit: differencesPage };
   return useQuery({
     queryKey: ['differences', cluster, view.id, view.rules, query],

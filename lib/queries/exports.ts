@@ -3,18 +3,18 @@ import { useSyncExternalStore } from 'react';
 import { isApiError } from '@/lib/api/errors';
 import type { ExportFormat, ExportView } from '@/lib/api/transfer';
 import { request } from './fetcher';
-import { soonThenEvery } from './follow';
+import { pollBackoffMs } from './follow';
 import { apiPaths } from './paths';
 
 /** Tracks this tab's exports, because a browser shows neither their progress nor why one failed. */
 
-export interface ExportWish {
+export interface ExportParams {
   readonly cluster: string;
   readonly paths: readonly string[];
   readonly format: ExportFormat;
 }
 
-export interface FollowedExport extends ExportWish {
+export interface FollowedExport extends ExportParams {
   readonly id: string;
 }
 
@@ -24,7 +24,7 @@ const none: readonly FollowedExport[] = [];
 const listeners = new Set<() => void>();
 let followed: readonly FollowedExport[] | null = null;
 
-function kept(): readonly FollowedExport[] {
+function readStored(): readonly FollowedExport[] {
   try {
     return JSON.parse(sessionStorage.getItem(storageKey) ?? '[]') as readonly FollowedExport[];
   } catch {
@@ -33,7 +33,7 @@ function kept(): readonly FollowedExport[] {
   }
 }
 
-const current = (): readonly FollowedExport[] => (followed ??= kept());
+const current = (): readonly FollowedExport[] => (followed ??= readStored());
 
 function set(next: readonly FollowedExport[]): void {
   followed = next;
@@ -69,7 +69,7 @@ function download(url: string): void {
 /** Registers the export first, so that errors appear before the browser saves anything. */
 export function useStartExport() {
   return useMutation({
-    mutationFn: async ({ cluster, paths, format }: ExportWish) => {
+    mutationFn: async ({ cluster, paths, format }: ExportParams) => {
       const { id } = await request<ExportView>(apiPaths.of(cluster, 'exports'), {
         method: 'POST',
         body: { paths },
@@ -93,7 +93,7 @@ export function useExport(one: FollowedExport) {
       if (isApiError(state.error, 'UNKNOWN_JOB')) return false;
       if (state.error !== null) return pollMaxMs;
       return (
-        ['waiting', 'running'].includes(state.data?.state ?? 'waiting') && soonThenEvery(pollMaxMs, state)
+        ['waiting', 'running'].includes(state.data?.state ?? 'waiting') && pollBackoffMs(pollMaxMs, state)
       );
     },
   });

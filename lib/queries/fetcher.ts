@@ -42,7 +42,7 @@ export async function request<Result>(url: string, options: RequestOptions = {})
  */
 async function send<Result>(url: string, options: RequestOptions): Promise<Result> {
   const { method = 'GET', body, bytes, reason = '', signal, timeoutMs = requestTimeoutMs } = options;
-  const deadline = endingWith(signal, timeoutMs);
+  const deadline = signalWithTimeout(signal, timeoutMs);
   let response: Response;
   let text: string;
   try {
@@ -62,7 +62,7 @@ async function send<Result>(url: string, options: RequestOptions): Promise<Resul
     text = await response.text();
   } catch (cause) {
     if (signal?.aborted === true) throw cause;
-    throw lostAnswer(method, deadline.signal.aborted, timeoutMs, cause);
+    throw noResponseError(method, deadline.signal.aborted, timeoutMs, cause);
   } finally {
     deadline.clear();
   }
@@ -74,7 +74,7 @@ async function send<Result>(url: string, options: RequestOptions): Promise<Resul
 }
 
 /** Combines the caller's signal with a timeout. Some supported browsers lack `AbortSignal.any`. */
-function endingWith(signal: AbortSignal | undefined, timeoutMs: number) {
+function signalWithTimeout(signal: AbortSignal | undefined, timeoutMs: number) {
   const controller = new AbortController();
   const end = (): void => controller.abort(signal?.reason);
   if (signal?.aborted === true) end();
@@ -89,7 +89,7 @@ function endingWith(signal: AbortSignal | undefined, timeoutMs: number) {
   };
 }
 
-function lostAnswer(method: string, timedOut: boolean, timeoutMs: number, cause: unknown): Error {
+function noResponseError(method: string, timedOut: boolean, timeoutMs: number, cause: unknown): Error {
   const why = timedOut ? `No answer within ${timeoutMs} ms.` : 'The connection to the console was lost.';
   if (method !== 'GET') return new ApiError('OUTCOME_UNKNOWN', why, {}, { cause });
   if (timedOut) return new ApiError('TIMEOUT', why, {}, { cause });

@@ -5,14 +5,14 @@ import { basePath } from './paths';
  * This tab's position in the guide: `null` if closed, `''` for the list of scenes, otherwise the scene. It survives a
  * reload and is not shared with other tabs.
  */
-export type GuidePlace = string | null;
+export type GuidePosition = string | null;
 
 const listeners = new Set<() => void>();
 /** The fallback if sessionStorage is not available. */
-const held = new Map<string, GuidePlace>();
+const held = new Map<string, GuidePosition>();
 const keyOf = (cluster: string): string => `zoodeck.guide${basePath}:${cluster}`;
 
-function read(cluster: string): GuidePlace {
+function read(cluster: string): GuidePosition {
   const key = keyOf(cluster);
   try {
     return sessionStorage.getItem(key);
@@ -21,7 +21,7 @@ function read(cluster: string): GuidePlace {
   }
 }
 
-export function setGuidePlace(cluster: string, place: GuidePlace): void {
+export function setGuidePosition(cluster: string, place: GuidePosition): void {
   const key = keyOf(cluster);
   try {
     if (place === null) sessionStorage.removeItem(key);
@@ -37,7 +37,7 @@ function subscribe(listener: () => void): () => void {
   return () => listeners.delete(listener);
 }
 
-export function useGuidePlace(cluster: string): GuidePlace {
+export function useGuidePosition(cluster: string): GuidePosition {
   return useSyncExternalStore(
     subscribe,
     useCallback(() => read(cluster), [cluster]),

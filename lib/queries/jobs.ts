@@ -12,7 +12,7 @@ import type {
 } from '@/lib/api/jobs';
 import type { CommandList } from '@/lib/api/commands';
 import { request } from './fetcher';
-import { soonThenEvery } from './follow';
+import { pollBackoffMs } from './follow';
 import { apiPaths } from './paths';
 import type { WithReason } from './znodes';
 
@@ -22,7 +22,7 @@ const pollMaxMs = 400;
 const listPollMs = 2_000;
 const restingListPollMs = 15_000;
 
-function isMoving(view: JobView | undefined): boolean {
+function isInProgress(view: JobView | undefined): boolean {
   return view?.state === 'planning' || view?.state === 'running';
 }
 
@@ -38,7 +38,7 @@ export function useJobs(cluster: string) {
   return useQuery({
     queryKey: ['jobs', cluster],
     queryFn: ({ signal }) => request<JobsResponse>(apiPaths.of(cluster, 'jobs'), { signal }),
-    refetchInterval: ({ state }) => (state.data?.jobs.some(isMoving) ? listPollMs : restingListPollMs),
+    refetchInterval: ({ state }) => (state.data?.jobs.some(isInProgress) ? listPollMs : restingListPollMs),
   });
 }
 
@@ -49,7 +49,7 @@ export function useJob(cluster: string, id: string | undefined) {
     queryFn: ({ signal }) => request<JobView>(apiPaths.of(cluster, `jobs/${id ?? ''}`), { signal }),
     enabled: id !== undefined,
     staleTime: 0,
-    refetchInterval: ({ state }) => isMoving(state.data) && soonThenEvery(pollMaxMs, state),
+    refetchInterval: ({ state }) => isInProgress(state.data) && pollBackoffMs(pollMaxMs, state),
   });
 }
 

@@ -149,12 +149,12 @@ export class LiveClient {
 
   /** Requests watches until the returned function is called. Each call is independent of the others. */
   watch(targets: readonly WatchTarget[]): () => void {
-    const asker = Symbol('watch');
-    this.asked.set(asker, targets);
-    this.settle();
+    const subscriber = Symbol('watch');
+    this.asked.set(subscriber, targets);
+    this.scheduleWatchUpdate();
     return () => {
-      this.asked.delete(asker);
-      this.settle();
+      this.asked.delete(subscriber);
+      this.scheduleWatchUpdate();
     };
   }
 
@@ -222,7 +222,7 @@ export class LiveClient {
     this.emit({ kind: 'session', session: hello.session });
     if (this.greeted && !hello.resumed) this.emit({ kind: 'resync' });
     this.greeted = true;
-    this.settle();
+    this.scheduleWatchUpdate();
   }
 
   /** The browser reconnects an interrupted stream by itself. It gives up on a rejected one, so we retry with backoff. */
@@ -240,7 +240,7 @@ export class LiveClient {
     this.retryMs = Math.min(retryMaxMs, this.retryMs * 2);
   }
 
-  private settle(): void {
+  private scheduleWatchUpdate(): void {
     clearTimeout(this.settleTimer);
     this.settleTimer = setTimeout(() => void this.putWatches(), settleMs);
   }
@@ -265,7 +265,7 @@ export class LiveClient {
       if (this.state.stream === stream) this.reopen();
     } finally {
       this.putting = false;
-      if (!sameTargets(unionOf(this.asked.values()).set, this.state.watches)) this.settle();
+      if (!sameTargets(unionOf(this.asked.values()).set, this.state.watches)) this.scheduleWatchUpdate();
     }
   }
 

@@ -108,12 +108,12 @@ export function coveredBy(targets: readonly WatchTarget[], path: string): boolea
 }
 
 /** Events within this time are rendered as one batch, because there can be hundreds per second. */
-const togetherMs = 100;
+const batchMs = 100;
 
 /** Holds one feed and notifies its subscribers. Its owner dispatches the events. */
 export class FeedStore {
   private feed: FeedState = emptyFeed;
-  private coming: FeedStep[] = [];
+  private pending: FeedStep[] = [];
   private timer: ReturnType<typeof setTimeout> | null = null;
   private readonly listeners = new Set<() => void>();
 
@@ -128,22 +128,22 @@ export class FeedStore {
 
   /** Events and gaps are batched. A user action flushes the batch and is applied immediately. */
   readonly dispatch = (step: FeedStep): void => {
-    this.coming.push(step);
+    this.pending.push(step);
     // Browsers throttle the timers of hidden tabs, so the queue needs a limit.
-    const full = this.coming.length >= this.rowsMax;
+    const full = this.pending.length >= this.rowsMax;
     if ((step.kind === 'event' || step.kind === 'gap') && !full) {
-      this.timer ??= setTimeout(() => this.settle(), togetherMs);
+      this.timer ??= setTimeout(() => this.flush(), batchMs);
       return;
     }
-    this.settle();
+    this.flush();
   };
 
-  private settle(): void {
+  private flush(): void {
     if (this.timer !== null) clearTimeout(this.timer);
     this.timer = null;
-    const coming = this.coming;
-    this.coming = [];
-    for (const step of coming) this.feed = stepFeed(this.feed, step, this.rowsMax);
+    const pending = this.pending;
+    this.pending = [];
+    for (const step of pending) this.feed = stepFeed(this.feed, step, this.rowsMax);
     for (const listener of this.listeners) listener();
   }
 }

@@ -21,9 +21,9 @@ import { LiveClient, liveStart, watchKey, type LiveMessage, type LiveState } fro
 import { FeedStore, coveredBy } from './live-feed';
 import { LiveUpdates } from './live-updates';
 import { nameBrowser } from './browser-name';
-import { useMoment } from './moment';
+import { usePointInTime } from './moment';
 import { apiPaths } from './paths';
-import { ReadAgain } from './read-again';
+import { ReconnectRefetcher } from './read-again';
 import { useRefreshChoice } from './refresh';
 import { RowStats } from './row-stats';
 
@@ -36,7 +36,7 @@ interface Live {
   watched: readonly WatchTarget[];
   readonly setWatched: (targets: readonly WatchTarget[]) => void;
   /** Reads a znode's Stat, and refetches the znode if the cached one is stale. */
-  readonly look: (path: string) => void;
+  readonly revalidate: (path: string) => void;
 }
 
 const LiveContext = createContext<Live | null>(null);
@@ -57,13 +57,13 @@ export function LiveProvider({
   });
   useEffect(() => {
     const { client, feed } = live;
-    const readAgain = new ReadAgain(queryClient, cluster);
-    const endReadAgain = readAgain.start();
+    const refetcher = new ReconnectRefetcher(queryClient, cluster);
+    const stopRefetcher = refetcher.start();
     const unsubscribe = client.subscribe((message) => {
       updates.receive(message);
       if (message.kind === 'session') {
         writeSession(queryClient, cluster, message.session);
-        readAgain.session(message.session);
+        refetcher.session(message.session);
       }
       feedFrom(feed, message, live.watched);
     });
@@ -75,7 +75,7 @@ export function LiveProvider({
       forget();
       document.removeEventListener('visibilitychange', onVisibility);
       unsubscribe();
-      endReadAgain();
+      stopRefetcher();
       client.stop();
     };
   }, [live, updates, queryClient, cluster]);
@@ -102,7 +102,7 @@ function newLive(cluster: string, rows: RowStats, updates: LiveUpdates): Live {
     rows,
     feed: new FeedStore(),
     watched: [],
-    look: (path) => updates.receive({ kind: 'armed', targets: [{ path, mode: 'node' }] }),
+    revalidate: (path) => updates.receive({ kind: 'armed', targets: [{ path, mode: 'node' }] }),
     setWatched: (targets) => {
       live.watched = targets;
       const before = release;
@@ -138,7 +138,7 @@ export function useLiveState(): LiveState {
 /** Watches the targets while mounted, unless the page shows a point in time. Pass a stable array. */
 export function useWatches(targets: readonly WatchTarget[]): void {
   const { client } = useLive();
-  const isNow = useMoment() === null;
+  const isNow = usePointInTime() === null;
   useEffect(
     () => (targets.length === 0 || !isNow ? undefined : client.watch(targets)),
     [client, targets, isNow],
@@ -146,15 +146,15 @@ export function useWatches(targets: readonly WatchTarget[]): void {
 }
 
 /** The poll interval for a znode on screen that has no active watch. */
-const lookEveryMs = 5_000;
+const fallbackPollMs = 5_000;
 
 /** Watches the znode. Falls back to polling if the console's watch limit is reached or the stream is down. */
 export function useLiveNode(path: string): void {
   useWatches(useMemo((): readonly WatchTarget[] => [{ path, mode: 'node' }], [path]));
-  const { look } = useLive();
+  const { revalidate: look } = useLive();
   const { connection, watches } = useLiveState();
-  const everyMs = refreshEvery(useRefreshChoice(), lookEveryMs);
-  const isPast = useMoment() !== null;
+  const everyMs = refreshEvery(useRefreshChoice(), fallbackPollMs);
+  const isPast = usePointInTime() !== null;
   const isWatched =
     isPast || connection === 'connecting' || watches.get(watchKey({ path, mode: 'node' }))?.active;
   useEffect(() => {
@@ -182,6 +182,6 @@ export function useFeedState(feed: FeedStore) {
 /** Returns the store of row Stats, and a revision that increases with every change. */
 export function useRowStats(): { rows: RowStats; revision: number } {
   const live = useLive();
-  const { rows } = useMoment() ?? live;
+  const { rows } = usePointInTime() ?? live;
   return { rows, revision: useSyncExternalStore(rows.subscribe, rows.getRevision, () => 0) };
 }

@@ -1,7 +1,7 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import type { LockListResponse, LocksResponse, ScanView } from '@/lib/api/locks';
 import { request } from './fetcher';
-import { soonThenEvery } from './follow';
+import { pollBackoffMs } from './follow';
 import { apiPaths } from './paths';
 
 const scanPollMaxMs = 1_000;
@@ -36,7 +36,7 @@ export function useLockScan(cluster: string, id: string | null) {
     queryKey: ['lockScan', cluster, id],
     queryFn: ({ signal }) => request<ScanView>(scanPath(cluster, id ?? ''), { signal }),
     enabled: id !== null,
-    refetchInterval: ({ state }) => state.data?.state === 'running' && soonThenEvery(scanPollMaxMs, state),
+    refetchInterval: ({ state }) => state.data?.state === 'running' && pollBackoffMs(scanPollMaxMs, state),
   });
 }
 

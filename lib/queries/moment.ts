@@ -4,27 +4,27 @@ import { createContext, createElement, useContext, useMemo, type ReactNode } fro
 import { RowStats } from './row-stats';
 
 /** The point in time at which the tree is shown. Past data never changes, so nothing is watched. */
-export interface Moment {
+export interface ShownPointInTime {
   readonly at: number;
   readonly rows: RowStats;
 }
 
-const MomentContext = createContext<Moment | null>(null);
+const PointInTimeContext = createContext<ShownPointInTime | null>(null);
 
 /** Returns null for the live tree. */
-export const useMoment = (): Moment | null => useContext(MomentContext);
+export const usePointInTime = (): ShownPointInTime | null => useContext(PointInTimeContext);
 
-export interface MomentProviderProps {
+export interface PointInTimeProviderProps {
   readonly cluster: string;
   /** Null for the live tree. */
   readonly at: number | null;
   readonly children?: ReactNode;
 }
 
-export function MomentProvider({ cluster, at, children }: MomentProviderProps) {
+export function PointInTimeProvider({ cluster, at, children }: PointInTimeProviderProps) {
   const value = useMemo(
     () => (at === null ? null : { at, rows: new RowStats(cluster, () => undefined, at) }),
     [cluster, at],
   );
-  return createElement(MomentContext.Provider, { value }, children);
+  return createElement(PointInTimeContext.Provider, { value }, children);
 }

@@ -1,25 +1,25 @@
 import { useCallback, useMemo, useSyncExternalStore } from 'react';
 import {
-  bookmarked,
+  withBookmark,
   isBookmarked,
-  noPlaces,
-  parsePlaces,
-  renamed,
-  unbookmarked,
-  visited,
-  type Places,
+  noSavedPaths,
+  parseSavedPaths,
+  withBookmarkName,
+  withoutBookmark,
+  withRecentPath,
+  type SavedPaths,
 } from '@/lib/base/places';
 import { browserStore } from './browser-store';
 
 /** A cluster's recent paths and bookmarks, stored in the browser. */
-const { read, write: writeText, subscribe } = browserStore('places', parsePlaces);
+const { read, write: writeText, subscribe } = browserStore('places', parseSavedPaths);
 
-function write(cluster: string, places: Places): void {
+function write(cluster: string, places: SavedPaths): void {
   writeText(cluster, JSON.stringify(places));
 }
 
 export interface PlacesStore {
-  readonly places: Places;
+  readonly places: SavedPaths;
   readonly visit: (path: string) => void;
   readonly forget: () => void;
   readonly has: (path: string) => boolean;
@@ -32,24 +32,24 @@ export function usePlaces(cluster: string): PlacesStore {
   const places = useSyncExternalStore(
     subscribe,
     useCallback(() => read(cluster), [cluster]),
-    () => noPlaces,
+    () => noSavedPaths,
   );
   return useMemo(
     () => ({
       places,
       visit: (path) => {
-        const next = visited(read(cluster), path);
+        const next = withRecentPath(read(cluster), path);
         if (next !== read(cluster)) write(cluster, next);
       },
       forget: () => write(cluster, { ...read(cluster), recent: [] }),
       has: (path) => isBookmarked(places, path),
       toggle: (path) => {
         const now = read(cluster);
-        const next = isBookmarked(now, path) ? unbookmarked(now, path) : bookmarked(now, path);
+        const next = isBookmarked(now, path) ? withoutBookmark(now, path) : withBookmark(now, path);
         if (next !== null) write(cluster, next);
         return next !== null;
       },
-      rename: (path, name) => write(cluster, renamed(read(cluster), path, name)),
+      rename: (path, name) => write(cluster, withBookmarkName(read(cluster), path, name)),
     }),
     [cluster, places],
   );

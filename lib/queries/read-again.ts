@@ -8,7 +8,7 @@ const pauseMaxMs = 30_000;
 const calmMs = 60_000;
 
 /** Refetches the queries that failed with DISCONNECTED once the session is back, so that pages recover by themselves. */
-export class ReadAgain {
+export class ReconnectRefetcher {
   private hasSession = false;
   private timer: ReturnType<typeof setTimeout> | undefined;
   private readAt = -Infinity;
@@ -24,9 +24,9 @@ export class ReadAgain {
     const ends = [
       // An error response may arrive after the event that the session is back.
       this.client.getQueryCache().subscribe((event) => {
-        if (event.type === 'updated' && event.action.type === 'error') this.plan();
+        if (event.type === 'updated' && event.action.type === 'error') this.schedule();
       }),
-      focusManager.subscribe(() => this.plan()),
+      focusManager.subscribe(() => this.schedule()),
     ];
     return () => {
       for (const end of ends) end();
@@ -37,13 +37,13 @@ export class ReadAgain {
 
   session({ state }: Pick<SessionView, 'state'>): void {
     this.hasSession = state === 'connected' || state === 'readOnly';
-    this.plan();
+    this.schedule();
   }
 
   private readonly hasFailed = ({ queryKey, state }: Query): boolean =>
     queryKey[1] === this.cluster && isApiError(state.error, 'DISCONNECTED');
 
-  private plan(): void {
+  private schedule(): void {
     if (!this.hasSession || this.timer !== undefined || !focusManager.isFocused()) return;
     if (!this.client.getQueryCache().getAll().some(this.hasFailed)) return;
     this.timer = setTimeout(() => this.read(), Math.max(0, this.readAt + this.pauseMs - Date.now()));

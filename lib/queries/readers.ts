@@ -5,7 +5,7 @@ import { ownReadBytesMax } from '@/lib/base/readings';
 import { request } from './fetcher';
 import { apiPaths } from './paths';
 import { useWatchesBytes } from './read-on-open';
-import { useMay } from './rights';
+import { usePermissions } from './rights';
 
 /** Queries the members' watches to find the sessions that have read a znode again since a change. */
 export function useReaders(cluster: string) {
@@ -21,7 +21,7 @@ export function useReaders(cluster: string) {
  */
 export function useReadersBefore(cluster: string, path: string): void {
   const { mutate } = useReaders(cluster);
-  const mayAsk = useMay(cluster).at('clients', path);
+  const mayAsk = usePermissions(cluster).at('clients', path);
   const bytes = useWatchesBytes(cluster);
   const isSmall = mayAsk && typeof bytes === 'number' && bytes <= ownReadBytesMax;
   useEffect(() => {

@@ -5,10 +5,10 @@ import { apiPaths } from './paths';
 
 /** Queries and mutations for the recorder, which records all clients' changes. */
 
-const movingMs = 1_000;
-const restingMs = 15_000;
+const transitionPollMs = 1_000;
+const stablePollMs = 15_000;
 
-const resting: ReadonlySet<RecorderState> = new Set<RecorderState>(['off', 'level', 'paused']);
+const stableStates: ReadonlySet<RecorderState> = new Set<RecorderState>(['off', 'level', 'paused']);
 
 const recorderKey = (cluster: string) => ['recorder', cluster] as const;
 
@@ -17,7 +17,7 @@ export function useRecorder(cluster: string) {
     queryKey: recorderKey(cluster),
     queryFn: ({ signal }) => request<RecorderView>(apiPaths.of(cluster, 'recorder'), { signal }),
     refetchInterval: ({ state }) =>
-      state.data === undefined || resting.has(state.data.state) ? restingMs : movingMs,
+      state.data === undefined || stableStates.has(state.data.state) ? stablePollMs : transitionPollMs,
   });
 }
 
@@ -34,5 +34,5 @@ export function useSetRecorder(cluster: string) {
 }
 
 /** Whether the recorder supplies other clients' changes, so that the page needs no watches for them. */
-export const records = ({ state, fault }: RecorderView): boolean =>
+export const isRecorderActive = ({ state, fault }: RecorderView): boolean =>
   state !== 'off' && state !== 'failed' && !(state === 'waiting' && fault !== null);

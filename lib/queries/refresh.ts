@@ -12,7 +12,7 @@ const yearSeconds = 365 * 24 * 3600;
 const listeners = new Set<() => void>();
 let choice: RefreshChoice | null = null;
 
-function kept(): RefreshChoice {
+function readCookie(): RefreshChoice {
   const text = new RegExp(`(?:^|; )${cookie}=([^;]*)`).exec(document.cookie)?.[1];
   return refreshChoices.find((known) => known === text) ?? 'auto';
 }
@@ -30,7 +30,7 @@ export function setRefreshChoice(next: RefreshChoice): void {
 
 /** For use outside of rendering, in the browser only. */
 export function refreshChoice(): RefreshChoice {
-  return (choice ??= kept());
+  return (choice ??= readCookie());
 }
 
 export function useRefreshChoice(): RefreshChoice {

@@ -22,7 +22,7 @@ export function useRestartPreview(cluster: string, locale: string) {
   });
 }
 
-type RestartAct =
+type RestartAction =
   /** An `id` resumes that plan. */
   | {
       readonly act: 'run';
@@ -32,10 +32,10 @@ type RestartAct =
     }
   | { readonly act: 'stop' | 'close'; readonly id: string };
 
-export function useRestartAct(cluster: string) {
+export function useRestartAction(cluster: string) {
   const client = useQueryClient();
   return useMutation({
-    mutationFn: (asked: RestartAct) => {
+    mutationFn: (asked: RestartAction) => {
       const url = apiPaths.of(cluster, asked.id === null ? 'restarts' : `restarts/${asked.id}`);
       if (asked.act === 'run')
         return request(url, { method: 'POST', body: asked.options, reason: asked.reason });

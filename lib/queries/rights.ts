@@ -1,15 +1,15 @@
 import { pathPattern } from '@/lib/access/path-pattern';
-import { everything, reachOf, type Reach } from '@/lib/access/roles';
-import { homeOf, sightOf } from '@/lib/access/sight';
+import { fullAccess, permissionsOfRoles, type ClusterPermissions } from '@/lib/access/roles';
+import { homePathOf, visibilityOf } from '@/lib/access/sight';
 import type { Grant } from '@/lib/api/clusters';
 import { useCluster } from './clusters';
 
-const reaches = new WeakMap<readonly Grant[], Reach>();
+const permissionsByGrants = new WeakMap<readonly Grant[], ClusterPermissions>();
 
-function reachOfGrants(grants: readonly Grant[]): Reach {
-  const known = reaches.get(grants);
+function permissionsOfGrants(grants: readonly Grant[]): ClusterPermissions {
+  const known = permissionsByGrants.get(grants);
   if (known !== undefined) return known;
-  const reach = reachOf(
+  const reach = permissionsOfRoles(
     grants.map(({ can, paths }) => ({
       name: '',
       who: [],
@@ -18,7 +18,7 @@ function reachOfGrants(grants: readonly Grant[]): Reach {
       paths: paths?.map(pathPattern) ?? null,
     })),
   );
-  reaches.set(grants, reach);
+  permissionsByGrants.set(grants, reach);
   return reach;
 }
 
@@ -26,12 +26,12 @@ function reachOfGrants(grants: readonly Grant[]): Reach {
  * Returns the user's permissions in the cluster: `usePermissions(cluster).at('edit', path)`. They only decide what
  * pages offer; the server checks again. Allows everything until the clusters are loaded.
  */
-export function useMay(cluster: string): Reach {
+export function usePermissions(cluster: string): ClusterPermissions {
   const grants = useCluster(cluster)?.grants ?? null;
-  return grants === null ? everything : reachOfGrants(grants);
+  return grants === null ? fullAccess : permissionsOfGrants(grants);
 }
 
 /** Returns the start path for a user who sees only one subtree, or null for the root. */
 export function useHome(cluster: string): string | null {
-  return homeOf(sightOf(useMay(cluster)));
+  return homePathOf(visibilityOf(usePermissions(cluster)));
 }

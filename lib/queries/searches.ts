@@ -1,7 +1,7 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import type { SearchRequest, SearchView } from '@/lib/api/searches';
 import { request } from './fetcher';
-import { soonThenEvery } from './follow';
+import { pollBackoffMs } from './follow';
 import { apiPaths } from './paths';
 
 const pollMaxMs = 500;
@@ -19,7 +19,7 @@ export function useSearch(cluster: string, id: string | undefined) {
     queryFn: ({ signal }) => request<SearchView>(apiPaths.of(cluster, `searches/${id ?? ''}`), { signal }),
     enabled: id !== undefined,
     staleTime: 0,
-    refetchInterval: ({ state }) => state.data?.state === 'running' && soonThenEvery(pollMaxMs, state),
+    refetchInterval: ({ state }) => state.data?.state === 'running' && pollBackoffMs(pollMaxMs, state),
   });
 }
 

@@ -1,7 +1,7 @@
 import { skipToken, useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import type { SizesView } from '@/lib/api/sizes';
 import { request } from './fetcher';
-import { soonThenEvery } from './follow';
+import { pollBackoffMs } from './follow';
 import { apiPaths } from './paths';
 
 /** The server measures subtree sizes on request. The last result for a path is cached while the page is open. */
@@ -21,7 +21,7 @@ export function useSizes(cluster: string, path: string) {
     queryFn: ({ signal }) => request<SizesView>(apiPaths.of(cluster, `sizes/${id ?? ''}`), { signal }),
     enabled: id !== undefined,
     staleTime: ({ state }) => (state.data?.state === 'running' ? 0 : Infinity),
-    refetchInterval: ({ state }) => state.data?.state === 'running' && soonThenEvery(pollMaxMs, state),
+    refetchInterval: ({ state }) => state.data?.state === 'running' && pollBackoffMs(pollMaxMs, state),
   });
   const stop = useMutation({
     mutationFn: (running: string) =>

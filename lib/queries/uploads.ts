@@ -29,7 +29,7 @@ const pathOf = (cluster: string, id?: string, at?: number): string =>
 /** Returns the HTTP status if the error came from a proxy in front of the console. */
 const proxyStatus = (error: unknown): unknown => (isApiError(error) ? error.details['status'] : undefined);
 
-function isPassing(error: unknown): boolean {
+function isTransient(error: unknown): boolean {
   return isApiError(error, 'OUTCOME_UNKNOWN') || [408, 502, 503, 504].includes(Number(proxyStatus(error)));
 }
 
@@ -62,7 +62,7 @@ async function upload(
         continue;
       }
       tries += 1;
-      if (!isPassing(error) || tries >= triesMax) throw error;
+      if (!isTransient(error) || tries >= triesMax) throw error;
       size = Math.min(size, nextPartBytes(size, performance.now() - began, largest));
       await new Promise((resolve) => setTimeout(resolve, retryMs * tries));
     }

@@ -21,12 +21,12 @@ import type {
   SetAclResponse,
   SetDataRequest,
   SetDataResponse,
-  WayResponse,
+  AncestorOnlyResponse,
 } from '@/lib/api/znodes';
 import { parentPath } from '@/lib/protocol/path';
 import { childrenKey } from './children';
 import { request } from './fetcher';
-import { useMoment } from './moment';
+import { usePointInTime } from './moment';
 import { apiPaths } from './paths';
 
 /** The reason for a change, which the journal stores. */
@@ -41,7 +41,7 @@ export function nodeKey(cluster: string, path: string) {
 }
 
 /** Whether the read failed because the znode is only an ancestor of the paths that the user may see. */
-export const isWay = (error: unknown): boolean =>
+export const isAncestorOnlyError = (error: unknown): boolean =>
   isApiError(error, 'FORBIDDEN') && error.details['isWay'] === true;
 
 async function readNode(
@@ -52,7 +52,9 @@ async function readNode(
 ): Promise<NodeResponse> {
   const { full = false, sync = false, reveal = false, at } = how;
   const query = { path, full: full ? 1 : 0, sync: sync ? 1 : 0, ...(reveal && { reveal: 1 }), at };
-  const node = await request<NodeResponse | WayResponse>(apiPaths.of(cluster, 'node', query), { signal });
+  const node = await request<NodeResponse | AncestorOnlyResponse>(apiPaths.of(cluster, 'node', query), {
+    signal,
+  });
   if ('isWay' in node) throw new ApiError('FORBIDDEN', `Your roles grant only znodes below ${path}.`, node);
   return node;
 }
@@ -83,7 +85,7 @@ export function useNode(
   path: string,
   how: { readonly full: boolean; readonly sync: boolean; readonly reveal: boolean },
 ): UseQueryResult<NodeResponse> {
-  const at = useMoment()?.at ?? null;
+  const at = usePointInTime()?.at ?? null;
   const now = useQuery({ ...nodeQuery(cluster, path, how.full, how.sync, how.reveal), enabled: at === null });
   const past = useQuery({
     ...pastNodeQuery(cluster, path, at ?? 0, how.full, how.reveal),

@@ -1,4 +1,4 @@
-import { joinPath, pathFault } from '@/lib/protocol/path';
+import { joinPath, pathError } from '@/lib/protocol/path';
 
 /**
  * Returns the path of a participant's znode, whose name is the id. An invalid name is rejected rather than encoded,
@@ -15,5 +15,5 @@ export function znodeOfId(parent: string, id: string, reserved: readonly string[
 function nameFault(id: string): string | null {
   if (id === '') return 'it is empty';
   if (id.includes('/')) return 'it has a slash';
-  return pathFault(`/${id}`);
+  return pathError(`/${id}`);
 }

@@ -100,20 +100,20 @@ export class DigestServer {
 
   /** Verifies a response. Returns the reply and the user, or why it is rejected. */
   judge(response: Buffer): { readonly answer: Buffer; readonly user: string } | { readonly fault: string } {
-    const said = directivesOf(response.toString('utf8'));
-    if (said === null) return { fault: 'its response cannot be read' };
-    const username = said.get('username');
-    const fault = this.fault(said);
+    const fields = directivesOf(response.toString('utf8'));
+    if (fields === null) return { fault: 'its response cannot be read' };
+    const username = fields.get('username');
+    const fault = this.fault(fields);
     if (fault !== null) return { fault };
     const password = this.users.get(username ?? '');
     if (username === undefined || password === undefined)
       return { fault: `${shown(username)} is not a known user` };
     const { nonce, service } = this;
-    const cnonce = said.get('cnonce') ?? '';
-    const authzid = said.get('authzid');
+    const cnonce = fields.get('cnonce') ?? '';
+    const authzid = fields.get('authzid');
     const { realm } = service;
     const exchange = { username, password, digestUri: uriOf(service), realm, nonce, cnonce, authzid };
-    if (!isSame(said.get('response') ?? '', proof(exchange, 'AUTHENTICATE')))
+    if (!isSame(fields.get('response') ?? '', proof(exchange, 'AUTHENTICATE')))
       return { fault: `the password of user ${shown(username)} is wrong` };
     if (service.readsAuthzid && authzid !== undefined && authzid !== username)
       return { fault: `user ${shown(username)} may not act as ${shown(authzid)}` };
@@ -121,13 +121,13 @@ export class DigestServer {
   }
 
   /** Rejects a response for another connection, service or qop. */
-  private fault(said: Directives): string | null {
-    if (said.get('nonce') !== this.nonce || said.get('nc') !== firstCount)
+  private fault(fields: Directives): string | null {
+    if (fields.get('nonce') !== this.nonce || fields.get('nc') !== firstCount)
       return 'its response is to another challenge';
     const { service } = this;
-    if (said.get('realm') !== service.realm || said.get('digest-uri')?.toLowerCase() !== uriOf(service))
+    if (fields.get('realm') !== service.realm || fields.get('digest-uri')?.toLowerCase() !== uriOf(service))
       return 'its response is for another service';
-    return (said.get('qop') ?? 'auth') === 'auth' ? null : `it wants quality ${shown(said.get('qop'))}`;
+    return (fields.get('qop') ?? 'auth') === 'auth' ? null : `it wants quality ${shown(fields.get('qop'))}`;
   }
 }
 
@@ -141,14 +141,14 @@ export class DigestClient {
 
   /** Returns null if the challenge is invalid or unsupported. */
   respond(challenge: Buffer): Buffer | null {
-    const said = directivesOf(challenge.toString('utf8'));
-    const nonce = said?.get('nonce');
-    const qualities = (said?.get('qop') ?? 'auth').split(',').map((one) => one.trim());
-    if (nonce === undefined || said?.get('algorithm') !== 'md5-sess' || !qualities.includes('auth'))
+    const fields = directivesOf(challenge.toString('utf8'));
+    const nonce = fields?.get('nonce');
+    const qualities = (fields?.get('qop') ?? 'auth').split(',').map((one) => one.trim());
+    if (nonce === undefined || fields?.get('algorithm') !== 'md5-sess' || !qualities.includes('auth'))
       return null;
     const cnonce = newNonce();
     const digestUri = uriOf(this.service);
-    const realm = said.get('realm') ?? '';
+    const realm = fields.get('realm') ?? '';
     const exchange = { ...this.login, digestUri, realm, nonce, cnonce, authzid: undefined };
     this.exchange = exchange;
     const directives = [
@@ -168,7 +168,7 @@ export class DigestClient {
 
   /** Whether the server proved that it also knows the password. */
   isProven(answer: Buffer): boolean {
-    const said = directivesOf(answer.toString('utf8'));
-    return this.exchange !== null && isSame(said?.get('rspauth') ?? '', proof(this.exchange, ''));
+    const fields = directivesOf(answer.toString('utf8'));
+    return this.exchange !== null && isSame(fields?.get('rspauth') ?? '', proof(this.exchange, ''));
   }
 }

@@ -1,5 +1,5 @@
 import type { Accepted, Acceptor } from './kerberos/acceptor';
-import { KerberosError, shown } from './kerberos/fault';
+import { KerberosError, sanitizePeerText } from './kerberos/fault';
 import { GssError, type GssContext } from './kerberos/gss';
 import { Initiator } from './kerberos/initiator';
 import { formatPrincipal, type Principal } from './kerberos/principal';
@@ -13,7 +13,7 @@ import type { Credential } from './kerberos/ticket-cache';
 const noLayer = 1;
 
 /** Converts a GssError to a KerberosError. */
-function judged<Result>(work: () => Result): Result {
+function withKerberosErrors<Result>(work: () => Result): Result {
   try {
     return work();
   } catch (error) {
@@ -42,7 +42,7 @@ export class GssapiClient {
 
   /** Throws a KerberosError. */
   respond(challenge: Buffer): Buffer {
-    return judged(() => {
+    return withKerberosErrors(() => {
       if (this.context === null) {
         if (/^[\w-]+="?/.test(challenge.toString('latin1')))
           throw new KerberosError('it offers DIGEST-MD5: its JAAS section has no Krb5LoginModule', 'refused');
@@ -59,7 +59,7 @@ export class GssapiClient {
   }
 }
 
-export type GssapiMove =
+export type GssapiStep =
   /** The last step has the client's principal and no token. */
   { readonly answer: Buffer | null; readonly client: Principal | null } | { readonly fault: string };
 
@@ -75,9 +75,9 @@ export class GssapiServer {
   ) {}
 
   /** Processes one token from the client. */
-  step(token: Buffer): GssapiMove {
+  step(token: Buffer): GssapiStep {
     try {
-      return judged(() => this.move(token));
+      return withKerberosErrors(() => this.move(token));
     } catch (error) {
       if (!(error instanceof KerberosError)) throw error;
       this.isOver = true;
@@ -85,7 +85,7 @@ export class GssapiServer {
     }
   }
 
-  private move(token: Buffer): GssapiMove {
+  private move(token: Buffer): GssapiStep {
     if (this.isOver) return { fault: 'its exchange is over already' };
     const { accepted } = this;
     if (accepted === null) {
@@ -103,11 +103,11 @@ export class GssapiServer {
     const wanted = choice.toString('utf8', 4).replace(/\0+$/, '');
     const own = formatPrincipal(accepted.client);
     if (this.readsAuthzid && wanted !== '' && wanted !== own)
-      return { fault: `${own} may not act as ${shown(wanted)}` };
+      return { fault: `${own} may not act as ${sanitizePeerText(wanted)}` };
     return { answer: null, client: accepted.client };
   }
 
-  private offer({ context }: Accepted): GssapiMove {
+  private offer({ context }: Accepted): GssapiStep {
     this.hasOffered = true;
     return { answer: context.wrap(Buffer.of(noLayer, 0, 0, 0)), client: null };
   }

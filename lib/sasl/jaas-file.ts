@@ -45,7 +45,7 @@ function unescaped(text: string): string {
   );
 }
 
-function faultAt(rest: string): string {
+function syntaxErrorAt(rest: string): string {
   if (rest.startsWith('"')) return 'a quote is not closed';
   return rest.startsWith('#')
     ? 'a comment begins with //, not with #'
@@ -67,7 +67,7 @@ function tokensOf(text: string): Token[] {
     if (at === text.length) break;
     token.lastIndex = at;
     const found = token.exec(text);
-    if (found === null) throw new JaasSyntaxError(`line ${line}: ${faultAt(text.slice(at))}`);
+    if (found === null) throw new JaasSyntaxError(`line ${line}: ${syntaxErrorAt(text.slice(at))}`);
     const [, mark, quoted, word] = found;
     if (mark === undefined)
       tokens.push({ kind: 'word', text: quoted === undefined ? word! : unescaped(quoted), line });

@@ -11,17 +11,23 @@ import {
 import { lengthsFirst } from '@/lib/api/lengths-first';
 import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
-import type { Right } from '@/lib/access/rights';
-import { actorOf, asActor, strangerOf, type Actor } from '@/lib/services/core/access/actor';
+import type { RolePermission } from '@/lib/access/rights';
+import { actorOf, asActor, anonymousActorOf, type Actor } from '@/lib/services/core/access/actor';
 import {
-  type Act,
-  currentReach,
+  type ClusterAction,
+  currentPermissions,
   requireAllowed,
-  requireRight,
-  type Where,
+  requirePermission,
+  type PermissionScope,
 } from '@/lib/services/core/access/decide';
 import { needsLogin } from '@/lib/services/core/access/person';
-import { type Asked, asAsked, currentAsked, newAsked, pathsIn } from '@/lib/services/core/audit/asked';
+import {
+  type AuditContext,
+  withAuditContext,
+  currentAuditContext,
+  newAuditContext,
+  pathsIn,
+} from '@/lib/services/core/audit/asked';
 import { noteDownload, noteEnd, noteRefusal } from '@/lib/services/core/audit/requests';
 import { findCluster } from '@/lib/services/core/clusters/find';
 import { asPurpose, purposeOf } from '@/lib/services/core/meter/meter';
@@ -34,7 +40,7 @@ import { readBody, releaseBody } from '@/lib/services/core/http/request-body';
  */
 
 /** A response lists this many validation errors, and counts the rest. */
-const listedFaultsMax = 10;
+const listedErrorsMax = 10;
 
 export interface RouteInput<Query, Body> {
   readonly query: Query;
@@ -46,7 +52,7 @@ export interface RouteInput<Query, Body> {
 }
 
 /** `people` requires a login if logins are configured; `everybody` is public. Cluster routes also need a permission. */
-export type Door = 'people' | 'everybody';
+export type RouteAuth = 'people' | 'everybody';
 
 export interface RouteOptions<Query extends z.ZodType, Body extends z.ZodType, Reply extends z.ZodType> {
   readonly query?: Query;
@@ -58,7 +64,7 @@ export interface RouteOptions<Query extends z.ZodType, Body extends z.ZodType, R
 
 /** A route's input and output, as described in `/api/openapi.json`. */
 export interface RouteSpec {
-  readonly door: Door;
+  readonly door: RouteAuth;
   readonly query?: z.ZodType;
   readonly body?: z.ZodType;
   /** Null if the response is not JSON. */
@@ -66,9 +72,9 @@ export interface RouteSpec {
   /** The content type of a response that is not JSON. */
   readonly type?: string;
   /** The permission that a cluster route needs, or a function if it depends on the request. */
-  readonly right?: DescribedRight;
+  readonly right?: DescribedPermission;
 }
-type DescribedRight = Right | ((input: never) => Right);
+type DescribedPermission = RolePermission | ((input: never) => RolePermission);
 
 type Context = { params: Promise<Record<string, string>> };
 export type RouteHandler = ((request: Request, context: Context) => Promise<Response>) & {
@@ -134,7 +140,7 @@ export function parsed<Schema extends z.ZodType>(
   const result = validated(schema, input, what);
   if (result.success) return result.data;
   const { issues } = result.error;
-  const faults = issues.slice(0, listedFaultsMax).map(({ path, message }) => {
+  const faults = issues.slice(0, listedErrorsMax).map(({ path, message }) => {
     return shortened(path.length === 0 ? message : `${path.join('.')}: ${message}`, 400);
   });
   const more = issues.length > faults.length ? `; and ${issues.length - faults.length} more` : '';
@@ -151,8 +157,8 @@ function withoutZxid(key: string, value: unknown): unknown {
 }
 
 function seesZxids(): boolean {
-  const { cluster } = currentAsked();
-  return cluster === null || currentReach(cluster).hasAll('read');
+  const { cluster } = currentAuditContext();
+  return cluster === null || currentPermissions(cluster).hasAll('read');
 }
 
 function textOf(schema: z.ZodType, reply: unknown, isShared: boolean): string {
@@ -169,26 +175,30 @@ function requireLogin({ person }: Actor): void {
 }
 
 /** A public route also accepts a request with an invalid or expired token. */
-function actorAt(door: Door, request: Request): Actor {
+function actorAt(door: RouteAuth, request: Request): Actor {
   try {
     return actorOf(request);
   } catch (error) {
-    if (door === 'everybody' && isApiError(error, 'LOGIN_REQUIRED')) return strangerOf(request);
+    if (door === 'everybody' && isApiError(error, 'LOGIN_REQUIRED')) return anonymousActorOf(request);
     throw error;
   }
 }
 
 /** Checks the origin, identifies the caller, and runs the work with that caller as `currentActor`. */
-async function answered(request: Request, door: Door, work: () => Promise<Response>): Promise<Response> {
-  const asked = newAsked();
+async function handleRequest(
+  request: Request,
+  door: RouteAuth,
+  work: () => Promise<Response>,
+): Promise<Response> {
+  const auditContext = newAuditContext();
   let actor: Actor | null = null;
   try {
     requireSameOrigin(request);
     actor = actorAt(door, request);
     if (door === 'people') requireLogin(actor);
-    return await asActor(actor, () => asAsked(asked, work));
+    return await asActor(actor, () => withAuditContext(auditContext, work));
   } catch (error) {
-    noteRefusal(asked, error, actor ?? strangerOf(request));
+    noteRefusal(auditContext, error, actor ?? anonymousActorOf(request));
     return toErrorResponse(error, request);
   } finally {
     releaseBody(request);
@@ -201,11 +211,14 @@ export function route<
   Query extends z.ZodType = z.ZodUndefined,
   Body extends z.ZodType = z.ZodUndefined,
 >(
-  options: RouteOptions<Query, Body, Reply> & { readonly door: Door; readonly right?: DescribedRight },
+  options: RouteOptions<Query, Body, Reply> & {
+    readonly door: RouteAuth;
+    readonly right?: DescribedPermission;
+  },
   handle: (input: RouteInput<Parsed<Query>, Parsed<Body>>) => Promise<z.input<Reply>> | z.input<Reply>,
 ): RouteHandler {
   const handler = (request: Request, context: Context): Promise<Response> =>
-    answered(request, options.door, async () => {
+    handleRequest(request, options.door, async () => {
       const params = await context.params;
       const search = Object.fromEntries(new URL(request.url).searchParams);
       const query = options.query && parsed(options.query, search, 'query');
@@ -224,34 +237,38 @@ type ClusterHandler<Query, Body, Reply extends z.ZodType> = (
 ) => Promise<z.input<Reply>> | z.input<Reply>;
 
 /** The permission that a cluster route needs, and its scope. */
-export interface Needs<Input> {
-  readonly right: Right | ((input: Input) => Right);
-  readonly where: Where | ((input: Input) => Where);
+export interface RequiredPermission<Input> {
+  readonly right: RolePermission | ((input: Input) => RolePermission);
+  readonly where: PermissionScope | ((input: Input) => PermissionScope);
 }
 
 /** The audit log names the cluster even if it is hidden from the caller. */
 function clusterOf({ cluster = '' }: Readonly<Record<string, string>>): ClusterSettings {
-  currentAsked().cluster = cluster;
+  currentAuditContext().cluster = cluster;
   return findCluster(cluster);
 }
 
 /** Checks the permission, and records it for the audit log together with the `paths` that the request names. */
-function requireNeeds<Input>(
+function authorize<Input>(
   cluster: ClusterSettings,
-  needs: Needs<Input>,
+  needs: RequiredPermission<Input>,
   input: Input,
   paths: readonly string[],
 ): void {
   const right = typeof needs.right === 'function' ? needs.right(input) : needs.right;
   const where = typeof needs.where === 'function' ? needs.where(input) : needs.where;
-  Object.assign(currentAsked(), { act: right, cluster: cluster.id, paths } satisfies Partial<Asked>);
-  requireRight(cluster, right, where);
+  Object.assign(currentAuditContext(), {
+    act: right,
+    cluster: cluster.id,
+    paths,
+  } satisfies Partial<AuditContext>);
+  requirePermission(cluster, right, where);
 }
 
 /** Wraps a GET of `/api/clusters/[cluster]/…`, which only reads. */
 export function clusterGet<Reply extends z.ZodType, Query extends z.ZodType = z.ZodUndefined>(
   options: Omit<RouteOptions<Query, z.ZodUndefined, Reply>, 'body'> &
-    Needs<RouteInput<Parsed<Query>, undefined>>,
+    RequiredPermission<RouteInput<Parsed<Query>, undefined>>,
   handle: ClusterHandler<Query, z.ZodUndefined, Reply>,
 ): RouteHandler {
   return clusterRoute<Reply, Query>({ ...options, act: 'read' }, handle);
@@ -264,26 +281,26 @@ export function clusterRoute<
   Body extends z.ZodType = z.ZodUndefined,
 >(
   options: RouteOptions<Query, Body, Reply> &
-    Needs<RouteInput<Parsed<Query>, Parsed<Body>>> & {
+    RequiredPermission<RouteInput<Parsed<Query>, Parsed<Body>>> & {
       /** A function if the action depends on the body. */
-      readonly act: Act | ((body: Parsed<Body>) => Act);
+      readonly act: ClusterAction | ((body: Parsed<Body>) => ClusterAction);
     },
   handle: ClusterHandler<Query, Body, Reply>,
 ): RouteHandler {
   return route<Reply, Query, Body>({ ...options, door: 'people' }, async (input) => {
     const cluster = clusterOf(input.params);
-    const asked = currentAsked();
-    requireNeeds(cluster, options, input, pathsIn(input.query, input.body));
+    const auditContext = currentAuditContext();
+    authorize(cluster, options, input, pathsIn(input.query, input.body));
     const act = typeof options.act === 'function' ? options.act(input.body) : options.act;
     requireAllowed(cluster, act);
     const mutates = act === 'prepare' || act === 'change';
     const purpose = purposeOf(new URL(input.request.url).pathname, mutates);
     try {
       const reply = await asPurpose(cluster.id, purpose, async () => handle(cluster, input));
-      noteEnd(asked, act, input.request, null);
+      noteEnd(auditContext, act, input.request, null);
       return reply;
     } catch (error) {
-      noteEnd(asked, act, input.request, error);
+      noteEnd(auditContext, act, input.request, error);
       throw error;
     } finally {
       // Also after a failure, because a write may have been applied partly, or with its reply lost.
@@ -297,14 +314,14 @@ type Described = Pick<RouteSpec, 'query' | 'body' | 'type'>;
 
 /** Wraps a read-only handler that returns a stream or a file instead of JSON. */
 export function rawRoute(
-  door: Door,
+  door: RouteAuth,
   handle: (request: Request, params: Readonly<Record<string, string>>) => Promise<Response> | Response,
   described: Described & Pick<RouteSpec, 'right'> = {},
 ): RouteHandler {
   const handler = (request: Request, context: Context): Promise<Response> =>
-    answered(request, door, async () => {
+    handleRequest(request, door, async () => {
       const response = await handle(request, await context.params);
-      noteDownload(currentAsked(), response);
+      noteDownload(currentAuditContext(), response);
       return response;
     });
   return Object.assign(handler, { spec: { door, reply: null, ...described } });
@@ -328,7 +345,7 @@ export function visitRoute(handle: (request: Request) => Promise<Response> | Res
 
 /** Like `rawRoute`, for `/api/clusters/[cluster]/…`. */
 export function rawClusterRoute(
-  needs: Needs<Request> & Described,
+  needs: RequiredPermission<Request> & Described,
   handle: (
     cluster: ClusterSettings,
     request: Request,
@@ -337,7 +354,7 @@ export function rawClusterRoute(
 ): RouteHandler {
   const handler = (request: Request, params: Readonly<Record<string, string>>) => {
     const cluster = clusterOf(params);
-    requireNeeds(cluster, needs, request, new URL(request.url).searchParams.getAll('path'));
+    authorize(cluster, needs, request, new URL(request.url).searchParams.getAll('path'));
     requireAllowed(cluster, 'read');
     return handle(cluster, request, params);
   };

@@ -6,12 +6,12 @@ import { startChecks } from '@/lib/services/health/checks/rounds';
 import { startSavedComparisons } from '@/lib/services/bulk/compare/saved-runs';
 import { startApprovalAlerts } from '@/lib/services/health/alerts/approval-alerts';
 import { startLenses } from '@/lib/services/health/lenses/rounds';
-import { settleWithSessions } from '@/lib/services/core/journal/left-open';
-import { startGivingBack } from '@/lib/services/entry/sample/borrowed-value';
+import { settleOnEachSession } from '@/lib/services/core/journal/left-open';
+import { startRestoringSceneValue } from '@/lib/services/entry/sample/borrowed-value';
 import { startSampler } from '@/lib/services/ensemble/metrics/sampler';
 import { startRecorders } from '@/lib/services/history/recorder/recorder';
 import { startLearningLimits } from '@/lib/services/core/probes/member-limits';
-import { startKeepingProblems } from '@/lib/services/health/timeline/problem-recorder';
+import { startRecordingProblems } from '@/lib/services/health/timeline/problem-recorder';
 import { uploads } from '@/lib/services/bulk/transfer/uploads';
 
 /**
@@ -20,12 +20,12 @@ import { uploads } from '@/lib/services/bulk/transfer/uploads';
 export function startBackgroundWork(): void {
   startSampler();
   backupScheduler();
-  settleWithSessions();
+  settleOnEachSession();
   startLearningLimits();
-  startGivingBack();
+  startRestoringSceneValue();
   startAlerts();
   startApprovalAlerts();
-  startKeepingProblems();
+  startRecordingProblems();
   startForwarding();
   uploads();
   startRecorders();

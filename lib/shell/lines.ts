@@ -4,7 +4,7 @@ import { splitLines, splitWords } from './words';
 
 /** Formats commands as lines for the console's terminal, or for a POSIX shell that runs Apache's zkCli.sh. */
 
-export type Words = readonly string[];
+export type CommandWords = readonly string[];
 
 /** Quotes a word for `splitWords`. */
 export function quoted(word: string): string {
@@ -14,7 +14,7 @@ export function quoted(word: string): string {
 }
 
 /** Returns null if the lines would not parse back. zkCli cannot always quote a word that ends in a backslash. */
-export function terminalLines(all: readonly Words[]): string | null {
+export function terminalLines(all: readonly CommandWords[]): string | null {
   const text = all.map((words) => words.map(quoted).join(' ')).join('\n');
   try {
     return JSON.stringify(splitLines(text).map(splitWords)) === JSON.stringify(all) ? text : null;
@@ -29,19 +29,19 @@ export interface Connection {
 }
 
 /** A failed command stops the rest, so that a move does not delete what it could not copy. */
-export function zkCliLines({ members, chroot }: Connection, all: readonly Words[]): string {
+export function zkCliLines({ members, chroot }: Connection, all: readonly CommandWords[]): string {
   return all
     .map((words) => shellLine(['zkCli.sh', '-server', members.join(',') + chroot, ...words]))
     .join(' &&\n');
 }
 
 /** Adds `--` if an operand starts with a dash, which would otherwise be read as an option. */
-export function wordsOf(name: CommandName, options: Words, operands: Words): Words {
+export function wordsOf(name: CommandName, options: CommandWords, operands: CommandWords): CommandWords {
   return [name, ...options, ...(operands.some((word) => word.startsWith('-')) ? ['--'] : []), ...operands];
 }
 
 /** The index of the operand that ZooKeeper 3.4 used instead of an option. */
-const oldPlaces: Readonly<Partial<Record<CommandName, number>>> = {
+const legacyOperandIndex: Readonly<Partial<Record<CommandName, number>>> = {
   ls: 1,
   get: 1,
   stat: 1,
@@ -50,8 +50,8 @@ const oldPlaces: Readonly<Partial<Record<CommandName, number>>> = {
 };
 
 /** Converts a command to the current syntax of Apache's shell, which takes only one quota limit per command. */
-export function apacheWords({ name, given }: Command): Words[] {
-  const operands = given.operands.slice(0, oldPlaces[name]);
+export function apacheWords({ name, given }: Command): CommandWords[] {
+  const operands = given.operands.slice(0, legacyOperandIndex[name]);
   const old = given.operands[operands.length];
   const hasVersion = name === 'set' || name === 'delete';
   const version = (hasVersion ? old : undefined) ?? String(given.version);

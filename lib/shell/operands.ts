@@ -18,12 +18,12 @@ export function checkPath(path: string): void {
   if (!path.startsWith('/')) throw new CommandError('Path must start with / character');
   if (path === '/') return;
   if (path.endsWith('/')) throw new CommandError('Path must not end with / character');
-  const { reason, at } = firstFault(path) ?? {};
+  const { reason, at } = firstPathError(path) ?? {};
   if (reason !== undefined)
     throw new CommandError(`Invalid path string "${path}" caused by ${reason} @${at}`);
 }
 
-const pathFaults = [
+const pathErrors = [
   [/\0/, 'null character not allowed', 0],
   [/\/\//, 'empty node name specified', 1],
   // Apache reports the index of the last dot.
@@ -33,8 +33,8 @@ const pathFaults = [
 ] as const;
 
 /** Returns the error with the lowest index. */
-function firstFault(path: string): { readonly reason: string; readonly at: number } | null {
-  const found = pathFaults.flatMap(([pattern, reason, offset]) => {
+function firstPathError(path: string): { readonly reason: string; readonly at: number } | null {
+  const found = pathErrors.flatMap(([pattern, reason, offset]) => {
     const start = path.search(pattern);
     return start < 0 ? [] : [{ reason, at: start + offset }];
   });
@@ -90,8 +90,8 @@ export function creationOf(given: Arguments): Creation {
 }
 
 /** Returns the value of `-v`, or the version operand of ZooKeeper 3.4. */
-export function versionOf({ operands, version }: Arguments, oldPlace: number): number {
-  const old = operands[oldPlace];
+export function versionOf({ operands, version }: Arguments, legacyIndex: number): number {
+  const old = operands[legacyIndex];
   return old === undefined ? version : integerOf(old, 'the version');
 }
 

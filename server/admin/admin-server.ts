@@ -1,7 +1,7 @@
 import type { ServerResponse } from 'node:http';
 import type { TLSSocket } from 'node:tls';
 import type { AdminServerConfig } from '@/server/config/ensemble-config';
-import type { Door } from '@/server/net/client-port';
+import type { ConnectionGate } from '@/server/net/client-port';
 import type { Log } from '@/server/runtime/log';
 import { commandNames, runCommand } from './commands';
 import { GuardedCommands, guardedNames, takesPost } from './guarded-commands';
@@ -22,7 +22,7 @@ export function openAdminServer(
   view: ServerView,
   actions: ServerActions,
   log: Log,
-  door: Door | null = null,
+  gate: ConnectionGate | null = null,
 ): Promise<HttpListener> {
   const { address, commandUrl, idleTimeoutMs } = config;
   const guarded = new GuardedCommands(config, view, actions);
@@ -33,7 +33,7 @@ export function openAdminServer(
     address,
     idleTimeoutMs,
     log,
-    door,
+    gate,
     post: {
       takes: (path) => path.startsWith(`${root}/`) && takesPost(path.slice(root.length + 1)),
       answer(target, body, response) {

@@ -179,7 +179,7 @@ export function resetStatistics(view: ServerView): void {
 }
 
 /** `stmk` takes an argument: see four-letter-words.ts. */
-export const answers: Readonly<Record<Exclude<FourLetterWord, 'stmk'>, Answer>> = {
+export const fourLetterReplies: Readonly<Record<Exclude<FourLetterWord, 'stmk'>, Answer>> = {
   conf,
   cons,
   dirs,

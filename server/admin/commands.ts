@@ -14,7 +14,7 @@ import {
   type ServerView,
   type SessionPaths,
 } from './server-view';
-import { shownFile, systemProperties } from './system-properties';
+import { maskedConfigText, systemProperties } from './system-properties';
 import { versionText } from './version';
 
 /**
@@ -77,13 +77,13 @@ function pathsBySession(sessions: Iterable<SessionPaths>): JsonObject {
 }
 
 function dump(view: ServerView): Fields {
-  const byMoment = new Map<number, bigint[]>();
+  const byExpiry = new Map<number, bigint[]>();
   const add = ({ expiresAtMs, members }: ExpiryBucket<bigint>): void => {
-    byMoment.set(expiresAtMs, [...(byMoment.get(expiresAtMs) ?? []), ...members()]);
+    byExpiry.set(expiresAtMs, [...(byExpiry.get(expiresAtMs) ?? []), ...members()]);
   };
   for (const bucket of view.localSessionBuckets() ?? []) add(bucket);
   if (!isLearner(view)) for (const bucket of view.sessionBuckets()) add(bucket);
-  const expiries = mapped(byMoment, ([expiresAtMs, sessionIds]): JsonField => [
+  const expiries = mapped(byExpiry, ([expiresAtMs, sessionIds]): JsonField => [
     String(expiresAtMs),
     new JsonList(sessionIds),
   ]);
@@ -195,7 +195,7 @@ function watchSummary(view: ServerView): Fields {
 }
 
 /** Wraps an action that returns no fields. */
-const doing =
+const withoutFields =
   (act: (view: ServerView) => void): Command['run'] =>
   (view) => {
     act(view);
@@ -218,7 +218,7 @@ const commands: readonly Command[] = [
   served(['connections', 'cons'], (view) => connectionLists(view, fullConnectionObject)),
   served(
     ['connection_stat_reset', 'crst'],
-    doing((view) => view.resetConnectionStats()),
+    withoutFields((view) => view.resetConnectionStats()),
   ),
   served(['dirs'], dirs),
   served(['dump'], dump),
@@ -230,7 +230,7 @@ const commands: readonly Command[] = [
   served(['hash'], hash),
   served(
     ['initial_configuration', 'icfg'],
-    one('initial_configuration', ({ config }) => shownFile(config)),
+    one('initial_configuration', ({ config }) => maskedConfigText(config)),
   ),
   served(['is_read_only', 'isro'], one('read_only', isReadOnly)),
   served(['last_snapshot', 'lsnp'], lastSnapshot),
@@ -240,11 +240,11 @@ const commands: readonly Command[] = [
   served(['observer_connection_stat_reset', 'orst'], observerConnectionStatReset),
   served(
     ['ruok'],
-    doing(() => {}),
+    withoutFields(() => {}),
   ),
   served(['server_stats', 'srvr'], serverStats),
   always(['set_trace_mask', 'stmk'], setTraceMask),
-  served(['stat_reset', 'srst'], doing(resetStatistics)),
+  served(['stat_reset', 'srst'], withoutFields(resetStatistics)),
   served(['stats', 'stat'], (view) => [
     ...serverStats(view),
     ...connectionLists(view, briefConnectionObject),

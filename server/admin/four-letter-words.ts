@@ -1,6 +1,6 @@
 import type { PortKind } from '@/server/net/client-port';
 import { fourLetterWords, type FourLetterWord } from '@/server/config/four-letter-words';
-import { answers } from './answers';
+import { fourLetterReplies } from './answers';
 import { inPieces } from './pieces';
 import type { ServerView } from './server-view';
 
@@ -49,7 +49,7 @@ function* answerTo(word: FourLetterWord, view: ServerView, rest: Buffer, port: P
     if (!['ruok', 'gtmk', 'stmk', 'envi'].includes(word)) return yield `${notServing}\n`;
   }
   if (word === 'stmk') yield setTraceMask(view, rest);
-  else yield* answers[word](view, port);
+  else yield* fourLetterReplies[word](view, port);
 }
 
 /** Returns the reply to `word`. `rest` is the data that followed the word in the same packet. */

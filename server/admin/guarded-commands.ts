@@ -6,9 +6,9 @@ import { pipeline } from 'node:stream/promises';
 import type { Readable } from 'node:stream';
 import type { AdminServerConfig } from '@/server/config/ensemble-config';
 import { notServing } from './four-letter-words';
-import { sendText, type Target } from './http-listener';
+import { sendText, type AdminRequest } from './http-listener';
 import { JsonObject, jsonText, type JsonField } from './json';
-import { RestoreRefusal, type Asker, type ServerActions } from './server-actions';
+import { SnapshotRejectedError, type AdminCaller, type ServerActions } from './server-actions';
 import type { ServerView } from './server-view';
 
 /**
@@ -25,7 +25,7 @@ interface Answer {
 const failed = (status: number, error: string): Answer => ({ status, fields: [['error', error]] });
 
 /** Allows at most one event per interval. */
-class Pace {
+class RateLimiter {
   private nextMs = -Infinity;
 
   constructor(private readonly intervalMs: number) {}
@@ -40,7 +40,7 @@ class Pace {
 }
 
 /** Pass `forwardedFor` only for a trusted proxy. Strips the ::ffff: that a dual-stack listener adds to IPv4 addresses. */
-const askerOf = (socket: Socket, forwardedFor: string | null): Asker => {
+const callerOf = (socket: Socket, forwardedFor: string | null): AdminCaller => {
   const certificate = socket instanceof TLSSocket ? socket.getPeerX509Certificate() : undefined;
   const address = forwardedFor?.split(',').at(-1)?.trim() ?? socket.remoteAddress ?? '';
   return {
@@ -50,20 +50,20 @@ const askerOf = (socket: Socket, forwardedFor: string | null): Asker => {
 };
 
 export class GuardedCommands {
-  private readonly snapshots: Pace;
-  private readonly restores: Pace;
+  private readonly snapshots: RateLimiter;
+  private readonly restores: RateLimiter;
 
   constructor(
     private readonly config: AdminServerConfig,
     private readonly view: ServerView,
     private readonly actions: ServerActions,
   ) {
-    this.snapshots = new Pace(config.rateLimitMs);
-    this.restores = new Pace(config.rateLimitMs);
+    this.snapshots = new RateLimiter(config.rateLimitMs);
+    this.restores = new RateLimiter(config.rateLimitMs);
   }
 
   /** Handles a GET. Returns false if the name is not a guarded command. */
-  async get(name: string, target: Target, response: ServerResponse): Promise<boolean> {
+  async get(name: string, target: AdminRequest, response: ServerResponse): Promise<boolean> {
     if (name === 'snapshot' || name === 'snap') await this.snapshot(target, response);
     else if (postNames.has(name))
       await answer(postNames.get(name)!, failed(405, 'This command requires POST.'), response);
@@ -72,7 +72,7 @@ export class GuardedCommands {
   }
 
   /** Handles a POST of a command for which `takesPost` is true. */
-  async post(name: string, target: Target, body: Readable, response: ServerResponse): Promise<void> {
+  async post(name: string, target: AdminRequest, body: Readable, response: ServerResponse): Promise<void> {
     const primary = postNames.get(name)!;
     const refusal = this.refusalOf(target);
     const given = refusal ?? (await (primary === 'restore' ? this.restore(body) : this.shed(body)));
@@ -81,25 +81,25 @@ export class GuardedCommands {
     await answer(primary, given, response);
   }
 
-  private refusalOf({ authorization, forwardedFor, socket }: Target): Answer | null {
+  private refusalOf({ authorization, forwardedFor, socket }: AdminRequest): Answer | null {
     if (!this.view.isServing()) return failed(200, notServing);
     if (authorization === null) return failed(401, 'Auth info is missing for the command');
     const [scheme = '', auth = null, ...more] = authorization.split(' ');
-    const asker = askerOf(socket, this.config.usesForwardedFor ? forwardedFor : null);
-    const ids = more.length > 0 ? null : this.actions.authenticate(scheme, auth, asker);
+    const caller = callerOf(socket, this.config.usesForwardedFor ? forwardedFor : null);
+    const ids = more.length > 0 ? null : this.actions.authenticate(scheme, auth, caller);
     if (ids === null) return failed(401, 'Not authenticated');
     return this.actions.ownsRoot(ids) ? null : failed(403, 'Not authorized');
   }
 
-  private limited(pace: Pace, response?: ServerResponse): Answer | null {
-    const leftMs = pace.reserve();
+  private limited(limiter: RateLimiter, response?: ServerResponse): Answer | null {
+    const leftMs = limiter.reserve();
     if (leftMs === 0) return null;
     const seconds = Math.ceil(leftMs / 1000);
     response?.setHeader('Retry-After', seconds);
     return failed(429, `Try again in ${seconds} s (admin.rateLimiterIntervalInMS).`);
   }
 
-  private async snapshot({ query, ...target }: Target, response: ServerResponse): Promise<void> {
+  private async snapshot({ query, ...target }: AdminRequest, response: ServerResponse): Promise<void> {
     const { snapshot_error_count: errors, snapshot_rate_limited_count: limited } = this.view.metrics.counters;
     let refusal = this.refusalOf({ query, ...target });
     if (refusal === null && !this.config.snapshotEnabled)
@@ -148,7 +148,7 @@ export class GuardedCommands {
       return { status: 200, fields: [['last_zxid', zxid]] };
     } catch (error) {
       counters.restore_error_count.add();
-      if (error instanceof RestoreRefusal) return failed(400, error.message);
+      if (error instanceof SnapshotRejectedError) return failed(400, error.message);
       throw error;
     }
   }

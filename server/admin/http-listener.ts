@@ -1,7 +1,7 @@
 import http, { type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo, Socket } from 'node:net';
 import type { Readable } from 'node:stream';
-import type { Door } from '@/server/net/client-port';
+import type { ConnectionGate } from '@/server/net/client-port';
 import type { HostPort } from '@/server/quorum/contract';
 import { sendPieces } from '@/server/net/send-pieces';
 import type { Log } from '@/server/runtime/log';
@@ -34,17 +34,17 @@ export interface HttpOptions {
   readonly idleTimeoutMs: number;
   readonly log: Log;
   /** The TLS layer that connections pass first, or null. */
-  readonly door: Door | null;
+  readonly gate: ConnectionGate | null;
   /** Handles GET and HEAD. An exception becomes a 500. */
-  answer(target: Target, response: ServerResponse): Promise<void>;
+  answer(target: AdminRequest, response: ServerResponse): Promise<void>;
   /** Handles POSTs to the paths that it accepts. The body is streamed. */
   readonly post?: {
     takes(path: string): boolean;
-    answer(target: Target, body: Readable, response: ServerResponse): Promise<void>;
+    answer(target: AdminRequest, body: Readable, response: ServerResponse): Promise<void>;
   };
 }
 
-export interface Target {
+export interface AdminRequest {
   /** Decoded. */
   readonly path: string;
   readonly query: URLSearchParams;
@@ -61,7 +61,7 @@ export class HttpListener {
 
   /** Resolves once it listens. Rejects with the system's error if it cannot. */
   static open(options: HttpOptions): Promise<HttpListener> {
-    const { address, idleTimeoutMs, log, name, door } = options;
+    const { address, idleTimeoutMs, log, name, gate } = options;
     const requestMs = idleTimeoutMs === 0 ? requestMsMax : Math.min(idleTimeoutMs, requestMsMax);
     const limits = {
       maxHeaderSize: headerBytesMax,
@@ -72,7 +72,7 @@ export class HttpListener {
     };
     const server = http.createServer(limits);
     const listener = new HttpListener(server, options);
-    if (door !== null) stand(door, server);
+    if (gate !== null) interpose(gate, server);
     server.on('request', (request, response) => {
       if (!listener.handle(request, response)) endWithin(request, requestMs);
     });
@@ -97,7 +97,7 @@ export class HttpListener {
   /** Stops listening, and closes all connections. */
   close(): void {
     this.server.close();
-    this.options.door?.close();
+    this.options.gate?.close();
     this.server.closeAllConnections();
   }
 
@@ -111,7 +111,11 @@ export class HttpListener {
     return takesBody;
   }
 
-  private handleWithout(request: IncomingMessage, target: Target | null, response: ServerResponse): void {
+  private handleWithout(
+    request: IncomingMessage,
+    target: AdminRequest | null,
+    response: ServerResponse,
+  ): void {
     const { method = '' } = request;
     if (method === 'TRACE') return refuse(response, 403, 'TRACE is not allowed.');
     if (method === 'OPTIONS') return void response.writeHead(200, { Allow: methods }).end();
@@ -125,7 +129,7 @@ export class HttpListener {
     this.settle(this.options.answer(target, response), target, response);
   }
 
-  private settle(answered: Promise<void>, target: Target, response: ServerResponse): void {
+  private settle(answered: Promise<void>, target: AdminRequest, response: ServerResponse): void {
     const { log, name } = this.options;
     answered.catch((error: unknown) => {
       log.warn(`${name} failed to answer ${target.path}: ${(error as Error).stack ?? String(error)}`);
@@ -143,11 +147,11 @@ function endWithin(request: IncomingMessage, ms: number): void {
 }
 
 /** Passes each connection through the TLS layer before the HTTP server gets it. */
-function stand(door: Door, server: http.Server): void {
+function interpose(gate: ConnectionGate, server: http.Server): void {
   const serving = server.listeners('connection') as ((socket: Socket) => void)[];
   server.removeAllListeners('connection');
   server.on('connection', (socket: Socket) =>
-    door.admit(socket, (open) => serving.forEach((serve) => serve.call(server, open))),
+    gate.admit(socket, (open) => serving.forEach((serve) => serve.call(server, open))),
   );
 }
 
@@ -191,7 +195,7 @@ function bodyBytesOf({ headers }: IncomingMessage): number {
 }
 
 /** Returns null if the URL is invalid. */
-function targetOf({ url = '', headers, socket }: IncomingMessage): Target | null {
+function targetOf({ url = '', headers, socket }: IncomingMessage): AdminRequest | null {
   const [whole = ''] = url.split('#', 1);
   const mark = whole.indexOf('?');
   try {

@@ -1,4 +1,4 @@
-import type { Door } from '@/server/net/client-port';
+import type { ConnectionGate } from '@/server/net/client-port';
 import type { HostPort } from '@/server/quorum/contract';
 import { fileDescriptorLimit, fileDescriptorsOpen } from '@/server/runtime/file-descriptors';
 import type { Log } from '@/server/runtime/log';
@@ -33,7 +33,7 @@ export function openPrometheus(
   address: HostPort,
   view: ServerView,
   log: Log,
-  door: Door | null,
+  gate: ConnectionGate | null,
 ): Promise<HttpListener> {
   const metrics = function* (): Iterable<string> {
     yield* prometheusText(view);
@@ -44,7 +44,7 @@ export function openPrometheus(
     address,
     idleTimeoutMs,
     log,
-    door,
+    gate,
     async answer(target, response) {
       if (target.path !== path) return refuse(response, 404, `Nothing is here; the metrics are at ${path}.`);
       await sendText(response, 'text/plain; version=0.0.4; charset=utf-8', metrics());

@@ -4,7 +4,7 @@ import type { Id } from '@/lib/protocol/data';
 /** The server operations that the AdminServer offers to authorized callers. */
 export interface ServerActions {
   /** Returns the ids that an Authorization header proves, or null if authentication fails. */
-  authenticate(scheme: string, auth: string | null, asker: Asker): readonly Id[] | null;
+  authenticate(scheme: string, auth: string | null, caller: AdminCaller): readonly Id[] | null;
   /** Whether these ids hold every permission on the root. */
   ownsRoot(ids: readonly Id[]): boolean;
   /** Takes a snapshot now; resolves when it is on disk. */
@@ -15,11 +15,11 @@ export interface ServerActions {
   shedConnections(share: number): number;
 }
 
-export interface Asker {
+export interface AdminCaller {
   readonly remoteAddress: string;
   /** The client certificate, or null if none was presented. */
   readonly certificate: Buffer | null;
 }
 
 /** The uploaded snapshot was rejected. Nothing has changed. */
-export class RestoreRefusal extends Error {}
+export class SnapshotRejectedError extends Error {}

@@ -7,7 +7,7 @@ const secretKey = /(password|passwd|superDigest)$/i;
 const hidden = '***';
 
 /** Returns zoo.cfg as it was at startup, with passwords masked. Null if there was no file. */
-export function shownFile({ fileText }: ServerConfig): string | null {
+export function maskedConfigText({ fileText }: ServerConfig): string | null {
   const line = /^([ \t]*([^\s=:#!]+)[ \t]*[=:][ \t]*)(.+)$/gm;
   return (
     fileText?.replace(line, (whole, head: string, key: string) =>

@@ -1,6 +1,6 @@
 import type { AdminServerConfig } from './ensemble-config';
-import type { Faults } from './faults';
-import { int31, readersOf, type Read } from './readers';
+import type { ConfigErrors } from './faults';
+import { int31, readersOf, type KeyReader } from './readers';
 import { makeTlsConfig, type TlsDraft } from './tls-keys';
 
 /** The AdminServer's keys. It is off by default, as in ZooKeeper 3.10, because anyone can query it. */
@@ -39,7 +39,7 @@ export function adminDefaults(): AdminDraft {
 
 const { amount, duration, flag, property } = readersOf<AdminDraft>();
 
-export const adminKeys: Record<string, Read<AdminDraft>> = {
+export const adminKeys: Record<string, KeyReader<AdminDraft>> = {
   'admin.enableServer': property('enableServer'),
   'admin.serverPort': amount('serverPort', 0, 65_535),
   'admin.serverAddress': (draft, _key, value) =>
@@ -59,7 +59,11 @@ export const adminKeys: Record<string, Read<AdminDraft>> = {
 };
 
 /** The AdminServer uses the key and trust stores of `quorumTls`. */
-export function makeAdmin(draft: AdminDraft, quorumTls: TlsDraft, faults: Faults): AdminServerConfig | null {
+export function makeAdmin(
+  draft: AdminDraft,
+  quorumTls: TlsDraft,
+  faults: ConfigErrors,
+): AdminServerConfig | null {
   if (!draft.enableServer) return null;
   const { serverAddress: host, serverPort: port, commandUrl, idleTimeoutMs } = draft;
   const { snapshotEnabled, restoreEnabled, rateLimitMs, usesForwardedFor } = draft;
@@ -76,7 +80,11 @@ export function makeAdmin(draft: AdminDraft, quorumTls: TlsDraft, faults: Faults
   };
 }
 
-function makeAdminTls(draft: AdminDraft, quorumTls: TlsDraft, faults: Faults): AdminServerConfig['tls'] {
+function makeAdminTls(
+  draft: AdminDraft,
+  quorumTls: TlsDraft,
+  faults: ConfigErrors,
+): AdminServerConfig['tls'] {
   const { portUnification, forceHttps, needClientAuth } = draft;
   if (!portUnification && !forceHttps) return null;
   const key = forceHttps ? 'admin.forceHttps' : 'admin.portUnification';

@@ -1,6 +1,6 @@
 import path from 'node:path';
-import type { Faults } from './faults';
-import { readersOf, type Read } from './readers';
+import type { ConfigErrors } from './faults';
+import { readersOf, type KeyReader } from './readers';
 import type { AuditConfig } from './server-config';
 
 /** The audit log's keys: `audit.*`, and the `auditlog.*` properties that Apache's logback.xml uses. */
@@ -31,7 +31,7 @@ export function auditDefaults(): AuditDraft {
 
 const { amount, property, text } = readersOf<AuditDraft>();
 
-export const auditKeys: Record<string, Read<AuditDraft>> = {
+export const auditKeys: Record<string, KeyReader<AuditDraft>> = {
   'audit.enable': property('enable'),
   'audit.impl.class': text('implClass'),
   'log.dir': text('logDir'),
@@ -44,7 +44,7 @@ export const auditKeys: Record<string, Read<AuditDraft>> = {
 };
 
 /** Returns null if the audit log is off. Without `log.dir`, the file is in `dataDir`. */
-export function makeAudit(draft: AuditDraft, dataDir: string, faults: Faults): AuditConfig | null {
+export function makeAudit(draft: AuditDraft, dataDir: string, faults: ConfigErrors): AuditConfig | null {
   if (!draft.enable) return null;
   if (draft.implClass !== servedClass)
     faults.add(

@@ -1,8 +1,8 @@
 import { isPlaceholder } from '@/lib/base/placeholder';
 import { NameRuleError, parseNameRules, type NameRule } from '@/lib/sasl/kerberos/auth-to-local';
 import type { LoginConfig } from './ensemble-config';
-import type { Faults } from './faults';
-import { readersOf, type Read } from './readers';
+import type { ConfigErrors } from './faults';
+import { readersOf, type KeyReader } from './readers';
 import type { AuthConfig, ClientSaslConfig } from './server-config';
 
 /** Client authentication: providers, SASL, and enforced schemes. */
@@ -58,7 +58,7 @@ const providers: Readonly<Record<string, (draft: AuthDraft) => void>> = {
   [classOf('IP')]: () => {},
 };
 
-function readProvider(draft: AuthDraft, key: string, value: string, faults: Faults): void {
+function readProvider(draft: AuthDraft, key: string, value: string, faults: ConfigErrors): void {
   const add = providers[value];
   if (add !== undefined) return add(draft);
   faults.add(
@@ -71,7 +71,7 @@ function readSchemes(draft: AuthDraft, _key: string, value: string): void {
 }
 
 /** Reads the rules that shorten the names of Kerberos principals. */
-function readNameRules(draft: AuthDraft, key: string, value: string, faults: Faults): void {
+function readNameRules(draft: AuthDraft, key: string, value: string, faults: ConfigErrors): void {
   try {
     draft.nameRules = parseNameRules(value);
   } catch (error) {
@@ -80,16 +80,16 @@ function readNameRules(draft: AuthDraft, key: string, value: string, faults: Fau
   }
 }
 
-const unread: Read<AuthDraft> = (_draft, key, _value, faults) =>
+const unread: KeyReader<AuthDraft> = (_draft, key, _value, faults) =>
   faults.warn(`${key} has no effect in any release of ZooKeeper; use sessionRequireClientSASLAuth=true.`);
 
-function readSuperPassword(draft: AuthDraft, key: string, value: string, faults: Faults): void {
+function readSuperPassword(draft: AuthDraft, key: string, value: string, faults: ConfigErrors): void {
   if (isPlaceholder(value)) faults.add(`${key} is an unresolved placeholder; write the password itself.`);
   else draft.superPassword = value;
 }
 
 /** System properties without the `zookeeper.` prefix. `*` matches any suffix. */
-export const authPropertyKeys: Record<string, Read<AuthDraft>> = {
+export const authPropertyKeys: Record<string, KeyReader<AuthDraft>> = {
   'authProvider.*': readProvider,
   superUser: (draft, _key, value) => void draft.superUsers.add(value),
   'superUser.*': (draft, _key, value) => void draft.superUsers.add(value),
@@ -109,7 +109,11 @@ export const authPropertyKeys: Record<string, Read<AuthDraft>> = {
 };
 
 /** Returns the enforced schemes, or null if authentication is optional. `available` lists the enabled schemes. */
-function enforced(draft: AuthDraft, served: ReadonlySet<string>, faults: Faults): ReadonlySet<string> | null {
+function enforced(
+  draft: AuthDraft,
+  available: ReadonlySet<string>,
+  faults: ConfigErrors,
+): ReadonlySet<string> | null {
   const { requireSasl, enforceEnabled, enforceSchemes } = draft;
   if (!requireSasl && !enforceEnabled) return null;
   const key = requireSasl ? 'sessionRequireClientSASLAuth' : 'enforce.auth.schemes';
@@ -118,7 +122,7 @@ function enforced(draft: AuthDraft, served: ReadonlySet<string>, faults: Faults)
     faults.add('enforce.auth.enabled=true needs enforce.auth.schemes, which is not set.');
   else
     for (const scheme of schemes)
-      if (!served.has(scheme))
+      if (!available.has(scheme))
         faults.add(
           `${key}=${requireSasl ? 'true' : enforceSchemes}: the scheme ${scheme} is not available; ${missing(scheme)}.`,
         );
@@ -132,11 +136,11 @@ function missing(scheme: string): string {
 }
 
 /** `hasTls` means that clients may present certificates. */
-export function makeAuth(draft: AuthDraft, speaksTls: boolean, faults: Faults): AuthConfig {
+export function makeAuth(draft: AuthDraft, hasTls: boolean, faults: ConfigErrors): AuthConfig {
   const schemes = new Set(['ip']);
   if (draft.digestEnabled || draft.digestProvider) schemes.add('digest');
   if (draft.saslProvider) schemes.add('sasl');
-  if (draft.x509Provider || speaksTls) schemes.add('x509');
+  if (draft.x509Provider || hasTls) schemes.add('x509');
   return {
     schemes,
     enforcedSchemes: enforced(draft, schemes, faults),
@@ -152,7 +156,7 @@ export function makeClientSasl(
   draft: AuthDraft,
   loginConfig: LoginConfig | null,
   isFips: boolean,
-  faults: Faults,
+  faults: ConfigErrors,
 ): ClientSaslConfig | null {
   const { saslSection, superPassword } = draft;
   if (loginConfig === null) {

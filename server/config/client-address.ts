@@ -1,7 +1,7 @@
 import { isIP, isIPv6 } from 'node:net';
 import type { HostPort } from '@/server/quorum/contract';
 import { longIPv6 } from '@/server/quorum/ipv6';
-import type { Faults } from './faults';
+import type { ConfigErrors } from './faults';
 
 /** A client port can be set in zoo.cfg, in the server's own line, or in both, which must then agree. */
 
@@ -27,7 +27,7 @@ export function agreedAddress(
   key: 'clientPort' | 'secureClientPort',
   given: GivenAddress | null,
   fromLine: HostPort | null,
-  faults: Faults,
+  faults: ConfigErrors,
 ): GivenAddress | null {
   if (fromLine === null) return given;
   const { host, port } = fromLine;

@@ -1,6 +1,6 @@
 import type { TlsConfig } from './ensemble-config';
-import type { Faults } from './faults';
-import { int31, readersOf, type Read } from './readers';
+import type { ConfigErrors } from './faults';
+import { int31, readersOf, type KeyReader } from './readers';
 import type { ClientTlsConfig } from './server-config';
 import { makeTlsConfig, type TlsDraft } from './tls-keys';
 
@@ -28,18 +28,18 @@ export function clientTlsDefaults(): ClientTlsDraft {
 
 const { number, amount, flag } = readersOf<ClientTlsDraft>();
 
-export const clientTlsFileKeys: Record<string, Read<ClientTlsDraft>> = {
+export const clientTlsFileKeys: Record<string, KeyReader<ClientTlsDraft>> = {
   secureClientPort: number('securePort', 0, 65_535),
   secureClientPortAddress: (draft, _key, value) =>
     void (draft.secureAddress = value.replace(/^\[(.*)\]$/, '$1')),
 };
 
-function readProvider(_draft: ClientTlsDraft, key: string, value: string, faults: Faults): void {
+function readProvider(_draft: ClientTlsDraft, key: string, value: string, faults: ConfigErrors): void {
   if (value !== 'x509') faults.add(`${key}=${value}: only x509 is supported; remove it.`);
 }
 
 /** System properties without the `zookeeper.` prefix. */
-export const clientTlsPropertyKeys: Record<string, Read<ClientTlsDraft>> = {
+export const clientTlsPropertyKeys: Record<string, KeyReader<ClientTlsDraft>> = {
   'client.portUnification': flag('portUnification'),
   'client.certReload': flag('certReload'),
   'ssl.authProvider': readProvider,
@@ -53,7 +53,7 @@ const handshakesMaxDefault = 1_000;
 export function makeClientTls(
   draft: ClientTlsDraft,
   tlsDraft: TlsDraft,
-  faults: Faults,
+  faults: ConfigErrors,
 ): ClientTlsConfig | null {
   const { securePort, secureAddress, portUnification, certReload, handshakesMax } = draft;
   if (securePort === 0 && secureAddress !== null)
@@ -70,7 +70,7 @@ export function makeClientTls(
   };
 }
 
-function requireStores(what: string, tls: TlsConfig, faults: Faults): void {
+function requireStores(what: string, tls: TlsConfig, faults: ConfigErrors): void {
   const { keyStore, trustStore, serverTrustStore, clientAuth } = tls;
   if (keyStore === null) faults.add(`${what} needs ssl.keyStore.location, which is not set.`);
   if ((trustStore ?? serverTrustStore) === null && clientAuth === 'need')

@@ -1,6 +1,6 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import type { Faults } from './faults';
+import type { ConfigErrors } from './faults';
 import { parseProperties } from '@/lib/base/properties';
 
 /**
@@ -49,7 +49,7 @@ function namesIn(folder: string): string[] {
 }
 
 /** Replaces the configured folders with those that actually have the data. */
-export function placeData(draft: Record<Key, string>, text: string, faults: Faults): void {
+export function resolveDataFolders(draft: Record<Key, string>, text: string, faults: ConfigErrors): void {
   for (const key of keys) {
     const folder = findDataFolder(text, key);
     if (folder === null) continue;

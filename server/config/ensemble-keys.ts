@@ -1,6 +1,6 @@
 import type { LearnerType } from '@/server/quorum/contract';
-import type { Faults } from './faults';
-import { int31, readersOf, unlessNo, type Read } from './readers';
+import type { ConfigErrors } from './faults';
+import { int31, readersOf, unlessNo, type KeyReader } from './readers';
 
 /** The keys that only ensemble members read. `ensemble` validates their combination. */
 
@@ -67,28 +67,28 @@ export function ensembleDefaults(): EnsembleDraft {
 
 const { number, amount, duration, raised, flag, property, text } = readersOf<EnsembleDraft>();
 
-function readPeerType(draft: EnsembleDraft, key: string, value: string, faults: Faults): void {
+function readPeerType(draft: EnsembleDraft, key: string, value: string, faults: ConfigErrors): void {
   const type = value.toLowerCase();
   if (type === 'participant' || type === 'observer') draft.peerType = type;
   else faults.add(`${key}=${value}: must be participant or observer.`);
 }
 
-function readElectionAlg(_draft: EnsembleDraft, key: string, value: string, faults: Faults): void {
+function readElectionAlg(_draft: EnsembleDraft, key: string, value: string, faults: ConfigErrors): void {
   if (value !== '3') faults.add(`${key}=${value}: must be 3; it is the only election algorithm there is.`);
 }
 
-function refuseOracle(_draft: EnsembleDraft, key: string, value: string, faults: Faults): void {
+function refuseOracle(_draft: EnsembleDraft, key: string, value: string, faults: ConfigErrors): void {
   faults.add(`${key}=${value}: an oracle quorum is not supported; remove it, or run three voters.`);
 }
 
-function refuseUnsynced(_draft: EnsembleDraft, key: string, value: string, faults: Faults): void {
+function refuseUnsynced(_draft: EnsembleDraft, key: string, value: string, faults: ConfigErrors): void {
   if (value.toLowerCase() !== 'true')
     faults.add(
       `${key}=${value}: an observer without log and snapshots is not supported yet; remove it, or set it to true.`,
     );
 }
 
-function readFactor(draft: EnsembleDraft, key: string, value: string, faults: Faults): void {
+function readFactor(draft: EnsembleDraft, key: string, value: string, faults: ConfigErrors): void {
   const factor = /^[+-]?(\d+\.?\d*|\.\d+)(e[+-]?\d+)?$/i.test(value) ? Number(value) : NaN;
   if (Number.isNaN(factor))
     faults.add(`${key}=${value}: must be a number such as 0.33, or below 0 for never.`);
@@ -96,7 +96,7 @@ function readFactor(draft: EnsembleDraft, key: string, value: string, faults: Fa
 }
 
 /** Fields of zoo.cfg. */
-export const ensembleFileKeys: Record<string, Read<EnsembleDraft>> = {
+export const ensembleFileKeys: Record<string, KeyReader<EnsembleDraft>> = {
   dynamicConfigFile: text('dynamicConfigFile'),
   peerType: readPeerType,
   standaloneEnabled: flag('standaloneEnabled'),
@@ -114,7 +114,7 @@ export const ensembleFileKeys: Record<string, Read<EnsembleDraft>> = {
 };
 
 /** System properties without the `zookeeper.` prefix. */
-export const ensemblePropertyKeys: Record<string, Read<EnsembleDraft>> = {
+export const ensemblePropertyKeys: Record<string, KeyReader<EnsembleDraft>> = {
   leaderConnectDelayDuringRetryMs: duration('leaderConnectDelayDuringRetryMs', 0, int31),
   cnxTimeout: duration('cnxTimeoutMs', 1, int31),
   electionPortBindRetry: amount('electionPortBindRetry', 0, int31),

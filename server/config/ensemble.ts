@@ -4,7 +4,7 @@ import type { HostPort, QuorumConfig, ServerId } from '@/server/quorum/contract'
 import { isQuorumKey, parseQuorumConfig, QuorumConfigError } from '@/server/quorum/quorum-config';
 import type { EnsembleConfig } from './ensemble-config';
 import type { EnsembleDraft } from './ensemble-keys';
-import type { Faults } from './faults';
+import type { ConfigErrors } from './faults';
 import { PropertiesError, propertyPairs, repeatedKeys } from '@/lib/base/properties';
 import { makeQuorumTls, makeSasl, type SecurityDraft } from './security-keys';
 import { readTextFile } from '@/lib/store/files/text-file';
@@ -39,7 +39,7 @@ export interface EnsembleParts {
 
 const noParts: EnsembleParts = { ensemble: null, clientAddress: null, secureClientAddress: null };
 
-export function makeEnsemble(source: EnsembleSource, faults: Faults): EnsembleParts {
+export function makeEnsemble(source: EnsembleSource, faults: ConfigErrors): EnsembleParts {
   const { draft } = source;
   const initial = initialConfig(source, faults);
   if (initial === null) return noParts;
@@ -72,7 +72,7 @@ export function makeEnsemble(source: EnsembleSource, faults: Faults): EnsemblePa
 
 type Members = Pick<EnsembleConfig, 'serverId' | 'initial' | 'next' | 'peerType'>;
 
-function assemble(source: EnsembleSource, members: Members, faults: Faults): EnsembleConfig {
+function assemble(source: EnsembleSource, members: Members, faults: ConfigErrors): EnsembleConfig {
   const { draft, tickTimeMs, security, quorumTls } = source;
   const { initLimit, syncLimit, connectToLearnerMasterLimit, ...rest } = draft;
   const { multiAddressEnabled, reachabilityCheckEnabled, reachabilityCheckTimeoutMs, ...fields } = rest;
@@ -95,7 +95,7 @@ function assemble(source: EnsembleSource, members: Members, faults: Faults): Ens
 }
 
 /** Returns null if the configuration lists no servers, or after reporting an invalid list. */
-function initialConfig(source: EnsembleSource, faults: Faults): QuorumConfig | null {
+function initialConfig(source: EnsembleSource, faults: ConfigErrors): QuorumConfig | null {
   const { settings, draft } = source;
   const lines = [...settings].filter(([key]) => isQuorumKey(key));
   for (const key of source.repeatedKeys.filter(isQuorumKey)) faults.add(`${key} is there twice.`);
@@ -121,7 +121,7 @@ function initialConfig(source: EnsembleSource, faults: Faults): QuorumConfig | n
 function parsed(
   entries: Iterable<readonly [string, string]>,
   where: string,
-  faults: Faults,
+  faults: ConfigErrors,
 ): QuorumConfig | null {
   try {
     return parseQuorumConfig(entries);
@@ -137,7 +137,7 @@ function versionOfName(file: string): string {
   return /\.([0-9a-f]{1,16})$/i.exec(path.basename(file))?.[1] ?? '0';
 }
 
-function readDynamicFile(file: string, faults: Faults): [string, string][] | null {
+function readDynamicFile(file: string, faults: ConfigErrors): [string, string][] | null {
   let text: string;
   try {
     text = readTextFile(file);
@@ -159,7 +159,7 @@ function readDynamicFile(file: string, faults: Faults): [string, string][] | nul
   return null;
 }
 
-function pairsOf(file: string, text: string, faults: Faults): [string, string][] | null {
+function pairsOf(file: string, text: string, faults: ConfigErrors): [string, string][] | null {
   try {
     return propertyPairs(text);
   } catch (error) {
@@ -169,7 +169,7 @@ function pairsOf(file: string, text: string, faults: Faults): [string, string][]
   }
 }
 
-function checkMembers(config: QuorumConfig, draft: EnsembleDraft, faults: Faults): void {
+function checkMembers(config: QuorumConfig, draft: EnsembleDraft, faults: ConfigErrors): void {
   for (const fault of addressesUsedTwice(config)) faults.add(fault);
   // Apache accepts these: a name may resolve to several machines, or a line may be for a removed server.
   for (const fault of addressesShared(config)) faults.warn(fault);
@@ -188,7 +188,7 @@ function checkMembers(config: QuorumConfig, draft: EnsembleDraft, faults: Faults
 }
 
 /** Returns null if the file is missing, which is an error only for an ensemble member. */
-function readMyId(dataDir: string, isEnsemble: boolean, faults: Faults): ServerId | null {
+function readMyId(dataDir: string, isEnsemble: boolean, faults: ConfigErrors): ServerId | null {
   const file = path.join(dataDir, 'myid');
   let text: string;
   try {
@@ -209,7 +209,7 @@ function readMyId(dataDir: string, isEnsemble: boolean, faults: Faults): ServerI
   return null;
 }
 
-function checkLimits(draft: EnsembleDraft, faults: Faults): void {
+function checkLimits(draft: EnsembleDraft, faults: ConfigErrors): void {
   for (const key of ['initLimit', 'syncLimit'] as const) {
     if (draft[key] === 0) faults.add(`${key} is not set: members of an ensemble need it, in ticks.`);
   }
@@ -220,7 +220,7 @@ function checkLimits(draft: EnsembleDraft, faults: Faults): void {
     );
 }
 
-function warnOfEvenVoters({ voters }: QuorumConfig, faults: Faults): void {
+function warnOfEvenVoters({ voters }: QuorumConfig, faults: ConfigErrors): void {
   if (voters.size <= 2)
     faults.warn(`With ${voters.size} voters no server may fail; at least 3 are needed for that.`);
   else if (voters.size % 2 === 0)
@@ -230,7 +230,7 @@ function warnOfEvenVoters({ voters }: QuorumConfig, faults: Faults): void {
 }
 
 /** Returns the config that was proposed before the last stop. Ignores a stale file whose removal was interrupted. */
-function nextConfig(file: string | null, initial: QuorumConfig, faults: Faults): QuorumConfig | null {
+function nextConfig(file: string | null, initial: QuorumConfig, faults: ConfigErrors): QuorumConfig | null {
   if (file === null) return null;
   const nextFile = `${file}.dynamic.next`;
   let text: string;

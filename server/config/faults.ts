@@ -31,7 +31,7 @@ export interface Switch {
 }
 
 /** Parses values and collects their errors, so that one start reports all of them. */
-export class Faults {
+export class ConfigErrors {
   readonly list: string[] = [];
   readonly warnings: string[] = [];
 

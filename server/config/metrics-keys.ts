@@ -1,6 +1,6 @@
 import type { HttpPort } from './ensemble-config';
-import type { Faults } from './faults';
-import { readersOf, type Read } from './readers';
+import type { ConfigErrors } from './faults';
+import { readersOf, type KeyReader } from './readers';
 import { makeTlsConfig, tlsKeys, type TlsDraft } from './tls-keys';
 
 /** The `metricsProvider.*` keys. */
@@ -35,12 +35,12 @@ export function metricsDefaults(): MetricsDraft {
 
 const { number, flag } = readersOf<MetricsDraft>();
 
-function readClassName(draft: MetricsDraft, key: string, value: string, faults: Faults): void {
+function readClassName(draft: MetricsDraft, key: string, value: string, faults: ConfigErrors): void {
   if (value === defaultProvider || value === prometheusProvider) draft.className = value;
   else faults.add(`${key}=${value}: must be ${defaultProvider} or ${prometheusProvider}.`);
 }
 
-export const metricsKeys: Record<string, Read<MetricsDraft>> = {
+export const metricsKeys: Record<string, KeyReader<MetricsDraft>> = {
   'metricsProvider.className': readClassName,
   'metricsProvider.httpHost': (draft, _key, value) =>
     void (draft.httpHost = value.replace(/^\[(.*)\]$/, '$1')),
@@ -53,12 +53,16 @@ export const metricsKeys: Record<string, Read<MetricsDraft>> = {
 const ownTlsKeys =
   /^metricsProvider\.ssl\.((key|trust)Store\.(location|password|type)|enabledProtocols|ciphersuites)$/;
 
-export const metricsTlsKeys: Record<string, Read<TlsDraft>> = Object.fromEntries(
+export const metricsTlsKeys: Record<string, KeyReader<TlsDraft>> = Object.fromEntries(
   Object.entries(tlsKeys(tlsPrefix)).filter(([key]) => ownTlsKeys.test(key)),
 );
 
 /** Returns the ports of the Prometheus endpoint, or none if it is disabled. */
-export function makePrometheus(draft: MetricsDraft, tlsDraft: TlsDraft, faults: Faults): readonly HttpPort[] {
+export function makePrometheus(
+  draft: MetricsDraft,
+  tlsDraft: TlsDraft,
+  faults: ConfigErrors,
+): readonly HttpPort[] {
   const { className, httpHost: host, httpsPort } = draft;
   if (className !== prometheusProvider) return [];
   const httpPort = draft.httpPort === -1 && httpsPort === -1 ? httpPortDefault : draft.httpPort;

@@ -11,7 +11,7 @@ import {
   makeClientTls,
   type ClientTlsDraft,
 } from './client-tls-keys';
-import { placeData } from './data-folder';
+import { resolveDataFolders } from './data-folder';
 import { makeEnsemble } from './ensemble';
 import {
   ensembleDefaults,
@@ -19,7 +19,7 @@ import {
   ensemblePropertyKeys,
   type EnsembleDraft,
 } from './ensemble-keys';
-import { ConfigError, Faults } from './faults';
+import { ConfigError, ConfigErrors } from './faults';
 import {
   makePrometheus,
   metricsDefaults,
@@ -27,7 +27,7 @@ import {
   metricsTlsKeys,
   type MetricsDraft,
 } from './metrics-keys';
-import { int31, type Read } from './readers';
+import { int31, type KeyReader } from './readers';
 import {
   makeLoginConfig,
   securityDefaults,
@@ -47,7 +47,7 @@ import {
 } from './server-keys';
 import { makeThrottle, throttleDefaults, throttlePropertyKeys, type ThrottleDraft } from './throttle-keys';
 import { tlsDefaults, tlsKeys, type TlsDraft } from './tls-keys';
-import { unserved } from './unserved-keys';
+import { classifyUnsupportedKey } from './unserved-keys';
 
 /**
  * Builds a frozen ServerConfig from zoo.cfg and -D properties (Apache's QuorumPeerConfig, and the system properties
@@ -73,8 +73,8 @@ export interface ParsedConfig {
 
 const prefix = 'zookeeper.';
 
-type Apply = (key: string, value: string, faults: Faults) => void;
-type Keys<Draft> = Record<string, Read<Draft>>;
+type Apply = (key: string, value: string, faults: ConfigErrors) => void;
+type Keys<Draft> = Record<string, KeyReader<Draft>>;
 
 /** The readers of all known keys, across all drafts. */
 interface Readers {
@@ -132,8 +132,14 @@ function propertyReader({ property }: Readers, key: string): Apply | undefined {
   return property.get(key) ?? property.get(key.replace(/\..*$/, '.*'));
 }
 
-function applyUnserved(readers: Readers, key: string, shown: string, value: string, faults: Faults): void {
-  const found = unserved(key, [...readers.file.keys(), ...readers.property.keys()]);
+function applyUnsupported(
+  readers: Readers,
+  key: string,
+  shown: string,
+  value: string,
+  faults: ConfigErrors,
+): void {
+  const found = classifyUnsupportedKey(key, [...readers.file.keys(), ...readers.property.keys()]);
   if (found.kind === 'unknown')
     faults.warn(
       `${shown} is not a known setting; it is ignored.${found.meant === null ? '' : ` Did you mean ${found.meant}?`}`,
@@ -142,7 +148,7 @@ function applyUnserved(readers: Readers, key: string, shown: string, value: stri
   else if (found.kind === 'ignored') faults.warn(`${shown} has no meaning for this server; it is ignored.`);
 }
 
-function applyProperties(readers: Readers, source: ConfigSource, faults: Faults): void {
+function applyProperties(readers: Readers, source: ConfigSource, faults: ConfigErrors): void {
   for (const [name, raw] of source.properties) {
     const value = raw.trim();
     const plain = readers.plain.get(name);
@@ -152,12 +158,12 @@ function applyProperties(readers: Readers, source: ConfigSource, faults: Faults)
       const key = name.slice(prefix.length);
       const read = propertyReader(readers, key);
       if (read !== undefined) read(name, value, faults);
-      else applyUnserved(readers, key, name, value, faults);
+      else applyUnsupported(readers, key, name, value, faults);
     }
   }
 }
 
-function applySettings(readers: Readers, source: ConfigSource, faults: Faults): void {
+function applySettings(readers: Readers, source: ConfigSource, faults: ConfigErrors): void {
   for (const [key, raw] of source.settings) {
     if (isQuorumKey(key)) continue;
     const value = raw.trim();
@@ -167,7 +173,7 @@ function applySettings(readers: Readers, source: ConfigSource, faults: Faults): 
     } else if (readers.plain.has(key)) {
       faults.warn(`${key} has no effect in zoo.cfg; set it with -D${key}=${value} in SERVER_JVMFLAGS.`);
     } else {
-      applyUnserved(readers, key, key, value, faults);
+      applyUnsupported(readers, key, key, value, faults);
     }
   }
 }
@@ -181,7 +187,7 @@ function systemProperties(readers: Readers, source: ConfigSource): ReadonlyMap<s
 }
 
 /** Fills in and checks the settings that depend on several keys. */
-function complete(draft: ServerDraft, faults: Faults): void {
+function complete(draft: ServerDraft, faults: ConfigErrors): void {
   if (draft.dataDir === '') faults.add('dataDir is not set: it must name the folder that holds the data.');
   if (draft.dataLogDir === '') draft.dataLogDir = draft.dataDir;
   const minGiven = draft.minSessionTimeoutMs;
@@ -194,7 +200,7 @@ function complete(draft: ServerDraft, faults: Faults): void {
   }
 }
 
-function completeTypes(draft: ServerDraft, faults: Faults): void {
+function completeTypes(draft: ServerDraft, faults: ConfigErrors): void {
   const { extendedTypesEnabled, emulate353Ttls, ensemble } = draft;
   if (emulate353Ttls && !extendedTypesEnabled)
     faults.warn('emulate353TTLNodes has no effect without extendedTypesEnabled=true.');
@@ -210,7 +216,7 @@ function completeTypes(draft: ServerDraft, faults: Faults): void {
 const extendedServerIdMax = 254;
 
 /** Returns whether a client port is set. 0 means none in a file, as in Apache, but any free port on the command line. */
-function readClientPort(draft: ServerDraft, { file, settings }: ConfigSource, faults: Faults): boolean {
+function readClientPort(draft: ServerDraft, { file, settings }: ConfigSource, faults: ConfigErrors): boolean {
   const isNone = file !== null && draft.clientPort === 0;
   if (isNone) draft.clientPort = noPort;
   if (settings.has('clientPort') && !isNone) return true;
@@ -224,7 +230,7 @@ function completeClientPort(
   draft: ServerDraft,
   isGiven: boolean,
   fromLine: HostPort | null,
-  faults: Faults,
+  faults: ConfigErrors,
 ): void {
   const { clientPort: port, clientPortAddress: host } = draft;
   const address = agreedAddress('clientPort', port === noPort ? null : { host, port }, fromLine, faults);
@@ -236,7 +242,7 @@ function completeClientPort(
   }
 }
 
-function completeSecurePort(draft: ClientTlsDraft, fromLine: HostPort | null, faults: Faults): void {
+function completeSecurePort(draft: ClientTlsDraft, fromLine: HostPort | null, faults: ConfigErrors): void {
   const { securePort: port, secureAddress: host } = draft;
   const address = agreedAddress('secureClientPort', port === 0 ? null : { host, port }, fromLine, faults);
   if (address === null || fromLine === null) return;
@@ -246,7 +252,7 @@ function completeSecurePort(draft: ClientTlsDraft, fromLine: HostPort | null, fa
 
 /** Throws a ConfigError that lists all errors. */
 export function parseConfig(source: ConfigSource): ParsedConfig {
-  const faults = new Faults();
+  const faults = new ConfigErrors();
   const server = serverDefaults(source.file);
   const drafts = {
     server,
@@ -268,7 +274,7 @@ export function parseConfig(source: ConfigSource): ParsedConfig {
   server.fileText = source.text ?? null;
   server.systemProperties = systemProperties(readers, source);
   drafts.security.systemProperties = server.systemProperties;
-  placeData(server, source.text ?? '', faults);
+  resolveDataFolders(server, source.text ?? '', faults);
   complete(server, faults);
   const { dataDir, tickTimeMs } = server;
   const { file, settings, repeatedKeys = [] } = source;

@@ -1,6 +1,6 @@
 import type { LoginConfig, QuorumSaslConfig, QuorumTlsConfig } from './ensemble-config';
-import type { Faults } from './faults';
-import { readersOf, type Read } from './readers';
+import type { ConfigErrors } from './faults';
+import { readersOf, type KeyReader } from './readers';
 import { makeTlsConfig, type TlsDraft } from './tls-keys';
 
 /** TLS and SASL between members: `sslQuorum`, its related keys, and `quorum.auth.*` (Apache's QuorumAuth). */
@@ -43,7 +43,7 @@ export function securityDefaults(): SecurityDraft {
 
 const { flag, text } = readersOf<SecurityDraft>();
 
-export const securityFileKeys: Record<string, Read<SecurityDraft>> = {
+export const securityFileKeys: Record<string, KeyReader<SecurityDraft>> = {
   sslQuorum: flag('sslQuorum'),
   portUnification: flag('portUnification'),
   sslQuorumReloadCertFiles: flag('reloadCertFiles'),
@@ -56,12 +56,12 @@ export const securityFileKeys: Record<string, Read<SecurityDraft>> = {
 };
 
 /** System properties without the `zookeeper.` prefix. */
-export const securityPropertyKeys: Record<string, Read<SecurityDraft>> = {
+export const securityPropertyKeys: Record<string, KeyReader<SecurityDraft>> = {
   'kerberos.canonicalizeHostNames': flag('canonicalizesHosts'),
   'fips-mode': (draft, key, value, faults) => void (draft.fipsMode = faults.boolean(key, value, true)),
 };
 
-export const securityPlainKeys: Record<string, Read<SecurityDraft>> = {
+export const securityPlainKeys: Record<string, KeyReader<SecurityDraft>> = {
   'java.security.auth.login.config': text('loginConfigFile'),
 };
 
@@ -70,7 +70,7 @@ export const securityPlainKeys: Record<string, Read<SecurityDraft>> = {
  * `fips-mode=false`, and existing certificates rely on that. If fips-mode is not set, an explicit hostnameVerification
  * key also enables the check.
  */
-function checksNames({ fipsMode }: SecurityDraft, tlsDraft: TlsDraft, faults: Faults): boolean {
+function checksNames({ fipsMode }: SecurityDraft, tlsDraft: TlsDraft, faults: ConfigErrors): boolean {
   const { hostnameVerification, clientHostnameVerification } = tlsDraft;
   if (fipsMode === false || hostnameVerification === false) return hostnameVerification !== false;
   const isAsked = hostnameVerification === true || clientHostnameVerification === true;
@@ -83,7 +83,11 @@ function checksNames({ fipsMode }: SecurityDraft, tlsDraft: TlsDraft, faults: Fa
   return false;
 }
 
-export function makeQuorumTls(draft: SecurityDraft, tlsDraft: TlsDraft, faults: Faults): QuorumTlsConfig {
+export function makeQuorumTls(
+  draft: SecurityDraft,
+  tlsDraft: TlsDraft,
+  faults: ConfigErrors,
+): QuorumTlsConfig {
   const { sslQuorum, portUnification, reloadCertFiles } = draft;
   const tls = makeTlsConfig('ssl.quorum.', tlsDraft, reloadCertFiles, faults);
   if (!sslQuorum && !portUnification) return { ...tls, sslQuorum, portUnification };
@@ -108,7 +112,7 @@ export function makeLoginConfig({ loginConfigFile, systemProperties }: SecurityD
 }
 
 /** serverRequireSasl requires learnerRequireSasl, which requires enableSasl. */
-export function makeSasl(draft: SecurityDraft, faults: Faults): QuorumSaslConfig | null {
+export function makeSasl(draft: SecurityDraft, faults: ConfigErrors): QuorumSaslConfig | null {
   const { enableSasl, learnerRequireSasl, serverRequireSasl } = draft;
   if (learnerRequireSasl && !enableSasl)
     faults.add('quorum.auth.learnerRequireSasl=true needs quorum.auth.enableSasl=true.');

@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto';
 import path from 'node:path';
 import { hourMs } from '@/lib/base/duration';
-import { parseConfigDuration, type Faults } from './faults';
+import { parseConfigDuration, type ConfigErrors } from './faults';
 import { fourLetterWords } from './four-letter-words';
-import { int31, onlyYes, readersOf, unlessNo, type Read } from './readers';
+import { int31, onlyYes, readersOf, unlessNo, type KeyReader } from './readers';
 import { makeThrottle, throttleDefaults } from './throttle-keys';
 import type { AuthConfig, ServerConfig } from './server-config';
 
@@ -18,14 +18,14 @@ const kib = 1024;
 const { number, amount, duration, raised, flag, property } = readersOf<ServerDraft>();
 
 /** A plain number means hours. ZooKeeper 3.10 added units. */
-function readPurgeInterval(draft: ServerDraft, key: string, value: string, faults: Faults): void {
+function readPurgeInterval(draft: ServerDraft, key: string, value: string, faults: ConfigErrors): void {
   const ms = parseConfigDuration(/^[+-]?\d{1,10}$/.test(value) ? `${value}h` : value);
   if (ms === null) faults.add(`${key}=${value}: must be a number of hours, or a time such as 30m or 1d.`);
   else draft.autopurgePurgeIntervalHours = ms / hourMs;
 }
 
 /** Fields of zoo.cfg. */
-export const serverFileKeys: Record<string, Read<ServerDraft>> = {
+export const serverFileKeys: Record<string, KeyReader<ServerDraft>> = {
   dataDir: (draft, _key, value) => void (draft.dataDir = value === '' ? '' : path.resolve(value)),
   dataLogDir: (draft, _key, value) => void (draft.dataLogDir = value === '' ? '' : path.resolve(value)),
   clientPort: number('clientPort', 0, 65_535),
@@ -44,7 +44,7 @@ export const serverFileKeys: Record<string, Read<ServerDraft>> = {
   'autopurge.purgeInterval': readPurgeInterval,
 };
 
-function readWhitelist(draft: ServerDraft, key: string, value: string, faults: Faults): void {
+function readWhitelist(draft: ServerDraft, key: string, value: string, faults: ConfigErrors): void {
   const words = value
     .split(',')
     .map((word) => word.trim())
@@ -61,7 +61,7 @@ function readWhitelist(draft: ServerDraft, key: string, value: string, faults: F
 }
 
 /** Translates Java's algorithm name to Node's: SHA-256 becomes sha256. */
-function readDigestAlgorithm(draft: ServerDraft, key: string, value: string, faults: Faults): void {
+function readDigestAlgorithm(draft: ServerDraft, key: string, value: string, faults: ConfigErrors): void {
   const name = value.toLowerCase().replace(/^sha-/, 'sha');
   try {
     createHash(name);
@@ -71,12 +71,12 @@ function readDigestAlgorithm(draft: ServerDraft, key: string, value: string, fau
   }
 }
 
-function readSuperDigest(draft: ServerDraft, key: string, value: string, faults: Faults): void {
+function readSuperDigest(draft: ServerDraft, key: string, value: string, faults: ConfigErrors): void {
   if (/^[^:]+:[^:]+$/.test(value)) draft.superDigest = value;
   else faults.add(`${key}: must be super:<base64 of the digest of super:password>.`);
 }
 
-function readCompression(draft: ServerDraft, key: string, value: string, faults: Faults): void {
+function readCompression(draft: ServerDraft, key: string, value: string, faults: ConfigErrors): void {
   const method = value.toLowerCase();
   if (method !== '' && method !== 'gz' && method !== 'snappy')
     faults.add(`${key}=${value}: must be gz, snappy or empty.`);
@@ -84,7 +84,7 @@ function readCompression(draft: ServerDraft, key: string, value: string, faults:
 }
 
 /** System properties with the prefix `zookeeper.`, which zoo.cfg omits. */
-export const serverPropertyKeys: Record<string, Read<ServerDraft>> = {
+export const serverPropertyKeys: Record<string, KeyReader<ServerDraft>> = {
   snapCount: raised('snapCount', 2),
   preAllocSize: amount('preAllocSizeBytes', 0, int31 / 2, kib),
   snapSizeLimitInKb: amount('snapSizeLimitBytes', -1, 2 ** 40, kib),
@@ -113,7 +113,7 @@ export const serverPropertyKeys: Record<string, Read<ServerDraft>> = {
 };
 
 /** System properties without a prefix. As in Apache's server, zoo.cfg cannot set them. */
-export const serverPlainKeys: Record<string, Read<ServerDraft>> = {
+export const serverPlainKeys: Record<string, KeyReader<ServerDraft>> = {
   'jute.maxbuffer': amount('juteMaxBufferBytes', 1, int31),
   'fsync.warningthresholdms': duration('fsyncWarningThresholdMs', 0, int31),
   'readonlymode.enabled': property('readOnlyModeEnabled'),

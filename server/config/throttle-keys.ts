@@ -1,4 +1,4 @@
-import { int31, readersOf, type Read } from './readers';
+import { int31, readersOf, type KeyReader } from './readers';
 import type { ThrottleConfig } from './server-config';
 
 /** The throttles for requests (RequestThrottler), large requests and sessions (BlueThrottle). */
@@ -55,7 +55,7 @@ export function throttleDefaults(): ThrottleDraft {
 const { amount, duration, property } = readersOf<ThrottleDraft>();
 
 const share =
-  (field: 'dropIncrease' | 'dropDecrease' | 'decreaseRatio'): Read<ThrottleDraft> =>
+  (field: 'dropIncrease' | 'dropDecrease' | 'decreaseRatio'): KeyReader<ThrottleDraft> =>
   (draft, key, value, faults) => {
     const read = /^\+?(\d+\.?\d*|\.\d+)(e[+-]?\d+)?$/i.test(value) ? Number(value) : NaN;
     if (read >= 0 && read <= 1) draft[field] = read;
@@ -63,7 +63,7 @@ const share =
   };
 
 /** System properties without the `zookeeper.` prefix. */
-export const throttlePropertyKeys: Record<string, Read<ThrottleDraft>> = {
+export const throttlePropertyKeys: Record<string, KeyReader<ThrottleDraft>> = {
   request_throttle_max_requests: amount('requestsMax', 0, int31),
   // Ignored: a waiting request continues as soon as there is room, without polling.
   request_throttle_stall_time: () => {},

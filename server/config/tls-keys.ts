@@ -1,7 +1,7 @@
 import type { StoreConfig, TlsConfig, TlsPrefix } from './ensemble-config';
-import type { Faults } from './faults';
+import type { ConfigErrors } from './faults';
 import { readPassword } from './password-file';
-import { int31, readersOf, type Read } from './readers';
+import { int31, readersOf, type KeyReader } from './readers';
 import { tlsCiphers, tlsVersions, versionsWithSuites } from './tls-names';
 
 /** The keys of Apache's X509Util, with the prefix `ssl.quorum.` for members and `ssl.` for clients. */
@@ -52,13 +52,15 @@ export function tlsDefaults(): TlsDraft {
 const { duration, text } = readersOf<TlsDraft>();
 
 const flag =
-  (field: 'hostnameVerification' | 'clientHostnameVerification' | 'allowReverseDnsLookup'): Read<TlsDraft> =>
+  (
+    field: 'hostnameVerification' | 'clientHostnameVerification' | 'allowReverseDnsLookup',
+  ): KeyReader<TlsDraft> =>
   (draft, key, value, faults) =>
     void (draft[field] = faults.boolean(key, value, true));
 
 type Store = 'keyStore' | 'trustStore' | 'clientKeyStore' | 'serverTrustStore';
 
-const store = (name: string, which: Store): Record<string, Read<TlsDraft>> =>
+const store = (name: string, which: Store): Record<string, KeyReader<TlsDraft>> =>
   Object.fromEntries(
     (['location', 'password', 'passwordPath', 'type'] as const).map((field) => [
       `${name}.${field}`,
@@ -66,7 +68,7 @@ const store = (name: string, which: Store): Record<string, Read<TlsDraft>> =>
     ]),
   );
 
-function readClientAuth(draft: TlsDraft, key: string, value: string, faults: Faults): void {
+function readClientAuth(draft: TlsDraft, key: string, value: string, faults: ConfigErrors): void {
   const auth = value.toLowerCase() || 'need';
   if (auth === 'need' || auth === 'want' || auth === 'none') draft.clientAuth = auth;
   else faults.add(`${key}=${value}: must be need, want or none.`);
@@ -74,12 +76,12 @@ function readClientAuth(draft: TlsDraft, key: string, value: string, faults: Fau
 
 /** Any value other than `true` means off, as in Java. */
 const mustBeOff =
-  (what: string, isAsked = (value: string) => value.toLowerCase() === 'true'): Read<TlsDraft> =>
+  (what: string, isAsked = (value: string) => value.toLowerCase() === 'true'): KeyReader<TlsDraft> =>
   (_draft, key, value, faults) => {
     if (isAsked(value)) faults.add(`${key}=${value}: ${what} is not supported; remove it.`);
   };
 
-const keys: Record<string, Read<TlsDraft>> = {
+const keys: Record<string, KeyReader<TlsDraft>> = {
   ...store('keyStore', 'keyStore'),
   ...store('trustStore', 'trustStore'),
   ...store('client.keyStore', 'clientKeyStore'),
@@ -98,7 +100,7 @@ const keys: Record<string, Read<TlsDraft>> = {
 };
 
 /** Returns the readers of the TLS properties with this prefix. */
-export function tlsKeys(prefix: TlsPrefix): Record<string, Read<TlsDraft>> {
+export function tlsKeys(prefix: TlsPrefix): Record<string, KeyReader<TlsDraft>> {
   return Object.fromEntries(Object.entries(keys).map(([key, read]) => [`${prefix}${key}`, read]));
 }
 
@@ -110,7 +112,7 @@ const storeTypes: Record<string, StoreConfig['type']> = {
 };
 
 /** Without a configured type, the file extension decides. `name` is the prefix of the keys in messages. */
-function makeStore(name: string, draft: StoreDraft, faults: Faults): StoreConfig | null {
+function makeStore(name: string, draft: StoreDraft, faults: ConfigErrors): StoreConfig | null {
   const { location } = draft;
   if (location === null || location === '') return null;
   const ending = /\.([^.]+)$/.exec(location)?.[1] ?? '';
@@ -128,7 +130,7 @@ function makeStore(name: string, draft: StoreDraft, faults: Faults): StoreConfig
   return { location, password: passwordOf(name, draft, faults), type };
 }
 
-function passwordOf(name: string, { password, passwordPath }: StoreDraft, faults: Faults): string {
+function passwordOf(name: string, { password, passwordPath }: StoreDraft, faults: ConfigErrors): string {
   if (passwordPath === null) return password;
   try {
     return readPassword(passwordPath);
@@ -142,7 +144,7 @@ export function makeTlsConfig(
   prefix: TlsPrefix,
   draft: TlsDraft,
   reloadCertFiles: boolean,
-  faults: Faults,
+  faults: ConfigErrors,
 ): TlsConfig {
   const isMembers = prefix === 'ssl.quorum.';
   const hostnameVerification = draft.hostnameVerification ?? true;

@@ -1,6 +1,6 @@
 import { getCiphers } from 'node:tls';
 import type { TlsPrefix, TlsVersion } from './ensemble-config';
-import type { Faults } from './faults';
+import type { ConfigErrors } from './faults';
 
 /** Maps Java's names of TLS versions and cipher suites, as used in zoo.cfg, to OpenSSL's. */
 
@@ -20,14 +20,14 @@ export function tlsVersions(
   prefix: TlsPrefix,
   protocol: string | null,
   enabled: string | null,
-  faults: Faults,
+  faults: ConfigErrors,
 ): readonly TlsVersion[] {
   const listed = listOf(enabled ?? '');
   if (listed.length > 0) return enabledVersions(`${prefix}enabledProtocols=${enabled}`, listed, faults);
   if (protocol === null || protocol === 'TLS' || protocol === 'TLSv1.3') return versions;
   const setting = `${prefix}protocol=${protocol}`;
-  const spoken = enabledVersions(setting, [protocol], faults);
-  if (prefix === 'ssl.quorum.' || spoken.length === versions.length) return spoken;
+  const usable = enabledVersions(setting, [protocol], faults);
+  if (prefix === 'ssl.quorum.' || usable.length === versions.length) return usable;
   faults.warn(
     `${setting} does not prevent clients from using TLSv1.3; ssl.enabledProtocols=${protocol} does.`,
   );
@@ -35,16 +35,20 @@ export function tlsVersions(
 }
 
 /** Obsolete versions are dropped with only a warning, because Java does not enable them either. */
-function enabledVersions(setting: string, names: readonly string[], faults: Faults): readonly TlsVersion[] {
+function enabledVersions(
+  setting: string,
+  names: readonly string[],
+  faults: ConfigErrors,
+): readonly TlsVersion[] {
   const old = names.filter((name) => !versions.some((version) => version === name));
-  const spoken = versions.filter((version) => names.includes(version));
-  if (spoken.length === 0) {
+  const usable = versions.filter((version) => names.includes(version));
+  if (usable.length === 0) {
     faults.add(`${setting}: ${old.join(' and ')} is not supported; use ${versions.join(' or ')}.`);
     return versions;
   }
   if (old.length > 0)
-    faults.warn(`${setting}: ${old.join(' and ')} is not supported; ${spoken.join(' and ')} is.`);
-  return spoken;
+    faults.warn(`${setting}: ${old.join(' and ')} is not supported; ${usable.join(' and ')} is.`);
+  return usable;
 }
 
 /** `TLS_ECDHE_RSA_WITH_AES_128_CBC_SHA256` is `ECDHE-RSA-AES128-SHA256`; the names of TLS 1.3 are the same in both. */
@@ -62,31 +66,31 @@ function cipherName(javaName: string): string {
 export function tlsCiphers(
   prefix: TlsPrefix,
   names: string | null,
-  faults: Faults,
+  faults: ConfigErrors,
 ): readonly string[] | null {
   const listed = listOf(names ?? '');
   if (listed.length === 0) return null;
   const known = new Set(getCiphers().map((name) => name.toUpperCase()));
   return listed.map((name) => {
-    const spoken = known.has(name.toUpperCase()) ? name : cipherName(name);
-    if (!known.has(spoken.toUpperCase()))
+    const usable = known.has(name.toUpperCase()) ? name : cipherName(name);
+    if (!known.has(usable.toUpperCase()))
       faults.add(`${prefix}ciphersuites: ${name} is not known to this server's TLS.`);
-    return spoken;
+    return usable;
   });
 }
 
 /** Disables a version for which no suite is listed, as Java does. TLS 1.3 has its own suites. */
 export function versionsWithSuites(
   prefix: TlsPrefix,
-  spoken: readonly TlsVersion[],
+  usable: readonly TlsVersion[],
   ciphers: readonly string[] | null,
-  faults: Faults,
+  faults: ConfigErrors,
 ): readonly TlsVersion[] {
-  if (ciphers === null) return spoken;
-  const left = spoken.filter((version) =>
+  if (ciphers === null) return usable;
+  const left = usable.filter((version) =>
     ciphers.some((name) => name.startsWith('TLS_') === (version === 'TLSv1.3')),
   );
   if (left.length > 0) return left;
-  faults.add(`${prefix}ciphersuites: none of these suites belongs to ${spoken.join(' or ')}.`);
-  return spoken;
+  faults.add(`${prefix}ciphersuites: none of these suites belongs to ${usable.join(' or ')}.`);
+  return usable;
 }

@@ -50,7 +50,7 @@ const manualNames: Readonly<Record<string, string>> = {
   requestThrottleStallTime: 'request_throttle_stall_time',
 };
 
-export type Unserved =
+export type UnsupportedKey =
   | { readonly kind: 'refused'; readonly reason: string }
   | { readonly kind: 'moot' }
   | { readonly kind: 'ignored' }
@@ -58,12 +58,12 @@ export type Unserved =
   | { readonly kind: 'unknown'; readonly meant: string | null };
 
 /** Classifies an unsupported key. `supported` lists the keys that have a reader. */
-export function unserved(key: string, served: Iterable<string>): Unserved {
+export function classifyUnsupportedKey(key: string, supported: Iterable<string>): UnsupportedKey {
   if (key === 'ensembleAuthName')
     return { kind: 'refused', reason: 'the ensemble scheme is not supported yet; remove it' };
   if (moot.has(key)) return { kind: 'moot' };
   if (internal.has(key) || families.test(key)) return { kind: 'ignored' };
   const lower = key.toLowerCase();
-  const meant = [...served, ...moot, ...internal].find((name) => name.toLowerCase() === lower);
+  const meant = [...supported, ...moot, ...internal].find((name) => name.toLowerCase() === lower);
   return { kind: 'unknown', meant: meant ?? (Object.hasOwn(manualNames, key) ? manualNames[key]! : null) };
 }

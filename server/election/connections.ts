@@ -2,7 +2,7 @@ import type { Socket } from 'node:net';
 import type { QuorumConfig, QuorumServer, ServerId } from '@/server/quorum/contract';
 import { remoteOf, type Address, type Attempt, type PeerTransport } from '@/server/transport/transport';
 import { WaitingRoom } from '@/server/transport/waiting-room';
-import { initialMessage, readInitial, type Initial } from './initial-message';
+import { initialMessage, readInitial, type InitialMessage } from './initial-message';
 import { MessageReader } from './message-reader';
 import { readNotification, type Notification } from './notification';
 
@@ -24,7 +24,7 @@ export interface ConnectionSettings {
 }
 
 /** The delay between attempts to bind the election port, as in Apache. */
-const bindAgainMs = 1_000;
+const bindRetryMs = 1_000;
 
 export interface ConnectionEvents {
   received(from: ServerId, notification: Notification): void;
@@ -41,7 +41,7 @@ interface Peer {
   unsent: Buffer | null;
   last: Buffer | null;
   /** The addresses from the server's initial message. Used if the server is not in the config. */
-  saidAddresses: readonly Address[];
+  advertisedAddresses: readonly Address[];
 }
 
 export class ElectionConnections {
@@ -83,13 +83,13 @@ export class ElectionConnections {
         if (this.listening !== listening) return;
         listening.close();
         this.listening = null;
-        this.unbound(addresses, tries, error);
+        this.bindFailed(addresses, tries, error);
       },
     );
     this.listening = listening;
   }
 
-  private unbound(addresses: readonly Address[], tries: number, error: Error): void {
+  private bindFailed(addresses: readonly Address[], tries: number, error: Error): void {
     const { electionPortBindRetry } = this.settings;
     const where = addresses.map(({ host, port }) => `${host}:${port}`).join(', ');
     if (electionPortBindRetry > 0 && tries >= electionPortBindRetry)
@@ -100,7 +100,7 @@ export class ElectionConnections {
         ),
       );
     this.events.warn(`The election port ${where} is not bound yet (try ${tries}): ${error.message}.`);
-    const timer = setTimeout(() => this.bind(addresses, tries + 1), bindAgainMs);
+    const timer = setTimeout(() => this.bind(addresses, tries + 1), bindRetryMs);
     this.listening = { close: () => clearTimeout(timer) };
   }
 
@@ -118,7 +118,7 @@ export class ElectionConnections {
   private peer(serverId: ServerId): Peer {
     let peer = this.peers.get(serverId);
     if (peer === undefined) {
-      peer = { socket: null, dialling: null, unsent: null, last: null, saidAddresses: [] };
+      peer = { socket: null, dialling: null, unsent: null, last: null, advertisedAddresses: [] };
       this.peers.set(serverId, peer);
     }
     return peer;
@@ -151,7 +151,7 @@ export class ElectionConnections {
     const peer = this.peer(serverId);
     if (peer.dialling !== null || this.isClosed) return;
     const known = this.servers.get(serverId);
-    const addresses = known === undefined ? peer.saidAddresses : electionAddresses(known);
+    const addresses = known === undefined ? peer.advertisedAddresses : electionAddresses(known);
     if (addresses.length === 0) return;
     peer.dialling = this.transport.connect(
       addresses,
@@ -168,9 +168,9 @@ export class ElectionConnections {
 
   private dialled(serverId: ServerId, peer: Peer, socket: Socket): void {
     const addresses = this.own?.addresses ?? [];
-    const told = this.settings.isMultiAddress ? addresses : addresses.slice(0, 1);
+    const advertised = this.settings.isMultiAddress ? addresses : addresses.slice(0, 1);
     peer.dialling = { cancel: () => socket.destroy() };
-    socket.write(initialMessage(this.settings.serverId, told, this.settings.isMultiAddress));
+    socket.write(initialMessage(this.settings.serverId, advertised, this.settings.isMultiAddress));
     this.transport.prove(socket, {
       passed: () => {
         peer.dialling = null;
@@ -223,7 +223,7 @@ export class ElectionConnections {
     this.events.warn(`A connection to the election port from ${remoteOf(socket)} is closed: ${reason}.`);
   }
 
-  private identified(socket: Socket, initial: Initial): void {
+  private identified(socket: Socket, initial: InitialMessage): void {
     const { serverId } = initial;
     if (serverId === this.settings.serverId) {
       this.events.warn(`${remoteOf(socket)} claims this server's id ${serverId} on the election port.`);
@@ -235,7 +235,7 @@ export class ElectionConnections {
       return void socket.destroy();
     }
     const peer = this.peer(serverId);
-    peer.saidAddresses = initial.addresses;
+    peer.advertisedAddresses = initial.addresses;
     if (serverId > this.settings.serverId || serverId < 0) return this.adopt(serverId, peer, socket);
     socket.destroy();
     if (peer.socket === null) this.dial(serverId);

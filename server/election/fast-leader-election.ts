@@ -83,7 +83,7 @@ export class FastLeaderElection {
   }
 
   /** Starts an election. The result is passed to `host.elected`. */
-  look(candidacy: Candidacy): void {
+  lookForLeader(candidacy: Candidacy): void {
     this.stop();
     this.candidacy = candidacy;
     this.state = 'LOOKING';
@@ -94,7 +94,7 @@ export class FastLeaderElection {
     this.propose(this.ownVote(candidacy));
     this.ports.connectAll();
     this.sendAll();
-    this.waitForMore();
+    this.scheduleResend();
     // This server may be a quorum by itself, and then no vote will arrive.
     this.considerQuorum();
   }
@@ -140,7 +140,7 @@ export class FastLeaderElection {
       this.received.set(this.settings.serverId, { ...vote, state: 'LOOKING', version: 2 });
   }
 
-  private audience(): Set<ServerId> {
+  private recipients(): Set<ServerId> {
     const { config, lastSeen } = this.host;
     const ids = new Set([...config.voters, ...(lastSeen?.voters ?? [])]);
     ids.delete(this.settings.serverId);
@@ -148,7 +148,7 @@ export class FastLeaderElection {
   }
 
   private sendAll(): void {
-    for (const serverId of this.audience()) this.sendTo(serverId);
+    for (const serverId of this.recipients()) this.sendTo(serverId);
   }
 
   private sendTo(serverId: ServerId): void {
@@ -160,12 +160,12 @@ export class FastLeaderElection {
    * sending can prevent a third from ever repeating its lost vote. The vote goes to every voter, connected or not,
    * because a server that was not LOOKING yet has dropped the earlier one.
    */
-  private waitForMore(): void {
+  private scheduleResend(): void {
     this.resend?.cancel();
     this.resend = this.ports.after(this.intervalMs, () => {
       this.sendAll();
       this.intervalMs = Math.min(this.intervalMs * 2, this.settings.maxNotificationIntervalMs);
-      this.waitForMore();
+      this.scheduleResend();
     });
   }
 
@@ -174,7 +174,7 @@ export class FastLeaderElection {
     const isVoter = host.config.voters.has(from) || (host.lastSeen?.voters.has(from) ?? false);
     if (candidacy !== null && notification.config !== '' && host.newerConfig(notification.config)) return;
     // Observers and servers that are in no config yet get a reply, but their votes do not count.
-    if (!isVoter) return this.answerStranger(from, nowMs);
+    if (!isVoter) return this.answerNonVoter(from, nowMs);
     if (candidacy === null) {
       if (notification.state === 'LOOKING') this.sendTo(from);
       return;
@@ -205,7 +205,7 @@ export class FastLeaderElection {
    * Rate-limited: two servers that are not voters in each other's config would otherwise reply to each other in an
    * endless loop. A server that misses a reply asks again.
    */
-  private answerStranger(from: ServerId, nowMs: number): void {
+  private answerNonVoter(from: ServerId, nowMs: number): void {
     const before = this.answeredMs.get(from);
     if (before !== undefined && nowMs - before < this.settings.minNotificationIntervalMs / 2) return;
     this.answeredMs.set(from, nowMs);
@@ -255,17 +255,17 @@ export class FastLeaderElection {
     const { config } = this.host;
     if (theirs.electionEpoch === this.electionEpoch) {
       this.received.set(from, theirs);
-      if (config.hasQuorum(this.saying(this.received, theirs)) && this.leads(this.received, theirs))
+      if (config.hasQuorum(this.supporters(this.received, theirs)) && this.leads(this.received, theirs))
         return this.decide(theirs, nowMs);
     }
     this.settled.set(from, theirs);
-    if (!config.hasQuorum(this.saying(this.settled, theirs)) || !this.leads(this.settled, theirs)) return;
+    if (!config.hasQuorum(this.supporters(this.settled, theirs)) || !this.leads(this.settled, theirs)) return;
     this.electionEpoch = theirs.electionEpoch;
     this.decide(theirs, nowMs);
   }
 
   /** Returns the servers with the same leader and epoch. Zxids and rounds may differ, as they date from the election. */
-  private saying(votes: ReadonlyMap<ServerId, Received>, theirs: Vote): ReadonlySet<ServerId> {
+  private supporters(votes: ReadonlyMap<ServerId, Received>, theirs: Vote): ReadonlySet<ServerId> {
     const serverIds = new Set<ServerId>();
     for (const [serverId, vote] of votes) {
       const same = vote.leader === theirs.leader && vote.peerEpoch === theirs.peerEpoch;

@@ -11,7 +11,7 @@ const textBytesMax = 2048;
 /** The id that anonymous observers send. */
 const anonymous = (1n << 63n) - 1n;
 
-export interface Initial {
+export interface InitialMessage {
   /** Negative for an anonymous observer. */
   readonly serverId: ServerId;
   readonly addresses: readonly Address[];
@@ -38,7 +38,7 @@ export function initialMessage(
 let nextAnonymous = -1;
 
 /** Returns null if more bytes are needed, or an error message if the bytes are invalid. */
-export function readInitial(bytes: Buffer): Initial | string | null {
+export function readInitial(bytes: Buffer): InitialMessage | string | null {
   if (bytes.length < 8) return null;
   const first = bytes.readBigInt64BE(0);
   if (first >= 0n) return identity(first, [], 8);
@@ -56,7 +56,7 @@ export function readInitial(bytes: Buffer): Initial | string | null {
   return identity(bytes.readBigInt64BE(8), known, 20 + length);
 }
 
-function identity(serverId: bigint, addresses: readonly Address[], bytes: number): Initial | string {
+function identity(serverId: bigint, addresses: readonly Address[], bytes: number): InitialMessage | string {
   if (serverId === anonymous) return { serverId: nextAnonymous--, addresses, bytes };
   if (serverId < 0n || serverId > 255n)
     return `it claims the server id ${serverId}, but ids must be 0 to 255`;

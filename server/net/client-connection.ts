@@ -69,7 +69,7 @@ export class ClientConnection implements ClientIo {
   /** Bytes of watch events written since the output was last empty. */
   private eventBytes = 0;
   /** The value of `eventBytes` at which the limit is checked next. */
-  private lookAtBytes = outputSendBytes;
+  private nextCheckBytes = outputSendBytes;
   /** The time since which received frames have waited because the server has too many outstanding requests. */
   private fullSinceMs: number | null = null;
   /** The connection sent a four-letter word. It no longer counts as a client, and has no timeout. */
@@ -151,7 +151,7 @@ export class ClientConnection implements ClientIo {
       pipeline.receive(this.client, bytes, start, end, nowMs, waitedMs, !this.gone);
     }
     if (this.gone) return this.leave();
-    if (this.reader.fault !== null && !this.ended) return this.drop(this.reader.fault);
+    if (this.reader.errorMessage !== null && !this.ended) return this.drop(this.reader.errorMessage);
     this.startReading();
   }
 
@@ -182,8 +182,8 @@ export class ClientConnection implements ClientIo {
 
   eventWritten(bytes: number): void {
     this.eventBytes += bytes;
-    if (this.eventBytes < this.lookAtBytes || this.ended) return;
-    this.lookAtBytes = this.eventBytes + outputSendBytes;
+    if (this.eventBytes < this.nextCheckBytes || this.ended) return;
+    this.nextCheckBytes = this.eventBytes + outputSendBytes;
     const { listener, unsent } = this;
     const { unreadEventBytesMax: max } = listener.settings;
     if (this.eventBytes > max && unsent > max)
@@ -214,20 +214,20 @@ export class ClientConnection implements ClientIo {
     if (this.isBehind) listener.backlogs.note(this, socket.writableLength);
     if (socket.writableLength > 0) return;
     // Nothing is pending: the kernel has copied the data, so the buffer can be reused.
-    if (this.eventBytes > 0) this.nothingWaits();
+    if (this.eventBytes > 0) this.resetEventBytes();
     listener.pool.give(out);
   }
 
-  private nothingWaits(): void {
+  private resetEventBytes(): void {
     if (this.eventBytes >= outputSendBytes) this.listener.backlogs.note(this, 0);
     this.eventBytes = 0;
-    this.lookAtBytes = outputSendBytes;
+    this.nextCheckBytes = outputSendBytes;
   }
 
   /** Sends the output that was buffered while the socket was full. */
   private drained(): void {
     this.listener.backlogs.note(this, 0);
-    this.nothingWaits();
+    this.resetEventBytes();
     this.send();
     this.pump();
   }

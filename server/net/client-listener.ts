@@ -7,7 +7,13 @@ import type { Clock } from '@/server/runtime/clock';
 import type { Log } from '@/server/runtime/log';
 import { Backlogs } from './backlogs';
 import { ClientConnection, type ConnectionHost } from './client-connection';
-import { ClientPort, type Address, type Door, type ListenAddress, type PortKind } from './client-port';
+import {
+  ClientPort,
+  type Address,
+  type ConnectionGate,
+  type ListenAddress,
+  type PortKind,
+} from './client-port';
 import { OutputPool } from './output-pool';
 
 /**
@@ -27,7 +33,7 @@ export interface ListenerParts {
   readonly descriptorsMax: number;
   readonly pipeline: Pipeline;
   /** The handshake in front of each port, or null if it has none. */
-  readonly doors: { readonly plain: Door | null; readonly secure: Door | null };
+  readonly gates: { readonly plain: ConnectionGate | null; readonly secure: ConnectionGate | null };
   readonly fourLetterWords: FourLetterWords;
   readonly stats: ServerStats;
   readonly metrics: ServerMetrics;
@@ -82,11 +88,11 @@ export class ClientListener implements ConnectionHost {
   }
 
   private makePort(kind: PortKind, listenAt: ListenAddress): ClientPort {
-    const { doors, settings, metrics, log, descriptorsMax } = this.parts;
+    const { gates: doors, settings, metrics, log, descriptorsMax } = this.parts;
     return new ClientPort({
       kind,
       listenAt,
-      door: doors[kind],
+      gate: doors[kind],
       settings,
       metrics,
       log,

@@ -8,7 +8,7 @@ import type { Log } from '@/server/runtime/log';
 export type PortKind = 'plain' | 'secure';
 
 /** A handshake (TLS) that a connection must pass before it becomes a client connection. */
-export interface Door {
+export interface ConnectionGate {
   admit(socket: Socket, accepted: (socket: Socket) => void): void;
   /** Closes the connections that are still in the handshake. */
   close(): void;
@@ -29,7 +29,7 @@ export interface PortParts {
   readonly kind: PortKind;
   readonly listenAt: ListenAddress;
   /** Null if connections need no handshake. */
-  readonly door: Door | null;
+  readonly gate: ConnectionGate | null;
   readonly settings: ServerConfig;
   readonly metrics: ServerMetrics;
   readonly log: Log;
@@ -101,7 +101,7 @@ export class ClientPort {
   }
 
   private accept(socket: Socket): void {
-    const { door, accepted } = this.parts;
+    const { gate: door, accepted } = this.parts;
     const address = (socket.remoteAddress ?? '').replace(/^::ffff:/, '');
     const ofAddress = this.countByAddress.get(address) ?? 0;
     const limit = this.limitReached(ofAddress);
@@ -140,7 +140,7 @@ export class ClientPort {
   /** Stops accepting connections. Resolves when the last one has closed. */
   close(): Promise<void> {
     const closed = new Promise<void>((resolve) => this.server.close(() => resolve()));
-    this.parts.door?.close();
+    this.parts.gate?.close();
     return closed;
   }
 }

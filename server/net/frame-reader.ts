@@ -11,7 +11,7 @@ export class FrameReader {
   start = 0;
   end = 0;
   /** The error message, once `next` has found an invalid length. */
-  fault: string | null = null;
+  errorMessage: string | null = null;
 
   private chunk: Buffer = empty;
   private at = 0;
@@ -72,7 +72,7 @@ export class FrameReader {
 
   private isLength(length: number): boolean {
     if (length >= 0 && length <= this.frameBytesMax) return true;
-    this.fault = `a frame of ${length} bytes is outside 0 to ${this.frameBytesMax}`;
+    this.errorMessage = `a frame of ${length} bytes is outside 0 to ${this.frameBytesMax}`;
     return false;
   }
 

@@ -27,10 +27,10 @@ export class ContainerSweeper {
     /** Runs an event of the server, with its monotonic time. */
     private readonly handle: (event: (nowMs: number) => void) => void,
   ) {
-    this.timer = setInterval(() => this.look(), settings.containerCheckIntervalMs);
+    this.timer = setInterval(() => this.scan(), settings.containerCheckIntervalMs);
   }
 
-  private look(): void {
+  private scan(): void {
     if (this.left.length > 0) return;
     this.left = [...this.pipeline.sweepable(this.wallMs(), this.settings.containerNeverUsedMaxMs)].reverse();
     this.deleteSome();

@@ -1,71 +1,71 @@
 import type { HttpPort } from '@/server/config/ensemble-config';
 import type { ServerConfig } from '@/server/config/server-config';
 import { PeerTls } from '@/server/transport/peer-tls';
-import { TlsDoor } from '@/server/transport/tls-door';
+import { TlsGate } from '@/server/transport/tls-door';
 
 /** The TLS layers in front of the client, AdminServer and Prometheus ports. */
 
-interface DoorLog {
+interface GateLog {
   info(sentence: string): void;
   /** Rate-limited, because any remote client can cause these. */
   warn(sentence: string): void;
 }
 
-export interface Doors {
-  readonly clients: { readonly plain: TlsDoor | null; readonly secure: TlsDoor | null };
-  readonly admin: TlsDoor | null;
+export interface TlsGates {
+  readonly clients: { readonly plain: TlsGate | null; readonly secure: TlsGate | null };
+  readonly admin: TlsGate | null;
   /** One per port, in the order of `ServerConfig.prometheus`. */
-  readonly prometheus: readonly (TlsDoor | null)[];
+  readonly prometheus: readonly (TlsGate | null)[];
   /** The number of client handshakes in progress. */
   waiting(): number;
   close(): void;
 }
 
 /** Calls `refused` for each rejected client. Throws a CredentialsError if keys or certificates are unusable. */
-export function openDoors(config: ServerConfig, log: DoorLog, refused: () => void): Doors {
+export function openTlsGates(config: ServerConfig, log: GateLog, refused: () => void): TlsGates {
   const { clientTls, adminServer, prometheus } = config;
-  const spoken: PeerTls[] = [];
-  const speak = (settings: ConstructorParameters<typeof PeerTls>[0]): PeerTls => {
+  const opened: PeerTls[] = [];
+  const openTls = (settings: ConstructorParameters<typeof PeerTls>[0]): PeerTls => {
     const tls = new PeerTls(settings, log);
-    spoken.push(tls);
+    opened.push(tls);
     return tls;
   };
-  const ofClients = clientTls === null ? null : speak(clientTls.tls);
-  const clientDoor = (plainFault: string | null): TlsDoor | null => {
+  const ofClients = clientTls === null ? null : openTls(clientTls.tls);
+  const clientGate = (plaintextError: string | null): TlsGate | null => {
     if (clientTls === null || ofClients === null) return null;
     const { tls, handshakesMax: waitingMax } = clientTls;
-    const options = { timeoutMs: tls.handshakeDetectionTimeoutMs, plainFault, waitingMax };
-    return new TlsDoor(ofClients.acceptor(), options, log, refused);
+    const options = { timeoutMs: tls.handshakeDetectionTimeoutMs, plaintextError, waitingMax };
+    return new TlsGate(ofClients.acceptor(), options, log, refused);
   };
-  const plain = clientTls?.portUnification ? clientDoor(null) : null;
+  const plain = clientTls?.portUnification ? clientGate(null) : null;
   const secure =
     (clientTls?.securePort ?? null) === null
       ? null
-      : clientDoor('it does not speak TLS, which secureClientPort asks for');
+      : clientGate('it does not speak TLS, which secureClientPort asks for');
   return {
     clients: { plain, secure },
-    admin: httpDoor(adminServer?.tls ?? null, 'admin.forceHttps', speak, log),
-    prometheus: prometheus.map(({ tls }) => httpDoor(tls, 'metricsProvider.httpsPort', speak, log)),
+    admin: httpGate(adminServer?.tls ?? null, 'admin.forceHttps', openTls, log),
+    prometheus: prometheus.map(({ tls }) => httpGate(tls, 'metricsProvider.httpsPort', openTls, log)),
     waiting: () => (plain?.size ?? 0) + (secure?.size ?? 0),
     close() {
-      for (const tls of spoken) tls.close();
+      for (const tls of opened) tls.close();
     },
   };
 }
 
 /** `key` is the setting that requires TLS. */
-function httpDoor(
+function httpGate(
   settings: HttpPort['tls'],
   key: string,
-  speak: (config: ConstructorParameters<typeof PeerTls>[0]) => PeerTls,
-  log: DoorLog,
-): TlsDoor | null {
+  openTls: (config: ConstructorParameters<typeof PeerTls>[0]) => PeerTls,
+  log: GateLog,
+): TlsGate | null {
   if (settings === null) return null;
   const { config, plainToo } = settings;
-  const plainFault = plainToo ? null : `it does not speak TLS, which ${key} asks for`;
-  return new TlsDoor(
-    speak(config).acceptor(),
-    { timeoutMs: config.handshakeDetectionTimeoutMs, plainFault },
+  const plaintextError = plainToo ? null : `it does not speak TLS, which ${key} asks for`;
+  return new TlsGate(
+    openTls(config).acceptor(),
+    { timeoutMs: config.handshakeDetectionTimeoutMs, plaintextError },
     log,
   );
 }

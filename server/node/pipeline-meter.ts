@@ -76,7 +76,7 @@ export function meterOf(stats: ServerStats, metrics: ServerMetrics, isMember: bo
       if (isMember) readWaited.add(waitedMs);
     },
     answerSent: () => stats.packetsSent.add(),
-    sessionAsked(tokenDeficit, isReturn) {
+    sessionRequested(tokenDeficit, isReturn) {
       asked.add();
       deficit.add(tokenDeficit);
       if (isReturn) returned.add();

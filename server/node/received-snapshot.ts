@@ -3,7 +3,7 @@ import path from 'node:path';
 import type { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { statPersisted } from '@/lib/protocol/data';
-import { RestoreRefusal } from '@/server/admin/server-actions';
+import { SnapshotRejectedError } from '@/server/admin/server-actions';
 import { StorageError } from '@/server/storage/errors';
 import type { SnapshotCompression, SnapshotFile } from '@/server/storage/files';
 import { unfinishedSnapshotName } from '@/server/storage/files';
@@ -39,13 +39,13 @@ export async function receiveSnapshot(content: Readable, dataDir: string): Promi
   try {
     await pipeline(content, fs.createWriteStream(file));
     const compression = compressionOf(file);
-    if (compression === null) throw new RestoreRefusal('The body is not a snapshot.');
+    if (compression === null) throw new SnapshotRejectedError('The body is not a snapshot.');
     const zxid = await checkedZxid({ path: file, zxid: 0n, compression });
     return { path: file, zxid, compression, remove };
   } catch (error) {
     remove();
     if (error instanceof StorageError)
-      throw new RestoreRefusal(error.message.replace(file, 'The snapshot'), { cause: error });
+      throw new SnapshotRejectedError(error.message.replace(file, 'The snapshot'), { cause: error });
     throw error;
   }
 }

@@ -32,10 +32,10 @@ import { permissionBits } from '@/lib/protocol/data';
 import { formatZxid } from '@/lib/protocol/zxid';
 import type { AuditLog } from './audit-log';
 import { ContainerSweeper } from './container-sweeper';
-import { openDoors, type Doors } from './doors';
+import { openTlsGates, type TlsGates } from './doors';
 import { createView } from './node-view';
 import { logMeterOf, meterOf, watchMeterOf } from './pipeline-meter';
-import type { StagedFaults } from './staged-faults';
+import type { FailureInjector } from './staged-faults';
 
 /**
  * The parts that standalone servers and ensemble members share. Only here is the core logic (tree, sessions,
@@ -79,7 +79,7 @@ export interface StartOptions {
   readonly log: Log;
   readonly clock?: Clock;
   /** Injects failures on request. */
-  readonly faults?: StagedFaults;
+  readonly faults?: FailureInjector;
   /** Computes checksums while large snapshots are loaded. */
   readonly crcHelper?: StorageEvents['crcHelper'];
   /** Called once when the disk fails. Nothing more is acknowledged, and the process should exit. */
@@ -120,7 +120,7 @@ export abstract class ServerNode {
   protected readonly limited: LimitedLog;
   /** The log for listeners. Only its warnings are rate-limited, because remote clients can cause them. */
   protected readonly portLog: Log;
-  private readonly doors: Doors;
+  private readonly tlsGates: TlsGates;
   protected failed = false;
   private admin: HttpListener | null = null;
   private readonly prometheus: HttpListener[] = [];
@@ -150,7 +150,7 @@ export abstract class ServerNode {
     this.database.onDigestMismatch = (zxid) => this.digestMismatch(zxid);
     // Load the credentials before the data folder is touched.
     const sasl = this.openSasl();
-    this.doors = this.openDoors();
+    this.tlsGates = this.openGates();
     this.storage = Storage.open(config, {
       ...this.storageEvents(),
       diskDelayMs: options.faults?.diskDelayMs,
@@ -185,8 +185,8 @@ export abstract class ServerNode {
     return withCredentials(() => ClientSasl.open(clientSasl, (sentence) => this.limited.warn(sentence)));
   }
 
-  private openDoors(): Doors {
-    return withCredentials(() => openDoors(this.config, this.portLog, () => this.handshakeFailed()));
+  private openGates(): TlsGates {
+    return withCredentials(() => openTlsGates(this.config, this.portLog, () => this.handshakeFailed()));
   }
 
   private handshakeFailed(): void {
@@ -252,7 +252,7 @@ export abstract class ServerNode {
   }
 
   private closeEndpoints(): void {
-    this.doors.close();
+    this.tlsGates.close();
     this.admin?.close();
     for (const listener of this.prometheus) listener.close();
   }
@@ -261,8 +261,8 @@ export abstract class ServerNode {
   private async startPrometheus(): Promise<void> {
     for (const [index, { address, tls }] of this.config.prometheus.entries())
       try {
-        const door = this.doors.prometheus[index]!;
-        this.prometheus.push(await openPrometheus(address, this.view, this.portLog, door));
+        const gate = this.tlsGates.prometheus[index]!;
+        this.prometheus.push(await openPrometheus(address, this.view, this.portLog, gate));
       } catch (error) {
         const { host, port } = address;
         const key = `metricsProvider.${tls === null ? 'httpPort' : 'httpsPort'}`;
@@ -281,7 +281,7 @@ export abstract class ServerNode {
         this.view,
         this.actions(),
         this.portLog,
-        this.doors.admin,
+        this.tlsGates.admin,
       );
     } catch (error) {
       const { host, port } = adminServer.address;
@@ -334,7 +334,7 @@ export abstract class ServerNode {
       listener: () => this.listener,
       lastSnapshot: () => this.storage.lastSnapshot(),
       ensemble: () => this.ensembleView(),
-      handshakes: () => this.doors.waiting(),
+      handshakes: () => this.tlsGates.waiting(),
       isServing: () => this.pipeline.isServing && !this.isStopping,
     });
   }
@@ -386,7 +386,7 @@ export abstract class ServerNode {
       settings: this.config,
       descriptorsMax: Math.max((fileDescriptorLimit() ?? Infinity) - ownDescriptors, 1),
       pipeline: this.pipeline,
-      doors: this.doors.clients,
+      gates: this.tlsGates.clients,
       fourLetterWords: {
         answer: (first, rest, port) => {
           if (isTelnetInterrupt(first)) return [];

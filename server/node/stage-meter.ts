@@ -12,8 +12,8 @@ export class StageMeter {
   private prepLeft = 1;
   private applyLeft = 1;
   /** The weight of the next sample: the number of writes since the last one. */
-  private prepStandsFor = 1;
-  private applyStandsFor = 1;
+  private prepWeight = 1;
+  private applyWeight = 1;
   /** When the current stage began, or −1 if this write is not sampled. */
   private beganMs = -1;
   private applyBeganMs = -1;
@@ -38,8 +38,8 @@ export class StageMeter {
     this.isClose = isClose;
     this.prepLeft -= 1;
     if (this.prepLeft > 0 && !isClose) return;
-    this.weight = this.prepLeft > 0 ? 0 : this.prepStandsFor;
-    if (this.prepLeft <= 0) this.prepLeft = this.prepStandsFor = sampled;
+    this.weight = this.prepLeft > 0 ? 0 : this.prepWeight;
+    if (this.prepLeft <= 0) this.prepLeft = this.prepWeight = sampled;
     this.beganMs = performance.now();
   }
 
@@ -69,8 +69,8 @@ export class StageMeter {
   applyDone(): void {
     if (this.applyBeganMs < 0) return;
     const ms = Math.round(performance.now() - this.applyBeganMs);
-    this.percentiles.write_final_proc_time_ms.add(ms, this.applyStandsFor);
-    this.applyStandsFor = sampled;
+    this.percentiles.write_final_proc_time_ms.add(ms, this.applyWeight);
+    this.applyWeight = sampled;
     this.applyBeganMs = -1;
   }
 }

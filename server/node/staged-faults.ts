@@ -1,4 +1,9 @@
-import { faultMessage, slowDiskMs, type FaultMessage, type MemberFault } from '@/lib/base/staged-faults';
+import {
+  parseInjectedFailure,
+  slowDiskMs,
+  type InjectedFailureMessage,
+  type InjectedFailure,
+} from '@/lib/base/staged-faults';
 import type { Log } from '@/server/runtime/log';
 import { CuttableTransport } from '@/server/transport/cuttable-transport';
 import type { PeerTransport } from '@/server/transport/transport';
@@ -7,23 +12,23 @@ import type { PeerTransport } from '@/server/transport/transport';
  * Injects failures into a bundled member for the console's guided scenes. A timer in this process ends each one, so it
  * also ends if the console is gone.
  */
-export class StagedFaults {
+export class FailureInjector {
   private transport: CuttableTransport | null = null;
-  private readonly ends = new Map<MemberFault, NodeJS.Timeout>();
+  private readonly ends = new Map<InjectedFailure, NodeJS.Timeout>();
 
   constructor(private readonly log: Log) {}
 
   /** Listens for messages from the parent process. */
   listenTo(parent: Pick<NodeJS.Process, 'on' | 'channel'>): void {
     parent.on('message', (message: unknown) => {
-      const fault = faultMessage(message);
+      const fault = parseInjectedFailure(message);
       if (fault !== null) this.begin(fault);
     });
     // The listener must not keep the process alive.
     parent.channel?.unref();
   }
 
-  begin({ fault, forMs }: FaultMessage): void {
+  begin({ fault, forMs }: InjectedFailureMessage): void {
     clearTimeout(this.ends.get(fault));
     if (forMs === 0) return this.end(fault);
     this.ends.set(
@@ -34,7 +39,7 @@ export class StagedFaults {
     if (fault === 'cutOff') this.transport?.cut();
   }
 
-  private end(fault: MemberFault): void {
+  private end(fault: InjectedFailure): void {
     if (!this.ends.delete(fault)) return;
     this.log.info('The disturbance ended.', { fault });
     if (fault === 'cutOff') this.transport?.join();

@@ -1,5 +1,5 @@
 import type { Readable } from 'node:stream';
-import { RestoreRefusal } from '@/server/admin/server-actions';
+import { SnapshotRejectedError } from '@/server/admin/server-actions';
 import type { SnapshotFile } from '@/server/storage/files';
 import { readSnapshot } from '@/server/storage/snapshot-reader';
 import { formatZxid } from '@/lib/protocol/zxid';
@@ -64,7 +64,7 @@ export class StandaloneNode extends ServerNode {
       await readSnapshot(file, database.beginRestore());
       const [ttl] = database.unservedTtls();
       if (ttl !== undefined)
-        throw new RestoreRefusal(
+        throw new SnapshotRejectedError(
           `The snapshot holds TTL znodes, such as ${ttl}; set extendedTypesEnabled=true.`,
         );
       database.recovered();

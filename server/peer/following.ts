@@ -3,12 +3,12 @@ import { LearnerPath } from '@/server/processors/learner-path';
 import type { LearnerHost, PeerLink } from '@/server/zab/contract';
 import { Learner, type LearnerOptions } from '@/server/zab/learner';
 import { ObserverMaster } from '@/server/zab/observer-master';
-import type { Door } from './observer-masters';
+import type { MasterEndpoint } from './observer-masters';
 import type { PeerOptions } from './options';
 
 /** The addresses that a learner connects to, and when. */
 export interface Target {
-  readonly doors: readonly Door[];
+  readonly endpoints: readonly MasterEndpoint[];
   /** The delay before connecting. */
   readonly delayMs: number;
   reached(serverId: ServerId): void;
@@ -21,7 +21,7 @@ export class Following implements LearnerHost {
   masterId: ServerId | null = null;
   private path: LearnerPath | null = null;
   private dialling: { cancel(): void };
-  private door: { close(): void } | null = null;
+  private listener: { close(): void } | null = null;
   private listensAt = '';
   private isClosed = false;
 
@@ -43,8 +43,8 @@ export class Following implements LearnerHost {
 
   private dial(): { cancel(): void } {
     const { ports, settings } = this.options;
-    const { doors } = this.target;
-    const connected = (link: PeerLink, nowMs: number, { serverId }: Door): Learner => {
+    const { endpoints: doors } = this.target;
+    const connected = (link: PeerLink, nowMs: number, { serverId }: MasterEndpoint): Learner => {
       this.masterId = serverId;
       this.target.reached(serverId);
       const warn = (sentence: string): void => this.options.limitedLog.warn(sentence);
@@ -52,13 +52,13 @@ export class Following implements LearnerHost {
       return this.learner;
     };
     this.dialling = ports.quorum.dial(doors, settings.connectLimitMs, connected, (reason) =>
-      this.events.ended(`${this.sought} cannot be reached: ${reason}`),
+      this.events.ended(`${this.targetName} cannot be reached: ${reason}`),
     );
     return this.dialling;
   }
 
-  private get sought(): string {
-    const ids = [...new Set(this.target.doors.map(({ serverId }) => serverId))];
+  private get targetName(): string {
+    const ids = [...new Set(this.target.endpoints.map(({ serverId }) => serverId))];
     return ids.length > 1 ? `an observer master at servers ${ids.join(', ')}` : 'the leader';
   }
 
@@ -92,11 +92,11 @@ export class Following implements LearnerHost {
       warn: (sentence) => limitedLog.warn(sentence),
     });
     this.learner!.observerMaster = master;
-    this.openDoor();
+    this.listenForObservers();
   }
 
   /** Listens for observers. Called at first, and after each config change, which may change the host. */
-  openDoor(): void {
+  listenForObservers(): void {
     const { ports, settings } = this.options;
     const master = this.learner?.observerMaster;
     if (!master) return;
@@ -105,9 +105,9 @@ export class Following implements LearnerHost {
     const addresses = (self?.addresses ?? []).map(({ host }) => ({ host, port }));
     const key = JSON.stringify(addresses);
     if (key === this.listensAt) return;
-    this.door?.close();
+    this.listener?.close();
     this.listensAt = key;
-    this.door = ports.quorum.listen(addresses, (link, atMs) => master.connected(link, atMs));
+    this.listener = ports.quorum.listen(addresses, (link, atMs) => master.connected(link, atMs));
   }
 
   commit(_zxid: bigint, payload: Buffer, nowMs: number): void {
@@ -138,7 +138,7 @@ export class Following implements LearnerHost {
   close(reason: string): void {
     this.isClosed = true;
     this.dialling.cancel();
-    this.door?.close();
+    this.listener?.close();
     this.learner?.observerMaster?.close(reason);
     this.learner?.close(reason);
   }

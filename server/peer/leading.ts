@@ -12,7 +12,7 @@ import type { PeerOptions } from './options';
 export class Leading implements LeaderHost {
   readonly leader: Leader;
   private path: PrimaryPath | null = null;
-  private readonly door: { close(): void };
+  private readonly listener: { close(): void };
 
   constructor(
     private readonly options: PeerOptions,
@@ -27,7 +27,9 @@ export class Leading implements LeaderHost {
     this.leader = new Leader({ ...zab, host: this });
     const self = zab.config.servers.get(zab.serverId);
     const addresses = (self?.addresses ?? []).map(({ host, quorumPort: port }) => ({ host, port }));
-    this.door = options.ports.quorum.listen(addresses, (link, nowMs) => this.leader.connected(link, nowMs));
+    this.listener = options.ports.quorum.listen(addresses, (link, nowMs) =>
+      this.leader.connected(link, nowMs),
+    );
   }
 
   inherited({ payload }: LoggedTxn, nowMs: number): void {
@@ -98,7 +100,7 @@ export class Leading implements LeaderHost {
   }
 
   close(reason: string): void {
-    this.door.close();
+    this.listener.close();
     this.leader.close(reason);
   }
 }

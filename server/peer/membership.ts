@@ -24,7 +24,7 @@ export class Membership {
 
   start(): void {
     this.options.ports.election.configure(this.config, this.lastSeen);
-    this.show();
+    this.publish();
   }
 
   get self(): QuorumServer | undefined {
@@ -84,7 +84,7 @@ export class Membership {
     this.config = config;
     if (this.lastSeen !== null && this.lastSeen.version <= config.version) this.lastSeen = null;
     ports.election.configure(config, this.lastSeen);
-    if (!this.isShown()) this.show();
+    if (!this.isPublished()) this.publish();
     const { self } = this;
     if (self !== undefined) this.options.serveClientsAt(self.clientAddress, self.secureClientAddress);
     log.info('The configuration of the ensemble has changed.', { version: formatZxid(config.version) });
@@ -103,26 +103,26 @@ export class Membership {
   }
 
   /** Whether the reconfig transaction has already written the config to `/zookeeper/config`. */
-  private isShown(): boolean {
+  private isPublished(): boolean {
     const { nodes } = this.options.database.tree;
     const slot = nodes.find(specialPaths.config);
     return slot !== noSlot && nodes.getLong(slot, column.mzxid) === this.config.version;
   }
 
   /** Writes the active config to `/zookeeper/config`, for the cases in which no transaction does. */
-  show(): void {
+  publish(): void {
     const { database, ports } = this.options;
-    database.tree.showConfig(this.config.toText(), this.config.version, ports.clock.wallMs());
+    database.tree.publishConfig(this.config.toText(), this.config.version, ports.clock.wallMs());
   }
 }
 
 /** Whether the learners of `leader` need a new election: it is no longer a voter, or its address has changed. */
 export function losesLeader(before: QuorumConfig, after: QuorumConfig, leader: ServerId): boolean {
-  const door = (config: QuorumConfig): string | null =>
+  const quorumAddresses = (config: QuorumConfig): string | null =>
     config.voters.has(leader)
       ? JSON.stringify(
           config.servers.get(leader)!.addresses.map(({ host, quorumPort }) => [host, quorumPort]),
         )
       : null;
-  return door(after) === null || door(before) !== door(after);
+  return quorumAddresses(after) === null || quorumAddresses(before) !== quorumAddresses(after);
 }

@@ -1,7 +1,7 @@
 import type { HostPort, QuorumConfig, ServerId } from '@/server/quorum/contract';
 
 /** An address at which a server accepts learners. */
-export interface Door extends HostPort {
+export interface MasterEndpoint extends HostPort {
   readonly serverId: ServerId;
 }
 
@@ -23,16 +23,16 @@ export class ObserverMasters {
   ) {}
 
   /** Returns the endpoints of all masters. Call `reached` with the one that answers. */
-  doors(config: QuorumConfig): readonly Door[] {
+  nextEndpoints(config: QuorumConfig): readonly MasterEndpoint[] {
     if (config !== this.config) {
       this.config = config;
       this.order = shuffled([...config.voters], this.random);
       this.next = 0;
     }
-    const turned = [...this.order.slice(this.next), ...this.order.slice(0, this.next)];
+    const rotated = [...this.order.slice(this.next), ...this.order.slice(0, this.next)];
     this.tried(this.next);
     this.isExhausted = true;
-    return turned.flatMap((serverId) =>
+    return rotated.flatMap((serverId) =>
       config.servers.get(serverId)!.addresses.map(({ host }) => ({ serverId, host, port: this.port })),
     );
   }
@@ -56,10 +56,10 @@ function shuffled<T>(items: T[], random: () => number): T[] {
 }
 
 /** Returns the leader's own quorum addresses. */
-export function leaderDoors(
+export function leaderEndpoints(
   serverId: ServerId,
   ...configs: readonly (QuorumConfig | null)[]
-): readonly Door[] {
+): readonly MasterEndpoint[] {
   for (const config of configs) {
     const server = config?.servers.get(serverId);
     if (server !== undefined)

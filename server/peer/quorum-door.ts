@@ -9,7 +9,7 @@ import { earlyDataBytesMax, PacketReader } from '@/server/zab/packet-reader';
  * packet, which identifies them. Malformed, slow or excess connections never reach the leader.
  */
 
-export interface DoorParts {
+export interface QuorumGateParts {
   readonly transport: PeerTransport;
   /** How long a learner may take to send its first packet. */
   readonly helloTimeoutMs: number;
@@ -20,12 +20,12 @@ export interface DoorParts {
 /** The maximum number of admitted connections per address, far more than an ensemble needs. */
 const linksPerHostMax = 100;
 
-export class QuorumDoor {
+export class QuorumGate {
   private readonly room = new WaitingRoom((socket, reason) => this.warn(socket, reason));
   private readonly links = new Map<string, number>();
 
   constructor(
-    private readonly parts: DoorParts,
+    private readonly parts: QuorumGateParts,
     private readonly admitted: (socket: Socket) => void,
   ) {}
 
@@ -37,12 +37,12 @@ export class QuorumDoor {
     }
     this.room.enter(socket, this.parts.helloTimeoutMs, 'identify itself');
     this.parts.transport.verify(socket, {
-      passed: () => this.hear(socket),
+      passed: () => this.readFirstPacket(socket),
       failed: (reason) => this.room.drop(socket, reason),
     });
   }
 
-  private hear(socket: Socket): void {
+  private readFirstPacket(socket: Socket): void {
     const packets = new PacketReader(earlyDataBytesMax);
     const chunks: Buffer[] = [];
     const read = (chunk: Buffer): void => {
@@ -57,13 +57,13 @@ export class QuorumDoor {
       socket.pause();
       socket.off('data', read);
       socket.unshift(Buffer.concat(chunks));
-      this.letIn(socket);
+      this.accept(socket);
     };
     socket.on('data', read);
     socket.resume();
   }
 
-  private letIn(socket: Socket): void {
+  private accept(socket: Socket): void {
     this.room.leave(socket);
     const host = socket.remoteAddress ?? '';
     this.links.set(host, (this.links.get(host) ?? 0) + 1);

@@ -9,7 +9,7 @@ import type { Learner } from '@/server/zab/learner';
 import { Following, type Target } from './following';
 import { Leading } from './leading';
 import { losesLeader, Membership } from './membership';
-import { leaderDoors, ObserverMasters } from './observer-masters';
+import { leaderEndpoints, ObserverMasters } from './observer-masters';
 import type { PeerOptions } from './options';
 
 /** The minimum time in LOOKING before read-only mode starts, or one tick if that is longer. */
@@ -124,19 +124,19 @@ export class QuorumPeer implements ElectionHost {
 
   private look(): void {
     const { ports, history } = this.options;
-    const stand = (): void => {
+    const startElection = (): void => {
       if (this.isStopped || this.state !== 'LOOKING' || this.election.isLooking) return;
       this.serveReadsLater();
       this.options.meter?.looking();
       this.lookingSinceMs ??= ports.clock.monotonicMs();
-      this.election.look({
+      this.election.lookForLeader({
         isVoter: this.membership.isVoter,
         lastLogged: history.lastLogged,
         currentEpoch: ports.storage.epochs.currentEpoch,
       });
     };
     // The zxid in a vote must be on disk.
-    ports.storage.whenSynced(() => history.whenSettled(stand));
+    ports.storage.whenSynced(() => history.whenSettled(startElection));
   }
 
   /** Starts read-only mode if the election takes long enough to suggest a partition. The state stays LOOKING. */
@@ -237,10 +237,10 @@ export class QuorumPeer implements ElectionHost {
     const { observerMasterPort, observerReconnectDelayMs } = this.options.settings;
     const delayMs = isObserver ? this.randomMs(observerReconnectDelayMs) : 0;
     if (!isObserver || observerMasterPort === 0)
-      return { doors: leaderDoors(leader, config, lastSeen), delayMs, reached() {} };
+      return { endpoints: leaderEndpoints(leader, config, lastSeen), delayMs, reached() {} };
     return {
       delayMs: masters.isExhausted ? delayMs : 0,
-      doors: masters.doors(config),
+      endpoints: masters.nextEndpoints(config),
       reached: (serverId) => masters.reached(serverId),
     };
   }
@@ -266,7 +266,7 @@ export class QuorumPeer implements ElectionHost {
     this.options.log.info(
       `${state === 'OBSERVING' ? 'Observing' : 'Following'} server ${this.leaderId}${via}, epoch ${epoch}, synchronized by ${syncMode}.`,
     );
-    this.settle(epoch);
+    this.activateSettledConfig(epoch);
   }
 
   private leaveRole(reason: string): void {
@@ -343,17 +343,17 @@ export class QuorumPeer implements ElectionHost {
     const config = this.membership.read(text, specialPaths.config);
     const wasObserver = this.membership.isObserver;
     if (config === null || !this.membership.activate(config)) return;
-    if (this.role instanceof Following) this.role.openDoor();
+    if (this.role instanceof Following) this.role.listenForObservers();
     if (designatedLeader === this.leaderId && wasObserver === this.membership.isObserver) return;
     this.reassigned(designatedLeader, `the ensemble was reconfigured, server ${designatedLeader} leads it`);
   }
 
   /** On UPTODATE, activates the config from NEWLEADER and publishes it, replacing the one from any snapshot. */
-  private settle(epoch: number): void {
+  private activateSettledConfig(epoch: number): void {
     const { membership, leaderId } = this;
     const { config: before, lastSeen, isObserver: wasObserver } = membership;
     const isSettled = membership.isSettled(epoch, this.options.history.lastCommitted);
-    if (lastSeen === null || !isSettled || !membership.activate(lastSeen)) return membership.show();
+    if (lastSeen === null || !isSettled || !membership.activate(lastSeen)) return membership.publish();
     if (wasObserver !== membership.isObserver || losesLeader(before, membership.config, leaderId!))
       this.ended('the ensemble was reconfigured meanwhile');
   }

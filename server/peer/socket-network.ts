@@ -4,11 +4,11 @@ import { SocketIo } from '@/server/runtime/socket-io';
 import { remoteOf, startingAfter } from '@/server/transport/transport';
 import type { LinkHandler, PeerLink } from '@/server/zab/contract';
 import type { Dialling, QuorumNetwork } from './ports';
-import { QuorumDoor, type DoorParts } from './quorum-door';
+import { QuorumGate, type QuorumGateParts } from './quorum-door';
 
 /** The quorum port: implements the links of server/zab with sockets. Every event runs inside `handle`. */
 
-export interface NetworkParts extends DoorParts {
+export interface NetworkParts extends QuorumGateParts {
   /** leaderConnectDelayDuringRetryMs: the delay between attempts to reach a leader that is not listening yet. */
   readonly retryDelayMs: number;
   handle(event: (nowMs: number) => void): void;
@@ -70,18 +70,18 @@ export class SocketNetwork implements QuorumNetwork {
     connected: (link: PeerLink, nowMs: number) => LinkHandler | null,
   ): { close(): void } {
     const { parts } = this;
-    const door = new QuorumDoor(parts, (socket) =>
+    const gate = new QuorumGate(parts, (socket) =>
       parts.handle((nowMs) => this.attach(socket, (link) => connected(link, nowMs))),
     );
     const listening = parts.transport.listen(
       addresses,
-      (socket) => door.admit(socket),
+      (socket) => gate.admit(socket),
       (error) => parts.failed(error),
     );
     return {
       close() {
         listening.close();
-        door.close();
+        gate.close();
       },
     };
   }

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { JuteError } from '@/lib/jute/error';
-import { openAcl, type Acl, type AskedAcl, type Id } from '@/lib/protocol/data';
+import { openAcl, type Acl, type RequestedAcl, type Id } from '@/lib/protocol/data';
 import { isOpenAcl } from '@/server/tree/acl-cache';
 import { isDistinguishedName } from './distinguished-names';
 import { ipMatches, isIpExpression } from './ip-scheme';
@@ -71,7 +71,7 @@ export class Access {
    * Returns the ACL to store: without duplicates, and with `auth` replaced by the connection's ids. Returns null if it
    * is empty or has an invalid entry (INVALIDACL).
    */
-  fix(acl: readonly AskedAcl[], ids: readonly Id[]): readonly Acl[] | null {
+  fix(acl: readonly RequestedAcl[], ids: readonly Id[]): readonly Acl[] | null {
     if (isOpenAcl(acl)) return openAcl;
     const fixed = new Map<string, Acl>();
     for (const entry of acl) {
@@ -82,7 +82,7 @@ export class Access {
     return fixed.size === 0 ? null : [...fixed.values()];
   }
 
-  private expand({ perms, scheme, id }: AskedAcl, ids: readonly Id[]): Acl[] | null {
+  private expand({ perms, scheme, id }: RequestedAcl, ids: readonly Id[]): Acl[] | null {
     if (scheme === 'auth') {
       const own = ids.filter((who) => who.scheme !== 'ip' && this.serves(who.scheme));
       return own.length === 0 ? null : own.map((who) => ({ perms, ...who }));
@@ -90,7 +90,7 @@ export class Access {
     if (scheme === null) return null;
     if (id === null) {
       // Apache's providers for these schemes throw on a null id. The others report it as invalid.
-      if (stumbling.has(scheme) && (scheme === 'world' || this.serves(scheme)))
+      if (schemesThrowingOnNullId.has(scheme) && (scheme === 'world' || this.serves(scheme)))
         throw new JuteError(`an ACL of the scheme ${scheme} has no id`, 0);
       return null;
     }
@@ -136,4 +136,4 @@ function javaSplitLength(text: string, separator: string): number {
   return pieces.length;
 }
 
-const stumbling: ReadonlySet<string> = new Set(['world', 'digest', 'ip']);
+const schemesThrowingOnNullId: ReadonlySet<string> = new Set(['world', 'digest', 'ip']);

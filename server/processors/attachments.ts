@@ -15,7 +15,7 @@ import {
   type Handshake,
 } from './handshake';
 import type { PipelineMeter } from './meter';
-import { noFaults, type WriteRequest } from './requests';
+import { noSessionErrors, type WriteRequest } from './requests';
 import type { RequestPath } from './request-path';
 import type { PipelineSettings } from './settings';
 
@@ -27,7 +27,7 @@ interface Connecting {
   readonly isReadOnly: boolean | null;
 }
 
-export class Attachments {
+export class SessionConnections {
   readonly throttle: SessionThrottle;
   private readonly connecting = new Map<Client, Connecting>();
   /** The open connection of each session. */
@@ -62,7 +62,7 @@ export class Attachments {
     if (path.isReadOnly && !handshake.readOnly) {
       return client.io.drop('this server is read-only, and the client does not allow read-only mode');
     }
-    if (!this.isLetIn(client, handshake.sessionId !== 0n, nowMs)) return;
+    if (!this.passesThrottle(client, handshake.sessionId !== 0n, nowMs)) return;
     const { tree } = this.database;
     if (handshake.lastZxidSeen > tree.lastZxid) {
       return client.io.drop('the client has seen a later zxid than this server');
@@ -71,16 +71,16 @@ export class Attachments {
     if (handshake.sessionId !== 0n) return this.reattach(client, handshake, path, nowMs);
     const isReadOnly = handshake.hasReadOnly ? path.isReadOnly : null;
     const sessionId = this.sessionIds.nextFree((taken) => this.find(taken) !== undefined);
-    if (this.locals === null) return this.ask(client, sessionId, isReadOnly, path, nowMs);
+    if (this.locals === null) return this.requestGlobalSession(client, sessionId, isReadOnly, path, nowMs);
     this.open(client, this.locals.open(sessionId, client.sessionTimeoutMs, nowMs), isReadOnly, nowMs);
     client.stats.answered('SESS', -1, tree.lastZxid, nowMs, 0);
   }
 
-  private isLetIn(client: Client, isReturn: boolean, nowMs: number): boolean {
+  private passesThrottle(client: Client, isReturn: boolean, nowMs: number): boolean {
     const { throttle } = this;
     const asked = isReturn ? 'renewed' : this.locals === null ? 'global' : 'local';
     if (throttle.admits(asked, nowMs)) {
-      this.meter.sessionAsked(throttle.deficit, isReturn);
+      this.meter.sessionRequested(throttle.deficit, isReturn);
       return true;
     }
     this.meter.sessionRejected();
@@ -92,7 +92,7 @@ export class Attachments {
     return this.locals?.get(sessionId) ?? this.database.sessions.get(sessionId);
   }
 
-  private ask(
+  private requestGlobalSession(
     client: Client,
     sessionId: bigint,
     isReadOnly: boolean | null,
@@ -113,7 +113,7 @@ export class Attachments {
       xid: 0,
       sessionId,
       session: null,
-      ...noFaults,
+      ...noSessionErrors,
       authInfo: client.authInfo,
       body: new JuteReader(body),
     };
@@ -146,8 +146,8 @@ export class Attachments {
   /** Handles a reconnect. As in Apache, the old connection is closed first, even if the password is wrong. */
   private reattach(client: Client, handshake: Handshake, path: RequestPath, nowMs: number): void {
     const session = this.find(handshake.sessionId);
-    const right = passwordMatches(handshake.sessionId, handshake.passwd);
-    if (path.isReadOnly && right && this.mayLiveElsewhere(session, handshake.sessionId)) {
+    const isPasswordValid = passwordMatches(handshake.sessionId, handshake.passwd);
+    if (path.isReadOnly && isPasswordValid && this.mayLiveElsewhere(session, handshake.sessionId)) {
       return client.io.drop('a global session cannot reconnect to a read-only server');
     }
     const before = session === undefined ? undefined : this.owners.get(session);
@@ -156,7 +156,7 @@ export class Attachments {
     const isReadOnly = handshake.hasReadOnly ? path.isReadOnly : null;
     const timeoutMs = client.sessionTimeoutMs;
     const isOwn = session !== undefined && session.scope !== 'global';
-    const claimed = right ? isOwn || path.claim(session, sessionId, timeoutMs) : false;
+    const claimed = isPasswordValid ? isOwn || path.claim(session, sessionId, timeoutMs) : false;
     if (claimed === null) {
       client.phase = 'connecting';
       this.returning.push({ client, sessionId, isReadOnly });
@@ -206,10 +206,10 @@ export class Attachments {
   }
 
   /** Closes the connection of a session that has ended, unless that connection requested the close. */
-  forget(session: Session, asker: Client | null): void {
+  forget(session: Session, requester: Client | null): void {
     const owner = this.owners.get(session);
     this.owners.delete(session);
-    if (owner !== undefined && owner !== asker) endConnection(owner);
+    if (owner !== undefined && owner !== requester) endConnection(owner);
   }
 
   /** Handles a closed socket. The session stays alive until it expires, so the client can reconnect. */

@@ -1,13 +1,13 @@
 import { JuteError } from '@/lib/jute/error';
 import type { JuteReader } from '@/lib/jute/reader';
-import { permissionText, readAskedAcl, type AskedAcl, type Id } from '@/lib/protocol/data';
+import { permissionText, readRequestedAcl, type RequestedAcl, type Id } from '@/lib/protocol/data';
 import { readMultiRequest, type MultiOp } from '@/lib/protocol/multi';
 import { ops, type AuditedCode } from '@/lib/protocol/ops';
 import { createFlags } from '@/lib/protocol/proto';
 import { formatSessionId } from '@/lib/protocol/session-id';
 import type { Txn } from '@/server/tree/txn';
 import { readCreate } from './requests';
-import type { AskedWrite } from './requests';
+import type { AuditDetails } from './requests';
 
 /**
  * The audit log, with one event per change (Apache's AuditHelper). An event is a tab-separated list of `key=value`
@@ -35,7 +35,7 @@ const kindNames: Readonly<Record<number, string>> = {
   [createFlags.persistentSequentialWithTtl]: 'persistent_sequential_with_ttl',
 };
 
-type Detail = Partial<Pick<AskedWrite, 'path' | 'kind' | 'acl' | 'kinds'>>;
+type Detail = Partial<Pick<AuditDetails, 'path' | 'kind' | 'acl' | 'kinds'>>;
 
 const kindOf = (flags: number): string | null => kindNames[flags] ?? null;
 const kindOfPart = (part: MultiOp): string | null => ('flags' in part ? kindOf(part.flags) : null);
@@ -46,7 +46,7 @@ function detailOf(type: AuditedCode, body: JuteReader): Detail {
     case ops.delete.code:
       return { path: body.ustring() };
     case ops.setACL.code:
-      return { path: body.ustring(), acl: aclText(readAskedAcl(body)) };
+      return { path: body.ustring(), acl: aclText(readRequestedAcl(body)) };
     case ops.multi.code:
       return { kinds: readMultiRequest(body).map(kindOfPart) };
     case ops.reconfig.code:
@@ -61,18 +61,18 @@ function detailOf(type: AuditedCode, body: JuteReader): Detail {
   }
 }
 
-function aclText(acl: readonly AskedAcl[]): string {
+function aclText(acl: readonly RequestedAcl[]): string {
   return acl.map(({ scheme, id, perms }) => `${scheme}:${id}:${permissionText(perms)}`).join('');
 }
 
 /** Escapes control characters, so that client input cannot forge a pair or an event. */
-const shown = (value: string): string =>
+const escaped = (value: string): string =>
   value.replace(/\p{Cc}/gu, (one) => `\\u${one.charCodeAt(0).toString(16).padStart(4, '0')}`);
 
 type Pair = readonly [key: string, value: string | null];
 
 function eventText(pairs: readonly Pair[], result: AuditResult): string {
-  const given = pairs.flatMap(([key, value]) => (value === null ? [] : [`${key}=${shown(value)}`]));
+  const given = pairs.flatMap(([key, value]) => (value === null ? [] : [`${key}=${escaped(value)}`]));
   return [...given, `result=${result}`].join('\t');
 }
 
@@ -91,7 +91,7 @@ export class Audit {
   ) {}
 
   /** Extracts what the audit log needs from a request. Returns null if the operation is not audited. */
-  asked(type: number, body: JuteReader, ids: readonly Id[]): AskedWrite | null {
+  describeRequest(type: number, body: JuteReader, ids: readonly Id[]): AuditDetails | null {
     const operation = operations.get(type) ?? null;
     if (operation === null) return null;
     const nothing = { operation, path: null, kind: null, acl: null, kinds: [], ids };
@@ -104,24 +104,25 @@ export class Audit {
   }
 
   /** Logs an applied or failed write of the client at `ip`. A successful multi is logged per operation. */
-  done(asked: AskedWrite, txn: Txn, ip: string): void {
+  done(asked: AuditDetails, txn: Txn, ip: string): void {
     const { operation, path, kind, kinds } = asked;
-    const tell = (what: string, where: string | null, made: string | null, result: AuditResult): void =>
-      this.tell(asked, txn.clientId, ip, { operation: what, path: where, kind: made }, result);
-    if (txn.type === ops.error.code) return tell(operation, path, kind, 'failure');
-    if (txn.type !== ops.multi.code) return tell(operation, txn.path, kind, 'success');
-    if (txn.txns.some((part) => part.type === ops.error.code)) return tell(operation, null, null, 'failure');
+    const record = (what: string, where: string | null, made: string | null, result: AuditResult): void =>
+      this.record(asked, txn.clientId, ip, { operation: what, path: where, kind: made }, result);
+    if (txn.type === ops.error.code) return record(operation, path, kind, 'failure');
+    if (txn.type !== ops.multi.code) return record(operation, txn.path, kind, 'success');
+    if (txn.txns.some((part) => part.type === ops.error.code))
+      return record(operation, null, null, 'failure');
     for (const [index, part] of txn.txns.entries()) {
       const partOperation = operations.get(part.type) ?? null;
-      if (partOperation !== null) tell(partOperation, part.path, kinds[index] ?? null, 'success');
+      if (partOperation !== null) record(partOperation, part.path, kinds[index] ?? null, 'success');
     }
   }
 
-  private tell(
-    { ids, acl }: AskedWrite,
+  private record(
+    { ids, acl }: AuditDetails,
     sessionId: bigint,
     ip: string,
-    { operation, path, kind }: Pick<AskedWrite, 'operation' | 'path' | 'kind'>,
+    { operation, path, kind }: Pick<AuditDetails, 'operation' | 'path' | 'kind'>,
     result: AuditResult,
   ): void {
     const users = ids.map(this.userOf).filter((user) => user.trim() !== '');

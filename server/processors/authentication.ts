@@ -29,7 +29,7 @@ export class Authentication {
   }
 
   /** If authentication is enforced and the client lacks it, replies with an error, closes, and returns true. */
-  turnsAway(client: Client, xid: number): boolean {
+  rejectIfUnauthenticated(client: Client, xid: number): boolean {
     const { enforcedSchemes } = this.settings;
     if (enforcedSchemes === null || client.authInfo.some(({ scheme }) => enforcedSchemes.has(scheme)))
       return false;

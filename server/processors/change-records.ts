@@ -10,7 +10,7 @@ export class ChangeRecord {
   path = '';
   /** The path's hash in the tree's index. */
   hash = 0;
-  alike: ChangeRecord | null = null;
+  nextInBucket: ChangeRecord | null = null;
   exists = false;
   /** The node's slot in the tree, or −1 if it is not there yet. Valid for the next txn of this path. */
   slot = noSlot;
@@ -69,7 +69,7 @@ export class ChangeTable {
 
   find(path: string, hash: number): ChangeRecord | null {
     let record: ChangeRecord | null = this.buckets[hash & (this.buckets.length - 1)] ?? null;
-    while (record !== null && (record.hash !== hash || record.path !== path)) record = record.alike;
+    while (record !== null && (record.hash !== hash || record.path !== path)) record = record.nextInBucket;
     return record;
   }
 
@@ -82,7 +82,7 @@ export class ChangeTable {
 
   private put(record: ChangeRecord): void {
     const bucket = record.hash & (this.buckets.length - 1);
-    record.alike = this.buckets[bucket] ?? null;
+    record.nextInBucket = this.buckets[bucket] ?? null;
     this.buckets[bucket] = record;
   }
 
@@ -92,7 +92,7 @@ export class ChangeTable {
     for (const first of before) {
       let record: ChangeRecord | null = first;
       while (record !== null) {
-        const next: ChangeRecord | null = record.alike;
+        const next: ChangeRecord | null = record.nextInBucket;
         this.put(record);
         record = next;
       }
@@ -103,12 +103,12 @@ export class ChangeTable {
   remove(record: ChangeRecord): void {
     const bucket = record.hash & (this.buckets.length - 1);
     let before = this.buckets[bucket]!;
-    if (before === record) this.buckets[bucket] = record.alike;
+    if (before === record) this.buckets[bucket] = record.nextInBucket;
     else {
-      while (before.alike !== record) before = before.alike!;
-      before.alike = record.alike;
+      while (before.nextInBucket !== record) before = before.nextInBucket!;
+      before.nextInBucket = record.nextInBucket;
     }
-    record.alike = null;
+    record.nextInBucket = null;
     this.count -= 1;
   }
 }

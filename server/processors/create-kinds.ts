@@ -1,6 +1,6 @@
 import { JuteError } from '@/lib/jute/error';
 import { JuteReader } from '@/lib/jute/reader';
-import type { AskedAcl } from '@/lib/protocol/data';
+import type { RequestedAcl } from '@/lib/protocol/data';
 import { errorCodes } from '@/lib/protocol/errors';
 import { readMultiRequest, type MultiOp } from '@/lib/protocol/multi';
 import { ops, type CreateCode, type WriteCode } from '@/lib/protocol/ops';
@@ -51,14 +51,14 @@ export interface CreateFields {
   /** A null path is an error, but invalid flags are reported first. */
   readonly path: string | null;
   readonly data: Buffer | null;
-  readonly acl: readonly AskedAcl[];
+  readonly acl: readonly RequestedAcl[];
   readonly flags: number;
   /** In ms. Used only with the TTL flags. */
   readonly ttl?: bigint;
 }
 
 /** Returns the error code for invalid flags or TTL, or 0. TTL nodes need extendedTypesEnabled on every server. */
-export function kindFault(flags: number, ttl: bigint, types: ExtendedTypes): number {
+export function createModeError(flags: number, ttl: bigint, types: ExtendedTypes): number {
   if (flags < 0 || flags > createFlags.persistentSequentialWithTtl) return errorCodes.BADARGUMENTS;
   if (!isTtl(flags)) return 0;
   if (types === 'off') return errorCodes.UNIMPLEMENTED;

@@ -98,11 +98,11 @@ export class Database {
     const asOf = new Txn(ops.closeSession.code, 0n, 0, tree.lastZxid, tree.lastZxidHigh, tree.lastZxidLow, 0);
     tree.dropOrphans((sessionId) => this.sessions.get(sessionId) !== undefined, asOf);
     this.sessions.restartTimers(this.nowMs());
-    this.isExact();
+    this.markExact();
   }
 
   /** Declares that the tree is no longer fuzzy (it has no effects of later transactions), so digests can be compared. */
-  isExact(): void {
+  markExact(): void {
     this.comparableFrom = 0n;
   }
 
@@ -125,7 +125,7 @@ export class Database {
     this.digestLog.length = 0;
     this.lastTxn = null;
     const nodes = new TreeRestore(tree);
-    let foretold: { readonly zxid: bigint; readonly treeDigest: bigint } | null = null;
+    let expected: { readonly zxid: bigint; readonly treeDigest: bigint } | null = null;
     return {
       session: (sessionId: bigint, timeoutMs: number) =>
         void sessions.add(sessionId, timeoutMs, this.nowMs()),
@@ -133,7 +133,7 @@ export class Database {
       node: (path: string, reader: JuteReader) => nodes.node(path, reader),
       inBulk: nodes.inBulk.bind(nodes),
       digest: (zxid: bigint, treeDigest: bigint) => {
-        foretold = { zxid, treeDigest };
+        expected = { zxid, treeDigest };
       },
       finish: (zxid: bigint) => {
         tree.acls.dropUnused();
@@ -141,9 +141,9 @@ export class Database {
         tree.quotas.recountAll();
         tree.setLastZxid(zxid);
         // The very first snapshot is not fuzzy, and has no digest.
-        this.comparableFrom = foretold?.zxid ?? (zxid === 0n ? 0n : never);
-        const exact = this.digestEnabled && foretold?.zxid === zxid;
-        this.restoredDrift = exact ? BigInt.asIntN(64, tree.digest.value - foretold!.treeDigest) : null;
+        this.comparableFrom = expected?.zxid ?? (zxid === 0n ? 0n : never);
+        const exact = this.digestEnabled && expected?.zxid === zxid;
+        this.restoredDrift = exact ? BigInt.asIntN(64, tree.digest.value - expected!.treeDigest) : null;
         if (exact && this.restoredDrift !== 0n) this.onDigestMismatch(zxid);
       },
     };

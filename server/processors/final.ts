@@ -1,6 +1,6 @@
 import { JuteWriter } from '@/lib/jute/writer';
 import { writeMultiEnd, writePartHeader } from '@/lib/protocol/multi';
-import { noOther, ops, type WriteCode } from '@/lib/protocol/ops';
+import { checkAllOpsHandled, ops, type WriteCode } from '@/lib/protocol/ops';
 import type { DataTree } from '@/server/tree/data-tree';
 import { isCreateType, type Txn } from '@/server/tree/txn';
 import type { Audit } from './audit';
@@ -108,7 +108,7 @@ export class FinalProcessor {
       case ops.error.code:
         return;
       default:
-        noOther(type);
+        checkAllOpsHandled(type);
     }
   }
 

@@ -6,7 +6,7 @@ import { readTxn, type Txn } from '@/server/tree/txn';
 
 import type { Client } from './client';
 import type { PendingWrite, RequestPath, WriteFinisher } from './request-path';
-import type { AskedWrite, WriteRequest } from './requests';
+import type { AuditDetails, WriteRequest } from './requests';
 
 /**
  * The request path of a follower or observer. Writes are forwarded to the leader and return as transactions. A client
@@ -28,7 +28,7 @@ interface Waiting {
   readonly receivedMs: number;
   /** The leader does not know local sessions and reports them as expired. This is the error to return instead. */
   readonly ephemeralFault: number;
-  readonly asked: AskedWrite | null;
+  readonly asked: AuditDetails | null;
   readonly withStat: ReadonlySet<number> | null;
 }
 

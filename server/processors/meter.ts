@@ -27,7 +27,7 @@ export interface PipelineMeter extends PrepMeter {
   /** A reply bypassed the processors: for a handshake, an auth packet or an unknown operation. */
   answerSent(): void;
   /** A handshake passed the throttle, which now lacks `tokenDeficit` tokens. `isReturn` is true for a reconnect. */
-  sessionAsked(tokenDeficit: number, isReturn: boolean): void;
+  sessionRequested(tokenDeficit: number, isReturn: boolean): void;
   /** The throttle rejected a handshake. */
   sessionRejected(): void;
   /** A connection was paused because of too many outstanding requests. */

@@ -10,7 +10,7 @@ import { Access } from './access';
 import { Admission } from './admission';
 import type { Audit } from './audit';
 import { makesEphemeral, partsWithStat } from './create-kinds';
-import { Attachments } from './attachments';
+import { SessionConnections } from './attachments';
 import { Authentication } from './authentication';
 import { beginReply, countAnswer, endConnection, endReply, Request, type Client } from './client';
 import type { Database } from './database';
@@ -22,7 +22,7 @@ import { PrepProcessor, type EvaluateReconfig } from './prep';
 import { PrimaryPath, type TxnAppender } from './primary-path';
 import { ReadProcessor } from './reads';
 import type { PendingWrite, RequestPath, WriteFinisher } from './request-path';
-import { isReconfig, noFaults, type WriteRequest } from './requests';
+import { isReconfig, noSessionErrors, type WriteRequest } from './requests';
 import type { PipelineSettings, SaslMechanism } from './settings';
 import { sweepable } from './sweep';
 
@@ -38,7 +38,7 @@ export class Pipeline implements WriteFinisher {
   readonly access: Access;
   private readonly reads: ReadProcessor;
   private readonly final: FinalProcessor;
-  private readonly attachments: Attachments;
+  private readonly connections: SessionConnections;
   private readonly authentication: Authentication;
   private readonly large: LargeRequests;
   readonly admission: Admission;
@@ -63,7 +63,7 @@ export class Pipeline implements WriteFinisher {
     const { largeRequestBytes, largeRequestsBytesMax } = settings.throttle;
     this.admission = new Admission(settings, meter);
     this.large = new LargeRequests(largeRequestBytes, largeRequestsBytesMax);
-    this.attachments = new Attachments(database, sessionIds, settings, meter, locals);
+    this.connections = new SessionConnections(database, sessionIds, settings, meter, locals);
   }
 
   /** Creates the path of a server that assigns zxids, starting after `zxid`. `appender` logs or proposes. */
@@ -71,7 +71,7 @@ export class Pipeline implements WriteFinisher {
     zxid: bigint,
     appender: TxnAppender,
     wallMs: () => number,
-    askSync: ((client: Client, nowMs: number) => void) | null = null,
+    requestSync: ((client: Client, nowMs: number) => void) | null = null,
     evaluateReconfig: EvaluateReconfig | null = null,
   ): PrimaryPath {
     const { tree } = this.database;
@@ -79,7 +79,7 @@ export class Pipeline implements WriteFinisher {
     prep.start(zxid);
     const mayBeLocal = (sessionId: bigint): boolean =>
       this.locals !== null && !this.sessionIds.isOwn(sessionId);
-    return new PrimaryPath(prep, this.database, appender, this, this.meter, wallMs, askSync, mayBeLocal);
+    return new PrimaryPath(prep, this.database, appender, this, this.meter, wallMs, requestSync, mayBeLocal);
   }
 
   /**
@@ -118,7 +118,7 @@ export class Pipeline implements WriteFinisher {
 
   /** The probability (0 to 1) that the throttle drops a handshake. */
   get dropShare(): number {
-    return this.attachments.throttle.dropShare;
+    return this.connections.throttle.dropShare;
   }
 
   get isFull(): boolean {
@@ -156,17 +156,17 @@ export class Pipeline implements WriteFinisher {
     if (this.path === null || !this.servesClients)
       return client.io.drop('this server is not serving clients');
     if (client.phase === 'new')
-      return this.attachments.connect(client, bytes.subarray(start, end), this.path, nowMs);
+      return this.connections.connect(client, bytes.subarray(start, end), this.path, nowMs);
     if (end - start < 8) return client.io.drop(`a request of ${end - start} bytes has no header`);
     const request = new Request(client, bytes, start, end, nowMs);
     const { xid, type } = request;
     const kind = opKind(type);
     if (kind === opKinds.auth) return this.authentication.auth(client, xid, bytes, start + 8, end);
     if (kind === opKinds.sasl) return this.authentication.sasl(client, xid, bytes, start + 8, end);
-    if (this.authentication.isEnforced && this.authentication.turnsAway(client, xid)) return;
+    if (this.authentication.isEnforced && this.authentication.rejectIfUnauthenticated(client, xid)) return;
     const { session } = client;
     if (session === null || session.closing) return;
-    this.attachments.touch(session, client.sessionTimeoutMs, nowMs);
+    this.connections.touch(session, client.sessionTimeoutMs, nowMs);
     if (PrimaryPath.isMoved(session) && this.path.isPrimary)
       return client.io.drop('its session is served by another server');
     if (!this.large.admits(end - start)) {
@@ -251,7 +251,7 @@ export class Pipeline implements WriteFinisher {
       ephemeralFault,
       authInfo: client.authInfo,
       body,
-      asked: this.audit?.asked(type, request.peek(), client.authInfo) ?? null,
+      asked: this.audit?.describeRequest(type, request.peek(), client.authInfo) ?? null,
       withStat: type === ops.multi.code ? partsWithStat(body.bytes.subarray(body.offset, body.end)) : null,
     });
   }
@@ -262,15 +262,15 @@ export class Pipeline implements WriteFinisher {
     if (!this.settings.localSessionsUpgradingEnabled) return errorCodes.EPHEMERALONLOCALSESSION;
     this.locals!.beginUpgrade(session);
     const { sessionId, timeoutMs } = session;
-    this.submit(null, nowMs, this.attachments.createSession(client, sessionId, timeoutMs));
+    this.submit(null, nowMs, this.connections.createSession(client, sessionId, timeoutMs));
     return 0;
   }
 
   /** Ends a local session. No other server needs to know. */
-  private endLocal(asker: Client | null, session: Session): void {
+  private endLocal(requester: Client | null, session: Session): void {
     this.locals!.close(session);
-    this.attachments.forget(session, asker);
-    if (asker !== null) endConnection(asker);
+    this.connections.forget(session, requester);
+    if (requester !== null) endConnection(requester);
   }
 
   refused(client: Client, type: number, xid: number, err: number): void {
@@ -284,11 +284,11 @@ export class Pipeline implements WriteFinisher {
   }
 
   revalidated(sessionId: bigint, valid: boolean, nowMs: number): void {
-    this.attachments.revalidated(sessionId, valid, nowMs);
+    this.connections.revalidated(sessionId, valid, nowMs);
   }
 
   takeTouched(): Iterable<readonly [sessionId: bigint, timeoutMs: number]> {
-    return this.attachments.takeTouched();
+    return this.connections.takeTouched();
   }
 
   private submit(client: Client | null, receivedMs: number, request: WriteRequest): void {
@@ -306,11 +306,11 @@ export class Pipeline implements WriteFinisher {
     const closed = txn.type === ops.closeSession.code ? this.database.sessions.get(txn.clientId) : undefined;
     if (txn.type === ops.createSession.code) this.adoptUpgraded(txn.clientId);
     const sent = this.final.finish(write);
-    if (closed !== undefined) this.attachments.forget(closed, client);
+    if (closed !== undefined) this.connections.forget(closed, client);
     if (client === null) return;
     this.oneDone(client);
     if (txn.type !== ops.error.code) this.meter.operationDone(type);
-    if (type === ops.createSession.code) return this.attachments.created(client, txn.clientId, nowMs);
+    if (type === ops.createSession.code) return this.connections.created(client, txn.clientId, nowMs);
     if (client.phase !== 'open') return;
     if (txn.err === errorCodes.SESSIONMOVED) return client.io.drop('its session is served by another server');
     const latencyMs = nowMs - write.receivedMs;
@@ -348,7 +348,7 @@ export class Pipeline implements WriteFinisher {
   /** Handles a closed socket. The session stays alive until it expires, so the client can reconnect. */
   disconnected(client: Client): void {
     client.phase = 'closed';
-    this.attachments.disconnected(client);
+    this.connections.disconnected(client);
     this.waitingReads -= client.waitingReads.length;
     client.waitingReads.length = 0;
     client.syncs.length = 0;
@@ -371,7 +371,7 @@ export class Pipeline implements WriteFinisher {
         xid: 0,
         sessionId: session.sessionId,
         session: null,
-        ...noFaults,
+        ...noSessionErrors,
         authInfo: [],
         body: null,
       });
@@ -388,7 +388,7 @@ export class Pipeline implements WriteFinisher {
     if (!this.path?.isPrimary) return;
     const body = new JuteReader(Buffer.from(path, 'utf8'));
     const { code: type } = ops.deleteContainer;
-    const request = { type, xid: 0, sessionId: 0n, session: null, ...noFaults, authInfo: [], body };
+    const request = { type, xid: 0, sessionId: 0n, session: null, ...noSessionErrors, authInfo: [], body };
     this.submit(null, nowMs, request);
   }
 }

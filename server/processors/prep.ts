@@ -1,10 +1,10 @@
 import { text } from '@/lib/jute/codec';
 import { JuteError } from '@/lib/jute/error';
-import { permissions, readAskedAcl, type AskedAcl, type Id } from '@/lib/protocol/data';
+import { permissions, readRequestedAcl, type RequestedAcl, type Id } from '@/lib/protocol/data';
 import { errorCodes } from '@/lib/protocol/errors';
 import { readMultiRequest, type MultiOp } from '@/lib/protocol/multi';
-import { noOther, ops, type WriteCode } from '@/lib/protocol/ops';
-import { pathFault } from '@/lib/protocol/path';
+import { checkAllOpsHandled, ops, type WriteCode } from '@/lib/protocol/ops';
+import { pathError } from '@/lib/protocol/path';
 import { reconfigRequest } from '@/lib/protocol/proto';
 import type { ReconfigRequest, ReconfigResult } from '@/server/quorum/reconfig';
 import { type DataTree, specialPaths } from '@/server/tree/data-tree';
@@ -18,7 +18,7 @@ import {
   isSequential,
   isTtl,
   isMalformed,
-  kindFault,
+  createModeError,
   partType,
   sequenceSuffix,
   type CreateFields,
@@ -136,9 +136,9 @@ export class PrepProcessor {
       case ops.createContainer.code:
         return this.create(txn, readCreate(body), authInfo);
       case ops.createTTL.code: {
-        const asked = readCreate(body, true);
+        const requested = readCreate(body, true);
         // Apache 3.8.0 accepts a negative TTL with other flags, and then crashes.
-        return isTtl(asked.flags) ? this.create(txn, asked, authInfo) : errorCodes.BADARGUMENTS;
+        return isTtl(requested.flags) ? this.create(txn, requested, authInfo) : errorCodes.BADARGUMENTS;
       }
       case ops.delete.code:
         return this.delete(txn, text.read(body), body.int(), authInfo);
@@ -151,7 +151,7 @@ export class PrepProcessor {
       }
       case ops.setACL.code: {
         const path = body.ustring() ?? '';
-        const acl = readAskedAcl(body);
+        const acl = readRequestedAcl(body);
         return this.setAcl(txn, path, acl, body.int(), authInfo);
       }
       case ops.multi.code:
@@ -166,28 +166,28 @@ export class PrepProcessor {
       case ops.error.code:
         return errorCodes.UNIMPLEMENTED;
       default:
-        noOther(type);
+        checkAllOpsHandled(type);
         return errorCodes.UNIMPLEMENTED;
     }
   }
 
   private create(txn: Txn, request: CreateFields, authInfo: readonly Id[]): number {
-    const { path: asked, data, acl, flags, ttl = 0n } = request;
-    const fault = kindFault(flags, ttl, this.tree.extendedTypes);
+    const { path: requested, data, acl, flags, ttl = 0n } = request;
+    const fault = createModeError(flags, ttl, this.tree.extendedTypes);
     if (fault !== 0) return fault;
     const isEphemeral = isEphemeralKind(flags);
     if (isEphemeral && this.ephemeralFault !== 0) return this.ephemeralFault;
-    if (asked === null) return errorCodes.MARSHALLINGERROR;
-    const slash = asked.lastIndexOf('/');
-    if (slash < 0 || asked.includes('\0')) return errorCodes.BADARGUMENTS;
+    if (requested === null) return errorCodes.MARSHALLINGERROR;
+    const slash = requested.lastIndexOf('/');
+    if (slash < 0 || requested.includes('\0')) return errorCodes.BADARGUMENTS;
     const fixed = this.access.fix(acl, authInfo);
     if (fixed === null) return errorCodes.INVALIDACL;
-    const parent = this.changes.findParent(asked, slash, this.use);
+    const parent = this.changes.findParent(requested, slash, this.use);
     if (parent === null) return errorCodes.NONODE;
     if (!this.access.allows(parent.acl, permissions.CREATE, authInfo)) return errorCodes.NOAUTH;
     const { created } = parent;
-    const path = isSequential(flags) ? asked + sequenceSuffix(created) : asked;
-    if (pathFault(path) !== null) return errorCodes.BADARGUMENTS;
+    const path = isSequential(flags) ? requested + sequenceSuffix(created) : requested;
+    if (pathError(path) !== null) return errorCodes.BADARGUMENTS;
     const node = this.changes.vacant(path, this.use);
     if (node === null) return errorCodes.NODEEXISTS;
     if (this.ownerKindOf(parent) === 'session') return errorCodes.NOCHILDRENFOREPHEMERALS;
@@ -299,7 +299,7 @@ export class PrepProcessor {
     version: number,
     authInfo: readonly Id[],
   ): number {
-    const node = this.findWhole(path);
+    const node = this.findByClientPath(path);
     if (node === null) return this.missing(path);
     if (!this.access.allows(node.acl, permissions.WRITE, authInfo)) return errorCodes.NOAUTH;
     const before = node.stat[column.version]!;
@@ -340,12 +340,12 @@ export class PrepProcessor {
   }
 
   /** Finds a node by a client's path, which excludes "", the root's internal name. An existing node's path is valid. */
-  private findWhole(path: string): ChangeRecord | null {
+  private findByClientPath(path: string): ChangeRecord | null {
     return path === '' ? null : this.changes.find(path, this.use);
   }
 
   private missing(path: string): number {
-    return pathFault(path) === null ? errorCodes.NONODE : errorCodes.BADARGUMENTS;
+    return pathError(path) === null ? errorCodes.NONODE : errorCodes.BADARGUMENTS;
   }
 
   private dataLength(node: ChangeRecord): number {
@@ -356,12 +356,12 @@ export class PrepProcessor {
   private setAcl(
     txn: Txn,
     path: string,
-    acl: readonly AskedAcl[],
+    acl: readonly RequestedAcl[],
     version: number,
     authInfo: readonly Id[],
   ): number {
-    const node = this.findWhole(path);
-    if (node === null && pathFault(path) !== null) return errorCodes.BADARGUMENTS;
+    const node = this.findByClientPath(path);
+    if (node === null && pathError(path) !== null) return errorCodes.BADARGUMENTS;
     const fixed = this.access.fix(acl, authInfo);
     if (fixed === null) return errorCodes.INVALIDACL;
     if (node === null) return errorCodes.NONODE;
@@ -379,7 +379,7 @@ export class PrepProcessor {
   }
 
   private check(txn: Txn, path: string, version: number, authInfo: readonly Id[]): number {
-    const node = this.findWhole(path);
+    const node = this.findByClientPath(path);
     if (node === null) return this.missing(path);
     if (!this.access.allows(node.acl, permissions.READ, authInfo)) return errorCodes.NOAUTH;
     const actual = node.stat[column.version]!;

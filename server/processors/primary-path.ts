@@ -13,7 +13,7 @@ import type { Database } from './database';
 import type { PrepMeter } from './meter';
 import type { PrepProcessor } from './prep';
 import type { PendingWrite, RequestPath, WriteFinisher } from './request-path';
-import { noFaults, type WriteRequest } from './requests';
+import { noSessionErrors, type WriteRequest } from './requests';
 
 /**
  * The request path of a server that assigns zxids: a standalone server or a leader. Prep creates the transaction, and
@@ -53,7 +53,7 @@ export class PrimaryPath implements RequestPath {
     /** The wall clock, for transaction times. */
     private readonly wallMs: () => number,
     /** Queues a sync behind the current proposals. Null on a standalone server, which never lags. */
-    private readonly askSync: ((client: Client, nowMs: number) => void) | null = null,
+    private readonly requestSync: ((client: Client, nowMs: number) => void) | null = null,
     /** Whether an unknown session may be a local session of another server. */
     private readonly mayBeLocal: (sessionId: bigint) => boolean = () => false,
   ) {}
@@ -84,7 +84,7 @@ export class PrimaryPath implements RequestPath {
   forwarded(from: LearnerRef, request: ForwardedRequest, nowMs: number): void {
     const { sessionId, cxid, type, body, authInfo } = request;
     const session = this.database.sessions.get(sessionId) ?? null;
-    const { fault, ephemeralFault } = this.faults(session, sessionId, type, from);
+    const { fault, ephemeralFault } = this.sessionErrors(session, sessionId, type, from);
     const write: WriteRequest = {
       type,
       xid: cxid,
@@ -102,7 +102,7 @@ export class PrimaryPath implements RequestPath {
   }
 
   /** An unknown session has either expired or is local to the learner that forwarded the request. */
-  private faults(
+  private sessionErrors(
     session: Session | null,
     sessionId: bigint,
     type: number,
@@ -111,7 +111,7 @@ export class PrimaryPath implements RequestPath {
     const isMoved = session !== null && session.owner !== null && session.owner !== from;
     if (isMoved) return { fault: errorCodes.SESSIONMOVED, ephemeralFault: 0 };
     const isKnown = session !== null || this.creating.has(sessionId);
-    if (isKnown || type === ops.createSession.code || type === ops.closeSession.code) return noFaults;
+    if (isKnown || type === ops.createSession.code || type === ops.closeSession.code) return noSessionErrors;
     const fault = this.mayBeLocal(sessionId) ? 0 : errorCodes.SESSIONEXPIRED;
     return { fault, ephemeralFault: errorCodes.SESSIONEXPIRED };
   }
@@ -142,12 +142,12 @@ export class PrimaryPath implements RequestPath {
   }
 
   get canLag(): boolean {
-    return this.askSync !== null;
+    return this.requestSync !== null;
   }
 
   sync(client: Client, _xid: number, nowMs: number): void {
     this.syncs += 1;
-    this.askSync!(client, nowMs);
+    this.requestSync!(client, nowMs);
   }
 
   /** Completes a sync that was queued with `requestSync`. */

@@ -5,7 +5,7 @@ import type { JuteWriter } from '@/lib/jute/writer';
 import { aclList, permissions, type Id } from '@/lib/protocol/data';
 import { errorCodes } from '@/lib/protocol/errors';
 import { writeMultiEnd, writePartHeader } from '@/lib/protocol/multi';
-import { noOther, ops, type ReadCode } from '@/lib/protocol/ops';
+import { checkAllOpsHandled, ops, type ReadCode } from '@/lib/protocol/ops';
 import { multiHeader } from '@/lib/protocol/proto';
 import * as proto from '@/lib/protocol/proto';
 import type { DataTree } from '@/server/tree/data-tree';
@@ -16,7 +16,7 @@ import type { PipelineMeter } from './meter';
 import type { PipelineSettings } from './settings';
 import { overdueOp } from './op-kinds';
 import { writeStat } from './stat-reply';
-import { addLasting, checkWatches, removeWatches, restoreWatches } from './watch-requests';
+import { addPersistentWatch, checkWatches, removeWatches, restoreWatches } from './watch-requests';
 
 /**
  * Answers all requests that need no transaction from the applied tree (the read half of Apache's
@@ -120,7 +120,7 @@ export class ReadProcessor {
       case ops.reconfig.code:
         return this.refuseReconfig(body);
       default:
-        noOther(type);
+        checkAllOpsHandled(type);
         throw new Error(`operation ${String(type)} is not a read`);
     }
   }
@@ -234,7 +234,7 @@ export class ReadProcessor {
       return errorCodes.MARSHALLINGERROR;
     }
     const isRecursive = mode === proto.watchModes.persistentRecursive;
-    addLasting(this.tree, client, path, isRecursive ? 'persistentRecursive' : 'persistent');
+    addPersistentWatch(this.tree, client, path, isRecursive ? 'persistentRecursive' : 'persistent');
     this.begin(writer, xid);
     writer.int(0);
     return 0;

@@ -1,5 +1,5 @@
 import type { Client } from './client';
-import type { AskedWrite, WriteRequest } from './requests';
+import type { AuditDetails, WriteRequest } from './requests';
 import type { Session } from '@/server/session/session-tracker';
 import type { Txn } from '@/server/tree/txn';
 
@@ -18,7 +18,7 @@ export interface PendingWrite {
   readonly client: Client | null;
   readonly receivedMs: number;
   /** Copied from the request. */
-  readonly asked?: AskedWrite | null | undefined;
+  readonly asked?: AuditDetails | null | undefined;
   readonly withStat?: ReadonlySet<number> | null | undefined;
 }
 

@@ -1,13 +1,13 @@
 import { JuteError } from '@/lib/jute/error';
 import type { JuteReader } from '@/lib/jute/reader';
-import { readAskedAcl, type Id } from '@/lib/protocol/data';
+import { readRequestedAcl, type Id } from '@/lib/protocol/data';
 import { reconfigRequest } from '@/lib/protocol/proto';
 import type { Session } from '@/server/session/session-tracker';
 
 import type { CreateFields } from './create-kinds';
 
 /** The details of a request that the audit log needs, kept until the result is known. */
-export interface AskedWrite {
+export interface AuditDetails {
   readonly operation: string;
   /** Null if the request has no path or cannot be decoded. */
   readonly path: string | null;
@@ -33,12 +33,12 @@ export interface WriteRequest {
   readonly authInfo: readonly Id[];
   readonly body: JuteReader | null;
   /** The details for the audit log. Null or absent if the write is not audited. */
-  readonly asked?: AskedWrite | null;
+  readonly asked?: AuditDetails | null;
   /** See `partsWithStat`. */
   readonly withStat?: ReadonlySet<number> | null;
 }
 
-export const noFaults = { fault: 0, ephemeralFault: 0 } as const;
+export const noSessionErrors = { fault: 0, ephemeralFault: 0 } as const;
 
 export function isReconfig(body: JuteReader): boolean {
   try {
@@ -54,7 +54,7 @@ export function isReconfig(body: JuteReader): boolean {
 export function readCreate(reader: JuteReader, hasTtl = false): CreateFields {
   const path = reader.ustring();
   const data = reader.buffer();
-  const acl = readAskedAcl(reader);
+  const acl = readRequestedAcl(reader);
   const flags = reader.int();
   return hasTtl ? { path, data, acl, flags, ttl: reader.long() } : { path, data, acl, flags };
 }

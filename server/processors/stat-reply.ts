@@ -5,7 +5,7 @@ import { column } from '@/server/tree/node-store';
 import type { DataTree } from '@/server/tree/data-tree';
 
 /** The number of ints before cversion, which are the same in StatPersisted and Stat. */
-const intsAlike = column.cversion;
+const commonInts = column.cversion;
 
 /**
  * Writes a node's Stat from its row, as clients see it: cversion also counts deletes, the owner of containers and TTL
@@ -17,7 +17,7 @@ export function writeStat(writer: JuteWriter, tree: DataTree, slot: number): voi
   const base = nodes.base(slot);
   const at = writer.reserve(statBytes);
   const { target } = writer;
-  for (let index = 0; index < intsAlike; index += 1) putInt(target, at + index * 4, row[base + index]!);
+  for (let index = 0; index < commonInts; index += 1) putInt(target, at + index * 4, row[base + index]!);
   const children = row[base + column.numChildren]!;
   const length = row[base + column.dataLength]!;
   const ownerHigh = row[base + column.ephemeralOwner]!;

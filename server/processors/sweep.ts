@@ -11,19 +11,19 @@ import { ttlMsOf } from '@/lib/protocol/owners';
 export function sweepable(tree: DataTree, wallMs: number, maxNeverUsedMs: number): readonly string[] {
   const { nodes, containers, ttls } = tree;
   const found: string[] = [];
-  const look = (paths: Iterable<string>, isOver: (slot: number, unchangedMs: number) => boolean): void => {
+  const collect = (paths: Iterable<string>, isDue: (slot: number, unchangedMs: number) => boolean): void => {
     for (const path of paths) {
       const slot = nodes.find(path);
       if (slot === noSlot || nodes.get(slot, column.numChildren) > 0) continue;
       const mtimeMs = longNumber(nodes.get(slot, column.mtime), nodes.get(slot, column.mtime + 1));
-      if (isOver(slot, wallMs - mtimeMs)) found.push(path);
+      if (isDue(slot, wallMs - mtimeMs)) found.push(path);
     }
   };
-  look(containers, (slot, unchangedMs) => {
+  collect(containers, (slot, unchangedMs) => {
     if (nodes.get(slot, column.cversion) > 0) return true;
     return maxNeverUsedMs > 0 && unchangedMs > maxNeverUsedMs;
   });
-  look(ttls, (slot, unchangedMs) => {
+  collect(ttls, (slot, unchangedMs) => {
     const owner = column.ephemeralOwner;
     const ttlMs = ttlMsOf(nodes.get(slot, owner), nodes.get(slot, owner + 1));
     return ttlMs > 0 && unchangedMs > ttlMs;

@@ -30,19 +30,21 @@ export function restoreWatches(tree: DataTree, watcher: Watcher, request: SetWat
       watcher.notify(eventTypes.NodeChildrenChanged, path, null, null);
     } else tree.childWatches.add(path, watcher);
   };
-  const isWhole =
+  const isComplete =
     each(request.dataWatches, data) &&
     each(request.existWatches, exist) &&
     each(request.childWatches, child) &&
-    each(lasting(request.persistentWatches), (path) => addLasting(tree, watcher, path, 'persistent')) &&
-    each(lasting(request.persistentRecursiveWatches), (path) =>
-      addLasting(tree, watcher, path, 'persistentRecursive'),
+    each(withoutNulls(request.persistentWatches), (path) =>
+      addPersistentWatch(tree, watcher, path, 'persistent'),
+    ) &&
+    each(withoutNulls(request.persistentRecursiveWatches), (path) =>
+      addPersistentWatch(tree, watcher, path, 'persistentRecursive'),
     );
-  return isWhole ? errorCodes.OK : errorCodes.MARSHALLINGERROR;
+  return isComplete ? errorCodes.OK : errorCodes.MARSHALLINGERROR;
 }
 
 /** Drops null paths. Apache sets a watch on them, which never fires. */
-const lasting = (paths: SetWatches2['persistentWatches']): string[] | null =>
+const withoutNulls = (paths: SetWatches2['persistentWatches']): string[] | null =>
   paths?.filter((path) => path !== null) ?? null;
 
 /** Restores the paths up to the first null. Returns false if there is a null. */
@@ -55,7 +57,7 @@ function each(list: SetWatches2['dataWatches'], restore: (path: string) => void)
 }
 
 /** A recursive watch reports every change in its subtree, so it gets no NodeChildrenChanged events. */
-export function addLasting(
+export function addPersistentWatch(
   tree: DataTree,
   watcher: Watcher,
   path: string,

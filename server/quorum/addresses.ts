@@ -28,7 +28,7 @@ export function addressesUsedTwice(config: QuorumConfig): string[] {
 
 /** Returns a message for each address that two servers share. */
 export function addressesShared(config: QuorumConfig): string[] {
-  const faults: string[] = [];
+  const errors: string[] = [];
   const usedBy = new Map<string, QuorumServer>();
   for (const server of config.servers.values()) {
     const ofClients = clientAddresses(server).filter(({ host }) => !localHost.test(host));
@@ -36,13 +36,13 @@ export function addressesShared(config: QuorumConfig): string[] {
       const other = usedBy.get(address);
       usedBy.set(address, server);
       if (other !== undefined)
-        faults.push(`server.${other.serverId} and server.${server.serverId} both use ${address}.`);
+        errors.push(`server.${other.serverId} and server.${server.serverId} both use ${address}.`);
     }
   }
-  return faults;
+  return errors;
 }
 
-export const addressFaults = (config: QuorumConfig): string[] => [
+export const addressConflicts = (config: QuorumConfig): string[] => [
   ...addressesUsedTwice(config),
   ...addressesShared(config),
 ];

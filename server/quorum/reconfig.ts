@@ -1,5 +1,5 @@
 import type { ErrorName } from '@/lib/protocol/errors';
-import { addressFaults } from './addresses';
+import { addressConflicts } from './addresses';
 import type { QuorumConfig, QuorumServer, ServerId } from './contract';
 import { isHierarchical, makeQuorumConfig, parseQuorumText, QuorumConfigError } from './quorum-config';
 import { parseServer } from './server-line';
@@ -159,8 +159,8 @@ function parseJoiner(word: string): QuorumServer {
 }
 
 function checkResult(config: QuorumConfig, context: ReconfigContext): void {
-  const known = new Set(addressFaults(context.lastSeen));
-  const clash = addressFaults(config).find((fault) => !known.has(fault));
+  const known = new Set(addressConflicts(context.lastSeen));
+  const clash = addressConflicts(config).find((fault) => !known.has(fault));
   if (clash !== undefined) throw new Refusal('BADARGUMENTS', clash, true);
   if (!context.multiAddressEnabled) refuseSeveralAddresses(config);
   const votersMin = context.standaloneEnabled ? 2 : 1;

@@ -18,21 +18,21 @@ interface Address {
 
 /** Returns an error message if the line is invalid. */
 export function parseServer(serverId: ServerId, value: string): QuorumServer | string {
-  const fault = (reason: string): string => `server.${serverId}=${value}: ${reason}.`;
+  const invalid = (reason: string): string => `server.${serverId}=${value}: ${reason}.`;
   const [quorum = '', client = '', secureClient = '', ...more] = value.split(';').map((part) => part.trim());
-  if (more.some((part) => part !== '')) return fault(`it has more than two ";", the form is ${form}`);
+  if (more.some((part) => part !== '')) return invalid(`it has more than two ";", the form is ${form}`);
   const read: Address[] = [];
   for (const part of quorum.split('|')) {
     const address = parseAddress(part.trim());
-    if (typeof address === 'string') return fault(address);
+    if (typeof address === 'string') return invalid(address);
     read.push(address);
   }
   const types = new Set(read.flatMap(({ type }) => (type === null ? [] : [type])));
-  if (types.size > 1) return fault('its addresses have different roles');
+  if (types.size > 1) return invalid('its addresses have different roles');
   const clientAddress = parseClient(client);
-  if (typeof clientAddress === 'string') return fault(clientAddress);
+  if (typeof clientAddress === 'string') return invalid(clientAddress);
   const secureClientAddress = parseClient(secureClient);
-  if (typeof secureClientAddress === 'string') return fault(secureClientAddress);
+  if (typeof secureClientAddress === 'string') return invalid(secureClientAddress);
   const addresses = read.map(({ address }) => address).sort(byHost);
   return { serverId, addresses, type: [...types][0] ?? 'participant', clientAddress, secureClientAddress };
 }

@@ -12,7 +12,7 @@ import { startingAfter } from '@/server/transport/transport';
 import type { History } from '@/server/zab/history';
 import { Learner } from '@/server/zab/learner';
 import type { ZabSettings } from '@/server/zab/options';
-import { Lag, type Writes } from './lag';
+import { LeaderLag, type WriteProgress } from './lag';
 
 /**
  * The recorder's connection to a leader, as an observer that serves no clients. It announces no config or epoch of its
@@ -68,14 +68,14 @@ const probeSession = 0n;
 
 export class FollowedLeader implements LearnerHost {
   private learner: Learner | null = null;
-  private lag: Lag | null = null;
+  private lag: LeaderLag | null = null;
   private dialling: Dialling;
   /** The address of this connection, and the addresses already tried. */
   private address: HostPort | null = null;
   private readonly tried = new Set<HostPort>();
   private isOffered = false;
   private hasSnapshotBegun = false;
-  private isLevel = false;
+  private isInSync = false;
 
   constructor(
     private readonly parts: FollowedParts,
@@ -98,7 +98,7 @@ export class FollowedLeader implements LearnerHost {
     const { serverId, settings, history, storage, state, warn } = this.parts;
     const fixed = { isObserver: true, configVersion: 0n, host: this, nowMs };
     const learner = new Learner({ serverId, settings, history, storage, state, warn, ...fixed }, link);
-    const lag = new Lag(nowMs);
+    const lag = new LeaderLag(nowMs);
     [this.learner, this.lag, this.address] = [learner, lag, address];
     return {
       bytes: (chunk, atMs) => {
@@ -122,7 +122,7 @@ export class FollowedLeader implements LearnerHost {
     return this.lag?.behindMs(nowMs) ?? 0;
   }
 
-  observe(writes: Writes): void {
+  observe(writes: WriteProgress): void {
     this.lag?.observe(writes);
   }
 
@@ -138,8 +138,8 @@ export class FollowedLeader implements LearnerHost {
 
   revalidated(): void {
     this.lag!.answered();
-    if (this.isLevel) return;
-    this.isLevel = true;
+    if (this.isInSync) return;
+    this.isInSync = true;
     this.events.level(this.lag!.syncBytes);
   }
 

@@ -1,4 +1,4 @@
-import type { ChangeDraft, Image } from '@/lib/data/history/changes';
+import type { ChangeDraft, ZnodeImage } from '@/lib/data/history/changes';
 import type { HistoryWriter } from '@/lib/data/history/writer';
 import type { Database } from '@/server/processors/database';
 import { SnapshotDamage } from '@/server/storage/snapshot-reader';
@@ -13,7 +13,7 @@ import { TreeDifference } from './tree-difference';
 /** The limit on known changes in memory. Above it, they are treated as missed. */
 const knownBytesMax = 32 << 20;
 
-export class Gap {
+export class RecordingGap {
   private known: ChangeDraft[] | null = [];
   private knownBytes = 0;
 
@@ -43,7 +43,7 @@ export class Gap {
   async close(database: Database, oldTree: OldTree, writer: HistoryWriter, nowMs: number): Promise<void> {
     if (this.known === null) this.extend(nowMs);
     const isCompared = oldTree.zxid !== null && (await this.compare(database, oldTree, writer));
-    if (isCompared !== 'equal') writer.add(this.line(isCompared ? null : undefined));
+    if (isCompared !== 'equal') writer.add(this.gapRecord(isCompared ? null : undefined));
     for (const change of this.known ?? []) writer.add(change);
   }
 
@@ -73,32 +73,35 @@ export class Gap {
       await difference.end();
     } catch (error) {
       if (!(error instanceof SnapshotDamage)) throw error;
-      writer.takeBack();
+      writer.rollBack();
       return false;
     }
     if (difference.isOther) {
-      writer.takeBack();
+      writer.rollBack();
       return false;
     }
     this.known = this.known && recalled(this.known, difference.recalled);
     return count === 0 && this.doubted !== null ? 'equal' : true;
   }
 
-  private line(before: null | undefined): ChangeDraft {
+  private gapRecord(before: null | undefined): ChangeDraft {
     const { fromMs, toMs } = this;
     const facts = { path: '/', atMs: toMs, sinceMs: fromMs, zxid: 0n, session: 0n };
     return { kind: 'gap', ...facts, before, after: null };
   }
 }
 
-function firstImages(changes: readonly ChangeDraft[]): Map<string, Image | null | undefined> {
-  const first = new Map<string, Image | null | undefined>();
+function firstImages(changes: readonly ChangeDraft[]): Map<string, ZnodeImage | null | undefined> {
+  const first = new Map<string, ZnodeImage | null | undefined>();
   for (const { path, before } of changes) if (!first.has(path)) first.set(path, before);
   return first;
 }
 
 /** Fills in the unknown `before` of each path's first change from the old tree. */
-function recalled(changes: readonly ChangeDraft[], images: ReadonlyMap<string, Image | null>): ChangeDraft[] {
+function recalled(
+  changes: readonly ChangeDraft[],
+  images: ReadonlyMap<string, ZnodeImage | null>,
+): ChangeDraft[] {
   const met = new Set<string>();
   return changes.map((change) => {
     const isFirst = !met.has(change.path);

@@ -1,14 +1,14 @@
-import type { Image } from '@/lib/data/history/changes';
+import type { ZnodeImage } from '@/lib/data/history/changes';
 import type { DataTree } from '@/server/tree/data-tree';
 import { column, noSlot } from '@/server/tree/node-store';
 
 /** Returns a copy of the znode's current state, or null if it does not exist. */
-export function imageAt(tree: DataTree, path: string): Image | null {
+export function imageAt(tree: DataTree, path: string): ZnodeImage | null {
   const slot = tree.nodes.find(path);
   return slot === noSlot ? null : imageOf(tree, slot);
 }
 
-export function imageOf(tree: DataTree, slot: number): Image {
+export function imageOf(tree: DataTree, slot: number): ZnodeImage {
   const { nodes } = tree;
   const data = nodes.data(slot);
   const numChildren = nodes.get(slot, column.numChildren);

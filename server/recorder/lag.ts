@@ -10,7 +10,7 @@ import { zxidEpoch } from '@/lib/protocol/zxid';
  */
 
 /** With a longer lag, the recorder is not up to date. */
-export const currentMs = 3_000;
+export const upToDateLagMsMax = 3_000;
 /** With the usual `tickTime` and `syncLimit`, a leader queues this long for a hung follower. */
 const lagMsMax = 10_000;
 /**
@@ -30,13 +30,13 @@ const assumedBytes = 4_096;
 /** The limit for a slow sync while no member reports its zxid. */
 const unobservedMsMax = 120_000;
 
-export interface Writes {
+export interface WriteProgress {
   readonly zxid: bigint;
   /** The size of the leader's last proposal. */
   readonly proposalBytes: number | null;
 }
 
-export class Lag {
+export class LeaderLag {
   /** The time during which the link was delivering data. */
   private busyMs = 0;
   private heardMs: number;
@@ -63,7 +63,7 @@ export class Lag {
   }
 
   /** Updates the backlog estimate from the ensemble's progress during a sync. */
-  observe({ zxid, proposalBytes }: Writes): void {
+  observe({ zxid, proposalBytes }: WriteProgress): void {
     const backlog = (this.backlog ??= { zxid, bytes: 0, busyMs: 0 });
     const difference = zxidEpoch(zxid) === zxidEpoch(backlog.zxid) ? zxid - backlog.zxid : 0n;
     // Within one epoch, the difference fits into 32 bits.

@@ -11,7 +11,7 @@ import type {
   ToRecorder,
   WatchMessage,
 } from '@/lib/data/history/recorder-messages';
-import { TellingWriter, ToldChanges } from './told-changes';
+import { ReportingHistoryWriter, ChangeReporter } from './told-changes';
 import { tickMs } from './usual-settings';
 
 /**
@@ -19,16 +19,16 @@ import { tickMs } from './usual-settings';
  * the console.
  */
 
-const tellEveryMs = 250;
+const statusEveryMs = 250;
 const aliveEveryMs = 1_000;
 
-function tell(message: FromRecorder): void {
+function sendToConsole(message: FromRecorder): void {
   // Without a callback, a broken channel would crash the process before it has written its pending changes.
   if (process.connected) process.send?.(message, () => {});
 }
 
 function fail(error: Error): void {
-  tell({ type: 'failed', reason: error.message });
+  sendToConsole({ type: 'failed', reason: error.message });
   process.exit(1);
 }
 
@@ -48,33 +48,33 @@ async function start(settings: RecorderSettings): Promise<Recorder> {
   const nowMs = (): number => performance.now();
   const hashSeed = randomInt(2 ** 31);
   const database = new Database(new SessionTracker(tickMs, nowMs()), true, nowMs, 'on', hashSeed);
-  const told = new ToldChanges((znode) => imageAt(database.tree, znode), tell);
-  const writer = new TellingWriter(path.join(settings.folder, 'changes'), settings.bounds, told);
+  const reporter = new ChangeReporter((znode) => imageAt(database.tree, znode), sendToConsole);
+  const writer = new ReportingHistoryWriter(path.join(settings.folder, 'changes'), settings.bounds, reporter);
   const recorder = new Recorder({ settings, database, writer, storage, warn, failed: fail, nowMs: Date.now });
   await recorder.start();
-  watch = (message) => told.watch(message, database.lastApplied, recorder.status().phase === 'level');
+  watch = (message) => reporter.watch(message, database.lastApplied, recorder.status().phase === 'level');
   return recorder;
 }
 
-function tellOf(recorder: Recorder): NodeJS.Timeout {
+function startStatusReports(recorder: Recorder): NodeJS.Timeout {
   let lastSent = '';
-  setInterval(() => tell({ type: 'alive' }), aliveEveryMs).unref();
+  setInterval(() => sendToConsole({ type: 'alive' }), aliveEveryMs).unref();
   return setInterval(() => {
     const status = recorder.status();
     const text = JSON.stringify(status);
-    if (text !== lastSent) tell({ type: 'status', status });
+    if (text !== lastSent) sendToConsole({ type: 'status', status });
     lastSent = text;
     const began = recorder.notes.takeBegan();
-    if (began.length > 0) tell({ type: 'sessions', began });
-  }, tellEveryMs);
+    if (began.length > 0) sendToConsole({ type: 'sessions', began });
+  }, statusEveryMs);
 }
 
 let recorder: Promise<Recorder> | null = null;
 let watch: (message: WatchMessage) => void;
-let telling: NodeJS.Timeout | undefined;
+let statusTimer: NodeJS.Timeout | undefined;
 
 async function stop(): Promise<void> {
-  clearInterval(telling);
+  clearInterval(statusTimer);
   await (await recorder)?.stop();
   process.exit(0);
 }
@@ -82,7 +82,7 @@ async function stop(): Promise<void> {
 process.on('message', (message: ToRecorder) => {
   if (message.type === 'start') {
     recorder = start(message.settings);
-    recorder.then((started) => void (telling = tellOf(started)), fail);
+    recorder.then((started) => void (statusTimer = startStatusReports(started)), fail);
   } else if (message.type === 'watch') void recorder?.then(() => watch(message)).catch(() => undefined);
   else if (message.type === 'writes')
     void recorder?.then((started) => started.observe(message)).catch(() => undefined);

@@ -6,9 +6,9 @@ import { toleranceMs } from '@/lib/data/history/leader-clock';
 import type { HistoryWriter } from '@/lib/data/history/writer';
 import type { Database } from '@/server/processors/database';
 import { readTxn, type Txn } from '@/server/tree/txn';
-import { Gap } from './gap';
+import { RecordingGap } from './gap';
 import type { OldTree } from './old-tree';
-import { SessionLives } from './session-lives';
+import { SessionLifetimes } from './session-lives';
 import { TreeChanges } from './tree-changes';
 
 /**
@@ -19,7 +19,7 @@ import { TreeChanges } from './tree-changes';
 /** The longest time before yielding to the event loop. */
 const sliceMs = 8;
 /** The minimum interval between resyncs after a mismatch, because digests of Apache's members can differ anyway. */
-const doubtEveryMs = 3_600_000;
+const resyncEveryMs = 3_600_000;
 
 /** A leader pings more often than this. After a longer silence, arriving data may be stale. */
 const silenceMs = 3_000;
@@ -35,7 +35,7 @@ export interface BeganSession {
   readonly atMs: number;
 }
 
-export interface NotesParts {
+export interface TxnApplierParts {
   readonly database: Database;
   readonly writer: HistoryWriter;
   readonly oldTree: OldTree;
@@ -47,7 +47,7 @@ export interface NotesParts {
   readonly nowMs: () => number;
 }
 
-export class Notes {
+export class TxnApplier {
   private readonly waiting = new Fifo<Received | (() => Promise<void>)>();
   private waitingBytes = 0;
   private isScheduled = false;
@@ -56,24 +56,24 @@ export class Notes {
   private readonly changes: TreeChanges;
   private began: BeganSession[] = [];
   private whenEmpty: (() => void)[] = [];
-  private gap: Gap | null = null;
+  private gap: RecordingGap | null = null;
   /** The tree in memory is incomplete or missing. */
   private isPartial = false;
   /** The changes that did not match the tree. No later transaction is applied. */
   private doubted: ChangeDraft[] | null = null;
   private doubtedMs = -Infinity;
   private mismatch = false;
-  private readonly sessions: SessionLives;
-  private isLevel = false;
+  private readonly sessions: SessionLifetimes;
+  private isInSync = false;
   /** The leader has sent everything that was missing. Some of it may still be queued here. */
   private isLive = false;
   private heardMs = 0;
   private confirmedMs = 0;
   private steadySinceMs = 0;
 
-  constructor(private readonly parts: NotesParts) {
+  constructor(private readonly parts: TxnApplierParts) {
     this.changes = new TreeChanges(parts.database);
-    this.sessions = new SessionLives((period) => parts.writer.note(period));
+    this.sessions = new SessionLifetimes((period) => parts.writer.note(period));
     parts.database.onDigestMismatch = () => void (this.mismatch = true);
   }
 
@@ -176,7 +176,7 @@ export class Notes {
     const what = this.mismatch ? 'the digest of' : 'the state before';
     const reason = `${what} ${formatZxid(zxid)} does not match the recorded tree`;
     const nowMs = performance.now();
-    if (nowMs - this.doubtedMs < doubtEveryMs) return false;
+    if (nowMs - this.doubtedMs < resyncEveryMs) return false;
     this.doubtedMs = nowMs;
     if (this.gap === null) this.parts.writer.flush(before, beforeMs);
     this.doubted = changes;
@@ -200,7 +200,7 @@ export class Notes {
   flush(): void {
     const { database } = this.parts;
     // There is no position before the first tree has arrived. A new ensemble is in sync at zxid 0.
-    const hasNone = database.lastApplied <= 0n && !this.isLevel;
+    const hasNone = database.lastApplied <= 0n && !this.isInSync;
     if (hasNone || this.isPartial || this.gap !== null || this.doubted !== null) return;
     this.write();
   }
@@ -216,14 +216,14 @@ export class Notes {
     const { writer, nowMs } = this.parts;
     const { confirmedMs } = this;
     const isCurrent =
-      this.isLevel && this.isIdle && !writer.clock.isLate && confirmedMs >= this.steadySinceMs;
+      this.isInSync && this.isIdle && !writer.clock.isLate && confirmedMs >= this.steadySinceMs;
     return Math.max(writer.clock.lastMs, writer.knownMs ?? nowMs(), isCurrent ? confirmedMs : 0);
   }
 
   /** Called when the connection ends. Changes may be missed from now on. */
   left(): void {
     this.flush();
-    this.isLevel = this.isLive = false;
+    this.isInSync = this.isLive = false;
     this.parts.writer.clock.disconnected();
   }
 
@@ -273,7 +273,7 @@ export class Notes {
     this.sessions.forget();
     if (knownMs === null) return;
     clock.lastMs = Math.max(clock.lastMs, knownMs);
-    this.gap ??= new Gap(knownMs, Math.max(knownMs, this.parts.nowMs()), this.doubted);
+    this.gap ??= new RecordingGap(knownMs, Math.max(knownMs, this.parts.nowMs()), this.doubted);
   }
 
   /** Detects a gap left by an earlier process that ended while it was replacing the tree. */
@@ -292,7 +292,7 @@ export class Notes {
 
   private isExact(): void {
     this.changes.isFuzzy = false;
-    this.parts.database.isExact();
+    this.parts.database.markExact();
   }
 
   /**
@@ -305,7 +305,7 @@ export class Notes {
       if (this.doubted !== null) return;
       this.isExact();
       await this.closeGap();
-      this.isLevel = isStill();
+      this.isInSync = isStill();
     });
     this.schedule();
   }

@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { formatZxid, zxidNone } from '@/lib/protocol/zxid';
-import type { Budget } from '@/lib/data/history/budget';
+import type { RecorderBudget } from '@/lib/data/history/budget';
 import { openBudget } from '@/lib/data/history/budget-file';
 import type { HistoryWriter } from '@/lib/data/history/writer';
 import { KerberosClient } from '@/lib/sasl/kerberos-client';
@@ -13,8 +13,8 @@ import { SocketTransport } from '@/server/transport/socket-transport';
 import { startingAfter } from '@/server/transport/transport';
 import { History } from '@/server/zab/history';
 import { FollowedLeader, noEpochs } from './followed-leader';
-import { currentMs } from './lag';
-import { Notes } from './notes';
+import { upToDateLagMsMax } from './lag';
+import { TxnApplier } from './notes';
 import { OldTree } from './old-tree';
 import { relayed } from './relayed';
 import { ReplacedTree } from './replaced-tree';
@@ -55,12 +55,12 @@ export interface RecorderParts {
 }
 
 export class Recorder {
-  readonly notes: Notes;
+  readonly notes: TxnApplier;
   private history!: History;
   private leader: readonly HostPort[] = [];
   /** The same addresses, in the order of the next attempt. */
   private order: readonly HostPort[] = [];
-  private readonly budget: Budget;
+  private readonly budget: RecorderBudget;
   private following: FollowedLeader | null = null;
   private phase: RecorderPhase = 'waiting';
   private lateAnswersLeft = 0;
@@ -76,8 +76,8 @@ export class Recorder {
     const { settings, database, writer, warn, failed, nowMs } = parts;
     this.budget = openBudget(settings.folder, nowMs, settings.firstPauseMs);
     const oldTree = new OldTree(path.join(settings.folder, 'before'));
-    const doubts = (reason: string): void => this.startAnew(reason);
-    this.notes = new Notes({ database, writer, oldTree, doubts, failed, warn, nowMs });
+    const doubts = (reason: string): void => this.resync(reason);
+    this.notes = new TxnApplier({ database, writer, oldTree, doubts, failed, warn, nowMs });
     const common = { keepAlive: true, listensOnAllIps: false, patienceMs: null, authTimeoutMs: 10_000 };
     const { tls, sasl } = settings;
     const login = sasl !== null && 'naming' in sasl ? new KerberosClient(sasl.login, sasl.naming) : sasl;
@@ -209,7 +209,7 @@ export class Recorder {
         notes.left();
         // Rotate the addresses, so that one that uses up a whole attempt is not always first.
         if (this.phase === 'connecting') this.order = startingAfter(this.order, this.order[0]!);
-        this.again(reason);
+        this.retryLater(reason);
       },
     });
     this.following = following;
@@ -222,7 +222,7 @@ export class Recorder {
     this.reason = null;
   }
 
-  private again(reason: string): void {
+  private retryLater(reason: string): void {
     this.reason = reason;
     this.phase = 'connecting';
     this.retry = setTimeout(() => this.connect(), this.retryMs);
@@ -235,7 +235,7 @@ export class Recorder {
     this.lateAnswersLeft -= 1;
     const reason = 'the leader has not yet applied what it sent';
     this.leave(reason);
-    this.again(reason);
+    this.retryLater(reason);
     return true;
   }
 
@@ -251,7 +251,7 @@ export class Recorder {
   }
 
   /** Discards the local position, so that the leader sends its whole tree. */
-  private startAnew(reason: string): void {
+  private resync(reason: string): void {
     // Without timers, recovery from disk is still running.
     if (this.timers.length === 0) return;
     this.leave(reason);
@@ -284,7 +284,7 @@ export class Recorder {
     }
     if (following === null || phase === 'connecting') return { phase, reason };
     const behindMs = following.behindMs(this.monotonicMs()) + this.notes.waitedMs;
-    if (phase === 'level' && behindMs <= currentMs) return { phase, reason };
+    if (phase === 'level' && behindMs <= upToDateLagMsMax) return { phase, reason };
     const behindSeconds = Math.round(behindMs / 1000);
     return { phase: phase === 'level' ? 'lagging' : phase, reason, behindSeconds };
   }

@@ -2,7 +2,7 @@ import type { PeerStorage } from '@/server/peer/peer-storage';
 import type { LoggedTxn, ZabState, ZabStorage } from '@/server/zab/contract';
 import type { History } from '@/server/zab/history';
 import { zxidEpoch, zxidNone } from '@/lib/protocol/zxid';
-import type { Notes } from './notes';
+import type { TxnApplier } from './notes';
 
 /**
  * The recorder's storage and tree, as the learner uses them. Where a member would truncate or reload from disk, the
@@ -11,7 +11,7 @@ import type { Notes } from './notes';
 export class ReplacedTree implements ZabStorage, ZabState {
   constructor(
     private readonly disk: PeerStorage,
-    private readonly notes: Notes,
+    private readonly notes: TxnApplier,
     private readonly history: History,
     private readonly handle: (event: () => void) => void,
     private readonly failed: (error: Error) => void,

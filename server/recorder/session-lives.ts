@@ -4,7 +4,7 @@ import type { Period } from '@/lib/data/history/periods';
 import type { Txn } from '@/server/tree/txn';
 
 /** Records the lifetimes of sessions that write. A history has all of a session's changes only if it covers that time. */
-export class SessionLives {
+export class SessionLifetimes {
   private readonly began = new Map<bigint, number>();
   private readonly writers = new Set<bigint>();
 

@@ -1,16 +1,16 @@
 import { JuteWriter } from '@/lib/jute/writer';
 import { stat as statRecord, type Stat } from '@/lib/protocol/data';
 import { formatZxid } from '@/lib/protocol/zxid';
-import type { ChangeDraft, Image } from '@/lib/data/history/changes';
+import type { ChangeDraft, ZnodeImage } from '@/lib/data/history/changes';
 import { type HistoryBounds, HistoryWriter } from '@/lib/data/history/writer';
-import type { FromRecorder, ToldChange, WatchMessage } from '@/lib/data/history/recorder-messages';
+import type { FromRecorder, RecorderChangeEvent, WatchMessage } from '@/lib/data/history/recorder-messages';
 
 /**
  * Reports changes of watched znodes to the console immediately, with their new Stats. So the console needs no watches
  * or reads on the members.
  */
 
-const togetherMs = 20;
+const batchMs = 20;
 /** A larger batch is reported only as missed. */
 const waitingMax = 2_000;
 /** The console recognises its own writes by their zxids. A longer burst is never one of them. */
@@ -31,18 +31,18 @@ export function packStat(stat: Stat): string {
 }
 
 /** Whether everyone may read the znode. Otherwise its name and Stat are only for authorized users. */
-const isOpen = ({ acl }: Image): boolean =>
+const isOpen = ({ acl }: ZnodeImage): boolean =>
   acl.some(({ scheme, id, perms }) => scheme === 'world' && id === 'anyone' && (perms & 1) === 1);
 
 interface Waiting {
   readonly path: string;
-  readonly kind: ToldChange['kind'];
+  readonly kind: RecorderChangeEvent['kind'];
   readonly zxids: string[];
   /** Undefined if the Stat is looked up when the change is sent. */
-  image: Image | null | undefined;
+  image: ZnodeImage | null | undefined;
 }
 
-export class ToldChanges {
+export class ChangeReporter {
   private readonly nodes = new Set<string>();
   private readonly subtrees = new Set<string>();
   private readonly waiting = new Map<string, Waiting>();
@@ -50,12 +50,12 @@ export class ToldChanges {
   private timer: NodeJS.Timeout | null = null;
 
   constructor(
-    private readonly imageAt: (path: string) => Image | null,
-    private readonly tell: (message: FromRecorder) => void,
+    private readonly imageAt: (path: string) => ZnodeImage | null,
+    private readonly send: (message: FromRecorder) => void,
   ) {}
 
   /** Updates the watched paths, and replies with their Stats as of `zxid`. */
-  watch({ id, nodes, subtrees, ended }: WatchMessage, zxid: bigint, isLevel: boolean): void {
+  watch({ id, nodes, subtrees, ended }: WatchMessage, zxid: bigint, isInSync: boolean): void {
     for (const path of ended.nodes) this.nodes.delete(path);
     for (const path of ended.subtrees) this.subtrees.delete(path);
     for (const path of nodes) this.nodes.add(path);
@@ -67,7 +67,7 @@ export class ToldChanges {
       const image = this.imageAt(path);
       return image && packStat(image.stat);
     });
-    this.tell({ type: 'watched', id, zxid: formatZxid(zxid), stats: isLevel ? stats : null });
+    this.send({ type: 'watched', id, zxid: formatZxid(zxid), stats: isInSync ? stats : null });
   }
 
   add({ kind, path, zxid, before, after }: ChangeDraft): void {
@@ -88,7 +88,12 @@ export class ToldChanges {
     }
   }
 
-  private put(path: string, kind: ToldChange['kind'], zxid: bigint, image: Image | null | undefined): void {
+  private put(
+    path: string,
+    kind: RecorderChangeEvent['kind'],
+    zxid: bigint,
+    image: ZnodeImage | null | undefined,
+  ): void {
     if (this.isMissed) return;
     const key = `${kind} ${path}`;
     const known = this.waiting.get(key) ?? { path, kind, zxids: [], image };
@@ -97,20 +102,20 @@ export class ToldChanges {
     this.waiting.delete(key);
     this.waiting.set(key, known);
     if (this.waiting.size > waitingMax) this.miss();
-    this.timer ??= setTimeout(() => this.flush(), togetherMs);
+    this.timer ??= setTimeout(() => this.flush(), batchMs);
   }
 
   private miss(): void {
     this.isMissed = true;
     this.waiting.clear();
-    this.timer ??= setTimeout(() => this.flush(), togetherMs);
+    this.timer ??= setTimeout(() => this.flush(), batchMs);
   }
 
   private flush(): void {
     if (this.timer === null) return;
     clearTimeout(this.timer);
     this.timer = null;
-    const changes = [...this.waiting.values()].map(({ path, kind, zxids, image }): ToldChange => {
+    const changes = [...this.waiting.values()].map(({ path, kind, zxids, image }): RecorderChangeEvent => {
       const now = image === undefined ? this.imageAt(path) : image;
       const isThere = kind !== 'deleted' && now !== null;
       return {
@@ -122,23 +127,23 @@ export class ToldChanges {
       };
     });
     this.waiting.clear();
-    this.tell({ type: 'changed', changes, isMissed: this.isMissed });
+    this.send({ type: 'changed', changes, isMissed: this.isMissed });
     this.isMissed = false;
   }
 }
 
 /** A history writer that also reports each change. */
-export class TellingWriter extends HistoryWriter {
+export class ReportingHistoryWriter extends HistoryWriter {
   constructor(
     folder: string,
     bounds: HistoryBounds,
-    private readonly told: ToldChanges,
+    private readonly reporter: ChangeReporter,
   ) {
     super(folder, bounds);
   }
 
   override add(change: ChangeDraft): void {
     super.add(change);
-    this.told.add(change);
+    this.reporter.add(change);
   }
 }

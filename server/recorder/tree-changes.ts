@@ -1,4 +1,4 @@
-import type { ChangeDraft, Image } from '@/lib/data/history/changes';
+import type { ChangeDraft, ZnodeImage } from '@/lib/data/history/changes';
 import { ops } from '@/lib/protocol/ops';
 import type { Database } from '@/server/processors/database';
 import { touchedBy, type Touch } from '@/server/tree/touched';
@@ -30,8 +30,8 @@ export class TreeChanges {
     return touched.flatMap(([path, kind], index) => {
       const was = before[index]!;
       const after = imageAt(tree, path);
-      if (parts === null) return exactly(made, path, kind, was, after);
-      return roughly(made, path, kind, was, after, parts.get(path));
+      if (parts === null) return exactChanges(made, path, kind, was, after);
+      return fuzzyChanges(made, path, kind, was, after, parts.get(path));
     });
   }
 }
@@ -42,8 +42,8 @@ function change(
   made: Made,
   path: string,
   kind: Touch,
-  before: Image | null | undefined,
-  after: Image | null,
+  before: ZnodeImage | null | undefined,
+  after: ZnodeImage | null,
 ): ChangeDraft {
   return {
     kind,
@@ -57,12 +57,12 @@ function change(
   };
 }
 
-function exactly(
+function exactChanges(
   made: Made,
   path: string,
   kind: Touch,
-  before: Image | null,
-  after: Image | null,
+  before: ZnodeImage | null,
+  after: ZnodeImage | null,
 ): ChangeDraft[] {
   // The znode was created and deleted in one transaction, so it was never visible.
   if (after === null && before === null) return [];
@@ -72,12 +72,12 @@ function exactly(
 }
 
 /** Derives the changes on a fuzzy tree, which may already include this transaction or later ones. */
-function roughly(
+function fuzzyChanges(
   made: Made,
   path: string,
   kind: Touch,
-  was: Image | null,
-  after: Image | null,
+  was: ZnodeImage | null,
+  after: ZnodeImage | null,
   part: Parts | undefined,
 ): ChangeDraft[] {
   const isGone = kind === 'delete' || kind === 'sessionEnd';
@@ -105,7 +105,7 @@ function partsOf(txn: Txn): ReadonlyMap<string, Parts> {
 }
 
 /** Reconstructs the state after a transaction, if the tree already shows a later one. */
-function leftBy(part: Txn, later: Image | null): Image {
+function leftBy(part: Txn, later: ZnodeImage | null): ZnodeImage {
   const isMade = isCreateType(part.type);
   const isSet = isMade || part.type === ops.setData.code || part.type === ops.reconfig.code;
   const data = isSet ? part.data : (later?.data ?? null);

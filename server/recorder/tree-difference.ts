@@ -2,7 +2,7 @@ import { setImmediate as turn } from 'node:timers/promises';
 import { highHalf, lowHalf } from '@/lib/base/ints';
 import type { JuteReader } from '@/lib/jute/reader';
 import { openAcl, type Acl } from '@/lib/protocol/data';
-import type { ChangeDraft, Image } from '@/lib/data/history/changes';
+import type { ChangeDraft, ZnodeImage } from '@/lib/data/history/changes';
 import type { Database } from '@/server/processors/database';
 import type { SnapshotSink } from '@/server/storage/contract';
 import { closedAcl, openAclId } from '@/server/tree/acl-cache';
@@ -17,7 +17,7 @@ import { imageOf } from './images';
 export interface DifferenceParts {
   readonly database: Database;
   /** Each path's state before its first known change in the new tree. */
-  readonly known: ReadonlyMap<string, Image | null | undefined>;
+  readonly known: ReadonlyMap<string, ZnodeImage | null | undefined>;
   /** The end of the old tree, and the time from which changes are known. */
   readonly fromMs: number;
   readonly toMs: number;
@@ -27,8 +27,8 @@ export interface DifferenceParts {
   readonly found: (changes: readonly ChangeDraft[]) => void;
 }
 
-const bytesTogether = 8 << 20;
-const walkedTogether = 5_000;
+const batchBytesMax = 8 << 20;
+const znodesPerYield = 5_000;
 /** If an old tree has more znodes than this, and none survives, the new tree is from another ensemble. */
 const znodesLeftOut = 100;
 
@@ -47,7 +47,7 @@ export class TreeDifference implements SnapshotSink {
   private strange = 0;
   private isOlder = false;
   /** The old tree's znodes for known changes whose `before` is unknown. */
-  readonly recalled = new Map<string, Image | null>();
+  readonly recalled = new Map<string, ZnodeImage | null>();
 
   constructor(private readonly parts: DifferenceParts) {}
 
@@ -124,7 +124,7 @@ export class TreeDifference implements SnapshotSink {
     return isMarked && isEqual(nodes.data(slot), data);
   }
 
-  private now(slot: number): Image {
+  private now(slot: number): ZnodeImage {
     return imageOf(this.parts.database.tree, slot);
   }
 
@@ -133,7 +133,7 @@ export class TreeDifference implements SnapshotSink {
   }
 
   /** A snapshot does not store the number of children. */
-  private oldImage(data: Buffer | null, aclId: number): Image {
+  private oldImage(data: Buffer | null, aclId: number): ZnodeImage {
     const { ints } = this;
     return {
       data: data && Buffer.from(data),
@@ -154,7 +154,7 @@ export class TreeDifference implements SnapshotSink {
     };
   }
 
-  private compare(path: string, old: Image | null, now: Image | null): void {
+  private compare(path: string, old: ZnodeImage | null, now: ZnodeImage | null): void {
     if (old !== null && now !== null && old.stat.czxid === now.stat.czxid)
       return this.changed(path, old, now);
     // A replaced znode was deleted no later than its successor was created.
@@ -164,7 +164,7 @@ export class TreeDifference implements SnapshotSink {
   }
 
   /** Records value and ACL changes separately, as separate transactions made them. */
-  private changed(path: string, old: Image, now: Image): void {
+  private changed(path: string, old: ZnodeImage, now: ZnodeImage): void {
     const isSet = old.stat.mzxid !== now.stat.mzxid || !isEqual(old.data, now.data);
     const hasAcl = old.stat.aversion !== now.stat.aversion;
     const between = { stat: { ...now.stat, aversion: old.stat.aversion }, data: now.data, acl: old.acl };
@@ -172,7 +172,7 @@ export class TreeDifference implements SnapshotSink {
     if (hasAcl) this.add(path, 'acl', isSet ? between : old, now, 0n, null);
   }
 
-  private isEnded({ stat }: Image): boolean {
+  private isEnded({ stat }: ZnodeImage): boolean {
     const { sessions, tree } = this.parts.database;
     const owner = stat.ephemeralOwner;
     return tree.kindOf(highHalf(owner), lowHalf(owner)) === 'session' && sessions.get(owner) === undefined;
@@ -181,8 +181,8 @@ export class TreeDifference implements SnapshotSink {
   private add(
     path: string,
     kind: ChangeDraft['kind'],
-    before: Image | null,
-    after: Image | null,
+    before: ZnodeImage | null,
+    after: ZnodeImage | null,
     zxid: bigint,
     time: bigint | null,
   ): void {
@@ -190,7 +190,7 @@ export class TreeDifference implements SnapshotSink {
     const atMs = time === null ? toMs : Math.min(Math.max(Number(time) + offsetMs, fromMs), toMs);
     this.batch.push({ kind, path, atMs, zxid, session: 0n, sinceMs: fromMs, before, after });
     this.batchBytes += 500 + (before?.data?.length ?? 0) + (after?.data?.length ?? 0);
-    if (this.batchBytes > bytesTogether) this.flush();
+    if (this.batchBytes > batchBytesMax) this.flush();
   }
 
   private flush(): void {
@@ -211,7 +211,7 @@ export class TreeDifference implements SnapshotSink {
         if (!known.has(path) && !isReserved(path)) this.compare(path, null, this.now(slot));
       }
       walked += 1;
-      if (walked % walkedTogether === 0) await turn();
+      if (walked % znodesPerYield === 0) await turn();
     }
     for (const [path, found] of known) if (found && !this.met.has(path)) this.compare(path, null, found);
     this.flush();

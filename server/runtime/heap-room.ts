@@ -6,16 +6,16 @@ import { getHeapSpaceStatistics, setFlagsFromString } from 'node:v8';
  * V8 has no setting in bytes, so this adjusts the percentage to the heap size.
  */
 
-const roomBytes = 48 << 20;
+const headroomBytes = 48 << 20;
 const checkEveryMs = 2_000;
 
 /** Rounded to a multiple of 100, so that it rarely changes. 0 (for a large heap) selects V8's default. */
 function growthPercent(heapBytes: number): number {
-  return Math.round(roomBytes / heapBytes) * 100;
+  return Math.round(headroomBytes / heapBytes) * 100;
 }
 
 /** Use this only in a process that runs a single server. It does nothing if the operator has set the V8 flag. */
-export function keepHeapRoom(): void {
+export function tuneHeapGrowth(): void {
   if (process.execArgv.some((flag) => /^--heap.growing.percent/.test(flag))) return;
   let present = 0;
   const adjust = (): void => {

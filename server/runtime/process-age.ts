@@ -6,9 +6,9 @@ const toleranceSeconds = 3;
 const answerMsMax = 10_000;
 
 /** Returns a command's output, or null if the command is missing, fails or times out. */
-type Ask = (command: string, ...args: string[]) => string | null;
+type RunCommand = (command: string, ...args: string[]) => string | null;
 
-const ask: Ask = (command, ...args) => {
+const runCommand: RunCommand = (command, ...args) => {
   const options = { encoding: 'utf8', timeout: answerMsMax, windowsHide: true } as const;
   const { status, stdout } = spawnSync(command, args, options);
   return status === 0 ? stdout : null;
@@ -22,26 +22,25 @@ export function isAsOldAs(
   pid: number,
   file: string,
   platform: string = process.platform,
-  answerOf: Ask = ask,
+  run: RunCommand = runCommand,
 ): boolean {
   const writtenMs = fs.statSync(file, { throwIfNoEntry: false })?.mtimeMs;
   if (writtenMs === undefined) return false;
-  const seconds = platform === 'win32' ? secondsOnWindows(pid, answerOf) : secondsByPs(pid, answerOf);
+  const seconds = platform === 'win32' ? secondsOnWindows(pid, run) : secondsByPs(pid, run);
   return seconds === null || seconds + toleranceSeconds >= (Date.now() - writtenMs) / 1000;
 }
 
 /** Parses POSIX's `etime` format: `[[days-]hours:]minutes:seconds`. */
-function secondsByPs(pid: number, answerOf: Ask): number | null {
-  const answer = answerOf('ps', '-o', 'etime=', '-p', String(pid)) ?? '';
+function secondsByPs(pid: number, run: RunCommand): number | null {
+  const answer = run('ps', '-o', 'etime=', '-p', String(pid)) ?? '';
   const [, days, hours, minutes, seconds] = /^\s*(?:(?:(\d+)-)?(\d+):)?(\d+):(\d+)\s*$/.exec(answer) ?? [];
   if (seconds === undefined) return null;
   return ((Number(days ?? 0) * 24 + Number(hours ?? 0)) * 60 + Number(minutes)) * 60 + Number(seconds);
 }
 
-function secondsOnWindows(pid: number, answerOf: Ask): number | null {
+function secondsOnWindows(pid: number, run: RunCommand): number | null {
   // Cast to an integer, because fractions are printed with the locale's decimal separator.
   const script = `[int64]((Get-Date) - (Get-Process -Id ${pid}).StartTime).TotalSeconds`;
-  const answer =
-    answerOf('powershell.exe', '-NoProfile', '-NonInteractive', '-Command', script)?.trim() ?? '';
+  const answer = run('powershell.exe', '-NoProfile', '-NonInteractive', '-Command', script)?.trim() ?? '';
   return /^\d+$/.test(answer) ? Number(answer) : null;
 }

@@ -64,7 +64,7 @@ export class RotatingFile {
 
   private lose(): void {
     this.lost += 1;
-    this.troubled(new Error(`${this.options.waitingBytesMax} bytes are waiting to be written`));
+    this.reportFailure(new Error(`${this.options.waitingBytesMax} bytes are waiting to be written`));
   }
 
   private begin(): void {
@@ -127,13 +127,13 @@ export class RotatingFile {
     fs.closeSync(before);
   }
 
-  private troubled(error: Error): void {
+  private reportFailure(error: Error): void {
     if (!this.isFailing) this.options.onFailure(error);
     this.isFailing = true;
   }
 
   private failed(error: Error): void {
-    this.troubled(error);
+    this.reportFailure(error);
     if (this.isClosed) return;
     this.retry = setTimeout(() => {
       this.retry = null;

@@ -2,7 +2,7 @@ import type { Log } from './log';
 
 /** Set by `zkServer start` for the server that it starts. */
 const inBackground = 'ZOODECK_IN_BACKGROUND';
-const exitImpatient = 1;
+const forcedExitCode = 1;
 /** npx forwards a Ctrl-C that the terminal has already delivered, so one key press can arrive twice. */
 const sameSignalMs = 1_000;
 
@@ -23,7 +23,7 @@ export function stopOnSignals(log: Log, end: (error: unknown) => void): { starte
   let stoppingSince: number | null = null;
   const stop = (signal: string): void => {
     if (stoppingSince !== null) {
-      if (signal === 'SIGINT' && Date.now() - stoppingSince > sameSignalMs) process.exit(exitImpatient);
+      if (signal === 'SIGINT' && Date.now() - stoppingSince > sameSignalMs) process.exit(forcedExitCode);
       return;
     }
     stoppingSince = Date.now();

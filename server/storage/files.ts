@@ -155,7 +155,7 @@ export function removeUnfinished(snapDir: string, disk: Disk = systemDisk): void
 }
 
 /** Truncates a file durably. `what` begins the error message. */
-export function cutFile(file: string, bytes: number, what: string, disk: Disk): void {
+export function truncateFile(file: string, bytes: number, what: string, disk: Disk): void {
   try {
     withFile(disk, file, 'update', (open) => {
       open.resize(bytes);

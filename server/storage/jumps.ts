@@ -28,7 +28,7 @@ export interface Jump {
   readonly next: bigint;
 }
 
-interface Met extends Jump {
+interface TrackedJump extends Jump {
   readonly driftBefore: bigint | null;
   /** The last known drift after the jump, or null if there is none. */
   driftAfter: bigint | null;
@@ -37,9 +37,9 @@ interface Met extends Jump {
 }
 
 export class Jumps {
-  private readonly all: Met[] = [];
+  private readonly all: TrackedJump[] = [];
   /** The jumps that are not accounted for yet. */
-  private open: Met[] = [];
+  private open: TrackedJump[] = [];
 
   constructor(
     private readonly state: Pick<Replayable, 'drift'>,
@@ -50,7 +50,7 @@ export class Jumps {
   /** Call this before replaying the transaction after the jump. */
   met(jump: Jump): void {
     const driftBefore = this.state.drift?.() ?? null;
-    const met: Met = { ...jump, driftBefore, driftAfter: null, isAccounted: false };
+    const met: TrackedJump = { ...jump, driftBefore, driftAfter: null, isAccounted: false };
     this.all.push(met);
     this.open.push(met);
   }
@@ -77,7 +77,7 @@ export class Jumps {
     return this.all.filter((jump) => skippedBetween(jump.last, jump.next) > 0n && !this.isHole(jump));
   }
 
-  private isHole({ last, next, driftAfter, isAccounted }: Met): boolean {
+  private isHole({ last, next, driftAfter, isAccounted }: TrackedJump): boolean {
     const between = this.snapshots.filter(({ zxid }) => zxid > last && zxid < next);
     // No transaction has the counter 0.
     if (between.some(({ zxid }) => zxidCounter(zxid) !== 0n)) return true;

@@ -203,7 +203,7 @@ export class LogWriter implements TxnLog {
     const durationMs = endedMs - startedMs;
     this.options.onCommit({ entries, bytes, durationMs, waitedMs: startedMs - firstMs, behind });
     this.onSynced(entries);
-    this.tellWaiting(entries);
+    this.notifyWaiters(entries);
   }
 
   /** Calls `done` in a later event, once all entries sealed so far are on disk and reported to `onSynced`. */
@@ -212,7 +212,7 @@ export class LogWriter implements TxnLog {
     else this.waiting.push({ left: this.pending, done });
   }
 
-  private tellWaiting(entries: number): void {
+  private notifyWaiters(entries: number): void {
     for (const one of this.waiting) one.left -= entries;
     while (this.waiting.length > 0 && this.waiting[0]!.left <= 0) this.waiting.shift()!.done();
   }

@@ -9,9 +9,9 @@ export interface LoggedEntry {
 }
 
 /** The hard limit on bytes read into memory for one learner, regardless of the snapshot's size. */
-const bytesMaxEver = 64 << 20;
+const hardLimitBytes = 64 << 20;
 
-class Enough extends Error {}
+class StopReading extends Error {}
 
 /**
  * Reads the transactions after `after`, up to `synced`, while the log is being written. Returns null if `after` is not
@@ -28,15 +28,15 @@ export function readLoggedAfter(
   const first = logs.findLastIndex((log) => log.zxid <= after);
   if (first < 0) return null;
   const found: LoggedEntry[] = [];
-  let left = Math.min(bytesMax, bytesMaxEver);
+  let left = Math.min(bytesMax, hardLimitBytes);
   let hasStart = false;
   let last = after;
   const visit = (payload: Buffer, zxid: bigint): void => {
-    if (zxid > synced) throw new Enough();
+    if (zxid > synced) throw new StopReading();
     hasStart ||= zxid === after;
     if (zxid <= after) return;
     left -= payload.length;
-    if (!hasStart || left < 0) throw new Enough();
+    if (!hasStart || left < 0) throw new StopReading();
     last = zxid;
     found.push({ zxid, payload: Buffer.from(payload) });
   };
@@ -45,7 +45,7 @@ export function readLoggedAfter(
       readLog(log.path, visit, true, disk);
     } catch (error) {
       // The batch being written may be unreadable, but it comes after `synced`.
-      if (error instanceof Enough || (error instanceof StorageError && last === synced)) break;
+      if (error instanceof StopReading || (error instanceof StorageError && last === synced)) break;
       throw error;
     }
   }

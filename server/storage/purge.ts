@@ -14,7 +14,7 @@ import { endMark } from './snapshot-format';
 const marks = { none: endMark, gz: Buffer.from([0x1f, 0x8b]), snappy: snappyMagic };
 
 /** Apache's quick check that a snapshot is complete, without reading all of it. */
-export function looksWhole(snapshot: SnapshotFile, disk: Disk = systemDisk): boolean {
+export function looksComplete(snapshot: SnapshotFile, disk: Disk = systemDisk): boolean {
   return withFile(disk, snapshot.path, 'read', (file) => {
     const size = file.size();
     const { length } = marks[snapshot.compression];
@@ -44,7 +44,7 @@ export function purgeable(
 /** Keeps the newest `retainCount` (3 or more) complete snapshots. Returns the removed paths, oldest first. */
 export function purge(folders: Folders, retainCount: number, disk: Disk = systemDisk): string[] {
   const kept = listSnapshots(folders.snapDir, disk)
-    .filter((snapshot) => looksWhole(snapshot, disk))
+    .filter((snapshot) => looksComplete(snapshot, disk))
     .slice(-retainCount);
   if (kept.length < retainCount) return [];
   const removed = purgeable(folders, kept, disk);

@@ -3,7 +3,7 @@ import { formatZxid, zxidNone } from '@/lib/protocol/zxid';
 import type { Replayable, Snapshotable } from './contract';
 import { readFrom, withFile, type Disk } from './disk';
 import { diskError, StorageError } from './errors';
-import { listLogs, listSnapshots, type DataFile, type Folders, cutFile, removeFile } from './files';
+import { listLogs, listSnapshots, type DataFile, type Folders, truncateFile, removeFile } from './files';
 import { describeJump, Jumps, type Jump } from './jumps';
 import { entryStart } from './log-format';
 import { readLog, type LogEnd } from './log-reader';
@@ -48,7 +48,7 @@ export async function recover(
   const snapshotZxid = await restoreNewest(state, options);
   const logs = listLogs(options.logDir, options.disk);
   syncFound(logs.at(-1), options);
-  const isSaidToBeNew = takeInitializeFile(options);
+  const isDeclaredNew = takeInitializeFile(options);
   let from = snapshotZxid ?? 0n;
   if (snapshotZxid === null) {
     const written = logs.find((log) => readLog(log.path, () => {}, false, options.disk).entries > 0);
@@ -57,14 +57,14 @@ export async function recover(
         `${options.snapDir} holds no snapshot, but ${written.path} holds transactions: a snapshot is missing. Restore it from a copy; if the log really begins with the first transaction ever (data of ZooKeeper 3.4), start once with -Dzookeeper.snapshot.trust.empty=true.`,
       );
     }
-    if (written === undefined && !isSaidToBeNew) from = zxidOfNothing(options);
+    if (written === undefined && !isDeclaredNew) from = zxidOfEmptyFolder(options);
     state.beginRestore().finish(from);
   }
   const replayStartedMs = options.disk.nowMs();
-  const replayed = replayOrFault(state, logs, from, options);
-  if (typeof replayed === 'string') return startWithout(state, replayed, options, startedMs);
+  const replayed = tryReplayLogs(state, logs, from, options);
+  if (typeof replayed === 'string') return startWithoutData(state, replayed, options, startedMs);
   const { zxid, txnCount, hole } = replayed;
-  if (hole !== null) return startWithout(state, faultOf(hole, options), options, startedMs);
+  if (hole !== null) return startWithoutData(state, holeMessage(hole, options), options, startedMs);
   removeEmptyLogs(logs, zxid, options.disk);
   return {
     zxid,
@@ -105,13 +105,13 @@ function takeInitializeFile(options: RecoveryOptions): boolean {
 }
 
 /** As in Apache, a member that may have lost its data starts at zxid −1, and votes only after a leader syncs it. */
-function zxidOfNothing(options: RecoveryOptions): bigint {
+function zxidOfEmptyFolder(options: RecoveryOptions): bigint {
   if (options.autocreate) return 0n;
-  const fault = `${options.snapDir} holds no data and zookeeper.db.autocreate is false`;
-  const mend = `restore the data, or create the file ${initializeFile(options)} to begin with an empty tree`;
-  if (!options.isMember) throw new StorageError(`${fault}: ${mend}.`);
+  const problem = `${options.snapDir} holds no data and zookeeper.db.autocreate is false`;
+  const remedy = `restore the data, or create the file ${initializeFile(options)} to begin with an empty tree`;
+  if (!options.isMember) throw new StorageError(`${problem}: ${remedy}.`);
   options.warn(
-    `${fault}: this member has no vote until a leader has given it data. If no leader can be elected, ${mend}.`,
+    `${problem}: this member has no vote until a leader has given it data. If no leader can be elected, ${remedy}.`,
   );
   return zxidNone;
 }
@@ -134,11 +134,11 @@ async function restoreNewest(state: Snapshotable, options: RecoveryOptions): Pro
 }
 
 /** Returns the message for a hole. A standalone server throws it instead, because no leader can help. */
-function faultOf(hole: Jump, { isMember }: RecoveryOptions): string {
-  const fault = `Transactions are missing: ${describeJump(hole)}. No readable snapshot contains them.`;
-  if (isMember) return fault;
+function holeMessage(hole: Jump, { isMember }: RecoveryOptions): string {
+  const problem = `Transactions are missing: ${describeJump(hole)}. No readable snapshot contains them.`;
+  if (isMember) return problem;
   throw new StorageError(
-    `${fault} Restore the missing log, or a later snapshot, from a copy or from another server of that ensemble.`,
+    `${problem} Restore the missing log, or a later snapshot, from a copy or from another server of that ensemble.`,
   );
 }
 
@@ -146,7 +146,7 @@ function faultOf(hole: Jump, { isMember }: RecoveryOptions): string {
 class Overlap extends StorageError {}
 
 /** On a member, returns the error message if the logs overlap, because a leader can replace its data. */
-function replayOrFault(
+function tryReplayLogs(
   ...[state, logs, from, options]: Parameters<typeof replayLogs>
 ): ReturnType<typeof replayLogs> | string {
   try {
@@ -158,13 +158,13 @@ function replayOrFault(
 }
 
 /** Transactions are missing on disk, so the member starts without data and gets the tree from a leader. */
-function startWithout(
+function startWithoutData(
   state: Snapshotable,
-  fault: string,
+  problem: string,
   options: RecoveryOptions,
   startedMs: number,
 ): Recovered {
-  options.warn(`${fault} This member has no vote until a leader has sent it the whole tree.`);
+  options.warn(`${problem} This member has no vote until a leader has sent it the whole tree.`);
   state.beginRestore().finish(zxidNone);
   const snapshotMs = options.disk.nowMs() - startedMs;
   return { zxid: zxidNone, snapshotZxid: null, snapshotMs, txnCount: 0, txnMs: 0 };
@@ -221,7 +221,7 @@ function warnOfSkips(skips: readonly Jump[], warn: (sentence: string) => void): 
 /** Warns of a torn tail. In the newest file it is truncated, before a later file would make it look like data loss. */
 function dropTornEnd(log: DataFile, end: LogEnd, isNewest: boolean, { warn, disk }: RecoveryOptions): void {
   const copy = isNewest && end.isGuess ? setAside(log, end.offset, disk) : null;
-  if (isNewest && end.entries > 0) cutFile(log.path, end.offset, 'Cutting off the torn end of', disk);
+  if (isNewest && end.entries > 0) truncateFile(log.path, end.offset, 'Cutting off the torn end of', disk);
   warn(
     `${log.path} ends in a transaction that was cut off at offset ${end.offset} and never acknowledged; it and everything after it are dropped${copy === null ? '' : ` (saved as ${copy})`}.`,
   );

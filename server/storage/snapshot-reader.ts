@@ -289,11 +289,11 @@ async function readDigest(source: SnapshotSource, sink: SnapshotSink): Promise<v
   await checkSeal(source, 'the checksum of its digest');
   // Apache's first snapshot of an empty folder has zxid 0 and digest 0. Apache also ignores that digest.
   if (version === digestVersion && zxid > 0n) sink.digest(zxid, treeDigest);
-  await passLastZxid(source);
+  await skipLastZxid(source);
 }
 
 /** Skips the last zxid (since 3.9), which the file name already has, but verifies its seal. */
-async function passLastZxid(source: SnapshotSource): Promise<void> {
+async function skipLastZxid(source: SnapshotSource): Promise<void> {
   if (!(await source.need(8 + sealBytes))) return;
   source.at += 8;
   await checkSeal(source, 'the checksum of its last transaction');

@@ -1,7 +1,7 @@
 import { formatZxid } from '@/lib/protocol/zxid';
 import { systemDisk, type Disk } from './disk';
 import { StorageError } from './errors';
-import { listLogs, listSnapshots, type Folders, cutFile, removeFile } from './files';
+import { listLogs, listSnapshots, type Folders, truncateFile, removeFile } from './files';
 import { readLog } from './log-reader';
 import { fileHeaderBytes } from '@/lib/protocol/txn';
 
@@ -28,13 +28,13 @@ export function dropAfter(folders: Folders, zxid: bigint, disk: Disk): bigint | 
   const logs = listLogs(folders.logDir, disk).reverse();
   for (const log of logs) if (log.zxid > zxid) removeFile(log.path, 'Removing', disk);
   const last = logs.find((log) => log.zxid <= zxid);
-  return last === undefined ? null : cutLog(last.path, zxid, disk);
+  return last === undefined ? null : truncateLog(last.path, zxid, disk);
 }
 
 class Reached extends Error {}
 
 /** Truncates one log after `zxid`. Returns the last zxid that remains in it. */
-function cutLog(file: string, zxid: bigint, disk: Disk): bigint | null {
+function truncateLog(file: string, zxid: bigint, disk: Disk): bigint | null {
   let last: bigint | null = null;
   let end = fileHeaderBytes;
   try {
@@ -51,6 +51,6 @@ function cutLog(file: string, zxid: bigint, disk: Disk): bigint | null {
   } catch (error) {
     if (!(error instanceof Reached)) throw error;
   }
-  cutFile(file, end, 'Cutting off the end of', disk);
+  truncateFile(file, end, 'Cutting off the end of', disk);
   return last;
 }

@@ -3,7 +3,7 @@ import { withoutPassword } from '@/lib/base/copied-connection';
 import { ZooKeeperClient } from '@/lib/client/client';
 import { failureText } from '@/lib/shell/text';
 import { CommandError, CommandNotFound } from '@/lib/shell/words';
-import { outputs, shown, type Output } from './cli/answer';
+import { outputs, formatCliResult, type Output } from './cli/answer';
 import { clientSasl, clientTls } from './cli/client-tls';
 import { runCommand } from './cli/commands';
 import { historyFile } from './cli/history';
@@ -73,7 +73,7 @@ async function runOne(client: ZooKeeperClient, { command, output }: Options): Pr
   try {
     const answer = await runCommand(client, command);
     if (answer.notice !== undefined) complain(answer.notice);
-    const text = shown(answer, output);
+    const text = formatCliResult(answer, output);
     if (text !== null) print(text);
     return 0;
   } catch (error) {

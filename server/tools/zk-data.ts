@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { Command, CommanderError, InvalidArgumentError } from 'commander';
-import { pathFault } from '@/lib/protocol/path';
+import { pathError } from '@/lib/protocol/path';
 import { formatZxid, parseZxid } from '@/lib/protocol/zxid';
 import { listSegments } from '@/lib/data/history/segments';
 import { StorageError } from '@/server/storage/errors';
@@ -10,8 +10,8 @@ import { parseCredential, type Credential } from './data/cluster-client';
 import { printHistory } from './data/history-print';
 import { chopLog, repairLog, type CopyOptions } from './data/log-copy';
 import { printLog } from './data/log-print';
-import { LineOutput, ReaderGone } from './data/output';
-import { dataPlace, logFiles, snapshotFile } from './data/places';
+import { LineOutput, OutputClosedError } from './data/output';
+import { dataLocationOf, logFiles, snapshotFile } from './data/places';
 import { ComparePlan } from './data/plan-commands';
 import { runCompare } from './data/run-compare';
 import { compareContents, isPart } from './data/compare-contents';
@@ -64,12 +64,12 @@ function authOf(text: string, before: readonly Credential[]): Credential[] {
   return [...before, credential];
 }
 
-interface Place {
+interface LogDirOption {
   readonly logDir?: string;
 }
 
 const logDirOption = ['--log-dir <dir>', 'the dataLogDir, if it is a separate folder'] as const;
-const placeHelp = 'a dataDir, its version-2, or a zoo.cfg';
+const locationHelp = 'a dataDir, its version-2, or a zoo.cfg';
 
 function program(): Command {
   const zkData = new Command('zkData')
@@ -92,7 +92,7 @@ function program(): Command {
   zkData
     .command('history')
     .description('who changed a znode and those below it, when, and what was there before')
-    .argument('<place>', `${placeHelp}, or the folder of a console's recorder`)
+    .argument('<place>', `${locationHelp}, or the folder of a console's recorder`)
     .argument('<path>', 'a znode, such as /config')
     .option(...logDirOption)
     .option('--from <zxid>', 'the first transaction to print', zxidOf)
@@ -115,7 +115,7 @@ function program(): Command {
   zkData
     .command('verify')
     .description('read everything: checksums, digests, order, gaps, epochs, myid; one line per finding')
-    .argument('<place>', placeHelp)
+    .argument('<place>', locationHelp)
     .option(...logDirOption)
     .option('--checksums-only', 'keep no tree in memory: digests are not checked')
     .option('--json', 'one JSON object per line')
@@ -124,12 +124,18 @@ function program(): Command {
   zkData
     .command('purge')
     .description("remove old snapshots and the logs that only they need, as Apache's zkCleanup does")
-    .argument('<place>', placeHelp)
+    .argument('<place>', locationHelp)
     .requiredOption('-n <count>', `snapshots to keep, ${retainCountMin} or more`, countOf)
     .option(...logDirOption)
     .option('--dry-run', 'only print what would be removed')
-    .action(async (place: string, options: Place & { n: number; dryRun?: boolean }) => {
-      await runPurge(dataPlace(place, options.logDir), options.n, options.dryRun === true, out, complain);
+    .action(async (place: string, options: LogDirOption & { n: number; dryRun?: boolean }) => {
+      await runPurge(
+        dataLocationOf(place, options.logDir),
+        options.n,
+        options.dryRun === true,
+        out,
+        complain,
+      );
     });
   addLogCopies(zkData);
   addBackupCommands(zkData, authOf, { out, complain, wrong: () => (process.exitCode = exitWrong) });
@@ -257,21 +263,21 @@ const recordedHistory = (): Promise<{ readonly printRecorded: PrintRecorded }> =
 async function runHistory(
   place: string,
   znode: string,
-  options: Place & { readonly from?: bigint; readonly to?: bigint; readonly json?: boolean },
+  options: LogDirOption & { readonly from?: bigint; readonly to?: bigint; readonly json?: boolean },
 ): Promise<void> {
-  const fault = pathFault(znode);
+  const fault = pathError(znode);
   if (fault !== null) throw new StorageError(`${znode} is not a valid znode path: ${fault}.`);
   const { from = 0n, to = zxidMax, json = false } = options;
   const wanted = { path: znode, from, to, isJson: json };
   const recorded = recordedIn(place);
   if (recorded !== null) return (await recordedHistory()).printRecorded(recorded, wanted, out, complain);
-  if (!(await printHistory(dataPlace(place, options.logDir), wanted, out, complain)))
+  if (!(await printHistory(dataLocationOf(place, options.logDir), wanted, out, complain)))
     process.exitCode = exitWrong;
 }
 
 async function runVerify(
   place: string,
-  options: Place & { readonly checksumsOnly?: boolean; readonly json?: boolean },
+  options: LogDirOption & { readonly checksumsOnly?: boolean; readonly json?: boolean },
 ): Promise<void> {
   const counts = { error: 0, warning: 0, note: 0 };
   const found = ({ level, message }: Finding): void => {
@@ -279,7 +285,7 @@ async function runVerify(
     out.line(options.json ? JSON.stringify({ level, message }) : `${level}: ${message}`);
     out.flush();
   };
-  const whole = await verify(dataPlace(place, options.logDir), options.checksumsOnly === true, found);
+  const whole = await verify(dataLocationOf(place, options.logDir), options.checksumsOnly === true, found);
   if (counts.error > 0) process.exitCode = exitWrong;
   const digest = whole.digest === null ? null : formatZxid(whole.digest);
   if (options.json) {
@@ -303,7 +309,7 @@ async function main(): Promise<void> {
     await run();
     out.flush();
   } catch (error) {
-    if (error instanceof ReaderGone) return;
+    if (error instanceof OutputClosedError) return;
     if (error instanceof CommanderError) {
       process.exitCode = error.exitCode === 0 ? 0 : exitTrouble;
       return;

@@ -30,7 +30,7 @@ function serverCommand(files: ServerFiles): string[] {
   return [process.execPath, ...flags, fileURLToPath(new URL('./main.js', import.meta.url)), files.configFile];
 }
 
-async function answers(files: ServerFiles): Promise<string | null> {
+async function queryMode(files: ServerFiles): Promise<string | null> {
   try {
     const { host, clientPort, keyStore } = files;
     const keys = keyStore === null ? null : keyOptions('ssl.', keyStore);
@@ -118,7 +118,7 @@ async function stop(files: ServerFiles): Promise<number> {
 async function status(files: ServerFiles): Promise<number> {
   const isSecure = files.keyStore !== null;
   say(`Client port found: ${files.clientPort}. Client address: ${files.host}. Client SSL: ${isSecure}.`);
-  const mode = await answers(files);
+  const mode = await queryMode(files);
   if (mode !== null) {
     say(mode);
     return 0;

@@ -2,7 +2,7 @@ import { identityOf, type NameRule } from '@/lib/sasl/kerberos/auth-to-local';
 import { clientService, DigestServer } from '@/lib/sasl/digest-md5';
 import type { LoginConfig } from '@/server/config/ensemble-config';
 import { CredentialsError } from './credentials-error';
-import { findAccepted, passwordFault } from './jaas';
+import { findAccepted, fipsPasswordMessage } from './jaas';
 import { KerberosService } from './kerberos-service';
 
 /**
@@ -28,13 +28,13 @@ export interface ClientSaslOptions {
   };
 }
 
-export type SaslMove =
+export type SaslStepResult =
   /** The last answer has the user. With Kerberos it has no token. */
   | { readonly answer: Buffer | null; readonly user: string | null }
   /** Authentication failed, and all further tokens are rejected. */
   | { readonly fault: string };
 
-type Exchange = (token: Buffer) => SaslMove;
+type Exchange = (token: Buffer) => SaslStepResult;
 
 /** The user whose password can be configured separately. */
 const superUser = 'super';
@@ -54,7 +54,7 @@ export class ClientSasl {
     if (accepted === null) return null;
     if ('secret' in accepted)
       return new ClientSasl(ticketExchange(KerberosService.open(accepted, section), options), warn);
-    if (passwords === 'refused') throw new CredentialsError(passwordFault);
+    if (passwords === 'refused') throw new CredentialsError(fipsPasswordMessage);
     return passwords === 'passedOver' ? null : new ClientSasl(passwordExchange(accepted, options), warn);
   }
 
@@ -74,8 +74,8 @@ function passwordExchange(
   written: ReadonlyMap<string, string>,
   { superPassword }: ClientSaslOptions,
 ): () => Exchange {
-  const isApart = superPassword !== null && written.has(superUser);
-  const users = isApart ? new Map([...written, [superUser, superPassword]]) : written;
+  const isOverridden = superPassword !== null && written.has(superUser);
+  const users = isOverridden ? new Map([...written, [superUser, superPassword]]) : written;
   return () => {
     const server = new DigestServer(users, clientService);
     const moves: Exchange[] = [

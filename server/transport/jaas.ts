@@ -16,7 +16,7 @@ const digestModule = 'org.apache.zookeeper.server.auth.DigestLoginModule';
 /** The prefix of options that define a user. The value is the password. */
 const userPrefix = 'user_';
 
-export const passwordFault =
+export const fipsPasswordMessage =
   'fips-mode=true rules out DIGEST-MD5: log in by Kerberos, or set fips-mode=false.';
 
 type Options = ReadonlyMap<string, string>;

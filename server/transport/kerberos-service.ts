@@ -9,7 +9,7 @@ import { CredentialsError } from './credentials-error';
 /** Accepts Kerberos tickets, using the server's keytab and principal, and the realm and clock skew from krb5.conf. */
 
 /** The allowed clock skew in seconds if krb5.conf sets none. */
-const usualSkew = 300;
+const defaultSkewSeconds = 300;
 
 export class KerberosService {
   private constructor(
@@ -34,7 +34,7 @@ export class KerberosService {
         entries: (isStale) => keytab.present(isStale),
         principal,
         name: secret.path,
-        clockSkewSeconds: config?.clockSkewSeconds ?? usualSkew,
+        clockSkewSeconds: config?.clockSkewSeconds ?? defaultSkewSeconds,
       });
       return new KerberosService(acceptor, defaultRealm ?? principal?.realm ?? null);
     } catch (error) {

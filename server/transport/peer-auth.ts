@@ -16,7 +16,7 @@ import {
   type AuthPacket,
 } from './auth-packet';
 import { CredentialsError } from './credentials-error';
-import { acceptedLogins, loginOf, passwordFault } from './jaas';
+import { acceptedLogins, loginOf, fipsPasswordMessage } from './jaas';
 import { KerberosService } from './kerberos-service';
 import type { Verdict } from './transport';
 
@@ -75,9 +75,9 @@ export class PeerAuth {
   private proveByPassword(login: Login, socket: Socket, verdict: Verdict): void {
     const client = new DigestClient(login, quorumService);
     let hasResponded = false;
-    converse(socket, this.timeoutMs, verdict, {
+    runExchange(socket, this.timeoutMs, verdict, {
       start: authPacket(authStatus.inProgress, Buffer.alloc(0)),
-      heard({ status, token }) {
+      onPacket({ status, token }) {
         if (status === authStatus.error) return { fault: 'it refuses the user or the password' };
         if (status === authStatus.success)
           return client.isProven(token) ? 'passed' : { fault: 'it does not know the password itself' };
@@ -95,9 +95,9 @@ export class PeerAuth {
     exchange: GssapiClient,
     verdict: Verdict,
   ): void {
-    converse(socket, this.timeoutMs, verdict, {
+    runExchange(socket, this.timeoutMs, verdict, {
       start: authPacket(authStatus.inProgress, exchange.start()),
-      heard({ status, token }) {
+      onPacket({ status, token }) {
         if (status === authStatus.error) {
           client.tickets.forget(exchange.credential.service);
           return { fault: `it refuses the ticket for ${exchange.serviceName}; its log has the reason` };
@@ -107,7 +107,7 @@ export class PeerAuth {
         try {
           return { send: authPacket(authStatus.inProgress, exchange.respond(token)) };
         } catch (error) {
-          return faultOf(error);
+          return kerberosFailure(error);
         }
       },
     });
@@ -117,10 +117,10 @@ export class PeerAuth {
   verify(socket: Socket, verdict: Verdict): void {
     const { accepted } = this;
     const step = accepted instanceof KerberosService ? this.ticketStep(accepted) : passwordStep(accepted);
-    converse(socket, this.timeoutMs, verdict, {
-      silent: () =>
+    runExchange(socket, this.timeoutMs, verdict, {
+      onNoAuth: () =>
         this.isRequired ? { fault: 'it does not authenticate, which serverRequireSasl requires' } : 'passed',
-      heard({ token }) {
+      onPacket({ token }) {
         const move = step(token);
         if ('fault' in move)
           return { fault: move.fault, send: authPacket(authStatus.error, Buffer.alloc(0)) };
@@ -165,7 +165,7 @@ function passwordStep(users: ReadonlyMap<string, string>): Step {
   };
 }
 
-function faultOf(error: unknown): { readonly fault: string } {
+function kerberosFailure(error: unknown): { readonly fault: string } {
   if (!(error instanceof KerberosError)) throw error;
   return { fault: `Kerberos: ${error.message}` };
 }
@@ -174,7 +174,8 @@ function acceptedOf(settings: QuorumSaslConfig): ReadonlyMap<string, string> | K
   const { loginConfig, serverLoginContext } = settings;
   const accepted = acceptedLogins(loginConfig, serverLoginContext);
   if ('secret' in accepted) return KerberosService.open(accepted, serverLoginContext);
-  if (!settings.takesPasswords) throw new CredentialsError(`quorum.auth.enableSasl=true: ${passwordFault}`);
+  if (!settings.takesPasswords)
+    throw new CredentialsError(`quorum.auth.enableSasl=true: ${fipsPasswordMessage}`);
   return accepted;
 }
 
@@ -193,41 +194,41 @@ type Move = 'passed' | { readonly send: Buffer } | { readonly fault: string; rea
 interface Party {
   readonly start?: Buffer;
   /** Called if the peer does not begin with an auth packet. If absent, that is an error. */
-  readonly silent?: () => Move;
-  heard(packet: AuthPacket): Move;
+  readonly onNoAuth?: () => Move;
+  onPacket(packet: AuthPacket): Move;
 }
 
 /** Runs one exchange within the timeout: passes each packet to `party`, and carries out its result. */
-function converse(socket: Socket, timeoutMs: number, verdict: Verdict, party: Party): void {
+function runExchange(socket: Socket, timeoutMs: number, verdict: Verdict, party: Party): void {
   let bytes: Buffer = Buffer.alloc(0);
   let isFirst = true;
-  const over = (): void => {
+  const cleanUp = (): void => {
     clearTimeout(timer);
     socket.pause();
     socket.off('data', read).off('close', hungUp);
   };
   const fail = (reason: string): void => {
-    over();
+    cleanUp();
     verdict.failed(reason);
   };
   const hungUp = (): void => fail('it closed the connection during authentication');
   const timer = setTimeout(() => fail(`it did not authenticate within ${timeoutMs} ms`), timeoutMs);
   const pass = (): void => {
-    over();
+    cleanUp();
     if (bytes.length > 0) socket.unshift(bytes);
     verdict.passed();
   };
   const nextMove = (): Move | null => {
-    if (isFirst && party.silent !== undefined) {
+    if (isFirst && party.onNoAuth !== undefined) {
       if (bytes.length < magicBytes) return null;
-      if (!isAuthPacket(bytes)) return party.silent();
+      if (!isAuthPacket(bytes)) return party.onNoAuth();
     }
     const packet = readAuthPacket(bytes);
     if (packet === null) return null;
     if (typeof packet === 'string') return { fault: packet };
     isFirst = false;
     bytes = bytes.subarray(packet.bytes);
-    return party.heard(packet);
+    return party.onPacket(packet);
   };
   const read = (chunk: Buffer): void => {
     bytes = Buffer.concat([bytes, chunk]);

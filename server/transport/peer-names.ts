@@ -29,7 +29,7 @@ function addressOf(socket: Socket): string {
 }
 
 /** Returns null if the certificate matches. Otherwise returns a phrase that follows "its certificate" in a message. */
-export async function nameFault(
+export async function hostnameError(
   socket: Socket,
   certificate: PeerCertificate,
   check: NameCheck,

@@ -3,7 +3,7 @@ import type { Socket } from 'node:net';
 import tls, { type Server, type TLSSocket } from 'node:tls';
 import type { TlsConfig } from '@/server/config/ensemble-config';
 import { CredentialsError } from './credentials-error';
-import { describeSubject, nameFault } from './peer-names';
+import { describeSubject, hostnameError } from './peer-names';
 import { secureContexts, type SecureContexts } from './tls-stores';
 import { remoteOf } from './transport';
 
@@ -76,9 +76,9 @@ export class PeerTls {
     secure.on('error', failed);
     secure.on('close', hungUp);
     secure.once('secureConnect', () => {
-      void this.certificateError(secure, this.settings.hostnameVerification, host).then((fault) => {
+      void this.certificateError(secure, this.settings.hostnameVerification, host).then((problem) => {
         if (isOver) return;
-        if (fault !== null) return over(fault);
+        if (problem !== null) return over(problem);
         isOver = true;
         // Keep the listeners: an error on a socket without an error listener would end the process.
         secured(secure);
@@ -101,7 +101,7 @@ export class PeerTls {
       waiting.delete(remoteOf(socket));
       return found;
     };
-    server.on('secureConnection', (secure) => void this.judge(secure, take(secure)));
+    server.on('secureConnection', (secure) => void this.verifyClient(secure, take(secure)));
     server.on('tlsClientError', (error, secure) => {
       take(secure)?.refused(`the TLS handshake failed: ${reasonOf(error)}`);
       secure.destroy();
@@ -118,23 +118,23 @@ export class PeerTls {
     };
   }
 
-  private async judge(
+  private async verifyClient(
     secure: TLSSocket,
     waiting: { readonly secured: Secured; readonly refused: Refused } | undefined,
   ): Promise<void> {
     secure.on('error', () => {});
-    const fault = waiting === undefined ? 'it is late' : await this.clientFault(secure);
+    const problem = waiting === undefined ? 'it is late' : await this.clientCertificateError(secure);
     if (secure.destroyed) return;
-    if (fault === null) {
+    if (problem === null) {
       waiting!.secured(secure);
     } else {
-      waiting?.refused(fault);
+      waiting?.refused(problem);
       secure.destroy();
     }
   }
 
   /** A client without a certificate is accepted unless clientAuth=need. A presented certificate must be valid. */
-  private clientFault(secure: TLSSocket): Promise<string | null> {
+  private clientCertificateError(secure: TLSSocket): Promise<string | null> {
     const { clientAuth, clientHostnameVerification } = this.settings;
     if (clientAuth === 'none') return Promise.resolve(null);
     if (secure.getPeerX509Certificate() === undefined)
@@ -153,10 +153,10 @@ export class PeerTls {
     if (!secure.authorized) return `${what} is not trusted: ${trustReason(secure.authorizationError)}`;
     if (!checksName) return null;
     const { allowReverseDnsLookup } = this.settings;
-    const fault = await nameFault(secure, certificate, { host, allowReverseDnsLookup }).catch(
+    const problem = await hostnameError(secure, certificate, { host, allowReverseDnsLookup }).catch(
       (error: Error) => `has names that cannot be read: ${error.message}`,
     );
-    return fault === null ? null : `${what} ${fault}`;
+    return problem === null ? null : `${what} ${problem}`;
   }
 
   close(): void {

@@ -5,7 +5,7 @@ import type { KerberosClient } from '@/lib/sasl/kerberos-client';
 import type { QuorumSaslConfig, QuorumTlsConfig } from '@/server/config/ensemble-config';
 import { PeerAuth, type IsMemberHost } from './peer-auth';
 import { PeerTls } from './peer-tls';
-import { TlsDoor } from './tls-door';
+import { TlsGate } from './tls-door';
 import type { Address, Attempt, PeerTransport, Verdict } from './transport';
 
 /** The TCP transport: plain, TLS, or both on one port (port unification). */
@@ -74,23 +74,23 @@ export class SocketTransport implements PeerTransport {
     failed: (reason: string) => void,
   ): Attempt {
     const { auth } = this;
-    if (auth === null || !auth.needsTicket) return this.reach(addresses, timeoutMs, connected, failed);
+    if (auth === null || !auth.needsTicket) return this.connectToAny(addresses, timeoutMs, connected, failed);
     // Fetch the ticket first: Apache authenticates on its only accept thread, so waiting for a KDC would block others.
     let isCancelled = false;
     let attempt: Attempt | null = null;
-    let ticketFault: string | null = null;
+    let ticketError: string | null = null;
     const next = async ([address, ...others]: readonly To[], leftMs: number, reason: string) => {
-      if (address === undefined) return failed(ticketFault ?? reason);
+      if (address === undefined) return failed(ticketError ?? reason);
       const ticket = await auth.fetchTicket(address.host);
       if (isCancelled) return;
       if ('fault' in ticket) {
         this.log.warn(`There is no ticket for the server at ${address.host}: ${ticket.fault}.`);
-        ticketFault ??= ticket.fault;
+        ticketError ??= ticket.fault;
         return void next(others, leftMs, reason);
       }
       const shareMs = others.length === 0 ? leftMs : this.patienceMs(leftMs, others.length);
       const beganMs = performance.now();
-      attempt = this.reach(
+      attempt = this.connectToAny(
         [address],
         Math.max(Math.round(Math.min(shareMs, leftMs)), 1),
         (socket) => {
@@ -114,7 +114,7 @@ export class SocketTransport implements PeerTransport {
     return this.options.patienceMs ?? Math.max(leftMs / (others + 1), 1);
   }
 
-  private reach<To extends Address>(
+  private connectToAny<To extends Address>(
     addresses: readonly To[],
     timeoutMs: number,
     connected: (socket: Socket, address: To) => void,
@@ -123,11 +123,11 @@ export class SocketTransport implements PeerTransport {
     let socket: Socket | null = null;
     let left = addresses;
     let isOver = false;
-    let patience: NodeJS.Timeout | undefined;
+    let addressTimer: NodeJS.Timeout | undefined;
     const deadlineMs = performance.now() + timeoutMs;
     const end = (): boolean => {
       clearTimeout(deadline);
-      clearTimeout(patience);
+      clearTimeout(addressTimer);
       return !isOver && (isOver = true);
     };
     const deadline = setTimeout(() => stop(`no answer within ${timeoutMs} ms`), timeoutMs);
@@ -137,7 +137,7 @@ export class SocketTransport implements PeerTransport {
       failed(reason);
     };
     const next = (reason: string): void => {
-      clearTimeout(patience);
+      clearTimeout(addressTimer);
       const [address, ...others] = left;
       left = others;
       if (isOver) return;
@@ -150,7 +150,7 @@ export class SocketTransport implements PeerTransport {
       socket = dialled;
       if (others.length === 0) return;
       const waitMs = this.patienceMs(deadlineMs - performance.now(), others.length);
-      patience = setTimeout(() => {
+      addressTimer = setTimeout(() => {
         socket = null;
         dialled.destroy();
         next(`no answer from ${address.host} within ${Math.round(waitMs)} ms`);
@@ -189,9 +189,9 @@ export class SocketTransport implements PeerTransport {
     accepted: (socket: Socket) => void,
     failed: (error: Error) => void,
   ): { close(): void } {
-    const door = this.tls === null ? null : this.door(this.tls);
+    const gate = this.tls === null ? null : this.gate(this.tls);
     const options = { noDelay: true, keepAlive: this.options.keepAlive };
-    const take = door === null ? accepted : (socket: Socket) => door.admit(socket, accepted);
+    const take = gate === null ? accepted : (socket: Socket) => gate.admit(socket, accepted);
     const servers = this.bindings(addresses).map((binding): Server => {
       const server = net.createServer(options, (socket) => take(socket.on('error', ignore)));
       server.on('error', (error) => {
@@ -205,15 +205,15 @@ export class SocketTransport implements PeerTransport {
     return {
       close() {
         for (const server of servers) server.close();
-        door?.close();
+        gate?.close();
       },
     };
   }
 
-  private door(tls: PeerTls): TlsDoor {
+  private gate(tls: PeerTls): TlsGate {
     const { handshakeDetectionTimeoutMs: timeoutMs, portUnification } = this.settings;
-    const plainFault = portUnification ? null : 'it does not speak TLS, which sslQuorum requires';
-    return new TlsDoor(tls.acceptor(), { timeoutMs, plainFault }, this.log);
+    const plaintextError = portUnification ? null : 'it does not speak TLS, which sslQuorum requires';
+    return new TlsGate(tls.acceptor(), { timeoutMs, plaintextError }, this.log);
   }
 
   private bindings(addresses: readonly Address[]): { readonly host?: string; readonly port: number }[] {

@@ -11,21 +11,21 @@ import { WaitingRoom } from './waiting-room';
 /** The first byte of a TLS handshake. No other protocol on these ports begins with it. */
 const handshakeRecord = 0x16;
 
-export interface DoorOptions {
+export interface TlsGateOptions {
   /** The time limit from accepting a connection to the end of its handshake. */
   readonly timeoutMs: number;
   /** The reason for closing a connection without TLS. Null accepts such connections. */
-  readonly plainFault: string | null;
+  readonly plaintextError: string | null;
   /** The maximum number of waiting connections. */
   readonly waitingMax?: number;
 }
 
-export class TlsDoor {
+export class TlsGate {
   private readonly room: WaitingRoom;
 
   constructor(
     private readonly acceptor: TlsAcceptor,
-    private readonly options: DoorOptions,
+    private readonly options: TlsGateOptions,
     private readonly log: { warn(sentence: string): void },
     /** Called for each rejected connection. */
     private readonly refused: () => void = () => {},
@@ -39,7 +39,7 @@ export class TlsDoor {
 
   /** Calls `accepted` once with the plain or TLS socket, unless the connection is closed. */
   admit(socket: Socket, accepted: (socket: Socket) => void): void {
-    const { timeoutMs, plainFault } = this.options;
+    const { timeoutMs, plaintextError } = this.options;
     this.room.enter(socket, timeoutMs, 'start the handshake');
     // HTTP sockets would otherwise stay half open.
     const hungUp = (): void => void socket.destroy();
@@ -49,7 +49,7 @@ export class TlsDoor {
       socket.pause();
       socket.unshift(chunk);
       if (chunk[0] === handshakeRecord) return this.handshake(socket, accepted);
-      if (plainFault !== null) return this.room.drop(socket, plainFault);
+      if (plaintextError !== null) return this.room.drop(socket, plaintextError);
       this.room.leave(socket);
       accepted(socket);
       socket.resume();

@@ -28,7 +28,7 @@ function readerOf(content: Buffer): Read | string {
   return magics.get(magic) ?? (content[0] === asn1Sequence ? readPkcs12Store : readPemStore);
 }
 
-const isPasswordFault = /password|passphrase|decrypt|cannot recover key/i;
+const passwordErrorPattern = /password|passphrase|decrypt|cannot recover key/i;
 
 /** Tries every spelling of the password. If none works, throws the error for the original spelling. */
 function withPassword<Result>(password: string, open: (spelling: string) => Result): Result {
@@ -37,7 +37,7 @@ function withPassword<Result>(password: string, open: (spelling: string) => Resu
     try {
       return open(spelling);
     } catch (error) {
-      if (!isPasswordFault.test((error as Error).message)) throw error;
+      if (!passwordErrorPattern.test((error as Error).message)) throw error;
       first ??= error;
     }
   }
@@ -62,7 +62,7 @@ export function readStore(key: string, { location, text, password }: StoreConfig
   } catch (error) {
     const { message } = error as Error;
     throw new CredentialsError(
-      isPasswordFault.test(message)
+      passwordErrorPattern.test(message)
         ? `${key}=${location} does not open with its password (${key.replace('location', 'password')}): ${message}`
         : `${key}=${location} cannot be used: ${message}.`,
     );

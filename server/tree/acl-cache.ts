@@ -1,4 +1,4 @@
-import { openAcl, type Acl, type AskedAcl } from '@/lib/protocol/data';
+import { openAcl, type Acl, type RequestedAcl } from '@/lib/protocol/data';
 
 /**
  * Stores each distinct ACL once, under an id that nodes refer to (Apache's ReferenceCountedACLCache). The open ACL has
@@ -22,7 +22,7 @@ function keyOf(acl: readonly Acl[]): string {
   return JSON.stringify(acl.map((entry) => [entry.perms, entry.scheme, entry.id]));
 }
 
-export function isOpenAcl(acl: readonly AskedAcl[]): acl is readonly Acl[] {
+export function isOpenAcl(acl: readonly RequestedAcl[]): acl is readonly Acl[] {
   if (acl === openAcl) return true;
   const first = acl[0];
   return acl.length === 1 && first!.perms === 31 && first!.scheme === 'world' && first!.id === 'anyone';
@@ -55,7 +55,7 @@ export class AclCache {
   }
 
   /** Decrements the reference count, and removes an unused ACL. */
-  give(aclId: number): void {
+  release(aclId: number): void {
     if (aclId === openAclId) return;
     const entry = this.byId.get(aclId);
     if (entry === undefined) return;
@@ -70,15 +70,15 @@ export class AclCache {
    * Adds a reference from a snapshot's node, and returns the id to store. Apache writes the table before the nodes, so
    * a node may refer to a newer ACL. Replay of the log sets that ACL again, and until then the node is inaccessible.
    */
-  join(aclId: number): number {
+  retainId(aclId: number): number {
     if (aclId === openAclId) return aclId;
     const entry = this.byId.get(aclId);
-    if (entry === undefined) return this.joinUnknown();
+    if (entry === undefined) return this.retainUnknown();
     entry.users += 1;
     return aclId;
   }
 
-  private joinUnknown(): number {
+  private retainUnknown(): number {
     const entry = this.byId.get(this.unknownId);
     if (entry === undefined) {
       this.unknownId = this.last += 1;

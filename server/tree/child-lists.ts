@@ -1,9 +1,9 @@
 import type { JuteWriter } from '@/lib/jute/writer';
 
 /** Shorter lists are encoded as fast as they are looked up. */
-const keptFromChildren = 16;
+const cachedChildrenMin = 16;
 /** The total size limit of the cache. A single larger list is not cached. */
-const keptBytesMax = 32 * 1024 * 1024;
+const cacheBytesMax = 32 * 1024 * 1024;
 
 /**
  * An LRU cache of encoded child lists (vectors of names). A list is cached from its first read until a child is added
@@ -15,11 +15,11 @@ export class ChildLists {
   private readonly lists = new Map<number, Buffer>();
   private bytes = 0;
 
-  constructor(private readonly bytesMax = keptBytesMax) {}
+  constructor(private readonly bytesMax = cacheBytesMax) {}
 
   /** Whether a list of this length is cached. */
   static keeps(childrenCount: number): boolean {
-    return childrenCount >= keptFromChildren;
+    return childrenCount >= cachedChildrenMin;
   }
 
   /** Writes the cached list. Returns false if there is none. */

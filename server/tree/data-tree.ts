@@ -1,6 +1,6 @@
 import { errorCodes } from '@/lib/protocol/errors';
 import { permissions, type Acl } from '@/lib/protocol/data';
-import { noOther, ops } from '@/lib/protocol/ops';
+import { checkAllOpsHandled, ops } from '@/lib/protocol/ops';
 import { eventTypes } from '@/lib/protocol/proto';
 import { AclCache, openAclId } from './acl-cache';
 import { compareHalves, highHalf, highInt, lowHalf } from '@/lib/base/ints';
@@ -77,7 +77,7 @@ export class DataTree {
   }
 
   /** Writes a config to its node without a transaction, as members do at startup. */
-  showConfig(text: string, version: bigint, timeMs: number): void {
+  publishConfig(text: string, version: bigint, timeMs: number): void {
     const slot = this.nodes.find(specialPaths.config);
     if (slot === noSlot) return;
     this.nodes.setData(slot, Buffer.from(text, 'utf8'));
@@ -171,7 +171,7 @@ export class DataTree {
       case ops.multi.code:
         return 0;
       default:
-        noOther(type);
+        checkAllOpsHandled(type);
         return 0;
     }
   }
@@ -285,15 +285,15 @@ export class DataTree {
     const dataLength = Math.max(this.nodes.get(slot, column.dataLength), 0);
     const acl = this.acl(slot);
     this.dropOwner(slot);
-    this.acls.give(this.nodes.get(slot, column.aclId));
+    this.acls.release(this.nodes.get(slot, column.aclId));
     this.digest.remove(this.nodes.get(slot, column.crc));
     this.nodes.remove(slot);
     this.countChildDelete(parent, txn);
     if (!this.quotas.none) this.quotas.account(path, -1, -dataLength);
     const limited = quotaOwner(path, 'limits');
     if (limited !== null) this.quotas.unregister(limited);
-    const told = this.dataWatches.trigger(path, eventTypes.NodeDeleted, acl, txn);
-    this.childWatches.trigger(path, eventTypes.NodeDeleted, acl, txn, told);
+    const notified = this.dataWatches.trigger(path, eventTypes.NodeDeleted, acl, txn);
+    this.childWatches.trigger(path, eventTypes.NodeDeleted, acl, txn, notified);
     this.childrenChanged(parent, txn);
     return 0;
   }
@@ -348,7 +348,7 @@ export class DataTree {
   }
 
   private replaceAcl(slot: number, acl: readonly Acl[]): void {
-    this.acls.give(this.nodes.get(slot, column.aclId));
+    this.acls.release(this.nodes.get(slot, column.aclId));
     this.nodes.set(slot, column.aclId, this.acls.retain(acl));
   }
 

@@ -116,7 +116,7 @@ export class TreeRestore {
     const slot = path.length === 0 ? rootSlot : this.add(path, canWait, dataEnd);
     const row = nodes.row(slot);
     const base = nodes.base(slot);
-    row[base + column.aclId] = acls.join(this.tails.read(bytes, dataEnd, row, base));
+    row[base + column.aclId] = acls.retainId(this.tails.read(bytes, dataEnd, row, base));
     nodes.setDataFrom(slot, this.tails.view, dataStart, length);
     if (this.hasCrcs && slot !== rootSlot) tree.digest.add(row[base + column.crc]!);
     else if (tree.digestEnabled) tree.replaceCrc(slot, nodeCrc(path, bytes, row, base, dataStart, dataEnd));

@@ -3,7 +3,7 @@ import { JuteError } from '@/lib/jute/error';
 import { JuteReader } from '@/lib/jute/reader';
 import type { JuteWriter } from '@/lib/jute/writer';
 import { openAcl, readAcl, writeAcl, type Acl } from '@/lib/protocol/data';
-import { noOther, ops, type CreateCode, type WriteCode } from '@/lib/protocol/ops';
+import { checkAllOpsHandled, ops, type CreateCode, type WriteCode } from '@/lib/protocol/ops';
 import * as records from '@/lib/protocol/txn';
 import { getInt, getLong, highInt, longNumber, putInt } from '@/lib/base/ints';
 import { containerOwner, isTtlMs, ttlOwner } from '@/lib/protocol/owners';
@@ -125,7 +125,7 @@ function writeBody(writer: JuteWriter, txn: Txn): void {
     case ops.multi.code:
       return writeParts(writer, txn);
     default:
-      noOther(type);
+      checkAllOpsHandled(type);
       throw new Error(`a txn of type ${txn.type} cannot be written`);
   }
 }
@@ -211,7 +211,7 @@ function readBody(reader: JuteReader, txn: Txn): void {
     case ops.check.code:
       break;
     default:
-      noOther(type);
+      checkAllOpsHandled(type);
   }
   throw new JuteError(`transaction type ${txn.type} is not known`, reader.offset);
 }

@@ -38,7 +38,7 @@ export class WatchTable {
   private readonly byWatcher = new Map<Watcher, Held>();
   private recursiveCount = 0;
   /** The number of (watcher, path) pairs with a mode other than standard. */
-  private lastingCount = 0;
+  private persistentCount = 0;
   private watchCount = 0;
 
   get size(): number {
@@ -83,8 +83,8 @@ export class WatchTable {
 
   private setModes(held: Held, path: string, before: number, after: number): void {
     if (before === after) return;
-    if (before !== standard) this.lastingCount -= 1;
-    if (after !== standard) this.lastingCount += 1;
+    if (before !== standard) this.persistentCount -= 1;
+    if (after !== standard) this.persistentCount += 1;
     if ((before & persistentRecursive) !== 0) this.recursiveCount -= 1;
     if ((after & persistentRecursive) !== 0) this.recursiveCount += 1;
     if (after !== standard) (held.modes ??= new Map()).set(path, after);
@@ -141,14 +141,14 @@ export class WatchTable {
     eventType: number,
     acl: readonly Acl[],
     cause: Cause,
-    told: Set<Watcher> | null = null,
+    notified: Set<Watcher> | null = null,
   ): Set<Watcher> | null {
     if (this.byPath.size === 0) return null;
     const found = this.recursiveCount === 0 ? this.takeAt(path) : this.takeWithAncestors(path);
     if (found === null) return null;
     this.onFired?.(eventType, found.size);
     for (const watcher of found)
-      if (told === null || !told.has(watcher)) watcher.notify(eventType, path, acl, cause);
+      if (notified === null || !notified.has(watcher)) watcher.notify(eventType, path, acl, cause);
     return found;
   }
 
@@ -156,7 +156,7 @@ export class WatchTable {
   private takeAt(path: string): Set<Watcher> | null {
     const there = this.byPath.get(path);
     if (there === undefined) return null;
-    if (this.lastingCount === 0) return this.takeStandard(path, there);
+    if (this.persistentCount === 0) return this.takeStandard(path, there);
     const found = there instanceof Set ? new Set(there) : new Set([there]);
     for (const watcher of found) {
       const held = this.byWatcher.get(watcher)!;

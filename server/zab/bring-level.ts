@@ -10,7 +10,7 @@ import { chooseSync, type SyncPlan } from './sync-choice';
 
 /** Input for synchronizing a learner: DIFF, TRUNC or SNAP, then NEWLEADER, then the outstanding proposals. */
 
-export interface LevelSource {
+export interface SyncOffer {
   readonly epoch: number;
   /** The config in NEWLEADER. Learners treat it as committed once this leader is established. */
   readonly config: QuorumConfig;
@@ -21,9 +21,9 @@ export interface LevelSource {
   readonly inheritTail: (() => void) | null;
 }
 
-export function planLevel(
+export function planLearnerSync(
   handler: LearnerHandler,
-  { inheritTail }: LevelSource,
+  { inheritTail }: SyncOffer,
   { history, storage, settings }: MasterOptions,
 ): SyncPlan {
   const diskBytesMax = Math.floor(settings.snapshotSizeFactor * storage.snapshotBytes);
@@ -41,10 +41,10 @@ export function planLevel(
 }
 
 /** Sends the plan. The stream must have been flushed before the plan was made, and must include the learner by now. */
-export function sendLevel(
+export function sendLearnerSync(
   handler: LearnerHandler,
   plan: SyncPlan,
-  source: LevelSource,
+  source: SyncOffer,
   options: MasterOptions,
   nowMs: number,
 ): void {

@@ -30,7 +30,7 @@ export class Discovery {
   }
 
   /** The servers that have acknowledged NEWLEADER, and so have the leader's history. */
-  get level(): ReadonlySet<ServerId> {
+  get syncedServers(): ReadonlySet<ServerId> {
     return this.newLeaderAcks;
   }
 

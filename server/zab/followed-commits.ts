@@ -3,7 +3,7 @@ import type { LearnerHost, LoggedTxn } from './contract';
 import type { History } from './history';
 
 /** Applies the leader's commits on a learner, in log order. */
-export class FollowedCommits {
+export class LearnerCommits {
   /** During synchronization: the zxid up to which the leader's history is committed. */
   private committedTo = 0n;
 

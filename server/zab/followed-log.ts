@@ -14,10 +14,10 @@ export type Origin = 'history' | 'behind snapshot' | 'stream';
  * An Apache leader can assign a zxid to a request that it then cannot turn into a transaction, and continues with the
  * next zxid. Its stream has no other gaps. Its log files may also lack transactions that only a snapshot had.
  */
-export class FollowedLog {
+export class LearnerLog {
   /** The leader's history skips zxids, so transactions may be missing. */
   hasGap = false;
-  private readonly owed = new Fifo<bigint>();
+  private readonly unacknowledged = new Fifo<bigint>();
   /** Null until NEWLEADER is acknowledged. That ACK covers everything before it. */
   private ackedTo: bigint | null = null;
 
@@ -44,7 +44,7 @@ export class FollowedLog {
       else this.warn(`The leader skipped the zxids between ${last} and ${next}. No transaction is missing.`);
     }
     history.append({ zxid, payload: data });
-    if (!this.isObserver) this.owed.push(zxid);
+    if (!this.isObserver) this.unacknowledged.push(zxid);
     return null;
   }
 
@@ -54,11 +54,11 @@ export class FollowedLog {
 
   /** Returns the zxids to acknowledge, in order, now that the log is on disk up to `synced`. */
   due(synced: bigint): readonly bigint[] {
-    const { owed, ackedTo } = this;
+    const { unacknowledged, ackedTo } = this;
     const zxids: bigint[] = [];
     if (ackedTo === null) return zxids;
-    for (let zxid = owed.at(0); zxid !== undefined && zxid <= synced; zxid = owed.at(0)) {
-      owed.shift();
+    for (let zxid = unacknowledged.at(0); zxid !== undefined && zxid <= synced; zxid = unacknowledged.at(0)) {
+      unacknowledged.shift();
       if (zxid > ackedTo) zxids.push(zxid);
     }
     return zxids;

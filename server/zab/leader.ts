@@ -3,7 +3,7 @@ import type { JuteWriter } from '@/lib/jute/writer';
 import { formatZxid, makeZxid, zxidCounter } from '@/lib/protocol/zxid';
 import type { QuorumConfig, ServerId } from '@/server/quorum/contract';
 import { parseQuorumText } from '@/server/quorum/quorum-config';
-import type { LevelSource } from './bring-level';
+import type { SyncOffer } from './bring-level';
 import { Broadcast } from './broadcast';
 import { countLearners } from './census';
 import { Commits } from './commits';
@@ -33,7 +33,7 @@ type Phase = 'DISCOVERY' | 'SYNCHRONIZATION' | 'BROADCAST' | 'ended';
 export class Leader extends LearnerMaster<LeaderOptions> {
   phase: Phase = 'DISCOVERY';
   protected readonly stream: Broadcast;
-  protected readonly voice: LearnerRequests;
+  protected readonly requestHandler: LearnerRequests;
   private readonly discovery: Discovery;
   private readonly commits: Commits;
   /** A config that was proposed but not committed when this leader began. Becoming established commits it. */
@@ -48,8 +48,8 @@ export class Leader extends LearnerMaster<LeaderOptions> {
     this.startedMs = nowMs;
     this.discovery = new Discovery(serverId, storage.epochs.acceptedEpoch);
     this.stream = new Broadcast(history, storage.log, this.handlers);
-    this.voice = this.makeRequests();
-    this.commits = new Commits(options, this.stream, this.voice);
+    this.requestHandler = this.makeRequests();
+    this.commits = new Commits(options, this.stream, this.requestHandler);
   }
 
   private makeRequests(): LearnerRequests {
@@ -92,7 +92,7 @@ export class Leader extends LearnerMaster<LeaderOptions> {
 
   /** Returns learner and proposal statistics for mntr. */
   census() {
-    const { lastProposed, voice, stream } = this;
+    const { lastProposed, requestHandler: voice, stream } = this;
     return {
       ...countLearners(this.handlers, this.config),
       lastProposed,
@@ -190,7 +190,7 @@ export class Leader extends LearnerMaster<LeaderOptions> {
     this.considerEstablished();
   }
 
-  protected override levelSource(): LevelSource {
+  protected override syncOffer(): SyncOffer {
     return {
       epoch: this.epoch!,
       config: this.lastSeen ?? this.config,
@@ -213,20 +213,20 @@ export class Leader extends LearnerMaster<LeaderOptions> {
   }
 
   private considerEstablished(): void {
-    if (this.phase !== 'SYNCHRONIZATION' || !this.isQuorum(this.discovery.level)) return;
+    if (this.phase !== 'SYNCHRONIZATION' || !this.isQuorum(this.discovery.syncedServers)) return;
     this.phase = 'BROADCAST';
     const { history, host, serverId } = this.options;
     // The learners already received these commits during synchronization.
     this.inheritTail();
     this.commits.acknowledged(serverId, history.lastSynced);
     host.established(this.epoch!, this.nowMs);
-    this.welcome();
+    this.sendUpToDateToAll();
     const { lastSeen } = this;
     this.lastSeen = null;
-    if (lastSeen !== null) this.commits.complete(lastSeen, this.discovery.level);
+    if (lastSeen !== null) this.commits.complete(lastSeen, this.discovery.syncedServers);
   }
 
-  protected override level(handler: LearnerHandler): void {
+  protected override learnerSynced(handler: LearnerHandler): void {
     if (handler.isObserver) return;
     this.discovery.newLeaderAcknowledged(handler.serverId);
     this.considerEstablished();
@@ -244,7 +244,7 @@ export class Leader extends LearnerMaster<LeaderOptions> {
   /** Queues a local client's sync. `syncDone(tag)` follows, at once if no proposal is outstanding. */
   sync(tag: unknown, nowMs: number): void {
     this.nowMs = nowMs;
-    this.voice.sync(tag, nowMs);
+    this.requestHandler.sync(tag, nowMs);
   }
 
   /** Begins a proposal. The payload is written in place, and `end` seals, logs and sends it. */

@@ -2,7 +2,7 @@ import { JuteError } from '@/lib/jute/error';
 import type { PeerLink } from './contract';
 import { PacketReader } from './packet-reader';
 import type { QuorumPacket } from './quorum-packet';
-import type { TakenHistory } from './taken-history';
+import type { HistoryRewriter } from './taken-history';
 
 /**
  * A learner's input from its leader: packets, and the bytes of a snapshot between two packets. Reading pauses while the
@@ -32,7 +32,7 @@ export class LearnerIntake {
   constructor(
     private readonly link: PeerLink,
     packetBytesMax: number,
-    private readonly taken: TakenHistory,
+    private readonly rewriter: HistoryRewriter,
     private readonly events: IntakeEvents,
   ) {
     this.packets = new PacketReader(Math.max(packetBytesMax, proposalBytesMax));
@@ -46,11 +46,11 @@ export class LearnerIntake {
   private read(): void {
     try {
       while (!this.isWaiting && !this.isClosed) {
-        const { receiver, snapshotZxid } = this.taken;
+        const { receiver, snapshotZxid } = this.rewriter;
         if (receiver !== null) {
           if (!receiver.read(this.packets)) return;
           this.events.snapshotReceived(snapshotZxid);
-          this.wait((done) => this.taken.install(done));
+          this.wait((done) => this.rewriter.install(done));
           continue;
         }
         const packet = this.packets.next();
@@ -80,6 +80,6 @@ export class LearnerIntake {
   /** Stops reading when the role ends. The completion of any pending disk work is ignored. */
   close(): void {
     this.isClosed = true;
-    this.taken.abandon();
+    this.rewriter.abandon();
   }
 }

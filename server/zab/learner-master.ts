@@ -1,5 +1,5 @@
 import { epochOf, formatZxid, makeZxid, zxidCounter } from '@/lib/protocol/zxid';
-import { planLevel, sendLevel, type LevelSource } from './bring-level';
+import { planLearnerSync, sendLearnerSync, type SyncOffer } from './bring-level';
 import type { PeerLink } from './contract';
 import { LearnerHandler, type HandlerEvents } from './learner-handler';
 import type { MasterOptions } from './options';
@@ -21,7 +21,7 @@ import type { SyncPlan } from './sync-choice';
  */
 
 /** Handles the packets that learners send on behalf of their clients. */
-export interface LearnerVoice {
+export interface LearnerRequestHandler {
   /** Handles the reply to a PING, which lists the learner's active sessions. */
   touched(handler: LearnerHandler, data: Buffer | null, nowMs: number): void;
   revalidate(handler: LearnerHandler, data: Buffer | null, nowMs: number): void;
@@ -50,7 +50,7 @@ export abstract class LearnerMaster<Options extends MasterOptions> implements Ha
     join(handler: LearnerHandler): void;
     leave(handler: LearnerHandler): void;
   };
-  protected abstract readonly voice: LearnerVoice;
+  protected abstract readonly requestHandler: LearnerRequestHandler;
 
   /** Returns the reason to reject a learner, or null. */
   protected abstract refusal(registration: Registration): string | null;
@@ -58,9 +58,9 @@ export abstract class LearnerMaster<Options extends MasterOptions> implements Ha
   protected abstract registered(handler: LearnerHandler, acceptedEpoch: number): void;
   /** A learner has sent ACKEPOCH. `currentEpoch` is −1 if it had already accepted this epoch. */
   protected abstract following(handler: LearnerHandler, currentEpoch: number): void;
-  protected abstract levelSource(): LevelSource;
+  protected abstract syncOffer(): SyncOffer;
   /** A learner has acknowledged NEWLEADER before this server is serving. */
-  protected abstract level(handler: LearnerHandler): void;
+  protected abstract learnerSynced(handler: LearnerHandler): void;
   protected abstract proposalAcknowledged(handler: LearnerHandler, zxid: bigint): void;
   /** A learner has disconnected, and no new connection has replaced it. */
   protected abstract departed(handler: LearnerHandler): void;
@@ -109,7 +109,7 @@ export abstract class LearnerMaster<Options extends MasterOptions> implements Ha
         return this.epochAcknowledged(handler, packet);
       case 'synchronization':
       case 'synced':
-        return this.learnerSaid(handler, packet);
+        return this.handleLearnerPacket(handler, packet);
       default:
         this.refuse(handler, `${describePacket(packet)} came out of turn`);
     }
@@ -172,16 +172,16 @@ export abstract class LearnerMaster<Options extends MasterOptions> implements Ha
   protected synchronize(handler: LearnerHandler): void {
     // Everything broadcast so far is in the history to be sent. Later packets follow it.
     this.flush();
-    const source = this.levelSource();
-    const plan = planLevel(handler, source, this.options);
+    const source = this.syncOffer();
+    const plan = planLearnerSync(handler, source, this.options);
     const underWay = this.underWay(plan.mode);
-    const refusal = this.isTooMany(handler, plan.mode, underWay);
+    const refusal = this.syncLimitRefusal(handler, plan.mode, underWay);
     if (refusal !== null) return this.refuse(handler, refusal);
     handler.phase = 'synchronization';
     handler.syncMode = plan.mode;
     this.options.meter?.synchronizing(plan.mode, underWay + 1);
     this.stream.join(handler);
-    sendLevel(handler, plan, source, this.options, this.nowMs);
+    sendLearnerSync(handler, plan, source, this.options, this.nowMs);
     this.options.info?.(`${handler.describe()} is synchronized by ${plan.mode}.`);
   }
 
@@ -189,7 +189,7 @@ export abstract class LearnerMaster<Options extends MasterOptions> implements Ha
    * As in Apache, only observers are rejected and must retry, because the ensemble needs its followers. All learners
    * that are being synchronized count towards the limit.
    */
-  private isTooMany(handler: LearnerHandler, mode: SyncPlan['mode'], underWay: number): string | null {
+  private syncLimitRefusal(handler: LearnerHandler, mode: SyncPlan['mode'], underWay: number): string | null {
     if (!handler.isObserver) return null;
     const isSnap = mode === 'SNAP';
     const { maxConcurrentSnapSyncs, maxConcurrentDiffSyncs } = this.options.settings;
@@ -213,24 +213,24 @@ export abstract class LearnerMaster<Options extends MasterOptions> implements Ha
   }
 
   /** Sends UPTODATE to all synced learners. */
-  protected welcome(): void {
+  protected sendUpToDateToAll(): void {
     for (const handler of this.handlers) if (handler.phase === 'synced') this.sendUpToDate(handler);
   }
 
   // Broadcast.
 
-  private learnerSaid(handler: LearnerHandler, packet: QuorumPacket): void {
+  private handleLearnerPacket(handler: LearnerHandler, packet: QuorumPacket): void {
     switch (packet.type) {
       case packetTypes.ACK:
         if (zxidCounter(packet.zxid) === 0n) return this.newLeaderAcknowledged(handler, packet.zxid);
         return this.proposalAcknowledged(handler, packet.zxid);
       case packetTypes.PING:
-        return this.voice.touched(handler, packet.data, this.nowMs);
+        return this.requestHandler.touched(handler, packet.data, this.nowMs);
       case packetTypes.REVALIDATE:
         this.options.meter?.revalidated();
-        return this.voice.revalidate(handler, packet.data, this.nowMs);
+        return this.requestHandler.revalidate(handler, packet.data, this.nowMs);
       case packetTypes.REQUEST:
-        if (this.isServing) return this.voice.requested(handler, packet, this.nowMs);
+        if (this.isServing) return this.requestHandler.requested(handler, packet, this.nowMs);
         return this.refuse(handler, 'a request came before this leader serves');
       default:
         this.refuse(handler, `${describePacket(packet)} is not a valid packet from a learner`);
@@ -247,7 +247,7 @@ export abstract class LearnerMaster<Options extends MasterOptions> implements Ha
     handler.phase = 'synced';
     if (handler.awaited !== null) handler.awaited = { zxid: handler.awaited.zxid, sinceMs: this.nowMs };
     if (this.isServing) this.sendUpToDate(handler);
-    else this.level(handler);
+    else this.learnerSynced(handler);
   }
 
   // Timers.

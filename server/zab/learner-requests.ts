@@ -2,7 +2,7 @@ import { JuteReader } from '@/lib/jute/reader';
 import { ops } from '@/lib/protocol/ops';
 import type { ForwardedRequest, LeaderHost } from './contract';
 import type { LearnerHandler } from './learner-handler';
-import type { LearnerVoice } from './learner-master';
+import type { LearnerRequestHandler } from './learner-master';
 import { packetBytes, packetTypes, revalidatedBytes, type QuorumPacket } from './quorum-packet';
 
 /**
@@ -25,7 +25,7 @@ export interface RequestParts {
   flush(): void;
 }
 
-export class LearnerRequests implements LearnerVoice {
+export class LearnerRequests implements LearnerRequestHandler {
   private readonly syncs: WaitingSync[] = [];
 
   constructor(private readonly parts: RequestParts) {}

@@ -10,8 +10,8 @@ import type {
   ZabState,
   ZabStorage,
 } from './contract';
-import { FollowedCommits } from './followed-commits';
-import { FollowedLog } from './followed-log';
+import { LearnerCommits } from './followed-commits';
+import { LearnerLog } from './followed-log';
 import type { History } from './history';
 import { LearnerIntake } from './learner-intake';
 import type { ObserverMaster } from './observer-master';
@@ -26,7 +26,7 @@ import {
   type QuorumPacket,
 } from './quorum-packet';
 import { reconfigText, withoutLeader } from './reconfig-txn';
-import { TakenHistory } from './taken-history';
+import { HistoryRewriter } from './taken-history';
 import { Upstream } from './upstream';
 
 /**
@@ -72,9 +72,9 @@ export class Learner implements LinkHandler {
   /** Set on a follower that is an observer master. It is notified of every commit. */
   observerMaster: ObserverMaster | null = null;
   private readonly intake: LearnerIntake;
-  private readonly taken: TakenHistory;
-  private readonly followed: FollowedLog;
-  private readonly commits: FollowedCommits;
+  private readonly rewriter: HistoryRewriter;
+  private readonly learnerLog: LearnerLog;
+  private readonly commits: LearnerCommits;
   /** NEWLEADER was acknowledged. */
   private isSynced = false;
   private readonly out = new Outbox();
@@ -88,16 +88,16 @@ export class Learner implements LinkHandler {
   ) {
     this.nowMs = this.heardMs = options.nowMs;
     const { packetBytesMax } = options.settings;
-    this.taken = new TakenHistory({ ...options, packetBytesMax });
-    this.intake = new LearnerIntake(link, packetBytesMax, this.taken, {
+    this.rewriter = new HistoryRewriter({ ...options, packetBytesMax });
+    this.intake = new LearnerIntake(link, packetBytesMax, this.rewriter, {
       packet: (packet) => this.packet(packet),
       snapshotReceived: (zxid) => this.commits.beginAt(zxid),
       malformed: (reason) => this.end(`the leader's data cannot be read: ${reason}`),
       resumed: () => this.flush(),
     });
     const { history, host, isObserver, warn = () => {} } = options;
-    this.followed = new FollowedLog(history, isObserver, warn);
-    this.commits = new FollowedCommits(history, host);
+    this.learnerLog = new LearnerLog(history, isObserver, warn);
+    this.commits = new LearnerCommits(history, host);
     this.upstream = new Upstream(this.out);
     const { FOLLOWERINFO, OBSERVERINFO } = packetTypes;
     const accepted = makeZxid(BigInt(options.storage.epochs.acceptedEpoch), 0n);
@@ -191,12 +191,12 @@ export class Learner implements LinkHandler {
       this.syncMode = 'TRUNC';
       this.commits.beginAt(zxid);
       this.intake.wait(
-        (done) => this.taken.truncate(zxid, done),
+        (done) => this.rewriter.truncate(zxid, done),
         () => this.truncated(zxid),
       );
     } else if (packet.type === packetTypes.SNAP) {
       this.syncMode = 'SNAP';
-      this.intake.wait((done) => this.taken.expectSnapshot(zxid, done));
+      this.intake.wait((done) => this.rewriter.expectSnapshot(zxid, done));
     } else {
       this.unexpected(packet);
     }
@@ -213,16 +213,16 @@ export class Learner implements LinkHandler {
 
   private log(packet: QuorumPacket): void {
     const behind = this.syncMode === 'SNAP' ? 'behind snapshot' : 'history';
-    const fault = this.followed.append(packet, this.phase === 'BROADCAST' ? 'stream' : behind);
-    if (fault !== null) return this.end(fault);
+    const problem = this.learnerLog.append(packet, this.phase === 'BROADCAST' ? 'stream' : behind);
+    if (problem !== null) return this.end(problem);
     const config = reconfigText(packet.data!);
     if (config !== null) this.options.host.configProposed(config);
   }
 
   private committed(packet: QuorumPacket): void {
     if (this.phase === 'ended') return;
-    const fault = this.commits.note(packet.zxid);
-    if (fault !== null) this.end(fault);
+    const problem = this.commits.note(packet.zxid);
+    if (problem !== null) this.end(problem);
   }
 
   /**
@@ -235,7 +235,7 @@ export class Learner implements LinkHandler {
     if (packet.data !== null && packet.data.length > 0) host.configProposed(packet.data.toString('utf8'));
     const { lastLogged } = history;
     this.intake.wait(
-      (done) => (this.followed.hasGap ? this.taken.reload(done) : storage.whenSynced(done)),
+      (done) => (this.learnerLog.hasGap ? this.rewriter.reload(done) : storage.whenSynced(done)),
       () => {
         if (history.lastLogged < lastLogged)
           return this.end(
@@ -244,7 +244,7 @@ export class Learner implements LinkHandler {
         storage.epochs.setCurrentEpoch(this.epoch);
         this.isSynced = true;
         writePacket(this.out.next(), packetTypes.ACK, packet.zxid);
-        this.followed.acknowledgedTo(this.commits.zxid);
+        this.learnerLog.acknowledgedTo(this.commits.zxid);
         this.acknowledge(history.lastSynced);
       },
     );
@@ -328,7 +328,7 @@ export class Learner implements LinkHandler {
 
   /** Sends one ACK for each proposal that is on disk, in order. */
   private acknowledge(synced: bigint): void {
-    const due = this.followed.due(synced);
+    const due = this.learnerLog.due(synced);
     if (due.length === 0) return;
     for (const zxid of due) writePacket(this.out.next(), packetTypes.ACK, zxid);
     this.options.meter?.selfAcknowledged(synced);

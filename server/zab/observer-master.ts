@@ -2,12 +2,12 @@ import { JuteReader } from '@/lib/jute/reader';
 import { ops } from '@/lib/protocol/ops';
 import { epochOf, formatZxid } from '@/lib/protocol/zxid';
 import type { QuorumConfig, ServerId } from '@/server/quorum/contract';
-import type { LevelSource } from './bring-level';
+import type { SyncOffer } from './bring-level';
 import type { LoggedTxn } from './contract';
 import { Informs } from './informs';
 import type { LearnerHandler } from './learner-handler';
 import { readForwarded, readTouched } from './learner-requests';
-import { LearnerMaster, type LearnerVoice } from './learner-master';
+import { LearnerMaster, type LearnerRequestHandler } from './learner-master';
 import type { MasterOptions } from './options';
 import { packetBytes, packetTypes, revalidatedBytes, type QuorumPacket } from './quorum-packet';
 import type { Registration } from './registration';
@@ -28,14 +28,14 @@ export interface ObserverMasterOptions extends MasterOptions {
 
 export class ObserverMaster extends LearnerMaster<ObserverMasterOptions> {
   protected readonly stream: Informs;
-  protected readonly voice: LearnerVoice;
+  protected readonly requestHandler: LearnerRequestHandler;
   protected readonly isServing = true;
   protected isEnded = false;
 
   constructor(options: ObserverMasterOptions) {
     super(options);
     this.stream = new Informs(this.handlers);
-    this.voice = new Relay(options.upstream, () => this.flush());
+    this.requestHandler = new Relay(options.upstream, () => this.flush());
   }
 
   override get epoch(): number {
@@ -74,12 +74,12 @@ export class ObserverMaster extends LearnerMaster<ObserverMasterOptions> {
     this.synchronize(handler);
   }
 
-  protected override levelSource(): LevelSource {
+  protected override syncOffer(): SyncOffer {
     const { epoch, config } = this.options;
     return { epoch, config: config(), inheritTail: null };
   }
 
-  protected override level(): void {}
+  protected override learnerSynced(): void {}
 
   protected override proposalAcknowledged(handler: LearnerHandler): void {
     this.refuse(handler, 'observers acknowledge no transactions');
@@ -120,7 +120,7 @@ export class ObserverMaster extends LearnerMaster<ObserverMasterOptions> {
 }
 
 /** Forwards observers' client requests. It parses them first, so the follower never sends a malformed one as its own. */
-class Relay implements LearnerVoice {
+class Relay implements LearnerRequestHandler {
   constructor(
     private readonly upstream: Upstream,
     /** Sends the buffered commits, which must precede a reply. */

@@ -72,7 +72,8 @@ export class SnapshotReceiver {
       while (this.part !== 'done' && this.step(reader)) taken = reader.offset;
     } catch (error) {
       // Lists and strings may fail because they are incomplete. A node cannot, because it is measured first.
-      const short = error instanceof JuteError && !(error instanceof SnapshotFault) && this.part !== 'nodes';
+      const short =
+        error instanceof JuteError && !(error instanceof MalformedSnapshotError) && this.part !== 'nodes';
       if (!short || bytes.length - taken > this.valueBytesMax * 2) throw error;
     }
     if (this.done) taken = reader.offset;
@@ -102,7 +103,7 @@ export class SnapshotReceiver {
   private counted(reader: JuteReader, next: Part, item: () => void): boolean {
     if (this.left < 0) {
       const count = reader.int();
-      if (count < 0 || count > countMax) throw new SnapshotFault(`${count} items in a snapshot`);
+      if (count < 0 || count > countMax) throw new MalformedSnapshotError(`${count} items in a snapshot`);
       this.left = count;
     } else if (this.left > 0) {
       item();
@@ -120,7 +121,7 @@ export class SnapshotReceiver {
     if (end - offset < endMarkBytes) return false;
     const pathLength = bytes.readInt32BE(offset);
     if (pathLength < 0 || pathLength > this.valueBytesMax)
-      throw new SnapshotFault(`a path of ${pathLength} bytes in a snapshot`);
+      throw new MalformedSnapshotError(`a path of ${pathLength} bytes in a snapshot`);
     const pathEnd = offset + 4 + pathLength;
     if (pathLength === 1 && bytes[offset + 4] === slash) {
       reader.offset = pathEnd;
@@ -130,7 +131,7 @@ export class SnapshotReceiver {
     if (pathEnd + 4 > end) return false;
     const dataLength = bytes.readInt32BE(pathEnd);
     if (dataLength > this.valueBytesMax)
-      throw new SnapshotFault(`a value of ${dataLength} bytes in a snapshot`);
+      throw new MalformedSnapshotError(`a value of ${dataLength} bytes in a snapshot`);
     if (pathEnd + 4 + Math.max(dataLength, 0) + nodeTailBytes > end) return false;
     reader.offset = pathEnd;
     this.sink.node(bytes.toString('utf8', offset + 4, pathEnd), reader);
@@ -138,7 +139,8 @@ export class SnapshotReceiver {
   }
 
   private end(reader: JuteReader): boolean {
-    if (reader.ustring() !== signature) throw new SnapshotFault('a snapshot does not end with its signature');
+    if (reader.ustring() !== signature)
+      throw new MalformedSnapshotError('a snapshot does not end with its signature');
     this.sink.finish(this.zxid);
     this.part = 'done';
     return true;
@@ -155,7 +157,7 @@ export class SnapshotReceiver {
 }
 
 /** A decoding error that more bytes cannot fix. */
-class SnapshotFault extends JuteError {
+class MalformedSnapshotError extends JuteError {
   constructor(message: string) {
     super(message, 0);
   }

@@ -8,7 +8,7 @@ import { SnapshotReceiver } from './snapshot-stream';
  * may end meanwhile. A truncation or a complete snapshot is then finished, and a partial snapshot is undone by
  * reloading from disk. Until then the member does not report its history (`History.whenSettled`).
  */
-export class TakenHistory {
+export class HistoryRewriter {
   /** Receives the bytes of a SNAP. Null if none is expected. */
   receiver: SnapshotReceiver | null = null;
   snapshotZxid = 0n;

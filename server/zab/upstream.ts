@@ -20,7 +20,7 @@ export class Upstream {
   private readonly syncs = new Fifo<(nowMs: number) => void>();
   private readonly returning: Returning[] = [];
   /** The sessions that observers reported as active since the last PING, with their timeouts. */
-  private readonly heardOf = new Map<bigint, number>();
+  private readonly observerSessions = new Map<bigint, number>();
 
   constructor(private readonly out: Outbox) {}
 
@@ -52,18 +52,18 @@ export class Upstream {
   }
 
   touched(sessionId: bigint, timeoutMs: number): void {
-    this.heardOf.set(sessionId, timeoutMs);
+    this.observerSessions.set(sessionId, timeoutMs);
   }
 
   /** Answers a PING. `own` lists the active sessions of this server's own clients. */
   answerPing(zxid: bigint, own: Iterable<readonly [sessionId: bigint, timeoutMs: number]>): void {
     const data = new JuteWriter(256);
-    for (const sessions of [own, this.heardOf])
+    for (const sessions of [own, this.observerSessions])
       for (const [sessionId, timeoutMs] of sessions) {
         data.long(sessionId);
         data.int(timeoutMs);
       }
-    this.heardOf.clear();
+    this.observerSessions.clear();
     writePacket(this.out.next(), packetTypes.PING, zxid, data.view());
   }
 

@@ -6,7 +6,7 @@ import { createGzip } from 'node:zlib';
 import type { ComparisonView } from '@/lib/api/comparisons';
 import { backupText } from '@/lib/data/backup/write';
 import { openAcl, createdStat } from '@/lib/protocol/data';
-import type { Walked } from '@/lib/data/subtree/walk';
+import type { WalkedZnode } from '@/lib/data/subtree/walk';
 import { removeDir, tempDir } from '../support/temp';
 import { until } from '../support/wait';
 import { askedOf, onConsole, uploaded } from './console-backups';
@@ -20,8 +20,8 @@ const differsEvery = 100;
 const memoryMaxMb = 200;
 
 /** `side` is in every hundredth value. */
-async function* treeOf(nodes: number, side: string): AsyncGenerator<Walked[]> {
-  const walked = (name: string, value: string): Walked => {
+async function* treeOf(nodes: number, side: string): AsyncGenerator<WalkedZnode[]> {
+  const walked = (name: string, value: string): WalkedZnode => {
     const data = Buffer.from(value.padEnd(100, '.'));
     const stat = createdStat(1n, data.length);
     return { path: name, place: { path: name, above: null }, data, acl: openAcl, stat, readable: true };

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { openAcl } from '@/lib/protocol/data';
-import type { ChangeDraft, Image } from '@/lib/data/history/changes';
+import type { ChangeDraft, ZnodeImage } from '@/lib/data/history/changes';
 import { HistoryReader } from '@/lib/data/history/reader';
 import { HistoryWriter } from '@/lib/data/history/writer';
 import type { MixedEnsemble } from '../support/ensemble-members';
@@ -228,7 +228,7 @@ async function benchTree(kind: MemberKind, { nodes }: RecorderBenchOptions): Pro
   });
 }
 
-const image = (zxid: bigint, data: Buffer): Image => ({
+const image = (zxid: bigint, data: Buffer): ZnodeImage => ({
   ...{ data, acl: openAcl },
   stat: {
     ...{ czxid: 1n, mzxid: zxid, ctime: 1n, mtime: 1n, pzxid: 1n, ephemeralOwner: 0n },

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { changeRate, watchAllRateMax } from '@/components/changes/change-rate';
 import { mergeChanges, type ItemFilter } from '@/components/changes/merge';
-import { meaningOf } from '@/components/changes/typed-filter';
+import { parseTypedFilter } from '@/components/changes/typed-filter';
 import type { ChangeRow } from '@/lib/api/changes';
 import type { OverviewResponse } from '@/lib/api/overview';
 import type { FeedRow } from '@/lib/queries/live-feed';
@@ -88,7 +88,7 @@ describe('what is typed into the filter', () => {
     ['', {}],
   ])('%j is understood', (typed, meant) => {
     const nothing = { path: null, session: null, client: null, zxid: null, q: null };
-    expect(meaningOf(typed)).toEqual({ ...nothing, ...meant });
+    expect(parseTypedFilter(typed)).toEqual({ ...nothing, ...meant });
   });
 });
 

@@ -10,7 +10,7 @@ import {
   lineKey,
   lonePoints,
   markTimes,
-  memberLooks,
+  memberLineStyles,
   nearestIndex,
   shownMembers,
   sinceResetSpecs,
@@ -112,7 +112,7 @@ describe('the time axis', () => {
 
 describe('members', () => {
   test('a member keeps its look whichever others are shown, and a seventh differs from the first', () => {
-    const looks = memberLooks(['a', 'b', 'c', 'd', 'e', 'f', 'g']);
+    const looks = memberLineStyles(['a', 'b', 'c', 'd', 'e', 'f', 'g']);
     expect(new Set(looks.map(({ color, dash }) => `${color} ${dash}`)).size).toBe(7);
   });
   test('the URL chooses among those that are configured, in their order', () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { gravity } from '@/components/layout/cluster-list';
+import { severityRankOf } from '@/components/layout/cluster-list';
 import type { ProblemKind } from '@/lib/api/problem-kinds';
 
 const problem = { member: null, since: 0, value: 900, against: 4, isCertain: true } as const;
@@ -20,7 +20,7 @@ test('the start page has the worst cluster first', () => {
   };
   const order = Object.entries(standing)
     .reverse()
-    .sort(([, left], [, right]) => gravity({ health: left }) - gravity({ health: right }))
+    .sort(([, left], [, right]) => severityRankOf({ health: left }) - severityRankOf({ health: right }))
     .map(([name]) => name);
   expect(order).toEqual(Object.keys(standing));
 });

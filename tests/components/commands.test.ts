@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { cellKey, filterRows, isNumeric, tableToJson } from '@/components/commands/answer';
-import { isWordOf, offeredWords } from '@/lib/api/words';
+import { supportsWord, offeredWords } from '@/lib/api/words';
 
 test('the words of ClickHouse Keeper are offered for it alone, and those that it lacks for others', () => {
-  const ofKeeper = offeredWords.filter((word) => isWordOf(true, word));
-  const ofZooKeeper = offeredWords.filter((word) => isWordOf(false, word));
+  const ofKeeper = offeredWords.filter((word) => supportsWord(true, word));
+  const ofZooKeeper = offeredWords.filter((word) => supportsWord(false, word));
   expect(ofKeeper).toEqual(expect.arrayContaining(['srvr', 'lgif']));
   expect(ofZooKeeper).toEqual(expect.arrayContaining(['srvr', 'hash']));
   expect([ofKeeper.includes('hash'), ofZooKeeper.includes('lgif')]).toEqual([false, false]);

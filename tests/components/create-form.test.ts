@@ -1,8 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { listFrom, moreText, targetsFrom, textOf, wholeList } from '@/components/changes/watch-address';
-import { firstInAddress } from '@/lib/base/short-address';
 import {
-  createFaults,
+  parseStoredList,
+  moreText,
+  parseWatchTargets,
+  formatWatchTarget,
+  wholeList,
+} from '@/components/changes/watch-address';
+import { truncateForUrl } from '@/lib/base/short-address';
+import {
+  validateCreateForm,
   emptyForm,
   isValid,
   requestOf,
@@ -11,21 +17,21 @@ import {
 
 describe('the create form', () => {
   test('asks for a name unless ZooKeeper appends one', () => {
-    expect(createFaults('/a', emptyForm).name).toBe('empty');
-    expect(createFaults('/a', { ...emptyForm, mode: 'persistentSequential' }).name).toBeNull();
-    expect(createFaults('/', { ...emptyForm, name: 'x/../y' }).name).toBe('path');
+    expect(validateCreateForm('/a', emptyForm).name).toBe('empty');
+    expect(validateCreateForm('/a', { ...emptyForm, mode: 'persistentSequential' }).name).toBeNull();
+    expect(validateCreateForm('/', { ...emptyForm, name: 'x/../y' }).name).toBe('path');
     expect(targetPath('/', { ...emptyForm, name: 'x' })).toBe('/x');
   });
 
   test('bounds the TTL as the protocol does, and only where there is one', () => {
     const form = { ...emptyForm, name: 'x', mode: 'persistentWithTtl', ttlUnit: 'milliseconds' } as const;
-    expect(createFaults('/', { ...form, ttl: '0' }).ttl).toBe(true);
-    expect(createFaults('/', { ...form, ttl: '1e3' }).ttl).toBe(true);
-    expect(createFaults('/', { ...form, ttl: String(2 ** 40) }).ttl).toBe(true);
-    expect(createFaults('/', { ...form, ttl: String(2 ** 40 - 1) }).ttl).toBe(false);
-    expect(createFaults('/', { ...form, ttlUnit: 'days', ttl: '12725' }).ttl).toBe(false);
-    expect(createFaults('/', { ...form, ttlUnit: 'days', ttl: '12726' }).ttl).toBe(true);
-    expect(createFaults('/', { ...form, mode: 'persistent', ttl: '' }).ttl).toBe(false);
+    expect(validateCreateForm('/', { ...form, ttl: '0' }).ttl).toBe(true);
+    expect(validateCreateForm('/', { ...form, ttl: '1e3' }).ttl).toBe(true);
+    expect(validateCreateForm('/', { ...form, ttl: String(2 ** 40) }).ttl).toBe(true);
+    expect(validateCreateForm('/', { ...form, ttl: String(2 ** 40 - 1) }).ttl).toBe(false);
+    expect(validateCreateForm('/', { ...form, ttlUnit: 'days', ttl: '12725' }).ttl).toBe(false);
+    expect(validateCreateForm('/', { ...form, ttlUnit: 'days', ttl: '12726' }).ttl).toBe(true);
+    expect(validateCreateForm('/', { ...form, mode: 'persistent', ttl: '' }).ttl).toBe(false);
   });
 
   test('sends a TTL in milliseconds, whatever the unit', () => {
@@ -41,31 +47,31 @@ describe('the create form', () => {
     expect(requestOf('/', form, false).data).toBe('');
     expect(requestOf('/', { ...form, notation: 'hex', data: 'ff 00' }, false).data).toBe('/wA=');
     expect(requestOf('/', { ...form, notation: 'base64', data: '/wA=' }, false).data).toBe('/wA=');
-    expect(isValid(createFaults('/', { ...form, notation: 'hex', data: 'f' }))).toBe(false);
+    expect(isValid(validateCreateForm('/', { ...form, notation: 'hex', data: 'f' }))).toBe(false);
   });
 });
 
 describe('watches in the address', () => {
   test('go there and back, and what is no path is left out', () => {
-    const targets = targetsFrom(['/a', 'node:/b', 'nonsense', '/a', '/c/']);
+    const targets = parseWatchTargets(['/a', 'node:/b', 'nonsense', '/a', '/c/']);
     expect(targets).toEqual([
       { path: '/a', mode: 'subtree' },
       { path: '/b', mode: 'node' },
     ]);
-    expect(targetsFrom(targets.map(textOf))).toEqual(targets);
+    expect(parseWatchTargets(targets.map(formatWatchTarget))).toEqual(targets);
   });
 
   test('are as many as proxies let through, and the browser keeps the others', () => {
     const texts = Array.from({ length: 16 }, (_, index) => `/dubbo/${index}/${'%3A'.repeat(100)}`);
-    const first = firstInAddress(texts);
+    const first = truncateForUrl(texts);
     expect(encodeURIComponent(first.join()).length).toBeLessThan(2_000);
     expect(texts.slice(0, first.length)).toEqual(first);
-    expect(firstInAddress(['/a', '/b'])).toEqual(['/a', '/b']);
+    expect(truncateForUrl(['/a', '/b'])).toEqual(['/a', '/b']);
     const inAddress = [...first, moreText];
-    expect(wholeList(inAddress, listFrom(JSON.stringify(texts)))).toEqual(texts);
+    expect(wholeList(inAddress, parseStoredList(JSON.stringify(texts)))).toEqual(texts);
     // In another browser, or after other watches were chosen.
     for (const kept of [null, 'nonsense', '["/other"]'])
-      expect(wholeList(inAddress, listFrom(kept))).toEqual(first);
+      expect(wholeList(inAddress, parseStoredList(kept))).toEqual(first);
     expect(wholeList(['/a'], texts)).toEqual(['/a']);
     expect(wholeList(inAddress, null)).toBeNull();
   });

@@ -4,10 +4,10 @@ import { describe, expect, test } from 'vitest';
 import { afterFailure, savedAfterAll } from '@/components/node/save/use-save';
 import { encodeText, sameBytes } from '@/lib/data/values/bytes';
 import {
-  fixedBy,
+  readOnlyCauseOf,
   inShape,
   isDirty,
-  isDraftFault,
+  isDraftError,
   newDraft,
   storedOf,
   withBytes,
@@ -36,7 +36,7 @@ describe('an edited value', () => {
           if (shown === null) return;
           expect(isDirty(shown)).toBe(false);
           const stored = await storedOf(shown);
-          expect(!isDraftFault(stored) && sameBytes(stored, bytes)).toBe(true);
+          expect(!isDraftError(stored) && sameBytes(stored, bytes)).toBe(true);
         },
       ),
     );
@@ -47,7 +47,7 @@ describe('an edited value', () => {
       fc.asyncProperty(fc.string({ unit: 'grapheme' }), async (text) => {
         const draft = { ...(await draftOf(encodeText('before'))), text: `${text}\r\nx\ry` };
         const stored = await storedOf(draft);
-        expect(!isDraftFault(stored) && sameBytes(stored, encodeText(`${text}\r\nx\ry`))).toBe(true);
+        expect(!isDraftError(stored) && sameBytes(stored, encodeText(`${text}\r\nx\ry`))).toBe(true);
       }),
     );
   });
@@ -76,7 +76,7 @@ describe('an edited value', () => {
     expect(draft.text).toBe('{"a":1}');
     expect(await storedOf(draft)).toBe(packed);
     const edited = await storedOf({ ...draft, text: '{"a":2}' });
-    expect(isDraftFault(edited)).toBe(false);
+    expect(isDraftError(edited)).toBe(false);
     const again = await openValue(edited as Uint8Array);
     expect(again).toMatchObject({ layers: ['gzip'], text: '{"a":2}' });
   });
@@ -108,7 +108,7 @@ describe('an edited value', () => {
 
   test('is only read where writing would not return its own bytes, but can be replaced by others', async () => {
     const message = await draftOf(Uint8Array.of(8, 1, 18, 6, ...encodeText('orders')));
-    expect([fixedBy(message), fixedBy(inShape(message, 'hex')!)]).toEqual(['form', null]);
+    expect([readOnlyCauseOf(message), readOnlyCauseOf(inShape(message, 'hex')!)]).toEqual(['form', null]);
     const bare = await openValue(message.stored!, { raw: true });
     for (const bytes of [encodeText('{"a":1}'), Uint8Array.of(0xff, 0), new Uint8Array(0)]) {
       const replaced = withBytes(message, bare, bytes);

@@ -6,8 +6,8 @@ import {
   bytesPerRow,
   hexBytesMax,
   hexState,
-  moved,
-  put,
+  moveCursor,
+  writeBytesAtCursor,
   redone,
   removed,
   selectionOf,
@@ -52,22 +52,24 @@ describe('editing bytes', () => {
 
   test('a selection has both its ends, whichever way it was made', () => {
     const state = of(1, 2, 3, 4, 5);
-    expect(selectionOf(moved(moved(state, 3, false), 1, true))).toEqual({ from: 1, to: 4 });
-    expect(selectionOf(moved(moved(state, 1, false), 3, true))).toEqual({ from: 1, to: 4 });
-    expect(selectionOf(moved(state, 5, true))).toEqual({ from: 0, to: 5 });
+    expect(selectionOf(moveCursor(moveCursor(state, 3, false), 1, true))).toEqual({ from: 1, to: 4 });
+    expect(selectionOf(moveCursor(moveCursor(state, 1, false), 3, true))).toEqual({ from: 1, to: 4 });
+    expect(selectionOf(moveCursor(state, 5, true))).toEqual({ from: 0, to: 5 });
   });
 
   test('what is pasted goes over, between, or in place of the selection', () => {
     const added = Uint8Array.of(8, 9);
-    expect(bytesOf(put(of(1, 2, 3), added)!)).toEqual([8, 9, 3]);
-    expect(bytesOf(put({ ...of(1, 2, 3), insert: true }, added)!)).toEqual([8, 9, 1, 2, 3]);
-    expect(bytesOf(put(moved(moved(of(1, 2, 3), 1, false), 2, true), Uint8Array.of(7))!)).toEqual([1, 7]);
+    expect(bytesOf(writeBytesAtCursor(of(1, 2, 3), added)!)).toEqual([8, 9, 3]);
+    expect(bytesOf(writeBytesAtCursor({ ...of(1, 2, 3), insert: true }, added)!)).toEqual([8, 9, 1, 2, 3]);
+    expect(
+      bytesOf(writeBytesAtCursor(moveCursor(moveCursor(of(1, 2, 3), 1, false), 2, true), Uint8Array.of(7))!),
+    ).toEqual([1, 7]);
   });
 
   test('more bytes than can be edited are refused', () => {
-    const full = moved(hexState(new Uint8Array(hexBytesMax)), hexBytesMax, false);
+    const full = moveCursor(hexState(new Uint8Array(hexBytesMax)), hexBytesMax, false);
     expect(typedDigit(full, 1)).toBeNull();
-    expect(put({ ...full, insert: true }, Uint8Array.of(1))).toBeNull();
+    expect(writeBytesAtCursor({ ...full, insert: true }, Uint8Array.of(1))).toBeNull();
     expect(stepFor({ key: '1' }, full, layout, false)).toEqual({ tooMany: true });
   });
 
@@ -80,7 +82,7 @@ describe('editing bytes', () => {
 
   test('rows hold as many bytes as there is room for, and keys go by them', () => {
     expect([1_200, 624, 623, 390, 360, 359, 0].map(bytesPerRow)).toEqual([16, 16, 8, 8, 8, 4, 4]);
-    const inMiddle = moved(hexState(new Uint8Array(100)), 42, false);
+    const inMiddle = moveCursor(hexState(new Uint8Array(100)), 42, false);
     const at = (key: string) => stepFor({ key }, inMiddle, { perRow: 8, pageRows: 3 }, true);
     expect(at('ArrowDown')).toMatchObject({ state: { cursor: 50 } });
     expect(at('PageUp')).toMatchObject({ state: { cursor: 18 } });

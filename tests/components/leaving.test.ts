@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Leaving } from '@/components/layout/leaving';
+import { NavigationGuard } from '@/components/layout/leaving';
 
 const ofRouter = { __NA: true };
 
@@ -21,7 +21,7 @@ function browser(first: string) {
       listen(state, String(url));
     },
   };
-  const leaving = new Leaving(
+  const leaving = new NavigationGuard(
     history,
     () => entries.at(-1)!,
     (url) => url,
@@ -41,7 +41,7 @@ test('what a page replaces in its address while it is left is kept, and does not
 
 test('a choice made just before, which is written late, does not call back either', () => {
   const { entries, heard, history, leaving } = browser('/tree?path=a');
-  leaving.acted();
+  leaving.noteInteraction();
   leaving.start('/changes');
   history.pushState(null, '', '/tree?path=b');
   history.replaceState(null, '', '/tree?path=b&open=b');
@@ -53,7 +53,7 @@ test('a choice made just before, which is written late, does not call back eithe
 test('a choice made on the way counts, and so does what follows it', () => {
   const { heard, history, leaving } = browser('/tree?path=a');
   leaving.start('/changes');
-  leaving.acted();
+  leaving.noteInteraction();
   history.pushState(null, '', '/tree?path=b');
   history.replaceState(null, '', '/tree?path=b&open=b');
   expect(heard).toEqual(['/tree?path=b', '/tree?path=b&open=b']);

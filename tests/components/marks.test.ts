@@ -1,5 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { between, marksMax, marksOf, siblings, stillThere, toggled } from '@/components/tree/marks';
+import {
+  pathsBetweenRows,
+  marksMax,
+  marksOf,
+  siblings,
+  withoutDeletedMarks,
+  toggled,
+} from '@/components/tree/marks';
 import { visibleRows, type Folder } from '@/components/tree/tree-model';
 import { jobRootsMax } from '@/lib/api/limits';
 
@@ -20,9 +27,9 @@ const rows = visibleRows({ root: '/', expanded: new Set(['/', '/a']), folders, f
 
 describe('selecting many', () => {
   test('a range has the rows between, either way, and the root is never selected', () => {
-    expect(between(rows, 1, 4)).toEqual(['/a', '/a/x', '/a/y', '/b']);
-    expect(between(rows, 4, 1)).toEqual(['/b', '/a/y', '/a/x', '/a']);
-    expect([...marksOf(between(rows, 0, 1))]).toEqual(['/a']);
+    expect(pathsBetweenRows(rows, 1, 4)).toEqual(['/a', '/a/x', '/a/y', '/b']);
+    expect(pathsBetweenRows(rows, 4, 1)).toEqual(['/b', '/a/y', '/a/x', '/a']);
+    expect([...marksOf(pathsBetweenRows(rows, 0, 1))]).toEqual(['/a']);
   });
 
   test('siblings are the rows of one parent', () => {
@@ -39,10 +46,10 @@ describe('selecting many', () => {
 
   test('what a whole list does not have is dropped; what no list tells stays', () => {
     const marks = marksOf(['/a', '/gone', '/a/x', '/a/gone', '/elsewhere/z']);
-    expect([...stillThere(marks, folders)]).toEqual(['/a', '/a/x', '/elsewhere/z']);
+    expect([...withoutDeletedMarks(marks, folders)]).toEqual(['/a', '/a/x', '/elsewhere/z']);
     const partial = new Map([['/', folder(['a'], { total: 3 })]]);
-    expect(stillThere(marks, partial)).toBe(marks);
+    expect(withoutDeletedMarks(marks, partial)).toBe(marks);
     const unreadable = new Map([['/', folder([], { fault: { code: 'NO_AUTH', message: '' } })]]);
-    expect(stillThere(marks, unreadable)).toBe(marks);
+    expect(withoutDeletedMarks(marks, unreadable)).toBe(marks);
   });
 });

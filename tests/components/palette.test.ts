@@ -2,29 +2,29 @@ import { Trash2 } from 'lucide-react';
 import { describe, expect, test } from 'vitest';
 import {
   completionOf,
-  nameOf,
+  paletteLabelOf,
   normalPath,
   paletteEntries,
   type PaletteEntry,
 } from '@/components/layout/palette-entries';
-import type { Offer } from '@/components/ui/actions';
-import { noPlaces } from '@/lib/base/places';
+import type { ActionGroup } from '@/components/ui/actions';
+import { noSavedPaths } from '@/lib/base/places';
 
 const pages = [
   { page: 'overview', title: 'Overview' },
   { page: 'tree', title: 'Tree' },
   { page: 'metrics', title: 'Metrics' },
 ] as const;
-const offered = (...labels: string[]): Offer => ({
+const offered = (...labels: string[]): ActionGroup => ({
   subject: '/app',
   actions: labels.map((label) => ({ id: label, label, icon: Trash2, run: () => undefined })),
 });
-const labels = (entries: readonly PaletteEntry[]): string[] => entries.map(nameOf);
+const labels = (entries: readonly PaletteEntry[]): string[] => entries.map(paletteLabelOf);
 const places = {
   pages,
   offers: [],
   everywhere: offered(),
-  kept: noPlaces,
+  kept: noSavedPaths,
   members: ['zk1:2181', 'zk2:2181'],
   clusters: [{ id: 'prod', title: 'Production EU' }],
 };
@@ -58,7 +58,7 @@ describe('the palette', () => {
     const kept = { bookmarks: [{ path: '/app/cfg', name: 'Orders' }], recent: ['/app/cfg', '/jobs/app'] };
     const all = { ...places, kept };
     const kinds = (text: string, known: readonly string[] = []) =>
-      paletteEntries(text, all, known).map((entry) => [entry.kind, nameOf(entry)]);
+      paletteEntries(text, all, known).map((entry) => [entry.kind, paletteLabelOf(entry)]);
     expect(kinds('orders')).toEqual([
       ['bookmark', 'Orders'],
       ['path', '/orders'],

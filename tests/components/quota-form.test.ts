@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { changesOf, exceeded, formOf, isFaulty, limitsOf } from '@/components/quota/quota-form';
+import { changesOf, exceeded, formOf, isInvalidLimit, limitsOf } from '@/components/quota/quota-form';
 
 const none = { count: null, countHard: null, bytes: null, bytesHard: null };
 
@@ -12,10 +12,10 @@ test('the quota form reads back what it shows; empty is no limit', () => {
 test('a limit is a whole number: of 32 bits for znodes, exact in JavaScript for bytes', () => {
   const form = formOf(null);
   for (const text of ['-1', '1.5', '1e3', 'x']) expect(limitsOf({ ...form, count: text })).toBeNull();
-  expect(isFaulty('countHard', '2147483647')).toBe(false);
-  expect(isFaulty('countHard', '2147483648')).toBe(true);
-  expect(isFaulty('bytes', '2147483648')).toBe(false);
-  expect(isFaulty('bytes', '9007199254740992')).toBe(true);
+  expect(isInvalidLimit('countHard', '2147483647')).toBe(false);
+  expect(isInvalidLimit('countHard', '2147483648')).toBe(true);
+  expect(isInvalidLimit('bytes', '2147483648')).toBe(false);
+  expect(isInvalidLimit('bytes', '9007199254740992')).toBe(true);
 });
 
 test('what saving changes is told limit by limit, and what is exceeded from the start', () => {

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { readingText } from '@/components/node/value/reading-text';
+import { prettyPrintValue } from '@/components/node/value/reading-text';
 import { foldsOf } from '@/components/node/value/reader/folds';
 import { piecesOf } from '@/components/node/value/reader/marks';
 import { layOutJson } from '@/lib/data/values/layout';
@@ -9,17 +9,17 @@ import { meaningsIn } from '@/lib/data/values/meanings';
 test('JSON of one line gets a line for each part, and keeps every digit', () => {
   const text =
     '{"id":144115218547277831123,"a":[],"b":{},"c":[1,{"d":"x, [y]"}],"e":"\\u7ef4\\u62a4 \\u0000"}';
-  expect(readingText('json', text)).toBe(
+  expect(prettyPrintValue('json', text)).toBe(
     [
       ...['{', '  "id": 144115218547277831123,', '  "a": [],', '  "b": {},', '  "c": [', '    1,', '    {'],
       ...['      "d": "x, [y]"', '    }', '  ],', '  "e": "维护 \\u0000"', '}'],
     ].join('\n'),
   );
-  expect(readingText('json', '{\n  "a": 1\n}')).toBeNull();
+  expect(prettyPrintValue('json', '{\n  "a": 1\n}')).toBeNull();
 });
 
 test('text that is not JSON keeps its blanks when it is shown as JSON', () => {
-  for (const text of ['hello big world', '{"a": tru e}']) expect(readingText('json', text)).toBeNull();
+  for (const text of ['hello big world', '{"a": tru e}']) expect(prettyPrintValue('json', text)).toBeNull();
 });
 
 test('any JSON laid out is the same JSON', () => {
@@ -37,7 +37,7 @@ test('JSON with a text of many million characters is not laid out', () => {
 
 test('XML of one line gets a line for each element; a text stays beside its tags', () => {
   const text = '<?xml version="1.0"?><a b="c"><d>text</d><e/><f></f><!-- note --></a>';
-  expect(readingText('xml', text)).toBe(
+  expect(prettyPrintValue('xml', text)).toBe(
     [
       ...['<?xml version="1.0"?>', '<a b="c">', '  <d>text</d>', '  <e/>', '  <f></f>', '  <!-- note -->'],
       '</a>',
@@ -46,7 +46,7 @@ test('XML of one line gets a line for each element; a text stays beside its tags
 });
 
 test('letters of properties that were written as codes are letters', () => {
-  expect(readingText('properties', 'a=Gr\\u00fc\\u00dfe\nb=\\\\u00fc')).toBe('a=Grüße\nb=\\\\u00fc');
+  expect(prettyPrintValue('properties', 'a=Gr\\u00fc\\u00dfe\nb=\\\\u00fc')).toBe('a=Grüße\nb=\\\\u00fc');
 });
 
 test.each([
@@ -57,8 +57,8 @@ test.each([
   ['<!--', 250_000],
 ])('a long row of %s ends', (part, count) => {
   const text = part.repeat(count).slice(0, 1_000_000);
-  readingText('json', text);
-  expect(readingText('xml', text)).toBeNull();
+  prettyPrintValue('json', text);
+  expect(prettyPrintValue('xml', text)).toBeNull();
   expect(foldsOf(text, 'json').size).toBe(0);
 });
 

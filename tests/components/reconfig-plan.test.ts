@@ -2,10 +2,10 @@ import { expect, test } from 'vitest';
 import {
   commandOf,
   emptyNewcomer,
-  newcomerFault,
+  newcomerError,
   noEdits,
-  planOf,
-  requestOf,
+  reconfigPlanOf,
+  reconfigRequestOf,
 } from '@/components/members/reconfig/plan';
 import type { ConfigMember, ReconfigResponse } from '@/lib/api/reconfig';
 
@@ -21,7 +21,7 @@ const three = config(member(1), member(2), member(3));
 const newcomer = { ...emptyNewcomer, id: '4', host: 'zk4' };
 
 test('a newcomer is named with a free number and free addresses', () => {
-  const fault = (change: object) => newcomerFault({ ...newcomer, ...change }, three.members);
+  const fault = (change: object) => newcomerError({ ...newcomer, ...change }, three.members);
   expect(fault({})).toBeNull();
   expect(fault({ id: '256' })).toBe('id');
   expect(fault({ id: '03' })).toBe('idTaken');
@@ -34,9 +34,13 @@ test('a newcomer is named with a free number and free addresses', () => {
 });
 
 test('edits become one request over the version that was read, and a line for zkCli', () => {
-  expect(requestOf(three, noEdits)).toBeNull();
-  expect(requestOf(three, { ...noEdits, newcomer: emptyNewcomer })).toBeNull();
-  const request = requestOf(three, { roles: { 2: 'observer', 1: 'participant' }, leaving: ['3'], newcomer })!;
+  expect(reconfigRequestOf(three, noEdits)).toBeNull();
+  expect(reconfigRequestOf(three, { ...noEdits, newcomer: emptyNewcomer })).toBeNull();
+  const request = reconfigRequestOf(three, {
+    roles: { 2: 'observer', 1: 'participant' },
+    leaving: ['3'],
+    newcomer,
+  })!;
   expect(request.joining.map(({ id, role }) => `${id} ${role}`)).toEqual(['2 observer', '4 participant']);
   expect(commandOf(request)).toBe(
     'reconfig -v 100000000 -add server.2=zk2:2888:3888:observer;0.0.0.0:2181,' +
@@ -45,16 +49,16 @@ test('edits become one request over the version that was read, and a line for zk
 });
 
 test('a plan tells the quorum before and after, and whether one would be there', () => {
-  const joins = requestOf(three, { ...noEdits, newcomer })!;
-  expect(planOf(three, joins)).toMatchObject({
+  const joins = reconfigRequestOf(three, { ...noEdits, newcomer })!;
+  expect(reconfigPlanOf(three, joins)).toMatchObject({
     before: { voters: 3, quorum: 2 },
     after: { voters: 4, quorum: 3 },
     ...{ unseen: ['4'], holds: true, evenVoters: true, leaderGoes: false, tooFew: false },
   });
   const oneDown = config(member(1, false), member(2), member(3));
-  expect(planOf(oneDown, requestOf(oneDown, { ...noEdits, newcomer })!)).toMatchObject({
+  expect(reconfigPlanOf(oneDown, reconfigRequestOf(oneDown, { ...noEdits, newcomer })!)).toMatchObject({
     ...{ down: ['1'], holds: null },
   });
-  const leaves = requestOf(oneDown, { ...noEdits, leaving: ['2', '3'] })!;
-  expect(planOf(oneDown, leaves)).toMatchObject({ holds: false, leaderGoes: true, tooFew: true });
+  const leaves = reconfigRequestOf(oneDown, { ...noEdits, leaving: ['2', '3'] })!;
+  expect(reconfigPlanOf(oneDown, leaves)).toMatchObject({ holds: false, leaderGoes: true, tooFew: true });
 });

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { nowOf } from '@/components/overview/sample/now';
-import type { LivingActivity, LivingActor, LivingRole } from '@/lib/api/living';
+import { describeSampleActivity } from '@/components/overview/sample/now';
+import type { SampleActivity, SampleActor, SampleRole } from '@/lib/api/living';
 import { sample as en } from '@/lib/i18n/en/sample';
 import { sample as zhCN } from '@/lib/i18n/zh-CN/sample';
 
 /** What the overview says of the sample's clients. */
 
-const actors = (role: LivingRole, ...doings: (LivingActivity | [LivingActivity, string])[]): LivingActor[] =>
+const actors = (role: SampleRole, ...doings: (SampleActivity | [SampleActivity, string])[]): SampleActor[] =>
   doings.map((one, index) => {
     const [doing, detail] = typeof one === 'string' ? [one, null] : one;
     const name = `${role}-${index + 1}`;
@@ -15,25 +15,29 @@ const actors = (role: LivingRole, ...doings: (LivingActivity | [LivingActivity, 
 
 test('the lock has a holder and a queue, or nobody', () => {
   const busy = actors('worker', 'waits', 'holds', 'waits');
-  expect(nowOf('worker', busy, en)).toBe('worker-2 has the lock. Waiting: worker-1, worker-3.');
-  expect(nowOf('worker', busy, zhCN)).toBe('worker-2 持有锁。等待中：worker-1、worker-3。');
-  expect(nowOf('worker', actors('worker', 'rests'), en)).toBe('Nobody has the lock at this moment.');
+  expect(describeSampleActivity('worker', busy, en)).toBe(
+    'worker-2 has the lock. Waiting: worker-1, worker-3.',
+  );
+  expect(describeSampleActivity('worker', busy, zhCN)).toBe('worker-2 持有锁。等待中：worker-1、worker-3。');
+  expect(describeSampleActivity('worker', actors('worker', 'rests'), en)).toBe(
+    'Nobody has the lock at this moment.',
+  );
 });
 
 test('a client that crashed is named', () => {
-  const now = nowOf('candidate', actors('candidate', 'crashed', 'leads'), en);
+  const now = describeSampleActivity('candidate', actors('candidate', 'crashed', 'leads'), en);
   expect(now).toBe('candidate-2 leads. candidate-1 crashed and will be back soon.');
 });
 
 test('subscribers are told apart while a change is on its way', () => {
   const half = actors('subscriber', ['has', '4'], ['has', '3']);
-  expect(nowOf('subscriber', half, en)).toBe(
+  expect(describeSampleActivity('subscriber', half, en)).toBe(
     'Version 4 has reached subscriber-1. Version 3 has reached subscriber-2.',
   );
 });
 
 test('of the orders the newest counts, by its number and not as text', () => {
-  expect(nowOf('customer', actors('customer', ['orders', '9'], ['orders', '10']), en)).toBe(
+  expect(describeSampleActivity('customer', actors('customer', ['orders', '9'], ['orders', '10']), en)).toBe(
     'The newest order has number 10.',
   );
 });

@@ -1,17 +1,17 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { spanOf } from '@/components/metrics/timeline/lanes';
-import { escaped, markdownLink, markdownTable } from '@/components/metrics/timeline/markdown';
+import { escapeMarkdown, markdownLink, markdownTable } from '@/components/metrics/timeline/markdown';
 import { fieldText, fieldTime } from '@/lib/base/field-time';
 
 describe('a timeline as Markdown', () => {
   test('what users wrote stays text: no link, no code, no mention, no further column', () => {
-    expect(escaped('| `x` [a](http://b) @ops <img> *!*')).toBe(
+    expect(escapeMarkdown('| `x` [a](http://b) @ops <img> *!*')).toBe(
       '\\| \\`x\\` \\[a\\](http\\://b) \\@ops \\<img\\> \\*\\!\\*',
     );
-    expect(escaped('17:03:22 zk1:2181 :smile:')).toBe('17:03:22 zk1:2181 \\:smile:');
-    expect(escaped('first\r\n  second\n\nthird')).toBe('first<br>second<br>third');
-    expect(escaped('/a\u202eb')).toBe('/aU+202Eb');
+    expect(escapeMarkdown('17:03:22 zk1:2181 :smile:')).toBe('17:03:22 zk1:2181 \\:smile:');
+    expect(escapeMarkdown('first\r\n  second\n\nthird')).toBe('first<br>second<br>third');
+    expect(escapeMarkdown('/a\u202eb')).toBe('/aU+202Eb');
   });
 
   test('a table has as many columns in each line, whatever stands in them', () => {

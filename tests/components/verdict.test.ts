@@ -8,9 +8,9 @@ import {
   lagOf,
   lagOfMember,
   newestZxid,
-  standingOf,
+  ensembleStatusOf,
 } from '@/components/overview/verdict';
-import { thin } from '@/components/overview/latency';
+import { downsample } from '@/components/overview/latency';
 import type { MemberRole, MemberView, OverviewResponse } from '@/lib/api/overview';
 import type { Problem } from '@/lib/api/problems';
 
@@ -49,7 +49,11 @@ function member(name: string, role: MemberRole, more: Partial<MemberView> = {}):
 }
 
 const health = (roles: MemberRole[], quorum: OverviewResponse['quorum']) =>
-  standingOf({ members: roles.map((role, index) => member(`zk${index}:2181`, role)), quorum, problems: [] });
+  ensembleStatusOf({
+    members: roles.map((role, index) => member(`zk${index}:2181`, role)),
+    quorum,
+    problems: [],
+  });
 type Quorum = OverviewResponse['quorum'];
 const unknown: Quorum = {
   ...{ mode: 'unknown', voters: null, votersUp: null, canLose: null, holds: null, observers: null },
@@ -92,13 +96,13 @@ describe('how the ensemble stands', () => {
       member('zk2:2181', 'follower'),
       member('zk3:2181', 'down'),
     ];
-    expect(standingOf({ members, quorum: ensemble(3, 3), problems: [hidden] })).toMatchObject({
+    expect(ensembleStatusOf({ members, quorum: ensemble(3, 3), problems: [hidden] })).toMatchObject({
       ...{ kind: 'safe', leader: 'zk3:2181' },
     });
   });
   test('says nothing of members that were not read yet', () => {
     const members = [member('a', 'leader'), member('b', 'unknown', { up: false })];
-    expect(standingOf({ members, quorum: ensemble(3, 1), problems: [] }).kind).toBe('reading');
+    expect(ensembleStatusOf({ members, quorum: ensemble(3, 1), problems: [] }).kind).toBe('reading');
   });
 });
 
@@ -172,7 +176,7 @@ test('a member in step with a new leader is in its epoch, one with less in that 
 
 test('a thinned trend keeps its spikes and its gaps', () => {
   const values = Array.from({ length: 600 }, (_, index) => (index === 333 ? 99 : index < 100 ? null : 1));
-  const few = thin(values, 60);
+  const few = downsample(values, 60);
   expect(few).toHaveLength(60);
   expect(Math.max(...few.map((value) => value ?? 0))).toBe(99);
   expect(few.slice(0, 10).every((value) => value === null)).toBe(true);

@@ -1,6 +1,6 @@
 import type { Browser, Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { sentenceOf } from '@/lib/i18n/terms/sentence';
+import { termSummaryOf } from '@/lib/i18n/terms/sentence';
 import { texts as en } from '@/lib/i18n/terms/en';
 import { texts as zhCN } from '@/lib/i18n/terms/zh-CN';
 import { closePages, openPage, sharedBrowser } from '../support/browser';
@@ -35,18 +35,18 @@ test.each([
   const word = page.getByRole('button', { name: mark, exact: true });
   await word.waitFor();
   await tabTo(page, word);
-  await page.getByRole('tooltip').getByText(sentenceOf(texts, 'zxid')).waitFor();
+  await page.getByRole('tooltip').getByText(termSummaryOf(texts, 'zxid')).waitFor();
 
   await page.keyboard.press('Enter');
   const dialog = (name: string) => page.getByRole('dialog', { name, exact: true });
-  await dialog(words.ensemble.zxid[0]).getByText(sentenceOf(texts, 'zxid')).waitFor();
+  await dialog(words.ensemble.zxid[0]).getByText(termSummaryOf(texts, 'zxid')).waitFor();
   expect(await axeFaults(page)).toEqual([]);
   await tabTo(
     page,
     page.getByRole('dialog').getByRole('button', { name: words.ensemble.epoch[0], exact: true }),
   );
   await page.keyboard.press('Enter');
-  await dialog(words.ensemble.epoch[0]).getByText(sentenceOf(texts, 'epoch')).waitFor();
+  await dialog(words.ensemble.epoch[0]).getByText(termSummaryOf(texts, 'epoch')).waitFor();
 
   await tabTo(page, page.getByRole('button', { name: labels.all }));
   await page.keyboard.press('Enter');
@@ -55,7 +55,7 @@ test.each([
   await tabTo(page, page.getByRole('searchbox', { name: labels.search }));
   await page.keyboard.type('ticktime');
   await page.keyboard.press('Enter');
-  await dialog('tickTime').getByText(sentenceOf(texts, 'cfg.tickTime')).waitFor();
+  await dialog('tickTime').getByText(termSummaryOf(texts, 'cfg.tickTime')).waitFor();
   await page.keyboard.press('Escape');
   await page.getByRole('dialog').waitFor({ state: 'detached' });
   await word.and(page.locator(':focus')).waitFor();

@@ -9,7 +9,7 @@ import { openAcl } from '@/lib/protocol/data';
 import { conditionsOf } from '@/lib/services/health/alerts/conditions';
 import { clusterDialer } from '@/lib/services/core/clusters/dialer';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
-import { clusterHistory } from '@/lib/services/core/journal/recorded-history';
+import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
 import { clusterProber } from '@/lib/services/core/probes/prober';
 import { clusterRecorder, setRecorder } from '@/lib/services/history/recorder/recorder';
 import { callRoute, cluster, type ServicesHost, startServices } from '../support/console-host';
@@ -65,14 +65,14 @@ test('session, words, AdminServer and recorder reach hidden members over one SSH
     );
   await expect.poll(sources).toEqual(['mntr', 'adminServer', 'mntr']);
   await setRecorder(main, { on: true });
-  await expect.poll(() => clusterRecorder(main).isLevel).toBe(true);
+  await expect.poll(() => clusterRecorder(main).isInSync).toBe(true);
   const client = clusterSession(main).use();
   // Together they are larger than the window of a channel.
   const value = Buffer.alloc(900_000, 'abc');
   for (const path of ['/a', '/b', '/c', '/d']) {
     const { zxid } = await client.create(path, value, openAcl, 'persistent');
     expect((await client.getData(path)).value.data?.equals(value)).toBe(true);
-    await expect.poll(() => clusterHistory(main).position).toBeGreaterThanOrEqual(zxid);
+    await expect.poll(() => recordedHistoryOf(main).position).toBeGreaterThanOrEqual(zxid);
   }
   expect(bastion.connections()).toBe(1);
 });
@@ -97,7 +97,7 @@ test('the recorder returns after the SSH connection was lost', async () => {
   await expect.poll(bastion.connections).toBe(2);
   await expect.poll(() => clusterSession(main).view().state).toBe('connected');
   const { zxid } = await clusterSession(main).use().create('/later', null, openAcl, 'persistent');
-  await expect.poll(() => clusterHistory(main).position).toBeGreaterThanOrEqual(zxid);
+  await expect.poll(() => recordedHistoryOf(main).position).toBeGreaterThanOrEqual(zxid);
 });
 
 test('a jump host that is down is the problem, and no member is blamed', async () => {

@@ -3,7 +3,7 @@ import { createServer as createTlsServer } from 'node:tls';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import * as recorder from '@/app/api/clusters/[cluster]/recorder/route';
 import type { RecorderView } from '@/lib/api/recorder';
-import { usualHistory } from '@/lib/config/history-schema';
+import { defaultHistorySettings } from '@/lib/config/history-schema';
 import { callRoute, cluster, startServices, type ServicesHost } from '../support/console-host';
 import { startMember, type Member } from '../support/member';
 import { freePorts } from '../support/ports';
@@ -34,7 +34,7 @@ beforeAll(async () => {
   const at = (id: string, port: number, isFixed = false) => {
     const quorum = [{ host: '127.0.0.1', port }];
     return cluster(id, [member.port], {
-      history: { ...usualHistory, quorum, recorder: isFixed ? false : null },
+      history: { ...defaultHistorySettings, quorum, recorder: isFixed ? false : null },
     });
   };
   host = startServices([

@@ -7,7 +7,7 @@ import { POST as close } from '@/app/api/clusters/[cluster]/restarts/[id]/close/
 import * as one from '@/app/api/clusters/[cluster]/restarts/[id]/route';
 import { POST as start } from '@/app/api/clusters/[cluster]/restarts/route';
 import type { RestartView } from '@/lib/api/restarts';
-import type { RestartMeans } from '@/lib/config/restart-schema';
+import type { RestartMethodSettings } from '@/lib/config/restart-schema';
 import { Secret } from '@/lib/config/secret';
 import { conditionsOf } from '@/lib/services/health/alerts/conditions';
 import { findCluster } from '@/lib/services/core/clusters/find';
@@ -40,7 +40,7 @@ beforeAll(async () => {
   const port = await freePort();
   await once(webhook.listen(port, '127.0.0.1'), 'listening');
   const ports = ensemble.members.map((member) => member.port);
-  const by = (id: string, means: RestartMeans) => ({
+  const by = (id: string, means: RestartMethodSettings) => ({
     ...cluster(id, ports),
     restart: { ...means, calmSeconds: 0, returnSeconds: 120 },
   });

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { ldap as ldapSchema } from '@/lib/config/access-schema';
 import type { LdapLogin } from '@/lib/config/access-settings';
 import { Secret } from '@/lib/config/secret';
-import { knownByLdap } from '@/lib/services/entry/login/ldap';
+import { authenticateByLdap } from '@/lib/services/entry/login/ldap';
 import { cluster, startServices, type ServicesHost } from '../support/console-host';
 import { ldapAdmin, ldapBase, startLdapServer, type LdapServer } from '../support/ldap-server';
 import { freePort } from '../support/ports';
@@ -73,15 +73,17 @@ const ways = [
 ] as const;
 
 test('the name is the entry’s, and an entry without one cannot log in', async () => {
-  const byPrefix = await knownByLdap(login({ userFilter: '(uid={user}*)' }), 'AN', 'pass-of-ann');
+  const byPrefix = await authenticateByLdap(login({ userFilter: '(uid={user}*)' }), 'AN', 'pass-of-ann');
   expect(byPrefix?.name).toBe('ann');
-  await expect(knownByLdap(login({ userFilter: '(sn={user}*)' }), 'nameless', 'pass')).rejects.toMatchObject({
+  await expect(
+    authenticateByLdap(login({ userFilter: '(sn={user}*)' }), 'nameless', 'pass'),
+  ).rejects.toMatchObject({
     cause: { message: expect.stringContaining('has no name that the console may read') },
   });
 });
 
 test.each(ways)('groups come from memberOf and the filter, by %s', async (_name, bind) => {
-  const known = await knownByLdap(login({ bind }), ' ANN ', 'pass-of-ann');
+  const known = await authenticateByLdap(login({ bind }), ' ANN ', 'pass-of-ann');
   expect(known).toMatchObject({ name: 'ann', way: 'ldap', facts: { dn: `uid=ann,ou=people,${ldapBase}` } });
   expect(known!.groups.filter((name) => !name.includes('=')).sort()).toEqual([
     'on-call équipe, west',
@@ -101,11 +103,11 @@ test.each([
   ['a name of two entries', 'twin', 'pass-of-twin'],
   ['an empty name', ' ', 'pass-of-ann'],
 ])('%s is refused', async (_name, name, password) => {
-  for (const [, bind] of ways) expect(await knownByLdap(login({ bind }), name, password)).toBeNull();
+  for (const [, bind] of ways) expect(await authenticateByLdap(login({ bind }), name, password)).toBeNull();
 });
 
 test('names and passwords may have any character', async () => {
-  const known = await knownByLdap(login(), 'zoë (ops), inc', 'pass*)(');
+  const known = await authenticateByLdap(login(), 'zoë (ops), inc', 'pass*)(');
   expect(known).toMatchObject({ name: 'zoë (ops), inc' });
   expect(known!.groups).toContain('on-call équipe, west');
 });
@@ -114,12 +116,14 @@ test.each([
   ['ldaps', () => ({ url: server.tlsUrl })],
   ['StartTLS', () => ({ startTls: true })],
 ])('%s trusts the authority of the configuration, and no other', async (_name, changes) => {
-  const known = await knownByLdap(login({ ...changes(), ca: caPem }), 'ann', 'pass-of-ann');
+  const known = await authenticateByLdap(login({ ...changes(), ca: caPem }), 'ann', 'pass-of-ann');
   expect(known).toMatchObject({ name: 'ann' });
   for (const ca of [otherCaPem, null])
-    await expect(knownByLdap(login({ ...changes(), ca }), 'ann', 'pass-of-ann')).rejects.toMatchObject({
-      code: 'LOGIN_UNAVAILABLE',
-    });
+    await expect(authenticateByLdap(login({ ...changes(), ca }), 'ann', 'pass-of-ann')).rejects.toMatchObject(
+      {
+        code: 'LOGIN_UNAVAILABLE',
+      },
+    );
 });
 
 test('what is wrong with the configuration is no wrong password', async () => {
@@ -132,7 +136,7 @@ test('what is wrong with the configuration is no wrong password', async () => {
   ];
   for (const changes of wrong)
     await expect(
-      knownByLdap(login(changes), 'ann', 'pass-of-ann'),
+      authenticateByLdap(login(changes), 'ann', 'pass-of-ann'),
       JSON.stringify(changes),
     ).rejects.toMatchObject({
       code: 'LOGIN_UNAVAILABLE',
@@ -143,6 +147,8 @@ test('a server that never answers is given up', async () => {
   const silent = createServer();
   const port = await freePort();
   await new Promise<void>((resolve) => silent.listen(port, '127.0.0.1', resolve));
-  await expect(knownByLdap(login({ url: `ldap://127.0.0.1:${port}` }), 'ann', 'x')).rejects.toThrow('LDAP');
+  await expect(authenticateByLdap(login({ url: `ldap://127.0.0.1:${port}` }), 'ann', 'x')).rejects.toThrow(
+    'LDAP',
+  );
   silent.close();
 });

@@ -1,11 +1,11 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import * as living from '@/app/api/clusters/[cluster]/living/route';
 import * as source from '@/app/api/clusters/[cluster]/living/source/route';
-import type { LivingActor, LivingRole } from '@/lib/api/living';
+import type { SampleActor, SampleRole } from '@/lib/api/living';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { listChanges } from '@/lib/services/core/journal/seen-changes';
-import { livingStatus, stopActor } from '@/lib/services/entry/sample/living';
+import { sampleClientsStatus, stopActor } from '@/lib/services/entry/sample/living';
 import { connectTo } from '../support/connect';
 import { callRoute, cluster, startServices, type ServicesHost } from '../support/console-host';
 import { memberKinds, startMember, type Member } from '../support/member';
@@ -31,8 +31,8 @@ describe.each(memberKinds)('the living sample on %s', (kind) => {
     await member?.stop();
   });
 
-  const of = (role: LivingRole) => livingStatus(own).actors.filter((actor) => actor.role === role);
-  const holder = (): LivingActor | undefined => of('worker').find(({ doing }) => doing === 'holds');
+  const of = (role: SampleRole) => sampleClientsStatus(own).actors.filter((actor) => actor.role === role);
+  const holder = (): SampleActor | undefined => of('worker').find(({ doing }) => doing === 'holds');
   const children = async (path: string) => (await other.getChildren(path)).value.children;
   const when = (what: string, holds: () => boolean) => until(what, () => holds() || undefined);
   const below = async (path: string): Promise<string[]> => {
@@ -56,16 +56,16 @@ describe.each(memberKinds)('the living sample on %s', (kind) => {
   test('each client has a session of its own and does its work', async () => {
     const { status, body } = await callRoute(living.POST, 'POST', kind);
     expect(status).toBe(200);
-    const sessions = (body.actors as LivingActor[]).map(({ session }) => session);
+    const sessions = (body.actors as SampleActor[]).map(({ session }) => session);
     expect(new Set(sessions).size).toBe(15);
     const activities = ['holds', 'waits', 'serves', 'has', 'leads', 'standsBy', 'orders', 'reads'] as const;
     await when('all work', () => {
-      const doing = new Set(livingStatus(own).actors.map((actor) => actor.doing));
+      const doing = new Set(sampleClientsStatus(own).actors.map((actor) => actor.doing));
       return activities.every((one) => doing.has(one));
     });
     await until('each has signed in by its name', async () => {
       const names = new Set(await children('/zoodeck-sample/live/clients'));
-      return livingStatus(own).actors.every(({ name }) => names.has(name)) || undefined;
+      return sampleClientsStatus(own).actors.every(({ name }) => names.has(name)) || undefined;
     });
     expect((await children('/zoodeck-sample/live/services/checkout')).sort()).toEqual(
       of('service').map(({ name }) => name),
@@ -105,7 +105,7 @@ describe.each(memberKinds)('the living sample on %s', (kind) => {
   test('removing it leaves the tree as it was, and the history has only what the console did', async () => {
     await callRoute(living.DELETE, 'DELETE', kind);
     expect(await children('/')).toEqual(['zookeeper']);
-    expect(livingStatus(own)).toEqual({ running: false, actors: [] });
+    expect(sampleClientsStatus(own)).toEqual({ running: false, actors: [] });
     const { changes } = await listChanges(own, { below: '0', limit: 100 });
     expect(changes.map((change) => change.kind)).toEqual(['deleteTree', 'import']);
   });
@@ -113,7 +113,7 @@ describe.each(memberKinds)('the living sample on %s', (kind) => {
   test('the clients end when somebody deletes the whole sample', async () => {
     await callRoute(living.POST, 'POST', kind);
     await deleteTree('/zoodeck-sample');
-    await when('the clients are gone', () => !livingStatus(own).running);
+    await when('the clients are gone', () => !sampleClientsStatus(own).running);
     expect(await children('/')).toEqual(['zookeeper']);
   });
 });

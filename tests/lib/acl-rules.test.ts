@@ -1,6 +1,13 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { aclFaults, diffAcl, idFault, permissionLetters, presets, sameAcl } from '@/lib/api/acl-rules';
+import {
+  aclEntryErrors,
+  diffAcl,
+  aclIdError,
+  permissionLetters,
+  presets,
+  sameAcl,
+} from '@/lib/api/acl-rules';
 import { permissionNames, type AclEntry } from '@/lib/api/common';
 
 const entry = (scheme: string, id: string, ...permissions: AclEntry['permissions']): AclEntry => ({
@@ -36,7 +43,7 @@ describe('what a scheme expects of its id', () => {
     ['custom', '', 'idEmpty'],
     ['', 'x', 'schemeEmpty'],
   ])('%s %j is %s', (scheme, id, fault) => {
-    expect(idFault(scheme, id)).toBe(fault);
+    expect(aclIdError(scheme, id)).toBe(fault);
   });
 
   test('the second of two equal entries is named a duplicate, and an entry without permissions is refused', () => {
@@ -45,12 +52,12 @@ describe('what a scheme expects of its id', () => {
       entry('world', 'anyone', 'WRITE'),
       { ...entry('ip', '::1'), permissions: [] },
     ];
-    expect(aclFaults(acl)).toEqual([null, 'duplicate', 'noPermissions']);
+    expect(aclEntryErrors(acl)).toEqual([null, 'duplicate', 'noPermissions']);
   });
 
   test('every preset is valid', () => {
     for (const acl of Object.values(presets))
-      expect(aclFaults(acl).every((fault) => fault === null)).toBe(true);
+      expect(aclEntryErrors(acl).every((fault) => fault === null)).toBe(true);
   });
 });
 

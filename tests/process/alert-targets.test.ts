@@ -64,7 +64,7 @@ async function mailing(
   };
   const delivery = new Delivery(target, clusters, 0);
   const lookAt = async (...seconds: number[]): Promise<void> => {
-    for (const second of seconds) await delivery.look([problem], second * 1_000, () => false);
+    for (const second of seconds) await delivery.deliver([problem], second * 1_000, () => false);
   };
   const recipients = async (count: number): Promise<string[]> =>
     until(`${count} mails`, async () => {
@@ -121,11 +121,11 @@ test('a webhook whose certificate the system trusts, through the proxy of HTTPS_
     url: new Secret(`https://127.0.0.1:${port}/hook`),
   };
   const delivery = new Delivery(target, clusters, 0);
-  for (const at of [0, 30_000]) await delivery.look([problem], at, () => false);
+  for (const at of [0, 30_000]) await delivery.deliver([problem], at, () => false);
   // The proxy does not run yet.
   expect([taken, host.warnings]).toEqual([[], ['alertNotSent']]);
   const seen = await startForwardProxy(port);
-  await delivery.look([problem], 40_000, () => false);
+  await delivery.deliver([problem], 40_000, () => false);
   expect(taken.join('')).toContain('"kind":"noLeader"');
   await until('the proxy notes it', async () =>
     (await seen()).includes(`CONNECT 127.0.0.1:${port}`) ? true : undefined,

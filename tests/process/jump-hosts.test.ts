@@ -32,7 +32,7 @@ function through(ssh: Partial<SshSettings> | null, socks5: SocksSettings | null 
   const tunnels = new Tunnels({ members: [target], ssh: ssh && { ...bastion.ssh, ...ssh }, socks5 });
   onTestFinished(() => tunnels.close());
   const open = (to = target, withinMs = 60_000) =>
-    dialerOver(tunnels.way, { tls: null }).connect(to, { withinMs });
+    dialerOver(tunnels.transport, { tls: null }).connect(to, { withinMs });
   const greeting = async (to = target) => {
     const stream = await open(to);
     const [chunk] = await once(stream, 'data');
@@ -91,7 +91,7 @@ test('a lost connection ends its channels, and the next channel opens a new one'
 
 test('a command on a member’s host returns its output and exit code, and one that never ends is given up', async () => {
   const hop = lastHop(bastion.ssh, { ...target, user: 'root' });
-  const host = { hop, way: through({}).tunnels.way, passphrase: undefined };
+  const host = { hop, way: through({}).tunnels.transport, passphrase: undefined };
   const ending = new AbortController();
   let output = '';
   const running = { signal: ending.signal, print: (text: string) => void (output += text) };

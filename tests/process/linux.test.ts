@@ -8,7 +8,7 @@ import { accountMigrations } from '@/lib/access/accounts/database';
 import type { DialFault } from '@/lib/client/dial-fault';
 import { dialerOver } from '@/lib/client/dialer';
 import { directly } from '@/lib/client/ways';
-import { holdDataFolder } from '@/lib/launch/data-folder';
+import { lockDataFolder } from '@/lib/launch/data-folder';
 import { syslogTo } from '@/lib/services/core/audit/syslog';
 import { openDatabase } from '@/lib/store/sqlite/open';
 import { isAsOldAs } from '@/server/runtime/process-age';
@@ -27,7 +27,7 @@ import { until } from '../support/wait';
 afterEach(() => vi.restoreAllMocks());
 
 test('a data folder below /proc is refused in one line', () => {
-  expect(() => holdDataFolder('/proc/nowhere')).toThrow(
+  expect(() => lockDataFolder('/proc/nowhere')).toThrow(
     'The data folder /proc/nowhere cannot be used (ENOENT).',
   );
 });

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest';
-import { portFault } from '@/lib/launch/ports';
+import { portErrorOf } from '@/lib/launch/ports';
 import { serverCommand, ServerProcess } from '@/lib/launch/server-process';
 import { zooCfg } from '@/lib/launch/zoo-cfg';
 import { type Child, runToEnd, startChild } from '../support/child';
@@ -79,7 +79,7 @@ const lockFile = () => path.join(data, 'server', 'data', 'version-2', 'zoodeck.l
 async function stopsInOrder({ child, launcher, server }: Processes): Promise<void> {
   await child.exited;
   await until('all have ended', () => [launcher, server].every(isGone) || undefined);
-  for (const port of ports) expect(await portFault('127.0.0.1', port)).toBeNull();
+  for (const port of ports) expect(await portErrorOf('127.0.0.1', port)).toBeNull();
   expect(existsSync(lockFile())).toBe(false);
   expect((await read('server', 'server.log')).match(/Stopping on/g)).toHaveLength(1);
 }

@@ -4,9 +4,9 @@ import path from 'node:path';
 import { installHost, type Log } from '@/lib/config/host';
 import type { AccessSettings } from '@/lib/config/access-settings';
 import { defaultAudit } from '@/lib/config/audit-schema';
-import { usualHistory } from '@/lib/config/history-schema';
+import { defaultHistorySettings } from '@/lib/config/history-schema';
 import { openAccess } from '@/lib/config/resolve-access';
-import { usualRestart } from '@/lib/config/restart-schema';
+import { defaultRestartSettings } from '@/lib/config/restart-schema';
 import { Secret } from '@/lib/config/secret';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { startProgram } from '@/lib/launch/program';
@@ -62,10 +62,10 @@ export function cluster(id: string, ports: readonly number[], options: HostOptio
     prometheus: null,
     backups: [],
     protobuf: options.protobuf ?? { files: [], messages: [] },
-    history: options.history ?? usualHistory,
+    history: options.history ?? defaultHistorySettings,
     ssh: null,
     socks5: null,
-    restart: usualRestart,
+    restart: defaultRestartSettings,
     checks: [],
   };
 }

@@ -12,7 +12,7 @@ export interface ContainerOptions {
   readonly name: string;
   /** A folder of the test's for what belongs to this container. */
   readonly home: string;
-  /** Words before a command that then runs in the container's network. */
+  /** LocalizedText before a command that then runs in the container's network. */
   readonly wrap: readonly string[];
   readonly args?: readonly string[];
   /** In place of the image's. */

@@ -1,5 +1,5 @@
 import type { Facts } from '@/lib/services/health/diagnosis/facts';
-import { advance, firstRow, type MemberRow } from '@/lib/services/core/probes/member-row';
+import { advanceMemberRow, firstRow, type MemberRow } from '@/lib/services/core/probes/member-row';
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
 import { quorumView } from '@/lib/services/core/probes/quorum';
 
@@ -7,7 +7,7 @@ import { quorumView } from '@/lib/services/core/probes/quorum';
 
 export function rowOf({ name, readings }: MemberTrail): MemberRow {
   let row = firstRow(name, readings[0]?.at ?? 0);
-  for (const reading of readings) ({ row } = advance(row, reading));
+  for (const reading of readings) ({ row } = advanceMemberRow(row, reading));
   return row;
 }
 

@@ -7,7 +7,7 @@ import type { Member } from '@/lib/base/connection-string';
  */
 export interface FakeMember {
   readonly member: Member;
-  /** Words received, in order. */
+  /** LocalizedText received, in order. */
   readonly words: string[];
   /** The most connections that were open at once. */
   readonly openMost: () => number;

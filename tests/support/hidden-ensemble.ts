@@ -1,5 +1,5 @@
 import { type Dialer, dialerOver } from '@/lib/client/dialer';
-import { askWord } from '@/lib/services/core/four-letter/ask';
+import { sendFourLetterWord } from '@/lib/services/core/four-letter/ask';
 import { Tunnels } from '@/lib/connect/tunnel/tunnels';
 import { type EnsembleOptions, MixedEnsemble } from './ensemble-members';
 import type { HiddenNetwork } from './hidden-network';
@@ -15,10 +15,12 @@ export async function hiddenEnsemble(
     hostOf: (id) => `zk${id}.hidden`,
   });
   const { ssh } = await network.bastion();
-  const dialer = dialerOver(new Tunnels({ ssh, socks5: null, members: ensemble.members }).way, { tls: null });
+  const dialer = dialerOver(new Tunnels({ ssh, socks5: null, members: ensemble.members }).transport, {
+    tls: null,
+  });
   const limits = { dialer, timeoutMs: 10_000, bytesMax: 1 << 20 };
   for (const member of ensemble.members) {
-    member.word = async (word) => (await askWord(member, word as 'srvr', limits)).text;
+    member.word = async (word) => (await sendFourLetterWord(member, word as 'srvr', limits)).text;
     await member.start();
   }
   await ensemble.allServing();

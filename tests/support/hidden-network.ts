@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import net from 'node:net';
 import path from 'node:path';
-import { type SshSettings, usualSsh } from '@/lib/config/tunnel-schema';
+import { type SshSettings, defaultSshSettings } from '@/lib/config/tunnel-schema';
 import { type Child, startChild } from './child';
 import { freePort } from './ports';
 import { removeDir, tempDir } from './temp';
@@ -67,7 +67,7 @@ export class HiddenNetwork {
     return readFileSync(this.file(`${name}.pub`), 'utf8').trim();
   }
 
-  /** Words before a command that then runs inside. */
+  /** LocalizedText before a command that then runs inside. */
   readonly wrap = (): string[] => ['nsenter', '--net', '--mount', '--target', String(this.sshd.pid)];
 
   private async start(): Promise<void> {
@@ -114,7 +114,7 @@ export class HiddenNetwork {
     const files = { keyFile: this.file('user'), knownHosts: this.file('known_hosts'), config: null };
     const bastion: Bastion = {
       port,
-      ssh: { ...usualSsh, ...files, jump: [{ user: 'root', host: '127.0.0.1', port }] },
+      ssh: { ...defaultSshSettings, ...files, jump: [{ user: 'root', host: '127.0.0.1', port }] },
       connections: () => sockets.length,
       freeze: () => sockets.forEach((socket) => socket.unpipe()),
       cut: () => sockets.forEach((socket) => socket.destroy()),

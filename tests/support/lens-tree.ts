@@ -1,11 +1,11 @@
 import { lenses } from '@/lib/lenses/all';
 import { findRoots } from '@/lib/lenses/find-roots';
-import { Hidden } from '@/lib/lenses/hidden';
-import { listMax, type Finding, type Look, type Report, type Znode } from '@/lib/lenses/lens';
-import { Moments } from '@/lib/lenses/moments';
+import { HiddenZnodeError } from '@/lib/lenses/hidden';
+import { listMax, type Finding, type LensReader, type Report, type Znode } from '@/lib/lenses/lens';
+import { ZxidTimes } from '@/lib/lenses/moments';
 import { readReport } from '@/lib/lenses/read-report';
 import type { Stat } from '@/lib/protocol/data';
-import { joinPath, nodeName, parentPath, pathFault } from '@/lib/protocol/path';
+import { joinPath, nodeName, parentPath, pathError } from '@/lib/protocol/path';
 import { readValue } from '@/lib/data/values/read';
 
 /** A tree in memory that lenses read as they read a cluster, and that counts what they ask. */
@@ -44,7 +44,7 @@ function bytesOf(data: Planted['data']): Uint8Array {
 const isValue = (one: Tree[string]): one is string | Uint8Array | null =>
   one === null || typeof one === 'string' || one instanceof Uint8Array;
 
-export class TreeLook implements Look {
+export class TreeLook implements LensReader {
   /** Paths asked for, each once. */
   readonly asked = new Set<string>();
   readonly valuesAsked = new Set<string>();
@@ -53,7 +53,7 @@ export class TreeLook implements Look {
   gone: readonly bigint[] = [];
   private readonly kept = new Map<string, Kept>();
   private readonly lists = new Map<string, string[]>();
-  private readonly moments = new Moments();
+  private readonly moments = new ZxidTimes();
 
   constructor(
     tree: Tree,
@@ -102,10 +102,10 @@ export class TreeLook implements Look {
   }
 
   private find(path: string): Kept | null {
-    if (pathFault(path) !== null) throw new Error(`A lens asks for ${path}, which is no path`);
+    if (pathError(path) !== null) throw new Error(`A lens asks for ${path}, which is no path`);
     this.asked.add(path);
     const kept = this.kept.get(path) ?? null;
-    if (kept?.planted.isHidden === true) throw new Hidden(path);
+    if (kept?.planted.isHidden === true) throw new HiddenZnodeError(path);
     return kept;
   }
 
@@ -132,10 +132,10 @@ export class TreeLook implements Look {
   }
 
   text = async ({ data, path }: Znode): Promise<string | null> => (await readValue(data, { path })).text;
-  momentOf = (zxid: bigint): number | null => this.moments.of(zxid, this.now);
+  timeOfZxid = (zxid: bigint): number | null => this.moments.of(zxid, this.now);
   isConnected = (session: bigint): boolean | null => !this.gone.includes(session);
   follow = async (path: string): Promise<void> => void this.followed.push(path);
-  rest = async (): Promise<void> => undefined;
+  yieldIfDue = async (): Promise<void> => undefined;
 }
 
 export interface Seen extends Report {

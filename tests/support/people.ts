@@ -1,4 +1,4 @@
-import { places, roles as rolesSchema } from '@/lib/config/access-schema';
+import { accessScopeEntries, roles as rolesSchema } from '@/lib/config/access-schema';
 import type { AccessSettings } from '@/lib/config/access-settings';
 import { trustedProxyHeader } from '@/lib/config/host';
 import { openAccess } from '@/lib/config/resolve-access';
@@ -23,8 +23,8 @@ export const rulesWith = (
   rules: { readonly masked?: readonly unknown[]; readonly approval?: readonly unknown[] },
 ): AccessSettings => ({
   ...loginWith(roles),
-  masked: places.parse(rules.masked),
-  approval: places.parse(rules.approval),
+  masked: accessScopeEntries.parse(rules.masked),
+  approval: accessScopeEntries.parse(rules.approval),
 });
 
 /** Headers of a request of this person. */

@@ -16,7 +16,7 @@ export const silentMeter: PipelineMeter = {
   applyDone() {},
   readWaited() {},
   answerSent() {},
-  sessionAsked() {},
+  sessionRequested() {},
   sessionRejected() {},
   requestHeld() {},
   requestThrottled() {},

@@ -2,7 +2,7 @@ import { afterAll, beforeAll } from 'vitest';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import type { AccessSettings } from '@/lib/config/access-settings';
 import { openAcl } from '@/lib/protocol/data';
-import { clusterHistory } from '@/lib/services/core/journal/recorded-history';
+import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
 import { setRecorder } from '@/lib/services/history/recorder/recorder';
 import { cluster, startServices, type HostOptions, type ServicesHost } from './console-host';
 import { MixedEnsemble } from './ensemble-members';
@@ -32,7 +32,7 @@ export function recordedConsole(
     const { zxid } = await client.create('/level-', null, openAcl, 'ephemeralSequential');
     const main = cluster(id, []);
     await until('everything is recorded', () =>
-      (clusterHistory(main).position ?? -1n) >= zxid ? true : undefined,
+      (recordedHistoryOf(main).position ?? -1n) >= zxid ? true : undefined,
     );
   };
   beforeAll(async () => {

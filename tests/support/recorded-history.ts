@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { openAcl, type Acl, type Stat } from '@/lib/protocol/data';
-import type { ChangeDraft, Image } from '@/lib/data/history/changes';
+import type { ChangeDraft, ZnodeImage } from '@/lib/data/history/changes';
 import { HistoryWriter } from '@/lib/data/history/writer';
 import { recorderFolder } from '@/lib/services/core/journal/recorded-history';
 import { cluster } from './console-host';
@@ -16,7 +16,7 @@ export function imageWith(
   value: string | null,
   stat: Partial<Stat> = {},
   acl: readonly Acl[] = openAcl,
-): Image {
+): ZnodeImage {
   const data = value === null ? null : Buffer.from(value);
   return { data, acl, stat: { ...noStat, dataLength: data?.length ?? 0, ...stat } };
 }

@@ -1,5 +1,5 @@
 import type { Metadata } from 'next';
-import { RightsPage } from '@/components/account/rights-page';
+import { PermissionsPage } from '@/components/account/rights-page';
 import { HomeBar } from '@/components/layout/home-bar';
 import { pageTitle } from '../../c/page-title';
 
@@ -12,7 +12,7 @@ export default function Page() {
     <>
       <HomeBar />
       <main>
-        <RightsPage />
+        <PermissionsPage />
       </main>
     </>
   );

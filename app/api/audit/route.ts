@@ -2,7 +2,7 @@ import { parsed, rawRoute } from '@/lib/services/http';
 import { auditQuery, type AuditLineView, type AuditPage } from '@/lib/api/audit';
 import { csvMark } from '@/lib/base/csv';
 import { csvHead, csvOf, jsonLine, viewOf } from '@/lib/services/core/audit/line-text';
-import { auditLines, auditSight } from '@/lib/services/core/audit/read';
+import { auditLines, auditVisibility } from '@/lib/services/core/audit/read';
 import { downloadOf } from '@/lib/services/core/http/download';
 
 export const runtime = 'nodejs';
@@ -20,7 +20,7 @@ export const GET = rawRoute(
   'people',
   async (request) => {
     const query = parsed(auditQuery, Object.fromEntries(new URL(request.url).searchParams), 'query');
-    const lines = auditLines(query, auditSight());
+    const lines = auditLines(query, auditVisibility());
     const textOf = query.format === 'csv' ? csvOf : jsonLine;
     const head = query.format === 'csv' ? csvMark + csvHead : '';
     const type = types[query.format];

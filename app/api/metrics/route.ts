@@ -1,6 +1,6 @@
 import { rawRoute } from '@/lib/services/http';
 import { ApiError } from '@/lib/api/errors';
-import { currentReach } from '@/lib/services/core/access/decide';
+import { currentPermissions } from '@/lib/services/core/access/decide';
 import { needsLogin } from '@/lib/services/core/access/person';
 import { currentViewer } from '@/lib/services/core/access/viewer';
 import { conditionsOf } from '@/lib/services/health/alerts/conditions';
@@ -14,7 +14,7 @@ export const dynamic = 'force-dynamic';
 
 /** Prometheus metrics. They count all users' activity, so they cover only clusters that the caller may fully read. */
 export const GET = rawRoute('people', () => {
-  const clusters = knownClusters().filter(({ id }) => currentReach(id).hasAll('read'));
+  const clusters = knownClusters().filter(({ id }) => currentPermissions(id).hasAll('read'));
   if (needsLogin() && clusters.length === 0)
     throw new ApiError('FORBIDDEN', 'Metrics require the "read" permission for a whole cluster.', {
       right: 'read',

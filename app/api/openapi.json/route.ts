@@ -1,7 +1,7 @@
 import { route, type RouteHandler } from '@/lib/services/http';
 import { z } from 'zod';
 import { consoleHost } from '@/lib/config/host';
-import { Turn } from '@/lib/services/core/meter/turn';
+import { TimeSlice } from '@/lib/data/subtree/turn';
 import { needsLogin } from '@/lib/services/core/access/person';
 import { knownClusters } from '@/lib/services/core/clusters/find';
 import { openApiOf, type DescribedRoute } from '@/lib/services/entry/openapi/document';
@@ -22,9 +22,9 @@ type Bundler = { context(folder: string, isDeep: boolean, names: RegExp): Module
 async function allRoutes(): Promise<DescribedRoute[]> {
   const modules = (require as unknown as Bundler).context('..', true, /route\.ts$/);
   const routes: DescribedRoute[] = [];
-  const turn = new Turn();
+  const turn = new TimeSlice();
   for (const file of modules.keys()) {
-    await turn.giveWay();
+    await turn.yieldIfDue();
     const path = file.replace(/^\.\//, '').replace(/\/route\.ts$/, '');
     for (const method of methods) {
       const handler = modules(file)[method];

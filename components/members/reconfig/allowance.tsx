@@ -6,7 +6,7 @@ import type { ChangeRefusal } from '@/lib/api/clusters';
 import type { ReconfigResponse } from '@/lib/api/reconfig';
 
 /** Explains why members cannot be changed, with the configuration line that would allow it. */
-export function Allowance({
+export function ReconfigBlockedNote({
   config,
   refusal,
 }: {

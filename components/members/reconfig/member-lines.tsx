@@ -8,13 +8,13 @@ import { RoleBadge } from '@/components/ui/role-badge';
 import { Select } from '@/components/ui/select';
 import { Unknown } from '@/components/ui/values';
 import type { ConfigMember, ConfigRole, ReconfigResponse } from '@/lib/api/reconfig';
-import type { Edits } from './plan';
+import type { MembershipEdits } from './plan';
 
 export interface MemberLinesProps {
   readonly config: ReconfigResponse;
-  readonly edits: Edits;
+  readonly edits: MembershipEdits;
   readonly locked: boolean;
-  readonly onChange: (edits: Edits) => void;
+  readonly onChange: (edits: MembershipEdits) => void;
 }
 
 /** One row per member, with its ID, role, state, addresses and a remove button. */

@@ -12,13 +12,13 @@ import { useToast } from '@/components/ui/toast';
 import type { ReconfigRequest, ReconfigResponse } from '@/lib/api/reconfig';
 import { useCluster } from '@/lib/queries/clusters';
 import { useChangeMembers, useReconfig } from '@/lib/queries/reconfig';
-import { SameCommand } from '@/components/ui/same-command';
+import { EquivalentCommands } from '@/components/ui/same-command';
 import { reconfigCommands } from '@/lib/shell/changes';
-import { Allowance } from './allowance';
+import { ReconfigBlockedNote } from './allowance';
 import { MemberLines } from './member-lines';
 import { NewcomerFields } from './newcomer-fields';
 import { PlanView } from './plan-view';
-import { emptyNewcomer, noEdits, requestOf, type Edits } from './plan';
+import { emptyNewcomer, noEdits, reconfigRequestOf, type MembershipEdits } from './plan';
 
 export interface MembersDialogProps {
   readonly cluster: string;
@@ -63,14 +63,14 @@ export function MembersDialog({ cluster, onClose }: MembersDialogProps) {
 function Editor({ cluster, config, onClose }: MembersDialogProps & { readonly config: ReconfigResponse }) {
   const t = useTranslations('reconfig');
   const view = useCluster(cluster);
-  const [edits, setEdits] = useState<Edits>(noEdits);
+  const [edits, setEdits] = useState<MembershipEdits>(noEdits);
   const [reason, setReason] = useState('');
-  const [asking, setAsking] = useState(false);
+  const [isConfirming, setConfirming] = useState(false);
   const close = useRef<HTMLButtonElement>(null);
   const change = useChange(cluster, onClose);
   const required = view?.requireReason ?? false;
   const locked = config.grouped || config.enabled === 'off' || view?.refusesChanges !== null;
-  const request = requestOf(config, edits);
+  const request = reconfigRequestOf(config, edits);
   return (
     <>
       <Dialog
@@ -86,12 +86,12 @@ function Editor({ cluster, config, onClose }: MembersDialogProps & { readonly co
             busy={change.isPending}
             disabled={request === null || locked || reasonMissing(required, reason)}
             onClose={onClose}
-            onReview={() => setAsking(true)}
+            onReview={() => setConfirming(true)}
           />
         }
       >
         <div className="flex flex-col gap-4">
-          <Allowance config={config} refusal={view?.refusesChanges ?? null} />
+          <ReconfigBlockedNote config={config} refusal={view?.refusesChanges ?? null} />
           <MemberLines config={config} edits={edits} locked={locked} onChange={setEdits} />
           {edits.newcomer !== null ? (
             <NewcomerFields members={config.members} edits={edits} onChange={setEdits} />
@@ -107,17 +107,19 @@ function Editor({ cluster, config, onClose }: MembersDialogProps & { readonly co
           )}
           {request !== null && <PlanView config={config} request={request} />}
           <ReasonField required={required} value={reason} onChange={setReason} />
-          {request !== null && <SameCommand cluster={view} commands={() => reconfigCommands(request)} />}
+          {request !== null && (
+            <EquivalentCommands cluster={view} commands={() => reconfigCommands(request)} />
+          )}
           {change.error !== null && <ErrorNote error={change.error} />}
         </div>
       </Dialog>
-      <Question
-        open={asking}
+      <Confirmation
+        open={isConfirming}
         busy={change.isPending}
         request={request}
-        onClose={() => setAsking(false)}
+        onClose={() => setConfirming(false)}
         onConfirm={() =>
-          request !== null && change.mutate({ ...request, reason }, { onSettled: () => setAsking(false) })
+          request !== null && change.mutate({ ...request, reason }, { onSettled: () => setConfirming(false) })
         }
       />
     </>
@@ -164,7 +166,7 @@ function Footer({ close, busy, disabled, onClose, onReview }: FooterProps) {
   );
 }
 
-interface QuestionProps {
+interface ConfirmationProps {
   readonly open: boolean;
   readonly busy: boolean;
   readonly request: ReconfigRequest | null;
@@ -172,7 +174,7 @@ interface QuestionProps {
   readonly onConfirm: () => void;
 }
 
-function Question({ open, busy, request, onClose, onConfirm }: QuestionProps) {
+function Confirmation({ open, busy, request, onClose, onConfirm }: ConfirmationProps) {
   const t = useTranslations('reconfig');
   const { joining = [], leaving = [] } = request ?? {};
   return (

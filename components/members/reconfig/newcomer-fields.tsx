@@ -5,12 +5,12 @@ import { Button } from '@/components/ui/button';
 import { Field, Input } from '@/components/ui/input';
 import { Select } from '@/components/ui/select';
 import type { ConfigMember, ConfigRole } from '@/lib/api/reconfig';
-import { emptyNewcomer, newcomerFault, type Edits, type Newcomer } from './plan';
+import { emptyNewcomer, newcomerError, type MembershipEdits, type Newcomer } from './plan';
 
 export interface NewcomerFieldsProps {
   readonly members: readonly ConfigMember[];
-  readonly edits: Edits;
-  readonly onChange: (edits: Edits) => void;
+  readonly edits: MembershipEdits;
+  readonly onChange: (edits: MembershipEdits) => void;
 }
 
 const ports = ['quorumPort', 'electionPort', 'clientPort'] as const;
@@ -19,7 +19,7 @@ const ports = ['quorumPort', 'electionPort', 'clientPort'] as const;
 export function NewcomerFields({ members, edits, onChange }: NewcomerFieldsProps) {
   const t = useTranslations('reconfig');
   const newcomer = edits.newcomer ?? emptyNewcomer;
-  const fault = newcomerFault(newcomer, members);
+  const fault = newcomerError(newcomer, members);
   const set = (change: Partial<Newcomer>) => onChange({ ...edits, newcomer: { ...newcomer, ...change } });
   // Show no validation error until the ID and the host have been entered.
   const isBegun = newcomer.id !== '' && newcomer.host !== '';

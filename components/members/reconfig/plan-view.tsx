@@ -6,13 +6,13 @@ import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
 import { CopyLine } from '@/components/ui/values';
 import type { ReconfigRequest, ReconfigResponse } from '@/lib/api/reconfig';
-import { commandOf, planOf, type Votes } from './plan';
+import { commandOf, reconfigPlanOf, type Votes } from './plan';
 
 /** Shows how the change affects the quorum, whether a quorum would remain, and the equivalent command. */
 export function PlanView(props: { readonly config: ReconfigResponse; readonly request: ReconfigRequest }) {
   const { config, request } = props;
   const t = useTranslations('reconfig');
-  const plan = planOf(config, request);
+  const plan = reconfigPlanOf(config, request);
   const votes = ({ quorum, voters }: Votes) => t('votes', { quorum: String(quorum), voters: String(voters) });
   const names = (ids: readonly string[]) => ids.map((id) => `server.${id}`).join(', ');
   const lost = ({ voters, quorum }: Votes) => voters - quorum;
@@ -51,14 +51,14 @@ export function PlanView(props: { readonly config: ReconfigResponse; readonly re
   );
 }
 
-const looks: Record<'good' | 'warn' | 'unknown', { readonly icon: LucideIcon; readonly color: string }> = {
+const styles: Record<'good' | 'warn' | 'unknown', { readonly icon: LucideIcon; readonly color: string }> = {
   good: { icon: CircleCheck, color: 'text-good-text' },
   warn: { icon: TriangleAlert, color: 'text-warn-text' },
   unknown: { icon: CircleHelp, color: 'text-ink-3' },
 };
 
-function Check({ tone, children }: { readonly tone: keyof typeof looks; readonly children: ReactNode }) {
-  const { icon: Icon, color } = looks[tone];
+function Check({ tone, children }: { readonly tone: keyof typeof styles; readonly children: ReactNode }) {
+  const { icon: Icon, color } = styles[tone];
   return (
     <li className="flex gap-2">
       <Icon aria-hidden size={14} className={cx('mt-0.5 shrink-0', color)} />

@@ -21,16 +21,16 @@ export const emptyNewcomer: Newcomer = {
   clientPort: '2181',
 };
 
-export interface Edits {
+export interface MembershipEdits {
   /** The roles that differ from the configuration, by server ID. */
   readonly roles: Readonly<Record<string, ConfigRole>>;
   readonly leaving: readonly string[];
   readonly newcomer: Newcomer | null;
 }
 
-export const noEdits: Edits = { roles: {}, leaving: [], newcomer: null };
+export const noEdits: MembershipEdits = { roles: {}, leaving: [], newcomer: null };
 
-export type NewcomerFault = 'id' | 'idTaken' | 'host' | 'port' | 'samePorts' | 'addressTaken';
+export type NewcomerError = 'id' | 'idTaken' | 'host' | 'port' | 'samePorts' | 'addressTaken';
 
 const hostPattern = /^([A-Za-z0-9._-]+|[0-9A-Fa-f:.]*:[0-9A-Fa-f:.]*)$/;
 
@@ -44,7 +44,7 @@ function shownHost(host: string): string {
 }
 
 /** Returns the first validation error of a new member. It checks the same fields as the leader does. */
-export function newcomerFault(newcomer: Newcomer, members: readonly ConfigMember[]): NewcomerFault | null {
+export function newcomerError(newcomer: Newcomer, members: readonly ConfigMember[]): NewcomerError | null {
   const { id, host, quorumPort, electionPort, clientPort } = newcomer;
   if (!/^\d{1,3}$/.test(id) || Number(id) > 255) return 'id';
   if (members.some((member) => Number(member.id) === Number(id))) return 'idTaken';
@@ -69,9 +69,12 @@ function joinerOf({ id, role, host, quorumPort, electionPort, clientPort }: Newc
 }
 
 /** Returns the request for the edits, or null if there are no edits or they are invalid. */
-export function requestOf({ version, members }: ReconfigResponse, edits: Edits): ReconfigRequest | null {
+export function reconfigRequestOf(
+  { version, members }: ReconfigResponse,
+  edits: MembershipEdits,
+): ReconfigRequest | null {
   const { newcomer } = edits;
-  if (newcomer !== null && newcomerFault(newcomer, members) !== null) return null;
+  if (newcomer !== null && newcomerError(newcomer, members) !== null) return null;
   const leaving = members.filter(({ id }) => edits.leaving.includes(id)).map(({ id }) => id);
   const changed = members.flatMap((member) => {
     const role = edits.roles[member.id] ?? member.role;
@@ -120,7 +123,7 @@ export interface ReconfigPlan {
   readonly leaderGoes: boolean;
 }
 
-export function planOf({ members }: ReconfigResponse, request: ReconfigRequest): ReconfigPlan {
+export function reconfigPlanOf({ members }: ReconfigResponse, request: ReconfigRequest): ReconfigPlan {
   const joining = new Map(request.joining.map((member) => [member.id, member.role]));
   const staying = members.filter(({ id }) => !request.leaving.includes(id) && !joining.has(id));
   const roles = new Map<string, ConfigRole>([

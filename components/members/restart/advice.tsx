@@ -6,7 +6,7 @@ import { cx } from '@/components/ui/cx';
 import type { RestartRefusal, RestartResponse } from '@/lib/api/members';
 import { StepRow } from './step-row';
 
-const looks = {
+const styles = {
   ready: { icon: ShieldCheck, color: 'text-accent-text' },
   finished: { icon: ShieldCheck, color: 'text-good-text' },
   hold: { icon: Hourglass, color: 'text-warn-text' },
@@ -14,9 +14,9 @@ const looks = {
 } as const;
 
 /** Shows the order in which to restart the members, and whether the next one can restart now. */
-export function Advice({ advice }: { readonly advice: RestartResponse }) {
+export function RestartAdvice({ advice }: { readonly advice: RestartResponse }) {
   const t = useTranslations('members.restart');
-  const { icon: Icon, color } = looks[advice.state];
+  const { icon: Icon, color } = styles[advice.state];
   const next = advice.steps.find(({ state }) => state === 'next' || state === 'restarting');
   return (
     <>

@@ -7,12 +7,16 @@ import type { RestartView } from '@/lib/api/restarts';
 import { StepRow } from './step-row';
 
 /** Shows a running or stopped rolling restart: what it is waiting for or why it stopped, then its steps. */
-export function Progress({ plan }: { readonly plan: RestartView }) {
+export function RestartProgress({ plan }: { readonly plan: RestartView }) {
   const t = useTranslations('members.restart');
   const isStopped = plan.state === 'stopped';
   const Icon = isStopped ? ShieldAlert : Hourglass;
   const number = plan.step?.number ?? plan.steps.length;
-  const place = { number: String(number), all: String(plan.steps.length), member: plan.step?.member ?? '' };
+  const position = {
+    number: String(number),
+    all: String(plan.steps.length),
+    member: plan.step?.member ?? '',
+  };
   const title = isStopped ? 'stopped' : plan.steps[number - 1]?.state === 'waiting' ? 'waits' : 'runs';
   return (
     <>
@@ -23,7 +27,7 @@ export function Progress({ plan }: { readonly plan: RestartView }) {
           className={cx('mt-px shrink-0', isStopped ? 'text-danger-text' : 'text-accent-text')}
         />
         <div className="min-w-0 wrap-anywhere">
-          <p className="font-medium">{t(title, place)}</p>
+          <p className="font-medium">{t(title, position)}</p>
           <p className="text-ink-2">{plan.why ?? plan.waitsFor}</p>
         </div>
       </div>

@@ -3,7 +3,7 @@
 import { useRef, useState, type FormEvent } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
-import { ChangedPlace } from '@/components/ui/changed-place';
+import { ChangeTargetNote } from '@/components/ui/changed-place';
 import { Dialog } from '@/components/ui/dialog';
 import { useDisplay } from '@/components/ui/display';
 import { Field, Input } from '@/components/ui/input';
@@ -15,7 +15,7 @@ import { Switch } from '@/components/ui/switch';
 import type { ClusterView } from '@/lib/api/clusters';
 import { returnSecondsMax } from '@/lib/api/limits';
 import type { RestartPreview, RestartView } from '@/lib/api/restarts';
-import { useRestartAct, useRestartPreview } from '@/lib/queries/restarts';
+import { useRestartAction, useRestartPreview } from '@/lib/queries/restarts';
 
 interface RestartDialogProps {
   readonly cluster: ClusterView;
@@ -30,7 +30,7 @@ export function RestartDialog({ cluster, onClose, ...props }: RestartDialogProps
   const common = useTranslations('common');
   const [stopped] = useState(props.stopped);
   const { data: preview, error } = useRestartPreview(cluster.id, useDisplay().locale);
-  const act = useRestartAct(cluster.id);
+  const act = useRestartAction(cluster.id);
   // Cancel gets the initial focus, so that pressing Enter twice does not restart anything.
   const cancel = useRef<HTMLButtonElement>(null);
   const [version, setVersion] = useState(stopped?.options.version ?? '');
@@ -70,7 +70,7 @@ export function RestartDialog({ cluster, onClose, ...props }: RestartDialogProps
       }
     >
       <form id="rolling-restart" onSubmit={submit} className="flex flex-col gap-3">
-        <ChangedPlace cluster={cluster} path="" />
+        <ChangeTargetNote cluster={cluster} path="" />
         {(act.error ?? error) !== null && <ErrorNote error={act.error ?? error} />}
         {refusal && (
           <p role="alert" className="rounded-base bg-danger-soft px-3 py-2 wrap-anywhere">

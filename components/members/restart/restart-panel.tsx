@@ -11,10 +11,10 @@ import { ErrorNote } from '@/components/ui/states';
 import { RelativeTime } from '@/components/ui/values';
 import { useCluster } from '@/lib/queries/clusters';
 import { useRestartOrder } from '@/lib/queries/members';
-import { useNewestRestart, useRestartAct } from '@/lib/queries/restarts';
-import type { useMembersAddress } from '../use-members-address';
-import { Advice } from './advice';
-import { Progress } from './progress';
+import { useNewestRestart, useRestartAction } from '@/lib/queries/restarts';
+import type { useMembersUrlState } from '../use-members-address';
+import { RestartAdvice } from './advice';
+import { RestartProgress } from './progress';
 
 const RestartDialog = dynamic(() => import('./restart-dialog').then((module) => module.RestartDialog), {
   ssr: false,
@@ -22,7 +22,7 @@ const RestartDialog = dynamic(() => import('./restart-dialog').then((module) => 
 
 interface RestartPanelProps {
   readonly cluster: string;
-  readonly address: ReturnType<typeof useMembersAddress>;
+  readonly address: ReturnType<typeof useMembersUrlState>;
 }
 
 /** Shows the current rolling restart, or else the recommended order. On a read-only cluster it tracks manual restarts. */
@@ -31,8 +31,8 @@ export function RestartPanel({ cluster, address }: RestartPanelProps) {
   const view = useCluster(cluster);
   const { data: advice, error: adviceError } = useRestartOrder(cluster, address.since);
   const { data: newest, error: planError } = useNewestRestart(cluster, useDisplay().locale);
-  const act = useRestartAct(cluster);
-  const [isAsking, setAsking] = useState(false);
+  const act = useRestartAction(cluster);
+  const [isDialogOpen, setDialogOpen] = useState(false);
   const plan = newest && newest.state !== 'done' && !newest.isClosed ? newest : null;
   const error = act.error ?? planError ?? adviceError;
   const begun = plan?.startedAt ?? address.since;
@@ -42,7 +42,7 @@ export function RestartPanel({ cluster, address }: RestartPanelProps) {
   const press = (): void => {
     act.reset();
     if (isRunning) act.mutate({ act: 'stop', id: plan.id });
-    else setAsking(true);
+    else setDialogOpen(true);
   };
   return (
     <Panel
@@ -82,19 +82,21 @@ export function RestartPanel({ cluster, address }: RestartPanelProps) {
       }
     >
       {error !== null && <ErrorNote error={error} className="m-3" />}
-      {plan !== null && <Progress plan={plan} />}
+      {plan !== null && <RestartProgress plan={plan} />}
       {plan === null &&
         (advice === undefined || newest === undefined ? (
           error === null && <Skeleton className="m-3 h-24" />
         ) : (
-          <Advice advice={advice} />
+          <RestartAdvice advice={advice} />
         ))}
       {newest?.state === 'done' && newest.endedAt !== null && (
         <p role="status" className="border-t border-line bg-good-soft px-3 py-2 text-good-text">
           {t('last')} · <RelativeTime at={newest.endedAt} />
         </p>
       )}
-      {isAsking && view && <RestartDialog cluster={view} stopped={plan} onClose={() => setAsking(false)} />}
+      {isDialogOpen && view && (
+        <RestartDialog cluster={view} stopped={plan} onClose={() => setDialogOpen(false)} />
+      )}
     </Panel>
   );
 }

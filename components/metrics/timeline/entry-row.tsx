@@ -11,8 +11,8 @@ import { VisibleText } from '@/components/ui/visible-text';
 import type { Note, TimelineEntry } from '@/lib/api/timeline';
 import { formatAbsolute } from '@/lib/base/format';
 import { pagePaths } from '@/lib/queries/paths';
-import { kindLooks } from './kinds';
-import { useEntryWords } from './use-entry-words';
+import { timelineKindStyles } from './kinds';
+import { useTimelineEntryText } from './use-entry-words';
 
 export interface EntryRowProps {
   readonly cluster: string;
@@ -26,8 +26,8 @@ export interface EntryRowProps {
 export function EntryRow({ cluster, entry, isHeld, onCharts, onEdit, onRemove }: EntryRowProps) {
   const t = useTranslations('timeline');
   const { locale, zone } = useDisplay();
-  const { what, detail, who } = useEntryWords()(entry);
-  const { icon: Icon, text } = kindLooks[entry.kind];
+  const { what, detail, who } = useTimelineEntryText()(entry);
+  const { icon: Icon, text } = timelineKindStyles[entry.kind];
   const { at, until, lasts } = entry;
   return (
     <li

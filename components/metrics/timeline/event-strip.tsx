@@ -19,10 +19,10 @@ export interface EventStripProps {
 export function EventStrip({ cluster, state, cursor, range: { from, to } }: EventStripProps) {
   const { data } = useTimeline(cluster, { ...state, refresh: useRefreshChoice() });
   if (data === undefined) return null;
-  const reaches = ({ at, until, lasts }: TimelineEntry) => at <= to && (lasts || (until ?? at) >= from);
+  const overlapsRange = ({ at, until, lasts }: TimelineEntry) => at <= to && (lasts || (until ?? at) >= from);
   return (
     <Strip
-      timeline={{ from, to, entries: data.entries.filter(reaches) }}
+      timeline={{ from, to, entries: data.entries.filter(overlapsRange) }}
       cursor={cursor}
       held={state.at}
       onChoose={({ at }) => state.setAt(at)}

@@ -4,7 +4,7 @@ import { Toggle } from '@base-ui/react/toggle';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import type { TimelineEntry, TimelineKind } from '@/lib/api/timeline';
-import { kindLooks, kindOrder } from './kinds';
+import { timelineKindStyles, kindOrder } from './kinds';
 
 export interface KindFilterProps {
   readonly entries: readonly TimelineEntry[];
@@ -24,7 +24,7 @@ export function KindFilter({ entries, shown, onChange }: KindFilterProps) {
   return (
     <div role="group" aria-label={t('filter')} className="flex flex-wrap items-center gap-1.5">
       {kindOrder.map((kind) => {
-        const { icon: Icon, text } = kindLooks[kind];
+        const { icon: Icon, text } = timelineKindStyles[kind];
         return (
           <Toggle
             key={kind}

@@ -11,7 +11,7 @@ import {
 import type { TimelineKind } from '@/lib/api/timeline';
 
 /** The icon and colours for each kind of entry, in lane order. */
-export const kindLooks: Readonly<
+export const timelineKindStyles: Readonly<
   Record<TimelineKind, { readonly icon: LucideIcon; readonly text: string; readonly fill: string }>
 > = {
   problem: { icon: TriangleAlert, text: 'text-warn-text', fill: 'bg-warn' },
@@ -22,4 +22,4 @@ export const kindLooks: Readonly<
   backup: { icon: DatabaseBackup, text: 'text-danger-text', fill: 'bg-danger' },
   note: { icon: MessageSquareText, text: 'text-accent-text', fill: 'bg-accent' },
 };
-export const kindOrder = Object.keys(kindLooks) as TimelineKind[];
+export const kindOrder = Object.keys(timelineKindStyles) as TimelineKind[];

@@ -9,7 +9,7 @@ export interface Span {
 
 /** An ongoing entry extends to the end of the range. Every entry is clipped to the range. */
 export function spanOf({ at, until, lasts }: TimelineEntry, from: number, to: number): Span {
-  const place = (time: number) => (Math.min(Math.max(time, from), to) - from) / Math.max(1, to - from);
-  const left = place(at) * 100;
-  return { left, width: place(lasts ? to : (until ?? at)) * 100 - left };
+  const fractionOf = (time: number) => (Math.min(Math.max(time, from), to) - from) / Math.max(1, to - from);
+  const left = fractionOf(at) * 100;
+  return { left, width: fractionOf(lasts ? to : (until ?? at)) * 100 - left };
 }

@@ -1,10 +1,10 @@
 /** Formats a timeline as a Markdown table, for a postmortem. */
 
 /** Control characters, and characters that change the text direction. */
-const unseen = /[\p{Cc}\u202a-\u202e\u2066-\u2069]/gu;
+const invisible = /[\p{Cc}\u202a-\u202e\u2066-\u2069]/gu;
 
 /** Escapes text so that it cannot produce markup, a link, a mention or an extra column. */
-export function escaped(text: string): string {
+export function escapeMarkdown(text: string): string {
   return (
     text
       .replace(/[\\`*_[\]<>&~|$@#!]/g, '\\$&')
@@ -12,16 +12,16 @@ export function escaped(text: string): string {
       .replace(/:(?=\/\/|[a-z+-][\w+-]*:)/gi, '\\:')
       .replace(/www\./gi, (found) => found.replace('.', '\\.'))
       .replace(/\s*\r?\n\s*/g, '<br>')
-      .replace(unseen, (found) => `U+${found.codePointAt(0)!.toString(16).toUpperCase().padStart(4, '0')}`)
+      .replace(invisible, (found) => `U+${found.codePointAt(0)!.toString(16).toUpperCase().padStart(4, '0')}`)
   );
 }
 
 export function markdownTable(heads: readonly string[], rows: readonly (readonly string[])[]): string {
-  const line = (cells: readonly string[]) => `| ${cells.map(escaped).join(' | ')} |`;
+  const line = (cells: readonly string[]) => `| ${cells.map(escapeMarkdown).join(' | ')} |`;
   return [line(heads), `|${' --- |'.repeat(heads.length)}`, ...rows.map(line)].join('\n');
 }
 
 /** `url` is a console URL that is already encoded, except for parentheses, which would end the link. */
 export function markdownLink(label: string, url: string): string {
-  return `[${escaped(label)}](${url.replaceAll('(', '%28').replaceAll(')', '%29')})`;
+  return `[${escapeMarkdown(label)}](${url.replaceAll('(', '%28').replaceAll(')', '%29')})`;
 }

@@ -7,9 +7,9 @@ import type { TimelineEntry, TimelineResponse } from '@/lib/api/timeline';
 import { formatClock, zoneOffsetMs } from '@/lib/base/format';
 import { useCursor, type CursorStore } from '../cursor';
 import { timeTicks } from '../shape';
-import { kindLooks, kindOrder } from './kinds';
+import { timelineKindStyles, kindOrder } from './kinds';
 import { spanOf } from './lanes';
-import { useEntryWords } from './use-entry-words';
+import { useTimelineEntryText } from './use-entry-words';
 
 export interface StripProps {
   readonly timeline: Pick<TimelineResponse, 'from' | 'to' | 'entries'>;
@@ -85,7 +85,7 @@ interface LaneProps {
 }
 
 function Lane({ entries, range, onChoose }: LaneProps) {
-  const words = useEntryWords();
+  const describeEntry = useTimelineEntryText();
   return (
     <div className="relative h-5 border-b border-line">
       {entries.map((entry, index) => {
@@ -93,11 +93,11 @@ function Lane({ entries, range, onChoose }: LaneProps) {
         return (
           <span
             key={`${entry.at} ${index}`}
-            title={words(entry).what}
+            title={describeEntry(entry).what}
             onClick={() => onChoose(entry)}
             className={cx(
               'absolute top-1 h-3 min-w-1 cursor-pointer rounded-[2px] hover:brightness-90',
-              kindLooks[entry.kind].fill,
+              timelineKindStyles[entry.kind].fill,
             )}
             style={{ left: `${left}%`, width: `${width}%` }}
           />

@@ -7,7 +7,7 @@ import { copyText } from '@/components/ui/values';
 import type { TimelineResponse } from '@/lib/api/timeline';
 import { formatAbsolute, formatDuration } from '@/lib/base/format';
 import { markdownLink, markdownTable } from './markdown';
-import { useEntryWords } from './use-entry-words';
+import { useTimelineEntryText } from './use-entry-words';
 
 /** Copies the shown entries as Markdown, oldest first, with a link to the same range. */
 export function useCopyTimeline(
@@ -16,12 +16,12 @@ export function useCopyTimeline(
 ): () => void {
   const t = useTranslations('timeline');
   const { locale, zone } = useDisplay();
-  const words = useEntryWords();
+  const describeEntry = useTimelineEntryText();
   const toast = useToast();
   const clock = (at: number) => formatAbsolute(at, locale, zone).replace(/\.\d{3}(?!\d)/, '');
   const text = (): string => {
     const rows = [...entries].reverse().map((entry) => {
-      const { what, detail, who } = words(entry);
+      const { what, detail, who } = describeEntry(entry);
       const { at, until, lasts } = entry;
       const lasted = lasts ? t('lasts') : until === null ? '' : formatDuration(until - at, locale);
       return [clock(at), lasted, detail === null ? what : `${what} (${detail})`, who ?? ''];

@@ -7,7 +7,7 @@ import { departureFigures } from '@/lib/api/departure-figures';
 import type { LeaderTerm, MemberRole } from '@/lib/api/overview';
 import type { TimelineEntry } from '@/lib/api/timeline';
 
-export interface EntryWords {
+export interface TimelineEntryText {
   readonly what: string;
   /** The cause or the result. */
   readonly detail: string | null;
@@ -18,25 +18,29 @@ type Change = Extract<TimelineEntry, { kind: 'change' }>['change'];
 type MemberEntry = Extract<TimelineEntry, { kind: 'member' }>;
 
 /** Returns a function that describes a timeline entry, for the list and for Markdown. */
-export function useEntryWords(): (entry: TimelineEntry) => EntryWords {
+export function useTimelineEntryText(): (entry: TimelineEntry) => TimelineEntryText {
   const t = useTranslations('timeline');
   const { is } = useProblemText();
-  const memberWords = useMemberWords();
-  const departureWords = useDepartureWords();
-  const changeWords = useChangeWords();
-  const only = (what: string, detail: string | null = null): EntryWords => ({ what, detail, who: null });
+  const memberText = useMemberText();
+  const departureText = useDepartureText();
+  const changeText = useChangeText();
+  const only = (what: string, detail: string | null = null): TimelineEntryText => ({
+    what,
+    detail,
+    who: null,
+  });
   return (entry) => {
     switch (entry.kind) {
       case 'leader': {
         const { term, before } = entry;
-        return only(t('is.elected', { leader: term.leader }), departureWords(term, before));
+        return only(t('is.elected', { leader: term.leader }), departureText(term, before));
       }
       case 'member':
-        return only(memberWords(entry));
+        return only(memberText(entry));
       case 'problem':
         return only(is(entry.problem));
       case 'change':
-        return changeWords(entry.change);
+        return changeText(entry.change);
       case 'backup':
         return only(t('is.backup', { name: entry.name }), entry.fault);
       case 'console':
@@ -50,7 +54,7 @@ export function useEntryWords(): (entry: TimelineEntry) => EntryWords {
 }
 
 /** Describes why there was an election, and for how long no write was acknowledged. */
-function useDepartureWords(): (term: LeaderTerm, before: string | null) => string | null {
+function useDepartureText(): (term: LeaderTerm, before: string | null) => string | null {
   const { locale } = useDisplay();
   const t = useTranslations('overview.terms');
   return ({ departure }, before) => {
@@ -61,7 +65,7 @@ function useDepartureWords(): (term: LeaderTerm, before: string | null) => strin
   };
 }
 
-function useMemberWords(): (entry: MemberEntry) => string {
+function useMemberText(): (entry: MemberEntry) => string {
   const t = useTranslations('timeline.is');
   const events = useTranslations('overview.events');
   const roles = useTranslations('roles');
@@ -72,7 +76,7 @@ function useMemberWords(): (entry: MemberEntry) => string {
   };
 }
 
-function useChangeWords(): (change: Change) => EntryWords {
+function useChangeText(): (change: Change) => TimelineEntryText {
   const t = useTranslations('timeline.change');
   const history = useTranslations('journal');
   return ({ kind, path, outcome, items, undoes, reason, name, address }) => {

@@ -3,7 +3,7 @@
 import { useDeferredValue, useRef, useState, type FormEvent } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
-import { ChangedPlace } from '@/components/ui/changed-place';
+import { ChangeTargetNote } from '@/components/ui/changed-place';
 import { Dialog } from '@/components/ui/dialog';
 import { useDisplay } from '@/components/ui/display';
 import { formatNumber } from '@/lib/base/format';
@@ -18,14 +18,14 @@ import { useToast } from '@/components/ui/toast';
 import { CopyLine } from '@/components/ui/values';
 import { presetNames, type PresetName } from '@/lib/api/acl-rules';
 import type { ClusterView } from '@/lib/api/clusters';
-import { lostCheck } from '@/lib/api/lost-check';
+import { outcomeCheckOf } from '@/lib/api/lost-check';
 import { createModes, type CreateMode } from '@/lib/queries/create-modes';
-import { parentPath, pathFault } from '@/lib/protocol/path';
+import { parentPath, pathError } from '@/lib/protocol/path';
 import { useCreateModes, useCreateNode, useMissingParents } from '@/lib/queries/znodes';
-import { SameCommand } from '@/components/ui/same-command';
+import { EquivalentCommands } from '@/components/ui/same-command';
 import { createCommands } from '@/lib/shell/changes';
 import {
-  createFaults,
+  validateCreateForm,
   dataNotations,
   emptyForm,
   hasTtl,
@@ -60,14 +60,16 @@ export function CreateDialog({ cluster, parent, name, onClose, onCreated }: Crea
   const [reason, setReason] = useState('');
   const nameInput = useRef<HTMLInputElement>(null);
   const create = useCreateNode(cluster.id);
-  const faults = createFaults(parent, form);
-  const lacking = useLacking(cluster.id, parent, form);
+  const faults = validateCreateForm(parent, form);
+  const missingParents = useMissingParentPaths(cluster.id, parent, form);
   const [withParents, setWithParents] = useState(false);
-  const nearest = lacking[0] === undefined ? parent : parentPath(lacking[0]);
-  const blocked = reasonMissing(cluster.requireReason, reason) || (lacking.length > 0 && !withParents);
+  const nearest = missingParents[0] === undefined ? parent : parentPath(missingParents[0]);
+  const blocked = reasonMissing(cluster.requireReason, reason) || (missingParents.length > 0 && !withParents);
   const set = (change: Partial<CreateForm>): void => setForm((now) => ({ ...now, ...change }));
   const commands = () =>
-    isValid(faults) ? createCommands(requestOf(parent, form, false), withParents ? lacking : []) : null;
+    isValid(faults)
+      ? createCommands(requestOf(parent, form, false), withParents ? missingParents : [])
+      : null;
   const submit = (event: FormEvent): void => {
     event.preventDefault();
     setTried(true);
@@ -78,12 +80,12 @@ export function CreateDialog({ cluster, parent, name, onClose, onCreated }: Crea
       onCreated(path);
     };
     create.mutate(
-      { ...requestOf(parent, form, withParents && lacking.length > 0), reason },
+      { ...requestOf(parent, form, withParents && missingParents.length > 0), reason },
       {
         onSuccess: ({ path }) => end(path),
         onError: (error) => {
           // The response was lost, but the console may have found the znode afterwards.
-          const check = lostCheck(error);
+          const check = outcomeCheckOf(error);
           if (check?.found === 'applied' && check.path !== null) end(check.path);
         },
       },
@@ -105,11 +107,11 @@ export function CreateDialog({ cluster, parent, name, onClose, onCreated }: Crea
       }
     >
       <form id="create-node" onSubmit={submit} className="flex flex-col gap-4">
-        <ChangedPlace cluster={cluster} path={form.name === '' ? parent : targetPath(parent, form)} />
+        <ChangeTargetNote cluster={cluster} path={form.name === '' ? parent : targetPath(parent, form)} />
         <Field
           label={t('name')}
           help={t('nameHelp')}
-          error={tried && faults.name !== null ? <NameFault fault={faults.name} /> : undefined}
+          error={tried && faults.name !== null ? <NameError fault={faults.name} /> : undefined}
         >
           <Input
             ref={nameInput}
@@ -118,9 +120,9 @@ export function CreateDialog({ cluster, parent, name, onClose, onCreated }: Crea
             onChange={(event) => set({ name: event.target.value })}
           />
         </Field>
-        {lacking.length > 0 && (
-          <LackingParents
-            paths={lacking}
+        {missingParents.length > 0 && (
+          <MissingParentsField
+            paths={missingParents}
             preset={form.preset}
             checked={withParents}
             onChange={setWithParents}
@@ -131,7 +133,7 @@ export function CreateDialog({ cluster, parent, name, onClose, onCreated }: Crea
         <AclField cluster={cluster} preset={form.preset} onChange={(preset) => set({ preset })} />
         <ReasonField required={cluster.requireReason} value={reason} onChange={setReason} />
         <ResultLine parent={parent} form={form} />
-        <SameCommand cluster={cluster} commands={commands} />
+        <EquivalentCommands cluster={cluster} commands={commands} />
         {create.error !== null && <ErrorNote error={create.error} subject={targetPath(parent, form)} />}
       </form>
     </Dialog>
@@ -139,13 +141,13 @@ export function CreateDialog({ cluster, parent, name, onClose, onCreated }: Crea
 }
 
 /** Returns the missing parents of the new znode, or none while its path is invalid. */
-function useLacking(cluster: string, parent: string, form: CreateForm): readonly string[] {
+function useMissingParentPaths(cluster: string, parent: string, form: CreateForm): readonly string[] {
   const path = useDeferredValue(targetPath(parent, form));
-  const isPath = form.name !== '' && pathFault(path) === null;
+  const isPath = form.name !== '' && pathError(path) === null;
   return useMissingParents(cluster, isPath ? path : null).data?.missing ?? [];
 }
 
-interface LackingParentsProps {
+interface MissingParentsFieldProps {
   readonly paths: readonly string[];
   readonly preset: PresetName;
   readonly checked: boolean;
@@ -153,7 +155,7 @@ interface LackingParentsProps {
 }
 
 /** Lists the missing parents. They are created only if the user agrees. */
-function LackingParents({ paths, preset, checked, onChange }: LackingParentsProps) {
+function MissingParentsField({ paths, preset, checked, onChange }: MissingParentsFieldProps) {
   const t = useTranslations('node.create');
   return (
     <div className="flex flex-col gap-1.5 rounded-base bg-warn-soft px-3 py-2">
@@ -175,7 +177,7 @@ function LackingParents({ paths, preset, checked, onChange }: LackingParentsProp
   );
 }
 
-function NameFault({ fault }: { readonly fault: 'empty' | 'path' }) {
+function NameError({ fault }: { readonly fault: 'empty' | 'path' }) {
   const t = useTranslations('node.create');
   const errors = useTranslations('errors.BAD_PATH');
   return fault === 'empty' ? t('nameEmpty') : errors('next');
@@ -278,7 +280,7 @@ function DataField({
   form,
   set,
   faults,
-}: PartProps & { readonly faults: ReturnType<typeof createFaults>['data'] }) {
+}: PartProps & { readonly faults: ReturnType<typeof validateCreateForm>['data'] }) {
   const t = useTranslations('node.create');
   const value = useTranslations('node.value');
   const labels = { null: t('dataNull'), text: t('dataText'), hex: t('dataHex'), base64: t('dataBase64') };

@@ -1,6 +1,6 @@
 import { presets, type PresetName } from '@/lib/api/acl-rules';
 import type { CreateMode, CreateNodeRequest } from '@/lib/api/znodes';
-import { joinPath, pathFault } from '@/lib/protocol/path';
+import { joinPath, pathError } from '@/lib/protocol/path';
 import { encodeText, noBytes, parseBase64, parseHex, toBase64, type Parsed } from '@/lib/data/values/bytes';
 import { ttlMsMax } from '@/lib/api/limits';
 
@@ -61,20 +61,20 @@ export function targetPath(parent: string, form: CreateForm): string {
   return joinPath(parent, form.name);
 }
 
-export interface CreateFaults {
+export interface CreateFormErrors {
   readonly name: 'empty' | 'path' | null;
   readonly ttl: boolean;
   readonly data: { readonly notation: 'hex' | 'base64'; readonly at: number } | null;
 }
 
-export function createFaults(parent: string, form: CreateForm): CreateFaults {
+export function validateCreateForm(parent: string, form: CreateForm): CreateFormErrors {
   const sequential = isSequential(form.mode);
   // ZooKeeper appends ten digits to a sequential name, so validate the path with them.
   const path = `${targetPath(parent, form)}${sequential ? '0000000000' : ''}`;
   const ttl = Number(form.ttl);
   const parsed = dataOf(form);
   return {
-    name: form.name === '' && !sequential ? 'empty' : pathFault(path) === null ? null : 'path',
+    name: form.name === '' && !sequential ? 'empty' : pathError(path) === null ? null : 'path',
     ttl: hasTtl(form.mode) && !(/^\d+$/.test(form.ttl) && ttl >= 1 && ttl <= ttlMax(form.ttlUnit)),
     data:
       parsed !== null && 'faultAt' in parsed
@@ -83,7 +83,7 @@ export function createFaults(parent: string, form: CreateForm): CreateFaults {
   };
 }
 
-export function isValid(faults: CreateFaults): boolean {
+export function isValid(faults: CreateFormErrors): boolean {
   return faults.name === null && !faults.ttl && faults.data === null;
 }
 

@@ -6,9 +6,9 @@ import { useDisplay } from '@/components/ui/display';
 import { formatBytes, formatNumber } from '@/lib/base/format';
 import { LazyDiffView } from '../value/lazy-editors';
 import { differingSpan, hexText, noBytes, sameBytes } from '@/lib/data/values/bytes';
-import { openValue, type HowToOpen, type OpenValue, type Shape } from '../value/open-value';
+import { openValue, type OpenValueOptions, type OpenValue, type Shape } from '../value/open-value';
 
-const guessed: HowToOpen = {};
+const guessed: OpenValueOptions = {};
 const spanShownBytes = 128;
 
 export interface ChangeViewProps {
@@ -19,7 +19,7 @@ export interface ChangeViewProps {
   /** Null derives the shape from the values. */
   readonly shape: Shape | null;
   /** How to decode both values. By default the format is detected. */
-  readonly how?: HowToOpen;
+  readonly how?: OpenValueOptions;
 }
 
 /** Shows a diff if both values are text, otherwise the range of bytes that differs. */
@@ -76,7 +76,7 @@ export function ChangeView({
         <p className="tnum text-xs text-ink-3">
           {t(
             'span',
-            spanWords(before, after, (value) => formatNumber(value, locale)),
+            spanCounts(before, after, (value) => formatNumber(value, locale)),
           )}
         </p>
       )}
@@ -102,7 +102,7 @@ function textsOf(
   return { before: before.text, after: after.text };
 }
 
-function spanWords(before: Uint8Array, after: Uint8Array, number: (value: number) => string) {
+function spanCounts(before: Uint8Array, after: Uint8Array, number: (value: number) => string) {
   const { prefix, suffix } = differingSpan(before, after);
   return {
     from: number(prefix),

@@ -4,17 +4,17 @@ import { useEffect, useMemo, useState, useRef, type RefObject } from 'react';
 import { useTranslations } from 'use-intl';
 import { SystemWarnings } from '@/components/lenses/system-warnings';
 import { Button } from '@/components/ui/button';
-import { ChangedPlace } from '@/components/ui/changed-place';
+import { ChangeTargetNote } from '@/components/ui/changed-place';
 import { Dialog } from '@/components/ui/dialog';
 import { ReasonField, reasonMissing } from '@/components/ui/reason-field';
 import { ErrorNote } from '@/components/ui/states';
 import type { ClusterView } from '@/lib/api/clusters';
 import { isApiError } from '@/lib/api/errors';
 import { fromBase64 } from '@/lib/data/values/bytes';
-import { SameCommand } from '@/components/ui/same-command';
+import { EquivalentCommands } from '@/components/ui/same-command';
 import { setCommands } from '@/lib/shell/changes';
 import type { Draft } from '../value/draft';
-import { checkText, type TextFault } from '../value/format-text';
+import { checkText, type TextSyntaxError } from '../value/format-text';
 import { ChangeView } from './change-view';
 import { ConflictChoices, ConflictView } from './conflict-view';
 import type { Save, SaveStep } from './use-save';
@@ -47,14 +47,14 @@ export function SaveDialog(props: SaveDialogProps) {
       footer={<Footer {...props} primary={primary} />}
     >
       <div className="flex flex-col gap-3">
-        <ChangedPlace cluster={cluster} path={draft.path} />
+        <ChangeTargetNote cluster={cluster} path={draft.path} />
         {step.kind !== 'idle' && <SystemWarnings cluster={cluster.id} path={draft.path} />}
         <Body draft={draft} step={step} />
         {step.kind !== 'unknown' && (
           <ReasonField required={save.reason.required} value={save.reason.text} onChange={save.reason.set} />
         )}
         {step.kind !== 'idle' && step.kind !== 'unknown' && (
-          <SameCommand
+          <EquivalentCommands
             cluster={cluster}
             commands={() => setCommands(draft.path, step.stored, theirs?.version ?? draft.version)}
           />
@@ -64,9 +64,9 @@ export function SaveDialog(props: SaveDialogProps) {
   );
 }
 
-type NodeWords = ReturnType<typeof useTranslations<'node'>>;
+type NodeTranslator = ReturnType<typeof useTranslations<'node'>>;
 
-function titleOf(t: NodeWords, step: SaveStep, draft: Draft): string {
+function titleOf(t: NodeTranslator, step: SaveStep, draft: Draft): string {
   if (step.kind === 'conflict') return t('conflict.title');
   if (step.kind === 'unknown') return t('unknown.title');
   return draft.toNull ? t('save.setNullTitle') : t('save.title');
@@ -117,7 +117,7 @@ function SaveError({ error, path }: { readonly error: unknown; readonly path: st
 /** Warns if the value is no longer valid in its format. It can still be saved. */
 function InvalidNote({ draft }: { readonly draft: Draft }) {
   const t = useTranslations('node');
-  const [fault, setFault] = useState<TextFault | null>(null);
+  const [fault, setFault] = useState<TextSyntaxError | null>(null);
   useEffect(() => {
     let stale = false;
     void checkText(draft.shape, draft.text).then((found) => !stale && setFault(found));

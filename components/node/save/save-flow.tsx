@@ -5,7 +5,7 @@ import { useEffect } from 'react';
 import { useTranslations } from 'use-intl';
 import { useToast } from '@/components/ui/toast';
 import type { ClusterView } from '@/lib/api/clusters';
-import { lostCheck } from '@/lib/api/lost-check';
+import { outcomeCheckOf } from '@/lib/api/lost-check';
 import type { NodeResponse } from '@/lib/api/znodes';
 import { useCreateNode } from '@/lib/queries/znodes';
 import { toBase64 } from '@/lib/data/values/bytes';
@@ -70,7 +70,7 @@ export function SaveFlow({ cluster, node, draft, value, asked, onTaken }: SaveFl
           {
             onSuccess: value.discard,
             onError: (error) => {
-              const isMade = lostCheck(error)?.found === 'applied';
+              const isMade = outcomeCheckOf(error)?.found === 'applied';
               if (isMade) value.discard();
               else toast({ tone: 'danger', title: draft.path, detail: error.message });
             },

@@ -2,12 +2,12 @@
 
 import { useState } from 'react';
 import { isApiError } from '@/lib/api/errors';
-import { lostCheck } from '@/lib/api/lost-check';
+import { outcomeCheckOf } from '@/lib/api/lost-check';
 import type { ConflictDetails, NodeResponse, SetDataResponse } from '@/lib/api/znodes';
 import { useReasonRequired } from '@/lib/queries/clusters';
 import { useSetData } from '@/lib/queries/znodes';
 import { toBase64 } from '@/lib/data/values/bytes';
-import { isDraftFault, storedOf, type Draft } from '../value/draft';
+import { isDraftError, storedOf, type Draft } from '../value/draft';
 
 export type SaveStep =
   | { readonly kind: 'idle' }
@@ -47,11 +47,11 @@ export function useSave(
   const setData = useSetData(cluster);
   const review = async (): Promise<void> => {
     const stored = await storedOf(draft);
-    if (!isDraftFault(stored)) setStep({ kind: 'review', stored, error: null });
+    if (!isDraftError(stored)) setStep({ kind: 'review', stored, error: null });
   };
   const compare = async (theirs: NodeResponse): Promise<void> => {
     const stored = await storedOf(draft);
-    if (isDraftFault(stored)) return;
+    if (isDraftError(stored)) return;
     const { path, stat, data, acl } = theirs;
     setStep({ kind: 'conflict', stored, details: { path, expectedVersion: draft.version, stat, data, acl } });
   };
@@ -79,7 +79,7 @@ export function useSave(
 
 /** Returns the result if the response was lost but the console verified that the save was applied. */
 export function savedAfterAll(error: unknown, path: string): Saved | null {
-  const check = lostCheck(error);
+  const check = outcomeCheckOf(error);
   return check?.found === 'applied' && check.stat !== null ? { path, stat: check.stat } : null;
 }
 
@@ -87,6 +87,6 @@ export function afterFailure(error: unknown, stored: Uint8Array | null): SaveSte
   if (isApiError(error, 'VERSION_CONFLICT')) {
     return { kind: 'conflict', stored, details: error.details as unknown as ConflictDetails };
   }
-  const isUnknown = isApiError(error, 'OUTCOME_UNKNOWN') && lostCheck(error)?.found !== 'notApplied';
+  const isUnknown = isApiError(error, 'OUTCOME_UNKNOWN') && outcomeCheckOf(error)?.found !== 'notApplied';
   return { kind: isUnknown ? 'unknown' : 'review', stored, error };
 }

@@ -1,32 +1,32 @@
 import { useCallback, useSyncExternalStore } from 'react';
 import { browserStore } from '@/lib/queries/browser-store';
-import type { Form } from '@/lib/data/values/reading';
+import type { ValueForm } from '@/lib/data/values/reading';
 import type { Shape } from './open-value';
 
 /** The user's display preferences for the value at a path. They are stored in the browser. */
-export interface Choice {
+export interface ValueViewPreference {
   readonly raw?: boolean;
-  readonly form?: Form;
+  readonly form?: ValueForm;
   readonly shape?: Shape;
   /** Turns pretty-printing off. */
   readonly asStored?: boolean;
 }
 
 const choicesMax = 500;
-const none: Choice = {};
+const none: ValueViewPreference = {};
 const { read, write, subscribe } = browserStore('values', parse);
 
-function parse(text: string | null): Map<string, Choice> {
+function parse(text: string | null): Map<string, ValueViewPreference> {
   try {
     const entries = JSON.parse(text ?? '[]') as unknown;
-    return new Map(Array.isArray(entries) ? (entries as [string, Choice][]) : []);
+    return new Map(Array.isArray(entries) ? (entries as [string, ValueViewPreference][]) : []);
   } catch {
     // The stored text is not in our format.
     return new Map();
   }
 }
 
-function keep(cluster: string, path: string, change: Choice): void {
+function keep(cluster: string, path: string, change: ValueViewPreference): void {
   const choices = new Map(read(cluster));
   const next = Object.entries({ ...choices.get(path), ...change }).filter(([, value]) => Boolean(value));
   choices.delete(path);
@@ -34,7 +34,10 @@ function keep(cluster: string, path: string, change: Choice): void {
   write(cluster, JSON.stringify([...choices].slice(-choicesMax)));
 }
 
-export function useChoice(cluster: string, path: string): readonly [Choice, (change: Choice) => void] {
+export function useValueViewPreference(
+  cluster: string,
+  path: string,
+): readonly [ValueViewPreference, (change: ValueViewPreference) => void] {
   const choice = useSyncExternalStore(
     subscribe,
     useCallback(() => read(cluster).get(path) ?? none, [cluster, path]),

@@ -6,7 +6,7 @@ import { useEffect, useRef } from 'react';
 import { editorKey, shortcutTable } from '@/components/ui/shortcuts';
 import { editorExtensions } from './editor-setup';
 import type { Shape } from './open-value';
-import type { Spot } from './reader/spot';
+import type { CaretPosition } from './reader/spot';
 
 export interface CodeEditorProps {
   readonly text: string;
@@ -15,7 +15,7 @@ export interface CodeEditorProps {
   readonly wrapLines: boolean;
   readonly label: string;
   /** The initial cursor position. Null means the start of the text. */
-  readonly spot: Spot | null;
+  readonly spot: CaretPosition | null;
   readonly onChange: (text: string) => void;
   /** Ctrl+S or ⌘S. */
   readonly onSave: () => void;
@@ -81,7 +81,7 @@ export function CodeEditor(props: CodeEditorProps) {
 }
 
 /** Puts the cursor at `spot`, and scrolls so that its line keeps its position on screen. */
-function startingAt(spot: Spot | null, config: EditorStateConfig): EditorViewConfig {
+function startingAt(spot: CaretPosition | null, config: EditorStateConfig): EditorViewConfig {
   const state = EditorState.create(config);
   if (spot === null) return { state };
   const line = state.doc.line(Math.min(spot.line, state.doc.lines));

@@ -79,7 +79,7 @@ export function usableShape(open: OpenValue, shape: Shape): Shape {
 }
 
 /** Why the editor's text cannot be encoded, and at which character. */
-export interface DraftFault {
+export interface DraftError {
   readonly kind: 'hex' | 'base64' | 'form';
   readonly at: number;
   /** The encoder's explanation. */
@@ -87,7 +87,7 @@ export interface DraftFault {
 }
 
 /** Returns why the decoded value is read-only: its `packing` or `form` does not reproduce the original bytes. */
-export function fixedBy({ open, shape }: Draft): 'packing' | 'form' | null {
+export function readOnlyCauseOf({ open, shape }: Draft): 'packing' | 'form' | null {
   if (open.pack === null) return 'packing';
   return open.encode === null && !isBytes(shape) ? 'form' : null;
 }
@@ -97,14 +97,14 @@ function isBytes(shape: Shape): boolean {
 }
 
 /** Encodes the editor's text to the inner (unpacked) bytes. */
-export function innerOf(draft: Draft): { readonly bytes: Uint8Array } | { readonly fault: DraftFault } {
+export function innerOf(draft: Draft): { readonly bytes: Uint8Array } | { readonly fault: DraftError } {
   const { open, text } = draft;
   if (!isBytes(draft.shape)) {
     const whole = draft.marked ? byteOrderMark + text : text;
     if (whole === open.text) return { bytes: open.inner };
     const bytes = open.encode?.(whole) ?? null;
     return bytes === null
-      ? { fault: { kind: 'form', at: faultAt(open, text), ...reasonOf(open, text) } }
+      ? { fault: { kind: 'form', at: firstUnencodableAt(open, text), ...reasonOf(open, text) } }
       : { bytes };
   }
   const parsed = draft.shape === 'hex' ? parseHex(draft.text) : parseBase64(draft.text);
@@ -119,7 +119,7 @@ function reasonOf(open: OpenValue, text: string): { readonly reason?: string } {
 }
 
 /** Returns the index of the first character that the form cannot encode. */
-function faultAt(open: OpenValue, text: string): number {
+function firstUnencodableAt(open: OpenValue, text: string): number {
   let at = 0;
   for (const character of text) {
     if ((open.encode?.(character) ?? null) === null) return at;
@@ -139,7 +139,7 @@ export function isDirty(draft: Draft): boolean {
 }
 
 /** Returns the bytes to save, null for a null value, or a DraftError if the text cannot be encoded. */
-export async function storedOf(draft: Draft): Promise<Uint8Array | null | DraftFault> {
+export async function storedOf(draft: Draft): Promise<Uint8Array | null | DraftError> {
   if (draft.toNull) return null;
   const inner = innerOf(draft);
   if ('fault' in inner) return inner.fault;
@@ -148,7 +148,7 @@ export async function storedOf(draft: Draft): Promise<Uint8Array | null | DraftF
   return draft.open.pack?.(inner.bytes) ?? { kind: 'form', at: 0 };
 }
 
-export function isDraftFault(value: Uint8Array | null | DraftFault): value is DraftFault {
+export function isDraftError(value: Uint8Array | null | DraftError): value is DraftError {
   return value !== null && 'kind' in value;
 }
 

@@ -15,9 +15,9 @@ import { tokenColors, tokensOf, type Token, type TokenKind } from './reader/toke
  * nearest cached checkpoint, so that typing at the end of a long text does not tokenize all of it again.
  */
 
-const stretch = 4_096;
+const checkpointSpacingChars = 4_096;
 /** Tokenizing continues past the visible range, so that a token that ends there is still colored. */
-const beyond = 1_024;
+const lookaheadChars = 1_024;
 
 const marks = Object.fromEntries(
   Object.entries(tokenColors).map(([kind, color]) => [kind, Decoration.mark({ class: color })]),
@@ -51,10 +51,10 @@ class Colors {
     for (const { from, to } of visibleRanges) {
       if (state.doc.lineAt(from).length > longLineCharacters) continue;
       const start = this.startBefore(state.doc.lineAt(from).from, from);
-      const text = state.doc.sliceString(start, to + beyond);
+      const text = state.doc.sliceString(start, to + lookaheadChars);
       for (const token of tokensOf(text, this.shape)) {
         const [tokenFrom, tokenTo] = [start + token.from, start + token.to];
-        this.keep(text, token, tokenTo);
+        this.addCheckpoint(text, token, tokenTo);
         if (tokenFrom >= to) break;
         if (tokenTo <= from || tokenFrom < drawn) continue;
         builder.add(tokenFrom, tokenTo, marks[token.kind]);
@@ -70,8 +70,8 @@ class Colors {
     return this.starts.findLast((at) => at <= from) ?? 0;
   }
 
-  private keep(text: string, { kind, to }: Token, at: number): void {
-    if (to >= text.length || at < this.starts.at(-1)! + stretch) return;
+  private addCheckpoint(text: string, { kind, to }: Token, at: number): void {
+    if (to >= text.length || at < this.starts.at(-1)! + checkpointSpacingChars) return;
     const ends = {
       json: true,
       xml: text[to - 1] === '>' && kind !== 'string',

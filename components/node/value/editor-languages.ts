@@ -20,7 +20,7 @@ import { hasFolds } from './reader/spot';
  */
 
 /** The number of characters to scan for a matching bracket or tag. */
-const reachMax = 262_144;
+const scanCharsMax = 262_144;
 
 export function languageOf(shape: Shape): Extension {
   if (shape === 'text' || shape === 'hex' || shape === 'base64') return [];
@@ -42,7 +42,7 @@ function folding(shape: Shape): Extension {
   return [
     foldService.of((state, from, to) => {
       if (to - from > longLineCharacters) return null;
-      const fold = foldOf(state.sliceDoc(from, from + reachMax), to - from, shape);
+      const fold = foldOf(state.sliceDoc(from, from + scanCharsMax), to - from, shape);
       return fold === null ? null : { from: from + fold.from, to: from + fold.to };
     }),
     foldGutter(),
@@ -69,7 +69,7 @@ function pairs(shape: Shape): Extension {
 function pairMarks(state: EditorState, shape: Shape): DecorationSet {
   const { head, empty } = state.selection.main;
   if (!empty) return Decoration.none;
-  const reach = state.doc.lineAt(head).length > longLineCharacters ? longLineCharacters : reachMax / 2;
+  const reach = state.doc.lineAt(head).length > longLineCharacters ? longLineCharacters : scanCharsMax / 2;
   const start = Math.max(0, head - reach);
   const end = Math.min(state.doc.length, head + reach);
   const pair = pairAt(state.sliceDoc(start, end), head - start, shape);
@@ -88,8 +88,8 @@ function pairMarks(state: EditorState, shape: Shape): DecorationSet {
 /** Inserts the closing tag after a typed `>`, and completes it after a typed `</`. */
 const closingTags = EditorView.inputHandler.of((view, from, to, typed, insert) => {
   if (view.composing || view.state.readOnly || from !== to || (typed !== '>' && typed !== '/')) return false;
-  const before = view.state.sliceDoc(Math.max(0, from - reachMax / 2), from);
-  const after = view.state.sliceDoc(from, from + reachMax / 2);
+  const before = view.state.sliceDoc(Math.max(0, from - scanCharsMax / 2), from);
+  const after = view.state.sliceDoc(from, from + scanCharsMax / 2);
   const name = typed === '>' ? openedBy(`${before}>`, after) : closedBy(before, after);
   if (name === null) return false;
   const closing = typed === '>' ? `</${name}>` : `${name}>`;

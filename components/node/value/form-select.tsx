@@ -4,7 +4,7 @@ import dynamic from 'next/dynamic';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Select } from '@/components/ui/select';
-import { encodings, type Form } from '@/lib/data/values/reading';
+import { encodings, type ValueForm } from '@/lib/data/values/reading';
 import type { Draft } from './draft';
 
 const ProtobufDialog = dynamic(() => import('./protobuf/protobuf-dialog'), { ssr: false });
@@ -13,10 +13,10 @@ export interface FormSelectProps {
   readonly cluster: string;
   readonly draft: Draft;
   /** Null if the form is detected automatically. */
-  readonly chosenForm: Form | null;
+  readonly chosenForm: ValueForm | null;
   /** Whether there are unsaved edits, which changing the form would discard. */
   readonly dirty: boolean;
-  readonly onForm: (form: Form | null) => void;
+  readonly onForm: (form: ValueForm | null) => void;
 }
 
 /** Selects how to decode the bytes: automatically, with an encoding, as a binary form, or as a protobuf message. */
@@ -27,13 +27,13 @@ export function FormSelect({ cluster, draft, chosenForm: chosen, dirty, onForm }
   const [asking, setAsking] = useState(false);
   // Shows the message name without its package.
   const message = open.protobuf?.hint.message.split('.').at(-1);
-  const nameOf = (form: Form): string =>
+  const nameOf = (form: ValueForm): string =>
     form === 'schema' && message !== undefined ? message : t(`forms.${form}`);
   const guess = chosen === null && open.form !== null ? nameOf(open.form) : null;
   const forms = [...new Set([...open.otherForms, ...(chosen === null ? [] : [chosen]), ...encodings])];
   return (
     <>
-      <Select<Form | 'guess' | 'ask'>
+      <Select<ValueForm | 'guess' | 'ask'>
         label={t('form')}
         value={chosen ?? 'guess'}
         disabled={dirty}

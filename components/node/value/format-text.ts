@@ -1,7 +1,7 @@
 import { layOutJson } from '@/lib/data/values/layout';
 import { isJson, type Shape } from './open-value';
 
-export interface TextFault {
+export interface TextSyntaxError {
   readonly message: string;
   /** 1-based. Null if the parser does not report a line. */
   readonly line: number | null;
@@ -32,7 +32,7 @@ export async function formatText(shape: Shape, text: string, lineSeparator: stri
 }
 
 /** Returns the first syntax error, or null if there is none. Only JSON and YAML are checked. */
-export async function checkText(shape: Shape, text: string): Promise<TextFault | null> {
+export async function checkText(shape: Shape, text: string): Promise<TextSyntaxError | null> {
   const body = text.replace(/^\uFEFF/, '');
   if (body.trim() === '') return null;
   if (shape === 'json') return checkJson(body);
@@ -40,7 +40,7 @@ export async function checkText(shape: Shape, text: string): Promise<TextFault |
   return null;
 }
 
-async function checkJson(text: string): Promise<TextFault | null> {
+async function checkJson(text: string): Promise<TextSyntaxError | null> {
   const { parseTree, printParseErrorCode } = await import('jsonc-parser');
   const errors: { error: number; offset: number; length: number }[] = [];
   parseTree(text, errors, { disallowComments: true, allowTrailingComma: false });
@@ -49,7 +49,7 @@ async function checkJson(text: string): Promise<TextFault | null> {
   return { message: printParseErrorCode(first.error), line: lineAt(text, first.offset) };
 }
 
-async function checkYaml(text: string): Promise<TextFault | null> {
+async function checkYaml(text: string): Promise<TextSyntaxError | null> {
   const { parseAllDocuments } = await import('yaml');
   const documents = parseAllDocuments(text, { prettyErrors: false });
   if (!Array.isArray(documents)) return null;

@@ -1,20 +1,27 @@
-import { encoderOf, faultOf, formsOf, readValue, textAs, type ReadOptions } from '@/lib/data/values/read';
-import type { Packing, Form } from '@/lib/data/values/reading';
+import {
+  encoderOf,
+  encodingErrorOf,
+  formsOf,
+  readValue,
+  textAs,
+  type ReadOptions,
+} from '@/lib/data/values/read';
+import type { Packing, ValueForm } from '@/lib/data/values/reading';
 import { packerOf } from '@/lib/data/values/unpack';
 
 /** A value unpacked and decoded for display. */
-export interface OpenReading {
+export interface EditableDecoding {
   /** Outermost first. */
   readonly layers: readonly Packing[];
   /** The unpacked bytes, or the stored bytes if there are no layers. */
   readonly inner: Uint8Array;
   /** Null if the bytes match no known form. They can then be shown only as hex or base64. */
-  readonly form: Form | null;
+  readonly form: ValueForm | null;
   readonly text: string | null;
   /** The packing that the magic bytes indicate, if unpacking failed. */
   readonly stuck: Packing | null;
   /** The binary forms that could be chosen instead. */
-  readonly otherForms: readonly Form[];
+  readonly otherForms: readonly ValueForm[];
   /** Packs other content in the same way. Null if packing does not reproduce the original bytes. */
   readonly pack: ((content: Uint8Array) => Uint8Array) | null;
   /**
@@ -27,7 +34,7 @@ export interface OpenReading {
 }
 
 /** Decodes a value that is not plain text. This module is loaded on first use. */
-export async function openReading(stored: Uint8Array, options: ReadOptions): Promise<OpenReading> {
+export async function decodeForEditing(stored: Uint8Array, options: ReadOptions): Promise<EditableDecoding> {
   const { path = '', schema = null } = options;
   const reading = await readValue(stored, options);
   const { layers, inner, form, text, stuck } = reading;
@@ -44,7 +51,7 @@ export async function openReading(stored: Uint8Array, options: ReadOptions): Pro
     explain: (text) =>
       form === 'schema' && schema !== null
         ? reasonOf(() => schema.write(text))
-        : faultOf(text, reading, path),
+        : encodingErrorOf(text, reading, path),
   };
 }
 

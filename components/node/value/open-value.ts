@@ -2,8 +2,8 @@ import { isReadable } from '@/lib/base/readable';
 import type { ProtobufHint } from '@/lib/api/protobuf';
 import { schemaFor, unpackOnServer } from '@/lib/queries/values';
 import { decodeText, encodeText } from '@/lib/data/values/bytes';
-import type { Form } from '@/lib/data/values/reading';
-import type { OpenReading } from './open-reading';
+import type { ValueForm } from '@/lib/data/values/reading';
+import type { EditableDecoding } from './open-reading';
 import { looksLikeProperties } from './properties';
 
 /**
@@ -14,24 +14,24 @@ import { looksLikeProperties } from './properties';
 export const shapes = ['text', 'json', 'xml', 'yaml', 'properties', 'hex', 'base64'] as const;
 export type Shape = (typeof shapes)[number];
 
-export interface OpenValue extends OpenReading {
+export interface OpenValue extends EditableDecoding {
   readonly shape: Shape;
   readonly bom: boolean;
   /** The protobuf option that was used, so that other values can be opened in the same way. */
-  readonly protobuf: HowToOpen['protobuf'];
+  readonly protobuf: OpenValueOptions['protobuf'];
 }
 
-export interface HowToOpen {
+export interface OpenValueOptions {
   /** Shows the stored bytes without unpacking or decoding them. */
   readonly raw?: boolean;
   /** The form that the user selected. */
-  readonly form?: Form | null;
+  readonly form?: ValueForm | null;
   readonly path?: string;
   /** The protobuf message that is assigned to the value's path. */
   readonly protobuf?: { readonly cluster: string; readonly hint: ProtobufHint } | null;
 }
 
-export async function openValue(stored: Uint8Array, how: HowToOpen = {}): Promise<OpenValue> {
+export async function openValue(stored: Uint8Array, how: OpenValueOptions = {}): Promise<OpenValue> {
   const { raw = false, form = null, path = '', protobuf = null } = how;
   const text = decodeText(stored);
   const isPlainText = text !== null && isReadable(text) && !/^[\w+/]{14,}={0,2}$/.test(text);
@@ -39,7 +39,7 @@ export async function openValue(stored: Uint8Array, how: HowToOpen = {}): Promis
   if (raw || ((form === null || form === 'utf-8') && isPlainText && !isMessage))
     return plainValue(stored, text);
   // Most values are plain text and do not need the decoders, so these are loaded on demand.
-  const { openReading } = await import('./open-reading');
+  const { decodeForEditing: openReading } = await import('./open-reading');
   const schema = protobuf === null ? null : await schemaFor(protobuf.cluster, protobuf.hint);
   const opened = await openReading(stored, { form, path, schema, zstd: unpackOnServer });
   return {
@@ -91,11 +91,12 @@ export function isJson(text: string): boolean {
 /** Every line must be a mapping, a list item, a comment or indented. A single `key: value` is more likely a sentence. */
 function looksLikeYaml(text: string): boolean {
   if (/^---(\s|$)/.test(text)) return true;
-  const said = text.split(/\r\n|\r|\n/).filter((line) => line.trim() !== '' && !/^\s*#/.test(line));
-  if (said.length < 2) return false;
+  const contentLines = text.split(/\r\n|\r|\n/).filter((line) => line.trim() !== '' && !/^\s*#/.test(line));
+  if (contentLines.length < 2) return false;
   const structural = /^\s*(- |-$|("[^"]*"|'[^']*'|[^\s:=#][^:=]*):(\s|$))/;
   const nested = /^\s{2,}\S/;
   return (
-    structural.test(said[0] as string) && said.every((line) => structural.test(line) || nested.test(line))
+    structural.test(contentLines[0] as string) &&
+    contentLines.every((line) => structural.test(line) || nested.test(line))
   );
 }

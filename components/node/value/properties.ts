@@ -46,8 +46,13 @@ function unescape(text: string): string {
 
 /** Whether all lines except blanks and comments look like `name=…`. With four or more lines, 80% are enough. */
 export function looksLikeProperties(text: string): boolean {
-  const said = text.split(/\r\n|\r|\n/).filter((line) => line.trim() !== '' && !/^\s*[#!]/.test(line));
-  if (said.length === 0) return false;
-  const named = said.filter((line) => /^\s*[\w.\-/[\]]+\s*=/.test(line));
-  return named.length === said.length || (said.length >= 4 && named.length >= said.length * 0.8);
+  const contentLines = text
+    .split(/\r\n|\r|\n/)
+    .filter((line) => line.trim() !== '' && !/^\s*[#!]/.test(line));
+  if (contentLines.length === 0) return false;
+  const named = contentLines.filter((line) => /^\s*[\w.\-/[\]]+\s*=/.test(line));
+  return (
+    named.length === contentLines.length ||
+    (contentLines.length >= 4 && named.length >= contentLines.length * 0.8)
+  );
 }

@@ -8,7 +8,7 @@ const lengthMax = 1_048_576;
  * Pretty-prints a text for reading: indents single-line JSON and XML, and shows escaped letters as letters. Returns
  * null if nothing would change.
  */
-export function readingText(shape: Shape, text: string): string | null {
+export function prettyPrintValue(shape: Shape, text: string): string | null {
   if (text.length > lengthMax) return null;
   const laidOut = layOut(shape, text);
   return laidOut === null || laidOut === text ? null : laidOut;

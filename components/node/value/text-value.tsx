@@ -5,7 +5,7 @@ import { useOnDemand } from '@/components/ui/on-demand';
 import type { CodeEditorProps } from './code-editor';
 import { EditorSkeleton, codeEditor } from './lazy-editors';
 import { isPlain } from './reader/plain';
-import type { Spot } from './reader/spot';
+import type { CaretPosition } from './reader/spot';
 import { ValueReader } from './reader/value-reader';
 
 export interface TextValueProps extends Omit<CodeEditorProps, 'spot'> {
@@ -25,7 +25,7 @@ export function TextValue({ begun, reading, onBegin, ...editor }: TextValueProps
   const { shape, readOnly } = editor;
   const text = reading ?? editor.text;
   const [near, setNear] = useState(false);
-  const [spot, setSpot] = useState<Spot | null>(null);
+  const [spot, setSpot] = useState<CaretPosition | null>(null);
   // A text that the reader cannot show stays in the editor, even if it later becomes plain.
   const [plain, setPlain] = useState(true);
   if (plain && !begun && !isPlain(text)) setPlain(false);

@@ -4,10 +4,10 @@ import { useCallback, useEffect, useMemo, useState } from 'react';
 import type { StatView } from '@/lib/api/common';
 import type { NodeResponse } from '@/lib/api/znodes';
 import { fromBase64 } from '@/lib/data/values/bytes';
-import type { Form } from '@/lib/data/values/reading';
-import { useChoice, type Choice } from './choices';
-import { inShape, isDirty, newDraft, storedOf, isDraftFault, withBytes, type Draft } from './draft';
-import { openValue, type HowToOpen, type Shape } from './open-value';
+import type { ValueForm } from '@/lib/data/values/reading';
+import { useValueViewPreference, type ValueViewPreference } from './choices';
+import { inShape, isDirty, newDraft, storedOf, isDraftError, withBytes, type Draft } from './draft';
+import { openValue, type OpenValueOptions, type Shape } from './open-value';
 
 export interface ValueDraft {
   readonly cluster: string;
@@ -21,9 +21,9 @@ export interface ValueDraft {
   readonly setShape: (shape: Shape) => boolean;
   readonly setRaw: (raw: boolean) => void;
   /** Decodes the value with a form. Null detects the form. */
-  readonly setForm: (form: Form | null) => void;
-  readonly choice: Choice;
-  readonly choose: (change: Choice) => void;
+  readonly setForm: (form: ValueForm | null) => void;
+  readonly choice: ValueViewPreference;
+  readonly choose: (change: ValueViewPreference) => void;
   /** Replaces the value with a file's bytes. */
   readonly setBytes: (bytes: Uint8Array) => Promise<void>;
   readonly setToNull: () => void;
@@ -40,11 +40,11 @@ export interface ValueDraft {
 /** Holds the draft of the current znode. It follows the znode's value until the user edits it. */
 export function useValueDraft(cluster: string, node: NodeResponse | undefined): ValueDraft {
   const [draft, setDraft] = useState<Draft | null>(null);
-  const [takes, setTakes] = useState(0);
+  const [resets, setResets] = useState(0);
   const { path, data = null, dataOmitted = null } = node ?? {};
   const { version = -1, czxid = '' } = node?.stat ?? {};
   const protobuf = useProtobufHint(cluster, node);
-  const [choice, choose] = useChoice(cluster, path ?? '');
+  const [choice, choose] = useValueViewPreference(cluster, path ?? '');
   const { raw = false, form = null, shape: chosenShape = null } = choice;
   useEffect(() => {
     if (path === undefined || dataOmitted !== null) return;
@@ -59,7 +59,7 @@ export function useValueDraft(cluster: string, node: NodeResponse | undefined): 
     return () => {
       stale = true;
     };
-  }, [path, data, dataOmitted, version, czxid, raw, form, chosenShape, takes, protobuf]);
+  }, [path, data, dataOmitted, version, czxid, raw, form, chosenShape, resets, protobuf]);
 
   const dirty = draft !== null && isDirty(draft);
   const setText = useCallback(
@@ -67,7 +67,7 @@ export function useValueDraft(cluster: string, node: NodeResponse | undefined): 
     [],
   );
   /** Opens the stored value again with other preferences. This discards the edits. */
-  const reopen = (change: Choice): void => {
+  const reopen = (change: ValueViewPreference): void => {
     setDraft((held) => held && { ...held, text: held.baseText, toNull: false, started: false });
     choose({ raw: undefined, form: undefined, shape: undefined, ...change });
   };
@@ -98,7 +98,7 @@ export function useValueDraft(cluster: string, node: NodeResponse | undefined): 
     startFromNull: () => setDraft((held) => held && { ...held, toNull: false, started: true, shape: 'text' }),
     discard: () => {
       setDraft(null);
-      setTakes((count) => count + 1);
+      setResets((count) => count + 1);
     },
     rebase: async (stored, to) => {
       if (draft !== null) setDraft(await rebased(draft, stored, to, { raw, form, path, protobuf }));
@@ -119,7 +119,7 @@ export function useValueDraft(cluster: string, node: NodeResponse | undefined): 
 }
 
 /** Keeps the object's identity while its fields are unchanged. */
-function useProtobufHint(cluster: string, node: NodeResponse | undefined): HowToOpen['protobuf'] {
+function useProtobufHint(cluster: string, node: NodeResponse | undefined): OpenValueOptions['protobuf'] {
   const { message = null, revision = '', fault = null } = node?.protobuf ?? {};
   return useMemo(
     () => (message === null ? null : { cluster, hint: { message, revision, fault } }),
@@ -132,7 +132,7 @@ async function rebased(
   draft: Draft,
   stored: Uint8Array | null,
   version: number,
-  how: HowToOpen,
+  how: OpenValueOptions,
 ): Promise<Draft> {
   const theirs = stored ?? new Uint8Array(0);
   const open = await openValue(theirs, how);
@@ -140,7 +140,7 @@ async function rebased(
     // Their value cannot be edited in decoded form, so continue with the bytes that my draft would store.
     const mine = await storedOf(draft);
     const bare = await openValue(theirs, { raw: true });
-    if (mine !== null && !isDraftFault(mine)) return withBytes({ ...draft, stored, version }, bare, mine);
+    if (mine !== null && !isDraftError(mine)) return withBytes({ ...draft, stored, version }, bare, mine);
   }
   const based = newDraft({ ...draft, version }, stored, open, { raw: how.raw === true, shape: draft.shape });
   // If their value is not text, convert my draft to the same byte notation.

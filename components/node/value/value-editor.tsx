@@ -6,11 +6,11 @@ import { useDisplay } from '@/components/ui/display';
 import { formatBytes } from '@/lib/base/format';
 import { useToast } from '@/components/ui/toast';
 import { unpackedBytesMax, type Packing } from '@/lib/data/values/reading';
-import { fixedBy, innerOf, type Draft } from './draft';
+import { readOnlyCauseOf, innerOf, type Draft } from './draft';
 import { formatText } from './format-text';
 import { LazyHexValue, codeEditor } from './lazy-editors';
 import { lineSeparatorOf } from './line-separator';
-import { readingText } from './reading-text';
+import { prettyPrintValue } from './reading-text';
 import { TextValue } from './text-value';
 import type { ProtobufHint } from '@/lib/api/protobuf';
 import type { ValueDraft } from './use-value-draft';
@@ -53,7 +53,7 @@ function DraftEditor({ node, value, readOnly, editing, onEditing, onSave }: Draf
   // A change to any of these means a different text, which needs a new editor.
   const textKey = `${draft.path}@${draft.czxid}${lineSeparatorOf(draft.baseText)}${String(draft.raw)}`;
   const begun = begunIn === textKey || editing || draft.started;
-  const fixed = fixedBy(draft);
+  const fixed = readOnlyCauseOf(draft);
   const isFixed = readOnly !== null || fixed !== null;
   const { reading, layout } = useLayout(value, draft, begun);
   const begin = (): void => {
@@ -101,7 +101,7 @@ function DraftEditor({ node, value, readOnly, editing, onEditing, onSave }: Draf
       {!draft.raw && value.choice.form === undefined && draft.open.form !== 'schema' && (
         <MismatchNote hint={draft.open.protobuf?.hint ?? null} />
       )}
-      {draft.open.stuck !== null && <StuckNote packing={draft.open.stuck} />}
+      {draft.open.stuck !== null && <UnpackFailedNote packing={draft.open.stuck} />}
       {readOnly === null && <PackingNote draft={draft} fixed={fixed} />}
       {draft.toNull && (
         <p role="status" className="border-b border-line bg-warn-soft px-3 py-1 text-xs text-warn-text">
@@ -128,7 +128,7 @@ function DraftEditor({ node, value, readOnly, editing, onEditing, onSave }: Draf
           />
         )}
       </div>
-      <DraftFaultNote value={value} message={node.protobuf?.message ?? ''} />
+      <DraftErrorNote value={value} message={node.protobuf?.message ?? ''} />
     </div>
   );
 }
@@ -137,7 +137,7 @@ function DraftEditor({ node, value, readOnly, editing, onEditing, onSave }: Draf
 function useLayout(value: ValueDraft, { shape, text }: Draft, begun: boolean) {
   const { choice, choose, dirty } = value;
   const canLayOut = !begun && !dirty;
-  const laidOut = useMemo(() => (canLayOut ? readingText(shape, text) : null), [canLayOut, shape, text]);
+  const laidOut = useMemo(() => (canLayOut ? prettyPrintValue(shape, text) : null), [canLayOut, shape, text]);
   const isOn = choice.asStored !== true;
   return {
     reading: isOn ? laidOut : null,
@@ -186,7 +186,7 @@ function MismatchNote({ hint }: { readonly hint: ProtobufHint | null }) {
   );
 }
 
-function StuckNote({ packing }: { readonly packing: Packing }) {
+function UnpackFailedNote({ packing }: { readonly packing: Packing }) {
   const t = useTranslations('node.value');
   const { locale } = useDisplay();
   const words = { packing: t(`packings.${packing}`), max: formatBytes(unpackedBytesMax, locale) };
@@ -195,7 +195,7 @@ function StuckNote({ packing }: { readonly packing: Packing }) {
   );
 }
 
-function DraftFaultNote({ value, message }: { readonly value: ValueDraft; readonly message: string }) {
+function DraftErrorNote({ value, message }: { readonly value: ValueDraft; readonly message: string }) {
   const t = useTranslations('node.value');
   const protobuf = useTranslations('protobuf');
   if (value.draft === null || !value.dirty) return null;

@@ -11,7 +11,7 @@ import { Select } from '@/components/ui/select';
 import { Tooltip } from '@/components/ui/tooltip';
 import { canFormat } from './format-text';
 import { lineEndings } from './line-separator';
-import type { Form } from '@/lib/data/values/reading';
+import type { ValueForm } from '@/lib/data/values/reading';
 import { FileButtons } from './file-buttons';
 import { FormSelect } from './form-select';
 import { shapes, type OpenValue, type Shape } from './open-value';
@@ -22,8 +22,8 @@ export interface ValueToolbarProps {
   readonly draft: Draft;
   readonly onShape: (shape: Shape) => void;
   readonly onRaw: (raw: boolean) => void;
-  readonly onForm: (form: Form | null) => void;
-  readonly chosenForm: Form | null;
+  readonly onForm: (form: ValueForm | null) => void;
+  readonly chosenForm: ValueForm | null;
   /** Null if the value cannot be replaced. */
   readonly onFile: ((bytes: Uint8Array) => Promise<void>) | null;
   /** The toggle for pretty-printing. Null if it would change nothing. */

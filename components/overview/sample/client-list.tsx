@@ -5,23 +5,23 @@ import { useState, type ReactNode } from 'react';
 import { Button, buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
 import { Panel } from '@/components/ui/panel';
-import type { LivingActor, LivingRole } from '@/lib/api/living';
+import type { SampleActor, SampleRole } from '@/lib/api/living';
 import { pagePaths, sampleTreePath } from '@/lib/queries/paths';
-import { nowOf } from './now';
+import { describeSampleActivity } from './now';
 import { ProgramDialog } from './program-dialog';
 import { fill, type SampleTexts } from './texts';
 
 export interface ClientListProps {
   readonly cluster: string;
   readonly texts: SampleTexts;
-  readonly actors: readonly LivingActor[];
+  readonly actors: readonly SampleActor[];
   /** Additional buttons. */
   readonly children: ReactNode;
 }
 
-type Place = 'locks' | 'tree' | 'change' | 'metrics';
+type Destination = 'locks' | 'tree' | 'change' | 'metrics';
 /** The roles in display order, each with the page that shows its activity. */
-const places: Readonly<Record<LivingRole, Place>> = {
+const destinations: Readonly<Record<SampleRole, Destination>> = {
   worker: 'locks',
   candidate: 'locks',
   service: 'tree',
@@ -32,14 +32,14 @@ const places: Readonly<Record<LivingRole, Place>> = {
 
 /** One row per ZooKeeper use case: its current activity, the page that shows it, and the program behind it. */
 export function ClientList({ cluster, texts, actors, children }: ClientListProps) {
-  const [program, setProgram] = useState<LivingRole | null>(null);
-  const roles = (Object.keys(places) as LivingRole[]).filter((role) =>
+  const [program, setProgram] = useState<SampleRole | null>(null);
+  const roles = (Object.keys(destinations) as SampleRole[]).filter((role) =>
     actors.some((actor) => actor.role === role),
   );
-  const href = (role: LivingRole): string => {
+  const href = (role: SampleRole): string => {
     const { path } = actors.find((actor) => actor.role === role)!;
-    if (places[role] === 'metrics') return pagePaths.metrics(cluster);
-    return places[role] === 'locks' ? pagePaths.locks(cluster, path) : pagePaths.tree(cluster, path);
+    if (destinations[role] === 'metrics') return pagePaths.metrics(cluster);
+    return destinations[role] === 'locks' ? pagePaths.locks(cluster, path) : pagePaths.tree(cluster, path);
   };
   return (
     <Panel
@@ -65,15 +65,15 @@ export function ClientList({ cluster, texts, actors, children }: ClientListProps
           >
             <span className="w-28 shrink-0 font-medium">{texts.subjects[role]}</span>
             <span className="order-last w-full min-w-0 grow sm:order-none sm:w-auto">
-              {nowOf(role, actors, texts)}
+              {describeSampleActivity(role, actors, texts)}
             </span>
             <span className="ml-auto flex shrink-0">
               <Link
                 href={href(role)}
-                aria-label={`${texts[places[role]]}: ${texts.subjects[role]}`}
+                aria-label={`${texts[destinations[role]]}: ${texts.subjects[role]}`}
                 className={buttonClass('quiet')}
               >
-                {texts[places[role]]}
+                {texts[destinations[role]]}
               </Link>
               <Button
                 tone="quiet"

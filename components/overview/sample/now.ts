@@ -1,18 +1,22 @@
-import type { LivingActivity, LivingActor, LivingRole } from '@/lib/api/living';
+import type { SampleActivity, SampleActor, SampleRole } from '@/lib/api/living';
 import { fill, type SampleTexts } from './texts';
 
 /** Describes the current activity of one role's clients in a sentence or two. */
-export function nowOf(role: LivingRole, actors: readonly LivingActor[], texts: SampleTexts): string {
+export function describeSampleActivity(
+  role: SampleRole,
+  actors: readonly SampleActor[],
+  texts: SampleTexts,
+): string {
   const { now, and } = texts;
   const all = actors.filter((actor) => actor.role === role);
-  const doing = (activity: LivingActivity): string =>
+  const doing = (activity: SampleActivity): string =>
     all
       .filter((actor) => actor.doing === activity)
       .map(({ name }) => name)
       .join(and);
   const say = (text: string, names: string, instead = ''): string =>
     names === '' ? instead : fill(text, { names });
-  const sentences: Record<LivingRole, () => readonly string[]> = {
+  const sentences: Record<SampleRole, () => readonly string[]> = {
     worker: () => [say(now.holds, doing('holds'), now.free), say(now.waits, doing('waits'))],
     candidate: () => [say(now.leads, doing('leads'), now.noLeader), say(now.standsBy, doing('standsBy'))],
     service: () => [say(now.serves, doing('serves'), now.noService)],
@@ -26,7 +30,7 @@ export function nowOf(role: LivingRole, actors: readonly LivingActor[], texts: S
 }
 
 /** Returns one sentence per version. There are two while a change is propagating. */
-function versions(all: readonly LivingActor[], { now, and }: SampleTexts): string[] {
+function versions(all: readonly SampleActor[], { now, and }: SampleTexts): string[] {
   const byVersion = new Map<string, string[]>();
   for (const { name, doing, detail } of all) {
     if (doing !== 'has' || detail === null) continue;
@@ -35,7 +39,7 @@ function versions(all: readonly LivingActor[], { now, and }: SampleTexts): strin
   return [...byVersion].map(([version, names]) => fill(now.has, { names: names.join(and), version }));
 }
 
-function newest(all: readonly LivingActor[], { now }: SampleTexts): string {
+function newest(all: readonly SampleActor[], { now }: SampleTexts): string {
   const numbers = all.flatMap(({ doing, detail }) =>
     doing === 'orders' && detail !== null ? [BigInt(detail)] : [],
   );

@@ -7,14 +7,14 @@ import { Skeleton } from '@/components/ui/panel';
 import { ErrorNote } from '@/components/ui/states';
 import { useToast } from '@/components/ui/toast';
 import { copyText } from '@/components/ui/values';
-import type { LivingRole } from '@/lib/api/living';
-import { useLivingSource } from '@/lib/queries/living';
+import type { SampleRole } from '@/lib/api/living';
+import { useSampleClientSource } from '@/lib/queries/living';
 import { fill, type SampleTexts } from './texts';
 
 export interface ProgramDialogProps {
   readonly cluster: string;
   readonly texts: SampleTexts;
-  readonly role: LivingRole;
+  readonly role: SampleRole;
   /** The clients that run the program. */
   readonly names: readonly string[];
   readonly onClose: () => void;
@@ -23,7 +23,7 @@ export interface ProgramDialogProps {
 /** Shows the source code of one role. It comes from the installation, so it needs no internet access. */
 export function ProgramDialog({ cluster, texts, role, names, onClose }: ProgramDialogProps) {
   const toast = useToast();
-  const source = useLivingSource(cluster, role);
+  const source = useSampleClientSource(cluster, role);
   const { data } = source;
   const title = fill(texts.programOf, { subject: texts.subjects[role] });
   const copy = async (text: string): Promise<void> => {

@@ -9,13 +9,13 @@ import { AlertDialog } from '@/components/ui/dialog';
 import { Link } from '@/components/ui/link';
 import { ErrorNote } from '@/components/ui/states';
 import { useToast } from '@/components/ui/toast';
-import { useLiving, useStartLiving } from '@/lib/queries/living';
+import { useSampleClients, useStartSampleClients } from '@/lib/queries/living';
 import { useRemoveSample } from '@/lib/queries/overview';
 import { pagePaths, sampleTreePath } from '@/lib/queries/paths';
 import { useRefreshChoice } from '@/lib/queries/refresh';
-import { SameCommand } from '@/components/ui/same-command';
+import { EquivalentCommands } from '@/components/ui/same-command';
 import { useCluster } from '@/lib/queries/clusters';
-import { listOf } from '@/lib/shell/changes';
+import { commandListOf } from '@/lib/shell/changes';
 import { Banner } from '../banner';
 import { GuideButton } from '../guide-button';
 import { ClientList } from './client-list';
@@ -61,12 +61,12 @@ interface ClientsProps {
 }
 
 function Clients({ cluster, texts, children }: ClientsProps) {
-  const { data: living } = useLiving(cluster, useRefreshChoice());
-  const start = useStartLiving(cluster);
-  if (living === undefined) return null;
-  if (living.running)
+  const { data: status } = useSampleClients(cluster, useRefreshChoice());
+  const start = useStartSampleClients(cluster);
+  if (status === undefined) return null;
+  if (status.running)
     return (
-      <ClientList cluster={cluster} texts={texts} actors={living.actors}>
+      <ClientList cluster={cluster} texts={texts} actors={status.actors}>
         {children}
       </ClientList>
     );
@@ -103,19 +103,19 @@ function RemoveButton({
   const toast = useToast();
   const sample = useRemoveSample(cluster, bundled);
   const view = useCluster(cluster);
-  const [asking, setAsking] = useState(false);
+  const [isConfirming, setConfirming] = useState(false);
   const remove = async () => {
     await sample.mutateAsync();
-    setAsking(false);
+    setConfirming(false);
     toast({ tone: 'good', title: texts.removed });
     onRemoved();
   };
   return (
     <>
-      <Button onClick={() => setAsking(true)}>{texts.remove}</Button>
+      <Button onClick={() => setConfirming(true)}>{texts.remove}</Button>
       <AlertDialog
-        open={asking}
-        onOpenChange={setAsking}
+        open={isConfirming}
+        onOpenChange={setConfirming}
         title={texts.removeTitle}
         confirm={texts.remove}
         danger
@@ -124,7 +124,7 @@ function RemoveButton({
         onConfirm={() => void remove().catch(() => undefined)}
       >
         {fill(texts.removeBody, { path: sampleTreePath })}
-        <SameCommand cluster={view} commands={() => listOf(['deleteall', sampleTreePath])} />
+        <EquivalentCommands cluster={view} commands={() => commandListOf(['deleteall', sampleTreePath])} />
         {sample.error !== null && <ErrorNote error={sample.error} className="mt-3" />}
       </AlertDialog>
     </>

@@ -28,7 +28,7 @@ function lastWord(text: string): { readonly word: string; readonly from: number 
   }
 }
 
-function commonStart([first = '', ...others]: readonly string[]): string {
+function commonPrefix([first = '', ...others]: readonly string[]): string {
   let start = '';
   for (const character of first) {
     if (!others.every((other) => other.startsWith(start + character))) break;
@@ -47,7 +47,7 @@ async function pathsFor(send: Send, word: string): Promise<Completion> {
   // Names beyond the limit were not read, and may have a different prefix.
   if (choices.length === 0 || matching > names.length) return { text: word, choices };
   if (choices.length > 1 || choices[0] !== filter)
-    return { text: joinPath(path, commonStart(choices)), choices };
+    return { text: joinPath(path, commonPrefix(choices)), choices };
   const below = await pathsFor(send, `${word}/`);
   return below.choices.length === 0 ? { text: word, choices } : below;
 }
@@ -59,7 +59,7 @@ export async function complete(send: Send, members: readonly string[], text: str
   const among = (all: readonly string[]): Completion => {
     const choices = [...new Set(all)].filter((name) => name.startsWith(word)).sort();
     if (choices.length === 1) return { text: `${before}${choices[0]} `, choices: [] };
-    return { text: choices.length === 0 ? text : before + commonStart(choices), choices };
+    return { text: choices.length === 0 ? text : before + commonPrefix(choices), choices };
   };
   if (command === '' || command === 'help') return among([...usages.keys(), ...offeredWords]);
   if (command !== 'stat' && offeredWords.some((one) => one === command)) return among(members);

@@ -1,27 +1,31 @@
 import type { JobRequest, JobView } from '@/lib/api/jobs';
 import { nodeName } from '@/lib/protocol/path';
 import { pagePaths } from '@/lib/queries/paths';
-import { follow, Refusal, type Context, type Note } from './context';
-import { requireNoFault } from './output';
+import { pollUntilDone, TerminalRefusal, type TerminalContext, type TerminalNote } from './context';
+import { throwIfFailed } from './output';
 
 /** The terminal's confirmations before a change, and how it runs a plan. The server checks everything again. */
 
-export async function confirm({ ask, cluster }: Context, note: Note['note'], word = 'yes'): Promise<void> {
+export async function confirm(
+  { ask, cluster }: TerminalContext,
+  note: TerminalNote['note'],
+  word = 'yes',
+): Promise<void> {
   const answer = await ask({ note, values: { cluster: cluster.label, word } });
-  if (answer.trim() !== word.trim()) throw new Refusal({ note: 'declined' });
+  if (answer.trim() !== word.trim()) throw new TerminalRefusal({ note: 'declined' });
 }
 
 /** Confirms a change that has no plan, and returns the reason that the user gave. */
-export async function consent(context: Context, isGrave = false): Promise<string> {
+export async function consent(context: TerminalContext, isDangerous = false): Promise<string> {
   const { refusesChanges, production, requireReason } = context.cluster;
   context.signal.throwIfAborted();
   // The server will refuse the change and explain why.
   if (refusesChanges !== null) return '';
-  if (production || isGrave) await confirm(context, production ? 'askProduction' : 'askChange');
+  if (production || isDangerous) await confirm(context, production ? 'askProduction' : 'askChange');
   return requireReason ? context.reason() : '';
 }
 
-async function consentToPlan(context: Context, plan: JobView): Promise<string> {
+async function consentToPlan(context: TerminalContext, plan: JobView): Promise<string> {
   const { production, requireReason } = context.cluster;
   context.print({ job: plan });
   if (plan.lockout.length > 0) await confirm(context, 'askLockout');
@@ -32,7 +36,7 @@ async function consentToPlan(context: Context, plan: JobView): Promise<string> {
 
 /** Prints a plan, confirms it and waits for the job. Throws unless it fully succeeds, so that later lines do not run. */
 export async function runPlan(
-  context: Context,
+  context: TerminalContext,
   request: JobRequest,
   check?: (plan: JobView) => Promise<void>,
 ): Promise<void> {
@@ -48,12 +52,12 @@ export async function runPlan(
   };
   let started: JobView;
   try {
-    const plan = await follow(context, 'jobs', begun);
-    requireNoFault(plan.error);
+    const plan = await pollUntilDone(context, 'jobs', begun);
+    throwIfFailed(plan.error);
     await check?.(plan);
     if (plan.items === 0) {
       print({ job: plan });
-      if (plan.leftCount > 0) throw new Refusal({ note: 'declined' });
+      if (plan.leftCount > 0) throw new TerminalRefusal({ note: 'declined' });
       await drop();
       return;
     }
@@ -61,10 +65,12 @@ export async function runPlan(
     const body = { confirm: nodeName(plan.path), allowLockout: plan.lockout.length > 0, without: 'ask' };
     started = await send<JobView>(resource, { method: 'POST', body, reason });
   } catch (error) {
-    throw (await drop().catch(() => true)) ? error : new Refusal({ note: 'begun', href });
+    throw (await drop().catch(() => true)) ? error : new TerminalRefusal({ note: 'begun', href });
   }
-  if (started.state === 'waiting') throw new Refusal({ note: 'waits', href });
-  const { state, leftCount, faultCount } = await follow(context, 'jobs', started, (job) => print({ job }));
-  if (state !== 'done' || leftCount + faultCount > 0) throw new Refusal({ note: 'unfinished', href });
+  if (started.state === 'waiting') throw new TerminalRefusal({ note: 'waits', href });
+  const { state, leftCount, faultCount } = await pollUntilDone(context, 'jobs', started, (job) =>
+    print({ job }),
+  );
+  if (state !== 'done' || leftCount + faultCount > 0) throw new TerminalRefusal({ note: 'unfinished', href });
   print({ note: 'changed', href });
 }

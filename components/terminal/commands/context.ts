@@ -7,7 +7,7 @@ import type { Arguments } from '@/lib/shell/words';
 /** The context of a terminal command. It uses only the pages' own routes, so it can do nothing that a page cannot. */
 
 /** A translated message from the console. Output that mirrors zkCli stays in English. */
-export interface Note {
+export interface TerminalNote {
   readonly note: keyof typeof terminal.notes;
   readonly values?: Readonly<Record<string, string | number>>;
   readonly href?: string;
@@ -16,29 +16,29 @@ export interface Note {
 export type Span = string | { readonly text: string; readonly href: string };
 
 export type Output =
-  | Note
+  | TerminalNote
   | { readonly text: readonly Span[] }
   | { readonly failure: unknown }
   | { readonly help: readonly string[] }
   | { readonly job: JobView };
 
 /** Thrown if the terminal does not run a command. The note explains why. */
-export class Refusal extends Error {
-  constructor(readonly said: Note) {
-    super(said.note);
+export class TerminalRefusal extends Error {
+  constructor(readonly notice: TerminalNote) {
+    super(notice.note);
   }
 }
 
-export interface Asking extends Omit<RequestOptions, 'signal'> {
+export interface SendOptions extends Omit<RequestOptions, 'signal'> {
   readonly query?: Readonly<Record<string, string | number>>;
 }
 
 /** Sends a request to a resource of the cluster. */
-export type Send = <Reply>(resource: string, asking?: Asking) => Promise<Reply>;
+export type Send = <Reply>(resource: string, options?: SendOptions) => Promise<Reply>;
 
 export type WatchKind = 'data' | 'children' | 'persistent' | 'persistentRecursive';
 
-export interface Context {
+export interface TerminalContext {
   readonly cluster: ClusterView;
   readonly send: Send;
   readonly watches: {
@@ -50,21 +50,21 @@ export interface Context {
   /** A job's status replaces the job status that was printed directly before it. */
   print(output: Output): void;
   /** Waits for a typed answer. Throws if the user cancels. */
-  ask(question: Note): Promise<string>;
+  ask(question: TerminalNote): Promise<string>;
   /** Asks for a reason, once for all lines that were entered together. */
   reason(): Promise<string>;
 }
 
-export type Run = (context: Context, given: Arguments) => Promise<void>;
+export type Run = (context: TerminalContext, given: Arguments) => Promise<void>;
 
 const pauseMaxMs = 400;
 
 /** Polls a background task until it ends, and stops it if the user cancels. */
-export async function follow<View extends { readonly id: string; readonly state: string }>(
-  { send, signal }: Context,
+export async function pollUntilDone<View extends { readonly id: string; readonly state: string }>(
+  { send, signal }: TerminalContext,
   resource: string,
   first: View,
-  seen?: (view: View) => void,
+  onProgress?: (view: View) => void,
 ): Promise<View> {
   let view = first;
   for (
@@ -72,11 +72,11 @@ export async function follow<View extends { readonly id: string; readonly state:
     view.state === 'running' || view.state === 'planning';
     ms = Math.min(2 * ms, pauseMaxMs)
   ) {
-    seen?.(view);
+    onProgress?.(view);
     await new Promise((resolve) => setTimeout(resolve, ms));
     view = await send<View>(`${resource}/${view.id}`, { method: signal.aborted ? 'DELETE' : 'GET' });
   }
-  seen?.(view);
+  onProgress?.(view);
   signal.throwIfAborted();
   return view;
 }

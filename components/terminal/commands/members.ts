@@ -5,7 +5,7 @@ import { pagePaths } from '@/lib/queries/paths';
 import { usageOf } from '@/lib/shell/grammar';
 import { CommandError } from '@/lib/shell/words';
 import { consent } from './consent';
-import { Refusal, type Context, type Run } from './context';
+import { TerminalRefusal, type TerminalContext, type Run } from './context';
 import { printLong, printStat } from './output';
 import { nodeAt, reads } from './reads';
 
@@ -45,12 +45,12 @@ export const config: Run = async (context, given) => {
 export const reconfig: Run = async (context, { values, flags }) => {
   const { cluster, send, print } = context;
   const href = pagePaths.members(cluster.id);
-  if (values.has('file') || values.has('members')) throw new Refusal({ note: 'stepwise', href });
+  if (values.has('file') || values.has('members')) throw new TerminalRefusal({ note: 'stepwise', href });
   const listed = (option: string): string[] => values.get(option)?.toLowerCase().split(',') ?? [];
   const [joining, leaving] = [listed('add').map(joiningOf), listed('remove')];
   if (joining.length + leaving.length === 0) throw new CommandError(usageOf('reconfig'));
   const now = await send<ReconfigResponse>('reconfig');
-  if (now.version === null) throw new Refusal({ note: 'standalone' });
+  if (now.version === null) throw new TerminalRefusal({ note: 'standalone' });
   print({ text: [configText(now)] });
   print({ note: 'membersNow', href });
   const body = { joining, leaving, version: listed('v')[0] ?? now.version };
@@ -60,7 +60,11 @@ export const reconfig: Run = async (context, { values, flags }) => {
   if (flags.has('s') && cluster.chroot === '') printStat(context, (await nodeAt(context, configPath)).stat);
 };
 
-export async function sendWord(context: Context, word: FourLetterWord, member: string): Promise<void> {
+export async function sendWord(
+  context: TerminalContext,
+  word: FourLetterWord,
+  member: string,
+): Promise<void> {
   const href = pagePaths.commands(context.cluster.id, { member, word });
   context.print({ text: [{ text: member, href }] });
   const reason = costOf(word) === 'mutating' ? await consent(context, true) : '';

@@ -1,4 +1,4 @@
-import type { PartFault, StatView } from '@/lib/api/common';
+import type { PartError, StatView } from '@/lib/api/common';
 import { ApiError, isApiError, type ApiErrorCode } from '@/lib/api/errors';
 import { visibleName } from '@/lib/base/visible-name';
 import { KeeperError, type ErrorName } from '@/lib/protocol/errors';
@@ -6,7 +6,7 @@ import { isEphemeral } from '@/lib/protocol/owners';
 import { pagePaths } from '@/lib/queries/paths';
 import { failureText, statText } from '@/lib/shell/text';
 import { CommandError } from '@/lib/shell/words';
-import type { Context, Span } from './context';
+import type { TerminalContext, Span } from './context';
 
 /** Formats API responses as zkCli prints them, with links. */
 
@@ -21,13 +21,13 @@ export const between = (spans: readonly Span[], gap: string): Span[] =>
   spans.flatMap((span) => [gap, span]).slice(1);
 
 /** Prints a text and truncates it if it is too long. `href` links to the full text. */
-export function printLong({ print }: Context, text: string, href: string): void {
+export function printLong({ print }: TerminalContext, text: string, href: string): void {
   print({ text: [text.slice(0, charactersShownMax)] });
   if (text.length > charactersShownMax)
     print({ note: 'cut', values: { shown: charactersShownMax, total: text.length }, href });
 }
 
-export function printStat({ cluster, print }: Context, view: StatView): void {
+export function printStat({ cluster, print }: TerminalContext, view: StatView): void {
   const id = view.ephemeralOwner;
   const ephemeralOwner = BigInt.asIntN(64, BigInt(id));
   const zxids = { czxid: BigInt(view.czxid), mzxid: BigInt(view.mzxid), pzxid: BigInt(view.pzxid) };
@@ -52,7 +52,7 @@ export function printStat({ cluster, print }: Context, view: StatView): void {
 export const keeperFailure = (code: ErrorName, path: string): CommandError =>
   new CommandError(failureText(new KeeperError(code, { path })));
 
-export function requireNoFault(fault: PartFault | null): void {
+export function throwIfFailed(fault: PartError | null): void {
   if (fault !== null) throw new ApiError(fault.code as ApiErrorCode, fault.message);
 }
 

@@ -4,15 +4,19 @@ import { usageOf } from '@/lib/shell/grammar';
 import { fieldOf, limitOf, pathOf } from '@/lib/shell/operands';
 import { CommandError, type Arguments } from '@/lib/shell/words';
 import { consent } from './consent';
-import type { Context, Run } from './context';
+import type { TerminalContext, Run } from './context';
 import { printChanged } from './writes';
 
 const none: QuotaLimits = { count: null, bytes: null, countHard: null, bytesHard: null };
 
-const quotaOf = ({ send }: Context, given: Arguments): Promise<QuotaResponse> =>
+const quotaOf = ({ send }: TerminalContext, given: Arguments): Promise<QuotaResponse> =>
   send('quota', { query: { path: pathOf(given) } });
 
-async function save(context: Context, quota: QuotaResponse, change: Partial<QuotaLimits>): Promise<void> {
+async function save(
+  context: TerminalContext,
+  quota: QuotaResponse,
+  change: Partial<QuotaLimits>,
+): Promise<void> {
   const { path, version } = quota;
   const wanted = { ...none, ...quota.limits, ...change };
   const limits = Object.values(wanted).every((limit) => limit === null) ? null : wanted;

@@ -1,7 +1,7 @@
 import type { OwnEphemerals, OwnIdentities } from '@/lib/api/commands';
 import type { SearchView } from '@/lib/api/searches';
 import type { SizesView } from '@/lib/api/sizes';
-import type { ChildrenResponse, NodeResponse, WayResponse } from '@/lib/api/znodes';
+import type { ChildrenResponse, NodeResponse, AncestorOnlyResponse } from '@/lib/api/znodes';
 import { aclOf } from '@/lib/protocol/acl';
 import { joinPath } from '@/lib/protocol/path';
 import { pagePaths } from '@/lib/queries/paths';
@@ -9,28 +9,20 @@ import { pathOf, watchKindOf, watchModeOf } from '@/lib/shell/operands';
 import { aclText } from '@/lib/shell/text';
 import type { Arguments } from '@/lib/shell/words';
 import { decodeText, fromBase64 } from '@/lib/data/values/bytes';
-import { follow, Refusal, type Context, type Run } from './context';
-import {
-  between,
-  keeperFailure,
-  linkTo,
-  namesShownMax,
-  printLong,
-  printStat,
-  requireNoFault,
-} from './output';
+import { pollUntilDone, TerminalRefusal, type TerminalContext, type Run } from './context';
+import { between, keeperFailure, linkTo, namesShownMax, printLong, printStat, throwIfFailed } from './output';
 
 /** The commands that read and watch znodes. */
 
-export async function nodeAt({ send }: Context, path: string, sync = 0): Promise<NodeResponse> {
-  const node = await send<NodeResponse | WayResponse>('node', { query: { path, sync } });
-  if ('isWay' in node) throw new Refusal({ note: 'onlyBelow' });
+export async function nodeAt({ send }: TerminalContext, path: string, sync = 0): Promise<NodeResponse> {
+  const node = await send<NodeResponse | AncestorOnlyResponse>('node', { query: { path, sync } });
+  if ('isWay' in node) throw new TerminalRefusal({ note: 'onlyBelow' });
   return node;
 }
 
 /** Sets the watch before the read, so that no change is missed in between. */
 async function watched<Read>(
-  { watches, signal }: Context,
+  { watches, signal }: TerminalContext,
   given: Arguments,
   kind: 'data' | 'children',
   read: () => Promise<Read>,
@@ -44,15 +36,15 @@ async function watched<Read>(
 }
 
 /** Lists a subtree with a search that matches every path. The search is rate-limited and stops at its result limit. */
-async function listBelow(context: Context, path: string): Promise<void> {
+async function listBelow(context: TerminalContext, path: string): Promise<void> {
   const { cluster, send, print } = context;
   const body = { path, text: '/', places: ['path'] };
-  const { results, full, unreadable, error } = await follow(
+  const { results, full, unreadable, error } = await pollUntilDone(
     context,
     'searches',
     await send<SearchView>('searches', { method: 'POST', body }),
   );
-  requireNoFault(error);
+  throwIfFailed(error);
   const paths = results.map((found) => found.path).sort();
   print({
     text: between(
@@ -68,7 +60,7 @@ const ls: Run = async (context, given) => {
   const { cluster, send, print } = context;
   const path = pathOf(given);
   if (given.flags.has('R') && given.flags.has('w'))
-    throw new Refusal({ note: 'together', values: { options: '-R -w' } });
+    throw new TerminalRefusal({ note: 'together', values: { options: '-R -w' } });
   if (given.flags.has('R')) return listBelow(context, path);
   const { names, total, stat } = await watched(context, given, 'children', () =>
     send<ChildrenResponse>('children', { query: { path, limit: namesShownMax } }),
@@ -114,8 +106,8 @@ export const reads = {
   async getAllChildrenNumber(context, given) {
     const { path } = await nodeAt(context, pathOf(given));
     const begun = await context.send<SizesView>('sizes', { method: 'POST', body: { path } });
-    const { total, unreadable, error } = await follow(context, 'sizes', begun);
-    requireNoFault(error);
+    const { total, unreadable, error } = await pollUntilDone(context, 'sizes', begun);
+    throwIfFailed(error);
     context.print({ text: [String(Math.max(0, total.znodes - 1))] });
     if (unreadable > 0) context.print({ note: 'unreadable', values: { count: unreadable } });
   },

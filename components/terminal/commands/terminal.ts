@@ -4,7 +4,14 @@ import type { LiveClient } from '@/lib/queries/live-client';
 import { readCommand, type CommandName } from '@/lib/shell/grammar';
 import { apacheWords, netcatLine, zkCliLines } from '@/lib/shell/lines';
 import { CommandError, splitLines, splitWords } from '@/lib/shell/words';
-import { Refusal, type Context, type Note, type Output, type Run, type Send } from './context';
+import {
+  TerminalRefusal,
+  type TerminalContext,
+  type TerminalNote,
+  type Output,
+  type Run,
+  type Send,
+} from './context';
 import { sessionCommands, usages } from './help';
 import { historyMax } from './history';
 import { config, reconfig, sendWord } from './members';
@@ -16,7 +23,7 @@ import { writes } from './writes';
 
 /** A command line and its output. */
 
-export interface Entry {
+export interface TerminalEntry {
   readonly id: number;
   /** Null for watch events. */
   readonly line: string | null;
@@ -26,10 +33,10 @@ export interface Entry {
 }
 
 export interface TerminalState {
-  readonly entries: readonly Entry[];
+  readonly entries: readonly TerminalEntry[];
   readonly history: readonly string[];
   readonly isBusy: boolean;
-  readonly question: Note | null;
+  readonly question: TerminalNote | null;
 }
 
 export interface TerminalOptions {
@@ -88,7 +95,7 @@ export class Terminal {
         this.running.signal.throwIfAborted();
         await this.runLine(this.contextOf(cluster, id), id, line);
       } catch (error) {
-        this.print(id, error instanceof Refusal ? error.said : { failure: shownFailure(error) });
+        this.print(id, error instanceof TerminalRefusal ? error.notice : { failure: shownFailure(error) });
         const count = lines.length - index - 1;
         if (count > 0) this.print(id, { note: 'skipped', values: { count } });
         break;
@@ -103,19 +110,19 @@ export class Terminal {
   }
 
   stop(): void {
-    this.running.abort(new Refusal({ note: 'stopped' }));
-    this.waiting?.reject(new Refusal({ note: 'declined' }));
+    this.running.abort(new TerminalRefusal({ note: 'stopped' }));
+    this.waiting?.reject(new TerminalRefusal({ note: 'declined' }));
   }
 
   clear(): void {
     this.update({ entries: [] });
   }
 
-  private async runLine(context: Context, id: number, line: string): Promise<void> {
+  private async runLine(context: TerminalContext, id: number, line: string): Promise<void> {
     const { cluster } = context;
     if (line.length > inputLengthMax)
-      throw new Refusal({ note: 'tooLong', values: { limit: inputLengthMax, length: line.length } });
-    if (password.test(line)) throw new Refusal({ note: 'shared' });
+      throw new TerminalRefusal({ note: 'tooLong', values: { limit: inputLengthMax, length: line.length } });
+    if (password.test(line)) throw new TerminalRefusal({ note: 'shared' });
     if (!/^["']?redo\b/.test(line) && line !== this.state.history.at(-1))
       this.update({ history: [...this.state.history, line].slice(-historyMax) });
     const words = splitWords(line);
@@ -126,7 +133,7 @@ export class Terminal {
       context.print({ text: [shownLine(earlier)] });
       return this.runLine(context, id, earlier);
     }
-    if (this.runOwn(context, name, operand)) return;
+    if (this.runBuiltIn(context, name, operand)) return;
     const word = offeredWords.find((one) => one === name);
     if (word !== undefined && (word !== 'stat' || cluster.members.includes(operand ?? ''))) {
       if (words.length > 2) throw new CommandError(`${word} [host:port]`);
@@ -142,8 +149,8 @@ export class Terminal {
   }
 
   /** Runs a command that concerns the terminal itself. Returns false for any other command. */
-  private runOwn({ print }: Context, name: string, operand: string | undefined): boolean {
-    if (sessionCommands.includes(name)) throw new Refusal({ note: 'shared' });
+  private runBuiltIn({ print }: TerminalContext, name: string, operand: string | undefined): boolean {
+    if (sessionCommands.includes(name)) throw new TerminalRefusal({ note: 'shared' });
     if (name === 'clear') this.clear();
     else if (name === 'help')
       print({ help: operand !== undefined && usages.has(operand) ? [operand] : [...usages.keys()] });
@@ -157,10 +164,10 @@ export class Terminal {
     return true;
   }
 
-  private contextOf(cluster: ClusterView, id: number): Context {
+  private contextOf(cluster: ClusterView, id: number): TerminalContext {
     const { signal } = this.running;
     const print = (output: Output): void => this.print(id, output);
-    const ask = async (question: Note): Promise<string> => {
+    const ask = async (question: TerminalNote): Promise<string> => {
       signal.throwIfAborted();
       const answered = new Promise<string>((resolve, reject) => (this.waiting = { resolve, reject }));
       this.update({ question });
@@ -174,7 +181,7 @@ export class Terminal {
     };
     const reason = async (): Promise<string> => {
       this.reason ||= (await ask({ note: 'askReason', values: { cluster: cluster.label } })).trim();
-      if (this.reason === '') throw new Refusal({ note: 'declined' });
+      if (this.reason === '') throw new TerminalRefusal({ note: 'declined' });
       return this.reason;
     };
     return { cluster, send: this.options.send, watches: this.watches, signal, print, ask, reason };
@@ -201,7 +208,7 @@ export class Terminal {
     this.print(last?.line === null ? last.id : this.open(null), output);
   }
 
-  private change(id: number, changed: (entry: Entry) => Partial<Entry>): void {
+  private change(id: number, changed: (entry: TerminalEntry) => Partial<TerminalEntry>): void {
     this.update({
       entries: this.state.entries.map((entry) => (entry.id === id ? { ...entry, ...changed(entry) } : entry)),
     });

@@ -1,7 +1,7 @@
 import type { WatchTarget, ZnodeEvent, ZnodeEventKind } from '@/lib/api/live';
 import { watchKey, type LiveClient } from '@/lib/queries/live-client';
 import { coveredBy } from '@/lib/queries/live-feed';
-import { Refusal, type Output, type WatchKind } from './context';
+import { TerminalRefusal, type Output, type WatchKind } from './context';
 import { linkTo } from './output';
 
 /** The events of each watch kind. Watches use the tab's event stream, so all users share one watch per path. */
@@ -20,7 +20,7 @@ interface Watch {
 }
 
 const watchesMax = 50;
-const armingMs = 20_000;
+const activationTimeoutMs = 20_000;
 
 export class Watches {
   prints = true;
@@ -43,10 +43,10 @@ export class Watches {
     const key = `${kind} ${path}`;
     if (this.all.has(key)) return () => undefined;
     if (this.all.size >= watchesMax)
-      throw new Refusal({ note: 'manyWatches', values: { limit: watchesMax } });
+      throw new TerminalRefusal({ note: 'manyWatches', values: { limit: watchesMax } });
     const target: WatchTarget = { path, mode: kind === 'persistentRecursive' ? 'subtree' : 'node' };
     const release = this.live.watch([target]);
-    await this.armed(target, signal).catch((error: unknown) => {
+    await this.waitUntilActive(target, signal).catch((error: unknown) => {
       release();
       throw error;
     });
@@ -67,15 +67,15 @@ export class Watches {
     return found.length > 0;
   }
 
-  private async armed(target: WatchTarget, signal: AbortSignal): Promise<void> {
-    for (const until = Date.now() + armingMs; Date.now() < until;) {
+  private async waitUntilActive(target: WatchTarget, signal: AbortSignal): Promise<void> {
+    for (const until = Date.now() + activationTimeoutMs; Date.now() < until;) {
       signal.throwIfAborted();
       const { active = false, reason = null } = this.live.getState().watches.get(watchKey(target)) ?? {};
       if (active) return;
-      if (reason !== null) throw new Refusal({ note: 'notWatched', values: { reason } });
+      if (reason !== null) throw new TerminalRefusal({ note: 'notWatched', values: { reason } });
       await new Promise((resolve) => setTimeout(resolve, 50));
     }
-    throw new Refusal({ note: 'noStream' });
+    throw new TerminalRefusal({ note: 'noStream' });
   }
 
   private fire({ kind: what, path, folded }: ZnodeEvent): void {

@@ -10,24 +10,24 @@ import { parseAcl } from '@/lib/shell/text';
 import type { Arguments } from '@/lib/shell/words';
 import { encodeText, toBase64 } from '@/lib/data/values/bytes';
 import { confirm, consent, runPlan } from './consent';
-import { Refusal, type Context, type Run } from './context';
+import { TerminalRefusal, type TerminalContext, type Run } from './context';
 import { keeperFailure, linkTo, printStat } from './output';
 import { nodeAt } from './reads';
 
 type Saved = { readonly path: string; readonly stat: StatView };
 
-export function printChanged({ cluster, print }: Context, path?: string): void {
+export function printChanged({ cluster, print }: TerminalContext, path?: string): void {
   print({ note: 'changed', href: pagePaths.changes(cluster.id, path) });
 }
 
-function printSaved(context: Context, given: Arguments, { path, stat }: Saved): void {
+function printSaved(context: TerminalContext, given: Arguments, { path, stat }: Saved): void {
   if (given.flags.has('s')) printStat(context, stat);
   printChanged(context, path);
 }
 
 /** Tries the write, and falls back to a plan if the change needs approval. */
-async function orPlanned(
-  context: Context,
+async function writeOrPlan(
+  context: TerminalContext,
   change: PlannedChange | null,
   write: () => Promise<void>,
 ): Promise<void> {
@@ -44,7 +44,7 @@ const create: Run = async (context, given) => {
   const data = typed.data === null ? null : toBase64(encodeText(typed.data));
   const acl = typed.acl && aclView(typed.acl);
   const reason = await consent(context);
-  await orPlanned(context, mode === 'persistent' ? { op: 'create', path, data, acl } : null, async () => {
+  await writeOrPlan(context, mode === 'persistent' ? { op: 'create', path, data, acl } : null, async () => {
     const body = { path, data, acl, mode, ttlMs };
     const made = await context.send<CreateNodeResponse>('node', { method: 'POST', body, reason });
     context.print({ text: ['Created ', linkTo(context.cluster.id, made.path)] });
@@ -59,7 +59,7 @@ const set: Run = async (context, given) => {
   const { warnings } = await context.send<LensWarnings>('lenses/warnings', { query: { path } });
   for (const { name, text } of warnings) context.print({ text: [`${name}: ${text}`] });
   const reason = await consent(context, warnings.length > 0);
-  await orPlanned(context, { op: 'set', ...body }, async () =>
+  await writeOrPlan(context, { op: 'set', ...body }, async () =>
     printSaved(context, given, await context.send<Saved>('data', { method: 'PUT', body, reason })),
   );
 };
@@ -67,14 +67,14 @@ const set: Run = async (context, given) => {
 const setAcl: Run = async (context, given) => {
   const [path, acl] = [pathOf(given), aclView(parseAcl(given.operands[1]!))];
   if (given.flags.has('R')) {
-    if (given.version !== -1) throw new Refusal({ note: 'together', values: { options: '-R -v' } });
+    if (given.version !== -1) throw new TerminalRefusal({ note: 'together', values: { options: '-R -v' } });
     return runPlan(context, { kind: 'aclTree', paths: [path], acl });
   }
   const aversion = given.version === -1 ? (await nodeAt(context, path)).stat.aversion : given.version;
   const reason = await consent(context);
   const save = (allowLockout: boolean) =>
     context.send<Saved>('acl', { method: 'PUT', body: { path, acl, aversion, allowLockout }, reason });
-  await orPlanned(context, { op: 'acl', path, acl, aversion }, async () => {
+  await writeOrPlan(context, { op: 'acl', path, acl, aversion }, async () => {
     const saved = await save(false).catch(async (error: unknown) => {
       if (!isApiError(error, 'LOCKOUT')) throw error;
       await confirm(context, 'askLockout');

@@ -17,7 +17,7 @@ const keyBytes = 32;
 export const passwordLengthMin = 8;
 export const passwordLengthMax = 1_000;
 
-function derived(password: string, salt: Buffer): Promise<Buffer> {
+function deriveKey(password: string, salt: Buffer): Promise<Buffer> {
   return new Promise((resolve, reject) => {
     scrypt(password.normalize('NFC'), salt, keyBytes, cost, (error, key) =>
       error === null ? resolve(key) : reject(error),
@@ -28,16 +28,16 @@ function derived(password: string, salt: Buffer): Promise<Buffer> {
 /** `scrypt$salt$key`, both as base64. */
 export async function hashPassword(password: string): Promise<string> {
   const salt = randomBytes(16);
-  const key = await derived(password, salt);
+  const key = await deriveKey(password, salt);
   return `scrypt$${salt.toString('base64')}$${key.toString('base64')}`;
 }
 
 /** An unknown user's password is hashed too, so that the response time does not reveal which names exist. */
-const nobodysSalt = Buffer.alloc(16);
+const dummySalt = Buffer.alloc(16);
 
 export async function isPassword(password: string, stored: string | null): Promise<boolean> {
   const [, salt, key] = stored?.split('$') ?? [];
-  const found = await derived(password, salt === undefined ? nobodysSalt : Buffer.from(salt, 'base64'));
+  const found = await deriveKey(password, salt === undefined ? dummySalt : Buffer.from(salt, 'base64'));
   return key !== undefined && timingSafeEqual(found, Buffer.from(key, 'base64'));
 }
 
@@ -60,14 +60,14 @@ export function hashOf(secret: string): string {
 const sealKey = (secret: string) => Buffer.from(hkdfSync('sha256', secret, '', 'seal', 32));
 
 /** Encrypts `text` with a key derived from a random secret. The secret's stored hash cannot decrypt it. */
-export function sealed(text: string, secret: string): Buffer {
+export function encryptWithSecret(text: string, secret: string): Buffer {
   const start = randomBytes(12);
   const cipher = createCipheriv('aes-256-gcm', sealKey(secret), start);
   const bytes = Buffer.concat([cipher.update(text, 'utf8'), cipher.final()]);
   return Buffer.concat([start, cipher.getAuthTag(), bytes]);
 }
 
-export function unsealed(bytes: Buffer, secret: string): string {
+export function decryptWithSecret(bytes: Buffer, secret: string): string {
   const decipher = createDecipheriv('aes-256-gcm', sealKey(secret), bytes.subarray(0, 12));
   decipher.setAuthTag(bytes.subarray(12, 28));
   return Buffer.concat([decipher.update(bytes.subarray(28)), decipher.final()]).toString('utf8');

@@ -1,24 +1,24 @@
 import { parseStored } from '@/lib/base/stored-json';
 import type { Db } from '@/lib/store/sqlite/open';
-import { hashOf, newLoginId, sealed, unsealed } from './hashes';
+import { hashOf, newLoginId, encryptWithSecret, decryptWithSecret } from './hashes';
 import { storedGroups, storedLoginFacts } from './stored';
 
 /** Login sessions. The browser holds only a random id. Groups are stored here, so cookie size does not limit them. */
 
 /** A login expires after `idleMs` without use, and after `lifetimeMs` at the latest. */
 const idleMs = 12 * 3_600_000;
-const lastsMs = 7 * 86_400_000;
+const lifetimeMs = 7 * 86_400_000;
 /** How long an ended login still marks its browser as known. */
 const knownMs = 90 * 86_400_000;
 /** The precision of the last-use time. */
 const seenEveryMs = 60_000;
 
-export type LoginWay = 'password' | 'oidc' | 'ldap';
+export type LoginMethod = 'password' | 'oidc' | 'ldap';
 
 export interface Login {
   readonly name: string;
   readonly groups: readonly string[];
-  readonly way: LoginWay;
+  readonly way: LoginMethod;
   /** Details from the provider for the permissions page: claim names and short values, never a token. */
   readonly facts: Readonly<Record<string, string>>;
   readonly began: number;
@@ -34,7 +34,7 @@ export interface NewLogin extends Omit<Login, 'began' | 'seen'> {
 interface Row {
   readonly name: string;
   readonly groups: string;
-  readonly way: LoginWay;
+  readonly way: LoginMethod;
   readonly facts: string;
   readonly began: number;
   readonly seen: number;
@@ -72,7 +72,7 @@ export class Logins {
         now,
         now,
         login.address,
-        login.idToken === undefined ? null : sealed(login.idToken, id),
+        login.idToken === undefined ? null : encryptWithSecret(login.idToken, id),
       );
     return id;
   }
@@ -82,7 +82,7 @@ export class Logins {
     const hash = hashOf(id);
     const row = this.db
       .prepare('SELECT * FROM logins WHERE hash = ? AND ended IS NULL AND seen >= ? AND began >= ?')
-      .get(hash, now - idleMs, now - lastsMs) as Row | undefined;
+      .get(hash, now - idleMs, now - lifetimeMs) as Row | undefined;
     if (row === undefined) return null;
     if (now - row.seen > seenEveryMs)
       this.db.prepare('UPDATE logins SET seen = ? WHERE hash = ?').run(now, hash);
@@ -96,14 +96,14 @@ export class Logins {
         `SELECT * FROM logins WHERE name = ? AND ended IS NULL AND seen >= ? AND began >= ?
          ORDER BY began DESC LIMIT 1`,
       )
-      .get(name, now - idleMs, now - lastsMs) as Row | undefined;
+      .get(name, now - idleMs, now - lifetimeMs) as Row | undefined;
     return row === undefined ? null : loginOf(row);
   }
 
   idToken(id: string): string | null {
     const row = this.db.prepare('SELECT idToken FROM logins WHERE hash = ?').get(hashOf(id)) as
       { readonly idToken: Buffer | null } | undefined;
-    return row === undefined || row.idToken === null ? null : unsealed(row.idToken, id);
+    return row === undefined || row.idToken === null ? null : decryptWithSecret(row.idToken, id);
   }
 
   /** Returns a new id that grants no access. It only marks the browser as known. */

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { rights } from '../rights';
+import { rolePermissions } from '../rights';
 
 /** The JSON columns of access.db. Jobs and saved comparisons store the same values with their author. */
 
@@ -11,7 +11,7 @@ export const storedAuditDetails = z.record(z.string(), z.unknown());
 
 /** No field has a default, because a missing limit would grant more. */
 export const storedTokenLimits = z.looseObject({
-  can: z.array(z.enum(rights)),
+  can: z.array(z.enum(rolePermissions)),
   clusters: names.nullable(),
   paths: names.nullable(),
 });

@@ -1,8 +1,8 @@
-import type { Right } from '../rights';
+import type { RolePermission } from '../rights';
 import { parseStored, parseStoredOrNull } from '@/lib/base/stored-json';
 import type { Db } from '@/lib/store/sqlite/open';
 import { hashOf, newToken } from './hashes';
-import type { LoginWay } from './logins';
+import type { LoginMethod } from './logins';
 import { storedGroups, storedTokenLimits } from './stored';
 
 /** API tokens. A personal token belongs to a user. A service token has no owner, and roles refer to it by name. */
@@ -14,19 +14,19 @@ const idLength = 16;
 
 /** The most that a token may do. A token without limits has all of its owner's permissions. */
 export interface TokenLimits {
-  readonly can: readonly Right[];
+  readonly can: readonly RolePermission[];
   readonly clusters: readonly string[] | null;
   readonly paths: readonly string[] | null;
 }
 
-export type OwnerWay = LoginWay | 'proxy';
+export type OwnerLoginMethod = LoginMethod | 'proxy';
 
 export interface TokenRecord {
   readonly id: string;
   /** Unique per owner. */
   readonly name: string;
   readonly owner: string | null;
-  readonly way: OwnerWay | null;
+  readonly way: OwnerLoginMethod | null;
   /** The owner's stable id at the provider or directory. It survives a rename. */
   readonly subject: string | null;
   /** The owner's groups at the last login. */
@@ -40,7 +40,7 @@ export interface TokenRecord {
 }
 
 export type NewToken = Omit<TokenRecord, 'id' | 'way' | 'subject' | 'made' | 'used' | 'usedFrom'> & {
-  readonly way?: OwnerWay | null;
+  readonly way?: OwnerLoginMethod | null;
   readonly subject?: string | null;
 };
 
@@ -69,7 +69,7 @@ function tokenOf({ hash, groups, limits, ...row }: Row): TokenRecord {
 
 export class Tokens {
   /** The login method and groups last written for each owner. Avoids a write for every request through a proxy. */
-  private readonly followed = new Map<string, string>();
+  private readonly syncedGroups = new Map<string, string>();
 
   constructor(private readonly db: Db) {}
 
@@ -115,11 +115,11 @@ export class Tokens {
   }
 
   /** Updates the groups of a user's tokens after a login. */
-  follow(owner: string, way: OwnerWay, groups: readonly string[]): void {
+  syncGroups(owner: string, way: OwnerLoginMethod, groups: readonly string[]): void {
     const text = JSON.stringify(groups);
-    if (this.followed.get(owner) === way + text) return;
-    if (this.followed.size >= 1_000) this.followed.clear();
-    this.followed.set(owner, way + text);
+    if (this.syncedGroups.get(owner) === way + text) return;
+    if (this.syncedGroups.size >= 1_000) this.syncedGroups.clear();
+    this.syncedGroups.set(owner, way + text);
     this.db.prepare('UPDATE tokens SET groups = ?, way = ? WHERE owner = ?').run(text, way, owner);
   }
 }

@@ -64,7 +64,7 @@ export class Users {
   /** The user with this name and password, or null. */
   async verified(name: string, password: string): Promise<LocalUser | null> {
     const row = this.row(name);
-    const isRight = await isPassword(password, row?.password ?? null);
-    return isRight && row !== undefined ? userOf(row) : null;
+    const isCorrect = await isPassword(password, row?.password ?? null);
+    return isCorrect && row !== undefined ? userOf(row) : null;
   }
 }

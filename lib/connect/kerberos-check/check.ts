@@ -2,7 +2,7 @@ import { memberName, type Member } from '@/lib/base/connection-string';
 import { ZooKeeperClient } from '@/lib/client/client';
 import type { Dialling } from '@/lib/client/ways';
 import { typeName } from '@/lib/sasl/kerberos/encryption';
-import { KerberosError, shownSpan, shownTime } from '@/lib/sasl/kerberos/fault';
+import { KerberosError, formatKerberosSpan, formatKerberosTime } from '@/lib/sasl/kerberos/fault';
 import { describeKeys, newestKeys, principalsOf } from '@/lib/sasl/kerberos/keytab';
 import { keytabSecret, type KerberosLogin, type Tickets } from '@/lib/sasl/kerberos/login';
 import { readTicket } from '@/lib/sasl/kerberos/messages';
@@ -48,8 +48,8 @@ export async function* checkKerberos(options: CheckOptions): AsyncGenerator<Chec
       ['key', () => keyText(tickets)],
       ['kdc', () => kdcText(tickets)],
     ];
-    for (const [kind, look] of common) {
-      const step = await stepOf(kind, null, look);
+    for (const [kind, run] of common) {
+      const step = await stepOf(kind, null, run);
       yield step;
       if (!step.isPassed) return;
     }
@@ -62,10 +62,10 @@ export async function* checkKerberos(options: CheckOptions): AsyncGenerator<Chec
 async function stepOf(
   kind: CheckStep['kind'],
   member: string | null,
-  look: () => Finding | Promise<Finding>,
+  run: () => Finding | Promise<Finding>,
 ): Promise<CheckStep> {
   try {
-    const found = await look();
+    const found = await run();
     return typeof found === 'string'
       ? { kind, member, isPassed: true, text: found }
       : { kind, member, isPassed: false, text: found.fault };
@@ -92,7 +92,7 @@ function keyText(tickets: Tickets): Finding {
     const path = secret.path ?? defaultCache();
     const { principal, credentials } = loadTicketCache(path);
     const end = Math.max(...credentials.map(({ endTime }) => endTime));
-    return `${path} has ${credentials.length} tickets of ${formatPrincipal(principal)}, the last until ${shownTime(end)}`;
+    return `${path} has ${credentials.length} tickets of ${formatPrincipal(principal)}, the last until ${formatKerberosTime(end)}`;
   }
   const { principal } = keytabSecret(secret.path, named, tickets.config().defaultRealm);
   const entries = loadKeytab(secret.path);
@@ -108,8 +108,8 @@ async function kdcText(tickets: Tickets): Promise<Finding> {
   const clock =
     clockAhead === null
       ? ''
-      : `; its clock is ${Math.abs(clockAhead) < 2 ? 'the same' : `${shownSpan(clockAhead)} ${clockAhead > 0 ? 'ahead' : 'behind'}`}`;
-  return `${from} gave ${formatPrincipal(client)} a ticket until ${shownTime(endTime)} (${typeName(key.type)})${clock}`;
+      : `; its clock is ${Math.abs(clockAhead) < 2 ? 'the same' : `${formatKerberosSpan(clockAhead)} ${clockAhead > 0 ? 'ahead' : 'behind'}`}`;
+  return `${from} gave ${formatPrincipal(client)} a ticket until ${formatKerberosTime(endTime)} (${typeName(key.type)})${clock}`;
 }
 
 async function* checkMember(
@@ -120,7 +120,7 @@ async function* checkMember(
   const name = memberName(member);
   const { tickets, naming } = client;
   let services: readonly Principal[] = [];
-  const looks: readonly [CheckStep['kind'], () => Promise<Finding>][] = [
+  const steps: readonly [CheckStep['kind'], () => Promise<Finding>][] = [
     [
       'names',
       async () => {
@@ -144,8 +144,8 @@ async function* checkMember(
     ],
     ['login', () => loginText(client, member, options)],
   ];
-  for (const [kind, look] of looks) {
-    const step = await stepOf(kind, name, look);
+  for (const [kind, run] of steps) {
+    const step = await stepOf(kind, name, run);
     yield step;
     if (!step.isPassed) return;
   }

@@ -1,4 +1,4 @@
-import type { Explained, Words } from '@/lib/base/words';
+import type { Explained, LocalizedText } from '@/lib/base/words';
 import { DialFault, isDialFault } from '@/lib/client/dial-fault';
 import { type Arguments, explanation, localize, localizeKey, type ServerTexts } from '@/lib/i18n/localize';
 
@@ -12,15 +12,18 @@ export interface NamedHop {
   readonly label: string;
 }
 
-export type HopFault = DialFault & { readonly explained: Explained };
+export type HopError = DialFault & { readonly explained: Explained };
 
 /** The cause becomes the error's `code`. */
-export function hopFault<Cause extends keyof Texts['is']>(
+export function hopError<Cause extends keyof Texts['is']>(
   { kind, label }: NamedHop,
   cause: Cause,
   ...[facts]: Arguments<`${Texts['is'][Cause]} ${Texts['next'][Cause]}`, 'hop'>
-): HopFault {
-  const values: { hop: Words; line?: string } = { ...facts, hop: localize(`tunnel.hops.${kind}`, { label }) };
+): HopError {
+  const values: { hop: LocalizedText; line?: string } = {
+    ...facts,
+    hop: localize(`tunnel.hops.${kind}`, { label }),
+  };
   const explained = {
     is: localizeKey(`tunnel.is.${cause}`, values),
     next: localizeKey(`tunnel.next.${cause}`, values),
@@ -29,16 +32,16 @@ export function hopFault<Cause extends keyof Texts['is']>(
   return Object.assign(new DialFault(explanation(explained).en, 'hop', cause, null, null, {}), { explained });
 }
 
-export const isHopFault = (error: unknown): error is HopFault => isDialFault(error) && error.step === 'hop';
+export const isHopError = (error: unknown): error is HopError => isDialFault(error) && error.step === 'hop';
 
 /** Converts a failure to connect to the hop. An error of an earlier hop is returned unchanged. */
-export function notReached(hop: NamedHop, error: unknown): HopFault {
-  if (isHopFault(error)) return error;
+export function toHopError(hop: NamedHop, error: unknown): HopError {
+  if (isHopError(error)) return error;
   const { code, message, name } = error as NodeJS.ErrnoException;
-  if (code === 'ECONNREFUSED') return hopFault(hop, 'refused');
-  if (code === 'ENOTFOUND' || code === 'EAI_AGAIN') return hopFault(hop, 'noAddress');
-  if (code === 'ETIMEDOUT' || name === 'AbortError') return hopFault(hop, 'silent');
-  return hopFault(hop, 'unreachable', { why: message });
+  if (code === 'ECONNREFUSED') return hopError(hop, 'refused');
+  if (code === 'ENOTFOUND' || code === 'EAI_AGAIN') return hopError(hop, 'noAddress');
+  if (code === 'ETIMEDOUT' || name === 'AbortError') return hopError(hop, 'silent');
+  return hopError(hop, 'unreachable', { why: message });
 }
 
 /** Maps the messages of sshd and SOCKS proxies to Node's error codes. */
@@ -51,7 +54,7 @@ const codes: readonly (readonly [RegExp, string])[] = [
 ];
 
 /** The hop works, but it could not connect to the target. */
-export function targetFault({ label }: NamedHop, reason: string): DialFault {
+export function targetError({ label }: NamedHop, reason: string): DialFault {
   const code = codes.find(([words]) => words.test(reason))?.[1] ?? '';
   const step = code === 'ENOTFOUND' || code === 'EAI_AGAIN' ? 'name' : 'connection';
   return new DialFault(`${reason.slice(0, 200)}, through ${label}`, step, code, `through ${label}`, null, {});

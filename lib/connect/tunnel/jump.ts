@@ -2,21 +2,21 @@ import type { Duplex } from 'node:stream';
 import { type Member, memberName } from '@/lib/base/connection-string';
 import { abortable } from './abortable';
 import { ChannelStream } from './channel-stream';
-import { hopFault, targetFault } from './hop-fault';
-import type { Login } from './login';
+import { hopError, targetError } from './hop-fault';
+import type { SshLogin } from './login';
 import type { Hop } from './route';
 
 /** Reasons of RFC 4254, section 5.1. */
 const [prohibited, connectFailed] = [1, 2];
 
-export class Jump {
+export class JumpConnection {
   readonly channels = new Set<Duplex>();
   /** True while `ping` waits for its answer. */
-  owesAnswer = false;
+  isPingPending = false;
 
   constructor(
     readonly hop: Hop,
-    private readonly login: Login,
+    private readonly login: SshLogin,
   ) {}
 
   /** The jump host resolves the target's name. */
@@ -29,19 +29,19 @@ export class Jump {
         resolve(stream.once('close', () => this.channels.delete(stream)));
       });
     }).catch(({ reason, message }: Error & { reason?: number }) => {
-      if (reason === prohibited) throw hopFault(this.hop, 'forbidden', { target: memberName(target) });
-      if (reason === connectFailed) throw targetFault(this.hop, message.replace(/^.*?failure: /, ''));
-      throw hopFault(this.hop, 'closed', { why: message });
+      if (reason === prohibited) throw hopError(this.hop, 'forbidden', { target: memberName(target) });
+      if (reason === connectFailed) throw targetError(this.hop, message.replace(/^.*?failure: /, ''));
+      throw hopError(this.hop, 'closed', { why: message });
     });
     return abortable(opening, signal, (late) => late.destroy());
   }
 
   /** ssh2 offers no ping. Cancelling a forward that does not exist changes nothing, and every server answers it. */
   ping(): void {
-    if (this.owesAnswer) return;
-    this.owesAnswer = true;
+    if (this.isPingPending) return;
+    this.isPingPending = true;
     try {
-      this.login.client.unforwardIn('127.0.0.1', 0, () => (this.owesAnswer = false));
+      this.login.client.unforwardIn('127.0.0.1', 0, () => (this.isPingPending = false));
     } catch {
       // The connection has just ended, so the ping stays unanswered.
     }
@@ -52,7 +52,7 @@ export class Jump {
   }
 
   close(): void {
-    const fault = hopFault(this.hop, 'closed', { why: 'connection lost' });
+    const fault = hopError(this.hop, 'closed', { why: 'connection lost' });
     for (const channel of this.channels) channel.destroy(fault);
     this.login.client.end();
     this.login.stream.destroy();

@@ -1,6 +1,6 @@
 import { createHash, createHmac } from 'node:crypto';
-import { hopFault, type HopFault, type NamedHop } from './hop-fault';
-import { fitsWildcard } from './wildcard';
+import { hopError, type HopError, type NamedHop } from './hop-fault';
+import { matchesWildcard } from './wildcard';
 
 /** Reads OpenSSH's `known_hosts`: plain and hashed names, patterns and `@revoked`. It ignores `@cert-authority`. */
 
@@ -16,13 +16,13 @@ export interface KnownKey {
 export const knownName = (host: string, port: number): string =>
   (port === 22 ? host : `[${host}]:${port}`).toLowerCase();
 
-function lists(names: string, name: string): boolean {
+function listsHost(names: string, name: string): boolean {
   if (names.startsWith('|1|')) {
     const [salt = '', hash] = names.slice(3).split('|');
     return createHmac('sha1', Buffer.from(salt, 'base64')).update(name).digest('base64') === hash;
   }
   const patterns = names.toLowerCase().split(',');
-  const fitting = patterns.filter((pattern) => fitsWildcard(pattern.replace(/^!/, ''), name));
+  const fitting = patterns.filter((pattern) => matchesWildcard(pattern.replace(/^!/, ''), name));
   return fitting.length > 0 && !fitting.some((pattern) => pattern.startsWith('!'));
 }
 
@@ -31,7 +31,7 @@ export function knownKeys(file: string, text: string, name: string): KnownKey[] 
     const fields = line.trim().split(/\s+/);
     const isRevoked = fields[0] === '@revoked';
     const [names = '', type = '', key] = isRevoked ? fields.slice(1) : fields;
-    if (key === undefined || /^[#@]/.test(names) || !lists(names, name)) return [];
+    if (key === undefined || /^[#@]/.test(names) || !listsHost(names, name)) return [];
     return [{ type, key: Buffer.from(key, 'base64'), isRevoked, place: `${file}:${index + 1}` }];
   });
 }
@@ -43,16 +43,16 @@ export interface TrustedHost extends NamedHop {
 }
 
 /** Returns null if the key is trusted for this host. */
-export function hostKeyFault(hop: TrustedHost, known: readonly KnownKey[], key: Buffer): HopFault | null {
+export function hostKeyError(hop: TrustedHost, known: readonly KnownKey[], key: Buffer): HopError | null {
   const same = known.filter((one) => one.key.equals(key));
   const revoked = same.find(({ isRevoked }) => isRevoked);
-  if (revoked !== undefined) return hopFault(hop, 'revokedKey', { place: revoked.place });
+  if (revoked !== undefined) return hopError(hop, 'revokedKey', { place: revoked.place });
   if (same.length > 0) return null;
   const type = key.subarray(4, 4 + key.readUInt32BE(0)).toString('latin1');
   const fingerprint = `SHA256:${createHash('sha256').update(key).digest('base64').replace(/=+$/, '')}`;
   const valid = known.filter(({ isRevoked }) => !isRevoked);
   const old = valid.find((one) => one.type === type) ?? valid[0];
-  if (old !== undefined) return hopFault(hop, 'changedKey', { fingerprint, place: old.place });
+  if (old !== undefined) return hopError(hop, 'changedKey', { fingerprint, place: old.place });
   const line = `${hop.knownAs} ${type} ${key.toString('base64')}`;
-  return hopFault(hop, 'unknownKey', { fingerprint, file: hop.knownHosts[0] ?? 'known_hosts', line });
+  return hopError(hop, 'unknownKey', { fingerprint, file: hop.knownHosts[0] ?? 'known_hosts', line });
 }

@@ -1,10 +1,10 @@
 import type { Duplex } from 'node:stream';
 import type { AnyAuthMethod, Client, ServerHostKeyAlgorithm, utils } from 'ssh2';
 import { abortable } from './abortable';
-import { hopFault, type HopFault, notReached } from './hop-fault';
-import { hostKeyFault, type KnownKey, knownKeys } from './known-hosts';
+import { hopError, type HopError, toHopError } from './hop-fault';
+import { hostKeyError, type KnownKey, knownKeys } from './known-hosts';
 import type { Hop } from './route';
-import { readIfThere } from './ssh-files';
+import { readIfExists } from './ssh-files';
 
 /** Logs in at one host. Keys and `known_hosts` are read each time, so a corrected file needs no restart. */
 
@@ -39,7 +39,7 @@ function offersOf(hop: Hop, passphrase: string | undefined, parseKey: typeof uti
   const offers: Offers = { methods: [], names: [], faults: [] };
   for (const file of keyFiles) {
     try {
-      const text = readIfThere(file);
+      const text = readIfExists(file);
       if (text === null) continue;
       const key = parseKey(text.replace(/[ \t]+$/gm, '').trim(), passphrase);
       if (key instanceof Error) throw new Error(`${file}: ${key.message}`);
@@ -57,46 +57,46 @@ function offersOf(hop: Hop, passphrase: string | undefined, parseKey: typeof uti
   return offers;
 }
 
-function refusal(hop: Hop, { names, faults }: Offers): HopFault {
+function refusal(hop: Hop, { names, faults }: Offers): HopError {
   if (names.length > 0)
-    return hopFault(hop, 'keyRefused', { user: hop.user, offered: [names.join(', '), ...faults].join('; ') });
-  return hopFault(hop, 'noKey', { why: faults.join('; ') || `missing: ${hop.keyFiles.join(', ')}` });
+    return hopError(hop, 'keyRefused', { user: hop.user, offered: [names.join(', '), ...faults].join('; ') });
+  return hopError(hop, 'noKey', { why: faults.join('; ') || `missing: ${hop.keyFiles.join(', ')}` });
 }
 
 function keysKnownOf(hop: Hop): KnownKey[] {
   try {
-    return hop.knownHosts.flatMap((file) => knownKeys(file, readIfThere(file) ?? '', hop.knownAs));
+    return hop.knownHosts.flatMap((file) => knownKeys(file, readIfExists(file) ?? '', hop.knownAs));
   } catch (error) {
-    throw hopFault(hop, 'configuration', { why: (error as Error).message });
+    throw hopError(hop, 'configuration', { why: (error as Error).message });
   }
 }
 
-export interface Login {
+export interface SshLogin {
   readonly client: Client;
   /** Carries the connection. Destroying it ends the login at once. */
   readonly stream: Duplex;
 }
 
 /** `open` connects to the host. On failure, closes the connection and rejects with a `HopError`. */
-export async function logIn(
+export async function sshLogIn(
   hop: Hop,
   open: () => Promise<Duplex>,
   passphrase: string | undefined,
   signal: AbortSignal,
-): Promise<Login> {
+): Promise<SshLogin> {
   // Loaded lazily, because most consoles use no jump host.
   const { default: ssh2 } = await import('ssh2');
   const known = keysKnownOf(hop);
   const offers = offersOf(hop, passphrase, ssh2.utils.parseKey);
-  const stream = await open().catch((error: unknown) => Promise.reject(notReached(hop, error)));
+  const stream = await open().catch((error: unknown) => Promise.reject(toHopError(hop, error)));
   const client = new ssh2.Client();
   const ready = new Promise<void>((resolve, reject) => {
     client.once('ready', resolve);
-    client.once('close', () => reject(hopFault(hop, 'closed', { why: 'before the login' })));
+    client.once('close', () => reject(hopError(hop, 'closed', { why: 'before the login' })));
     client.on('error', ({ level, message }) => {
       if (level === 'agent') return void offers.faults.push(message);
       const isRefused = level === 'client-authentication' || /authentication failures/.test(message);
-      reject(isRefused ? refusal(hop, offers) : hopFault(hop, 'closed', { why: message.slice(0, 200) }));
+      reject(isRefused ? refusal(hop, offers) : hopError(hop, 'closed', { why: message.slice(0, 200) }));
       stream.destroy();
     });
     client.connect({
@@ -107,7 +107,7 @@ export async function logIn(
       algorithms: { serverHostKey: knownFirst(known) },
       authHandler: [{ type: 'none', username: hop.user }, ...offers.methods],
       hostVerifier: (key: Buffer) => {
-        const fault = hostKeyFault(hop, known, key);
+        const fault = hostKeyError(hop, known, key);
         if (fault !== null) reject(fault);
         return fault === null;
       },
@@ -118,6 +118,6 @@ export async function logIn(
     return { client, stream };
   } catch (error) {
     stream.destroy();
-    throw notReached(hop, error);
+    throw toHopError(hop, error);
   }
 }

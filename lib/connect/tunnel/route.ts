@@ -3,9 +3,9 @@ import SshConfig from 'ssh-config';
 import { memberName } from '@/lib/base/connection-string';
 import { parseSshTarget, type SshTarget } from '@/lib/base/ssh-target';
 import type { SshSettings } from '@/lib/config/tunnel-schema';
-import { hopFault, isHopFault } from './hop-fault';
+import { hopError, isHopError } from './hop-fault';
 import { knownName, type TrustedHost } from './known-hosts';
-import { configLines, withHome } from './ssh-files';
+import { configLines, expandHome } from './ssh-files';
 
 /** Resolves the jump hosts of a connection and their logins. The console's settings override `~/.ssh/config`. */
 
@@ -32,7 +32,7 @@ function optionsOf({ config }: SshSettings, { host, user }: SshTarget): Options 
       { ignoreCase: true, matchExec: false },
     );
   const applies = (section: string): boolean => 'applies' in compute([section, 'applies yes']);
-  const options = compute(configLines(withHome(config), applies));
+  const options = compute(configLines(expandHome(config), applies));
   return (keyword) => [options[keyword] ?? []].flat();
 }
 
@@ -62,7 +62,7 @@ function hopOf(settings: SshSettings, target: SshTarget, kind: Hop['kind']): Hop
   const user = target.user ?? options('user')[0] ?? localUser();
   const tokens = { '%': '%', d: os.homedir(), h: host, n: target.host, p: port, r: user, u: localUser() };
   const filled = (file: string): string =>
-    withHome(file.replace(/%([%dhnpru])/g, (_, token: keyof typeof tokens) => String(tokens[token])));
+    expandHome(file.replace(/%([%dhnpru])/g, (_, token: keyof typeof tokens) => String(tokens[token])));
   const files = (keyword: string, usual: readonly string[]): string[] =>
     (options(keyword).length > 0 ? options(keyword) : usual).map(filled);
   const { keyFile, knownHosts } = settings;
@@ -76,7 +76,9 @@ function hopOf(settings: SshSettings, target: SshTarget, kind: Hop['kind']): Hop
     label: host === target.host ? address : `${target.host} (${address})`,
     agent: agent && filled(agent),
     keyFiles:
-      keyFile === null ? files('identityfile', usualKeys) : [withHome(keyFile), ...files('identityfile', [])],
+      keyFile === null
+        ? files('identityfile', usualKeys)
+        : [expandHome(keyFile), ...files('identityfile', [])],
     knownAs: options('hostkeyalias')[0]?.toLowerCase() ?? knownName(host, port),
     knownHosts:
       knownHosts === null
@@ -84,7 +86,7 @@ function hopOf(settings: SshSettings, target: SshTarget, kind: Hop['kind']): Hop
             ...files('userknownhostsfile', ['~/.ssh/known_hosts']),
             ...files('globalknownhostsfile', ['/etc/ssh/ssh_known_hosts']),
           ]
-        : [withHome(knownHosts)],
+        : [expandHome(knownHosts)],
   };
 }
 
@@ -105,8 +107,8 @@ function configured<T>({ host }: SshTarget, read: () => T): T {
   try {
     return read();
   } catch (error) {
-    if (isHopFault(error)) throw error;
-    throw hopFault({ kind: 'host', label: host }, 'configuration', { why: (error as Error).message });
+    if (isHopError(error)) throw error;
+    throw hopError({ kind: 'host', label: host }, 'configuration', { why: (error as Error).message });
   }
 }
 

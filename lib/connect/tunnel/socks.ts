@@ -4,7 +4,7 @@ import type { Way } from '@/lib/client/dialer';
 import { directly } from '@/lib/client/ways';
 import type { SocksSettings } from '@/lib/config/tunnel-schema';
 import { abortable } from './abortable';
-import { hopFault, type NamedHop, notReached, targetFault } from './hop-fault';
+import { hopError, type NamedHop, toHopError, targetError } from './hop-fault';
 
 /** Connects through a SOCKS5 proxy, which also resolves the members' names. */
 export function throughSocks({ proxy, login }: SocksSettings): Way {
@@ -13,7 +13,7 @@ export function throughSocks({ proxy, login }: SocksSettings): Way {
   return async (target, { withinMs, signal }) => {
     const { SocksClient } = await import('socks');
     const socket = (await direct(proxy, { withinMs, signal }).catch((error: unknown) =>
-      Promise.reject(notReached(hop, error)),
+      Promise.reject(toHopError(hop, error)),
     )) as Socket;
     try {
       const connecting = SocksClient.createConnection({
@@ -27,13 +27,13 @@ export function throughSocks({ proxy, login }: SocksSettings): Way {
     } catch (error) {
       const hasGreeted = socket.bytesRead > 0;
       socket.destroy();
-      if (signal.aborted) throw hasGreeted ? signal.reason : hopFault(hop, 'silent');
+      if (signal.aborted) throw hasGreeted ? signal.reason : hopError(hop, 'silent');
       // Only the message is used: the library's error also holds the password.
       const { message } = error as Error;
-      if (/authentication/i.test(message)) throw hopFault(hop, 'proxyLogin');
-      if (/NotAllowed/.test(message)) throw hopFault(hop, 'proxyRule', { target: memberName(target) });
-      if (!hasGreeted || /invalid/i.test(message)) throw hopFault(hop, 'closed', { why: message });
-      throw targetFault(hop, message);
+      if (/authentication/i.test(message)) throw hopError(hop, 'proxyLogin');
+      if (/NotAllowed/.test(message)) throw hopError(hop, 'proxyRule', { target: memberName(target) });
+      if (!hasGreeted || /invalid/i.test(message)) throw hopError(hop, 'closed', { why: message });
+      throw targetError(hop, message);
     }
   };
 }

@@ -2,14 +2,14 @@ import { existsSync, readdirSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { readTextFile } from '@/lib/store/files/text-file';
-import { fitsWildcard } from './wildcard';
+import { matchesWildcard } from './wildcard';
 
 const includeDepthMax = 16;
 
-export const withHome = (file: string): string => file.replace(/^~(?=$|[/\\])/, () => os.homedir());
+export const expandHome = (file: string): string => file.replace(/^~(?=$|[/\\])/, () => os.homedir());
 
 /** Returns null if the file does not exist. */
-export function readIfThere(file: string): string | null {
+export function readIfExists(file: string): string | null {
   try {
     return readTextFile(file).replace(/\r\n?/g, '\n');
   } catch (error) {
@@ -23,7 +23,7 @@ function filesLike(pattern: string): string[] {
   const [folder, name] = [path.dirname(pattern), path.basename(pattern)];
   if (!existsSync(folder)) return [];
   return readdirSync(folder, { withFileTypes: true })
-    .filter((entry) => !entry.isDirectory() && fitsWildcard(name, entry.name))
+    .filter((entry) => !entry.isDirectory() && matchesWildcard(name, entry.name))
     .map((entry) => `${folder}${path.sep}${entry.name}`)
     .sort();
 }
@@ -36,7 +36,7 @@ export function configLines(file: string, applies: (section: string) => boolean,
   if (depth > includeDepthMax)
     throw new Error(`${file} is included more than ${includeDepthMax} levels deep`);
   let section = 'Host *';
-  return (readIfThere(file) ?? '').split('\n').flatMap((raw) => {
+  return (readIfExists(file) ?? '').split('\n').flatMap((raw) => {
     const line = raw.trim();
     if (/^(host|match)[\s=]/i.test(line)) section = line;
     // The parser would run nslookup for this keyword, which blocks the console.
@@ -45,8 +45,8 @@ export function configLines(file: string, applies: (section: string) => boolean,
     if (names === undefined) return [line];
     if (!applies(section)) return [];
     return [...names.matchAll(/"([^"]*)"|(\S+)/g)]
-      .map(([, quoted, bare]) => withHome(quoted ?? bare ?? ''))
-      .flatMap((name) => filesLike(path.isAbsolute(name) ? name : withHome(`~/.ssh/${name}`)))
+      .map(([, quoted, bare]) => expandHome(quoted ?? bare ?? ''))
+      .flatMap((name) => filesLike(path.isAbsolute(name) ? name : expandHome(`~/.ssh/${name}`)))
       .flatMap((included) => [...configLines(included, applies, depth + 1), section]);
   });
 }

@@ -1,9 +1,9 @@
 import type { Way } from '@/lib/client/dialer';
 import { runAfter } from '@/lib/client/run-after';
 import { abortable } from './abortable';
-import { hopFault, type HopFault, notReached } from './hop-fault';
-import { Jump } from './jump';
-import { logIn } from './login';
+import { hopError, type HopError, toHopError } from './hop-fault';
+import { JumpConnection } from './jump';
+import { sshLogIn } from './login';
 import type { Hop } from './route';
 
 /** One SSH connection through a chain of jump hosts. It opens on first use, and again after it was lost. */
@@ -13,9 +13,9 @@ export const loginMs = 15_000;
 const pauseMs = { first: 1_000, longest: 30_000 };
 
 export class SshTunnel {
-  private jumps: Jump[] = [];
-  private opening: Promise<Jump> | null = null;
-  private failed: { readonly fault: HopFault; readonly until: number; readonly pause: number } | null = null;
+  private jumps: JumpConnection[] = [];
+  private opening: Promise<JumpConnection> | null = null;
+  private failed: { readonly fault: HopError; readonly until: number; readonly pause: number } | null = null;
   private attempt = new AbortController();
 
   constructor(
@@ -29,43 +29,44 @@ export class SshTunnel {
     return this.jumps.at(-1)?.channels.size ?? 0;
   }
 
-  readonly way: Way = async (target, { withinMs, signal }) => {
-    let callOff = (): void => {};
+  readonly transport: Way = async (target, { withinMs, signal }) => {
+    let cancelTimer = (): void => {};
     try {
       const last = await abortable(this.open(), signal);
       // If a channel does not open, only a ping shows whether a jump host hangs or the member's host is down.
-      callOff = runAfter(withinMs / 4, () => this.jumps.forEach((jump) => jump.ping()));
+      cancelTimer = runAfter(withinMs / 4, () => this.jumps.forEach((jump) => jump.ping()));
       return await last.forward(target, signal);
     } catch (error) {
       if (error !== signal.reason) throw error;
-      const silent = this.jumps.find(({ owesAnswer }) => owesAnswer)?.hop ?? this.hops[this.jumps.length];
-      throw silent === undefined ? error : (this.failed?.fault ?? hopFault(silent, 'silent'));
+      const silent =
+        this.jumps.find(({ isPingPending }) => isPingPending)?.hop ?? this.hops[this.jumps.length];
+      throw silent === undefined ? error : (this.failed?.fault ?? hopError(silent, 'silent'));
     } finally {
-      callOff();
+      cancelTimer();
     }
   };
 
-  private open(): Promise<Jump> {
+  private open(): Promise<JumpConnection> {
     if (this.failed !== null && performance.now() < this.failed.until)
       return Promise.reject(this.failed.fault);
     this.opening ??= this.connect();
     return this.opening;
   }
 
-  private async connect(): Promise<Jump> {
+  private async connect(): Promise<JumpConnection> {
     const attempt = (this.attempt = new AbortController());
     for (const hop of this.hops) {
-      const callOff = runAfter(loginMs, () => attempt.abort(hopFault(hop, 'silent')));
+      const cancelTimer = runAfter(loginMs, () => attempt.abort(hopError(hop, 'silent')));
       try {
         await this.add(hop, attempt.signal);
       } catch (error) {
         const pause = Math.min(pauseMs.longest, this.failed === null ? pauseMs.first : this.failed.pause * 2);
-        const fault = notReached(hop, attempt.signal.reason ?? error);
+        const fault = toHopError(hop, attempt.signal.reason ?? error);
         this.failed = { fault, pause, until: performance.now() + pause };
         if (this.attempt === attempt) this.close();
         throw fault;
       } finally {
-        callOff();
+        cancelTimer();
       }
     }
     this.failed = null;
@@ -75,14 +76,14 @@ export class SshTunnel {
   private async add(hop: Hop, signal: AbortSignal): Promise<void> {
     const before = this.jumps.at(-1);
     const open = () => before?.forward(hop, signal) ?? this.first(hop, { withinMs: loginMs, signal });
-    const jump = new Jump(hop, await logIn(hop, open, this.passphrase, signal));
+    const jump = new JumpConnection(hop, await sshLogIn(hop, open, this.passphrase, signal));
     this.jumps.push(jump);
     jump.onClose(() => {
-      if (this.jumps.includes(jump)) this.close(hopFault(hop, 'closed', { why: 'connection lost' }));
+      if (this.jumps.includes(jump)) this.close(hopError(hop, 'closed', { why: 'connection lost' }));
     });
   }
 
-  close(why?: HopFault): void {
+  close(why?: HopError): void {
     this.attempt.abort(why);
     this.opening = null;
     for (const jump of this.jumps.splice(0).reverse()) jump.close();

@@ -10,28 +10,28 @@ import { SshTunnel } from './ssh-tunnel';
 /** Connects through a cluster's SOCKS5 proxy and jump hosts. Members with the same route share one SSH connection. */
 
 /** The SSH configuration is read again after this time. */
-const routeKeptMs = 10_000;
+const routeTtlMs = 10_000;
 
 export class Tunnels {
   private readonly first: Way;
-  private readonly routes = new LRUCache<string, readonly Hop[]>({ max: 1_000, ttl: routeKeptMs });
+  private readonly routes = new LRUCache<string, readonly Hop[]>({ max: 1_000, ttl: routeTtlMs });
   private readonly open = new Map<string, SshTunnel>();
 
   constructor(private readonly cluster: Pick<ClusterSettings, 'members' | 'ssh' | 'socks5'>) {
     this.first = cluster.socks5 === null ? directly() : throughSocks(cluster.socks5);
   }
 
-  readonly way: Way = async (target, how) => this.wayTo(target.host)(target, how);
+  readonly transport: Way = async (target, how) => this.transportTo(target.host)(target, how);
 
   /** Returns the transport for connections to this host. */
-  wayTo(host: string): Way {
+  transportTo(host: string): Way {
     const hops = this.routeTo(host);
     if (hops.length === 0) return this.first;
     const key = JSON.stringify(hops);
     const tunnel =
       this.open.get(key) ?? new SshTunnel(hops, this.cluster.ssh?.passphrase?.reveal(), this.first);
     this.open.set(key, tunnel);
-    return tunnel.way;
+    return tunnel.transport;
   }
 
   private routeTo(host: string): readonly Hop[] {

@@ -1,5 +1,5 @@
 /** Matches an OpenSSH pattern, in which `*` is any text and `?` is one character. */
-export function fitsWildcard(pattern: string, text: string): boolean {
+export function matchesWildcard(pattern: string, text: string): boolean {
   const source = pattern
     .replace(/[.+^${}()|[\]\\]/g, '\\$&')
     .replaceAll('?', '.')

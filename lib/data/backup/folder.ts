@@ -70,7 +70,7 @@ const reasons: Readonly<Record<string, (folder: string) => string>> = {
 };
 
 /** Converts a disk error to a readable BackupError. Returns other errors unchanged. */
-export function folderFault(error: unknown, folder: string): unknown {
+export function toFolderError(error: unknown, folder: string): unknown {
   const reason = reasons[(error as NodeJS.ErrnoException | null)?.code ?? ''];
   return reason === undefined ? error : new BackupError(reason(folder));
 }
@@ -90,7 +90,7 @@ export async function listBackups(folder: string, mark: string | null): Promise<
       .flatMap(({ bytes, ...file }) => (bytes === null ? [] : [{ ...file, bytes }]))
       .sort((a, b) => b.at - a.at);
   } catch (error) {
-    throw folderFault(error, folder);
+    throw toFolderError(error, folder);
   }
 }
 
@@ -104,7 +104,7 @@ async function sizeOf(file: string): Promise<number | null> {
 }
 
 /** Returns the files to delete, from a list that is newest first. The newest complete backup is always kept. */
-export function surplusOf<File extends Pick<StoredBackup, 'complete'>>(
+export function surplusBackupsOf<File extends Pick<StoredBackup, 'complete'>>(
   files: readonly File[],
   keep: number,
 ): File[] {

@@ -1,4 +1,4 @@
-import { pathFault } from '@/lib/protocol/path';
+import { pathError } from '@/lib/protocol/path';
 import { BackupError } from './error';
 
 /**
@@ -6,7 +6,7 @@ import { BackupError } from './error';
  * slash it would name a sibling of the root: `/app` and `db` give `/appdb`.
  */
 export function requireLinePath(path: string, line: number): string {
-  const fault = path === '' ? null : pathFault(path);
+  const fault = path === '' ? null : pathError(path);
   if (fault === null) return path;
   throw new BackupError(`${JSON.stringify(path.slice(0, 200))} is not a valid path: ${fault}`, line);
 }

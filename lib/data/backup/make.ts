@@ -6,7 +6,7 @@ import { pipeline } from 'node:stream/promises';
 import { BackupError } from './error';
 import {
   backupFileName,
-  folderFault,
+  toFolderError,
   removeAbandoned,
   syncFolder,
   unfinishedExtension,
@@ -14,10 +14,10 @@ import {
   type StoredBackup,
 } from './folder';
 import type { BackupHead } from './format';
-import { packed } from './pack';
+import { gzipText } from './pack';
 import { openBackup } from './read';
 import type { MaskedCount } from './subtrees';
-import { backupText, type BackupSource, type BackupTold } from './write';
+import { backupText, type BackupSource, type BackupProgress } from './write';
 
 /**
  * Writes one backup of a cluster to a folder. The file gets its final name only after it is complete, flushed and
@@ -28,10 +28,10 @@ export interface MadeBackup extends StoredBackup {
   readonly nodes: number;
 }
 
-export type ToldOfSubtrees = BackupTold & MaskedCount;
+export type SubtreeBackupProgress = BackupProgress & MaskedCount;
 
 /** Counts the znodes that could not be read, or only in part. */
-export const lackingIn = ({ unread, masked }: ToldOfSubtrees): number => unread + masked;
+export const incompleteCountOf = ({ unread, masked }: SubtreeBackupProgress): number => unread + masked;
 
 /** Znodes may hold secrets. */
 const fileMode = 0o600;
@@ -58,7 +58,7 @@ export async function writeBackupFile(
   folder: string,
   nameOf: () => string,
   source: BackupSource,
-  told: BackupTold,
+  progress: BackupProgress,
 ): Promise<string> {
   const unfinished = path.join(
     /* turbopackIgnore: true */ folder,
@@ -66,18 +66,18 @@ export async function writeBackupFile(
   );
   try {
     const disk = createWriteStream(unfinished, { flags: 'wx', mode: fileMode, flush: true });
-    await pipeline(packed(backupText(source, told)), disk);
-    if (told.nodes === 0) throw new BackupError('no znode could be read: check the credentials');
+    await pipeline(gzipText(backupText(source, progress)), disk);
+    if (progress.nodes === 0) throw new BackupError('no znode could be read: check the credentials');
     const read = await checkBackup(unfinished);
-    if (read.nodes !== told.nodes || read.unread !== told.unread)
-      throw new BackupError(`the saved file has ${read.nodes} znodes, but ${told.nodes} were written`);
+    if (read.nodes !== progress.nodes || read.unread !== progress.unread)
+      throw new BackupError(`the saved file has ${read.nodes} znodes, but ${progress.nodes} were written`);
     const name = nameOf();
     await rename(unfinished, path.join(/* turbopackIgnore: true */ folder, name));
     await syncFolder(folder);
     return name;
   } catch (error) {
     await unlink(unfinished).catch(() => undefined);
-    throw folderFault(error, folder);
+    throw toFolderError(error, folder);
   }
 }
 
@@ -86,15 +86,15 @@ export async function makeBackup(
   folder: string,
   owner: BackupOwner,
   source: BackupSource,
-  told: ToldOfSubtrees,
+  progress: SubtreeBackupProgress,
 ): Promise<MadeBackup> {
   const began = Date.now();
   await removeAbandoned(folder, owner.mark, began).catch((error: unknown) => {
-    throw folderFault(error, folder);
+    throw toFolderError(error, folder);
   });
-  const nameOf = (): string => backupFileName(owner, began, lackingIn(told) === 0);
-  const name = await writeBackupFile(folder, nameOf, source, told);
+  const nameOf = (): string => backupFileName(owner, began, incompleteCountOf(progress) === 0);
+  const name = await writeBackupFile(folder, nameOf, source, progress);
   const { size } = await stat(path.join(/* turbopackIgnore: true */ folder, name));
   const at = Math.floor(began / 1_000) * 1_000;
-  return { name, at, bytes: size, complete: lackingIn(told) === 0, nodes: told.nodes };
+  return { name, at, bytes: size, complete: incompleteCountOf(progress) === 0, nodes: progress.nodes };
 }

@@ -61,7 +61,7 @@ function headOf(json: { format?: unknown; version?: unknown }, line: number): Ba
   throw new BackupError('it is not a Zoodeck backup', line);
 }
 
-class Reading {
+class BackupParser {
   private readonly hash = createHash('sha256');
   private nodes = 0;
   private unread = 0;
@@ -103,8 +103,8 @@ class Reading {
     const { data } = end;
     if (!data.end) throw new BackupError(`it was cut off after ${data.nodes} znodes: ${data.why}`);
     if (data.nodes !== this.nodes || data.unread !== this.unread) {
-      const told = data.nodes + data.unread;
-      throw new BackupError(`it has ${this.nodes + this.unread} znodes, and its last line says ${told}`);
+      const expected = data.nodes + data.unread;
+      throw new BackupError(`it has ${this.nodes + this.unread} znodes, and its last line says ${expected}`);
     }
     if (this.head?.version === 1) {
       const named = data.unreadablePaths ?? [];
@@ -121,13 +121,13 @@ class Reading {
 
 export async function openBackup(file: Chunks): Promise<Backup> {
   const lines = linesOf(file);
-  const reading = new Reading();
+  const parser = new BackupParser();
   let first: BackupBatch = { nodes: [], unread: [] };
   try {
-    while (reading.head === null) {
+    while (parser.head === null) {
       const { done, value } = await lines.next();
       if (done === true) throw new BackupError('it is empty');
-      first = reading.add(value);
+      first = parser.add(value);
     }
   } catch (error) {
     await lines.return(undefined);
@@ -136,13 +136,13 @@ export async function openBackup(file: Chunks): Promise<Backup> {
   async function* batches(): AsyncGenerator<BackupBatch> {
     try {
       yield first;
-      for await (const some of lines) yield reading.add(some);
-      if (!reading.hasEnded) throw new BackupError('its end is missing: it was cut off');
+      for await (const some of lines) yield parser.add(some);
+      if (!parser.hasEnded) throw new BackupError('its end is missing: it was cut off');
     } finally {
       await lines.return(undefined);
     }
   }
-  return { head: reading.head, batches: batches(), isUnreadKnown: () => reading.isUnreadKnown };
+  return { head: parser.head, batches: batches(), isUnreadKnown: () => parser.isUnreadKnown };
 }
 
 /** Returns the JSON object in the first line of a file, or null. The rest of the file may be missing. */

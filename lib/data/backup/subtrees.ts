@@ -1,6 +1,6 @@
 import { hiddenDigest } from '@/lib/protocol/acl';
 import { topmost } from '@/lib/data/subtree/roots';
-import { walkTree, type TreeReader, type Walked } from '@/lib/data/subtree/walk';
+import { walkTree, type TreeReader, type WalkedZnode } from '@/lib/data/subtree/walk';
 import { BackupError } from './error';
 
 /** Counts znodes whose ACL has digests that members hide from these credentials. They cannot be restored exactly. */
@@ -12,16 +12,16 @@ export interface MaskedCount {
  * Yields the znodes to back up, without the members' system znodes. Throws at the end if a root does not exist, because
  * an empty backup would look like a good one.
  */
-export async function* backedUp(
+export async function* walkForBackup(
   reader: TreeReader,
   paths: readonly string[],
-  told: MaskedCount,
-): AsyncGenerator<readonly Walked[]> {
+  counts: MaskedCount,
+): AsyncGenerator<readonly WalkedZnode[]> {
   const roots = topmost(paths);
   const missing = new Set(roots);
   for await (const nodes of walkTree(reader, roots, { acl: true, data: true, withoutSystem: true })) {
     if (missing.size > 0) for (const { path } of nodes) missing.delete(path);
-    for (const { acl } of nodes) if (acl !== null && hiddenDigest(acl) !== null) told.masked += 1;
+    for (const { acl } of nodes) if (acl !== null && hiddenDigest(acl) !== null) counts.masked += 1;
     yield nodes;
   }
   const [first] = missing;

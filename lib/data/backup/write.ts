@@ -1,14 +1,14 @@
 import { createHash } from 'node:crypto';
 import { aclView } from '@/lib/protocol/acl';
 import { nodeKindOf } from '@/lib/protocol/owners';
-import type { Walked } from '@/lib/data/subtree/walk';
+import type { WalkedZnode } from '@/lib/data/subtree/walk';
 import { backupVersion, type BackupNode } from './format';
 
 /** Text is yielded in parts of about this length. Otherwise a batch of large values would be in memory several times. */
 const partChars = 262_144;
 
 /** Counters that are updated while a backup is written. */
-export interface BackupTold {
+export interface BackupProgress {
   nodes: number;
   unread: number;
   /** The total size of the values. */
@@ -19,9 +19,9 @@ export interface BackupSource {
   readonly cluster: string;
   /** The nearest common ancestor of all roots. */
   readonly root: string;
-  readonly nodes: AsyncIterable<readonly Walked[]>;
+  readonly nodes: AsyncIterable<readonly WalkedZnode[]>;
   /** Describes a failure while reading, for the last line of the file. If this is absent, the error is thrown. */
-  readonly whyCut?: (error: unknown) => string;
+  readonly describeFailure?: (error: unknown) => string;
 }
 
 /** Returns the path relative to the root, which is empty for the root itself. */
@@ -30,13 +30,13 @@ export function pathBelow(path: string, root: string): string {
 }
 
 /** Returns the fields for a znode's kind. A plain persistent znode has none. */
-export function kindFields(stat: Walked['stat']): Pick<BackupNode, 'ephemeral' | 'container' | 'ttlMs'> {
+export function kindFields(stat: WalkedZnode['stat']): Pick<BackupNode, 'ephemeral' | 'container' | 'ttlMs'> {
   const kind = nodeKindOf(stat?.ephemeralOwner ?? 0n);
   if (kind.kind === 'ttl') return { ttlMs: kind.ttlMs };
   return kind.kind === 'persistent' ? {} : { [kind.kind]: true };
 }
 
-function nodeOf({ path, stat, data, acl }: Walked, root: string): BackupNode {
+function nodeOf({ path, stat, data, acl }: WalkedZnode, root: string): BackupNode {
   return {
     path: pathBelow(path, root),
     data: data === null ? null : data.toString('base64'),
@@ -47,7 +47,7 @@ function nodeOf({ path, stat, data, acl }: Walked, root: string): BackupNode {
 }
 
 /** Streams the uncompressed text of a backup, and updates `progress`. */
-export async function* backupText(source: BackupSource, told: BackupTold): AsyncGenerator<string> {
+export async function* backupText(source: BackupSource, progress: BackupProgress): AsyncGenerator<string> {
   const { cluster, root } = source;
   const hash = createHash('sha256');
   const line = (record: object): string => {
@@ -56,12 +56,12 @@ export async function* backupText(source: BackupSource, told: BackupTold): Async
     return text;
   };
   yield line({ format: 'zoodeck', version: backupVersion, cluster, root, at: new Date().toISOString() });
-  const counts = () => ({ nodes: told.nodes, unread: told.unread });
+  const counts = () => ({ nodes: progress.nodes, unread: progress.unread });
   try {
     for await (const nodes of source.nodes) {
       for (const { readable, data } of nodes) {
-        told[readable ? 'nodes' : 'unread'] += 1;
-        told.bytes += data?.byteLength ?? 0;
+        progress[readable ? 'nodes' : 'unread'] += 1;
+        progress.bytes += data?.byteLength ?? 0;
       }
       let part = '';
       for (const node of nodes) {
@@ -73,8 +73,8 @@ export async function* backupText(source: BackupSource, told: BackupTold): Async
       if (part !== '') yield part;
     }
   } catch (error) {
-    if (source.whyCut === undefined) throw error;
-    yield `${JSON.stringify({ end: false, ...counts(), why: source.whyCut(error) })}\n`;
+    if (source.describeFailure === undefined) throw error;
+    yield `${JSON.stringify({ end: false, ...counts(), why: source.describeFailure(error) })}\n`;
     return;
   }
   yield `${JSON.stringify({ end: true, ...counts(), sha256: hash.digest('hex') })}\n`;

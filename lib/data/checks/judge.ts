@@ -2,29 +2,29 @@ import pMap from 'p-map';
 import { pathPattern } from '@/lib/access/path-pattern';
 import type { Check } from '@/lib/api/checks';
 import { formatDuration } from '@/lib/base/format';
-import type { Words } from '@/lib/base/words';
+import type { LocalizedText } from '@/lib/base/words';
 import { localize } from '@/lib/i18n/localize';
 import type { Stat } from '@/lib/protocol/data';
 import { isSystem, joinPath } from '@/lib/protocol/path';
 import { counterpart, parseAge, parseCount, parseSameAs } from '@/lib/api/check-grammar';
 import { firstDifference, missingAt } from './same';
-import { type CheckedTree, Unread } from './tree';
+import { type CheckedTree, UnreadableError } from './tree';
 
-export interface Finding {
+export interface CheckFinding {
   readonly path: string;
-  readonly is: Words;
+  readonly is: LocalizedText;
   readonly isUnread: boolean;
 }
 
-export interface Verdict {
+export interface CheckVerdict {
   readonly total: number;
   readonly wrong: number;
   readonly unread: number;
   /** The first `findingsMax` findings. Failing znodes come before unreadable ones. */
-  readonly findings: readonly Finding[];
+  readonly findings: readonly CheckFinding[];
 }
 
-export interface Surroundings {
+export interface CheckContext {
   readonly tree: CheckedTree;
   readonly treeOf: (cluster: string) => CheckedTree;
   readonly now: number;
@@ -34,14 +34,17 @@ const findingsMax = 20;
 const matchesMax = 5_000;
 const together = { concurrency: 20 };
 
-const missing = (path: string): Words => localize('checks.missing', { path });
+const missing = (path: string): LocalizedText => localize('checks.missing', { path });
 
-async function findingAt(path: string, judge: () => Promise<Words | null>): Promise<Finding[]> {
+async function findingAt(
+  path: string,
+  evaluateCheck: () => Promise<LocalizedText | null>,
+): Promise<CheckFinding[]> {
   try {
-    const is = await judge();
+    const is = await evaluateCheck();
     return is === null ? [] : [{ path, is, isUnread: false }];
   } catch (error) {
-    if (!(error instanceof Unread)) throw error;
+    if (!(error instanceof UnreadableError)) throw error;
     return [{ path, is: error.words, isUnread: true }];
   }
 }
@@ -50,20 +53,20 @@ async function findingAt(path: string, judge: () => Promise<Words | null>): Prom
 async function expand(
   { path, expect }: Check,
   tree: CheckedTree,
-): Promise<{ paths: string[]; findings: Finding[] }> {
+): Promise<{ paths: string[]; findings: CheckFinding[] }> {
   const { names } = pathPattern(path);
-  const findings: Finding[] = [];
+  const findings: CheckFinding[] = [];
   let paths = ['/'];
   for (const [depth, name] of names.entries()) {
     const parents = paths;
     paths = name === null ? [] : parents.map((parent) => joinPath(parent, name));
     if (name !== null) continue;
-    const list = async (parent: string): Promise<Words | null> => {
+    const list = async (parent: string): Promise<LocalizedText | null> => {
       const stat = await tree.stat(parent);
       if (stat === null) return expect.exists === false ? null : missing(parent);
       const requireRoom = (count: number): void => {
         if (paths.length + count <= matchesMax) return;
-        throw new Unread(parent, localize('checks.why.matchLimit', { max: matchesMax }));
+        throw new UnreadableError(parent, localize('checks.why.matchLimit', { max: matchesMax }));
       };
       requireRoom(1);
       const children = (await tree.children(parent, stat)).map((child) => joinPath(parent, child));
@@ -80,12 +83,12 @@ async function expand(
   return { paths, findings };
 }
 
-function statFault(
+function statMismatch(
   { children, ageBelow }: Check['expect'],
   path: string,
   stat: Stat,
   now: number,
-): Words | null {
+): LocalizedText | null {
   const count = stat.numChildren;
   if (children !== undefined && !parseCount(String(children))!(count))
     return localize('checks.childCount', { path, count, expected: children });
@@ -95,25 +98,25 @@ function statFault(
   return localize('checks.tooOld', { path, age: duration, limit: ageBelow });
 }
 
-async function faultAt(
+async function mismatchAt(
   check: Check,
   path: string,
-  { tree, treeOf, now }: Surroundings,
-): Promise<Words | null> {
+  { tree, treeOf, now }: CheckContext,
+): Promise<LocalizedText | null> {
   const { expect } = check;
   const stat = await tree.stat(path);
   if (expect.exists === false) return stat && localize('checks.exists', { path });
   // A child that was deleted after its parent was listed no longer matches.
   const gone = check.path.endsWith('*') ? null : missing(path);
   if (stat === null) return gone;
-  const fault = statFault(expect, path, stat, now);
+  const fault = statMismatch(expect, path, stat, now);
   if (fault !== null) return fault;
   if (expect.value !== undefined) {
     const value = await tree.value(path, stat);
     if (value === null) return gone;
-    if (value.exceedsLimit === true) throw new Unread(path, localize('checks.why.parserLimit'));
-    if (value.text === null) throw new Unread(path, localize('checks.why.notText'));
-    const wrong = await tree.valueFault(path, value.text, expect.value);
+    if (value.exceedsLimit === true) throw new UnreadableError(path, localize('checks.why.parserLimit'));
+    if (value.text === null) throw new UnreadableError(path, localize('checks.why.notText'));
+    const wrong = await tree.valueMismatch(path, value.text, expect.value);
     if (wrong !== null) return wrong;
   }
   if (expect.sameAs === undefined) return null;
@@ -124,19 +127,19 @@ async function faultAt(
   return firstDifference({ tree, path, stat }, { ...other, stat: found }, cluster);
 }
 
-export async function judge(check: Check, surroundings: Surroundings): Promise<Verdict> {
-  const { paths, findings: onTheWay } = await expand(check, surroundings.tree);
+export async function evaluateCheck(check: Check, context: CheckContext): Promise<CheckVerdict> {
+  const { paths, findings: parentFindings } = await expand(check, context.tree);
   const judged = await pMap(
     paths,
-    (path) => findingAt(path, () => faultAt(check, path, surroundings)),
+    (path) => findingAt(path, () => mismatchAt(check, path, context)),
     together,
   );
-  const findings = [...onTheWay, ...judged.flat()].sort(
+  const findings = [...parentFindings, ...judged.flat()].sort(
     (left, right) => Number(left.isUnread) - Number(right.isUnread),
   );
   const unread = findings.filter(({ isUnread }) => isUnread).length;
   return {
-    total: paths.length + onTheWay.length,
+    total: paths.length + parentFindings.length,
     wrong: findings.length - unread,
     unread,
     findings: findings.slice(0, findingsMax),

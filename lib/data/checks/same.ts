@@ -1,4 +1,4 @@
-import type { Words } from '@/lib/base/words';
+import type { LocalizedText } from '@/lib/base/words';
 import { localize } from '@/lib/i18n/localize';
 import type { Stat } from '@/lib/protocol/data';
 import { isSystem, joinPath } from '@/lib/protocol/path';
@@ -15,7 +15,7 @@ export interface Side {
   readonly stat: Stat;
 }
 
-async function lastingChildren({ tree, path, stat }: Side): Promise<Map<string, Side>> {
+async function persistentChildren({ tree, path, stat }: Side): Promise<Map<string, Side>> {
   const children = new Map<string, Side>();
   for (const name of await tree.children(path, stat)) {
     const child = joinPath(path, name);
@@ -25,14 +25,18 @@ async function lastingChildren({ tree, path, stat }: Side): Promise<Map<string, 
   return children;
 }
 
-export const missingAt = (cluster: string, path: string): Words =>
+export const missingAt = (cluster: string, path: string): LocalizedText =>
   localize('checks.missing', { path: `${cluster}:${path}` });
 
-export async function firstDifference(own: Side, other: Side, cluster: string): Promise<Words | null> {
+export async function firstDifference(
+  own: Side,
+  other: Side,
+  cluster: string,
+): Promise<LocalizedText | null> {
   const paths = { path: own.path, other: `${cluster}:${other.path}` };
   const hashOf = async ({ tree, path, stat }: Side) => (await tree.value(path, stat))?.hash;
   if ((await hashOf(own)) !== (await hashOf(other))) return localize('checks.differentValue', paths);
-  const [ours, theirs] = [await lastingChildren(own), await lastingChildren(other)];
+  const [ours, theirs] = [await persistentChildren(own), await persistentChildren(other)];
   for (const [name, child] of ours) {
     const twin = theirs.get(name);
     const difference =

@@ -1,5 +1,5 @@
 import type { ExpectedValue } from '@/lib/api/checks';
-import type { Words } from '@/lib/base/words';
+import type { LocalizedText } from '@/lib/base/words';
 import { localize } from '@/lib/i18n/localize';
 import type { Stat } from '@/lib/protocol/data';
 
@@ -10,7 +10,7 @@ export interface CheckedTree {
   /** Returns null if the znode was deleted in the meantime. */
   value(path: string, stat: Stat): Promise<CheckedValue | null>;
   /** Describes how a value differs from the expectation, or returns null if it matches. */
-  valueFault(path: string, text: string, expected: ExpectedValue): Promise<Words | null>;
+  valueMismatch(path: string, text: string, expected: ExpectedValue): Promise<LocalizedText | null>;
 }
 
 export interface CheckedValue {
@@ -22,10 +22,10 @@ export interface CheckedValue {
 }
 
 /** A znode cannot be read. It never counts as passing. */
-export class Unread extends Error {
-  readonly words: Words;
+export class UnreadableError extends Error {
+  readonly words: LocalizedText;
 
-  constructor(path: string, why: Words | string) {
+  constructor(path: string, why: LocalizedText | string) {
     const words = localize('checks.unreadable', { path, why });
     super(words.en);
     this.words = words;

@@ -1,7 +1,7 @@
 import { findNodeAtLocation, type Node, type ParseError, parseTree } from 'jsonc-parser';
 import type { ExpectedValue } from '@/lib/api/checks';
-import { parseJsonPath } from '@/lib/api/check-grammar';
-import type { Words } from '@/lib/base/words';
+import { parseValuePath } from '@/lib/api/check-grammar';
+import type { LocalizedText } from '@/lib/base/words';
 import { localize } from '@/lib/i18n/localize';
 
 /** Compares a value with the expectation. Numbers stay text, so 64-bit ids keep their digits. */
@@ -29,11 +29,11 @@ const equals = (found: string, wanted: unknown, isJsonNumber: boolean): boolean 
   found === String(wanted) || (isJsonNumber && Number.isInteger(wanted) && Number(found) === wanted);
 
 function compare(
-  subject: Words,
+  subject: LocalizedText,
   found: string,
   { is, isNot, contains }: ExpectedValue,
   isJsonNumber = false,
-): Words | null {
+): LocalizedText | null {
   if (is !== undefined && !equals(found, is, isJsonNumber))
     return localize('checks.unexpected', { subject, found: shown(found), expected: shown(is) });
   if (isNot !== undefined && equals(found, isNot, isJsonNumber))
@@ -43,13 +43,13 @@ function compare(
 }
 
 /** Ignores whitespace and a byte order mark around the value. */
-export function valueFault(path: string, whole: string, expected: ExpectedValue): Words | null {
+export function valueMismatch(path: string, whole: string, expected: ExpectedValue): LocalizedText | null {
   const { json } = expected;
   const text = whole.trim();
   if (json === undefined) return compare(localize('checks.subjects.value', { path }), text, expected);
   const root = jsonOf(text);
   if (root === undefined) return localize('checks.notJson', { path });
-  const node = findNodeAtLocation(root, parseJsonPath(json)!);
+  const node = findNodeAtLocation(root, parseValuePath(json)!);
   if (node === undefined) return localize('checks.noField', { path, field: json });
   const found =
     node.type === 'string' ? String(node.value) : text.slice(node.offset, node.offset + node.length);

@@ -1,4 +1,4 @@
-import type { PlaceRow } from '@/lib/api/comparisons';
+import type { FieldDifferenceRow } from '@/lib/api/comparisons';
 import { edited } from './edits';
 import { canonical, isAttribute, type Field } from './field';
 import { fieldPatternText } from './field-pattern';
@@ -91,7 +91,7 @@ function wordsFor({ left, right }: FieldDifference): readonly [string, string] |
 const isCommon = (word: string): boolean =>
   /^([-+]?[\d.]+[a-z%]{0,3}|true|false|yes|no|on|off|null|.)$/i.test(word) || !/\p{L}/u.test(word);
 
-function rowOf(path: string, difference: FieldDifference, hasDocuments: boolean): PlaceRow {
+function rowOf(path: string, difference: FieldDifference, hasDocuments: boolean): FieldDifferenceRow {
   const {
     names: [index, ...names],
     isPrefix,
@@ -122,7 +122,7 @@ export function fieldDifferences(
   left: Buffer | null,
   right: Buffer | null,
   rules: ValueRules,
-): PlaceRow[] | null {
+): FieldDifferenceRow[] | null {
   const [one, other] = [valueText(left), valueText(right)];
   if (one === null || other === null) return null;
   const first = selectedIn(substituted(one.text, rules)?.text ?? one.text, rules.ignored);

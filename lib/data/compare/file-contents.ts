@@ -28,7 +28,7 @@ export interface FileSide {
 }
 
 const headBytes = 65_536;
-const together = 500;
+const nodesPerPart = 500;
 
 function kindOfBackup({ ephemeral, container, ttlMs }: BackupNode): Pick<Content, 'kind' | 'ttlMs'> {
   if (ephemeral === true) return { kind: 'ephemeral' };
@@ -78,11 +78,11 @@ function* partsOf({ nodes, unread }: ParsedImport): Generator<FilePart> {
     kind: null,
     isImplied: true,
   }));
-  for (let at = 0; at < above.length; at += together)
-    yield { contents: above.slice(at, at + together), unread: [] };
+  for (let at = 0; at < above.length; at += nodesPerPart)
+    yield { contents: above.slice(at, at + nodesPerPart), unread: [] };
   yield { contents: [], unread: (unread ?? ['/']).map((path) => path || '/') };
-  for (let at = 0; at < nodes.length; at += together)
-    yield { contents: nodes.slice(at, at + together).map(contentOf), unread: [] };
+  for (let at = 0; at < nodes.length; at += nodesPerPart)
+    yield { contents: nodes.slice(at, at + nodesPerPart).map(contentOf), unread: [] };
 }
 
 async function parsed(file: string, name: string): Promise<ParsedImport> {

@@ -77,8 +77,8 @@ export interface PlannedLine {
 }
 
 export function planLineText({ op, path, data, ...more }: PlannedLine): string {
-  const said = op === 'create' || op === 'set' ? valueFields(data ?? null) : {};
-  return `${JSON.stringify({ op, path, ...said, ...more })}\n`;
+  const encodedValue = op === 'create' || op === 'set' ? valueFields(data ?? null) : {};
+  return `${JSON.stringify({ op, path, ...encodedValue, ...more })}\n`;
 }
 
 /** Decodes the value of a line to bytes. */

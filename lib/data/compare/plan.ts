@@ -15,20 +15,20 @@ export interface Versions {
 }
 
 /** Why a difference remains: the znode is not known, belongs to a session, has another kind or TTL, or its value cannot be synced. */
-export type StaysWhy = 'unreadable' | 'ephemeral' | 'kind' | SyncRefusal;
+export type NotSyncedReason = 'unreadable' | 'ephemeral' | 'kind' | SyncRefusal;
 
-export interface Brought {
+export interface ZnodeSyncPlan {
   readonly lines: readonly PlannedLine[];
-  readonly stays: StaysWhy | null;
+  readonly stays: NotSyncedReason | null;
   /** The substitutions in the value that is written. */
   readonly substitutions?: readonly Substitution[];
   /** The value has ignored fields of the left side, because the right side has no value yet. */
   readonly copiesIgnored?: boolean;
 }
 
-const stays = (why: StaysWhy): Brought => ({ lines: [], stays: why });
+const stays = (why: NotSyncedReason): ZnodeSyncPlan => ({ lines: [], stays: why });
 
-function created({ path, data, acl, kind, ttlMs, isUnknown }: Content, rules: CompareRules): Brought {
+function created({ path, data, acl, kind, ttlMs, isUnknown }: Content, rules: CompareRules): ZnodeSyncPlan {
   if (isUnknown === true) return stays('unreadable');
   if (kind === 'ephemeral') return stays('ephemeral');
   const value = syncedValue(data, null, rules.forValue(path));
@@ -45,12 +45,12 @@ function created({ path, data, acl, kind, ttlMs, isUnknown }: Content, rules: Co
   return { lines: [line], stays: null, ...notes };
 }
 
-export function broughtOver(
+export function planZnodeSync(
   left: Content | null,
   right: (Content & { readonly versions: Versions }) | null,
   parts: readonly DifferencePart[],
   rules: CompareRules,
-): Brought {
+): ZnodeSyncPlan {
   if (right === null) return left === null ? stays('unreadable') : created(left, rules);
   const { path } = right;
   const { czxid, version, aversion } = right.versions;

@@ -1,4 +1,4 @@
-import { hasPath, pathPattern, patternFault } from '@/lib/access/path-pattern';
+import { patternMatchesPath, pathPattern, pathPatternError } from '@/lib/access/path-pattern';
 import { parseFieldPattern, type FieldPattern } from './field-pattern';
 
 /** The rules of a comparison: ignored paths, ignored fields, and substitutions. Pure. */
@@ -47,10 +47,10 @@ function scopeOf(text: string): Scope {
     throw new RuleError(
       `${text} must begin with /, such as /app/*/host, or with #$., such as #$.server.host.`,
     );
-  const fault = isAny ? null : patternFault(path);
+  const fault = isAny ? null : pathPatternError(path);
   if (fault !== null) throw new RuleError(`${path} is not a valid pattern: ${fault}.`);
   const pattern = isAny ? null : pathPattern(path);
-  const matches = (one: string): boolean => pattern === null || hasPath(pattern, one);
+  const matches = (one: string): boolean => pattern === null || patternMatchesPath(pattern, one);
   if (field === undefined) return { matches, field: null };
   const parsed = parseFieldPattern(field);
   if (parsed === null) throw new RuleError(`${field} must be a field such as $.server.host or $.servers[0].`);

@@ -3,14 +3,20 @@ import { JuteError } from '@/lib/jute/error';
 import { JuteReader } from '@/lib/jute/reader';
 import { JuteWriter } from '@/lib/jute/writer';
 import { readAcl, stat, writeAcl, type Acl } from '@/lib/protocol/data';
-import { recordedKinds, type Image, type KeptDraft, type StoredChange, type StoredImage } from './changes';
+import {
+  recordedKinds,
+  type ZnodeImage,
+  type DraftWithId,
+  type StoredChange,
+  type StoredImage,
+} from './changes';
 
 /**
  * Changes are stored in blocks. The head has everything except values and ACLs, so that listing changes does not read
  * those. A value that several changes in a block share is stored once.
  */
 
-export interface Block {
+export interface HistoryBlock {
   readonly head: Buffer;
   readonly body: Buffer;
 }
@@ -21,7 +27,7 @@ export interface BlockBody {
   readonly acls: readonly (readonly Acl[])[];
 }
 
-export class BlockDamage extends Error {
+export class DamagedBlockError extends Error {
   override readonly name = 'DamagedBlockError';
 }
 
@@ -33,7 +39,7 @@ function readWhole<Result>(bytes: Buffer, packed: boolean, read: (reader: JuteRe
     const plain = packed ? inflateRawSync(bytes, { maxOutputLength: unpackedBytesMax }) : bytes;
     return read(new JuteReader(plain));
   } catch (error) {
-    throw new BlockDamage((error as Error).message, { cause: error });
+    throw new DamagedBlockError((error as Error).message, { cause: error });
   }
 }
 
@@ -54,7 +60,7 @@ class Contents {
   private readonly acls = new Map<readonly Acl[], number>();
   private readonly latest = new Map<string, { mzxid: bigint; value: number }>();
 
-  valueOf(path: string, { stat: { mzxid }, data }: Image): number {
+  valueOf(path: string, { stat: { mzxid }, data }: ZnodeImage): number {
     const known = this.latest.get(path);
     if (known?.mzxid === mzxid && this.values[known.value]?.length === data?.length) return known.value;
     const value = this.values.push(data) - 1;
@@ -77,7 +83,12 @@ class Contents {
   }
 }
 
-function writeImage(writer: JuteWriter, path: string, image: Image | null | undefined, held: Contents): void {
+function writeImage(
+  writer: JuteWriter,
+  path: string,
+  image: ZnodeImage | null | undefined,
+  held: Contents,
+): void {
   if (!image) return writer.int(image === null ? none : unknown);
   writer.int(held.valueOf(path, image));
   writer.int(held.aclOf(image.acl));
@@ -90,7 +101,7 @@ function readImage(reader: JuteReader): StoredImage | null | undefined {
   return { value, acl: reader.int(), stat: stat.read(reader) };
 }
 
-function writeChange(writer: JuteWriter, change: KeptDraft, held: Contents): void {
+function writeChange(writer: JuteWriter, change: DraftWithId, held: Contents): void {
   const start = writer.size;
   writer.int(0);
   writer.ustring(change.path);
@@ -120,7 +131,7 @@ function readChange(reader: JuteReader, path: string): StoredChange {
 }
 
 /** Serializes changes. `packed` compresses them, which is not worthwhile for a block that is soon rewritten. */
-export function writeBlock(changes: readonly KeptDraft[], packed: boolean): Block {
+export function writeBlock(changes: readonly DraftWithId[], packed: boolean): HistoryBlock {
   const held = new Contents();
   const head = new JuteWriter(changes.length * 256);
   head.int(changes.length);
@@ -165,8 +176,8 @@ export function readBody(bytes: Buffer, packed: boolean): BlockBody {
 }
 
 /** Throws DamagedBlockError. */
-export function imageOf({ stat: known, value, acl }: StoredImage, body: BlockBody): Image {
+export function imageOf({ stat: known, value, acl }: StoredImage, body: BlockBody): ZnodeImage {
   const [data, list] = [body.values[value], body.acls[acl]];
-  if (data === undefined || list === undefined) throw new BlockDamage('a value or an ACL is missing');
+  if (data === undefined || list === undefined) throw new DamagedBlockError('a value or an ACL is missing');
   return { stat: known, data, acl: list };
 }

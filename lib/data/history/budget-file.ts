@@ -1,6 +1,6 @@
 import { closeSync, constants, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { Budget, noDebt, type Debt } from './budget';
+import { RecorderBudget, noDebt, type RecorderDebt } from './budget';
 
 /**
  * Persists a recorder's debt across restarts. The file has a fixed size and is overwritten in place, which also works
@@ -11,7 +11,7 @@ const fileBytes = 512;
 
 const fileIn = (folder: string): string => path.join(folder, 'budget.json');
 
-function read(file: string): Debt {
+function read(file: string): RecorderDebt {
   try {
     const stored = JSON.parse(readFileSync(file, 'utf8')) as unknown;
     const { points, atMs, cause, reason } = stored as Record<string, unknown>;
@@ -23,7 +23,7 @@ function read(file: string): Debt {
   }
 }
 
-function write(file: string, debt: Debt): void {
+function write(file: string, debt: RecorderDebt): void {
   const descriptor = openSync(file, constants.O_WRONLY | constants.O_CREAT, 0o600);
   try {
     writeFileSync(descriptor, JSON.stringify(debt).padEnd(fileBytes));
@@ -32,11 +32,11 @@ function write(file: string, debt: Debt): void {
   }
 }
 
-export function openBudget(folder: string, nowMs: () => number, firstPauseMs?: number): Budget {
+export function openBudget(folder: string, nowMs: () => number, firstPauseMs?: number): RecorderBudget {
   const file = fileIn(folder);
   const debt = read(file);
   write(file, debt);
-  return new Budget(debt, (next) => write(file, next), nowMs, firstPauseMs);
+  return new RecorderBudget(debt, (next) => write(file, next), nowMs, firstPauseMs);
 }
 
 /** Call it only while no recorder uses the folder. */

@@ -5,7 +5,7 @@
 
 export type PauseCause = 'slowLink' | 'snapshots';
 
-export interface Debt {
+export interface RecorderDebt {
   /** 1 for each failed attempt, and 0.5 for each snapshot that completed. */
   readonly points: number;
   /** When points were last added, by the console's clock. */
@@ -14,7 +14,7 @@ export interface Debt {
   readonly reason: string;
 }
 
-export const noDebt: Debt = { points: 0, atMs: 0, cause: 'snapshots', reason: '' };
+export const noDebt: RecorderDebt = { points: 0, atMs: 0, cause: 'snapshots', reason: '' };
 
 /** The first pause starts at this debt, and each further point doubles it. */
 const pausingPoints = 2;
@@ -26,9 +26,9 @@ const steadyMs = 5 * 60_000;
 /** A snapshot up to this size costs no more than one large request. */
 const freeBytes = 1 << 20;
 
-export class Budget {
+export class RecorderBudget {
   /** The debt before this connection, and whether the connection has an unfinished snapshot. */
-  private before: Debt;
+  private before: RecorderDebt;
   private isCharged = false;
   private epoch = 0;
   /** The epoch in which the recorder was up to date, if nothing costly happened since. */
@@ -37,21 +37,21 @@ export class Budget {
   private steadySinceMs: number | null = null;
 
   constructor(
-    private debt: Debt,
-    private readonly save: (debt: Debt) => void,
+    private debt: RecorderDebt,
+    private readonly save: (debt: RecorderDebt) => void,
     private readonly nowMs: () => number,
     private readonly firstPauseMs = usualFirstPauseMs,
   ) {
     this.before = debt;
   }
 
-  private set(debt: Debt): void {
+  private set(debt: RecorderDebt): void {
     this.debt = { ...debt, points: Math.min(debt.points, pointsMax) };
     this.save(this.debt);
   }
 
   /** Returns the current pause, or null if the recorder may follow any leader now. */
-  pause(): (Pick<Debt, 'cause' | 'reason'> & { readonly untilMs: number }) | null {
+  pause(): (Pick<RecorderDebt, 'cause' | 'reason'> & { readonly untilMs: number }) | null {
     const nowMs = this.nowMs();
     // A clock that was set back must not lengthen the pause.
     if (this.debt.atMs > nowMs) this.set({ ...this.debt, atMs: nowMs });

@@ -12,7 +12,7 @@ export const recordedKinds = ['create', 'set', 'acl', 'delete', 'sessionEnd', 'g
 export type RecordedKind = (typeof recordedKinds)[number];
 
 /** The state of a znode at one point in time. */
-export interface Image {
+export interface ZnodeImage {
   readonly stat: Stat;
   readonly data: Buffer | null;
   readonly acl: readonly Acl[];
@@ -34,13 +34,13 @@ export interface ChangeFacts {
 /** A change that is not written yet. */
 export interface ChangeDraft extends ChangeFacts {
   /** Null if the znode did not exist, undefined if that is unknown. */
-  readonly before: Image | null | undefined;
-  readonly after: Image | null;
+  readonly before: ZnodeImage | null | undefined;
+  readonly after: ZnodeImage | null;
   /** The number of writes to the same path that were dropped just before this one. */
   readonly thinned?: number;
 }
 
-export interface KeptDraft extends ChangeDraft {
+export interface DraftWithId extends ChangeDraft {
   readonly id: number;
   readonly thinned: number;
 }

@@ -1,5 +1,5 @@
 import type { Db } from '@/lib/store/sqlite/open';
-import { filterOf, mayHave } from './filter';
+import { bloomFilterOf, bloomFilterMayHave } from './filter';
 
 /**
  * A chapter is a run of consecutive packed blocks. Its lookup keys are split into parts, each with its own Bloom
@@ -13,9 +13,9 @@ export const chaptersTable = `CREATE TABLE chapters (
 const blocksOfChapter = 64;
 const parts = 64;
 /** A query with more keys than this uses only the blocks' own filters. */
-const askedMax = 16;
+const queryKeysMax = 16;
 
-const partOf = (place: number): number => place % parts;
+const partOf = (lookupKey: number): number => lookupKey % parts;
 
 /** Groups blocks into chapters as they are written, oldest first. */
 export class ChapterWriter {
@@ -26,7 +26,7 @@ export class ChapterWriter {
   constructor(private readonly db: Db) {}
 
   /** Discards the unfinished chapter, because the next block does not follow its blocks. */
-  startAnew(): void {
+  restart(): void {
     this.blocks = 0;
   }
 
@@ -35,12 +35,12 @@ export class ChapterWriter {
       this.first = first;
       this.places = Array.from({ length: parts }, () => []);
     }
-    for (const place of places) this.places[partOf(place)]!.push(place);
+    for (const lookupKey of places) this.places[partOf(lookupKey)]!.push(lookupKey);
     this.blocks += 1;
     if (this.blocks < blocksOfChapter) return;
     this.blocks = 0;
     const insert = this.db.prepare('INSERT INTO chapters VALUES (?, ?, ?, ?)');
-    for (const [part, some] of this.places.entries()) insert.run(part, this.first, last, filterOf(some));
+    for (const [part, some] of this.places.entries()) insert.run(part, this.first, last, bloomFilterOf(some));
   }
 }
 
@@ -51,27 +51,27 @@ interface ChapterRow {
 }
 
 /** The ids from `from` (inclusive) to `to` (exclusive). */
-export interface Span {
+export interface ChangeIdRange {
   readonly from: number;
   readonly to: number;
 }
 
 /** Returns the id ranges below `before`, newest first, that may have a key of each list. Omits chapters that cannot. */
-export function spansToRead(db: Db, places: readonly (readonly number[])[], before: number): Span[] {
-  const asked = places.filter((some) => some.length <= askedMax);
+export function spansToRead(db: Db, places: readonly (readonly number[])[], before: number): ChangeIdRange[] {
+  const asked = places.filter((some) => some.length <= queryKeysMax);
   const rows = db.prepare('SELECT first, last, places FROM chapters WHERE part = ? AND first < ?');
   const passed = new Map<number, number>();
   for (const some of asked) {
     const possible = new Set<number>();
     const known = new Map<number, number>();
-    for (const place of some)
-      for (const row of rows.all(partOf(place), before) as ChapterRow[]) {
+    for (const lookupKey of some)
+      for (const row of rows.all(partOf(lookupKey), before) as ChapterRow[]) {
         known.set(row.first, row.last);
-        if (mayHave(Buffer.from(row.places), place)) possible.add(row.first);
+        if (bloomFilterMayHave(Buffer.from(row.places), lookupKey)) possible.add(row.first);
       }
     for (const [first, last] of known) if (!possible.has(first)) passed.set(first, last);
   }
-  const spans: Span[] = [];
+  const spans: ChangeIdRange[] = [];
   let to = before;
   for (const [first, last] of [...passed].sort((one, other) => other[0] - one[0])) {
     if (last + 1 < to) spans.push({ from: last + 1, to });

@@ -6,15 +6,15 @@ import type { StoredChange } from './changes';
  */
 
 /** The key for a change of the znode itself. */
-export const ownPlace = (path: string): number => placeNumber(`=${path}`);
+export const ownLookupKey = (path: string): number => hashKey(`=${path}`);
 /** The key for a change of any descendant. */
-export const belowPlace = (path: string): number => placeNumber(`/${path}`);
+export const descendantLookupKey = (path: string): number => hashKey(`/${path}`);
 /** The key for a child that was created or deleted. */
-export const childrenPlace = (path: string): number => placeNumber(`*${path}`);
-export const sessionPlace = (session: bigint): number => placeNumber(`@${session.toString(16)}`);
+export const childrenLookupKey = (path: string): number => hashKey(`*${path}`);
+export const sessionLookupKey = (session: bigint): number => hashKey(`@${session.toString(16)}`);
 
 /** Hashes to 52 bits, which a number holds exactly. */
-function placeNumber(text: string): number {
+function hashKey(text: string): number {
   let high = 0x2c1b3c6d;
   let low = 0x297a2d39;
   for (let index = 0; index < text.length; index += 1) {
@@ -30,7 +30,7 @@ function placeNumber(text: string): number {
 const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/')) || '/';
 
 /** Returns the distinct lookup keys of the changes. */
-export function placesOf(changes: readonly Pick<StoredChange, 'path' | 'kind' | 'session'>[]): number[] {
+export function lookupKeysOf(changes: readonly Pick<StoredChange, 'path' | 'kind' | 'session'>[]): number[] {
   const own = new Set<string>();
   const parents = new Set<string>();
   const sessions = new Set<bigint>();
@@ -48,9 +48,9 @@ export function placesOf(changes: readonly Pick<StoredChange, 'path' | 'kind' | 
       above.add(up);
     }
   return [
-    ...[...own].map(ownPlace),
-    ...[...above].map(belowPlace),
-    ...[...parents].map(childrenPlace),
-    ...[...sessions].map(sessionPlace),
+    ...[...own].map(ownLookupKey),
+    ...[...above].map(descendantLookupKey),
+    ...[...parents].map(childrenLookupKey),
+    ...[...sessions].map(sessionLookupKey),
   ];
 }

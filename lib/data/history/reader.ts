@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
-import { BlockDamage, imageOf } from './block';
-import { recordedKinds, type Image, type RecordedKind, type StoredChange } from './changes';
+import { DamagedBlockError, imageOf } from './block';
+import { recordedKinds, type ZnodeImage, type RecordedKind, type StoredChange } from './changes';
 import { Periods, type Period, type PeriodKind } from './periods';
-import { belowPlace, childrenPlace, ownPlace, sessionPlace } from './places';
+import { descendantLookupKey, childrenLookupKey, ownLookupKey, sessionLookupKey } from './places';
 import { kindsMask, Segment, type WholeBlock } from './segment';
 import { listSegments } from './segments';
 
@@ -32,15 +32,15 @@ export interface ReadChange extends StoredChange {
 }
 
 export interface Images {
-  readonly before: Image | null | undefined;
-  readonly after: Image | null;
+  readonly before: ZnodeImage | null | undefined;
+  readonly after: ZnodeImage | null;
 }
 
 /** Newest first. All ids from `from` upwards were searched. `isDamaged` means that some could not be read. */
 export type FoundChanges = ReadChange[] & { readonly from: number; readonly isDamaged: boolean };
 
 /** The number of decoded blocks that are cached. */
-const blocksHeld = 8;
+const cachedBlocksMax = 8;
 /** Later than every id and time. */
 const never = Number.MAX_SAFE_INTEGER;
 
@@ -48,14 +48,15 @@ const isBelow = (path: string, top: string): boolean => top === '/' || path.star
 const parentOf = (path: string): string | null =>
   path === '/' ? null : path.slice(0, path.lastIndexOf('/')) || '/';
 
-function placesFor({ path, scope = 'own', znodes, sessions }: HistoryQuery): number[][] {
+function lookupKeysFor({ path, scope = 'own', znodes, sessions }: HistoryQuery): number[][] {
   const places: number[][] = [];
-  if (znodes !== undefined) places.push([...znodes].flatMap((one) => [ownPlace(one), childrenPlace(one)]));
-  if (path !== undefined && scope === 'own') places.push([ownPlace(path)]);
-  if (path !== undefined && scope === 'children') places.push([childrenPlace(path)]);
+  if (znodes !== undefined)
+    places.push([...znodes].flatMap((one) => [ownLookupKey(one), childrenLookupKey(one)]));
+  if (path !== undefined && scope === 'own') places.push([ownLookupKey(path)]);
+  if (path !== undefined && scope === 'children') places.push([childrenLookupKey(path)]);
   if (path !== undefined && scope === 'below' && path !== '/')
-    places.push([ownPlace(path), belowPlace(path)]);
-  if (sessions !== undefined) places.push(sessions.map(sessionPlace));
+    places.push([ownLookupKey(path), descendantLookupKey(path)]);
+  if (sessions !== undefined) places.push(sessions.map(sessionLookupKey));
   return places;
 }
 
@@ -119,7 +120,7 @@ export class HistoryReader {
       untilMs,
       isWanted,
       kinds: kindsMask(kinds),
-      places: placesFor(query),
+      places: lookupKeysFor(query),
     };
     for (const { segment, first } of this.current()) {
       if (first >= before) continue;
@@ -145,7 +146,7 @@ export class HistoryReader {
     try {
       return { before: before && imageOf(before, block.body), after: after && imageOf(after, block.body) };
     } catch (error) {
-      if (error instanceof BlockDamage) return { before: undefined, after: null };
+      if (error instanceof DamagedBlockError) return { before: undefined, after: null };
       throw error;
     }
   }
@@ -156,7 +157,7 @@ export class HistoryReader {
     if (held !== undefined) return held;
     const holder = this.current().find(({ first }) => first <= id);
     const block = holder?.segment.blockWith(id) ?? null;
-    if (block !== null) this.blocks = [block, ...this.blocks].slice(0, blocksHeld);
+    if (block !== null) this.blocks = [block, ...this.blocks].slice(0, cachedBlocksMax);
     return block;
   }
 

@@ -77,7 +77,7 @@ export interface WatchMessage {
 }
 
 /** Consecutive changes of the same kind to one znode. */
-export interface ToldChange {
+export interface RecorderChangeEvent {
   readonly path: string;
   readonly kind: 'created' | 'deleted' | 'dataChanged' | 'childrenChanged' | 'aclChanged';
   /** One zxid per change, oldest first. */
@@ -128,5 +128,5 @@ export type FromRecorder =
       readonly stats: readonly (string | null)[] | null;
     }
   /** `isMissed` means that there were too many changes, and some were omitted. */
-  | { readonly type: 'changed'; readonly changes: readonly ToldChange[]; readonly isMissed: boolean }
+  | { readonly type: 'changed'; readonly changes: readonly RecorderChangeEvent[]; readonly isMissed: boolean }
   | { readonly type: 'failed'; readonly reason: string };

@@ -1,11 +1,11 @@
 import { renameSync, statSync } from 'node:fs';
 import { openDatabase, type Db } from '@/lib/store/sqlite/open';
-import { BlockDamage, readBody, readHead, writeBlock, type BlockBody } from './block';
-import { chaptersTable, ChapterWriter, spansToRead, type Span } from './chapters';
-import { recordedKinds, type KeptDraft, type RecordedKind, type StoredChange } from './changes';
-import { filterOf, mayHave } from './filter';
+import { DamagedBlockError, readBody, readHead, writeBlock, type BlockBody } from './block';
+import { chaptersTable, ChapterWriter, spansToRead, type ChangeIdRange } from './chapters';
+import { recordedKinds, type DraftWithId, type RecordedKind, type StoredChange } from './changes';
+import { bloomFilterOf, bloomFilterMayHave } from './filter';
 import { periodsTable, readPeriods, writePeriods, type Period, type PeriodKind } from './periods';
-import { placesOf } from './places';
+import { lookupKeysOf } from './places';
 import { removeSegment, unfinishedName } from './segments';
 
 /**
@@ -69,15 +69,15 @@ interface HeadRow {
 }
 
 /** The number of blocks whose filters are fetched with one query. */
-const lookedAtTogether = 200;
+const blocksPerQuery = 200;
 const nothing = Buffer.alloc(0);
 
 /** Returns null if the block is damaged, so that the other blocks can still be read. */
-function ifWhole<Result>(read: () => Result): Result | null {
+function unlessDamaged<Result>(read: () => Result): Result | null {
   try {
     return read();
   } catch (error) {
-    if (error instanceof BlockDamage) return null;
+    if (error instanceof DamagedBlockError) return null;
     throw error;
   }
 }
@@ -107,23 +107,23 @@ export class Segment {
 
   // --- writing ----------------------------------------------------------------------------------------------------
 
-  together(work: () => void): void {
+  inTransaction(work: () => void): void {
     this.db.transaction(work)();
   }
 
-  add(changes: readonly KeptDraft[], isOpen: boolean): void {
+  add(changes: readonly DraftWithId[], isOpen: boolean): void {
     const { head, body } = writeBlock(changes, !isOpen);
     const first = changes[0]!.id;
     const times = changes.map(({ atMs }) => atMs);
     const kinds = kindsMask([...new Set(changes.map(({ kind }) => kind))]);
-    const places = isOpen ? [] : placesOf(changes);
+    const places = isOpen ? [] : lookupKeysOf(changes);
     if (!isOpen) this.chapters.add(first, changes.at(-1)!.id, places);
     this.db
       .prepare('INSERT INTO blocks VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)')
       .run(
         ...[first, changes.at(-1)!.id, times.reduce((a, b) => Math.min(a, b))],
         ...[times.reduce((a, b) => Math.max(a, b)), changes.length, kinds, isOpen ? 1 : 0],
-        ...[isOpen ? nothing : filterOf(places), head, body],
+        ...[isOpen ? nothing : bloomFilterOf(places), head, body],
       );
   }
 
@@ -135,7 +135,7 @@ export class Segment {
   dropAfter(id: number): void {
     this.db.prepare('DELETE FROM blocks WHERE first > ?').run(id);
     this.db.prepare('DELETE FROM chapters WHERE last > ?').run(id);
-    this.chapters.startAnew();
+    this.chapters.restart();
   }
 
   /** Returns the first id of each open block. */
@@ -187,16 +187,18 @@ export class Segment {
     }
   }
 
-  private *findWithin({ from, to }: Span, query: BlockQuery): Generator<FoundInBlock> {
+  private *findWithin({ from, to }: ChangeIdRange, query: BlockQuery): Generator<FoundInBlock> {
     const { fromMs, untilMs, kinds, places, isWanted } = query;
     const rows = this.db.prepare(
       `SELECT first, open, places FROM blocks WHERE first < ? AND first >= ? AND toMs >= ? AND fromMs < ? AND (kinds & ?) <> 0
-         ORDER BY first DESC LIMIT ${lookedAtTogether}`,
+         ORDER BY first DESC LIMIT ${blocksPerQuery}`,
     );
     const head = this.db.prepare('SELECT open, head FROM blocks WHERE first = ?');
     const fits = (row: PlacesRow): boolean => {
       const filter = Buffer.from(row.places);
-      return row.open === 1 || places.every((some) => some.some((place) => mayHave(filter, place)));
+      return (
+        row.open === 1 || places.every((some) => some.some((place) => bloomFilterMayHave(filter, place)))
+      );
     };
     // The writer may merge blocks while the reader is suspended.
     for (let below = to; !this.isClosed;) {
@@ -210,11 +212,11 @@ export class Segment {
         const unread = below;
         below = one.first;
         if (row === null) continue;
-        const read = ifWhole(() => readHead(row.head, row.open === 0, isWanted));
+        const read = unlessDamaged(() => readHead(row.head, row.open === 0, isWanted));
         const changes = (read ?? []).filter(({ id }) => id < unread);
         yield { from: one.first, changes, isDamaged: read === null };
       }
-      if (isAsListed && some.length < lookedAtTogether) return;
+      if (isAsListed && some.length < blocksPerQuery) return;
     }
   }
 
@@ -225,7 +227,7 @@ export class Segment {
       .get(id, id) as (HeadRow & { body: Buffer }) | undefined;
     if (row === undefined) return null;
     const packed = row.open === 0;
-    return ifWhole(() => ({ changes: readHead(row.head, packed), body: readBody(row.body, packed) }));
+    return unlessDamaged(() => ({ changes: readHead(row.head, packed), body: readBody(row.body, packed) }));
   }
 
   /** The size on disk, including the write-ahead log. */

@@ -1,4 +1,4 @@
-import type { KeptDraft } from './changes';
+import type { DraftWithId } from './changes';
 
 /**
  * Drops most values of a frequently written path. Within a minute, and between two changes of another kind, it keeps
@@ -11,7 +11,7 @@ const writesMax = 10;
 const minuteMs = 60_000;
 
 /** The fast check: usually no path is busy, and there is nothing to thin. */
-function hasBusyPath(changes: readonly KeptDraft[]): boolean {
+function hasBusyPath(changes: readonly DraftWithId[]): boolean {
   const writes = new Map<string, number>();
   return changes.some(({ kind, path }) => {
     if (kind !== 'set') return false;
@@ -21,13 +21,13 @@ function hasBusyPath(changes: readonly KeptDraft[]): boolean {
   });
 }
 
-const minuteOf = ({ path, atMs }: KeptDraft): string => `${Math.floor(atMs / minuteMs)} ${path}`;
+const minuteOf = ({ path, atMs }: DraftWithId): string => `${Math.floor(atMs / minuteMs)} ${path}`;
 
 /** Returns the runs of consecutive writes to busy paths. */
-function busyRuns(changes: readonly KeptDraft[]): KeptDraft[][] {
+function busyRuns(changes: readonly DraftWithId[]): DraftWithId[][] {
   const totals = new Map<string, number>();
-  const open = new Map<string, KeptDraft[]>();
-  const runs: KeptDraft[][] = [];
+  const open = new Map<string, DraftWithId[]>();
+  const runs: DraftWithId[][] = [];
   for (const change of changes) {
     const key = minuteOf(change);
     if (change.kind === 'gap') open.clear();
@@ -42,8 +42,8 @@ function busyRuns(changes: readonly KeptDraft[]): KeptDraft[][] {
   return runs.filter((run) => totals.get(minuteOf(run[0]!))! > writesMax);
 }
 
-function keptOf(run: readonly KeptDraft[]): Set<KeptDraft> {
-  const [first, last] = [new Map<bigint, KeptDraft>(), new Map<bigint, KeptDraft>()];
+function keptOf(run: readonly DraftWithId[]): Set<DraftWithId> {
+  const [first, last] = [new Map<bigint, DraftWithId>(), new Map<bigint, DraftWithId>()];
   let takeover = run[0]!;
   for (const write of run) {
     if (!first.has(write.session)) first.set(write.session, write);
@@ -55,18 +55,18 @@ function keptOf(run: readonly KeptDraft[]): Set<KeptDraft> {
 
 /** Calls `leftOut` for each dropped write. The next kept write of the same path counts it in `thinned`. */
 export function thinned(
-  changes: readonly KeptDraft[],
-  leftOut: (write: KeptDraft) => void = () => undefined,
-): readonly KeptDraft[] {
+  changes: readonly DraftWithId[],
+  leftOut: (write: DraftWithId) => void = () => undefined,
+): readonly DraftWithId[] {
   if (!hasBusyPath(changes)) return changes;
   const runs = busyRuns(changes);
   const busy = new Set(runs.flat());
   // A transaction that changes other znodes too stays whole, so that it can be undone as one.
   const whole = new Set(changes.filter((change) => !busy.has(change)).map(({ zxid }) => zxid));
-  const outcomes = new Map<KeptDraft, KeptDraft | null>();
+  const outcomes = new Map<DraftWithId, DraftWithId | null>();
   for (const run of runs) {
     const kept = keptOf(run);
-    let dropped: KeptDraft[] = [];
+    let dropped: DraftWithId[] = [];
     for (const write of run) {
       const isKept = kept.has(write) || whole.has(write.zxid);
       outcomes.set(write, isKept ? counting(write, dropped) : null);
@@ -78,7 +78,7 @@ export function thinned(
   return changes.flatMap((change) => (busy.has(change) ? (outcomes.get(change) ?? []) : change));
 }
 
-function counting(write: KeptDraft, dropped: readonly KeptDraft[]): KeptDraft {
+function counting(write: DraftWithId, dropped: readonly DraftWithId[]): DraftWithId {
   if (dropped.length === 0) return write;
   const count = dropped.reduce((sum, one) => sum + one.thinned + 1, write.thinned);
   // The dropped writes cover the time back to the previous change.

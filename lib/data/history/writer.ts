@@ -1,8 +1,8 @@
 import { chmodSync, mkdirSync } from 'node:fs';
 import { formatSessionId } from '@/lib/protocol/session-id';
-import { BlockDamage, imageOf, type BlockBody } from './block';
+import { DamagedBlockError, imageOf, type BlockBody } from './block';
 import { nextChangeId } from './change-ids';
-import type { ChangeDraft, KeptDraft, StoredChange, StoredImage } from './changes';
+import type { ChangeDraft, DraftWithId, StoredChange, StoredImage } from './changes';
 import { LeaderClock } from './leader-clock';
 import { Periods, watchedRoots, type Period } from './periods';
 import { Segment } from './segment';
@@ -67,7 +67,7 @@ export class HistoryWriter {
   private pending: ChangeDraft[] = [];
   private pendingBytes = 0;
   /** Changes that are written but not packed, oldest first. */
-  private open: KeptDraft[] = [];
+  private open: DraftWithId[] = [];
   private openBytes = 0;
   private madeMs: number;
   private written: { position: bigint; knownMs: number } | null;
@@ -92,7 +92,7 @@ export class HistoryWriter {
     const offsetMs = Number(this.segment.state(state.offset) ?? 0);
     this.clock = new LeaderClock(offsetMs, Math.min(this.knownMs ?? 0, nowMs()), (one) => this.note(one));
     this.watch = this.segment.periods('watch').find(({ toMs }) => toMs === null) ?? null;
-    if (this.segment.state(state.tentative) !== null) this.takeBack();
+    if (this.segment.state(state.tentative) !== null) this.rollBack();
     this.setOpen(this.segment.openBlocks().flatMap((first) => readAgain(this.segment, first)));
   }
 
@@ -152,7 +152,7 @@ export class HistoryWriter {
     const isNew =
       this.pending.length + this.periods.size > 0 || position !== written?.position || this.isTentative;
     if (!isNew && knownMs - written!.knownMs < knownEveryMs) return;
-    this.segment.together(() => {
+    this.segment.inTransaction(() => {
       if (this.segment.state(state.began) === null) this.segment.setState(state.began, String(this.nowMs()));
       this.segment.setState(state.position, String(position));
       this.segment.setState(state.known, String(knownMs));
@@ -167,7 +167,7 @@ export class HistoryWriter {
 
   /** Changes added from now on are committed only by the next `flush`. */
   beginTentative(): void {
-    this.segment.together(() => {
+    this.segment.inTransaction(() => {
       this.write();
       this.pack(Infinity);
       this.segment.setState(state.tentative, String(this.lastId));
@@ -177,16 +177,16 @@ export class HistoryWriter {
 
   /** Writes the pending changes to free memory. */
   spill(): void {
-    this.segment.together(() => this.write());
+    this.segment.inTransaction(() => this.write());
   }
 
   /** Discards the changes that were added since `beginTentative`. */
-  takeBack(): void {
+  rollBack(): void {
     this.pending = [];
     this.pendingBytes = 0;
     this.setOpen([]);
     const from = this.segment.state(state.tentative);
-    this.segment.together(() => {
+    this.segment.inTransaction(() => {
       if (from !== null) this.segment.dropAfter(Number(from));
       this.segment.dropState(state.tentative);
     });
@@ -214,7 +214,7 @@ export class HistoryWriter {
     this.segment.add(this.open, true);
   }
 
-  private thinned(changes: readonly KeptDraft[]): readonly KeptDraft[] {
+  private thinned(changes: readonly DraftWithId[]): readonly DraftWithId[] {
     const times = new Map<bigint, { fromMs: number; toMs: number }>();
     const kept = thinned(changes, ({ session, atMs }) => {
       const known = times.get(session);
@@ -227,12 +227,12 @@ export class HistoryWriter {
     return kept;
   }
 
-  private setOpen(changes: readonly KeptDraft[]): void {
+  private setOpen(changes: readonly DraftWithId[]): void {
     this.open = [...changes];
     this.openBytes = changes.reduce((sum, change) => sum + bytesOf(change), 0);
   }
 
-  private identified(change: ChangeDraft): KeptDraft {
+  private identified(change: ChangeDraft): DraftWithId {
     const nowMs = this.nowMs();
     // A clock that was set back must not put later changes into the future.
     this.lastId = nextChangeId(this.lastId, Math.min(change.atMs, nowMs), 'recorder');
@@ -247,9 +247,9 @@ export class HistoryWriter {
     const oldest = this.open[0]?.atMs ?? nowMs;
     const minute = Math.floor(nowMs / minuteMs) * minuteMs;
     const isDue = this.open.length >= worthPacking ? oldest < minute : oldest < nowMs - openAgeMaxMs;
-    if (isDue) this.segment.together(() => this.pack(minute));
-    if (nowMs - this.madeMs > dayMs || this.segment.bytes > this.bounds.bytes * segmentShare) this.turn();
-    this.forget(nowMs);
+    if (isDue) this.segment.inTransaction(() => this.pack(minute));
+    if (nowMs - this.madeMs > dayMs || this.segment.bytes > this.bounds.bytes * segmentShare) this.rotate();
+    this.deleteOldFiles(nowMs);
   }
 
   /** Replaces the open blocks with packed ones for the changes before `untilMs`. */
@@ -262,10 +262,10 @@ export class HistoryWriter {
     if (this.open.length > 0) this.segment.add(this.open, true);
   }
 
-  private turn(): void {
+  private rotate(): void {
     const { written } = this;
     if (written === null || this.segment.span() === null) return;
-    this.segment.together(() => this.pack(Infinity));
+    this.segment.inTransaction(() => this.pack(Infinity));
     const lastMs = this.segment.span()?.toMs ?? 0;
     this.segment.finish();
     this.madeMs = this.nowMs();
@@ -282,7 +282,7 @@ export class HistoryWriter {
     );
   }
 
-  private forget(nowMs: number): void {
+  private deleteOldFiles(nowMs: number): void {
     const files = listSegments(this.folder).filter(({ file }) => file !== this.segment.file);
     let bytes = files.reduce((sum, { file }) => sum + this.closedFile(file).bytes, this.segment.bytes);
     for (const { file } of files) {
@@ -328,8 +328,8 @@ function newestReadable(folder: string): { readonly segment: Segment; readonly f
   return null;
 }
 
-function* inBlocks(changes: readonly KeptDraft[]): Generator<KeptDraft[]> {
-  let block: KeptDraft[] = [];
+function* inBlocks(changes: readonly DraftWithId[]): Generator<DraftWithId[]> {
+  let block: DraftWithId[] = [];
   let bytes = 0;
   for (const change of changes) {
     block.push(change);
@@ -343,18 +343,18 @@ function* inBlocks(changes: readonly KeptDraft[]): Generator<KeptDraft[]> {
 }
 
 /** Returns the changes that an earlier process wrote but did not pack, or none if they are damaged. */
-function readAgain(segment: Segment, first: number): KeptDraft[] {
+function readAgain(segment: Segment, first: number): DraftWithId[] {
   const found = segment.blockWith(first);
   if (found === null) return [];
   try {
     return found.changes.map((change) => draftOf(change, found.body));
   } catch (error) {
-    if (error instanceof BlockDamage) return [];
+    if (error instanceof DamagedBlockError) return [];
     throw error;
   }
 }
 
-function draftOf(change: StoredChange, body: BlockBody): KeptDraft {
+function draftOf(change: StoredChange, body: BlockBody): DraftWithId {
   const image = (stored: StoredImage | null) => stored && imageOf(stored, body);
   return {
     ...change,

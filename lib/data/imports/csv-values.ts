@@ -1,5 +1,5 @@
 import { isUtf8 } from 'node:buffer';
-import { keptCell, keptText } from '@/lib/base/csv-texts';
+import { protectCell, unprotectCell } from '@/lib/base/csv-texts';
 
 /**
  * Converts values to spreadsheet cells and back. A value that is not plain text is written as `base64:…`. A value that
@@ -14,7 +14,7 @@ const partBytes = 23_990;
 
 const prefix = 'base64:';
 // eslint-disable-next-line no-control-regex -- spreadsheets lose these characters
-const unkept = /[\0-\x08\x0b\x0c\x0e-\x1f\x7f]/;
+const controlCharacter = /[\0-\x08\x0b\x0c\x0e-\x1f\x7f]/;
 
 export interface ValueCell {
   readonly value: string;
@@ -26,14 +26,15 @@ export interface ValueCell {
 export function cellsOf(data: Buffer | null): ValueCell[] {
   if (data === null) return [{ value: '', bytes: null }];
   const text = isUtf8(data) ? data.toString('utf8') : null;
-  if (text === null || unkept.test(text) || text.toLowerCase().startsWith(prefix)) return packed(data);
+  if (text === null || controlCharacter.test(text) || text.toLowerCase().startsWith(prefix))
+    return packed(data);
   const cells: ValueCell[] = [];
   for (let at = 0; at < text.length || cells.length === 0;) {
     let end = Math.min(at + partChars, text.length);
     // Do not split a surrogate pair or a CRLF.
     if (end < text.length && /[\ud800-\udbff\r]/.test(text[end - 1]!)) end -= 1;
     const part = text.slice(at, end);
-    cells.push({ value: keptCell(part), bytes: Buffer.byteLength(part) });
+    cells.push({ value: protectCell(part), bytes: Buffer.byteLength(part) });
     at = end;
   }
   return cells;
@@ -50,7 +51,7 @@ function packed(data: Buffer): ValueCell[] {
 
 const shortened = /^-?\d([.,]\d+)?E\+\d+$/;
 /** Spreadsheet error values in English, German, French and Spanish. */
-const failed =
+const errorValue =
   /^(#+|#(NAME\?|VALUE!|REF!|DIV\/0!|N\/A|NUM!|NULL!|SPILL!|WERT!|BEZUG!|NV|ZAHL!|NOM\?|VALEUR!|NOMBRE!|NUL!|¿NOMBRE\?|¡(VALOR|REF|NUM|NULO|DIV\/0)!))$/;
 const date = /^\d{1,4}([./-])\d{1,2}\1\d{1,4}( \d{1,2}:\d\d(:\d\d)?)?$/;
 
@@ -59,7 +60,7 @@ function damageOf(cell: string, bytes: number | null): string | null {
   const shown = JSON.stringify(cell.slice(0, 40));
   if (bytes === Buffer.byteLength(cell)) return null;
   if (shortened.test(cell)) return `a spreadsheet shortened a number to ${shown}`;
-  if (failed.test(cell)) return `a spreadsheet wrote ${shown} in place of the value`;
+  if (errorValue.test(cell)) return `a spreadsheet wrote ${shown} in place of the value`;
   if (cell.length === excelCharsMax)
     return `a spreadsheet cut the value off after ${excelCharsMax} characters`;
   if (bytes !== null && date.test(cell)) return `a spreadsheet may have rewritten the date ${shown}`;
@@ -85,7 +86,7 @@ export function valueOf(cell: string, bytes: number | null): Buffer {
     throw new CellError(
       `${damage}. Format the column as text before you open the file, or write an apostrophe before the value if it is right`,
     );
-  const text = keptText(cell);
+  const text = unprotectCell(cell);
   if (bytes === null || Buffer.byteLength(text) === bytes) return Buffer.from(text);
   // Some spreadsheets remove the apostrophe, convert line endings, or add spaces.
   const lines = text.replaceAll('\r\n', '\n');

@@ -1,9 +1,9 @@
 import { gunzipSync } from 'node:zlib';
 import { encodingOf, isGzip } from '@/lib/data/backup/text-lines';
-import { guessEncoding, isChineseInDisguise } from '@/lib/data/values/encodings';
-import { requireNoOther } from './formats/other-files';
+import { guessEncoding, isMisreadGbk } from '@/lib/data/values/encodings';
+import { rejectKnownFileTypes } from './formats/other-files';
 import { unknownFormat } from './formats/unknown';
-import { importFault } from './imported';
+import { importError } from './imported';
 import { windowsText } from './windows-text';
 
 /** Decodes a text file: gzipped or not, UTF-8 or UTF-16, with or without a BOM, with any line endings. */
@@ -16,7 +16,7 @@ function unpacked(file: Uint8Array): Uint8Array {
     return gunzipSync(file, { maxOutputLength: unpackedBytesMax });
   } catch (error) {
     const tooLarge = (error as NodeJS.ErrnoException).code === 'ERR_BUFFER_TOO_LARGE';
-    throw importFault(
+    throw importError(
       tooLarge ? `it has more than ${unpackedBytesMax} bytes when decompressed` : 'its gzip is damaged',
     );
   }
@@ -34,15 +34,15 @@ function otherText(bytes: Uint8Array, name: string): string {
   const latin = /\.properties(\.gz)?$/i.test(name) ? latinText(bytes) : null;
   if (latin !== null) return latin;
   if (/\.(csv|tsv|txt)(\.gz)?$/i.test(name)) return windowsText(bytes);
-  throw importFault('it is neither UTF-8 nor UTF-16; save it as UTF-8');
+  throw importError('it is neither UTF-8 nor UTF-16; save it as UTF-8');
 }
 
 export function textOf(file: Uint8Array, name = ''): string {
   const bytes = unpacked(file);
-  requireNoOther(bytes);
+  rejectKnownFileTypes(bytes);
   try {
     const text = new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes);
-    if (!isChineseInDisguise(text)) return text;
+    if (!isMisreadGbk(text)) return text;
   } catch {
     // Not UTF-8.
   }

@@ -5,7 +5,7 @@ import type { BackupNode } from '@/lib/data/backup/format';
 import { isBackup, openBackup } from '@/lib/data/backup/read';
 import type { Chunks } from '@/lib/data/backup/text-lines';
 import { isTtlMs } from '@/lib/protocol/owners';
-import { checkedPath, importFault, type ImportNode, type ParsedImport } from './imported';
+import { checkedPath, importError, type ImportNode, type ParsedImport } from './imported';
 import { parseImport, type ParseOptions } from './parse';
 
 /** Reads an import file of any format in parts. */
@@ -38,14 +38,14 @@ export async function wholeOf(file: ImportFile): Promise<Uint8Array> {
   if (typeof file !== 'string') return file;
   const { size } = await stat(file);
   if (size <= wholeBytesMax) return readFile(file);
-  throw importFault(`it has ${size} bytes, and only a backup may have more than ${wholeBytesMax}`);
+  throw importError(`it has ${size} bytes, and only a backup may have more than ${wholeBytesMax}`);
 }
 
 function kindOf({ ephemeral, container, ttlMs }: BackupNode, line: number): Partial<ImportNode> {
   if (ephemeral === true) return { isNot: 'ephemeral' };
   if (container === true) return { kind: { kind: 'container' } };
   if (ttlMs === undefined) return {};
-  if (!isTtlMs(BigInt(ttlMs))) throw importFault(`a znode cannot have a TTL of ${ttlMs} ms`, line);
+  if (!isTtlMs(BigInt(ttlMs))) throw importError(`a znode cannot have a TTL of ${ttlMs} ms`, line);
   return { kind: { kind: 'ttl', ttlMs } };
 }
 

@@ -1,8 +1,8 @@
 import type { AclEntry } from '@/lib/api/common';
 import { ApiError } from '@/lib/api/errors';
-import { jobNodesMax, type LeftWhy } from '@/lib/api/jobs';
+import { jobNodesMax, type PlanSkipReason } from '@/lib/api/jobs';
 import type { NodeKind } from '@/lib/protocol/owners';
-import { pathFault } from '@/lib/protocol/path';
+import { pathError } from '@/lib/protocol/path';
 
 /** The content of an import file, independent of its format. It is untrusted until validated. */
 
@@ -41,10 +41,10 @@ export interface ParsedImport {
   /** The roots of subtrees that the export could not read. Null if some are missing and the file does not list them. */
   readonly unread: readonly string[] | null;
   /** Entries of the file that are skipped, such as .DS_Store. */
-  readonly left?: readonly { readonly path: string; readonly why: LeftWhy }[];
+  readonly left?: readonly { readonly path: string; readonly why: PlanSkipReason }[];
 }
 
-interface FaultPlace {
+interface ErrorContext {
   readonly line?: number | undefined;
   readonly file?: string;
   /** Whether the whole file can be imported as one znode. */
@@ -55,16 +55,16 @@ interface FaultPlace {
 export const storeAsItIs = 'To keep the whole file in one znode, choose “Store the file as it is”';
 
 /** `message` is a clause about the file without a full stop, such as `it is empty`. */
-export function importFault(message: string, line?: number): ApiError {
-  return faultOf(message, { line });
+export function importError(message: string, line?: number): ApiError {
+  return errorOf(message, { line });
 }
 
 /** Creates the error for a file that cannot be converted to znodes, but can be stored as one. */
-export function storeInstead(message: string, line?: number): ApiError {
-  return faultOf(`${message}. ${storeAsItIs}`, { line, storable: true });
+export function storeInsteadError(message: string, line?: number): ApiError {
+  return errorOf(`${message}. ${storeAsItIs}`, { line, storable: true });
 }
 
-function faultOf(message: string, { line, file = 'The file', storable = false }: FaultPlace): ApiError {
+function errorOf(message: string, { line, file = 'The file', storable = false }: ErrorContext): ApiError {
   const where = line === undefined ? 'cannot be imported' : `has an error in line ${line}`;
   return new ApiError('BAD_REQUEST', `${file} ${where}: ${message}.`, {
     line: line ?? null,
@@ -74,13 +74,16 @@ function faultOf(message: string, { line, file = 'The file', storable = false }:
 }
 
 /** Adds the file name to import errors, because the parsers do not know it. */
-export async function namingFile<Read>(file: string | undefined, read: Promise<Read>): Promise<Read> {
+export async function withFileNameInErrors<Read>(
+  file: string | undefined,
+  read: Promise<Read>,
+): Promise<Read> {
   try {
     return await read;
   } catch (error) {
     const { reason, line, storable } = error instanceof ApiError ? error.details : {};
     if (file === undefined || file === '' || typeof reason !== 'string') throw error;
-    throw faultOf(reason, {
+    throw errorOf(reason, {
       file,
       line: typeof line === 'number' ? line : undefined,
       storable: storable === true,
@@ -90,9 +93,9 @@ export async function namingFile<Read>(file: string | undefined, read: Promise<R
 
 /** Validates a path relative to the target. An empty path is the target itself. */
 export function checkedPath(path: string, line?: number): string {
-  const wrong = path === '' ? null : pathFault(path);
+  const wrong = path === '' ? null : pathError(path);
   if (wrong !== null || path === '/') {
-    throw importFault(
+    throw importError(
       `${JSON.stringify(path.slice(0, 200))} is not a valid path${wrong === null ? '' : `: ${wrong}`}`,
       line,
     );
@@ -101,5 +104,5 @@ export function checkedPath(path: string, line?: number): string {
 }
 
 export function checkCount(count: number): void {
-  if (count > jobNodesMax) throw importFault(`it has more than ${jobNodesMax} znodes`);
+  if (count > jobNodesMax) throw importError(`it has more than ${jobNodesMax} znodes`);
 }

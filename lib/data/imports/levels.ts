@@ -1,5 +1,5 @@
 import { linesOf } from './decode';
-import { importFault } from './imported';
+import { importError } from './imported';
 
 /**
  * Parsers of nested formats are recursive, and a stack overflow can end the process. So the depth is estimated first,
@@ -14,11 +14,11 @@ export function requireFewLevels(text: string): void {
     const character = text.charCodeAt(at) | 0x20;
     if (character === 0x7b) open += 1;
     else if (character === 0x7d) open = Math.max(0, open - 1);
-    if (open > levelsMax) throw importFault(`it has more than ${levelsMax} levels`);
+    if (open > levelsMax) throw importError(`it has more than ${levelsMax} levels`);
   }
 }
 
 export function requireLittleIndentation(text: string): void {
   const deep = linesOf(text).findIndex((line) => /^[\s?-]*/.exec(line)![0].length > levelsMax);
-  if (deep >= 0) throw importFault(`it is indented by more than ${levelsMax} characters`, deep + 1);
+  if (deep >= 0) throw importError(`it is indented by more than ${levelsMax} characters`, deep + 1);
 }

@@ -2,7 +2,7 @@ import { textOf } from './decode';
 import { parseJson } from './formats/json';
 import { parseText } from './formats/text';
 import { isZip, parseZip } from './formats/zip';
-import { checkedPath, importFault, type ParsedImport } from './imported';
+import { checkedPath, importError, type ParsedImport } from './imported';
 
 /** Parses other programs' files without blocking the event loop. Backups are streamed (`file-parts.ts`). */
 
@@ -33,7 +33,7 @@ export async function parseImport(
   }
   if (isZip(file)) return parseZip(Buffer.from(file), keepTop);
   const text = textOf(file, name);
-  if (text.trim() === '') throw importFault('it is empty');
+  if (text.trim() === '') throw importError('it is empty');
   const start = text.replace(comments, '');
   // A leading quote means a list or an object whose bracket is missing.
   const isJson = (/^[[{]/.test(start) && !section.test(start)) || (/^"/.test(start) && /\.json$/i.test(name));

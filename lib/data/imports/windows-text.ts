@@ -1,5 +1,5 @@
 import { decodeAs, guessEncoding } from '@/lib/data/values/encodings';
-import { importFault } from './imported';
+import { importError } from './imported';
 
 /**
  * Decodes a table in a Windows or macOS encoding, which Excel writes unless the user chooses “CSV UTF-8”. The same
@@ -16,7 +16,7 @@ function isWord(word: string): boolean {
   return plain * 4 >= word.length && /^\p{L}+$/u.test(word) && !/\p{Ll}\p{Lu}/u.test(word);
 }
 
-function makesSense(text: string): boolean {
+function isPlausible(text: string): boolean {
   const words = text.match(foreignWord) ?? [];
   return words.length > 0 && words.filter(isWord).length * 2 >= words.length;
 }
@@ -34,13 +34,13 @@ function macText(bytes: Uint8Array): string | null {
 }
 
 /** Throws an error for the first line in which the two decodings differ. */
-function refuseBoth(text: string, other: string): void {
+function rejectAmbiguous(text: string, other: string): void {
   const others = other.split(lineEnd);
   for (const [index, line] of text.split(lineEnd).entries()) {
     const second = others[index] ?? '';
     if (line === second) continue;
     const shown = [line, second].map((one) => JSON.stringify(one.slice(0, 60))).join(' or ');
-    throw importFault(`it could be read as ${shown}; ${advice}`, index + 1);
+    throw importError(`it could be read as ${shown}; ${advice}`, index + 1);
   }
 }
 
@@ -52,10 +52,11 @@ export function windowsText(bytes: Uint8Array): string {
   if (isMac && (mac !== null || encoding === 'windows-1252'))
     return new TextDecoder('macintosh').decode(bytes);
   const text = encoding === null ? null : decodeAs(bytes, encoding);
-  if (text === null) throw importFault(`it is neither UTF-8 nor UTF-16; ${advice}`);
+  if (text === null) throw importError(`it is neither UTF-8 nor UTF-16; ${advice}`);
   const western = decodeAs(bytes, 'windows-1252') ?? '';
   const central = new TextDecoder('windows-1250').decode(bytes);
-  for (const other of [western, central]) if (other !== text && makesSense(other)) refuseBoth(text, other);
-  if (mac !== null && encoding === 'windows-1252') refuseBoth(text, mac);
+  for (const other of [western, central])
+    if (other !== text && isPlausible(other)) rejectAmbiguous(text, other);
+  if (mac !== null && encoding === 'windows-1252') rejectAmbiguous(text, mac);
   return text;
 }

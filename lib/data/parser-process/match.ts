@@ -1,4 +1,4 @@
-import type { SearchPlace } from '@/lib/api/searches';
+import type { SearchField } from '@/lib/api/searches';
 import { readableName } from '@/lib/base/readable-names';
 import { nodeName } from '@/lib/protocol/path';
 import { readValue } from '@/lib/data/values/read';
@@ -6,14 +6,14 @@ import type { Schema } from '@/lib/data/values/reading';
 
 /** Checks whether a znode matches a search, and in which parts. Pure. */
 
-export interface Wanted {
+export interface SearchCriteria {
   readonly text: string;
-  readonly places: readonly SearchPlace[];
+  readonly places: readonly SearchField[];
   readonly matchCase: boolean;
 }
 
 export interface Match {
-  readonly places: SearchPlace[];
+  readonly places: SearchField[];
   readonly excerpt: string | null;
 }
 
@@ -27,7 +27,7 @@ const unpackedBytesMax = 4 * 1_048_576;
  * is null if the value was not read or is null.
  */
 export async function matchOf(
-  wanted: Wanted,
+  wanted: SearchCriteria,
   path: string,
   data: Uint8Array | null,
   schema: Schema | null = null,
@@ -35,7 +35,7 @@ export async function matchOf(
   const fold = (text: string) => (wanted.matchCase ? text : text.toLowerCase());
   const needle = fold(wanted.text);
   const has = (text: string): boolean => fold(text).includes(needle);
-  const places: SearchPlace[] = [];
+  const places: SearchField[] = [];
   const name = nodeName(path);
   if (wanted.places.includes('name') && (has(name) || has(readableName(name)))) places.push('name');
   if (wanted.places.includes('path') && (has(path) || has(readablePath(path)))) places.push('path');

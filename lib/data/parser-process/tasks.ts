@@ -1,12 +1,12 @@
 import type { ExpectedValue } from '@/lib/api/checks';
 import type { ComparisonRules } from '@/lib/api/comparisons';
-import type { broughtOver } from '@/lib/data/compare/plan';
+import type { planZnodeSync } from '@/lib/data/compare/plan';
 import { compareRules } from '@/lib/data/compare/rules';
 import type { ImportFile } from '@/lib/data/imports/file-parts';
 import type { ParseOptions } from '@/lib/data/imports/parse';
 import type { ProtoFile } from '@/lib/data/protobuf/read-file';
 import type { Schema } from '@/lib/data/values/reading';
-import type { Wanted } from './match';
+import type { SearchCriteria } from './match';
 
 /**
  * All parsing of values and files. A task takes the data that many inputs share, and returns the function for one
@@ -26,7 +26,7 @@ interface StoredValue {
   readonly message: string | null;
 }
 
-type Sync = Parameters<typeof broughtOver>;
+type Sync = Parameters<typeof planZnodeSync>;
 
 /** `set` has the protobuf descriptors of a cluster. */
 async function schemasIn(set: Uint8Array | null): Promise<(message: string | null) => Schema | null> {
@@ -50,7 +50,7 @@ export const tasks = {
   },
 
   async sync({ ignore, substitute }: ComparisonRules) {
-    const { broughtOver } = await import('@/lib/data/compare/plan');
+    const { planZnodeSync: broughtOver } = await import('@/lib/data/compare/plan');
     const rules = compareRules(ignore, substitute);
     return (input: { left: Sync[0]; right: Sync[1]; parts: Sync[2] }) =>
       broughtOver(input.left, input.right, input.parts, rules);
@@ -65,14 +65,14 @@ export const tasks = {
     };
   },
 
-  async search({ wanted, set }: { readonly wanted: Wanted; readonly set: Uint8Array | null }) {
+  async search({ wanted, set }: { readonly wanted: SearchCriteria; readonly set: Uint8Array | null }) {
     const { matchOf } = await import('./match');
     const schemaOf = await schemasIn(set);
     return ({ path, data, message }: StoredValue) => matchOf(wanted, path, data, schemaOf(message));
   },
 
   async checkValue(_: null) {
-    const { valueFault } = await import('@/lib/data/checks/value');
+    const { valueMismatch: valueFault } = await import('@/lib/data/checks/value');
     return ({ path, text, expected }: { path: string; text: string; expected: ExpectedValue }) =>
       valueFault(path, text, expected);
   },

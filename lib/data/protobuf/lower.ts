@@ -14,7 +14,7 @@ import {
   type FieldDescriptorProto,
   type FileDescriptorProto,
 } from '@bufbuild/protobuf/wkt';
-import type { Found, FoundField, Source } from './source';
+import type { ParsedProtoType, ParsedProtoField, Source } from './source';
 
 /** Converts a parsed `.proto` file to a descriptor like protoc's, with only the parts needed to decode values. */
 
@@ -56,7 +56,7 @@ export function lowerSource(name: string, source: Source, resolve: Resolve): Fil
   });
 }
 
-function membersOf(types: Readonly<Record<string, Found>>, scope: string, resolve: Resolve) {
+function membersOf(types: Readonly<Record<string, ParsedProtoType>>, scope: string, resolve: Resolve) {
   const messages: DescriptorProto[] = [];
   const enums: EnumDescriptorProto[] = [];
   const extensions: FieldDescriptorProto[] = [];
@@ -64,7 +64,7 @@ function membersOf(types: Readonly<Record<string, Found>>, scope: string, resolv
     if (type.values !== undefined) enums.push(enumOf(name, type));
     else if (type.fields !== undefined) messages.push(messageOf(name, type, scope, resolve));
     else if (type.extend !== undefined) {
-      const field = type as unknown as FoundField;
+      const field = type as unknown as ParsedProtoField;
       const extendee = resolve(type.extend, scope, name).name;
       // Custom options do not affect values.
       if (/^\.google\.protobuf\.\w+Options$/.test(extendee)) continue;
@@ -74,12 +74,12 @@ function membersOf(types: Readonly<Record<string, Found>>, scope: string, resolv
   return { messages, enums, extensions };
 }
 
-function featuresOf(options: Found['options']): FeatureSet | undefined {
+function featuresOf(options: ParsedProtoType['options']): FeatureSet | undefined {
   if (options?.features === undefined) return undefined;
   return fromJson(FeatureSetSchema, options.features as JsonValue, { ignoreUnknownFields: true });
 }
 
-function enumOf(name: string, { values = {}, options }: Found): EnumDescriptorProto {
+function enumOf(name: string, { values = {}, options }: ParsedProtoType): EnumDescriptorProto {
   return create(EnumDescriptorProtoSchema, {
     name,
     value: Object.entries(values).map(([word, number]) => ({ name: word, number })),
@@ -87,7 +87,7 @@ function enumOf(name: string, { values = {}, options }: Found): EnumDescriptorPr
   });
 }
 
-function messageOf(name: string, type: Found, parent: string, resolve: Resolve): DescriptorProto {
+function messageOf(name: string, type: ParsedProtoType, parent: string, resolve: Resolve): DescriptorProto {
   const scope = `${parent}.${name}`;
   const { fields = {}, oneofs = {}, nested = {}, options } = type;
   const { messages, enums, extensions } = membersOf(nested, scope, resolve);
@@ -113,10 +113,10 @@ function messageOf(name: string, type: Found, parent: string, resolve: Resolve):
 
 function fieldOf(
   name: string,
-  field: FoundField,
+  field: ParsedProtoField,
   scope: string,
   resolve: Resolve,
-  siblings: Readonly<Record<string, Found>>,
+  siblings: Readonly<Record<string, ParsedProtoType>>,
 ): FieldDescriptorProto {
   const scalar = Object.hasOwn(scalars, field.type) ? scalars[field.type] : undefined;
   const type = scalar === undefined ? resolve(field.type, scope, name) : null;

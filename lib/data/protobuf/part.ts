@@ -1,12 +1,12 @@
 import { create, fromBinary, toBinary } from '@bufbuild/protobuf';
 import { FileDescriptorSetSchema, type DescriptorProto } from '@bufbuild/protobuf/wkt';
-import type { Reach } from '@/lib/access/roles';
+import type { ClusterPermissions } from '@/lib/access/roles';
 import { joinPath } from '@/lib/protocol/path';
 
 /** Filters the protobuf settings for a user who sees only part of the tree. Pure. */
 
 /** Whether a path pattern, in which `*` matches one name, matches a readable znode or an ancestor of one. */
-export function mayConcern(reach: Reach, path: string): boolean {
+export function matchesReadablePath(reach: ClusterPermissions, path: string): boolean {
   const step = (at: string, [name, ...rest]: readonly string[]): boolean => {
     if (name === undefined) return reach.at('read', at) || reach.leads('read', at);
     const shown = reach.children('read', at);

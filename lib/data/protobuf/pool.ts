@@ -16,9 +16,9 @@ import {
   type DescriptorProto,
   type FileDescriptorProto,
 } from '@bufbuild/protobuf/wkt';
-import type { ProtoFault } from './fault';
+import type { ProtoFileError } from './fault';
 import { lowerSource } from './lower';
-import { changed, readFile, unitOf, type ProtoFile, type Unit } from './read-file';
+import { descriptorWith, readFile, unitOf, type ProtoFile, type ProtoUnit } from './read-file';
 import { SourceError, lineOf, type Source } from './source';
 
 /**
@@ -32,12 +32,12 @@ export interface Pool {
   readonly set: Uint8Array;
   /** The full names of the messages in each file. */
   readonly messages: ReadonlyMap<string, readonly string[]>;
-  readonly faults: readonly ProtoFault[];
+  readonly faults: readonly ProtoFileError[];
 }
 
 const descriptorsMax = 2_000;
 
-const builtIn: readonly Unit[] = [
+const builtIn: readonly ProtoUnit[] = [
   ...[file_google_protobuf_any, file_google_protobuf_api, file_google_protobuf_descriptor],
   ...[file_google_protobuf_duration, file_google_protobuf_empty, file_google_protobuf_field_mask],
   ...[file_google_protobuf_source_context, file_google_protobuf_struct, file_google_protobuf_timestamp],
@@ -45,7 +45,7 @@ const builtIn: readonly Unit[] = [
 ].map(({ proto }) => unitOf(proto, ''));
 
 export function makePool(files: readonly ProtoFile[]): Pool {
-  const faults: ProtoFault[] = [];
+  const faults: ProtoFileError[] = [];
   let units = unitsOf(files, faults);
   for (;;) {
     const types = new Map(
@@ -53,12 +53,12 @@ export function makePool(files: readonly ProtoFile[]): Pool {
         [...unit.types].map(([name, isEnum]) => [name, { unit, isEnum }] as const),
       ),
     );
-    const made = new Map<Unit, FileDescriptorProto>();
+    const made = new Map<ProtoUnit, FileDescriptorProto>();
     for (const unit of [...builtIn, ...units]) {
       try {
         made.set(unit, linked(unit, types));
       } catch (error) {
-        faults.push(faultOf(unit.from, error));
+        faults.push(errorOf(unit.from, error));
       }
     }
     if (made.size === builtIn.length + units.length) {
@@ -74,14 +74,14 @@ export function makePool(files: readonly ProtoFile[]): Pool {
   }
 }
 
-function faultOf(file: string, error: unknown): ProtoFault {
+function errorOf(file: string, error: unknown): ProtoFileError {
   if (error instanceof SourceError) return { file, line: error.line, reason: error.message };
   return { file, line: null, reason: error instanceof Error ? error.message : String(error) };
 }
 
 /** Reads the `.proto` files in each upload. The first definition of a type wins. */
-function unitsOf(files: readonly ProtoFile[], faults: ProtoFault[]): Unit[] {
-  const units: Unit[] = [];
+function unitsOf(files: readonly ProtoFile[], faults: ProtoFileError[]): ProtoUnit[] {
+  const units: ProtoUnit[] = [];
   const owners = new Map(builtIn.flatMap((unit) => [...unit.types.keys()].map((type) => [type, unit])));
   for (const file of files) {
     try {
@@ -98,23 +98,23 @@ function unitsOf(files: readonly ProtoFile[], faults: ProtoFault[]): Unit[] {
         if (units.length > descriptorsMax) throw new Error(`more than ${descriptorsMax} .proto files in all`);
       }
     } catch (error) {
-      faults.push(faultOf(file.name, error));
+      faults.push(errorOf(file.name, error));
     }
   }
   return units;
 }
 
 /** Sets made with --include_imports often contain the same files. */
-function isSame(one: Unit, other: Unit): boolean {
+function isSame(one: ProtoUnit, other: ProtoUnit): boolean {
   if (one.proto !== null && other.proto !== null)
     return equals(FileDescriptorProtoSchema, one.proto, other.proto);
   return one.source !== null && one.source.text === other.source?.text;
 }
 
-type Types = ReadonlyMap<string, { readonly unit: Unit; readonly isEnum: boolean }>;
+type Types = ReadonlyMap<string, { readonly unit: ProtoUnit; readonly isEnum: boolean }>;
 
 /** Returns the descriptor with its dependencies as imports. Throws if a type is not defined. */
-function linked(unit: Unit, types: Types): FileDescriptorProto {
+function linked(unit: ProtoUnit, types: Types): FileDescriptorProto {
   const needed = new Set<string>();
   const note = (name: string): boolean => {
     const found = types.get(name);
@@ -131,7 +131,7 @@ function linked(unit: Unit, types: Types): FileDescriptorProto {
       : unit.proto!;
   if (unit.source === null) requireTypes(proto, note);
   const lists = { publicDependency: [], weakDependency: [], optionDependency: [] };
-  return changed(proto, { name: unit.name, dependency: [...needed], ...lists });
+  return descriptorWith(proto, { name: unit.name, dependency: [...needed], ...lists });
 }
 
 /** Resolves a name as protoc does: from the innermost scope outwards. */
@@ -169,7 +169,7 @@ function requireTypes(proto: FileDescriptorProto, isThere: (name: string) => boo
 }
 
 /** Sorts the files so that dependencies come first. */
-function inOrder(made: ReadonlyMap<Unit, FileDescriptorProto>): FileDescriptorProto[] {
+function inOrder(made: ReadonlyMap<ProtoUnit, FileDescriptorProto>): FileDescriptorProto[] {
   const byName = new Map([...made.values()].map((proto) => [proto.name, proto]));
   const ordered = new Set<FileDescriptorProto>();
   const open = new Set<string>();
@@ -216,9 +216,9 @@ function mapEntriesOf(proto: FileDescriptorProto): ReadonlySet<string> {
 }
 
 function poolOf(
-  units: readonly Unit[],
-  made: ReadonlyMap<Unit, FileDescriptorProto>,
-  faults: readonly ProtoFault[],
+  units: readonly ProtoUnit[],
+  made: ReadonlyMap<ProtoUnit, FileDescriptorProto>,
+  faults: readonly ProtoFileError[],
 ): Pool {
   const messages = new Map<string, string[]>();
   for (const { from, types, proto } of units) {

@@ -7,13 +7,13 @@ import {
 import { encodingOf } from '@/lib/data/backup/text-lines';
 import { isReadable } from '@/lib/base/readable';
 import { ByteReader } from '@/lib/data/values/byte-reader';
-import { heldOf } from '@/lib/data/values/proto/wire';
-import { parseSource, type Found, type Source } from './source';
+import { readWireValue } from '@/lib/data/values/proto/wire';
+import { parseSource, type ParsedProtoType, type Source } from './source';
 
 /** Reads an uploaded file: either `.proto` text or a compiled descriptor set. */
 
 /** One `.proto` file, from its text or from a set. */
-export interface Unit {
+export interface ProtoUnit {
   readonly name: string;
   /** The name of the uploaded file. */
   readonly from: string;
@@ -39,7 +39,7 @@ function textOf({ name, bytes }: ProtoFile): string | null {
 }
 
 /** Returns the `.proto` files in an upload. Throws if it has none. */
-export function readFile(file: ProtoFile): Unit[] {
+export function readFile(file: ProtoFile): ProtoUnit[] {
   const { name, bytes } = file;
   const text = textOf(file);
   if (text !== null) {
@@ -50,7 +50,7 @@ export function readFile(file: ProtoFile): Unit[] {
     return [unit];
   }
   try {
-    requireModest(new ByteReader(bytes), FileDescriptorSetSchema);
+    requireFewMessages(new ByteReader(bytes), FileDescriptorSetSchema);
     const { file } = fromBinary(FileDescriptorSetSchema, bytes);
     if (file.length > 0 && file.every((proto) => proto.name !== '')) {
       return file.map((proto) => unitOf(stripped(proto), name));
@@ -68,11 +68,11 @@ function stripped(proto: FileDescriptorProto): FileDescriptorProto {
   const extension = proto.extension.filter(
     ({ extendee }) => !/^\.google\.protobuf\.\w+Options$/.test(extendee),
   );
-  return changed(proto, { service: [], extension, sourceCodeInfo: undefined });
+  return descriptorWith(proto, { service: [], extension, sourceCodeInfo: undefined });
 }
 
 /** Returns a changed copy with the same prototype, which holds the defaults of unset fields. */
-export function changed(
+export function descriptorWith(
   proto: FileDescriptorProto,
   changes: Partial<FileDescriptorProto>,
 ): FileDescriptorProto {
@@ -80,7 +80,7 @@ export function changed(
   return Object.assign(copy, proto, changes);
 }
 
-export function unitOf(proto: FileDescriptorProto, from: string): Unit {
+export function unitOf(proto: FileDescriptorProto, from: string): ProtoUnit {
   const scope = proto.package === '' ? '' : `.${proto.package}`;
   const types = new Map<string, boolean>(proto.enumType.map(({ name }) => [`${scope}.${name}`, true]));
   const add = (message: DescriptorProto, parent: string): void => {
@@ -93,7 +93,10 @@ export function unitOf(proto: FileDescriptorProto, from: string): Unit {
   return { name: proto.name, from, source: null, proto, types };
 }
 
-function* typesOf(types: Readonly<Record<string, Found>>, scope: string): Generator<[string, boolean]> {
+function* typesOf(
+  types: Readonly<Record<string, ParsedProtoType>>,
+  scope: string,
+): Generator<[string, boolean]> {
   for (const [name, type] of Object.entries(types)) {
     if (type.values !== undefined) yield [`${scope}.${name}`, true];
     if (type.fields === undefined) continue;
@@ -103,15 +106,15 @@ function* typesOf(types: Readonly<Record<string, Found>>, scope: string): Genera
 }
 
 /** Limits the number of messages before parsing, because the library allocates an object even for an empty one. */
-function requireModest(reader: ByteReader, message: DescMessage, budget = { messages: 150_000 }): void {
+function requireFewMessages(reader: ByteReader, message: DescMessage, budget = { messages: 150_000 }): void {
   while (reader.left > 0) {
     const tag = reader.count();
-    const held = heldOf(reader, tag % 8);
+    const held = readWireValue(reader, tag % 8);
     const field = message.fields.find(({ number }) => number === Math.floor(tag / 8));
     if (field?.message === undefined || typeof held === 'bigint') continue;
     budget.messages -= 1;
     if (budget.messages < 0) throw new Error('too many messages');
     // Source comments are numerous, and do not count.
-    if (field.name !== 'source_code_info') requireModest(new ByteReader(held), field.message, budget);
+    if (field.name !== 'source_code_info') requireFewMessages(new ByteReader(held), field.message, budget);
   }
 }

@@ -3,18 +3,18 @@ import protobuf from 'protobufjs';
 /** Parses `.proto` text with protobufjs. Its code generation, which it uses to decode values, is never run. */
 
 /** The parser's documented JSON output. Enums have `values`, messages have `fields`, and extensions have `extend`. */
-export interface Found {
+export interface ParsedProtoType {
   readonly edition?: string;
   readonly options?: Readonly<Record<string, unknown>>;
-  readonly nested?: Readonly<Record<string, Found>>;
+  readonly nested?: Readonly<Record<string, ParsedProtoType>>;
   readonly values?: Readonly<Record<string, number>>;
-  readonly fields?: Readonly<Record<string, FoundField>>;
+  readonly fields?: Readonly<Record<string, ParsedProtoField>>;
   readonly oneofs?: Readonly<Record<string, { readonly oneof: readonly string[] }>>;
   readonly group?: boolean;
   readonly extend?: string;
 }
 
-export interface FoundField {
+export interface ParsedProtoField {
   readonly id: number;
   readonly type: string;
   readonly rule?: string;
@@ -28,7 +28,7 @@ export interface Source {
   readonly package: string;
   readonly imports: readonly string[];
   /** The types in the package. */
-  readonly types: Readonly<Record<string, Found>>;
+  readonly types: Readonly<Record<string, ParsedProtoType>>;
 }
 
 export class SourceError extends Error {
@@ -42,10 +42,10 @@ export class SourceError extends Error {
 
 /** Throws a `SourceError` with the line number. */
 export function parseSource(text: string): Source {
-  requireModest(text);
+  requireWithinLimits(text);
   try {
     const parsed = protobuf.parse(text, new protobuf.Root(), { keepCase: true });
-    let place = parsed.root.toJSON() as Found;
+    let place = parsed.root.toJSON() as ParsedProtoType;
     for (const name of parsed.package?.split('.') ?? []) place = place.nested?.[name] ?? {};
     return {
       text,
@@ -64,7 +64,7 @@ const charactersMax = 1_048_576;
 const fieldsMax = 1_000;
 
 /** Limits the size, because the parser's time is quadratic in the number of fields of a message. */
-function requireModest(text: string): void {
+function requireWithinLimits(text: string): void {
   if (text.length > charactersMax)
     throw new SourceError(null, `it has ${text.length} characters, and the limit is ${charactersMax}`);
   const marks = /\/\/|\/\*|["']|(?:\benum\s+\w+\s*)?\{|\boneof\s+\w+\s*\{|[};]/g;

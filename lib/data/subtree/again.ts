@@ -5,7 +5,7 @@ const reconnectWaitMs = 30_000;
 const retryEveryMs = 500;
 
 /** Runs reads, and retries them after a connection loss until the deadline. */
-export async function untilAnswered<T>(work: () => Promise<T>, cancelled: () => boolean): Promise<T> {
+export async function retryOnConnectionLoss<T>(work: () => Promise<T>, cancelled: () => boolean): Promise<T> {
   const deadline = Date.now() + reconnectWaitMs;
   for (;;) {
     try {

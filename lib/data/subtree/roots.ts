@@ -19,7 +19,7 @@ export function topmost(paths: readonly string[]): string[] {
 }
 
 /** Returns the nearest common ancestor of the roots. For a single root, that is the root itself. */
-export function nearest(roots: readonly string[]): string {
+export function commonAncestorOf(roots: readonly string[]): string {
   const [first = '/', ...rest] = roots;
   const parts = first.split('/');
   let length = parts.length;

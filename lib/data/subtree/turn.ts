@@ -1,13 +1,13 @@
 /** How long a task may block the event loop. */
-const turnMs = 10;
+const sliceMs = 10;
 
 /** Lets long loops yield to the event loop. An `await` alone does not let other requests run. */
-export class Turn {
+export class TimeSlice {
   private began = performance.now();
 
   /** Call this at every step. Once the time slice is used up, it lets timers and requests run. */
-  async giveWay(): Promise<void> {
-    if (performance.now() - this.began < turnMs) return;
+  async yieldIfDue(): Promise<void> {
+    if (performance.now() - this.began < sliceMs) return;
     await new Promise<void>((resolve) => setImmediate(resolve));
     this.began = performance.now();
   }

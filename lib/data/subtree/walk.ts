@@ -1,4 +1,4 @@
-import type { Sight } from '@/lib/access/sight';
+import type { Visibility } from '@/lib/access/sight';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import type { Acl, Stat } from '@/lib/protocol/data';
 import { isConnectionFault } from '@/lib/client/faults';
@@ -14,19 +14,19 @@ import { ReadWindow } from './read-window';
  */
 
 /** The limits of a batch: concurrent reads, and bytes of values as estimated from the previous batch. */
-const abreastMax = 64;
+const concurrencyMax = 64;
 const heldBytes = 16 * 1_048_576;
 
 /** The position of a znode in a walk. There is one object per znode, and its children link to it. */
-export interface Place {
+export interface WalkPosition {
   readonly path: string;
   /** Null for a root of the walk. */
-  readonly above: Place | null;
+  readonly above: WalkPosition | null;
 }
 
-export interface Walked {
+export interface WalkedZnode {
   readonly path: string;
-  readonly place: Place;
+  readonly place: WalkPosition;
   readonly stat: Stat | null;
   /** Whether the znode, or its list of children, could be read. */
   readonly readable: boolean;
@@ -41,7 +41,7 @@ export interface TreeReader {
   readonly reads: Pacer;
 }
 
-export interface WalkWants {
+export interface TreeWalkOptions {
   readonly acl?: boolean;
   readonly data?: boolean;
   /** Skips a znode and its whole subtree. */
@@ -49,7 +49,7 @@ export interface WalkWants {
   /** Skips the members' system znodes, unless they are roots of the walk. */
   readonly withoutSystem?: boolean;
   /** The user's visibility. Hidden znodes are left out, even from counts. */
-  readonly sight?: Sight;
+  readonly sight?: Visibility;
   /** The values of masked znodes are not read, as if their ACLs forbade it. */
   readonly isMasked?: (path: string) => Promise<boolean>;
   /** Called with the number of children before they are listed. Throws if there are too many. */
@@ -57,15 +57,15 @@ export interface WalkWants {
 }
 
 interface Siblings {
-  readonly above: Place | null;
+  readonly above: WalkPosition | null;
   readonly names: readonly string[];
   next: number;
 }
 
 interface Found {
-  readonly place: Place;
+  readonly place: WalkPosition;
   /** Null for a znode that is only an ancestor of visible ones. */
-  readonly node: Walked | null;
+  readonly node: WalkedZnode | null;
   readonly children: readonly string[];
 }
 
@@ -80,14 +80,18 @@ async function readable<T>(read: Promise<{ value: T }>): Promise<T | null> {
 }
 
 /** Visits a znode that is only an ancestor of visible ones. Lists its children only if a role has a wildcard there. */
-async function passThrough(client: ZooKeeperClient, place: Place, sight: Sight): Promise<Found> {
+async function passThrough(client: ZooKeeperClient, place: WalkPosition, sight: Visibility): Promise<Found> {
   const names = sight.children(place.path);
   const children = names ?? (await readable(client.getChildren(place.path)))?.children ?? [];
   return { place, node: null, children: [...children] };
 }
 
 /** Returns null if the znode was deleted in the meantime. */
-async function readOne(client: ZooKeeperClient, place: Place, wants: WalkWants): Promise<Found | null> {
+async function readOne(
+  client: ZooKeeperClient,
+  place: WalkPosition,
+  wants: TreeWalkOptions,
+): Promise<Found | null> {
   const { path } = place;
   const part = wants.sight?.seesBelow(path) === false ? wants.sight : null;
   if (wants.withoutSystem === true && place.above !== null && client.isSystem(path)) return null;
@@ -104,7 +108,7 @@ async function readOne(client: ZooKeeperClient, place: Place, wants: WalkWants):
     const hasNone = stat !== null && stat.numChildren === 0;
     const listed = hasNone ? null : await readable(client.getChildren(path));
     const isReadable = (hasNone || listed !== null) && (wants.data !== true || read !== null);
-    const children = part?.among(path, listed?.children ?? []) ?? listed?.children ?? [];
+    const children = part?.visibleChildren(path, listed?.children ?? []) ?? listed?.children ?? [];
     const newest = listed?.stat ?? stat;
     return {
       place,
@@ -124,18 +128,18 @@ async function readOne(client: ZooKeeperClient, place: Place, wants: WalkWants):
   }
 }
 
-class Waiting {
+class WalkQueue {
   private readonly stack: Siblings[] = [];
   count = 0;
 
-  add(above: Place | null, names: readonly string[]): void {
+  add(above: WalkPosition | null, names: readonly string[]): void {
     if (names.length === 0) return;
     this.stack.push({ above, names, next: 0 });
     this.count += names.length;
   }
 
-  take(most: number): Place[] {
-    const taken: Place[] = [];
+  take(most: number): WalkPosition[] {
+    const taken: WalkPosition[] = [];
     while (taken.length < most && this.stack.length > 0) {
       const top = this.stack.at(-1)!;
       if (top.next === top.names.length) {
@@ -154,15 +158,15 @@ class Waiting {
 export async function* walkTree(
   { run, reads }: TreeReader,
   roots: readonly string[],
-  wants: WalkWants,
-): AsyncGenerator<readonly Walked[]> {
-  const waiting = new Waiting();
+  wants: TreeWalkOptions,
+): AsyncGenerator<readonly WalkedZnode[]> {
+  const waiting = new WalkQueue();
   waiting.add(null, roots);
   const window = new ReadWindow();
   const cost = wants.acl === true && wants.data === true ? 2 : 1;
   let largest = 1;
   while (waiting.count > 0) {
-    const most = Math.max(1, Math.min(abreastMax, Math.floor(heldBytes / largest)));
+    const most = Math.max(1, Math.min(concurrencyMax, Math.floor(heldBytes / largest)));
     const batch = waiting.take(most).filter(({ path }) => wants.skip?.(path) !== true);
     await reads.wait(batch.length * cost);
     const found = await run((client) => window.map(batch, (place) => readOne(client, place, wants)));

@@ -2,7 +2,7 @@ import { ByteReader, unzigzag } from './byte-reader';
 import { decodeText, startsWith } from './bytes';
 import { inflate } from './deflate';
 import { wholeNumber, type Plain } from './plain';
-import { Unreadable, unpackedBytesMax } from './reading';
+import { ValueFormatError, unpackedBytesMax } from './reading';
 import { unpackSnappy } from './snappy';
 
 /**
@@ -46,7 +46,7 @@ export function readAvro(bytes: Uint8Array): Plain {
     const block = new ByteReader(content, reader.budget);
     left -= content.length;
     for (let index = 0; index < count; index += 1) records.push(read(block, schema, names));
-    if (block.left > 0 || !startsWith(reader.take(16), mark)) throw new Unreadable('a broken block');
+    if (block.left > 0 || !startsWith(reader.take(16), mark)) throw new ValueFormatError('a broken block');
   }
   return records.length === 1 ? records[0]! : records;
 }
@@ -55,7 +55,7 @@ function unpackBlock(bytes: Uint8Array, codec: string, bytesMax: number): Uint8A
   if (codec === '' || codec === 'null') return bytes;
   // Snappy's checksum follows its block.
   if (codec === 'snappy') return unpackSnappy(bytes.subarray(0, -4), bytesMax);
-  if (codec !== 'deflate') throw new Unreadable(`packed by ${codec}`);
+  if (codec !== 'deflate') throw new ValueFormatError(`packed by ${codec}`);
   return inflate(bytes, bytesMax, true);
 }
 
@@ -66,7 +66,7 @@ function long(reader: ByteReader): number {
 
 function text(reader: ByteReader): string {
   const found = decodeText(reader.take(long(reader)));
-  if (found === null) throw new Unreadable('not text');
+  if (found === null) throw new ValueFormatError('not text');
   return found;
 }
 
@@ -97,12 +97,12 @@ function read(reader: ByteReader, schema: Schema, names: Map<string, SchemaObjec
     if (typeof schema === 'string') {
       if (Object.hasOwn(simple, schema)) return simple[schema]!(reader);
       const named = names.get(schema) ?? names.get(schema.slice(schema.lastIndexOf('.') + 1));
-      if (named === undefined) throw new Unreadable(`no type ${schema}`);
+      if (named === undefined) throw new ValueFormatError(`no type ${schema}`);
       return read(reader, named, names);
     }
     if (Array.isArray(schema)) {
       const chosen = (schema as readonly Schema[])[long(reader)];
-      if (chosen === undefined) throw new Unreadable('no such choice');
+      if (chosen === undefined) throw new ValueFormatError('no such choice');
       return read(reader, chosen, names);
     }
     return readObject(reader, schema as SchemaObject, names);

@@ -1,4 +1,4 @@
-import { Unreadable } from './reading';
+import { ValueFormatError } from './reading';
 
 /**
  * A sequential byte reader. It limits the number of parts, so that reading ends even if a corrupt value declares
@@ -24,7 +24,7 @@ export class ByteReader {
   part<T>(read: () => T): T {
     this.budget.parts -= 1;
     this.depth += 1;
-    if (this.budget.parts < 0 || this.depth > 100) throw new Unreadable('too many parts');
+    if (this.budget.parts < 0 || this.depth > 100) throw new ValueFormatError('too many parts');
     const found = read();
     this.depth -= 1;
     return found;
@@ -83,7 +83,7 @@ export class ByteReader {
       value |= BigInt(byte & 127) << shift;
       if (byte < 128) return BigInt.asUintN(64, value);
     }
-    throw new Unreadable('a number of more than 64 bits');
+    throw new ValueFormatError('a number of more than 64 bits');
   }
 
   /** A varint as a number, which is faster for small values such as lengths and tags. */
@@ -94,12 +94,12 @@ export class ByteReader {
       value += (byte & 127) * factor;
       if (byte < 128) return value;
     }
-    throw new Unreadable('a number of more than 64 bits');
+    throw new ValueFormatError('a number of more than 64 bits');
   }
 
   /** Advances by `length` bytes and returns the previous offset. */
   private skip(length: number): number {
-    if (!(length >= 0 && length <= this.left)) throw new Unreadable('cut off');
+    if (!(length >= 0 && length <= this.left)) throw new ValueFormatError('cut off');
     this.at += length;
     return this.at - length;
   }

@@ -1,4 +1,4 @@
-import { encodeText, joined } from './bytes';
+import { encodeText, joinByteArrays } from './bytes';
 
 /** A sequential byte writer. It is big-endian, like Java. */
 export class ByteWriter {
@@ -48,6 +48,6 @@ export class ByteWriter {
   }
 
   finish(): Uint8Array {
-    return joined(this.parts);
+    return joinByteArrays(this.parts);
   }
 }

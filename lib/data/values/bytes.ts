@@ -126,12 +126,12 @@ export function startsWith(bytes: Uint8Array, start: ArrayLike<number>): boolean
 }
 
 /** Reads an unsigned 32-bit little-endian integer. Bytes past the end count as 0. */
-export function wordAt(bytes: Uint8Array, at: number): number {
+export function uint32LeAt(bytes: Uint8Array, at: number): number {
   const [a = 0, b = 0, c = 0, d = 0] = bytes.subarray(at, at + 4);
   return (a | (b << 8) | (c << 16) | (d << 24)) >>> 0;
 }
 
-export function joined(parts: readonly Uint8Array[]): Uint8Array {
+export function joinByteArrays(parts: readonly Uint8Array[]): Uint8Array {
   const whole = new Uint8Array(parts.reduce((length, part) => length + part.length, 0));
   let at = 0;
   for (const part of parts) {

@@ -4,7 +4,7 @@ import type { Kind, Message } from './protobuf';
  * Parses compact protobuf definitions, one per line: `Ledger: 1 ledgerId int!, 2 entries int`. `!` marks a required
  * field, `*` a repeated one, and `%` a map. `State = OPEN CLOSED` is an enum from 0, in which `-` skips a number.
  */
-export function messagesIn(definitions: string): (name: string) => Message {
+export function defineMessages(definitions: string): (name: string) => Message {
   const kinds = new Map<string, Kind>();
   const lines = definitions.trim().split('\n');
   for (const line of lines) {

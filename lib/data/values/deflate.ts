@@ -1,6 +1,6 @@
 import { Deflate, Inflate, deflate, gzip, type DeflateOptions, type ZStream } from 'pako';
-import { joined, startsWith, wordAt } from './bytes';
-import { Unreadable } from './reading';
+import { joinByteArrays, startsWith, uint32LeAt } from './bytes';
+import { ValueFormatError } from './reading';
 
 /**
  * gzip and zlib. pako is a port of zlib, so the original settings reproduce the original bytes. The browsers'
@@ -26,13 +26,13 @@ export function inflate(bytes: Uint8Array, bytesMax: number, raw = false): Uint8
   };
   stream.onData = (chunk) => {
     length += chunk.length;
-    if (length > bytesMax) throw new Unreadable(`more than ${bytesMax} bytes`);
+    if (length > bytesMax) throw new ValueFormatError(`more than ${bytesMax} bytes`);
     chunks.push(chunk);
   };
-  const isRight = stream.push(bytes, true) && stream.ended && stream.err === 0;
+  const isComplete = stream.push(bytes, true) && stream.ended && stream.err === 0;
   const left = (input as ZStream | null)?.avail_in ?? 0;
-  if (!isRight || left > 0) throw new Unreadable('not a whole stream');
-  return joined(chunks);
+  if (!isComplete || left > 0) throw new ValueFormatError('not a whole stream');
+  return joinByteArrays(chunks);
 }
 
 const levels = [6, 9, 1, 5, 4, 3, 2, 7, 8];
@@ -51,7 +51,7 @@ export function deflateLike(
   if (settings === null) return null;
   return (next) => {
     const fresh = kind === 'gzip' ? gzip(next, settings) : deflate(next, settings);
-    return joined([header, fresh.subarray(headerLength(kind, fresh))]);
+    return joinByteArrays([header, fresh.subarray(headerLength(kind, fresh))]);
   };
 }
 
@@ -66,7 +66,7 @@ export function rawDeflateLike(
 
 /** Returns the CRC-32 that gzip and zip use. */
 export function checksumOf(content: Uint8Array): number {
-  return wordAt(gzip(content, { level: 0 }).subarray(-8), 0);
+  return uint32LeAt(gzip(content, { level: 0 }).subarray(-8), 0);
 }
 
 function settingsOf(body: Uint8Array, content: Uint8Array): DeflateOptions | null {
@@ -74,15 +74,15 @@ function settingsOf(body: Uint8Array, content: Uint8Array): DeflateOptions | nul
     { level, legacyHash: true },
     { level, legacyHash: false },
   ]);
-  return variants.find((one) => givesBytes(one, content, body)) ?? null;
+  return variants.find((one) => reproduces(one, content, body)) ?? null;
 }
 
 /** Stops at the first chunk that differs. */
-function givesBytes(settings: DeflateOptions, content: Uint8Array, body: Uint8Array): boolean {
+function reproduces(settings: DeflateOptions, content: Uint8Array, body: Uint8Array): boolean {
   const stream = new Deflate({ ...settings, raw: true });
   let at = 0;
   stream.onData = (chunk) => {
-    if (!startsWith(body.subarray(at), chunk)) throw new Unreadable('other bytes');
+    if (!startsWith(body.subarray(at), chunk)) throw new ValueFormatError('other bytes');
     at += chunk.length;
   };
   try {

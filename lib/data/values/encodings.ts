@@ -72,11 +72,11 @@ const rareLetters = /^[\u0250-\u0377\u03cf-\u03ff]{2,}$/;
  * Some Chinese words in GBK are also valid UTF-8: 系统 ("system") decodes as ϵͳ. Returns whether all non-ASCII words look
  * like that: they have only rare letters, whose second bytes are in the range of common GBK characters.
  */
-export function isChineseInDisguise(text: string): boolean {
+export function isMisreadGbk(text: string): boolean {
   const words = text.match(/[^\0-\x7f]+/g) ?? [];
-  const isDisguised = (word: string): boolean =>
+  const isMisread = (word: string): boolean =>
     rareLetters.test(word) && [...word].every((letter) => (letter.charCodeAt(0) & 63) > 32);
-  return words.length > 0 && words.every(isDisguised);
+  return words.length > 0 && words.every(isMisread);
 }
 
 /** Returns null if no encoding fits. If several fit a short text, the most common one wins. */

@@ -1,5 +1,5 @@
 import { isReadable } from '@/lib/base/readable';
-import { decodeText, encodeText, joined } from './bytes';
+import { decodeText, encodeText, joinByteArrays } from './bytes';
 
 /** Decodes UTF-8, and shows each unreadable byte as an escape such as `\x80`. */
 
@@ -40,7 +40,7 @@ function characterLength(bytes: Uint8Array, at: number): number {
 
 export function unescapeBytes(text: string): Uint8Array {
   const parts = text.split(/\\x([0-9a-f]{2})/);
-  return joined(
+  return joinByteArrays(
     parts.map((part, index) =>
       index % 2 === 0 ? encodeText(part) : Uint8Array.of(Number.parseInt(part, 16)),
     ),
@@ -48,7 +48,7 @@ export function unescapeBytes(text: string): Uint8Array {
 }
 
 /** Only the start of a value is inspected. */
-const lookedAtBytes = 65_536;
+const inspectedBytesMax = 65_536;
 
 /** Whether the bytes are a C string: text followed by one or more NULs. */
 function endsInNul(bytes: Uint8Array): boolean {
@@ -62,7 +62,7 @@ function endsInNul(bytes: Uint8Array): boolean {
 export function isMostlyText(bytes: Uint8Array): boolean {
   if (endsInNul(bytes)) return true;
   if (bytes.length < 12) return false;
-  const end = Math.min(bytes.length, lookedAtBytes);
+  const end = Math.min(bytes.length, inspectedBytesMax);
   let readable = 0;
   for (let at = 0; at < end;) {
     const length = characterLength(bytes, at);

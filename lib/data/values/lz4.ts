@@ -1,6 +1,6 @@
-import { startsWith, wordAt } from './bytes';
-import { Output } from './output';
-import { Unreadable } from './reading';
+import { startsWith, uint32LeAt } from './bytes';
+import { DecompressionBuffer } from './output';
+import { ValueFormatError } from './reading';
 
 /**
  * Reads the LZ4 frame format and lz4-java's blocks. The existing packages are unmaintained, and trust lengths in the
@@ -16,7 +16,7 @@ export function isLz4(bytes: Uint8Array): boolean {
 }
 
 export function unpackLz4(bytes: Uint8Array, bytesMax: number): Uint8Array {
-  const output = new Output(bytesMax);
+  const output = new DecompressionBuffer(bytesMax);
   const read = startsWith(bytes, frameMagic) ? readFrame : readJavaBlock;
   for (let at = 0; at < bytes.length;) at = read(bytes, at, output);
   return output.finish();
@@ -24,19 +24,19 @@ export function unpackLz4(bytes: Uint8Array, bytesMax: number): Uint8Array {
 
 /** Reads a raw block without a frame. */
 export function unpackLz4Block(bytes: Uint8Array, bytesMax: number): Uint8Array {
-  const output = new Output(bytesMax);
+  const output = new DecompressionBuffer(bytesMax);
   readBlock(bytes, 0, bytes.length, output);
   return output.finish();
 }
 
 /** Magic, flags, block size, optional content size and dictionary id, checksum, and then blocks up to an empty one. */
-function readFrame(bytes: Uint8Array, start: number, output: Output): number {
-  if (!startsWith(bytes.subarray(start), frameMagic)) throw new Unreadable('no LZ4 frame');
+function readFrame(bytes: Uint8Array, start: number, output: DecompressionBuffer): number {
+  if (!startsWith(bytes.subarray(start), frameMagic)) throw new ValueFormatError('no LZ4 frame');
   const flags = bytes[start + 4] ?? 0;
-  if (flags >> 6 !== 1) throw new Unreadable('an unknown version of LZ4 frames');
+  if (flags >> 6 !== 1) throw new ValueFormatError('an unknown version of LZ4 frames');
   let at = start + 7 + (flags & 8 ? 8 : 0) + (flags & 1 ? 4 : 0);
   for (;;) {
-    const size = wordAt(bytes, at);
+    const size = uint32LeAt(bytes, at);
     at += 4;
     if (size === 0) return at + (flags & 4 ? 4 : 0);
     const length = size & 0x7fff_ffff;
@@ -47,10 +47,10 @@ function readFrame(bytes: Uint8Array, start: number, output: Output): number {
 }
 
 /** Magic, method, compressed size, size, checksum. An empty block ends the stream. */
-function readJavaBlock(bytes: Uint8Array, start: number, output: Output): number {
-  if (!startsWith(bytes.subarray(start), javaMagic)) throw new Unreadable('no LZ4 block');
+function readJavaBlock(bytes: Uint8Array, start: number, output: DecompressionBuffer): number {
+  if (!startsWith(bytes.subarray(start), javaMagic)) throw new ValueFormatError('no LZ4 block');
   const method = bytes[start + 8]! >> 4;
-  const packed = wordAt(bytes, start + 9);
+  const packed = uint32LeAt(bytes, start + 9);
   const at = start + javaHeaderBytes;
   if (method === 1) output.append(bytes, at, packed);
   else if (packed > 0) readBlock(bytes, at, at + packed, output);
@@ -58,13 +58,13 @@ function readJavaBlock(bytes: Uint8Array, start: number, output: Output): number
 }
 
 /** A block is a series of literals, each followed by a copy. The last has no copy. */
-function readBlock(bytes: Uint8Array, start: number, end: number, output: Output): void {
-  if (end > bytes.length) throw new Unreadable('a block extends past the input');
+function readBlock(bytes: Uint8Array, start: number, end: number, output: DecompressionBuffer): void {
+  if (end > bytes.length) throw new ValueFormatError('a block extends past the input');
   let at = start;
   const lengthOf = (short: number): number => {
     let length = short;
     for (let more = short === 15 ? 255 : 0; more === 255; at += 1) {
-      if (at >= end) throw new Unreadable('a length is cut off');
+      if (at >= end) throw new ValueFormatError('a length is cut off');
       more = bytes[at]!;
       length += more;
     }

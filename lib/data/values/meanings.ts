@@ -6,7 +6,7 @@ export type Meaning =
   | { readonly kind: 'address'; readonly scope: Scope; readonly service: string | null };
 export type Scope = 'any' | 'loopback' | 'private' | 'linkLocal' | 'public';
 
-export interface Explained {
+export interface MeaningSpan {
   readonly from: number;
   readonly to: number;
   readonly meaning: Meaning;
@@ -25,9 +25,9 @@ const timeName =
   /time|stamp|date|created|modified|updated|start|expir|since|until|_at$|At$|^at$|ctime|mtime/i;
 const sizeName = /bytes|size|memory|heap|capacity|length|buffer/i;
 
-export function meaningsIn(line: string): Explained[] {
+export function meaningsIn(line: string): MeaningSpan[] {
   if (line.length > lineLengthMax) return [];
-  const found: Explained[] = [];
+  const found: MeaningSpan[] = [];
   for (const match of line.matchAll(word)) {
     const [text, iso, host, digits] = match;
     const name = nameBefore.exec(line.slice(Math.max(0, match.index - 60), match.index))?.[1] ?? '';

@@ -1,13 +1,13 @@
 import { ByteReader } from './byte-reader';
 import { decodeText } from './bytes';
 import { wholeNumber, type Plain } from './plain';
-import { Unreadable } from './reading';
+import { ValueFormatError } from './reading';
 
 /** Reads MessagePack. Its package is not used, because it allocates as many items as a corrupt value declares. */
 export function readMessagePack(bytes: Uint8Array): Plain {
   const reader = new ByteReader(bytes);
   const value = readPart(reader);
-  if (reader.left > 0) throw new Unreadable('something follows');
+  if (reader.left > 0) throw new ValueFormatError('something follows');
   return value;
 }
 
@@ -62,7 +62,7 @@ function readPart(reader: ByteReader): Plain {
     if (first < 0xc0) return text(reader, first & 31);
     if (first >= 0xe0) return first - 256;
     const read = sized[first];
-    if (read === undefined) throw new Unreadable('an unknown kind');
+    if (read === undefined) throw new ValueFormatError('an unknown kind');
     return read(reader);
   });
 }
@@ -82,7 +82,8 @@ function map(reader: ByteReader, length: number): Plain {
   const parts = new Map<string, Plain>();
   for (let index = 0; index < length; index += 1) {
     const name = readPart(reader);
-    if (typeof name !== 'string' && typeof name !== 'number') throw new Unreadable('an invalid map key');
+    if (typeof name !== 'string' && typeof name !== 'number')
+      throw new ValueFormatError('an invalid map key');
     parts.set(String(name), readPart(reader));
   }
   return parts;
@@ -110,6 +111,6 @@ function extension(reader: ByteReader, length: number): Plain {
 
 function isoTime(seconds: number, nanoseconds: number): string {
   const time = new Date(seconds * 1000 + Math.floor(nanoseconds / 1_000_000));
-  if (Number.isNaN(time.getTime())) throw new Unreadable('no time');
+  if (Number.isNaN(time.getTime())) throw new ValueFormatError('no time');
   return time.toISOString();
 }

@@ -1,7 +1,7 @@
-import { Unreadable } from './reading';
+import { ValueFormatError } from './reading';
 
 /** A size-limited output buffer for LZ4 and Snappy, with back-references. */
-export class Output {
+export class DecompressionBuffer {
   private bytes = new Uint8Array(4096);
   private length = 0;
 
@@ -14,7 +14,8 @@ export class Output {
 
   /** Copies literal bytes from the input. */
   append(source: Uint8Array, from: number, length: number): void {
-    if (length < 0 || from + length > source.length) throw new Unreadable('a literal extends past the input');
+    if (length < 0 || from + length > source.length)
+      throw new ValueFormatError('a literal extends past the input');
     this.reserve(length);
     this.bytes.set(source.subarray(from, from + length), this.length);
     this.length += length;
@@ -22,7 +23,7 @@ export class Output {
 
   /** Repeats the output from `distance` bytes back. The ranges may overlap. */
   repeat(distance: number, length: number): void {
-    if (distance < 1 || distance > this.length) throw new Unreadable('a copy begins before the output');
+    if (distance < 1 || distance > this.length) throw new ValueFormatError('a copy begins before the output');
     this.reserve(length);
     const { bytes } = this;
     for (let end = this.length + length; this.length < end; this.length += 1)
@@ -35,7 +36,7 @@ export class Output {
 
   private reserve(more: number): void {
     const needed = this.length + more;
-    if (needed > this.bytesMax) throw new Unreadable(`more than ${this.bytesMax} bytes`);
+    if (needed > this.bytesMax) throw new ValueFormatError(`more than ${this.bytesMax} bytes`);
     if (needed <= this.bytes.length) return;
     const larger = new Uint8Array(Math.min(this.bytesMax, Math.max(needed, 2 * this.bytes.length)));
     larger.set(this.bytes.subarray(0, this.length));

@@ -1,12 +1,12 @@
 import { parseTree, type Node, type ParseError } from 'jsonc-parser';
 import { Digits, wholeNumber, type Plain } from './plain';
-import { Unreadable } from './reading';
+import { ValueFormatError } from './reading';
 
 /** Parses edited JSON, and preserves the key order and every digit, which `JSON.parse` does not. */
 export function parsePlain(text: string): Plain {
   const errors: ParseError[] = [];
   const root = parseTree(text, errors, { disallowComments: true });
-  if (root === undefined || errors.length > 0) throw new Unreadable('not valid JSON');
+  if (root === undefined || errors.length > 0) throw new ValueFormatError('not valid JSON');
   return plainOf(root, text);
 }
 
@@ -17,7 +17,7 @@ function plainOf(node: Node, text: string): Plain {
     const entries = new Map(
       parts.map(({ children: [name, value] = [] }) => [String(name!.value), plainOf(value!, text)] as const),
     );
-    if (entries.size < parts.length) throw new Unreadable('a name appears twice');
+    if (entries.size < parts.length) throw new ValueFormatError('a name appears twice');
     return entries;
   }
   if (node.type !== 'number') return node.value as string | boolean | null;
@@ -26,7 +26,7 @@ function plainOf(node: Node, text: string): Plain {
 }
 
 export function asText(value: Plain | undefined): string {
-  if (typeof value !== 'string') throw new Unreadable('not a text');
+  if (typeof value !== 'string') throw new ValueFormatError('not a text');
   return value;
 }
 
@@ -34,9 +34,9 @@ export function asText(value: Plain | undefined): string {
 export function asWhole(value: Plain | undefined, bits: number): bigint {
   const isNumber = typeof value === 'bigint' || typeof value === 'number';
   if (!isNumber && !(typeof value === 'string' && /^-?\d+$/.test(value)))
-    throw new Unreadable('not a number');
+    throw new ValueFormatError('not a number');
   const number = BigInt(value as string | number | bigint);
-  if (BigInt.asIntN(bits, number) !== number) throw new Unreadable('too large a number');
+  if (BigInt.asIntN(bits, number) !== number) throw new ValueFormatError('too large a number');
   return number;
 }
 
@@ -45,16 +45,16 @@ export function asDouble(value: Plain | undefined): number {
   if (value instanceof Digits) return Number(value.text);
   if (typeof value === 'number' || typeof value === 'bigint') return Number(value);
   if (value === 'NaN' || value === 'Infinity' || value === '-Infinity') return Number(value);
-  throw new Unreadable('not a number');
+  throw new ValueFormatError('not a number');
 }
 
 export function asMap(value: Plain | undefined): ReadonlyMap<string, Plain> {
-  if (!(value instanceof Map)) throw new Unreadable('not an object');
+  if (!(value instanceof Map)) throw new ValueFormatError('not an object');
   return value as ReadonlyMap<string, Plain>;
 }
 
 export function asList(value: Plain | undefined): readonly Plain[] {
-  if (!Array.isArray(value)) throw new Unreadable('not a list');
+  if (!Array.isArray(value)) throw new ValueFormatError('not a list');
   return value as readonly Plain[];
 }
 
@@ -63,6 +63,6 @@ export function inPart<T>(name: string, write: () => T): T {
   try {
     return write();
   } catch (error) {
-    throw error instanceof Unreadable ? new Unreadable(`${name}: ${error.message}`) : error;
+    throw error instanceof ValueFormatError ? new ValueFormatError(`${name}: ${error.message}`) : error;
   }
 }

@@ -1,4 +1,4 @@
-import { Unreadable } from './reading';
+import { ValueFormatError } from './reading';
 
 /** A decoded binary value, in a JSON-like form that preserves every digit. */
 export type Plain =
@@ -57,7 +57,7 @@ export function plainText(value: Plain): string {
   let text = '';
   const add = (piece: string): void => {
     text += piece;
-    if (text.length > charactersMax) throw new Unreadable(`more than ${charactersMax} characters`);
+    if (text.length > charactersMax) throw new ValueFormatError(`more than ${charactersMax} characters`);
   };
   const list = (marks: string, indent: string, parts: readonly (() => void)[]): void => {
     add(marks[0]!);
@@ -89,7 +89,7 @@ export function plainText(value: Plain): string {
 }
 
 function hexOf(bytes: Uint8Array): string {
-  if (bytes.length > charactersMax) throw new Unreadable('too long');
+  if (bytes.length > charactersMax) throw new ValueFormatError('too long');
   let text = '0x';
   for (const byte of bytes) text += byte.toString(16).padStart(2, '0');
   return text;

@@ -3,7 +3,7 @@ import { encodeText } from './bytes';
 import type { Plain } from './plain';
 import { asDouble, asList, asMap, asText, asWhole, inPart } from './plain-parse';
 import { pairOf, type Kind, type Message } from './protobuf';
-import { Unreadable } from './reading';
+import { ValueFormatError } from './reading';
 
 /** The inverse of `readMessage`. Fields are written in numeric order. */
 export function writeMessage(value: Plain, message: Message): Uint8Array {
@@ -13,7 +13,7 @@ export function writeMessage(value: Plain, message: Message): Uint8Array {
   for (const [number, [name, kind, count]] of Object.entries(message.fields)) {
     names.add(name);
     if (!found.has(name)) {
-      if (count === 'one') throw new Unreadable(`${name} is missing`);
+      if (count === 'one') throw new ValueFormatError(`${name} is missing`);
       continue;
     }
     inPart(name, () => {
@@ -23,7 +23,7 @@ export function writeMessage(value: Plain, message: Message): Uint8Array {
     });
   }
   const unknown = [...found.keys()].find((name) => !names.has(name));
-  if (unknown !== undefined) throw new Unreadable(`${unknown} is unknown`);
+  if (unknown !== undefined) throw new ValueFormatError(`${unknown} is unknown`);
   return writer.finish();
 }
 
@@ -54,11 +54,11 @@ function writeField(writer: ByteWriter, number: number, value: Plain, kind: Kind
 function numberOf(value: Plain, kind: Kind): bigint {
   if (Array.isArray(kind) && typeof value === 'string') {
     const place = (kind as readonly string[]).indexOf(value);
-    if (place < 0 || value === '') throw new Unreadable(`there is no ${value}`);
+    if (place < 0 || value === '') throw new ValueFormatError(`there is no ${value}`);
     return BigInt(place);
   }
   if (kind === 'bool') {
-    if (typeof value !== 'boolean') throw new Unreadable('neither true nor false');
+    if (typeof value !== 'boolean') throw new ValueFormatError('neither true nor false');
     return value ? 1n : 0n;
   }
   const number = asWhole(value, 65);

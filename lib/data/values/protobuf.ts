@@ -2,7 +2,7 @@ import { isReadable } from '@/lib/base/readable';
 import { ByteReader, unzigzag } from './byte-reader';
 import { decodeText } from './bytes';
 import { wholeNumber, type Plain } from './plain';
-import { Unreadable, attempt } from './reading';
+import { ValueFormatError, attempt } from './reading';
 
 /** Decodes protobuf with a built-in definition, or without one by field number. */
 
@@ -39,7 +39,7 @@ function fieldsOf(bytes: Uint8Array): WireField[] {
     const number = Math.floor(tag / 8);
     const wire = tag % 8;
     if (number < 1 || number > fieldNumberMax || fields.length >= fieldsMax)
-      throw new Unreadable('no protobuf');
+      throw new ValueFormatError('no protobuf');
     fields.push({ number, wire, value: valueOf(reader, wire) });
   }
   return fields;
@@ -50,17 +50,17 @@ function valueOf(reader: ByteReader, wire: number): bigint | Uint8Array {
   if (wire === delimited) return reader.take(Number(reader.varint()));
   if (wire === fixed64) return reader.take(8);
   if (wire === fixed32) return reader.take(4);
-  throw new Unreadable('no protobuf');
+  throw new ValueFormatError('no protobuf');
 }
 
 /** `strict` rejects unknown and missing fields, which helps to identify the message type. */
 export function readMessage(bytes: Uint8Array, message: Message, strict = false, depth = 0): Plain {
-  if (depth > 30) throw new Unreadable('too deep');
+  if (depth > 30) throw new ValueFormatError('too deep');
   const found = new Map<string, Plain>();
   for (const { number, wire, value } of fieldsOf(bytes)) {
     const field = message.fields[number];
     if (field === undefined) {
-      if (strict) throw new Unreadable(`${message.name} has no field ${number}`);
+      if (strict) throw new ValueFormatError(`${message.name} has no field ${number}`);
       add(found, String(number), wireValue({ number, wire, value }, depth + 1));
       continue;
     }
@@ -82,7 +82,7 @@ export function readMessage(bytes: Uint8Array, message: Message, strict = false,
     const lacking = Object.values(message.fields).some(
       ([name, , count]) => count === 'one' && !found.has(name),
     );
-    if (lacking || found.size === 0) throw new Unreadable(`not a whole ${message.name}`);
+    if (lacking || found.size === 0) throw new ValueFormatError(`not a whole ${message.name}`);
   }
   return found;
 }
@@ -91,23 +91,23 @@ function fieldValue(value: bigint | Uint8Array, kind: Kind, strict: boolean, dep
   if (typeof value === 'bigint') {
     if (Array.isArray(kind)) {
       const word = (kind as readonly string[])[Number(value)];
-      if (!word && strict) throw new Unreadable('an unknown enum value');
+      if (!word && strict) throw new ValueFormatError('an unknown enum value');
       return word || wholeNumber(value);
     }
     if (kind === 'bool') return value !== 0n;
     if (kind === 'int') return wholeNumber(BigInt.asIntN(64, value));
     if (kind === 'sint') return wholeNumber(unzigzag(value));
     if (kind === 'uint') return wholeNumber(value);
-    throw new Unreadable('an unexpected number');
+    throw new ValueFormatError('an unexpected number');
   }
   if (kind === 'double') return new ByteReader(value).double(true);
   if (kind === 'bytes') return readableText(value) ?? value;
   if (kind === 'text') {
     const text = decodeText(value);
-    if (text === null) throw new Unreadable('not text');
+    if (text === null) throw new ValueFormatError('not text');
     return text;
   }
-  if (typeof kind === 'string' || Array.isArray(kind)) throw new Unreadable('unexpected bytes');
+  if (typeof kind === 'string' || Array.isArray(kind)) throw new ValueFormatError('unexpected bytes');
   return readMessage(value, kind as Message, strict, depth);
 }
 
@@ -123,7 +123,7 @@ function addEntry(found: Map<string, Plain>, name: string, entry: ReadonlyMap<st
 
 /** Decodes a message without a schema, keyed by field number. */
 export function readWire(bytes: Uint8Array, depth = 0): ReadonlyMap<string, Plain> {
-  if (depth > 30) throw new Unreadable('too deep');
+  if (depth > 30) throw new ValueFormatError('too deep');
   const found = new Map<string, Plain>();
   for (const field of fieldsOf(bytes)) add(found, String(field.number), wireValue(field, depth + 1));
   return found;

@@ -1,19 +1,19 @@
 import { ByteWriter } from './byte-writer';
 import { startsWith } from './bytes';
 import { deflateLike, inflate } from './deflate';
-import { messagesIn } from './definitions';
+import { defineMessages } from './definitions';
 import { unpackLz4Block } from './lz4';
 import type { Plain } from './plain';
 import { readMessage } from './protobuf';
 import { writeMessage } from './protobuf-write';
-import { Unreadable } from './reading';
+import { ValueFormatError } from './reading';
 import { unpackSnappy } from './snappy';
 import type { UnpackZstd } from './zstd';
 
 /** Apache Pulsar's compression of ledger and cursor metadata: magic, header length, header, compressed bytes. */
 
 const magic = [0x47, 0x78, 0, 0];
-const header = messagesIn(`
+const header = defineMessages(`
   Compression = NONE LZ4 ZLIB ZSTD SNAPPY
   Header: 1 compressionType Compression!, 2 uncompressedSize int!
 `)('Header');
@@ -40,7 +40,7 @@ export async function unpackPulsar(
 ): Promise<Uint8Array> {
   const { method, size, packed } = partsOf(bytes);
   const content = await unpackBy(method, packed, bytesMax, zstd);
-  if (content.length !== size) throw new Unreadable('the size does not match');
+  if (content.length !== size) throw new ValueFormatError('the size does not match');
   return content;
 }
 
@@ -55,7 +55,7 @@ async function unpackBy(method: Plain | undefined, packed: Uint8Array, bytesMax:
     case 'SNAPPY':
       return unpackSnappy(packed, bytesMax);
     default:
-      throw new Unreadable('packed in an unknown way');
+      throw new ValueFormatError('packed in an unknown way');
   }
 }
 

@@ -1,7 +1,7 @@
 import { ByteReader } from './byte-reader';
 import { ByteWriter } from './byte-writer';
 import { startsWith } from './bytes';
-import { Unreadable } from './reading';
+import { ValueFormatError } from './reading';
 
 /** The envelope of Curator's queues: version, item marker, length, item, end marker. */
 
@@ -15,7 +15,7 @@ export function isQueueItem(bytes: Uint8Array): boolean {
 export function unpackQueueItem(bytes: Uint8Array): Uint8Array {
   const reader = new ByteReader(bytes.subarray(start.length));
   const item = reader.take(reader.u32());
-  if (reader.left !== 1) throw new Unreadable('several items, or a part of one');
+  if (reader.left !== 1) throw new ValueFormatError('several items, or a part of one');
   return item;
 }
 

@@ -1,7 +1,7 @@
 import { isReadable } from '@/lib/base/readable';
 import { isAvro, readAvro } from './avro';
 import { decodeText, sameBytes } from './bytes';
-import { decodeAs, encodeAs, guessEncoding, isChineseInDisguise } from './encodings';
+import { decodeAs, encodeAs, guessEncoding, isMisreadGbk } from './encodings';
 import { escapeBytes, isMostlyText, unescapeBytes } from './escaped';
 import { isJavaObject, readJavaObject } from './java/stream';
 import { canReplaceIn, writeJavaObject } from './java/write';
@@ -12,7 +12,7 @@ import { parsePlain } from './plain-parse';
 import { readBookkeeper, writeBookkeeper } from './products/bookkeeper';
 import { hadoop } from './products/hadoop';
 import { isHbase, readHbase, writeHbase } from './products/hbase';
-import { readByForm, writeByForm } from './products/message-form';
+import { readProductMessage, writeProductMessage } from './products/message-form';
 import { readNifi, writeNifi } from './products/nifi';
 import { pulsar } from './products/pulsar';
 import { readSolr } from './products/solr';
@@ -21,11 +21,11 @@ import { looksLikeMessage, readWire } from './protobuf';
 import {
   attempt,
   isEncoding,
-  records,
-  Unreadable,
+  binaryForms,
+  ValueFormatError,
   unpackedBytesMax,
-  type Form,
-  type Reading,
+  type ValueForm,
+  type DecodedValue,
   type Schema,
 } from './reading';
 import { unpack } from './unpack';
@@ -42,14 +42,14 @@ export interface ReadOptions {
   /** The znode's path. Some formats can only be recognized by it. */
   readonly path?: string;
   /** The format that the user chose. */
-  readonly form?: Form | null;
+  readonly form?: ValueForm | null;
   readonly bytesMax?: number;
   readonly zstd?: UnpackZstd;
   /** The message type that users assigned to this path. */
   readonly schema?: Schema | null;
 }
 
-export async function readValue(stored: Uint8Array, options: ReadOptions = {}): Promise<Reading> {
+export async function readValue(stored: Uint8Array, options: ReadOptions = {}): Promise<DecodedValue> {
   const { path = '', form: chosen = null, bytesMax = unpackedBytesMax, schema = null } = options;
   const { layers, inner, stuck } = await unpack(stored, bytesMax, options.zstd);
   const bySchema = chosen === null || chosen === 'schema' ? (schema?.read(inner) ?? null) : null;
@@ -64,10 +64,10 @@ export async function readValue(stored: Uint8Array, options: ReadOptions = {}): 
 const products = ['nifi', 'storm', 'bookkeeper', 'pulsar', 'hadoop', 'solr'] as const;
 
 /** Tries the formats in order of precedence. Returns null if none fits. */
-function guessForm(bytes: Uint8Array, path: string): Form | null {
+function guessForm(bytes: Uint8Array, path: string): ValueForm | null {
   const plain = decodeText(bytes);
-  if (plain !== null && isReadable(plain)) return isChineseInDisguise(plain) ? 'gb18030' : 'utf-8';
-  const fits = (form: Form): boolean => textAs(bytes, form, path) !== null;
+  if (plain !== null && isReadable(plain)) return isMisreadGbk(plain) ? 'gb18030' : 'utf-8';
+  const fits = (form: ValueForm): boolean => textAs(bytes, form, path) !== null;
   if (isHbase(bytes) && fits('hbase')) return 'hbase';
   if (isJavaObject(bytes) && fits('javaObject')) return 'javaObject';
   if (isAvro(bytes) && fits('avro')) return 'avro';
@@ -85,7 +85,7 @@ function guessForm(bytes: Uint8Array, path: string): Form | null {
 /** Decodes the bytes in the given format. Returns null if they do not fit. */
 export function textAs(
   bytes: Uint8Array,
-  form: Form,
+  form: ValueForm,
   path = '',
   schema: Schema | null = null,
 ): string | null {
@@ -101,13 +101,13 @@ export function textAs(
       case 'hbase':
         return plainText(readHbase(bytes, path));
       case 'hadoop':
-        return plainText(readByForm(bytes, path, hadoop));
+        return plainText(readProductMessage(bytes, path, hadoop));
       case 'nifi':
         return plainText(readNifi(bytes, path));
       case 'storm':
         return plainText(readStorm(bytes, path));
       case 'pulsar':
-        return plainText(readByForm(bytes, path, pulsar));
+        return plainText(readProductMessage(bytes, path, pulsar));
       case 'bookkeeper':
         return plainText(readBookkeeper(bytes, path));
       case 'solr':
@@ -129,8 +129,8 @@ export function textAs(
 }
 
 /** Returns the binary formats that can decode the bytes. */
-export function formsOf(bytes: Uint8Array, path: string, schema: Schema | null = null): Form[] {
-  return records.filter((form) => textAs(bytes, form, path, schema) !== null);
+export function formsOf(bytes: Uint8Array, path: string, schema: Schema | null = null): ValueForm[] {
+  return binaryForms.filter((form) => textAs(bytes, form, path, schema) !== null);
 }
 
 /** Encodes an edited text. Returns null if the format cannot represent it. */
@@ -138,7 +138,7 @@ export type Encode = (text: string) => Uint8Array | null;
 
 /** Returns an encoder, or null if encoding the current text would not reproduce the current bytes. */
 export function encoderOf(
-  { inner, form, text }: Reading,
+  { inner, form, text }: DecodedValue,
   schema: Schema | null = null,
   path = '',
 ): Encode | null {
@@ -152,7 +152,7 @@ function writerBy(schema: Schema | null): Encode | null {
   return schema === null ? null : (text) => attempt(() => schema.write(text));
 }
 
-function writerOf(form: Form, before: Uint8Array, path: string): Encode | null {
+function writerOf(form: ValueForm, before: Uint8Array, path: string): Encode | null {
   if (isEncoding(form)) return (text) => encodeAs(text, form);
   if (form === 'escaped') return unescapeBytes;
   if (form === 'number') return (text) => writeNumber(text, before.length);
@@ -163,23 +163,23 @@ function writerOf(form: Form, before: Uint8Array, path: string): Encode | null {
 
 type Write = (value: Plain, before: Uint8Array, path: string) => Uint8Array;
 
-const writers: Partial<Record<Form, Write>> = {
+const writers: Partial<Record<ValueForm, Write>> = {
   hbase: writeHbase,
-  hadoop: (value, before, path) => writeByForm(value, before, path, hadoop),
+  hadoop: (value, before, path) => writeProductMessage(value, before, path, hadoop),
   nifi: writeNifi,
   storm: writeStorm,
   bookkeeper: writeBookkeeper,
-  pulsar: (value, before, path) => writeByForm(value, before, path, pulsar),
+  pulsar: (value, before, path) => writeProductMessage(value, before, path, pulsar),
   javaObject: writeJavaObject,
 };
 
 /** Returns why the text cannot be encoded in the value's format. Returns null if it can, or if there is no message. */
-export function faultOf(text: string, { inner, form }: Reading, path: string): string | null {
+export function encodingErrorOf(text: string, { inner, form }: DecodedValue, path: string): string | null {
   const write = form === null ? undefined : writers[form];
   try {
     write?.(parsePlain(text), inner, path);
     return null;
   } catch (error) {
-    return error instanceof Unreadable ? error.message : null;
+    return error instanceof ValueFormatError ? error.message : null;
   }
 }

@@ -34,7 +34,7 @@ export type Encoding = (typeof encodings)[number];
  * Binary formats that are rendered as text. `schema` is protobuf with a user-defined schema, and `escaped` is text with
  * a few raw bytes.
  */
-export const records = [
+export const binaryForms = [
   'schema',
   'escaped',
   'number',
@@ -53,10 +53,10 @@ export const records = [
   'javaObject',
 ] as const;
 
-export const forms = [...encodings, ...records] as const;
-export type Form = (typeof forms)[number];
+export const forms = [...encodings, ...binaryForms] as const;
+export type ValueForm = (typeof forms)[number];
 
-export function isEncoding(form: Form): form is Encoding {
+export function isEncoding(form: ValueForm): form is Encoding {
   return (encodings as readonly string[]).includes(form);
 }
 
@@ -74,13 +74,13 @@ export interface Layer {
   readonly packed: Uint8Array;
 }
 
-export interface Reading {
+export interface DecodedValue {
   /** Outermost first. */
   readonly layers: readonly Layer[];
   /** The bytes inside all layers. */
   readonly inner: Uint8Array;
   /** Null if the format is unknown. */
-  readonly form: Form | null;
+  readonly form: ValueForm | null;
   /** The inner bytes in that form. */
   readonly text: string | null;
   /** A packing whose magic number was found, but whose data is corrupt or too large to unpack. */
@@ -91,7 +91,7 @@ export interface Reading {
 export const unpackedBytesMax = 16 * 1_048_576;
 
 /** The data does not fit the expected format. */
-export class Unreadable extends Error {}
+export class ValueFormatError extends Error {}
 
 /** Returns the result of `read`, or null if it throws. */
 export function attempt<T>(read: () => T): T | null {

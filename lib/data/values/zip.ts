@@ -1,8 +1,8 @@
 import { ByteWriter } from './byte-writer';
-import { decodeText, joined, startsWith, wordAt } from './bytes';
+import { decodeText, joinByteArrays, startsWith, uint32LeAt } from './bytes';
 import { checksumOf, inflate, rawDeflateLike } from './deflate';
 import type { Plain } from './plain';
-import { Unreadable } from './reading';
+import { ValueFormatError } from './reading';
 
 /** Programs use single-file zips as a compression format, because Java's `ZipOutputStream` makes that easy. */
 
@@ -25,7 +25,7 @@ interface Entry {
 }
 
 function shortAt(bytes: Uint8Array, at: number): number {
-  return wordAt(bytes, at) & 0xffff;
+  return uint32LeAt(bytes, at) & 0xffff;
 }
 
 /** Returns the offset of the end record, which a comment may follow, or null. */
@@ -40,11 +40,11 @@ function endOf(bytes: Uint8Array): number | null {
 function oneFile(bytes: Uint8Array): Entry | null {
   const end = endOf(bytes);
   if (end === null || shortAt(bytes, end + 10) !== 1) return null;
-  const list = wordAt(bytes, end + 16);
-  if (!startsWith(bytes.subarray(list), listMagic) || wordAt(bytes, list + 42) !== 0) return null;
+  const list = uint32LeAt(bytes, end + 16);
+  if (!startsWith(bytes.subarray(list), listMagic) || uint32LeAt(bytes, list + 42) !== 0) return null;
   const [flags, method] = [shortAt(bytes, list + 8), shortAt(bytes, list + 10)];
   const dataAt = 30 + shortAt(bytes, 26) + shortAt(bytes, 28);
-  const packedBytes = wordAt(bytes, list + 20);
+  const packedBytes = uint32LeAt(bytes, list + 20);
   const isPlain = (flags & 1) === 0 && (method === 0 || method === 8);
   return isPlain && dataAt + packedBytes <= list ? { list, end, method, dataAt, packedBytes } : null;
 }
@@ -52,17 +52,17 @@ function oneFile(bytes: Uint8Array): Entry | null {
 /** Lists the files of a zip with their sizes. Their contents are not shown. */
 export function readZipList(bytes: Uint8Array): Plain {
   const end = startsWith(bytes, localMagic) ? endOf(bytes) : null;
-  if (end === null) throw new Unreadable('no zip');
+  if (end === null) throw new ValueFormatError('no zip');
   const files: Plain[] = [];
-  let at = wordAt(bytes, end + 16);
+  let at = uint32LeAt(bytes, end + 16);
   for (let left = shortAt(bytes, end + 10); left > 0; left -= 1) {
-    if (!startsWith(bytes.subarray(at, at + 4), listMagic)) throw new Unreadable('a broken list');
+    if (!startsWith(bytes.subarray(at, at + 4), listMagic)) throw new ValueFormatError('a broken list');
     const nameBytes = shortAt(bytes, at + 28);
     const name = bytes.subarray(at + 46, at + 46 + nameBytes);
     files.push(
       new Map<string, Plain>([
         ['name', decodeText(name) ?? name],
-        ['size', wordAt(bytes, at + 24)],
+        ['size', uint32LeAt(bytes, at + 24)],
         ['modified', timeOf(shortAt(bytes, at + 14), shortAt(bytes, at + 12))],
       ]),
     );
@@ -80,12 +80,12 @@ function timeOf(date: number, time: number): string {
 
 export function unpackZip(bytes: Uint8Array, bytesMax: number): Uint8Array {
   const entry = oneFile(bytes);
-  if (entry === null) throw new Unreadable('no zip of one file');
+  if (entry === null) throw new ValueFormatError('no zip of one file');
   const data = bytes.subarray(entry.dataAt, entry.dataAt + entry.packedBytes);
-  if (entry.method === 0 && data.length > bytesMax) throw new Unreadable(`more than ${bytesMax} bytes`);
+  if (entry.method === 0 && data.length > bytesMax) throw new ValueFormatError(`more than ${bytesMax} bytes`);
   const content = entry.method === 0 ? data : inflate(data, bytesMax, true);
-  if (checksumOf(content) !== wordAt(bytes, entry.list + 16))
-    throw new Unreadable('the checksum does not match');
+  if (checksumOf(content) !== uint32LeAt(bytes, entry.list + 16))
+    throw new ValueFormatError('the checksum does not match');
   return content;
 }
 
@@ -102,15 +102,15 @@ export function zipLike(
     const fresh = pack(next);
     const sizes = [checksumOf(next), fresh.length, next.length];
     // The sizes are in the local header, or in a data descriptor after the data.
-    const areBehind = (shortAt(packed, 6) & 8) !== 0;
+    const hasDescriptor = (shortAt(packed, 6) & 8) !== 0;
     const head = packed.slice(0, entry.dataAt);
-    const behind = packed.slice(entry.dataAt + entry.packedBytes, entry.list);
+    const descriptor = packed.slice(entry.dataAt + entry.packedBytes, entry.list);
     const tail = packed.slice(entry.list);
-    if (areBehind) put(behind, behind.length - 12, sizes);
+    if (hasDescriptor) put(descriptor, descriptor.length - 12, sizes);
     else put(head, 14, sizes);
     put(tail, 16, sizes);
-    put(tail, entry.end - entry.list + 16, [head.length + fresh.length + behind.length]);
-    return joined([head, fresh, behind, tail]);
+    put(tail, entry.end - entry.list + 16, [head.length + fresh.length + descriptor.length]);
+    return joinByteArrays([head, fresh, descriptor, tail]);
   };
 }
 

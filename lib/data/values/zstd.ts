@@ -1,5 +1,5 @@
 import { startsWith } from './bytes';
-import { Unreadable } from './reading';
+import { ValueFormatError } from './reading';
 
 /** Zstandard uses the reference decoder as WebAssembly, which respects the output limit. */
 
@@ -16,6 +16,6 @@ export async function unpackZstd(bytes: Uint8Array, bytesMax: number): Promise<U
   await decoder.init();
   const unpacked = decoder.decode(bytes, bytesMax);
   // The decoder returns an empty result on failure.
-  if (unpacked.length === 0) throw new Unreadable('not Zstandard, or too large');
+  if (unpacked.length === 0) throw new ValueFormatError('not Zstandard, or too large');
   return unpacked;
 }

@@ -1,7 +1,7 @@
 import { relatedOfCommands, relatedOfSettings, relatedWords } from './related';
 import { onlyProperties, refusedHere, settingOf, settings, unusedHere, type SettingId } from './settings';
 import type { CommandId, TermId, WordId } from './terms';
-import type { Texts } from './text';
+import type { TermTexts } from './text';
 
 export interface Explanation {
   readonly id: TermId;
@@ -28,7 +28,7 @@ export interface TermGroup {
 }
 
 /** Returns all terms by subject: concepts first, then four-letter words and settings. */
-export function allTerms(texts: Texts): readonly TermGroup[] {
+export function allTerms(texts: TermTexts): readonly TermGroup[] {
   const { labels } = texts;
   const words = Object.entries(texts.words).map(([group, entries]) => ({
     title: labels.groups[group as keyof typeof texts.words],
@@ -62,7 +62,7 @@ export function allTerms(texts: Texts): readonly TermGroup[] {
   ];
 }
 
-function settingsOf(texts: Texts, group: keyof typeof settings): readonly Explanation[] {
+function settingsOf(texts: TermTexts, group: keyof typeof settings): readonly Explanation[] {
   const { about, entries } = texts.settings[group];
   const defaults: Readonly<Record<string, string | null>> = settings[group];
   return Object.entries<readonly [string, ...string[]]>(entries).map(([name, [sentence, ...more]]) => {
@@ -89,13 +89,13 @@ export function findTerms(groups: readonly TermGroup[], typed: string): readonly
   if (wanted === '') return groups;
   const has = (text: string): boolean => text.toLowerCase().includes(wanted);
   const terms = groups.flatMap((group) => group.terms);
-  const places = [
+  const matchesByRank = [
     terms.filter(({ name }) => name.toLowerCase() === wanted),
     terms.filter(({ name }) => has(name)),
     terms.filter(({ sentence }) => has(sentence)),
     terms.filter(({ more }) => more.some(has)),
   ];
-  const found = [...new Set(places.flat())];
+  const found = [...new Set(matchesByRank.flat())];
   return found.length === 0 ? [] : [{ title: '', terms: found }];
 }
 
@@ -107,7 +107,7 @@ export interface Piece {
 }
 
 /** Splits a paragraph into pieces. Text between backticks is code. */
-export function piecesOf(texts: Texts, paragraph: string): readonly Piece[] {
+export function piecesOf(texts: TermTexts, paragraph: string): readonly Piece[] {
   return paragraph
     .split('`')
     .map((text, index) => {
@@ -117,7 +117,7 @@ export function piecesOf(texts: Texts, paragraph: string): readonly Piece[] {
     .filter(({ text }) => text !== '');
 }
 
-function termNamed(texts: Texts, code: string): TermId | null {
+function termNamed(texts: TermTexts, code: string): TermId | null {
   if (Object.hasOwn(texts.commands, code)) return `4lw.${code as CommandId}`;
   const setting = settingOf(code.replace(/=.*$/, ''));
   return setting === null ? null : `cfg.${setting}`;

@@ -1,14 +1,14 @@
 import type { SettingId } from './settings';
 import type { CommandId, TermId } from './terms';
-import type { Texts } from './text';
+import type { TermTexts } from './text';
 import type { Entry, Word } from './word';
 
 /** Returns the one-sentence summary of a term, without backticks. */
-export function sentenceOf(texts: Texts, id: TermId): string {
+export function termSummaryOf(texts: TermTexts, id: TermId): string {
   return markedSentence(texts, id).replaceAll('`', '');
 }
 
-function markedSentence(texts: Texts, id: TermId): string {
+function markedSentence(texts: TermTexts, id: TermId): string {
   if (id.startsWith('4lw.')) return texts.commands[id.slice(4) as CommandId][0];
   const inGroup = (group: object): boolean => Object.hasOwn(group, id.replace(/^cfg\./, ''));
   if (id.startsWith('cfg.')) {

@@ -16,7 +16,7 @@ export type SettingTexts = {
   };
 };
 
-export interface Texts {
+export interface TermTexts {
   readonly labels: Translation<typeof labels>;
   readonly words: Translation<typeof words>;
   readonly commands: Translation<typeof commands>;

@@ -7,7 +7,7 @@ import { segmentMigrations } from '@/lib/data/history/segment';
 import { journalMigrations } from '@/lib/store/schemas/journal-schema';
 import { metricsMigrations } from '@/lib/store/schemas/metrics-schema';
 import { sqlText } from '@/lib/store/sqlite/text';
-import { StartFault } from '../fault';
+import { StartupError } from '../fault';
 import type { Manifest } from './format';
 
 /** Checks that this release can use the unpacked data, and adapts it to the target folder. */
@@ -42,10 +42,10 @@ function requireKnownSchema(file: string, name: string, known: number): void {
     closeSync(fd);
   }
   if (!header.toString('latin1').startsWith('SQLite format 3'))
-    throw new StartFault(`${name} in the archive is not a SQLite database.`);
+    throw new StartupError(`${name} in the archive is not a SQLite database.`);
   const version = header.readUInt32BE(userVersionAt);
   if (version <= known) return;
-  throw new StartFault(
+  throw new StartupError(
     `A newer Zoodeck wrote the archive: ${name} has schema version ${version}, and this Zoodeck reads up to ${known}. ` +
       'Upgrade Zoodeck first.',
   );
@@ -64,7 +64,7 @@ function moveSchedules(file: string, from: string, to: string): void {
     const { message } = cause as Error;
     // The first release had no schedules.
     if (!message.includes('no such table'))
-      throw new StartFault(`${journalName} in the archive cannot be used: ${message}.`, { cause });
+      throw new StartupError(`${journalName} in the archive cannot be used: ${message}.`, { cause });
   } finally {
     db.close();
   }

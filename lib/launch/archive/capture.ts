@@ -3,7 +3,7 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import Database from 'libsql';
 import { sqlText } from '@/lib/store/sqlite/text';
-import { StartFault } from '../fault';
+import { StartupError } from '../fault';
 import { copyLog } from './copy-log';
 import { isLockFile, isServerFolder } from './format';
 
@@ -61,7 +61,7 @@ function copyDatabase(from: string, to: string): void {
   } catch (cause) {
     // Throws ENOENT if the file is gone.
     statSync(from);
-    throw new StartFault(`The database ${from} cannot be copied: ${(cause as Error).message}.`, { cause });
+    throw new StartupError(`The database ${from} cannot be copied: ${(cause as Error).message}.`, { cause });
   }
 }
 
@@ -100,7 +100,7 @@ class Capture {
       if (this.stateOf(filesAt(this.dataDir, name)) === before) return;
       for (const file of rest) rmSync(path.join(this.staging, file), { force: true });
     }
-    throw new StartFault(
+    throw new StartupError(
       `${path.join(this.dataDir, name)} got new files during each of ${attemptsMax} attempts to copy it. ` +
         'Try again when the cluster is less busy, or stop the console first.',
     );

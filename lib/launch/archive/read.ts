@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { statSync } from 'node:fs';
 import { openPromise, type Entry, type ZipFile } from 'yauzl';
-import { StartFault } from '../fault';
+import { StartupError } from '../fault';
 import {
   archiveVersion,
   isSafeName,
@@ -27,12 +27,12 @@ export class Archive {
 
   static async open(file: string): Promise<Archive> {
     const found = statSync(file, { throwIfNoEntry: false });
-    if (found === undefined) throw new StartFault(`${file} does not exist.`);
-    if (!found.isFile()) throw new StartFault(`${file} is not a file.`);
+    if (found === undefined) throw new StartupError(`${file} does not exist.`);
+    if (!found.isFile()) throw new StartupError(`${file} is not a file.`);
     const zip = await openPromise(file, { autoClose: false, decodeStrings: false }).catch(
       (cause: unknown) => {
         if ((cause as NodeJS.ErrnoException).syscall !== undefined) throw cause;
-        throw new StartFault(
+        throw new StartupError(
           `${file} is truncated, or is not an archive of "zoodeck backup". ` +
             'To restore a backup of znodes, use "zkData restore".',
           { cause },
@@ -69,12 +69,12 @@ export class Archive {
   }
 }
 
-const damaged = (file: string, reason: string): StartFault =>
-  new StartFault(`The archive ${file} is damaged: ${reason}. Use another copy of it.`);
+const damaged = (file: string, reason: string): StartupError =>
+  new StartupError(`The archive ${file} is damaged: ${reason}. Use another copy of it.`);
 
 /** Operating system errors do not mean that the archive is damaged. */
 const asDamage = (file: string, error: unknown): unknown =>
-  error instanceof StartFault || (error as NodeJS.ErrnoException).syscall !== undefined
+  error instanceof StartupError || (error as NodeJS.ErrnoException).syscall !== undefined
     ? error
     : damaged(file, (error as Error).message);
 
@@ -89,14 +89,14 @@ async function entriesOf(file: string, zip: ZipFile): Promise<Map<string, Entry>
 }
 
 async function manifestOf(file: string, zip: ZipFile, entry: Entry | undefined): Promise<Manifest> {
-  const foreign = new StartFault(`${file} is not an archive of "zoodeck backup".`);
+  const foreign = new StartupError(`${file} is not an archive of "zoodeck backup".`);
   if (entry === undefined || entry.uncompressedSize > manifestBytesMax) throw foreign;
   const chunks = (await (await zip.openReadStreamPromise(entry)).toArray()) as Buffer[];
   const json = JSON.parse(Buffer.concat(chunks).toString('utf8')) as unknown;
   const head = manifestHead.safeParse(json);
   if (!head.success) throw foreign;
   if (head.data.version > archiveVersion)
-    throw new StartFault(
+    throw new StartupError(
       `${file} has format version ${head.data.version}, and this Zoodeck reads up to ${archiveVersion}. Upgrade Zoodeck first.`,
     );
   const manifest = manifestSchema.safeParse(json);
@@ -108,7 +108,7 @@ function checkNames(file: string, entries: ReadonlyMap<string, Entry>, { files }
   const listed = new Set([manifestName]);
   for (const { name, bytes } of files) {
     if (!isSafeName(name))
-      throw new StartFault(`The archive ${file} has the unsafe entry name ${quoted(name)}.`);
+      throw new StartupError(`The archive ${file} has the unsafe entry name ${quoted(name)}.`);
     if (listed.has(name)) throw damaged(file, `its manifest lists ${name} twice`);
     listed.add(name);
     const size = entries.get(name)?.uncompressedSize;

@@ -12,8 +12,8 @@ import {
 import path from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { syncFileNow, syncFolderNow } from '@/lib/store/files/durable-file';
-import { holdDataFolder, restoreMarkOf } from '../data-folder';
-import { StartFault } from '../fault';
+import { lockDataFolder, restoreMarkOf } from '../data-folder';
+import { StartupError } from '../fault';
 import { adaptData } from './adapt';
 import { filesAt, namesIn } from './capture';
 import { isLockFile, isOwnFolder, isServerFolder } from './format';
@@ -39,7 +39,7 @@ export async function restoreArchive(archive: Archive, options: RestoreOptions):
   const { dataDir, force, signal } = options;
   const consoleDir = path.join(dataDir, 'console');
   const created = [consoleDir, dataDir].filter((folder) => !existsSync(folder));
-  const release = holdDataFolder(dataDir);
+  const release = lockDataFolder(dataDir);
   const staging = path.join(dataDir, stagingName);
   let isRestored = false;
   try {
@@ -47,7 +47,7 @@ export async function restoreArchive(archive: Archive, options: RestoreOptions):
     const present = partsOf(dataDir).filter((name) => hasServers || !isServerFolder(name));
     const [used] = present.filter((name) => filesAt(dataDir, name).length > 0);
     if (used !== undefined && !force)
-      throw new StartFault(
+      throw new StartupError(
         `The data folder ${dataDir} already has data (${used}). Choose an empty folder with --data, ` +
           'or add --force, which moves the present data to a folder beside the restored data.',
       );
@@ -82,7 +82,9 @@ async function unpack(
   const needed = files.reduce((sum, { bytes }) => sum + bytes, 0);
   const { bavail, bsize } = statfsSync(dataDir);
   if (needed > bavail * bsize)
-    throw new StartFault(`The archive needs ${needed} bytes in ${dataDir}, and ${bavail * bsize} are free.`);
+    throw new StartupError(
+      `The archive needs ${needed} bytes in ${dataDir}, and ${bavail * bsize} are free.`,
+    );
   for (const file of files) {
     const target = path.join(staging, file.name);
     mkdirSync(path.dirname(target), { recursive: true, mode: 0o700 });

@@ -6,7 +6,7 @@ import { PassThrough, Readable } from 'node:stream';
 import { finished, pipeline } from 'node:stream/promises';
 import { ZipFile } from 'yazl';
 import { moveFileNow, syncFileNow, syncFolderNow } from '@/lib/store/files/durable-file';
-import { StartFault } from '../fault';
+import { StartupError } from '../fault';
 import { captureData, filesAt, namesIn } from './capture';
 import {
   archiveFormat,
@@ -39,7 +39,7 @@ const privateMode = 0o600;
 
 export async function writeArchive(options: BackupOptions): Promise<WrittenArchive> {
   const { dataDir, file, signal } = options;
-  checkPlaces(options);
+  checkPaths(options);
   // Only the owner can read this folder. It is next to the file, because the system's temporary folder may be small.
   const staging = mkdtempSync(`${file}.tmp-`);
   try {
@@ -66,19 +66,21 @@ export async function writeArchive(options: BackupOptions): Promise<WrittenArchi
   }
 }
 
-function checkPlaces({ dataDir, file, force }: BackupOptions): void {
+function checkPaths({ dataDir, file, force }: BackupOptions): void {
   if (filesAt(dataDir, 'console').length === 0)
-    throw new StartFault(`${dataDir} has no data of a console. Name the data folder with --data.`);
+    throw new StartupError(`${dataDir} has no data of a console. Name the data folder with --data.`);
   const folder = path.dirname(file);
-  if (!existsSync(folder)) throw new StartFault(`The folder ${folder} does not exist.`);
+  if (!existsSync(folder)) throw new StartupError(`The folder ${folder} does not exist.`);
   const [top = ''] = path.relative(realpathSync(dataDir), realpathSync(folder)).split(path.sep);
   if (isOwnFolder(top))
-    throw new StartFault(`${file} is inside the data that it would hold. Choose a file outside ${dataDir}.`);
+    throw new StartupError(
+      `${file} is inside the data that it would hold. Choose a file outside ${dataDir}.`,
+    );
   const found = statSync(file, { throwIfNoEntry: false });
   if (found === undefined) return;
-  if (!found.isFile()) throw new StartFault(`${file} is not a regular file. Name the archive to write.`);
+  if (!found.isFile()) throw new StartupError(`${file} is not a regular file. Name the archive to write.`);
   if (!force)
-    throw new StartFault(`${file} already exists. Choose another name, or replace it with --force.`);
+    throw new StartupError(`${file} already exists. Choose another name, or replace it with --force.`);
 }
 
 /** A schedule deletes an old file after it wrote a new one. So a file that is gone means that there is another one to add. */
@@ -138,7 +140,7 @@ class ArchiveWriter {
   /** Returns false if the file no longer exists. */
   async add(root: string, name: string): Promise<boolean> {
     if (!isSafeName(name))
-      throw new StartFault(
+      throw new StartupError(
         `An archive cannot hold the name ${JSON.stringify(name)}. Rename or move that file.`,
       );
     const source = await open(path.join(root, name)).catch((error: NodeJS.ErrnoException) => {

@@ -1,10 +1,18 @@
 import { Command } from 'commander';
-import { matchedBy, verdictOf, type Question, type Verdict } from '@/lib/access/explain';
-import { pathPattern, patternFault } from '@/lib/access/path-pattern';
-import { rights, type Right } from '@/lib/access/rights';
+import { matchedBy, verdictOf, type PermissionQuery, type Verdict } from '@/lib/access/explain';
+import { pathPattern, pathPatternError } from '@/lib/access/path-pattern';
+import { rolePermissions, type RolePermission } from '@/lib/access/rights';
 import type { Claims, Role } from '@/lib/access/roles';
-import { StartFault } from '../fault';
-import { collect, command, configured, print, withAccounts, type Configured, type Place } from './accounts';
+import { StartupError } from '../fault';
+import {
+  collect,
+  command,
+  readCliConfig,
+  print,
+  withAccounts,
+  type CliConfig,
+  type CliContext,
+} from './accounts';
 
 interface Options {
   readonly config?: string;
@@ -17,7 +25,7 @@ interface Options {
 }
 
 /** `zoodeck access`: checks permissions against the current configuration. */
-export function accessCommand(place: Place): Command {
+export function accessCommand(context: CliContext): Command {
   const check = command(
     'check',
     'checks a permission and explains the result; exits with 0 if allowed, else with 1',
@@ -26,16 +34,16 @@ export function accessCommand(place: Place): Command {
     .option('--user <name>', 'a user; without --group, with the groups that the console keeps for the name')
     .option('--group <name>', 'a group of the user (repeatable)', collect)
     .option('--token <name>', 'a token with its own permissions, instead of a user')
-    .requiredOption('--can <permission>', rights.join(', '))
+    .requiredOption('--can <permission>', rolePermissions.join(', '))
     .requiredOption('--cluster <id>', 'a cluster of the configuration')
-    .action((path: string | undefined, options: Options) => checkAccess(place, path, options));
+    .action((path: string | undefined, options: Options) => checkAccess(context, path, options));
   return new Command('access').description('what roles allow').addCommand(check);
 }
 
-async function claimsOf(options: Options, { dataDir }: Configured): Promise<Claims> {
+async function claimsOf(options: Options, { dataDir }: CliConfig): Promise<Claims> {
   const { user, group, token } = options;
   if ((user === undefined && group === undefined) === (token === undefined))
-    throw new StartFault('Specify a user or a token: --user ann --group sre, or --token deploy.');
+    throw new StartupError('Specify a user or a token: --user ann --group sre, or --token deploy.');
   if (token !== undefined) return { user: null, groups: [], token };
   if (group !== undefined || user === undefined)
     return { user: user ?? null, groups: group ?? [], token: null };
@@ -43,23 +51,25 @@ async function claimsOf(options: Options, { dataDir }: Configured): Promise<Clai
   return { user, groups: known?.groups ?? [], token: null };
 }
 
-function questionOf(path: string | undefined, options: Options, { clusters }: Configured): Question {
-  if (!(rights as readonly string[]).includes(options.can))
-    throw new StartFault(`There is no permission "${options.can}". There are ${rights.join(', ')}.`);
+function questionOf(path: string | undefined, options: Options, { clusters }: CliConfig): PermissionQuery {
+  if (!(rolePermissions as readonly string[]).includes(options.can))
+    throw new StartupError(
+      `There is no permission "${options.can}". There are ${rolePermissions.join(', ')}.`,
+    );
   if (!clusters.includes(options.cluster))
-    throw new StartFault(`There is no cluster "${options.cluster}". There are ${clusters.join(', ')}.`);
-  const asked = { cluster: options.cluster, right: options.can as Right };
+    throw new StartupError(`There is no cluster "${options.cluster}". There are ${clusters.join(', ')}.`);
+  const asked = { cluster: options.cluster, right: options.can as RolePermission };
   if (path === undefined) return { ...asked, path: null, isDeep: true };
   const fault =
-    patternFault(path) ??
+    pathPatternError(path) ??
     (path.includes('*') && !/^[^*]*\/\*\*$/.test(path) ? '* is only allowed in a final /**' : null);
-  if (fault !== null) throw new StartFault(`"${path}" is not a valid znode path: ${fault}.`);
+  if (fault !== null) throw new StartupError(`"${path}" is not a valid znode path: ${fault}.`);
   const { isDeep } = pathPattern(path);
   return { ...asked, path: isDeep ? path.slice(0, -'/**'.length) || '/' : path, isDeep };
 }
 
 /** Explains a role's verdict. The text follows the role's name. */
-function wordsFor(role: Role, verdict: Verdict, claims: Claims): string {
+function explainVerdict(role: Role, verdict: Verdict, claims: Claims): string {
   const by = matchedBy(role, claims).join(', ');
   const paths = role.paths?.map(({ text }) => text).join(', ');
   switch (verdict) {
@@ -76,8 +86,8 @@ function wordsFor(role: Role, verdict: Verdict, claims: Claims): string {
   }
 }
 
-async function checkAccess(place: Place, path: string | undefined, options: Options): Promise<void> {
-  const config = configured(place, options);
+async function checkAccess(context: CliContext, path: string | undefined, options: Options): Promise<void> {
+  const config = readCliConfig(context, options);
   const question = questionOf(path, options, config);
   const claims = await claimsOf(options, config);
   const verdicts = config.roles.map((role) => ({ role, verdict: verdictOf(role, claims, question) }));
@@ -92,6 +102,7 @@ async function checkAccess(place: Place, path: string | undefined, options: Opti
     `${isAllowed ? 'Yes' : 'No'}: ${who} ${isAllowed ? 'may' : 'may not'} ${question.right} ${question.cluster}${path === undefined ? '' : `:${path}`}`,
   );
   if (verdicts.length === 0) print('The configuration has no roles.');
-  for (const { role, verdict } of verdicts) print(`  role ${role.name} ${wordsFor(role, verdict, claims)}`);
+  for (const { role, verdict } of verdicts)
+    print(`  role ${role.name} ${explainVerdict(role, verdict, claims)}`);
   process.exitCode = isAllowed ? 0 : 1;
 }

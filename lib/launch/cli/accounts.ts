@@ -8,17 +8,17 @@ import { Tokens } from '@/lib/access/accounts/tokens';
 import { Users } from '@/lib/access/accounts/users';
 import { defaultAudit } from '@/lib/config/audit-schema';
 import { bundledClusterId, connectedClusterId, dataDirOf } from '@/lib/config/resolve';
-import { StartFault } from '../fault';
+import { StartupError } from '../fault';
 import { configInputs, withoutStack } from '../read-config';
 
-export interface Place {
+export interface CliContext {
   /** The command prefix that users type, such as `zoodeck`. */
   readonly start: string;
   readonly workingDir: string;
   readonly defaultDataDir: (() => string) | undefined;
 }
 
-export interface Configured {
+export interface CliConfig {
   readonly dataDir: string;
   readonly hasUsers: boolean;
   readonly roles: readonly Role[];
@@ -37,13 +37,13 @@ export function command(name: string, description: string): Command {
 }
 
 /** Does not read secrets or certificates, because an operator's shell often lacks the service's variables. */
-export function configured(
-  place: Place,
+export function readCliConfig(
+  context: CliContext,
   options: { readonly config?: string; readonly data?: string },
-): Configured {
+): CliConfig {
   return withoutStack(() => {
     const { config, data } = options;
-    const inputs = configInputs({ config, data }, process.env, place.workingDir, place.defaultDataDir);
+    const inputs = configInputs({ config, data }, process.env, context.workingDir, context.defaultDataDir);
     const { login, roles = [], clusters = [] } = inputs.file?.content ?? {};
     const ids = clusters.map(({ id }) => id);
     return {
@@ -91,7 +91,7 @@ export async function withAccounts<T>(
       return openAccounts(dataDir);
     } catch (cause) {
       const { code, message } = cause as NodeJS.ErrnoException;
-      throw new StartFault(`The accounts in ${dataDir} cannot be opened (${code || message}).`, { cause });
+      throw new StartupError(`The accounts in ${dataDir} cannot be opened (${code || message}).`, { cause });
     }
   })();
   const audit = new Audit(db, defaultAudit);
@@ -118,16 +118,16 @@ export async function withAccounts<T>(
 /** Validates a name for use in roles. Names that look the same on screen must be equal. */
 export function checkedName(what: string, name: string): string {
   if (name === '' || name !== name.trim() || /[\p{Cc}\p{Cf}]/u.test(name))
-    throw new StartFault(
+    throw new StartupError(
       `${what} must not be empty, and must have no spaces around it and no invisible characters.`,
     );
-  if (name.length > 300) throw new StartFault(`${what} has ${name.length} characters; the limit is 300.`);
+  if (name.length > 300) throw new StartupError(`${what} has ${name.length} characters; the limit is 300.`);
   return name;
 }
 
 /** Results go to standard output, for scripts. All other messages go to standard error. */
 export const print = (line: string): void => void process.stdout.write(`${line}\n`);
-export const say = (line: string): void => void process.stderr.write(`${line}\n`);
+export const printToStderr = (line: string): void => void process.stderr.write(`${line}\n`);
 
 export function printTable(rows: readonly (readonly string[])[]): void {
   const widths = rows[0]!.map((_, column) => Math.max(...rows.map((row) => row[column]!.length)));
@@ -140,6 +140,7 @@ export function printTable(rows: readonly (readonly string[])[]): void {
     );
 }
 
-export const dayOf = (at: number): string => new Date(at).toISOString().slice(0, 16).replace('T', ' ');
+export const formatUtcMinute = (at: number): string =>
+  new Date(at).toISOString().slice(0, 16).replace('T', ' ');
 
 export const collect = (value: string, before: readonly string[] = []): string[] => [...before, value];

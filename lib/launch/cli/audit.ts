@@ -1,7 +1,7 @@
 import { Command } from 'commander';
 import { Audit } from '@/lib/access/accounts/audit';
 import { openAccounts } from '@/lib/access/accounts/database';
-import { collect, command, configured, print, say, type Place } from './accounts';
+import { collect, command, readCliConfig, print, printToStderr, type CliContext } from './accounts';
 
 interface Options {
   readonly config?: string;
@@ -10,23 +10,23 @@ interface Options {
 }
 
 /** `zoodeck audit`: verifies that the audit log is complete and unmodified. */
-export function auditCommand(place: Place): Command {
+export function auditCommand(context: CliContext): Command {
   const verify = command(
     'verify',
     'finds lines that were changed or removed; exits with 0 if there are none, else with 1',
   )
     .option('--has <id>', 'also checks that this line exists (repeatable)', collect)
-    .action((options: Options) => verifyAudit(place, options));
+    .action((options: Options) => verifyAudit(context, options));
   return new Command('audit').description("the console's audit log").addCommand(verify);
 }
 
-function verifyAudit(place: Place, options: Options): void {
-  const { dataDir } = configured(place, options);
+function verifyAudit(context: CliContext, options: Options): void {
+  const { dataDir } = readCliConfig(context, options);
   const db = openAccounts(dataDir);
   try {
     const { lines, first, last, fault } = new Audit(db).check(options.has);
     print(fault === null ? `${lines} lines, none is missing.` : `${fault}.`);
-    if (fault === null && first !== null) say(`The oldest is ${first}, the newest ${last}.`);
+    if (fault === null && first !== null) printToStderr(`The oldest is ${first}, the newest ${last}.`);
     process.exitCode = fault === null ? 0 : 1;
   } finally {
     db.close();

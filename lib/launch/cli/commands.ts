@@ -1,6 +1,6 @@
 import { Command } from 'commander';
 import { accessCommand } from './access';
-import type { Place } from './accounts';
+import type { CliContext } from './accounts';
 import { backupCommand, restoreCommand } from './archive';
 import { auditCommand } from './audit';
 import { kerberosCommand } from './kerberos';
@@ -16,16 +16,16 @@ export function isCommand([first]: readonly string[]): boolean {
   return first !== undefined && names.includes(first);
 }
 
-export async function runCommand(argv: readonly string[], place: Place): Promise<void> {
-  const program = new Command(place.start.replace(/ --$/, ''))
+export async function runCommand(argv: readonly string[], context: CliContext): Promise<void> {
+  const program = new Command(context.start.replace(/ --$/, ''))
     .description("Manages the console's users and data.")
-    .addCommand(userCommand(place))
-    .addCommand(tokenCommand(place))
-    .addCommand(accessCommand(place))
-    .addCommand(auditCommand(place))
-    .addCommand(kerberosCommand(place))
-    .addCommand(mcpCommand(place))
-    .addCommand(backupCommand(place))
-    .addCommand(restoreCommand(place));
+    .addCommand(userCommand(context))
+    .addCommand(tokenCommand(context))
+    .addCommand(accessCommand(context))
+    .addCommand(auditCommand(context))
+    .addCommand(kerberosCommand(context))
+    .addCommand(mcpCommand(context))
+    .addCommand(backupCommand(context))
+    .addCommand(restoreCommand(context));
   await program.parseAsync(argv, { from: 'user' });
 }

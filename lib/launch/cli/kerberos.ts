@@ -5,9 +5,9 @@ import { kerberosEntry, kerberosSettingsOf, type KerberosSettings } from '@/lib/
 import { checkKerberos, type CheckStep } from '@/lib/connect/kerberos-check/check';
 import type { ConnectionTls } from '@/lib/client/tls';
 import { readTextFile } from '@/lib/store/files/text-file';
-import { StartFault } from '../fault';
+import { StartupError } from '../fault';
 import { readConfig, withoutStack } from '../read-config';
-import { command, print, type Place } from './accounts';
+import { command, print, type CliContext } from './accounts';
 
 interface Options {
   readonly config?: string;
@@ -23,7 +23,7 @@ interface Options {
 }
 
 /** `zoodeck kerberos test`: finds the step at which a Kerberos login fails. */
-export function kerberosCommand(place: Place): Command {
+export function kerberosCommand(context: CliContext): Command {
   const test = command('test', 'walks through a login step by step; exits with 0 if it works, else with 1')
     .option('--cluster <id>', 'a cluster of the configuration, with its kerberos settings')
     .option('--connect <members>', 'other members than those of the configuration, as host:port,host:port')
@@ -33,7 +33,7 @@ export function kerberosCommand(place: Place): Command {
     .option('--principal <name>', 'the principal to log in as; by default the only one in the keytab')
     .option('--krb5-conf <file>', 'another file than /etc/krb5.conf')
     .option('--service <name>', 'the first part of the principals of members; by default zookeeper')
-    .action((options: Options) => testKerberos(place, options));
+    .action((options: Options) => testKerberos(context, options));
   return new Command('kerberos').description('logins by Kerberos').addCommand(test);
 }
 
@@ -54,37 +54,37 @@ const titles: Readonly<Record<CheckStep['kind'], string>> = {
 
 function membersOf(connect: string): readonly Member[] {
   const connection = parseConnectionString(connect);
-  if (typeof connection === 'string') throw new StartFault(`--connect ${connect}: ${connection}.`);
+  if (typeof connection === 'string') throw new StartupError(`--connect ${connect}: ${connection}.`);
   return connection.members;
 }
 
 /** Builds the test settings from the flags alone. */
-function subjectOfFlags(place: Place, options: Options): Subject {
+function subjectOfFlags(context: CliContext, options: Options): Subject {
   const { connect, keytab, ticketCache, jaas, principal, krb5Conf, service } = options;
-  if (connect === undefined) throw new StartFault('Name the members: --connect zk1:2181, or --cluster ID.');
+  if (connect === undefined) throw new StartupError('Name the members: --connect zk1:2181, or --cluster ID.');
   const entry = kerberosEntry.safeParse({ keytab, ticketCache, jaas, principal, krb5Conf, service });
-  if (!entry.success) throw new StartFault('Name one of --keytab, --ticket-cache and --jaas.');
-  const absolutePath = (name: string): string => path.resolve(place.workingDir, name);
+  if (!entry.success) throw new StartupError('Name one of --keytab, --ticket-cache and --jaas.');
+  const absolutePath = (name: string): string => path.resolve(context.workingDir, name);
   const paths = { absolutePath, readText: (name: string) => readTextFile(absolutePath(name)) };
   const kerberos = kerberosSettingsOf(entry.data, paths);
-  if (typeof kerberos === 'string') throw new StartFault(`Stopped at the key: ${kerberos}.`);
+  if (typeof kerberos === 'string') throw new StartupError(`Stopped at the key: ${kerberos}.`);
   return { kerberos, members: membersOf(connect), tls: null };
 }
 
-function subjectOfCluster(place: Place, options: Options, id: string): Subject {
+function subjectOfCluster(context: CliContext, options: Options, id: string): Subject {
   const { config, data, connect } = options;
   const { settings } = withoutStack(() =>
     readConfig(
       { config, data } as Parameters<typeof readConfig>[0],
       process.env,
-      place.workingDir,
-      place.defaultDataDir,
+      context.workingDir,
+      context.defaultDataDir,
     ),
   );
   const cluster = settings.clusters.find((one) => one.id === id);
-  if (cluster === undefined) throw new StartFault(`There is no cluster "${id}".`);
+  if (cluster === undefined) throw new StartupError(`There is no cluster "${id}".`);
   const { kerberos, members, tls } = cluster;
-  if (kerberos === null) throw new StartFault(`The cluster "${id}" has no kerberos settings.`);
+  if (kerberos === null) throw new StartupError(`The cluster "${id}" has no kerberos settings.`);
   return {
     kerberos,
     members: connect === undefined ? members : membersOf(connect),
@@ -92,10 +92,10 @@ function subjectOfCluster(place: Place, options: Options, id: string): Subject {
   };
 }
 
-async function testKerberos(place: Place, options: Options): Promise<void> {
+async function testKerberos(context: CliContext, options: Options): Promise<void> {
   const { cluster } = options;
   const { kerberos, members, tls } =
-    cluster === undefined ? subjectOfFlags(place, options) : subjectOfCluster(place, options, cluster);
+    cluster === undefined ? subjectOfFlags(context, options) : subjectOfCluster(context, options, cluster);
   print(`Login of ${kerberos.principal} at ${formatConnectionString({ members, chroot: '' })}`);
   let failed = 0;
   for await (const step of checkKerberos({ login: kerberos.login, naming: kerberos.naming, members, tls })) {

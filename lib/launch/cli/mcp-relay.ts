@@ -10,14 +10,16 @@ const timeoutMs = 50_000;
 
 async function refusalOf(response: Response): Promise<string> {
   const body = (await response.json().catch(() => null)) as Partial<ApiErrorBody> | null;
-  const said =
+  const message =
     body?.error?.message ??
     `${response.url} answered with status ${response.status}. Check --url, and that a proxy lets tokens pass.`;
-  return response.status === 401 ? `${said} Set ZOODECK_TOKEN to a token from "zoodeck token add".` : said;
+  return response.status === 401
+    ? `${message} Set ZOODECK_TOKEN to a token from "zoodeck token add".`
+    : message;
 }
 
 /** Does not follow redirects, so that the token is only sent to this URL. */
-async function ask(url: string | URL, init?: RequestInit): Promise<Response> {
+async function fetchFromConsole(url: string | URL, init?: RequestInit): Promise<Response> {
   const response = await fetch(url, {
     ...init,
     redirect: 'manual',
@@ -33,7 +35,10 @@ async function ask(url: string | URL, init?: RequestInit): Promise<Response> {
 /** The process exits when its input has ended and all responses are written. */
 export async function relay(endpoint: URL, token: string): Promise<void> {
   const headers: Record<string, string> = token === '' ? {} : { authorization: `Bearer ${token}` };
-  const remote = new StreamableHTTPClientTransport(endpoint, { requestInit: { headers }, fetch: ask });
+  const remote = new StreamableHTTPClientTransport(endpoint, {
+    requestInit: { headers },
+    fetch: fetchFromConsole,
+  });
   const local = new StdioServerTransport();
   remote.onmessage = (message) => {
     const version = 'result' in message ? message.result['protocolVersion'] : undefined;

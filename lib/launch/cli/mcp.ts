@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { Command, Option } from 'commander';
-import { StartFault } from '../fault';
-import type { Place } from './accounts';
+import { StartupError } from '../fault';
+import type { CliContext } from './accounts';
 
 /**
  * `zoodeck mcp`, for assistants that launch a program. The token is not an argument, because other users can see those.
  */
-export function mcpCommand(place: Place): Command {
+export function mcpCommand(context: CliContext): Command {
   return new Command('mcp')
     .description('connects an assistant on standard input and output to a running console')
     .addOption(
@@ -17,7 +17,7 @@ export function mcpCommand(place: Place): Command {
     )
     .option('--token-file <file>', 'a file with the token, instead of ZOODECK_TOKEN')
     .action(async ({ url, tokenFile }: { url: string; tokenFile?: string }) => {
-      const [endpoint, token] = [endpointOf(url), tokenOf(place, tokenFile)];
+      const [endpoint, token] = [endpointOf(url), tokenOf(context, tokenFile)];
       // Loading the SDK would delay every other start.
       const { relay } = await import('./mcp-relay');
       await relay(endpoint, token);
@@ -26,22 +26,22 @@ export function mcpCommand(place: Place): Command {
 
 function endpointOf(text: string): URL {
   if (!/^https?:\/\//i.test(text) || !URL.canParse(text))
-    throw new StartFault(`--url must be an address such as https://zoodeck.example.com, not "${text}".`);
+    throw new StartupError(`--url must be an address such as https://zoodeck.example.com, not "${text}".`);
   const url = new URL(text);
   if (url.username + url.password !== '')
-    throw new StartFault('--url must have no name or password. Set ZOODECK_TOKEN instead.');
+    throw new StartupError('--url must have no name or password. Set ZOODECK_TOKEN instead.');
   url.pathname = `${url.pathname.replace(/(\/api\/mcp)?\/*$/, '')}/api/mcp`;
   return url;
 }
 
 /** Empty for a console without a login. */
-function tokenOf({ workingDir }: Place, file: string | undefined): string {
+function tokenOf({ workingDir }: CliContext, file: string | undefined): string {
   let text = process.env.ZOODECK_TOKEN ?? '';
   try {
     if (file !== undefined) text = readFileSync(path.resolve(workingDir, file), 'utf8');
   } catch (error) {
-    throw new StartFault(`The token file cannot be read: ${(error as Error).message}`);
+    throw new StartupError(`The token file cannot be read: ${(error as Error).message}`);
   }
   if (/^[!-~]*$/.test(text.trim())) return text.trim();
-  throw new StartFault(`${file ?? 'ZOODECK_TOKEN'} must contain one token and nothing else.`);
+  throw new StartupError(`${file ?? 'ZOODECK_TOKEN'} must contain one token and nothing else.`);
 }

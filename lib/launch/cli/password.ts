@@ -2,13 +2,13 @@ import { createInterface } from 'node:readline/promises';
 import { Writable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { passwordLengthMax, passwordLengthMin } from '@/lib/access/accounts/hashes';
-import { StartFault } from '../fault';
-import { say } from './accounts';
+import { StartupError } from '../fault';
+import { printToStderr } from './accounts';
 
 function checked(password: string): string {
   const { length } = [...password];
   if (length < passwordLengthMin || length > passwordLengthMax)
-    throw new StartFault(
+    throw new StartupError(
       `A password has ${passwordLengthMin} to ${passwordLengthMax} characters; this one has ${length}.`,
     );
   return password;
@@ -20,14 +20,14 @@ async function typed(question: string): Promise<string> {
   const lines = createInterface({ input: process.stdin, output: silent, terminal: true, historySize: 0 });
   try {
     return await new Promise<string>((resolve, reject) => {
-      const stop = (): void => reject(new StartFault('Nothing was changed.'));
+      const stop = (): void => reject(new StartupError('Nothing was changed.'));
       lines.once('SIGINT', stop);
       lines.once('close', stop);
       lines.once('line', resolve);
     });
   } finally {
     lines.close();
-    say('');
+    printToStderr('');
   }
 }
 
@@ -36,11 +36,11 @@ export async function readPassword(name: string): Promise<string> {
   if (!process.stdin.isTTY) {
     const [line = '', ...more] = (await text(process.stdin)).split(/\r?\n/);
     if (more.some((rest) => rest !== ''))
-      throw new StartFault('The password on standard input must be one line.');
+      throw new StartupError('The password on standard input must be one line.');
     return checked(line);
   }
   const password = checked(await typed(`Password for ${name}: `));
   if ((await typed('Again: ')) !== password)
-    throw new StartFault('The two passwords differ. Nothing was changed.');
+    throw new StartupError('The two passwords differ. Nothing was changed.');
   return password;
 }

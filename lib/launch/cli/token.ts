@@ -1,22 +1,27 @@
 import { Command } from 'commander';
-import { pathPattern, patternFault } from '@/lib/access/path-pattern';
-import { grantedRights, rights, type Granted, type Right } from '@/lib/access/rights';
-import { isAmong, namesFor } from '@/lib/access/roles';
+import { pathPattern, pathPatternError } from '@/lib/access/path-pattern';
+import {
+  grantedPermissions,
+  rolePermissions,
+  type GrantedPermission,
+  type RolePermission,
+} from '@/lib/access/rights';
+import { isAssignedTo, roleSubjectsOf } from '@/lib/access/roles';
 import type { TokenLimits } from '@/lib/access/accounts/tokens';
-import { StartFault } from '../fault';
+import { StartupError } from '../fault';
 import {
   checkedName,
   collect,
   command,
-  configured,
-  dayOf,
+  readCliConfig,
+  formatUtcMinute,
   print,
   printTable,
-  say,
+  printToStderr,
   withAccounts,
-  type Place,
+  type CliContext,
 } from './accounts';
-import { endOf } from './ends';
+import { parseExpiry } from './ends';
 
 interface Options {
   readonly config?: string;
@@ -27,23 +32,23 @@ interface Options {
 }
 
 /** `zoodeck token`: manages API tokens. */
-export function tokenCommand(place: Place): Command {
+export function tokenCommand(context: CliContext): Command {
   const add = command('add', 'makes a token and prints it once')
     .argument('<name>', 'roles name it token:<name>')
     .option('--ends <when>', 'when it expires, such as 12h, 30d, 1y, 2027-01-31 or never', '90d')
     .option(
       '--can <permission>',
-      `limits it to this permission of its roles; repeatable (${rights.join(', ')})`,
+      `limits it to this permission of its roles; repeatable (${rolePermissions.join(', ')})`,
       collect,
     )
     .option('--on <scope>', 'limits it to cluster or cluster:/path/** (repeatable)', collect)
-    .action((name: string, options: Options) => addToken(place, name, options));
+    .action((name: string, options: Options) => addToken(context, name, options));
   const list = command('list', 'shows all tokens, without their text').action((options: Options) =>
-    listTokens(place, options),
+    listTokens(context, options),
   );
   const remove = command('remove', 'revokes a token immediately')
     .argument('<name>')
-    .action((name: string, options: Options) => removeToken(place, name, options));
+    .action((name: string, options: Options) => removeToken(context, name, options));
   return new Command('token')
     .description('tokens for programs, sent as Authorization: Bearer')
     .addCommand(add)
@@ -51,11 +56,15 @@ export function tokenCommand(place: Place): Command {
     .addCommand(remove);
 }
 
-export function rightsOf(names: readonly string[]): readonly Right[] {
-  const unknown = names.find((name) => name !== 'all' && !(rights as readonly string[]).includes(name));
+export function parsePermissionNames(names: readonly string[]): readonly RolePermission[] {
+  const unknown = names.find(
+    (name) => name !== 'all' && !(rolePermissions as readonly string[]).includes(name),
+  );
   if (unknown !== undefined)
-    throw new StartFault(`There is no permission "${unknown}". There are ${rights.join(', ')} and all.`);
-  return [...grantedRights(names as readonly Granted[])];
+    throw new StartupError(
+      `There is no permission "${unknown}". There are ${rolePermissions.join(', ')} and all.`,
+    );
+  return [...grantedPermissions(names as readonly GrantedPermission[])];
 }
 
 /** Token limits store clusters and paths separately, so every cluster must have the same paths. */
@@ -65,68 +74,74 @@ export function limitsOf(
   clusters: readonly string[],
 ): TokenLimits | null {
   if (can.length === 0 && on.length === 0) return null;
-  const places = new Map<string, string[]>();
+  const pathsByCluster = new Map<string, string[]>();
   for (const text of on) {
     const [, cluster = '', path = '/**'] = /^([^:]*)(?::(.*))?$/s.exec(text) ?? [];
     if (!clusters.includes(cluster))
-      throw new StartFault(`There is no cluster "${cluster}". There are ${clusters.join(', ')}.`);
-    const fault = patternFault(path);
+      throw new StartupError(`There is no cluster "${cluster}". There are ${clusters.join(', ')}.`);
+    const fault = pathPatternError(path);
     if (fault !== null)
-      throw new StartFault(`"${path}" is not a valid path, such as /app/orders/**: ${fault}.`);
-    places.set(cluster, [...(places.get(cluster) ?? []), path].sort());
+      throw new StartupError(`"${path}" is not a valid path, such as /app/orders/**: ${fault}.`);
+    pathsByCluster.set(cluster, [...(pathsByCluster.get(cluster) ?? []), path].sort());
   }
-  const [paths, ...others] = new Set([...places.values()].map((list) => JSON.stringify(list)));
+  const [paths, ...others] = new Set([...pathsByCluster.values()].map((list) => JSON.stringify(list)));
   if (others.length > 0)
-    throw new StartFault('The same paths must be given for each cluster. Make a token for each one instead.');
+    throw new StartupError(
+      'The same paths must be given for each cluster. Make a token for each one instead.',
+    );
   const list = paths === undefined ? null : (JSON.parse(paths) as string[]);
   return {
-    can: can.length === 0 ? rights : rightsOf(can),
-    clusters: places.size === 0 ? null : [...places.keys()],
+    can: can.length === 0 ? rolePermissions : parsePermissionNames(can),
+    clusters: pathsByCluster.size === 0 ? null : [...pathsByCluster.keys()],
     paths: list === null || list.some((text) => pathPattern(text).isDeep && text === '/**') ? null : list,
   };
 }
 
-async function addToken(place: Place, given: string, options: Options): Promise<void> {
-  const { dataDir, roles, clusters } = configured(place, options);
+async function addToken(context: CliContext, given: string, options: Options): Promise<void> {
+  const { dataDir, roles, clusters } = readCliConfig(context, options);
   const name = checkedName('The name', given);
-  const ends = endOf(options.ends ?? '90d', Date.now());
+  const ends = parseExpiry(options.ends ?? '90d', Date.now());
   const limits = limitsOf(options.can, options.on, clusters);
   await withAccounts(dataDir, ({ tokens, note }) => {
     const text = tokens.add({ name, owner: null, groups: [], limits, ends });
     if (text === null)
-      throw new StartFault(
-        `There is a token "${name}" already. Remove it first: ${place.start} token remove ${name}`,
+      throw new StartupError(
+        `There is a token "${name}" already. Remove it first: ${context.start} token remove ${name}`,
       );
     note('token add', name);
     print(text);
-    say(`This is shown only once. It ${ends === null ? 'does not expire' : `expires ${dayOf(ends)} UTC`}.`);
+    printToStderr(
+      `This is shown only once. It ${ends === null ? 'does not expire' : `expires ${formatUtcMinute(ends)} UTC`}.`,
+    );
   });
-  const names = namesFor({ user: null, groups: [], token: name });
-  if (!roles.some((role) => isAmong(role, names)))
-    say(`No role applies to this token yet. Add to a role of the configuration: who: ['token:${name}']`);
+  const names = roleSubjectsOf({ user: null, groups: [], token: name });
+  if (!roles.some((role) => isAssignedTo(role, names)))
+    printToStderr(
+      `No role applies to this token yet. Add to a role of the configuration: who: ['token:${name}']`,
+    );
 }
 
-async function listTokens(place: Place, options: Options): Promise<void> {
-  const { dataDir } = configured(place, options);
+async function listTokens(context: CliContext, options: Options): Promise<void> {
+  const { dataDir } = readCliConfig(context, options);
   const tokens = await withAccounts(dataDir, (accounts) => accounts.tokens.list());
-  if (tokens.length === 0) return say(`There are no tokens in ${dataDir}.`);
+  if (tokens.length === 0) return printToStderr(`There are no tokens in ${dataDir}.`);
   const now = Date.now();
   printTable([
     ['NAME', 'OWNER', 'ENDS (UTC)', 'LAST USED (UTC)', 'FROM'],
     ...tokens.map(({ name, owner, ends, used, usedFrom }) => [
       name,
       owner ?? '-',
-      ends === null ? 'never' : `${dayOf(ends)}${ends <= now ? ' (ended)' : ''}`,
-      used === null ? 'never' : dayOf(used),
+      ends === null ? 'never' : `${formatUtcMinute(ends)}${ends <= now ? ' (ended)' : ''}`,
+      used === null ? 'never' : formatUtcMinute(used),
       usedFrom ?? '-',
     ]),
   ]);
 }
 
-async function removeToken(place: Place, name: string, options: Options): Promise<void> {
-  const { dataDir } = configured(place, options);
+async function removeToken(context: CliContext, name: string, options: Options): Promise<void> {
+  const { dataDir } = readCliConfig(context, options);
   await withAccounts(dataDir, ({ tokens, note }) => {
-    if (!tokens.remove(name)) throw new StartFault(`There is no token "${name}" in ${dataDir}.`);
+    if (!tokens.remove(name)) throw new StartupError(`There is no token "${name}" in ${dataDir}.`);
     note('token remove', name);
     print(`Removed ${name}.`);
   });

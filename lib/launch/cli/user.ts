@@ -1,16 +1,16 @@
 import { Command } from 'commander';
-import { StartFault } from '../fault';
+import { StartupError } from '../fault';
 import {
   checkedName,
   collect,
   command,
-  configured,
-  dayOf,
+  readCliConfig,
+  formatUtcMinute,
   print,
   printTable,
-  say,
+  printToStderr,
   withAccounts,
-  type Place,
+  type CliContext,
 } from './accounts';
 import { readPassword } from './password';
 
@@ -21,7 +21,7 @@ interface Options {
 }
 
 /** `zoodeck user`: manages local users and their passwords. */
-export function userCommand(place: Place): Command {
+export function userCommand(context: CliContext): Command {
   const add = command('add', 'adds a user, or gives one a new password')
     .argument('<name>')
     .option(
@@ -29,11 +29,11 @@ export function userCommand(place: Place): Command {
       'a group for roles (repeatable); without it, an existing user keeps their groups',
       collect,
     )
-    .action((name: string, options: Options) => addUser(place, name, options));
-  const list = command('list', 'shows all users').action((options: Options) => listUsers(place, options));
+    .action((name: string, options: Options) => addUser(context, name, options));
+  const list = command('list', 'shows all users').action((options: Options) => listUsers(context, options));
   const remove = command('remove', 'removes a user, with all logins and tokens')
     .argument('<name>')
-    .action((name: string, options: Options) => removeUser(place, name, options));
+    .action((name: string, options: Options) => removeUser(context, name, options));
   return new Command('user')
     .description('users who log in with a password')
     .addCommand(add)
@@ -41,8 +41,8 @@ export function userCommand(place: Place): Command {
     .addCommand(remove);
 }
 
-async function addUser(place: Place, given: string, options: Options): Promise<void> {
-  const { dataDir, hasUsers } = configured(place, options);
+async function addUser(context: CliContext, given: string, options: Options): Promise<void> {
+  const { dataDir, hasUsers } = readCliConfig(context, options);
   const name = checkedName('The name', given);
   const groups = options.group?.map((group) => checkedName('A group', group));
   const password = await readPassword(name);
@@ -52,26 +52,27 @@ async function addUser(place: Place, given: string, options: Options): Promise<v
     await users.set(name, password, next);
     note('user add', name);
     const inGroups = next.length === 0 ? 'no groups' : next.join(', ');
-    say(`${before === null ? 'Added' : 'Changed'} ${name} (${inGroups}) in ${dataDir}.`);
+    printToStderr(`${before === null ? 'Added' : 'Changed'} ${name} (${inGroups}) in ${dataDir}.`);
   });
-  if (!hasUsers) say('The configuration does not let users log in yet. Add to it: login: { users: true }');
+  if (!hasUsers)
+    printToStderr('The configuration does not let users log in yet. Add to it: login: { users: true }');
 }
 
-async function listUsers(place: Place, options: Options): Promise<void> {
-  const { dataDir } = configured(place, options);
+async function listUsers(context: CliContext, options: Options): Promise<void> {
+  const { dataDir } = readCliConfig(context, options);
   const users = await withAccounts(dataDir, (accounts) => accounts.users.list());
   if (users.length === 0)
-    return say(`There are no users in ${dataDir}. Add one: ${place.start} user add <name>`);
+    return printToStderr(`There are no users in ${dataDir}. Add one: ${context.start} user add <name>`);
   printTable([
     ['NAME', 'GROUPS', 'ADDED (UTC)'],
-    ...users.map(({ name, groups, added }) => [name, groups.join(', ') || '-', dayOf(added)]),
+    ...users.map(({ name, groups, added }) => [name, groups.join(', ') || '-', formatUtcMinute(added)]),
   ]);
 }
 
-async function removeUser(place: Place, name: string, options: Options): Promise<void> {
-  const { dataDir } = configured(place, options);
+async function removeUser(context: CliContext, name: string, options: Options): Promise<void> {
+  const { dataDir } = readCliConfig(context, options);
   await withAccounts(dataDir, ({ users, tokens, note }) => {
-    if (!users.remove(name)) throw new StartFault(`There is no user "${name}" in ${dataDir}.`);
+    if (!users.remove(name)) throw new StartupError(`There is no user "${name}" in ${dataDir}.`);
     const owned = tokens.list().filter(({ owner }) => owner === name);
     for (const token of owned) tokens.remove(token.name);
     note('user remove', name);

@@ -1,21 +1,21 @@
 import net from 'node:net';
 import { setTimeout as pause } from 'node:timers/promises';
-import type { LivingActivity, LivingActor } from '@/lib/api/living';
+import type { SampleActivity, SampleActor } from '@/lib/api/living';
 import type { ConnectionString } from '@/lib/base/connection-string';
 import { ZooKeeperClient } from '@/lib/client/client';
 import { formatSessionId } from '@/lib/protocol/session-id';
 import { Group } from '@/lib/recipes/membership';
-import type { Part } from './cast';
+import type { SampleClientSpec } from './cast';
 
 /** One sample client with its own session. Its role restarts whenever it ends. */
 
 /** Short, so that users can watch a session expire. Members count in ticks of 2 s, so it cannot be much shorter. */
 const sessionTimeoutMs = 5_000;
 /** The restart delay after a crash. The session has expired by then. */
-const returnsAfterMs = 10_000;
-const repeatsAfterMs = 1_000;
+const crashRestartDelayMs = 10_000;
+const restartDelayMs = 1_000;
 
-export interface Surroundings {
+export interface ActorContext {
   /** The chroot confines the clients to their own subtree. */
   readonly connection: ConnectionString;
   readonly onChange: () => void;
@@ -25,7 +25,7 @@ export interface Surroundings {
 
 export class Actor {
   private session: string | null = null;
-  private doing: LivingActivity = 'connects';
+  private doing: SampleActivity = 'connects';
   private detail: string | null = null;
   private since = Date.now();
   private client: ZooKeeperClient | null = null;
@@ -33,14 +33,14 @@ export class Actor {
   private isEnding = false;
 
   constructor(
-    private readonly part: Part,
-    private readonly around: Surroundings,
+    private readonly part: SampleClientSpec,
+    private readonly context: ActorContext,
   ) {}
 
-  view(): LivingActor {
+  view(): SampleActor {
     const { name, role, recipe, path } = this.part;
     const { session, doing, detail, since } = this;
-    return { name, role, recipe, path: this.around.connection.chroot + path, session, doing, detail, since };
+    return { name, role, recipe, path: this.context.connection.chroot + path, session, doing, detail, since };
   }
 
   /** Runs the role until `end` is called. */
@@ -48,15 +48,15 @@ export class Actor {
     while (!this.isEnding) {
       await this.playOnce();
       if (this.isEnding) return;
-      await pause(this.doing === 'crashed' ? returnsAfterMs : repeatsAfterMs);
-      await this.around.restore();
+      await pause(this.doing === 'crashed' ? crashRestartDelayMs : restartDelayMs);
+      await this.context.restore();
     }
   }
 
   /** Simulates a crash: drops the connection without closing the session. The client restarts later. */
   crash(): void {
     if (this.client === null || this.doing === 'crashed') return;
-    this.tell('crashed');
+    this.setActivity('crashed');
     this.socket?.destroy();
     // The connection is already gone, so the members never receive this close.
     void this.client.close();
@@ -70,25 +70,25 @@ export class Actor {
 
   private async playOnce(): Promise<void> {
     const client = new ZooKeeperClient({
-      connection: this.around.connection,
+      connection: this.context.connection,
       sessionTimeoutMs,
       dial: ({ host, port }) => (this.socket = net.connect(port, host)),
       // Ignored, because a failed role restarts.
       onListenerFault: () => undefined,
     });
     this.client = client;
-    this.tell('connects');
+    this.setActivity('connects');
     // The role may be sleeping, and would only notice the closed client afterwards.
     const closed = new Promise<void>((resolve) => {
       client.onStatus(({ state, sessionId }) => {
         if (state === 'closed') resolve();
-        else this.sessionIs(sessionId);
+        else this.setSession(sessionId);
       });
     });
     client.connect();
-    this.signIn(client);
-    const say = (doing: LivingActivity, detail?: string): void => {
-      if (this.client === client && client.status.state !== 'closed') this.tell(doing, detail);
+    this.registerName(client);
+    const say = (doing: SampleActivity, detail?: string): void => {
+      if (this.client === client && client.status.state !== 'closed') this.setActivity(doing, detail);
     };
     try {
       await Promise.race([this.part.play(client, this.part.name, say), closed]);
@@ -99,22 +99,22 @@ export class Actor {
   }
 
   /** Keeps an ephemeral znode with the client's name, so that users can identify its session. */
-  private signIn(client: ZooKeeperClient): void {
+  private registerName(client: ZooKeeperClient): void {
     const { name, role } = this.part;
     // This fails if the client is closed first, which is harmless.
     new Group(client, '/clients').join(name, Buffer.from(role)).catch(() => undefined);
   }
 
-  private sessionIs(id: bigint | null): void {
+  private setSession(id: bigint | null): void {
     this.session = id === null ? null : formatSessionId(id);
-    this.around.onChange();
+    this.context.onChange();
   }
 
-  private tell(doing: LivingActivity, detail: string | null = null): void {
+  private setActivity(doing: SampleActivity, detail: string | null = null): void {
     if (doing === 'connects') this.session = null;
     if (doing !== this.doing) this.since = Date.now();
     this.doing = doing;
     this.detail = detail;
-    this.around.onChange();
+    this.context.onChange();
   }
 }

@@ -1,4 +1,4 @@
-import type { LivingActivity, LivingRole } from '@/lib/api/living';
+import type { SampleActivity, SampleRole } from '@/lib/api/living';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { candidate } from './roles/candidate';
 import { customer } from './roles/customer';
@@ -13,7 +13,7 @@ import { worker } from './roles/worker';
 type Play = (
   client: ZooKeeperClient,
   name: string,
-  say: (doing: LivingActivity, detail?: string) => void,
+  say: (doing: SampleActivity, detail?: string) => void,
 ) => Promise<never>;
 
 interface Role {
@@ -24,16 +24,16 @@ interface Role {
   readonly count: number;
 }
 
-export interface Part extends Omit<Role, 'count'> {
+export interface SampleClientSpec extends Omit<Role, 'count'> {
   readonly name: string;
-  readonly role: LivingRole;
+  readonly role: SampleRole;
 }
 
 /**
  * Together 15 sessions. Visitors read 20 times a second and customers write twice; the others make a few requests a second.
  * docs/bundled.md has the measured rate.
  */
-const roles: Readonly<Record<LivingRole, Role>> = {
+const roles: Readonly<Record<SampleRole, Role>> = {
   worker: { play: worker, recipe: 'Lock', path: '/locks/nightly-report', count: 3 },
   candidate: { play: candidate, recipe: 'LeaderElection', path: '/election', count: 3 },
   service: { play: service, recipe: 'registerInstance', path: '/services/checkout', count: 3 },
@@ -42,10 +42,11 @@ const roles: Readonly<Record<LivingRole, Role>> = {
   visitor: { play: visitor, recipe: 'Configuration', path: '/configuration', count: 2 },
 };
 
-export const cast: readonly Part[] = Object.entries(roles).flatMap(([role, { count, ...rest }]) =>
-  Array.from({ length: count }, (_, index) => ({
-    ...rest,
-    name: `${role}-${index + 1}`,
-    role: role as LivingRole,
-  })),
+export const sampleClientSpecs: readonly SampleClientSpec[] = Object.entries(roles).flatMap(
+  ([role, { count, ...rest }]) =>
+    Array.from({ length: count }, (_, index) => ({
+      ...rest,
+      name: `${role}-${index + 1}`,
+      role: role as SampleRole,
+    })),
 );

@@ -1,22 +1,22 @@
 import { parseConnectionString } from '@/lib/base/connection-string';
 import { Actor } from './actor';
-import { cast } from './cast';
-import { place, type FromClients, type ToClients } from './messages';
-import { prepareStage } from './stage';
+import { sampleClientSpecs } from './cast';
+import { sampleClientsPath, type FromClients, type ToClients } from './messages';
+import { createInitialZnodes } from './stage';
 
 /**
  * The process of the sample clients: `main.js 127.0.0.1:2181/zoodeck-sample`. The console starts it and receives status
  * updates. It exits when the console does, or when the sample tree is deleted.
  */
 
-const tellEveryMs = 100;
+const reportEveryMs = 100;
 
 async function main(text: string): Promise<void> {
   const connection = parseConnectionString(text);
   if (typeof connection === 'string') throw new Error(connection);
-  let telling: NodeJS.Timeout | null = null;
-  const tell = (): void => {
-    telling = null;
+  let reportTimer: NodeJS.Timeout | null = null;
+  const report = (): void => {
+    reportTimer = null;
     const message: FromClients = { actors: actors.map((actor) => actor.view()) };
     if (process.connected) process.send?.(message);
   };
@@ -26,19 +26,19 @@ async function main(text: string): Promise<void> {
   };
   let restoring: Promise<void> | null = null;
   const restore = (): Promise<void> => {
-    restoring ??= prepareStage(connection, place)
+    restoring ??= createInitialZnodes(connection, sampleClientsPath)
       .then((isThere) => (isThere ? undefined : end()))
       // No member responded. The clients retry on their own.
       .catch(() => undefined)
       .finally(() => (restoring = null));
     return restoring;
   };
-  const around = {
-    connection: { ...connection, chroot: connection.chroot + place },
-    onChange: () => void (telling ??= setTimeout(tell, tellEveryMs)),
+  const context = {
+    connection: { ...connection, chroot: connection.chroot + sampleClientsPath },
+    onChange: () => void (reportTimer ??= setTimeout(report, reportEveryMs)),
     restore,
   };
-  const actors = cast.map((part) => new Actor(part, around));
+  const actors = sampleClientSpecs.map((part) => new Actor(part, context));
   process.once('disconnect', () => void end());
   process.once('SIGTERM', () => void end());
   process.on('message', ({ crash }: ToClients) => {

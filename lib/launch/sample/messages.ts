@@ -1,4 +1,4 @@
-import type { LivingActor } from '@/lib/api/living';
+import type { SampleActor } from '@/lib/api/living';
 
 /** The IPC messages between the console and the sample clients' process. */
 
@@ -8,8 +8,8 @@ export interface ToClients {
 }
 
 export interface FromClients {
-  readonly actors: readonly LivingActor[];
+  readonly actors: readonly SampleActor[];
 }
 
 /** The clients' root, relative to the sample tree. */
-export const place = '/live';
+export const sampleClientsPath = '/live';

@@ -15,7 +15,7 @@ const initial: readonly (readonly [path: string, text: string])[] = [
 ];
 
 /** Creates the missing znodes at `place`, relative to the chroot. Returns false if the chroot does not exist. */
-export async function prepareStage(connection: ConnectionString, place: string): Promise<boolean> {
+export async function createInitialZnodes(connection: ConnectionString, place: string): Promise<boolean> {
   const client = new ZooKeeperClient({ connection, sessionTimeoutMs: 10_000 });
   client.connect();
   try {

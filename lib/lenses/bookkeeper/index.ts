@@ -1,15 +1,15 @@
 import { joinPath, nodeName } from '@/lib/protocol/path';
 import { destructive, harmless, shell } from '../command';
-import { say, type Cell, type Finding, type Lens, type Look, type Report } from '../lens';
-import { createdAt, plain } from '../values';
-import { counted, few, figure, short } from '../words';
+import { say, type Cell, type Finding, type Lens, type LensReader, type Report } from '../lens';
+import { createdAt, utf8Text } from '../values';
+import { counted, listSome, figure, shorten } from '../words';
 
 /** Based on BookKeeperConstants.java and ZkLedgerUnderreplicationManager.java. Ledgers are too many to list. */
 
 const listsMax = 300;
 const ledgersRead = 50;
 
-interface Under {
+interface UnderReplication {
   readonly count: number;
   readonly isAll: boolean;
   readonly oldest: number | null;
@@ -24,7 +24,7 @@ const decommissioned = say(
 );
 
 /** The ledgers are below four levels of hex digits. Empty levels may remain for a while. */
-async function underReplicated(look: Look, root: string): Promise<Under> {
+async function underReplicated(reader: LensReader, root: string): Promise<UnderReplication> {
   const top = joinPath(root, 'underreplication/ledgers');
   let open = [top];
   const ledgers: string[] = [];
@@ -34,19 +34,19 @@ async function underReplicated(look: Look, root: string): Promise<Under> {
     const part = open.slice(0, 50);
     open = open.slice(50);
     lists += part.length;
-    const found = await Promise.all(part.map((path) => look.children(path)));
+    const found = await Promise.all(part.map((path) => reader.children(path)));
     // The last level has a znode for each ledger, and a lost bookie causes thousands.
-    const long = await look.stats(part.filter((_, index) => found[index] === null));
+    const long = await reader.stats(part.filter((_, index) => found[index] === null));
     unlisted += long.reduce((sum, stat) => sum + (stat?.numChildren ?? 0), 0);
     part.forEach((path, index) => {
       const paths = (found[index] ?? []).map((name) => joinPath(path, name));
       for (const one of paths) (nodeName(one).startsWith('urL') ? ledgers : open).push(one);
     });
   }
-  const read = (await look.znodes(ledgers.slice(0, ledgersRead))).filter((znode) => znode !== null);
+  const read = (await reader.znodes(ledgers.slice(0, ledgersRead))).filter((znode) => znode !== null);
   const missing = new Map<string, number>();
   for (const znode of read)
-    for (const [, bookie] of plain(znode).matchAll(/replica: "([^"]+)"/g))
+    for (const [, bookie] of utf8Text(znode).matchAll(/replica: "([^"]+)"/g))
       missing.set(bookie!, (missing.get(bookie!) ?? 0) + 1);
   const oldest = read.length === 0 ? null : Math.min(...read.map(({ stat }) => createdAt(stat)));
   return {
@@ -64,7 +64,7 @@ function bookieFindings(root: string, missing: readonly string[], readOnly: read
   const lost = missing.slice(0, 10).map((bookie): Finding => ({
     kind: `bookie ${bookie}`,
     tone: 'warn',
-    is: say(`The bookie ${short(bookie)} is not registered`, `Bookie ${short(bookie)} 未注册`),
+    is: say(`The bookie ${shorten(bookie)} is not registered`, `Bookie ${shorten(bookie)} 未注册`),
     next: say(
       'Start it, or check its connection to ZooKeeper. Only if it never comes back, copy its ledgers to others and forget it:',
       '请启动它，或检查它到 ZooKeeper 的连接。仅当它不再恢复时，才将其 ledger 复制到其他 bookie 并移除它：',
@@ -75,7 +75,7 @@ function bookieFindings(root: string, missing: readonly string[], readOnly: read
     isBrief: true,
   }));
   if (readOnly.length === 0) return lost;
-  const names = few(readOnly);
+  const names = listSome(readOnly);
   return [
     ...lost,
     {
@@ -96,9 +96,13 @@ function bookieFindings(root: string, missing: readonly string[], readOnly: read
   ];
 }
 
-async function recoveryFindings(look: Look, root: string, under: Under): Promise<Finding[]> {
+async function recoveryFindings(
+  reader: LensReader,
+  root: string,
+  under: UnderReplication,
+): Promise<Finding[]> {
   const path = joinPath(root, 'underreplication/disable');
-  const [disabled = null] = await look.stats([path]);
+  const [disabled = null] = await reader.stats([path]);
   const findings: Finding[] = [];
   if (disabled !== null)
     findings.push({
@@ -114,7 +118,7 @@ async function recoveryFindings(look: Look, root: string, under: Under): Promise
       path,
     });
   if (under.count > 0) {
-    const bookies = few([...under.missing.keys()]);
+    const bookies = listSome([...under.missing.keys()]);
     const of = under.missing.size > 0;
     findings.push({
       kind: 'underReplicated',
@@ -136,16 +140,16 @@ async function recoveryFindings(look: Look, root: string, under: Under): Promise
   return findings;
 }
 
-async function report(look: Look, root: string, wasSeen: boolean): Promise<Report | null> {
+async function report(reader: LensReader, root: string, wasSeen: boolean): Promise<Report | null> {
   const at = (name: string) => joinPath(root, name);
-  const [layout = null] = await look.znodes([at('LAYOUT')]);
-  if (layout === null || !(wasSeen || /^\d/.test(plain(layout)))) return null;
-  const cookies = (await look.children(at('cookies'))) ?? [];
-  const available = ((await look.children(at('available'))) ?? []).filter((name) => name !== 'readonly');
-  const readOnly = (await look.children(at('available/readonly'))) ?? [];
+  const [layout = null] = await reader.znodes([at('LAYOUT')]);
+  if (layout === null || !(wasSeen || /^\d/.test(utf8Text(layout)))) return null;
+  const cookies = (await reader.children(at('cookies'))) ?? [];
+  const available = ((await reader.children(at('available'))) ?? []).filter((name) => name !== 'readonly');
+  const readOnly = (await reader.children(at('available/readonly'))) ?? [];
   const alive = new Set([...available, ...readOnly]);
   const missing = cookies.filter((name) => !alive.has(name));
-  const under = await underReplicated(look, root);
+  const under = await underReplicated(reader, root);
   const state = (name: string): Cell =>
     missing.includes(name)
       ? { text: say('not registered', '未注册'), tone: 'warn' }
@@ -169,7 +173,7 @@ async function report(look: Look, root: string, wasSeen: boolean): Promise<Repor
         value: `${under.isAll ? '' : '≥ '}${figure(under.count).en}`,
       },
     ],
-    findings: [...bookieFindings(root, missing, readOnly), ...(await recoveryFindings(look, root, under))],
+    findings: [...bookieFindings(root, missing, readOnly), ...(await recoveryFindings(reader, root, under))],
     tables: [
       {
         name: 'bookies',

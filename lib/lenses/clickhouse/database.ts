@@ -1,21 +1,21 @@
 import { joinPath } from '@/lib/protocol/path';
-import { say, type Finding, type Look, type Report } from '../lens';
-import { numberOf, plain } from '../values';
-import { figure, short } from '../words';
+import { say, type Finding, type LensReader, type Report } from '../lens';
+import { numberOf, utf8Text } from '../values';
+import { figure, shorten } from '../words';
 
 /** A database with the Replicated engine (DatabaseReplicated.cpp): all replicas execute the same query log. */
 
 const behindMax = 10;
 
-export async function databaseReport(look: Look, root: string): Promise<Report | null> {
-  const [newest = null] = await look.znodes([joinPath(root, 'max_log_ptr')]);
+export async function databaseReport(reader: LensReader, root: string): Promise<Report | null> {
+  const [newest = null] = await reader.znodes([joinPath(root, 'max_log_ptr')]);
   const parent = joinPath(root, 'replicas');
-  const names = ((await look.children(parent)) ?? []).filter((name) => name.includes('|'));
-  const last = numberOf(plain(newest));
+  const names = ((await reader.children(parent)) ?? []).filter((name) => name.includes('|'));
+  const last = numberOf(utf8Text(newest));
   if (last === null || names.length === 0) return null;
-  const pointers = await look.znodes(names.map((name) => joinPath(parent, `${name}/log_ptr`)));
+  const pointers = await reader.znodes(names.map((name) => joinPath(parent, `${name}/log_ptr`)));
   const replicas = names.map((name, index) => {
-    const own = numberOf(plain(pointers[index] ?? null));
+    const own = numberOf(utf8Text(pointers[index] ?? null));
     return { name, path: joinPath(parent, name), behind: own === null ? null : Math.max(0, last - own) };
   });
   const late = replicas.filter(({ behind }) => behind !== null && behind > behindMax);
@@ -29,8 +29,8 @@ export async function databaseReport(look: Look, root: string): Promise<Report |
       kind: `database ${name}`,
       tone: 'warn',
       is: say(
-        `Replicated database at ${root}: ${short(name)} is ${figure(behind!).en} queries behind`,
-        `位于 ${root} 的复制数据库：${short(name)} 落后 ${figure(behind!).zh} 个查询`,
+        `Replicated database at ${root}: ${shorten(name)} is ${figure(behind!).en} queries behind`,
+        `位于 ${root} 的复制数据库：${shorten(name)} 落后 ${figure(behind!).zh} 个查询`,
       ),
       next: say(
         'Check whether ClickHouse runs there, and read its log.',

@@ -1,9 +1,9 @@
 import { joinPath, nodeName } from '@/lib/protocol/path';
 import { nextSequence } from '@/lib/base/sequence-numbers';
 import { harmless } from '../command';
-import { say, type Finding, type Look, type Report, type Znode } from '../lens';
-import { createdAt, linesOf, plain } from '../values';
-import { few, figure, short } from '../words';
+import { say, type Finding, type LensReader, type Report, type Znode } from '../lens';
+import { createdAt, linesOf, utf8Text } from '../values';
+import { listSome, figure, shorten } from '../words';
 import { quoted } from './sql';
 
 /** The queue of `ON CLUSTER` queries (DDLTask.cpp, DDLWorker.cpp): each host of a query answers below `finished`. */
@@ -35,19 +35,19 @@ function readableHost(name: string): string {
 export function firstWords(query: string): string {
   const text = query.replace(/\\n|\s+/g, ' ').trim();
   const cluster = / ON CLUSTER /i.exec(text);
-  return short(cluster === null ? text.split(' ').slice(0, 3).join(' ') : text.slice(0, cluster.index), 60);
+  return shorten(cluster === null ? text.split(' ').slice(0, 3).join(' ') : text.slice(0, cluster.index), 60);
 }
 
 const hostsIn = (text: string): string[] =>
   [...text.matchAll(/'((?:[^'\\]|\\.)*)'/g)].map(([, host]) => host!);
 
-async function queryOf(look: Look, znode: Znode): Promise<Query | null> {
-  const lines = linesOf(plain(znode));
+async function queryOf(reader: LensReader, znode: Znode): Promise<Query | null> {
+  const lines = linesOf(utf8Text(znode));
   const query = lines.get('query');
   if (query === undefined || !lines.has('version')) return null;
   const hosts = hostsIn(lines.get('hosts') ?? '');
   const [finished, active] = await Promise.all(
-    ['finished', 'active'].map(async (part) => (await look.children(joinPath(znode.path, part))) ?? hosts),
+    ['finished', 'active'].map(async (part) => (await reader.children(joinPath(znode.path, part))) ?? hosts),
   );
   const open = hosts.filter((host) => !finished!.includes(host));
   return {
@@ -61,8 +61,8 @@ async function queryOf(look: Look, znode: Znode): Promise<Query | null> {
 }
 
 function waiting({ path, what, since, silent, working }: Query): Finding {
-  const missing = few(silent.length > 0 ? silent : working);
-  const busy = few(working);
+  const missing = listSome(silent.length > 0 ? silent : working);
+  const busy = listSome(working);
   const also = silent.length > 0 && working.length > 0;
   const id = nodeName(path);
   return {
@@ -88,13 +88,13 @@ function waiting({ path, what, since, silent, working }: Query): Finding {
 }
 
 /** Returns the newest names. If the list is too long to read, they are derived from the sequence number. */
-async function newestNames(look: Look, root: string): Promise<{ names: string[]; total: number }> {
-  const names = await look.children(root);
+async function newestNames(reader: LensReader, root: string): Promise<{ names: string[]; total: number }> {
+  const names = await reader.children(root);
   if (names !== null) {
     const queries = names.filter((name) => name.startsWith(queryName));
     return { names: queries.slice(-readMax), total: queries.length };
   }
-  const [stat = null] = await look.stats([root]);
+  const [stat = null] = await reader.stats([root]);
   if (stat === null) return { names: [], total: 0 };
   const next = nextSequence(stat);
   const count = Math.min(next, readMax);
@@ -105,17 +105,17 @@ async function newestNames(look: Look, root: string): Promise<{ names: string[];
   };
 }
 
-export async function ddlReport(look: Look, root: string): Promise<Report | null> {
-  const { names, total } = await newestNames(look, root);
-  const znodes = await look.znodes(names.map((name) => joinPath(root, name)));
+export async function ddlReport(reader: LensReader, root: string): Promise<Report | null> {
+  const { names, total } = await newestNames(reader, root);
+  const znodes = await reader.znodes(names.map((name) => joinPath(root, name)));
   const queries: Query[] = [];
   for (const znode of znodes) {
-    const query = znode === null ? null : await queryOf(look, znode);
+    const query = znode === null ? null : await queryOf(reader, znode);
     if (query !== null) queries.push(query);
   }
   if (queries.length === 0) return null;
   const open = queries.filter(({ silent, working }) => silent.length + working.length > 0);
-  const late = open.filter(({ since }) => look.now - since >= waitsMs);
+  const late = open.filter(({ since }) => reader.now - since >= waitsMs);
   const ofAll = total > queries.length ? ` (${figure(queries.length).en} / ${figure(total).en})` : '';
   return {
     title: 'ON CLUSTER',
@@ -146,8 +146,8 @@ export async function ddlReport(look: Look, root: string): Promise<Report | null
           .map(({ path, what, since, silent, working }) => [
             { text: what, path },
             { text: '', at: since },
-            { text: few(silent), tone: silent.length > 0 ? 'warn' : undefined },
-            { text: few(working) },
+            { text: listSome(silent), tone: silent.length > 0 ? 'warn' : undefined },
+            { text: listSome(working) },
           ]),
       },
     ],

@@ -17,9 +17,9 @@ export const clickhouse: Lens = {
   numbered: queryName,
   countsLongLists: () => true,
   readsMax: 5_000,
-  async report(look, root) {
-    const names = await look.children(root);
-    if (names === null || names.some((name) => name.startsWith(queryName))) return ddlReport(look, root);
-    return names.includes('max_log_ptr') ? databaseReport(look, root) : tableReport(look, root);
+  async report(reader, root) {
+    const names = await reader.children(root);
+    if (names === null || names.some((name) => name.startsWith(queryName))) return ddlReport(reader, root);
+    return names.includes('max_log_ptr') ? databaseReport(reader, root) : tableReport(reader, root);
   },
 };

@@ -1,8 +1,8 @@
 import { joinPath, nodeName } from '@/lib/protocol/path';
 import { harmless } from '../command';
-import { say, type Finding, type Look, type Report } from '../lens';
-import { beganAt, linesOf, plain } from '../values';
-import { few, short } from '../words';
+import { say, type Finding, type LensReader, type Report } from '../lens';
+import { beganAt, linesOf, utf8Text } from '../values';
+import { listSome, shorten } from '../words';
 import type { Replica } from './replica';
 import { quoted, type Table } from './sql';
 
@@ -23,20 +23,20 @@ interface Waiting {
 const waitsMs = 600_000;
 /** ClickHouse also keeps finished mutations, so only the newest are read. */
 const readMax = 100;
-const toldMax = 5;
+const findingsMax = 5;
 
-export async function readMutations(look: Look, root: string): Promise<Mutation[]> {
+export async function readMutations(reader: LensReader, root: string): Promise<Mutation[]> {
   const parent = joinPath(root, 'mutations');
-  const names = (await look.children(parent)) ?? [];
-  const znodes = await look.znodes(names.slice(-readMax).map((name) => joinPath(parent, name)));
+  const names = (await reader.children(parent)) ?? [];
+  const znodes = await reader.znodes(names.slice(-readMax).map((name) => joinPath(parent, name)));
   return znodes.flatMap((znode): Mutation[] => {
     if (znode === null) return [];
-    const lines = linesOf(plain(znode));
+    const lines = linesOf(utf8Text(znode));
     return [
       {
         path: znode.path,
         since: beganAt(znode.stat, lines.get('create time')),
-        command: short(lines.get('commands') ?? ''),
+        command: shorten(lines.get('commands') ?? ''),
       },
     ];
   });
@@ -51,17 +51,17 @@ export const waitingMutations = (mutations: readonly Mutation[], replicas: reado
   });
 
 export function mutationFindings(
-  look: Look,
+  reader: LensReader,
   table: Table,
   mutations: readonly Mutation[],
   replicas: readonly Replica[],
 ): Finding[] {
   const late = waitingMutations(mutations, replicas).filter(
-    ({ mutation }) => look.now - mutation.since >= waitsMs,
+    ({ mutation }) => reader.now - mutation.since >= waitsMs,
   );
-  return late.slice(0, toldMax).map(({ mutation, replicas: behind }): Finding => {
+  return late.slice(0, findingsMax).map(({ mutation, replicas: behind }): Finding => {
     const id = nodeName(mutation.path);
-    const names = few(behind.map(({ name }) => name));
+    const names = listSome(behind.map(({ name }) => name));
     return {
       kind: `mutation ${id}`,
       tone: 'warn',
@@ -101,7 +101,7 @@ export function mutationRows(
         { text: nodeName(mutation.path), path: mutation.path },
         { text: '', at: mutation.since },
         { text: mutation.command },
-        { text: few(behind.map(({ name }) => name)) },
+        { text: listSome(behind.map(({ name }) => name)) },
       ]),
   };
 }

@@ -1,5 +1,5 @@
 import { joinPath } from '@/lib/protocol/path';
-import { say, type Finding, type Look } from '../lens';
+import { say, type Finding, type LensReader } from '../lens';
 import { counted, figure } from '../words';
 import type { Replica } from './replica';
 import type { Table } from './sql';
@@ -14,16 +14,16 @@ const partitionOf = (part: string): string => part.replace(/_\d+_\d+_\d+(?:_\d+)
 
 /** Needs an active replica with an empty queue, whose parts are few enough to list. */
 export async function partitionFindings(
-  look: Look,
+  reader: LensReader,
   { root, name }: Table,
   replicas: readonly Replica[],
 ): Promise<Finding[]> {
   const path = joinPath(root, 'block_numbers');
-  const [stat = null] = await look.stats([path]);
+  const [stat = null] = await reader.stats([path]);
   const replica = replicas.find(({ isActive, queue }) => isActive && queue === 0);
   if (stat === null || stat.numChildren < staleMin || replica === undefined) return [];
-  const partitions = await look.children(path);
-  const parts = await look.children(joinPath(replica.path, 'parts'));
+  const partitions = await reader.children(path);
+  const parts = await reader.children(joinPath(replica.path, 'parts'));
   if (partitions === null || parts === null) return [];
   const used = new Set(parts.map(partitionOf));
   const stale = partitions.filter((partition) => !used.has(partition));

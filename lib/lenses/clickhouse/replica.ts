@@ -1,8 +1,8 @@
 import { joinPath } from '@/lib/protocol/path';
 import { destructive, harmless, type Command } from '../command';
-import { say, type Finding, type Look } from '../lens';
-import { createdAt, linesOf, numberOf, plain } from '../values';
-import { counted, few, figure, short } from '../words';
+import { say, type Finding, type LensReader } from '../lens';
+import { createdAt, linesOf, numberOf, utf8Text } from '../values';
+import { counted, listSome, figure, shorten } from '../words';
 import { quoted, type Table } from './sql';
 
 /** One replica of a table, and the problems that ClickHouse documents (docs/en/operations/system-tables/replicas.md). */
@@ -33,32 +33,32 @@ const queueMax = 20;
 /** A part that has not been fetched after this time is stuck. */
 const fetchMs = 600_000;
 
-export async function readReplica(look: Look, parent: string, name: string): Promise<Replica> {
+export async function readReplica(reader: LensReader, parent: string, name: string): Promise<Replica> {
   const path = joinPath(parent, name);
   const at = (part: string) => joinPath(path, part);
-  const [host = null, pointer = null, lost = null, mutation = null] = await look.znodes(
+  const [host = null, pointer = null, lost = null, mutation = null] = await reader.znodes(
     ['host', 'log_pointer', 'is_lost', 'mutation_pointer'].map(at),
   );
-  const [own = null, active = null, queue = null, parts = null, columns = null] = await look.stats([
+  const [own = null, active = null, queue = null, parts = null, columns = null] = await reader.stats([
     path,
     ...['is_active', 'queue', 'parts', 'columns'].map(at),
   ]);
-  const lines = linesOf(plain(host));
+  const lines = linesOf(utf8Text(host));
   const port = lines.get('tcp_port');
   return {
     path,
     name,
     isActive: active !== null,
-    isLost: plain(lost).trim() === '1',
+    isLost: utf8Text(lost).trim() === '1',
     session: active?.ephemeralOwner ?? null,
-    awaySince: active !== null || own === null ? null : look.momentOf(own.pzxid),
+    awaySince: active !== null || own === null ? null : reader.timeOfZxid(own.pzxid),
     host: lines.has('host') ? `${lines.get('host')}${port === undefined ? '' : `:${port}`}` : null,
     database: lines.get('database') ?? null,
     table: lines.get('table') ?? null,
-    pointer: numberOf(plain(pointer)),
+    pointer: numberOf(utf8Text(pointer)),
     queue: queue?.numChildren ?? 0,
     parts: parts?.numChildren ?? 0,
-    mutationPointer: plain(mutation).trim(),
+    mutationPointer: utf8Text(mutation).trim(),
     columnsLength: columns?.dataLength ?? null,
   };
 }
@@ -73,13 +73,13 @@ export const dropReplica = (root: string, name: string): Command =>
     ),
   );
 
-const hostOf = ({ host, name }: Replica): string => short(host ?? name);
+const hostOf = ({ host, name }: Replica): string => shorten(host ?? name);
 
 function awayFinding(table: Table, replica: Replica, isOnly: boolean): Finding {
   const { name, pointer, awaySince } = replica;
   const held = pointer === null ? 0 : Math.max(0, table.next - pointer);
   const host = hostOf(replica);
-  const shown = short(name);
+  const shown = shorten(name);
   const holds = held > 0;
   return {
     kind: `away ${name}`,
@@ -120,8 +120,8 @@ function lagFinding(table: Table, replica: Replica): Finding[] {
       kind: `lag ${replica.name}`,
       tone: 'warn',
       is: say(
-        `${table.name}: the replica ${short(replica.name)} is ${figure(behind).en} log entries behind`,
-        `${table.name}：副本 ${short(replica.name)} 落后 ${figure(behind).zh} 条日志`,
+        `${table.name}: the replica ${shorten(replica.name)} is ${figure(behind).en} log entries behind`,
+        `${table.name}：副本 ${shorten(replica.name)} 落后 ${figure(behind).zh} 条日志`,
       ),
       next: lookWhy(replica),
       since: null,
@@ -132,14 +132,14 @@ function lagFinding(table: Table, replica: Replica): Finding[] {
   ];
 }
 
-async function queueFinding(look: Look, table: Table, replica: Replica): Promise<Finding[]> {
+async function queueFinding(reader: LensReader, table: Table, replica: Replica): Promise<Finding[]> {
   if (replica.queue === 0) return [];
   const path = joinPath(replica.path, 'queue');
   // If the queue is too long to list, its oldest task is not read.
-  const names = await look.children(path);
-  const [oldest = null] = names?.[0] === undefined ? [] : await look.znodes([joinPath(path, names[0])]);
+  const names = await reader.children(path);
+  const [oldest = null] = names?.[0] === undefined ? [] : await reader.znodes([joinPath(path, names[0])]);
   const since = oldest === null ? null : createdAt(oldest.stat);
-  const shown = short(replica.name);
+  const shown = shorten(replica.name);
   const common = { next: lookWhy(replica), command: harmless(reasons(table)), path, since } as const;
   if (replica.queue > queueMax)
     return [
@@ -154,15 +154,15 @@ async function queueFinding(look: Look, table: Table, replica: Replica): Promise
         ...common,
       },
     ];
-  const part = /^get\n(.+)$/m.exec(plain(oldest))?.[1];
-  if (part === undefined || since === null || look.now - since < fetchMs) return [];
+  const part = /^get\n(.+)$/m.exec(utf8Text(oldest))?.[1];
+  if (part === undefined || since === null || reader.now - since < fetchMs) return [];
   return [
     {
       kind: `fetch ${replica.name}`,
       tone: 'warn',
       is: say(
-        `${table.name}: the replica ${shown} cannot get the part ${short(part)}`,
-        `${table.name}：副本 ${shown} 无法获取数据片段 ${short(part)}`,
+        `${table.name}: the replica ${shown} cannot get the part ${shorten(part)}`,
+        `${table.name}：副本 ${shown} 无法获取数据片段 ${shorten(part)}`,
       ),
       ...common,
     },
@@ -170,7 +170,7 @@ async function queueFinding(look: Look, table: Table, replica: Replica): Promise
 }
 
 function lostFinding(table: Table, replica: Replica): Finding {
-  const shown = short(replica.name);
+  const shown = shorten(replica.name);
   return {
     kind: `lost ${replica.name}`,
     tone: 'warn',
@@ -192,7 +192,7 @@ function lostFinding(table: Table, replica: Replica): Finding {
 const listedMax = 5;
 
 export async function replicaFindings(
-  look: Look,
+  reader: LensReader,
   table: Table,
   replicas: readonly Replica[],
 ): Promise<Finding[]> {
@@ -201,7 +201,7 @@ export async function replicaFindings(
   const findings = away.slice(0, listedMax).map((replica) => awayFinding(table, replica, isDown));
   const rest = away.slice(listedMax);
   if (rest.length > 0) {
-    const names = few(rest.map(({ name }) => name));
+    const names = listSome(rest.map(({ name }) => name));
     findings.push({
       kind: 'away others',
       tone: 'warn',
@@ -216,7 +216,7 @@ export async function replicaFindings(
   for (const replica of replicas) {
     if (replica.isLost) findings.push(lostFinding(table, replica));
     if (!replica.isActive) continue;
-    findings.push(...lagFinding(table, replica), ...(await queueFinding(look, table, replica)));
+    findings.push(...lagFinding(table, replica), ...(await queueFinding(reader, table, replica)));
   }
   return findings;
 }

@@ -2,9 +2,9 @@ import { nextSequence } from '@/lib/base/sequence-numbers';
 import type { Stat } from '@/lib/protocol/data';
 import { joinPath, nodeName, parentPath } from '@/lib/protocol/path';
 import { destructive, harmless } from '../command';
-import { say, type Finding, type Look, type Report, type Warning } from '../lens';
-import { changedAt, plain } from '../values';
-import { counted, few, figure, short } from '../words';
+import { say, type Finding, type LensReader, type Report, type Warning } from '../lens';
+import { changedAt, utf8Text } from '../values';
+import { counted, listSome, figure, shorten } from '../words';
 import { mutationFindings, mutationRows, readMutations, waitingMutations } from './mutations';
 import { partitionFindings } from './partitions';
 import { dropReplica, readReplica, replicaFindings, type Replica } from './replica';
@@ -22,11 +22,13 @@ const alterMs = 600_000;
 const numberIn = (name: string): number => Number(/(\d+)$/.exec(name)?.[1] ?? NaN);
 
 /** Uses the Stat. Copying a tree resets its counters, so the names of a short log are also checked. */
-async function nextEntry(look: Look, path: string, stat: Stat | null): Promise<number> {
+async function nextEntry(reader: LensReader, path: string, stat: Stat | null): Promise<number> {
   if (stat === null) return 0;
   const counted = nextSequence(stat);
   if (stat.numChildren > 200) return counted;
-  const numbers = ((await look.children(path)) ?? []).map(numberIn).filter((number) => !Number.isNaN(number));
+  const numbers = ((await reader.children(path)) ?? [])
+    .map(numberIn)
+    .filter((number) => !Number.isNaN(number));
   return Math.max(counted, ...numbers.map((number) => number + 1));
 }
 
@@ -35,21 +37,21 @@ function nameOf(root: string, replicas: readonly Replica[]): Pick<Table, 'name' 
   if (host === undefined) return { name: root, sqlName: null, where: `zookeeper_path = ${quoted(root)}` };
   const [database, table] = [host.database!, host.table!];
   return {
-    name: short(`${database}.${table}`),
+    name: shorten(`${database}.${table}`),
     sqlName: tableName(database, table),
     where: `database = ${quoted(database)} AND table = ${quoted(table)}`,
   };
 }
 
 /** Counts the znodes of the first two levels from their parents' Stats. The result is a lower bound. */
-async function weightOf(look: Look, root: string): Promise<number> {
+async function weightOf(reader: LensReader, root: string): Promise<number> {
   const parts = ['log', 'blocks', 'async_blocks', 'block_numbers', 'mutations', 'quorum'];
-  const stats = await look.stats(parts.map((part) => joinPath(root, part)));
+  const stats = await reader.stats(parts.map((part) => joinPath(root, part)));
   return stats.reduce((sum, stat) => sum + (stat === null ? 0 : 1 + stat.numChildren), 1);
 }
 
-async function orphan(look: Look, root: string, isDropping: boolean): Promise<Finding> {
-  const weight = figure(await weightOf(look, root));
+async function orphan(reader: LensReader, root: string, isDropping: boolean): Promise<Finding> {
+  const weight = figure(await weightOf(reader, root));
   return {
     kind: 'orphan',
     tone: 'note',
@@ -72,15 +74,19 @@ async function orphan(look: Look, root: string, isDropping: boolean): Promise<Fi
   };
 }
 
-async function columnFindings(look: Look, table: Table, replicas: readonly Replica[]): Promise<Finding[]> {
-  const [columns = null] = await look.znodes([joinPath(table.root, 'columns')]);
-  if (columns === null || look.now - changedAt(columns.stat) < alterMs) return [];
+async function columnFindings(
+  reader: LensReader,
+  table: Table,
+  replicas: readonly Replica[],
+): Promise<Finding[]> {
+  const [columns = null] = await reader.znodes([joinPath(table.root, 'columns')]);
+  if (columns === null || reader.now - changedAt(columns.stat) < alterMs) return [];
   const behind = replicas.filter(
     ({ isActive, columnsLength }) =>
       isActive && columnsLength !== null && columnsLength !== columns.stat.dataLength,
   );
   if (behind.length === 0) return [];
-  const names = few(behind.map(({ name }) => name));
+  const names = listSome(behind.map(({ name }) => name));
   return [
     {
       kind: 'columns',
@@ -178,31 +184,33 @@ function tableOf(table: Table, replicas: readonly Replica[]): Report['tables'][n
   };
 }
 
-const looksDropped = async (look: Look, root: string): Promise<boolean> => {
-  const [dropped, lock] = await look.stats([joinPath(root, 'dropped'), joinPath(root, 'dropped/lock')]);
+const looksDropped = async (reader: LensReader, root: string): Promise<boolean> => {
+  const [dropped, lock] = await reader.stats([joinPath(root, 'dropped'), joinPath(root, 'dropped/lock')]);
   return dropped !== null && dropped !== undefined && (lock ?? null) === null;
 };
 
-export async function tableReport(look: Look, root: string): Promise<Report | null> {
-  const [metadata = null] = await look.znodes([joinPath(root, 'metadata')]);
-  if (!plain(metadata).startsWith('metadata format version:')) return null;
-  const names = await look.children(joinPath(root, 'replicas'));
+export async function tableReport(reader: LensReader, root: string): Promise<Report | null> {
+  const [metadata = null] = await reader.znodes([joinPath(root, 'metadata')]);
+  if (!utf8Text(metadata).startsWith('metadata format version:')) return null;
+  const names = await reader.children(joinPath(root, 'replicas'));
   const logPath = joinPath(root, 'log');
-  const [log = null, replicasStat = null] = await look.stats([logPath, joinPath(root, 'replicas')]);
+  const [log = null, replicasStat = null] = await reader.stats([logPath, joinPath(root, 'replicas')]);
   const total = replicasStat?.numChildren ?? 0;
   const read = (names ?? []).slice(0, replicasMax);
-  const replicas = await Promise.all(read.map((name) => readReplica(look, joinPath(root, 'replicas'), name)));
-  const next = await nextEntry(look, logPath, log);
+  const replicas = await Promise.all(
+    read.map((name) => readReplica(reader, joinPath(root, 'replicas'), name)),
+  );
+  const next = await nextEntry(reader, logPath, log);
   const table: Table = { root, next, ...nameOf(root, replicas) };
-  const mutations = await readMutations(look, root);
-  const isDropping = await looksDropped(look, root);
+  const mutations = await readMutations(reader, root);
+  const isDropping = await looksDropped(reader, root);
   const isOrphan = total === 0 || isDropping;
   const findings = [
-    ...(isOrphan ? [await orphan(look, root, isDropping)] : []),
-    ...(await replicaFindings(look, table, replicas)),
-    ...(await columnFindings(look, table, replicas)),
-    ...(await partitionFindings(look, table, replicas)),
-    ...mutationFindings(look, table, mutations, replicas),
+    ...(isOrphan ? [await orphan(reader, root, isDropping)] : []),
+    ...(await replicaFindings(reader, table, replicas)),
+    ...(await columnFindings(reader, table, replicas)),
+    ...(await partitionFindings(reader, table, replicas)),
+    ...mutationFindings(reader, table, mutations, replicas),
   ];
   const active = replicas.filter(({ isActive }) => isActive).length;
   const ofAll = total > replicas.length ? ` (${figure(replicas.length).en} / ${figure(total).en})` : '';

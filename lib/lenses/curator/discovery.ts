@@ -1,9 +1,9 @@
 import { joinPath } from '@/lib/protocol/path';
 import { harmless, shell } from '../command';
-import { say, type Cell, type Finding, type Look, type Report } from '../lens';
+import { say, type Cell, type Finding, type LensReader, type Report } from '../lens';
 import { groupBy } from '@/lib/base/group-by';
 import { createdAt, fieldsIn, fieldsOf, numberOf, textOf } from '../values';
-import { few, figure, short } from '../words';
+import { listSome, figure, shorten } from '../words';
 
 /**
  * Curator's ServiceDiscovery: `<base>/<service>/<id>`, with JSON that repeats both names. Dubbo and Spring Cloud use it
@@ -53,18 +53,18 @@ function flavourOf(payload: unknown): Flavour {
   return type.startsWith('org.springframework.cloud') ? 'springcloud' : 'curator';
 }
 
-export async function readServices(look: Look, root: string): Promise<Services> {
-  const names = (await look.children(root)) ?? [];
+export async function readServices(reader: LensReader, root: string): Promise<Services> {
+  const names = (await reader.children(root)) ?? [];
   const read = names.slice(0, servicesMax);
-  const lists = await Promise.all(read.map((name) => look.children(joinPath(root, name))));
+  const lists = await Promise.all(read.map((name) => reader.children(joinPath(root, name))));
   const places = read.flatMap((service, index) =>
     (lists[index] ?? []).map((id) => ({ service, id, path: joinPath(root, `${service}/${id}`) })),
   );
-  const znodes = await look.znodes(places.slice(0, instancesMax).map(({ path }) => path));
+  const znodes = await reader.znodes(places.slice(0, instancesMax).map(({ path }) => path));
   const instances: Instance[] = [];
   for (const [index, znode] of znodes.entries()) {
     const { service, id, path } = places[index]!;
-    const fields = await fieldsIn(look, znode);
+    const fields = await fieldsIn(reader, znode);
     if (
       znode === null ||
       fields['name'] !== service ||
@@ -88,7 +88,7 @@ export async function readServices(look: Look, root: string): Promise<Services> 
   }
   // If other data shares the root, only a znode that once had children can be a service.
   const isShared = lists.some((ids) => ids !== null && ids.length > 0 && !looksLikeInstances(ids));
-  const stats = await look.stats(read.map((name) => joinPath(root, name)));
+  const stats = await reader.stats(read.map((name) => joinPath(root, name)));
   const empty = read.filter(
     (_, index) => lists[index]?.length === 0 && !(isShared && stats[index]?.cversion === 0),
   );
@@ -96,7 +96,7 @@ export async function readServices(look: Look, root: string): Promise<Services> 
 }
 
 function emptyFinding(root: string, empty: readonly string[]): Finding {
-  const names = few(empty);
+  const names = listSome(empty);
   return {
     kind: 'empty',
     tone: 'warn',
@@ -118,7 +118,7 @@ function outOfService(instances: readonly Instance[]): Finding[] {
   );
   const first = off[0]?.[1][0];
   if (first === undefined) return [];
-  const names = few(off.map(([service]) => service));
+  const names = listSome(off.map(([service]) => service));
   const endpoint = `http://${first.address}/actuator/serviceregistry`;
   return [
     {
@@ -147,7 +147,7 @@ function sameHost(root: string, instances: readonly Instance[]): Finding[] {
   );
   // If all services run on one machine, as in tests, there is nothing to report.
   if (risky.length === 0 || new Set(instances.map(({ host }) => host)).size === 1) return [];
-  const names = few(risky.map(([service]) => service));
+  const names = listSome(risky.map(([service]) => service));
   return [
     {
       kind: 'oneHost',
@@ -190,12 +190,12 @@ function instanceTable(instances: readonly Instance[]): Report['tables'][number]
 
 /** Reports one flavour, or returns null. Empty services are reported only if no other flavour uses the root. */
 export async function discoveryReport(
-  look: Look,
+  reader: LensReader,
   root: string,
   flavour: Flavour,
   wasSeen: boolean,
 ): Promise<Report | null> {
-  const { instances: all, empty, total, read } = await readServices(look, root);
+  const { instances: all, empty, total, read } = await readServices(reader, root);
   const instances = all.filter((one) => one.flavour === flavour);
   if (instances.length === 0 && !(wasSeen && all.length === 0 && empty.length > 0)) return null;
   const isOnly = instances.length === all.length;
@@ -218,8 +218,8 @@ export async function discoveryReport(
         at: path,
         tone: 'warn' as const,
         text: say(
-          `Clients of ${short(service)} do not find ${short(address)} any more, though it runs. Stop the program instead.`,
-          `${short(service)} 的客户端将找不到 ${short(address)}，尽管它仍在运行。请改为停止该程序。`,
+          `Clients of ${shorten(service)} do not find ${shorten(address)} any more, though it runs. Stop the program instead.`,
+          `${shorten(service)} 的客户端将找不到 ${shorten(address)}，尽管它仍在运行。请改为停止该程序。`,
         ),
         command: null,
       })),

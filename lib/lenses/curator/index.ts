@@ -14,11 +14,11 @@ export const curator: Lens = {
   numbered: 'queue-',
   countsLongLists: (path, root) => path === root,
   readsMax: 10_000,
-  async report(look, root, wasSeen) {
-    const names = await look.children(root);
-    if (names === null) return (await isLongQueue(look, root)) ? queueReport(look, root) : null;
-    if (isLatch(names)) return latchReport(look, root, names);
-    return isQueue(names) ? queueReport(look, root) : discoveryReport(look, root, 'curator', wasSeen);
+  async report(reader, root, wasSeen) {
+    const names = await reader.children(root);
+    if (names === null) return (await isLongQueue(reader, root)) ? queueReport(reader, root) : null;
+    if (isLatch(names)) return latchReport(reader, root, names);
+    return isQueue(names) ? queueReport(reader, root) : discoveryReport(reader, root, 'curator', wasSeen);
   },
 };
 
@@ -29,5 +29,5 @@ export const springcloud: Lens = {
   rootAt: (path, names) => (looksLikeInstances(names) && path !== '/' ? parentPath(path) : null),
   owns: 'all',
   readsMax: 10_000,
-  report: (look, root, wasSeen) => discoveryReport(look, root, 'springcloud', wasSeen),
+  report: (reader, root, wasSeen) => discoveryReport(reader, root, 'springcloud', wasSeen),
 };

@@ -1,8 +1,8 @@
 import { nextSequence } from '@/lib/base/sequence-numbers';
 import { joinPath } from '@/lib/protocol/path';
-import { say, type Cell, type Finding, type Look, type Report } from '../lens';
-import { createdAt, plain } from '../values';
-import { counted, figure, short } from '../words';
+import { say, type Cell, type Finding, type LensReader, type Report } from '../lens';
+import { createdAt, utf8Text } from '../values';
+import { counted, figure, shorten } from '../words';
 
 /** A LeaderLatch and a DistributedQueue. Locks have a page of their own. */
 
@@ -19,12 +19,12 @@ const waitsMs = 3_600_000;
 const numberIn = (name: string): number => Number(latchName.exec(name)?.[1] ?? 0);
 
 export async function latchReport(
-  look: Look,
+  reader: LensReader,
   root: string,
   names: readonly string[],
 ): Promise<Report | null> {
   const line = [...names].sort((left, right) => numberIn(left) - numberIn(right)).slice(0, 100);
-  const znodes = (await look.znodes(line.map((name) => joinPath(root, name)))).filter(
+  const znodes = (await reader.znodes(line.map((name) => joinPath(root, name)))).filter(
     (znode) => znode !== null,
   );
   const [leader] = znodes;
@@ -52,7 +52,7 @@ export async function latchReport(
       {
         name: 'leader',
         label: say('Leader', 'Leader'),
-        value: short(plain(leader)) || '?',
+        value: shorten(utf8Text(leader)) || '?',
         path: leader.path,
       },
       { name: 'participants', label: say('Participants', '参与者'), value: figure(names.length), path: root },
@@ -65,7 +65,7 @@ export async function latchReport(
         columns: [say('Participant', '参与者'), say('State', '状态'), say('Since', '自')],
         total: names.length,
         rows: znodes.map((znode, index): Cell[] => [
-          { text: short(plain(znode)) || '?', path: znode.path, session: znode.stat.ephemeralOwner },
+          { text: shorten(utf8Text(znode)) || '?', path: znode.path, session: znode.stat.ephemeralOwner },
           index === 0 ? { text: say('leads', '领导'), tone: 'good' } : { text: say('waits', '等待') },
           { text: '', at: createdAt(znode.stat) },
         ]),
@@ -88,24 +88,24 @@ export async function latchReport(
 const itemPath = (root: string, number: number): string =>
   joinPath(root, `queue-${String(number).padStart(10, '0')}`);
 
-export async function isLongQueue(look: Look, root: string): Promise<boolean> {
-  const [stat = null] = await look.stats([root]);
-  const [newest = null] = stat === null ? [] : await look.stats([itemPath(root, nextSequence(stat) - 1)]);
+export async function isLongQueue(reader: LensReader, root: string): Promise<boolean> {
+  const [stat = null] = await reader.stats([root]);
+  const [newest = null] = stat === null ? [] : await reader.stats([itemPath(root, nextSequence(stat) - 1)]);
   return newest !== null;
 }
 
-export async function queueReport(look: Look, root: string): Promise<Report | null> {
-  const names = await look.children(root);
-  const [stat = null] = await look.stats([root]);
+export async function queueReport(reader: LensReader, root: string): Promise<Report | null> {
+  const names = await reader.children(root);
+  const [stat = null] = await reader.stats([root]);
   if (stat === null) return null;
   // Consumers take items in order, so the count identifies the first item of a list that is too long to read.
   const first =
     names?.[0] === undefined
       ? itemPath(root, nextSequence(stat) - stat.numChildren)
       : joinPath(root, names[0]);
-  const [oldest = null] = await look.stats([first]);
+  const [oldest = null] = await reader.stats([first]);
   const since = oldest === null ? null : createdAt(oldest);
-  const isLate = since !== null && look.now - since >= waitsMs;
+  const isLate = since !== null && reader.now - since >= waitsMs;
   return {
     title: root,
     facts: [{ name: 'items', label: say('Items', '条目'), value: figure(stat.numChildren), path: root }],

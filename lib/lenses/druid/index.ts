@@ -1,9 +1,9 @@
 import type { Stat } from '@/lib/protocol/data';
 import { joinPath } from '@/lib/protocol/path';
 import { harmless } from '../command';
-import { say, type Cell, type Finding, type Lens, type Look, type Report } from '../lens';
-import { createdAt, plain } from '../values';
-import { few, short } from '../words';
+import { say, type Cell, type Finding, type Lens, type LensReader, type Report } from '../lens';
+import { createdAt, utf8Text } from '../values';
+import { listSome, shorten } from '../words';
 
 /** Druid's leaders and servers, based on docs/design/zookeeper.md and CuratorDruidNodeAnnouncer. */
 
@@ -19,12 +19,12 @@ const leaders = [
 
 const numberIn = (name: string): number => Number(/(\d{10})$/.exec(name)?.[1] ?? 0);
 
-async function leaderAt(look: Look, path: string): Promise<string | null> {
-  const names = (await look.children(path)) ?? [];
+async function leaderAt(reader: LensReader, path: string): Promise<string | null> {
+  const names = (await reader.children(path)) ?? [];
   const [first] = [...names].sort((left, right) => numberIn(left) - numberIn(right));
   if (first === undefined) return null;
-  const [znode = null] = await look.znodes([joinPath(path, first)]);
-  return znode === null ? null : plain(znode) || '?';
+  const [znode = null] = await reader.znodes([joinPath(path, first)]);
+  return znode === null ? null : utf8Text(znode) || '?';
 }
 
 interface Role {
@@ -33,13 +33,13 @@ interface Role {
   readonly servers: readonly string[];
 }
 
-async function readRoles(look: Look, root: string): Promise<Role[]> {
+async function readRoles(reader: LensReader, root: string): Promise<Role[]> {
   const parent = joinPath(root, 'internal-discovery');
-  const names = (await look.children(parent)) ?? [];
+  const names = (await reader.children(parent)) ?? [];
   return Promise.all(
     names.map(async (name) => {
       const path = joinPath(parent, name);
-      return { name, path, servers: (await look.children(path)) ?? [] };
+      return { name, path, servers: (await reader.children(path)) ?? [] };
     }),
   );
 }
@@ -65,10 +65,10 @@ const warningsOf = (root: string, places: readonly string[]): Report['warnings']
   })),
 ];
 
-async function report(look: Look, root: string): Promise<Report | null> {
+async function report(reader: LensReader, root: string): Promise<Report | null> {
   const places = leaders.map(({ place }) => joinPath(root, place));
-  const stats = await look.stats(places);
-  const roles = await readRoles(look, root);
+  const stats = await reader.stats(places);
+  const roles = await readRoles(reader, root);
   // ZooKeeper deletes an empty latch, because it is a container. The znode of its role remains.
   const isExpected = leaders.map(
     ({ name }, index) =>
@@ -76,7 +76,7 @@ async function report(look: Look, root: string): Promise<Report | null> {
       roles.some((role) => role.name === name.toUpperCase() && role.servers.length === 0),
   );
   if (!isExpected.includes(true) || roles.length === 0) return null;
-  const found = await Promise.all(places.map((path) => leaderAt(look, path)));
+  const found = await Promise.all(places.map((path) => leaderAt(reader, path)));
   // Peons run only while there is a task, and leaders have findings of their own.
   const empty = roles.filter(
     ({ name, servers }) => servers.length === 0 && !['PEON', 'COORDINATOR', 'OVERLORD'].includes(name),
@@ -97,7 +97,7 @@ async function report(look: Look, root: string): Promise<Report | null> {
           },
         ],
   );
-  const names = few(empty.map(({ name }) => name));
+  const names = listSome(empty.map(({ name }) => name));
   if (empty.length > 0)
     findings.push({
       kind: 'roles',
@@ -112,14 +112,14 @@ async function report(look: Look, root: string): Promise<Report | null> {
   const servers = roles.flatMap(({ name, path, servers: own }) =>
     own.map((server) => ({ name, server, path: joinPath(path, server) })),
   );
-  const znodes = await look.stats(servers.slice(0, 200).map(({ path }) => path));
+  const znodes = await reader.stats(servers.slice(0, 200).map(({ path }) => path));
   return {
     title: root,
     facts: [
       ...leaders.map(({ name }, index) => ({
         name,
         label: name === 'coordinator' ? say('Coordinator', 'Coordinator') : say('Overlord', 'Overlord'),
-        value: found[index] === null ? say('none', '无') : short(found[index]!),
+        value: found[index] === null ? say('none', '无') : shorten(found[index]!),
         path: stats[index] === null ? root : places[index]!,
       })),
       {

@@ -1,6 +1,6 @@
 import { joinPath, parentPath } from '@/lib/protocol/path';
-import type { Look } from '../lens';
-import { isName, plain } from '../values';
+import type { LensReader } from '../lens';
+import { isName, utf8Text } from '../values';
 
 /**
  * Dubbo 3 can register only applications (`register-mode: instance`). Then an interface has no `providers`. `mapping`
@@ -10,10 +10,10 @@ import { isName, plain } from '../values';
 const applicationsMax = 5;
 
 /** Returns the znodes whose children are the instances that provide an interface. */
-export async function applicationPaths(look: Look, root: string, name: string): Promise<string[]> {
+export async function applicationPaths(reader: LensReader, root: string, name: string): Promise<string[]> {
   if (root === '/' || !isName(name)) return [];
-  const [mapping = null] = await look.znodes([joinPath(root, `mapping/${name}`)]);
-  return plain(mapping)
+  const [mapping = null] = await reader.znodes([joinPath(root, `mapping/${name}`)]);
+  return utf8Text(mapping)
     .split(',', applicationsMax)
     .filter(isName)
     .map((application) => joinPath(parentPath(root), `services/${application}`));

@@ -16,6 +16,6 @@ export const dubbo: Lens = {
     path !== '/' && (isInterface(names) || looksLikeInstances(names)) ? parentPath(path) : null,
   owns: 'all',
   readsMax: 20_000,
-  report: async (look, root, wasSeen) =>
-    (await registryReport(look, root)) ?? discoveryReport(look, root, 'dubbo', wasSeen),
+  report: async (reader, root, wasSeen) =>
+    (await registryReport(reader, root)) ?? discoveryReport(reader, root, 'dubbo', wasSeen),
 };

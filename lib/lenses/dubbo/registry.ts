@@ -1,11 +1,11 @@
 import { joinPath } from '@/lib/protocol/path';
 import { harmless } from '../command';
-import { say, type Cell, type Finding, type Look, type Report } from '../lens';
+import { say, type Cell, type Finding, type LensReader, type Report } from '../lens';
 import { groupBy } from '@/lib/base/group-by';
 import { createdAt } from '../values';
 import { applicationPaths } from './applications';
 import { ruleFindings } from './rules';
-import { counted, few, figure, short } from '../words';
+import { counted, listSome, figure, shorten } from '../words';
 
 /** Dubbo's registry by interface (ZookeeperRegistry.java). The data is in the znode names, which are encoded URLs. */
 
@@ -53,24 +53,24 @@ function entryOf(parent: string, name: string): Entry | null {
   };
 }
 
-async function readInterface(look: Look, root: string, encoded: string): Promise<Interface | null> {
+async function readInterface(reader: LensReader, root: string, encoded: string): Promise<Interface | null> {
   const path = joinPath(root, encoded);
   const name = decoded(encoded);
-  const own = (await look.children(path)) ?? [];
+  const own = (await reader.children(path)) ?? [];
   const entriesIn = async (category: string): Promise<Entry[]> => {
     const parent = joinPath(path, category);
-    const names = own.includes(category) ? await look.children(parent) : [];
+    const names = own.includes(category) ? await reader.children(parent) : [];
     return (names ?? []).flatMap((one) => entryOf(parent, one) ?? []);
   };
   const countAt = async (paths: readonly string[]): Promise<number> =>
-    (await look.stats(paths)).reduce((sum, stat) => sum + (stat?.numChildren ?? 0), 0);
+    (await reader.stats(paths)).reduce((sum, stat) => sum + (stat?.numChildren ?? 0), 0);
   if (!own.some((category) => category === 'providers' || category === 'consumers')) return null;
   const [providers = [], consumers = [], overrides = []] = await Promise.all(
     ['providers', 'consumers', 'configurators'].map(entriesIn),
   );
   const direct = await countAt([joinPath(path, 'providers')]);
-  const applications = direct > 0 ? [] : await applicationPaths(look, root, name);
-  const instances = await Promise.all(applications.map((at) => look.children(at)));
+  const applications = direct > 0 ? [] : await applicationPaths(reader, root, name);
+  const instances = await Promise.all(applications.map((at) => reader.children(at)));
   return {
     name,
     path,
@@ -93,7 +93,7 @@ function unserved(interfaces: readonly Interface[]): Finding[] {
   const found = interfaces.filter(isUnserved);
   const [first] = found;
   if (first === undefined) return [];
-  const names = few(found.map(({ name }) => name));
+  const names = listSome(found.map(({ name }) => name));
   const addresses = new Set(found.flatMap((one) => one.consumers.map(({ address }) => address)));
   const consumers = Math.max(addresses.size, first.consumerCount);
   return [
@@ -116,13 +116,13 @@ function unserved(interfaces: readonly Interface[]): Finding[] {
   ];
 }
 
-async function overridden(look: Look, interfaces: readonly Interface[]): Promise<Finding[]> {
+async function overridden(reader: LensReader, interfaces: readonly Interface[]): Promise<Finding[]> {
   const rules = interfaces.flatMap(({ name, overrides }) => overrides.map((rule) => ({ name, rule })));
   const found = rules.filter(({ rule }) => isDisabled(rule));
   const [first] = found;
   if (first === undefined) return [];
-  const [stat = null] = await look.stats([first.rule.path]);
-  const names = few([...new Set(found.map(({ name }) => name))]);
+  const [stat = null] = await reader.stats([first.rule.path]);
+  const names = listSome([...new Set(found.map(({ name }) => name))]);
   return [
     {
       kind: 'override',
@@ -153,7 +153,7 @@ function twice(interfaces: readonly Interface[]): Finding[] {
   });
   const [first] = found;
   if (first === undefined) return [];
-  const names = few([...new Set(found.map(([one]) => one!.address))]);
+  const names = listSome([...new Set(found.map(([one]) => one!.address))]);
   return [
     {
       kind: 'twice',
@@ -201,12 +201,12 @@ function interfaceTable(interfaces: readonly Interface[]): Report['tables'][numb
   };
 }
 
-export async function registryReport(look: Look, root: string): Promise<Report | null> {
-  const names = ((await look.children(root)) ?? []).filter(
+export async function registryReport(reader: LensReader, root: string): Promise<Report | null> {
+  const names = ((await reader.children(root)) ?? []).filter(
     (name) => !['config', 'mapping', 'metadata'].includes(name),
   );
   const read = await Promise.all(
-    names.slice(0, interfacesMax).map((name) => readInterface(look, root, name)),
+    names.slice(0, interfacesMax).map((name) => readInterface(reader, root, name)),
   );
   const interfaces = read.filter((one) => one !== null);
   const isDubbo = interfaces.some(({ providers, consumers }) => providers.length + consumers.length > 0);
@@ -225,8 +225,8 @@ export async function registryReport(look: Look, root: string): Promise<Report |
     ],
     findings: [
       ...unserved(interfaces),
-      ...(await overridden(look, interfaces)),
-      ...(await ruleFindings(look, root)),
+      ...(await overridden(reader, interfaces)),
+      ...(await ruleFindings(reader, root)),
       ...twice(interfaces),
     ],
     tables: [interfaceTable(interfaces)],
@@ -249,8 +249,8 @@ export async function registryReport(look: Look, root: string): Promise<Report |
         at: `${root}/**`,
         tone: 'warn',
         text: say(
-          `Consumers of Dubbo find their providers and rules here (${short(root)}).`,
-          `Dubbo 的消费者在此（${short(root)}）查找提供者和规则。`,
+          `Consumers of Dubbo find their providers and rules here (${shorten(root)}).`,
+          `Dubbo 的消费者在此（${shorten(root)}）查找提供者和规则。`,
         ),
         command: null,
       },

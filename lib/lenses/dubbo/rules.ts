@@ -1,7 +1,7 @@
 import { joinPath } from '@/lib/protocol/path';
-import { say, type Finding, type Look } from '../lens';
-import { changedAt, plain } from '../values';
-import { few, short } from '../words';
+import { say, type Finding, type LensReader } from '../lens';
+import { changedAt, utf8Text } from '../values';
+import { listSome, shorten } from '../words';
 
 /** Rules of the configuration centre (TreePathDynamicConfiguration.java): `config/<group>/<application>.configurators`, as YAML. */
 
@@ -13,23 +13,23 @@ const isInForce = (text: string): boolean => !/^enabled:\s*false\b/m.test(text);
 const switchesOff = (text: string): boolean =>
   /^[ \t-]+(?:disabled:\s*['"]?true|weight:\s*['"]?0)['"]?\s*$/m.test(text);
 
-export async function ruleFindings(look: Look, root: string): Promise<Finding[]> {
+export async function ruleFindings(reader: LensReader, root: string): Promise<Finding[]> {
   const parent = joinPath(root, 'config');
-  const groups = ((await look.children(parent)) ?? [])
+  const groups = ((await reader.children(parent)) ?? [])
     .slice(0, groupsMax)
     .map((name) => joinPath(parent, name));
-  const lists = await Promise.all(groups.map((group) => look.children(group)));
+  const lists = await Promise.all(groups.map((group) => reader.children(group)));
   const paths = groups.flatMap((group, index) =>
     (lists[index] ?? [])
       .filter((name) => name.endsWith('.configurators'))
       .map((name) => joinPath(group, name)),
   );
-  const rules = (await look.znodes(paths.slice(0, rulesMax))).filter((znode) => znode !== null);
-  const found = rules.filter((znode) => isInForce(plain(znode)) && switchesOff(plain(znode)));
+  const rules = (await reader.znodes(paths.slice(0, rulesMax))).filter((znode) => znode !== null);
+  const found = rules.filter((znode) => isInForce(utf8Text(znode)) && switchesOff(utf8Text(znode)));
   const [first] = found;
   if (first === undefined) return [];
-  const names = few(
-    found.map(({ path }) => short(path.slice(path.lastIndexOf('/') + 1, -'.configurators'.length))),
+  const names = listSome(
+    found.map(({ path }) => shorten(path.slice(path.lastIndexOf('/') + 1, -'.configurators'.length))),
   );
   return [
     {

@@ -1,8 +1,8 @@
 import { joinPath } from '@/lib/protocol/path';
 import { harmless } from '../command';
-import { say, type Cell, type Finding, type Lens, type Look, type Report } from '../lens';
+import { say, type Cell, type Finding, type Lens, type LensReader, type Report } from '../lens';
 import { changedAt } from '../values';
-import { counted, figure, short } from '../words';
+import { counted, figure, shorten } from '../words';
 
 /** One Flink cluster, based on ZooKeeperUtils.java and ZooKeeperLeaderElectionHaServices.java. */
 
@@ -23,28 +23,28 @@ interface Component {
   readonly since: number;
 }
 
-async function readComponents(look: Look, root: string): Promise<Component[]> {
+async function readComponents(reader: LensReader, root: string): Promise<Component[]> {
   const parent = joinPath(root, 'leader');
-  const names = ((await look.children(parent)) ?? []).filter((name) => name !== 'latch');
-  const znodes = await look.znodes(names.map((name) => joinPath(parent, `${name}/connection_info`)));
+  const names = ((await reader.children(parent)) ?? []).filter((name) => name !== 'latch');
+  const znodes = await reader.znodes(names.map((name) => joinPath(parent, `${name}/connection_info`)));
   const components: Component[] = [];
   for (const [index, znode] of znodes.entries()) {
     if (znode === null) continue;
-    const address = addressIn(await look.text(znode));
+    const address = addressIn(await reader.text(znode));
     components.push({ name: names[index]!, path: znode.path, address, since: changedAt(znode.stat) });
   }
   return components;
 }
 
 function findingsOf(
-  look: Look,
+  reader: LensReader,
   root: string,
   participants: number,
   jobs: number,
   changed: number | null,
 ): Finding[] {
   if (participants > 0 || jobs === 0) return [];
-  const isLeft = changed !== null && look.now - changed > leftMs;
+  const isLeft = changed !== null && reader.now - changed > leftMs;
   return [
     {
       kind: 'leader',
@@ -72,31 +72,33 @@ function findingsOf(
   ];
 }
 
-async function report(look: Look, root: string): Promise<Report | null> {
-  const names = (await look.children(root)) ?? [];
+async function report(reader: LensReader, root: string): Promise<Report | null> {
+  const names = (await reader.children(root)) ?? [];
   // An upgrade leaves both folders.
   const folders = planFolders.filter((name) => names.includes(name)).map((name) => joinPath(root, name));
-  const kept = await look.stats(folders);
+  const kept = await reader.stats(folders);
   const plans =
     folders.find((_, index) => (kept[index]?.numChildren ?? 0) > 0) ?? folders[0] ?? joinPath(root, 'jobs');
-  const [latch = null, graphs = null, jobs = null] = await look.stats([
+  const [latch = null, graphs = null, jobs = null] = await reader.stats([
     joinPath(root, 'leader/latch'),
     plans,
     joinPath(root, 'jobs'),
   ]);
-  const components = await readComponents(look, root);
-  const ids = (await look.children(joinPath(root, 'jobs'))) ?? [];
+  const components = await readComponents(reader, root);
+  const ids = (await reader.children(joinPath(root, 'jobs'))) ?? [];
   // The latch is a container, so ZooKeeper deletes it after the last JobManager stops.
   if (latch === null && components.length === 0 && !(hasPlans(names) && ids.some((id) => jobId.test(id))))
     return null;
   const participants = latch?.numChildren ?? components.length;
   const waiting = graphs?.numChildren ?? 0;
-  const checkpoints = await look.stats(
+  const checkpoints = await reader.stats(
     ids.slice(0, 100).map((id) => joinPath(root, `jobs/${id}/checkpoints`)),
   );
   // Only checkpoints show when a cluster last ran. All other znodes are written when it starts.
   const stopped = ids.filter((_, index) => participants === 0 && (checkpoints[index]?.numChildren ?? 0) > 0);
-  const counters = await look.stats(stopped.map((id) => joinPath(root, `jobs/${id}/checkpoint_id_counter`)));
+  const counters = await reader.stats(
+    stopped.map((id) => joinPath(root, `jobs/${id}/checkpoint_id_counter`)),
+  );
   const times = counters.flatMap((stat) => (stat === null ? [] : [changedAt(stat)]));
   const changed = times.length === 0 ? null : Math.max(...times);
   return {
@@ -115,7 +117,7 @@ async function report(look: Look, root: string): Promise<Report | null> {
         path: plans,
       },
     ],
-    findings: findingsOf(look, root, participants, waiting, changed),
+    findings: findingsOf(reader, root, participants, waiting, changed),
     tables: [
       {
         name: 'components',
@@ -124,7 +126,7 @@ async function report(look: Look, root: string): Promise<Report | null> {
         total: components.length,
         rows: components.map(({ name, path, address, since }): Cell[] => [
           { text: name, path },
-          { text: short(address, 200) },
+          { text: shorten(address, 200) },
           { text: '', at: since },
         ]),
       },

@@ -1,8 +1,8 @@
 import { joinPath, nodeName, parentPath } from '@/lib/protocol/path';
 import { destructive, harmless, shell } from '../command';
-import { say, type Finding, type Look, type Report } from '../lens';
+import { say, type Finding, type LensReader, type Report } from '../lens';
 import { createdAt, fieldsIn, numberOf, textOf, type Fields } from '../values';
-import { short } from '../words';
+import { shorten } from '../words';
 
 /**
  * The active node of HDFS or YARN, based on ActiveStandbyElector.java. The lock disappears when the active node stops.
@@ -57,21 +57,25 @@ function warningsOf(root: string, name: string, isYarn: boolean): Report['warnin
   ];
 }
 
-export async function electionReport(look: Look, root: string, wasSeen: boolean): Promise<Report | null> {
+export async function electionReport(
+  reader: LensReader,
+  root: string,
+  wasSeen: boolean,
+): Promise<Report | null> {
   const [lockPath, crumbPath] = [
     joinPath(root, 'ActiveStandbyElectorLock'),
     joinPath(root, 'ActiveBreadCrumb'),
   ];
-  const [lock = null, crumb = null] = await look.znodes([lockPath, crumbPath]);
-  const [held, left] = [await fieldsIn(look, lock), await fieldsIn(look, crumb)];
+  const [lock = null, crumb = null] = await reader.znodes([lockPath, crumbPath]);
+  const [held, left] = [await fieldsIn(reader, lock), await fieldsIn(reader, crumb)];
   const [active, last] = [activeIn(held), activeIn(left)];
   const parent = nodeName(parentPath(root));
-  const isEmpty = (await look.children(root))?.length === 0;
+  const isEmpty = (await reader.children(root))?.length === 0;
   if (active === null && last === null && !wasSeen && !(isEmpty && usualParents.includes(parent)))
     return null;
   const isYarn =
     (active ?? last) === null ? parent.includes('yarn') : textOf(held['rmId'] ?? left['rmId']) !== null;
-  const name = short(nodeName(root));
+  const name = shorten(nodeName(root));
   const service = isYarn ? 'ResourceManager' : 'NameNode';
   const ask = isYarn ? 'yarn rmadmin' : 'hdfs haadmin';
   const findings: Finding[] = [];
@@ -80,8 +84,8 @@ export async function electionReport(look: Look, root: string, wasSeen: boolean)
       kind: 'active',
       tone: 'danger',
       is: say(
-        `${name} has no active ${service}${last === null ? '' : `. The last one was ${short(last.id)}`}`,
-        `${name} 没有活跃的 ${service}${last === null ? '' : `。最后一个是 ${short(last.id)}`}`,
+        `${name} has no active ${service}${last === null ? '' : `. The last one was ${shorten(last.id)}`}`,
+        `${name} 没有活跃的 ${service}${last === null ? '' : `。最后一个是 ${shorten(last.id)}`}`,
       ),
       next: isYarn
         ? say(
@@ -104,12 +108,12 @@ export async function electionReport(look: Look, root: string, wasSeen: boolean)
       kind: 'active',
       tone: 'danger',
       is: say(
-        `${name}: ${short(active.id)} has the lock, but ${short(last.id)} is not fenced yet`,
-        `${name}：${short(active.id)} 持有锁，但 ${short(last.id)} 尚未被隔离`,
+        `${name}: ${shorten(active.id)} has the lock, but ${shorten(last.id)} is not fenced yet`,
+        `${name}：${shorten(active.id)} 持有锁，但 ${shorten(last.id)} 尚未被隔离`,
       ),
       next: say(
-        `Until fencing works, no NameNode becomes active. The log of the failover controller (zkfc) of ${short(active.id)} says why it fails. Check whether ${short(last.id)} still runs:`,
-        `在隔离成功之前，没有 NameNode 会变为活跃。${short(active.id)} 的故障转移控制器（zkfc）日志说明失败原因。请检查 ${short(last.id)} 是否仍在运行：`,
+        `Until fencing works, no NameNode becomes active. The log of the failover controller (zkfc) of ${shorten(active.id)} says why it fails. Check whether ${shorten(last.id)} still runs:`,
+        `在隔离成功之前，没有 NameNode 会变为活跃。${shorten(active.id)} 的故障转移控制器（zkfc）日志说明失败原因。请检查 ${shorten(last.id)} 是否仍在运行：`,
       ),
       since: lock === null ? null : createdAt(lock.stat),
       command: harmless(shell`hdfs haadmin -getServiceState ${last.id}`),
@@ -126,7 +130,7 @@ export async function electionReport(look: Look, root: string, wasSeen: boolean)
         value:
           findings.length > 0
             ? say('none', '无')
-            : `${short(active?.id ?? '')}${(active?.host ?? '') === '' ? '' : ` (${short(active!.host!)})`}`,
+            : `${shorten(active?.id ?? '')}${(active?.host ?? '') === '' ? '' : ` (${shorten(active!.host!)})`}`,
         path: lock === null ? root : lockPath,
         since: lock === null || findings.length > 0 ? undefined : createdAt(lock.stat),
       },

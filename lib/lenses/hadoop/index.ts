@@ -18,8 +18,8 @@ export const hadoop: Lens = {
     places: ['ProxyCARoot/**', 'AMRMTokenSecretManagerRoot/**', 'RMDTSecretManagerRoot/**'],
     signs: ['RMAppRoot', 'RMVersionNode'],
   },
-  async report(look, root, wasSeen) {
-    const names = (await look.children(root)) ?? [];
-    return names.includes('RMAppRoot') ? storeReport(look, root) : electionReport(look, root, wasSeen);
+  async report(reader, root, wasSeen) {
+    const names = (await reader.children(root)) ?? [];
+    return names.includes('RMAppRoot') ? storeReport(reader, root) : electionReport(reader, root, wasSeen);
   },
 };

@@ -1,7 +1,7 @@
 import { joinPath } from '@/lib/protocol/path';
 import { destructive } from '../command';
 import { ifAllowed } from '../hidden';
-import { say, type Finding, type Look, type Report } from '../lens';
+import { say, type Finding, type LensReader, type Report } from '../lens';
 import { figure } from '../words';
 
 /** The state of YARN's ResourceManager (ZKRMStateStore.java). Its applications often make an ensemble grow. */
@@ -9,24 +9,26 @@ import { figure } from '../words';
 /** The default of `yarn.resourcemanager.max-completed-applications` in Hadoop 2. Later releases lowered it. */
 const applicationsMax = 10_000;
 
-async function countBelow(look: Look, path: string): Promise<number> {
-  const [own = null] = await look.stats([path]);
+async function countBelow(reader: LensReader, path: string): Promise<number> {
+  const [own = null] = await reader.stats([path]);
   const levels = ['1', '2', '3', '4'].map((level) => joinPath(path, `HIERARCHIES/${level}`));
   const parents = (
     await Promise.all(
-      levels.map(async (level) => ((await look.children(level)) ?? []).map((name) => joinPath(level, name))),
+      levels.map(async (level) =>
+        ((await reader.children(level)) ?? []).map((name) => joinPath(level, name)),
+      ),
     )
   ).flat();
-  const split = await look.stats(parents);
-  const hasLevels = (await look.stats([joinPath(path, 'HIERARCHIES')]))[0] !== null;
+  const split = await reader.stats(parents);
+  const hasLevels = (await reader.stats([joinPath(path, 'HIERARCHIES')]))[0] !== null;
   const direct = Math.max(0, (own?.numChildren ?? 0) - (hasLevels ? 1 : 0));
   return split.reduce((sum, stat) => sum + (stat?.numChildren ?? 0), direct);
 }
 
-export async function storeReport(look: Look, root: string): Promise<Report | null> {
+export async function storeReport(reader: LensReader, root: string): Promise<Report | null> {
   const applications = joinPath(root, 'RMAppRoot');
   // Only YARN can read a secured store.
-  const count = await ifAllowed(() => countBelow(look, applications), null);
+  const count = await ifAllowed(() => countBelow(reader, applications), null);
   const findings: Finding[] =
     count === null || count <= applicationsMax
       ? []

@@ -1,9 +1,9 @@
 import { joinPath } from '@/lib/protocol/path';
 import { destructive, harmless } from '../command';
 import { ifAllowed } from '../hidden';
-import { say, type Cell, type Finding, type Lens, type Look, type Report, type Warning } from '../lens';
+import { say, type Cell, type Finding, type Lens, type LensReader, type Report, type Warning } from '../lens';
 import { changedAt, createdAt, fieldsIn, fieldsOf, numberOf, objectIn, textOf } from '../values';
-import { figure, short } from '../words';
+import { figure, shorten } from '../words';
 import { readReplication, replicationFindings, replicationTable } from './replication';
 
 /** Based on ZNodePaths.java. HBase 2.6 and later store less here, so a missing znode is normal unless noted otherwise. */
@@ -67,17 +67,17 @@ const switches = [
 /** A switch that is off for this long was probably forgotten after maintenance. */
 const forgottenMs = 3_600_000;
 
-async function switchFindings(look: Look, root: string): Promise<Finding[]> {
+async function switchFindings(reader: LensReader, root: string): Promise<Finding[]> {
   const paths = switches.map(({ name }) => joinPath(root, name));
-  const znodes = await ifAllowed(() => look.znodes(paths), []);
+  const znodes = await ifAllowed(() => reader.znodes(paths), []);
   const findings: Finding[] = [];
   for (const [index, { name, field, en, zh, command }] of switches.entries()) {
     const znode = znodes[index] ?? null;
-    if (znode === null || (await fieldsIn(look, znode))[field] !== false) continue;
+    if (znode === null || (await fieldsIn(reader, znode))[field] !== false) continue;
     const since = changedAt(znode.stat);
     findings.push({
       kind: name,
-      tone: name === 'balancer' && look.now - since >= forgottenMs ? 'warn' : 'note',
+      tone: name === 'balancer' && reader.now - since >= forgottenMs ? 'warn' : 'note',
       is: say(`${en} is switched off`, `${zh}已关闭`),
       next: say(
         'If maintenance is over, switch it on in the HBase shell:',
@@ -151,12 +151,12 @@ function stateFindings({ root, master, servers, isRunning, meta }: State): Findi
       tone: 'danger',
       is: isGone
         ? say(
-            `The region hbase:meta is on ${short(place)}, which is gone, so clients find no table`,
-            `region hbase:meta 所在的 ${short(place)} 已离开，客户端找不到任何表`,
+            `The region hbase:meta is on ${shorten(place)}, which is gone, so clients find no table`,
+            `region hbase:meta 所在的 ${shorten(place)} 已离开，客户端找不到任何表`,
           )
         : say(
-            `The region hbase:meta is in the state ${short(meta.state)}, so clients find no table`,
-            `region hbase:meta 的状态为 ${short(meta.state)}，客户端找不到任何表`,
+            `The region hbase:meta is in the state ${shorten(meta.state)}, so clients find no table`,
+            `region hbase:meta 的状态为 ${shorten(meta.state)}，客户端找不到任何表`,
           ),
       next: say(
         'The master assigns it by itself. If it does not, assign it with HBCK2:',
@@ -224,16 +224,18 @@ function warningsOf(root: string): Warning[] {
   ];
 }
 
-async function report(look: Look, root: string): Promise<Report | null> {
+async function report(reader: LensReader, root: string): Promise<Report | null> {
   const at = (name: string) => joinPath(root, name);
-  const [id = null, masterNode = null, running = null, metaNode = null] = await look.znodes(
+  const [id = null, masterNode = null, running = null, metaNode = null] = await reader.znodes(
     ['hbaseid', 'master', 'running', 'meta-region-server'].map(at),
   );
-  const values = await Promise.all([id, masterNode, running, metaNode].map((znode) => objectIn(look, znode)));
+  const values = await Promise.all(
+    [id, masterNode, running, metaNode].map((znode) => objectIn(reader, znode)),
+  );
   if (values.every((value) => value === null)) return null;
-  const servers = await look.children(at('rs'));
-  const total = (await look.stats([at('rs')]))[0]?.numChildren ?? 0;
-  const backups = (await look.children(at('backup-masters'))) ?? [];
+  const servers = await reader.children(at('rs'));
+  const total = (await reader.stats([at('rs')]))[0]?.numChildren ?? 0;
+  const backups = (await reader.children(at('backup-masters'))) ?? [];
   const meta = values[3] ?? null;
   const state: State = {
     root,
@@ -250,7 +252,7 @@ async function report(look: Look, root: string): Promise<Report | null> {
             since: changedAt(metaNode.stat),
           },
   };
-  const replication = await readReplication(look, root, servers && new Set(servers));
+  const replication = await readReplication(reader, root, servers && new Set(servers));
   return {
     title: root,
     facts: [
@@ -283,7 +285,7 @@ async function report(look: Look, root: string): Promise<Report | null> {
     findings: [
       ...stateFindings(state),
       ...replicationFindings(replication),
-      ...(await switchFindings(look, root)),
+      ...(await switchFindings(reader, root)),
     ],
     tables: [
       {

@@ -1,9 +1,9 @@
 import { joinPath } from '@/lib/protocol/path';
 import { harmless } from '../command';
 import { ifAllowed } from '../hidden';
-import { say, type Cell, type Finding, type Look, type Report } from '../lens';
+import { say, type Cell, type Finding, type LensReader, type Report } from '../lens';
 import { changedAt, fieldsIn, textOf } from '../values';
-import { counted, figure, short } from '../words';
+import { counted, figure, shorten } from '../words';
 
 /** Write-ahead logs queued for other clusters (ZKReplicationQueueStorage.java). HBase 3 stores the queues in a table. */
 
@@ -32,48 +32,55 @@ export interface Replication {
   readonly queues: readonly Queue[];
 }
 
-async function readPeers(look: Look, root: string): Promise<Peer[]> {
+async function readPeers(reader: LensReader, root: string): Promise<Peer[]> {
   const parent = joinPath(root, 'replication/peers');
-  const ids = (await look.children(parent)) ?? [];
-  const znodes = await look.znodes(ids.map((id) => joinPath(parent, id)));
-  const states = await look.znodes(ids.map((id) => joinPath(parent, `${id}/peer-state`)));
+  const ids = (await reader.children(parent)) ?? [];
+  const znodes = await reader.znodes(ids.map((id) => joinPath(parent, id)));
+  const states = await reader.znodes(ids.map((id) => joinPath(parent, `${id}/peer-state`)));
   return Promise.all(
     ids.map(async (id, index): Promise<Peer> => {
       const state = states[index] ?? null;
       return {
         id,
         path: joinPath(parent, id),
-        cluster: textOf((await fieldsIn(look, znodes[index] ?? null))['clusterkey']) ?? '',
-        isEnabled: textOf((await fieldsIn(look, state))['state']) !== 'DISABLED',
+        cluster: textOf((await fieldsIn(reader, znodes[index] ?? null))['clusterkey']) ?? '',
+        isEnabled: textOf((await fieldsIn(reader, state))['state']) !== 'DISABLED',
         changedAt: state === null ? 0 : changedAt(state.stat),
       };
     }),
   );
 }
 
-async function readQueues(look: Look, root: string, living: ReadonlySet<string> | null): Promise<Queue[]> {
+async function readQueues(
+  reader: LensReader,
+  root: string,
+  liveServers: ReadonlySet<string> | null,
+): Promise<Queue[]> {
   const parent = joinPath(root, 'replication/rs');
-  const servers = ((await look.children(parent)) ?? []).slice(0, serversMax);
-  const lists = await Promise.all(servers.map((server) => look.children(joinPath(parent, server))));
+  const servers = ((await reader.children(parent)) ?? []).slice(0, serversMax);
+  const lists = await Promise.all(servers.map((server) => reader.children(joinPath(parent, server))));
   const places = servers.flatMap((server, index) => (lists[index] ?? []).map((name) => ({ server, name })));
-  const stats = await look.stats(places.map(({ server, name }) => joinPath(parent, `${server}/${name}`)));
+  const stats = await reader.stats(places.map(({ server, name }) => joinPath(parent, `${server}/${name}`)));
   return places.map(({ server, name }, index) => ({
     path: joinPath(parent, `${server}/${name}`),
     server,
     peer: name.split('-')[0]!,
     logs: stats[index]?.numChildren ?? 0,
-    isOfLiving: living?.has(server) ?? true,
+    isOfLiving: liveServers?.has(server) ?? true,
   }));
 }
 
 /** Only HBase can read these znodes if it is secured. */
 export const readReplication = (
-  look: Look,
+  reader: LensReader,
   root: string,
-  living: ReadonlySet<string> | null,
+  liveServers: ReadonlySet<string> | null,
 ): Promise<Replication> =>
   ifAllowed(
-    async () => ({ peers: await readPeers(look, root), queues: await readQueues(look, root, living) }),
+    async () => ({
+      peers: await readPeers(reader, root),
+      queues: await readQueues(reader, root, liveServers),
+    }),
     { peers: [], queues: [] },
   );
 
@@ -89,8 +96,8 @@ export function replicationFindings({ peers, queues }: Replication): Finding[] {
       kind: 'unclaimed',
       tone: 'warn',
       is: say(
-        `Nobody took over the replication queue of ${short(hostOf(first.server))}, which is gone. ${counted(logs, 'log waits', 'logs wait')}`,
-        `已离开的 ${short(hostOf(first.server))} 的复制队列无人接管，有 ${figure(logs).zh} 个日志等待`,
+        `Nobody took over the replication queue of ${shorten(hostOf(first.server))}, which is gone. ${counted(logs, 'log waits', 'logs wait')}`,
+        `已离开的 ${shorten(hostOf(first.server))} 的复制队列无人接管，有 ${figure(logs).zh} 个日志等待`,
       ),
       next: say(
         'Other region servers take it over within minutes. If they do not, restart one of them. This lists all queues:',
@@ -112,8 +119,8 @@ export function replicationFindings({ peers, queues }: Replication): Finding[] {
         kind: `peer ${peer.id}`,
         tone: 'warn',
         is: say(
-          `Replication to the peer ${short(peer.id)} is disabled, and ${counted(logs, 'log waits', 'logs wait')}`,
-          `到 peer ${short(peer.id)} 的复制已禁用，有 ${figure(logs).zh} 个日志等待`,
+          `Replication to the peer ${shorten(peer.id)} is disabled, and ${counted(logs, 'log waits', 'logs wait')}`,
+          `到 peer ${shorten(peer.id)} 的复制已禁用，有 ${figure(logs).zh} 个日志等待`,
         ),
         next: say(
           'The logs stay in HDFS until they are sent, and fill it. Enable the peer, or remove it, in the HBase shell:',
@@ -129,8 +136,8 @@ export function replicationFindings({ peers, queues }: Replication): Finding[] {
         kind: `lag ${peer.id}`,
         tone: 'warn',
         is: say(
-          `Replication to the peer ${short(peer.id)} is late: ${counted(logs, 'log waits', 'logs wait')}`,
-          `到 peer ${short(peer.id)} 的复制滞后：有 ${figure(logs).zh} 个日志等待`,
+          `Replication to the peer ${shorten(peer.id)} is late: ${counted(logs, 'log waits', 'logs wait')}`,
+          `到 peer ${shorten(peer.id)} 的复制滞后：有 ${figure(logs).zh} 个日志等待`,
         ),
         next: say(
           'Check the other cluster and the network to it. In the HBase shell:',

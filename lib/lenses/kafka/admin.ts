@@ -1,8 +1,8 @@
 import { joinPath } from '@/lib/protocol/path';
 import { harmless, shell } from '../command';
-import { say, type Finding, type Look } from '../lens';
+import { say, type Finding, type LensReader } from '../lens';
 import { createdAt, fieldsIn, numberOf } from '../values';
-import { few, short } from '../words';
+import { listSome, shorten } from '../words';
 
 const deletionMs = 600_000;
 
@@ -16,17 +16,17 @@ export interface Controller {
   readonly isCopied: boolean;
 }
 
-export async function readController(look: Look, root: string): Promise<Controller> {
+export async function readController(reader: LensReader, root: string): Promise<Controller> {
   const at = (name: string) => joinPath(root, name);
-  const [controller = null, epoch = null, migration = null] = await look.znodes([
+  const [controller = null, epoch = null, migration = null] = await reader.znodes([
     at('controller'),
     at('controller_epoch'),
     at('migration'),
   ]);
-  const move = await fieldsIn(look, migration);
+  const move = await fieldsIn(reader, migration);
   const kraft = numberOf(move['kraft_controller_id']);
   return {
-    id: numberOf((await fieldsIn(look, controller))['brokerid']),
+    id: numberOf((await fieldsIn(reader, controller))['brokerid']),
     epoch: epoch === null ? null : numberOf(new TextDecoder().decode(epoch.data)),
     since: controller === null ? null : createdAt(controller.stat),
     kraft: kraft !== null && kraft >= 0 ? kraft : null,
@@ -72,23 +72,23 @@ export function controllerFindings(root: string, { since, kraft }: Controller): 
 }
 
 export async function deletionFindings(
-  look: Look,
+  reader: LensReader,
   root: string,
   names: readonly string[],
 ): Promise<Finding[]> {
   const parent = joinPath(root, 'admin/delete_topics');
-  const stats = await look.stats(names.map((name) => joinPath(parent, name)));
+  const stats = await reader.stats(names.map((name) => joinPath(parent, name)));
   const waiting = names.flatMap((name, index) => {
     const stat = stats[index] ?? null;
     return stat === null ? [] : [{ name, since: createdAt(stat) }];
   });
   if (waiting.length === 0) return [];
   const since = Math.min(...waiting.map((one) => one.since));
-  const shown = few(waiting.map(({ name }) => short(name)));
+  const shown = listSome(waiting.map(({ name }) => shorten(name)));
   return [
     {
       kind: 'deletion',
-      tone: look.now - since < deletionMs ? 'note' : 'warn',
+      tone: reader.now - since < deletionMs ? 'note' : 'warn',
       is: say(`Topics wait to be deleted: ${shown.en}`, `等待删除的 topic：${shown.zh}`),
       next: say(
         'Kafka deletes a topic when all brokers with its replicas run. Start those that are missing.',
@@ -102,13 +102,13 @@ export async function deletionFindings(
 }
 
 /** A broker reports a failed disk here, and the controller deletes the report once it has handled it. */
-export async function diskFindings(look: Look, root: string): Promise<Finding[]> {
+export async function diskFindings(reader: LensReader, root: string): Promise<Finding[]> {
   const parent = joinPath(root, 'log_dir_event_notification');
-  const names = (await look.children(parent)) ?? [];
-  const znodes = await look.znodes(names.slice(-20).map((name) => joinPath(parent, name)));
+  const names = (await reader.children(parent)) ?? [];
+  const znodes = await reader.znodes(names.slice(-20).map((name) => joinPath(parent, name)));
   const found = new Map<number, Finding>();
   for (const znode of znodes) {
-    const broker = numberOf((await fieldsIn(look, znode))['broker']);
+    const broker = numberOf((await fieldsIn(reader, znode))['broker']);
     if (znode === null || broker === null || found.has(broker)) continue;
     found.set(broker, {
       kind: `disk ${broker}`,
@@ -129,12 +129,12 @@ export async function diskFindings(look: Look, root: string): Promise<Finding[]>
 }
 
 /** Finds requests of old admin tools. Their znodes remain until the work is finished. */
-export async function oldRequests(look: Look, root: string): Promise<Finding[]> {
+export async function oldRequests(reader: LensReader, root: string): Promise<Finding[]> {
   const names = ['reassign_partitions', 'preferred_replica_election'];
-  const stats = await look.stats(names.map((name) => joinPath(root, `admin/${name}`)));
+  const stats = await reader.stats(names.map((name) => joinPath(root, `admin/${name}`)));
   return names.flatMap((name, index): Finding[] => {
     const stat = stats[index] ?? null;
-    if (stat === null || look.now - createdAt(stat) < deletionMs) return [];
+    if (stat === null || reader.now - createdAt(stat) < deletionMs) return [];
     return [
       {
         kind: name,

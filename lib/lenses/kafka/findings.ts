@@ -1,7 +1,7 @@
 import { joinPath } from '@/lib/protocol/path';
 import { destructive, harmless, shell } from '../command';
-import { say, type Finding, type Look } from '../lens';
-import { counted, few, figure, short } from '../words';
+import { say, type Finding, type LensReader } from '../lens';
+import { counted, listSome, figure, shorten } from '../words';
 import type { Broker, Partition, Topic } from './partitions';
 
 export interface Cluster {
@@ -21,12 +21,12 @@ const oldest = (partitions: readonly Partition[]): number =>
 const first = (partitions: readonly Partition[]): string => partitions[0]!.path;
 
 /** Topics that are being deleted have no leaders by design (ControllerContext.updatePartitionStateMetrics). */
-const kept = ({ topic }: Partition): boolean => !topic.isDeleted;
+const isNotDeleted = ({ topic }: Partition): boolean => !topic.isDeleted;
 
-export const isOffline = (partition: Partition): boolean => kept(partition) && partition.leader < 0;
+export const isOffline = (partition: Partition): boolean => isNotDeleted(partition) && partition.leader < 0;
 /** Partition.isUnderReplicated */
 export const isUnderReplicated = (partition: Partition): boolean =>
-  kept(partition) && partition.leader >= 0 && partition.inSync.length < partition.replicas.length;
+  isNotDeleted(partition) && partition.leader >= 0 && partition.inSync.length < partition.replicas.length;
 
 /** In-sync replicas above the minimum. The minimum is capped at the number of replicas (effectiveMinIsr). */
 function spareOf({ topic, replicas, inSync }: Partition): number | null {
@@ -40,8 +40,8 @@ function offline({ brokers, partitions, address, isMoving }: Cluster): Finding[]
   const alive = new Set(brokers.map(({ id }) => id));
   const away = found.flatMap(({ inSync }) => inSync.filter((id) => !alive.has(id)));
   const wanted = isMoving ? [] : [...new Set(away)];
-  const names = few(found.map(nameOf));
-  const start = few(wanted.map(String));
+  const names = listSome(found.map(nameOf));
+  const start = listSome(wanted.map(String));
   const elect = (type: string): string =>
     shell`kafka-leader-election.sh --bootstrap-server ${address} --election-type ${type} --topic ${worst.topic.name} --partition ${worst.id}`;
   return [
@@ -87,8 +87,8 @@ function behind({ partitions, address }: Cluster): Finding[] {
       kind: 'belowMinimum',
       tone: 'danger',
       is: say(
-        `${counted(below.length, 'partition has', 'partitions have')} fewer replicas in sync than min.insync.replicas: ${few(below.map(nameOf)).en}`,
-        `${figure(below.length).zh} 个分区的同步副本少于 min.insync.replicas：${few(below.map(nameOf)).zh}`,
+        `${counted(below.length, 'partition has', 'partitions have')} fewer replicas in sync than min.insync.replicas: ${listSome(below.map(nameOf)).en}`,
+        `${figure(below.length).zh} 个分区的同步副本少于 min.insync.replicas：${listSome(below.map(nameOf)).zh}`,
       ),
       next: say(
         'Producers with acks=all cannot write there. Start the missing brokers. This lists the partitions:',
@@ -104,8 +104,8 @@ function behind({ partitions, address }: Cluster): Finding[] {
       kind: 'atMinimum',
       tone: 'warn',
       is: say(
-        `${counted(atMinimum.length, 'partition has', 'partitions have')} only min.insync.replicas in sync: ${few(atMinimum.map(nameOf)).en}`,
-        `${figure(atMinimum.length).zh} 个分区的同步副本仅剩 min.insync.replicas 个：${few(atMinimum.map(nameOf)).zh}`,
+        `${counted(atMinimum.length, 'partition has', 'partitions have')} only min.insync.replicas in sync: ${listSome(atMinimum.map(nameOf)).en}`,
+        `${figure(atMinimum.length).zh} 个分区的同步副本仅剩 min.insync.replicas 个：${listSome(atMinimum.map(nameOf)).zh}`,
       ),
       next: say(
         'If one more replica fails, producers with acks=all cannot write there. This lists the partitions:',
@@ -121,8 +121,8 @@ function behind({ partitions, address }: Cluster): Finding[] {
       kind: 'underReplicated',
       tone: 'warn',
       is: say(
-        `${counted(under.length, 'partition is', 'partitions are')} under-replicated: ${few(under.map(nameOf)).en}`,
-        `${figure(under.length).zh} 个分区副本不足：${few(under.map(nameOf)).zh}`,
+        `${counted(under.length, 'partition is', 'partitions are')} under-replicated: ${listSome(under.map(nameOf)).en}`,
+        `${figure(under.length).zh} 个分区副本不足：${listSome(under.map(nameOf)).zh}`,
       ),
       next: say(
         'A broker is down or too slow to follow. This lists the partitions:',
@@ -154,16 +154,20 @@ export function missingBrokers({
 }
 
 /** The last change below `brokers/ids` is the loss of the missing broker, unless another broker registered later. */
-async function lostAt(look: Look, { root, brokers }: Cluster, missing: number): Promise<number | null> {
-  const [ids = null] = await look.stats([joinPath(root, 'brokers/ids')]);
+async function lostAt(
+  reader: LensReader,
+  { root, brokers }: Cluster,
+  missing: number,
+): Promise<number | null> {
+  const [ids = null] = await reader.stats([joinPath(root, 'brokers/ids')]);
   if (ids === null || missing !== 1 || brokers.some(({ czxid }) => czxid === ids.pzxid)) return null;
-  return look.momentOf(ids.pzxid);
+  return reader.timeOfZxid(ids.pzxid);
 }
 
-async function missing(look: Look, cluster: Cluster): Promise<Finding[]> {
+async function missing(reader: LensReader, cluster: Cluster): Promise<Finding[]> {
   const { brokers, root } = cluster;
   const found = missingBrokers(cluster);
-  const since = await lostAt(look, cluster, found.size);
+  const since = await lostAt(reader, cluster, found.size);
   return [...found].slice(0, 10).map(([id, replicas]): Finding => ({
     kind: `broker ${id}`,
     tone: brokers.length === 0 ? 'danger' : 'warn',
@@ -183,9 +187,9 @@ async function missing(look: Look, cluster: Cluster): Promise<Finding[]> {
 }
 
 /** After a restart the old session still holds the id, and the new process cannot register (KAFKA-7165, KAFKA-14845). */
-function heldByOld(look: Look, { brokers }: Cluster): Finding[] {
+function heldByOld(reader: LensReader, { brokers }: Cluster): Finding[] {
   return brokers
-    .filter(({ session }) => look.isConnected(session) === false)
+    .filter(({ session }) => reader.isConnected(session) === false)
     .map(({ id, path }): Finding => ({
       kind: `held ${id}`,
       tone: 'warn',
@@ -237,7 +241,7 @@ function reassignments({ topics, address }: Cluster): Finding[] {
     [...adding.values(), ...removing.values()].some((ids) => ids.length > 0),
   );
   if (moving.length === 0) return [];
-  const names = few(moving.map(({ name }) => short(name)));
+  const names = listSome(moving.map(({ name }) => shorten(name)));
   return [
     {
       kind: 'reassignment',
@@ -252,11 +256,11 @@ function reassignments({ topics, address }: Cluster): Finding[] {
 }
 
 /** Partition problems come first, because clients notice them. */
-export async function partitionFindings(look: Look, cluster: Cluster): Promise<Finding[]> {
+export async function partitionFindings(reader: LensReader, cluster: Cluster): Promise<Finding[]> {
   return [
     ...offline(cluster),
     ...behind(cluster),
-    ...(cluster.isMoving ? [] : [...(await missing(look, cluster)), ...heldByOld(look, cluster)]),
+    ...(cluster.isMoving ? [] : [...(await missing(reader, cluster)), ...heldByOld(reader, cluster)]),
     ...reassignments(cluster),
     ...notPreferred(cluster),
   ];

@@ -6,11 +6,11 @@ import {
   type Fact,
   type Finding,
   type Lens,
-  type Look,
+  type LensReader,
   type Report,
   type Table,
 } from '../lens';
-import { counted, figure, short } from '../words';
+import { counted, figure, shorten } from '../words';
 import {
   controllerFindings,
   deletionFindings,
@@ -104,7 +104,7 @@ function partitionTable(partitions: readonly Partition[]): Table {
     rows: found
       .slice(0, rowsMax)
       .map(({ topic, id, path, leader, inSync, replicas, changedAt }) => [
-        { text: `${short(topic.name)}-${id}`, path },
+        { text: `${shorten(topic.name)}-${id}`, path },
         leader < 0 ? { text: say('none', '无'), tone: 'danger' } : { text: String(leader) },
         { text: inSync.join(', ') },
         { text: replicas.join(', ') },
@@ -185,21 +185,21 @@ function factsOf(cluster: Cluster, controller: Controller, topics: number, parti
   ];
 }
 
-async function report(look: Look, root: string): Promise<Report | null> {
-  const [ids = null, topicsStat = null] = await look.stats([
+async function report(reader: LensReader, root: string): Promise<Report | null> {
+  const [ids = null, topicsStat = null] = await reader.stats([
     joinPath(root, 'brokers/ids'),
     joinPath(root, 'brokers/topics'),
   ]);
   if (ids === null || topicsStat === null) return null;
-  const controller = await readController(look, root);
-  const brokers = await readBrokers(look, root);
+  const controller = await readController(reader, root);
+  const brokers = await readBrokers(reader, root);
   const address = brokers.find((broker) => broker.address !== null)?.address ?? 'HOST:9092';
-  const names = await look.children(joinPath(root, 'brokers/topics'));
-  const deleted = (await look.children(joinPath(root, 'admin/delete_topics'))) ?? [];
-  const topics = await readTopics(look, root, names ?? [], new Set(deleted));
+  const names = await reader.children(joinPath(root, 'brokers/topics'));
+  const deleted = (await reader.children(joinPath(root, 'admin/delete_topics'))) ?? [];
+  const topics = await readTopics(reader, root, names ?? [], new Set(deleted));
   const planned = topics.reduce((sum, { partitions }) => sum + partitions.size, 0);
-  if (planned >= followedFrom) await look.follow(joinPath(root, 'brokers/topics'));
-  const { partitions: written, total } = await readPartitions(look, topics);
+  if (planned >= followedFrom) await reader.follow(joinPath(root, 'brokers/topics'));
+  const { partitions: written, total } = await readPartitions(reader, topics);
   const isMoving = controller.kraft !== null;
   // Only the controller records that a partition lost its leader, and without brokers there is no controller.
   const isDown = !isMoving && ids.numChildren === 0;
@@ -207,14 +207,14 @@ async function report(look: Look, root: string): Promise<Report | null> {
   const cluster: Cluster = { root, brokers, topics, partitions, address, isMoving };
   // KRaft's `controller` is persistent, and nothing marks a finished migration. Without brokers, states may be stale.
   const isLeft = isMoving && brokers.length === 0;
-  const found = isLeft ? [] : await partitionFindings(look, cluster);
+  const found = isLeft ? [] : await partitionFindings(reader, cluster);
   const findings = [
     ...controllerFindings(root, controller),
     ...found,
     ...(names === null ? [tooManyTopics(root, topicsStat.numChildren, address)] : []),
-    ...(await diskFindings(look, root)),
-    ...(await deletionFindings(look, root, deleted)),
-    ...(await oldRequests(look, root)),
+    ...(await diskFindings(reader, root)),
+    ...(await deletionFindings(reader, root, deleted)),
+    ...(await oldRequests(reader, root)),
   ];
   return {
     title: root,

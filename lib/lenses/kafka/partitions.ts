@@ -1,6 +1,6 @@
 import { joinPath } from '@/lib/protocol/path';
 import { ifAllowed } from '../hidden';
-import type { Look } from '../lens';
+import type { LensReader } from '../lens';
 import { changedAt, createdAt, fieldsIn, fieldsOf, numberOf, numbersOf, objectIn, textOf } from '../values';
 
 /** Topics and the state of their partitions, based on ZkData.scala (TopicZNode, TopicPartitionStateZNode). */
@@ -40,35 +40,35 @@ function replicasIn(value: unknown): ReadonlyMap<number, readonly number[]> {
   return new Map(entries);
 }
 
-async function minInSyncAt(look: Look, paths: readonly string[]): Promise<(number | null)[]> {
-  const znodes = await look.znodes(paths);
+async function minInSyncAt(reader: LensReader, paths: readonly string[]): Promise<(number | null)[]> {
+  const znodes = await reader.znodes(paths);
   return Promise.all(
     znodes.map(async (znode) =>
-      numberOf(fieldsOf((await fieldsIn(look, znode))['config'])?.['min.insync.replicas']),
+      numberOf(fieldsOf((await fieldsIn(reader, znode))['config'])?.['min.insync.replicas']),
     ),
   );
 }
 
 export async function readTopics(
-  look: Look,
+  reader: LensReader,
   root: string,
   names: readonly string[],
   deleted: ReadonlySet<string>,
 ): Promise<Topic[]> {
   const parent = joinPath(root, 'brokers/topics');
-  const znodes = await look.znodes(names.map((name) => joinPath(parent, name)));
+  const znodes = await reader.znodes(names.map((name) => joinPath(parent, name)));
   // Secured clusters restrict access to the broker settings.
   const [usual = null] = await ifAllowed(
-    () => minInSyncAt(look, [joinPath(root, 'config/brokers/<default>')]),
+    () => minInSyncAt(reader, [joinPath(root, 'config/brokers/<default>')]),
     [],
   );
   const own = await minInSyncAt(
-    look,
+    reader,
     names.map((name) => joinPath(root, `config/topics/${name}`)),
   );
   const topics: Topic[] = [];
   for (const [index, znode] of znodes.entries()) {
-    const fields = await objectIn(look, znode);
+    const fields = await objectIn(reader, znode);
     if (znode === null || fields === null) continue;
     const name = names[index]!;
     topics.push({
@@ -85,16 +85,19 @@ export async function readTopics(
   return topics;
 }
 
-interface Place {
+interface PartitionLocation {
   readonly topic: Topic;
   readonly id: number;
   readonly path: string;
 }
 
 /** Takes an evenly spaced sample if there are too many partitions. */
-function placesOf(topics: readonly Topic[]): { readonly places: Place[]; readonly total: number } {
+function placesOf(topics: readonly Topic[]): {
+  readonly places: PartitionLocation[];
+  readonly total: number;
+} {
   const all = topics.flatMap((topic) =>
-    [...topic.partitions.keys()].map((id): Place => ({
+    [...topic.partitions.keys()].map((id): PartitionLocation => ({
       topic,
       id,
       path: joinPath(topic.path, `partitions/${id}/state`),
@@ -109,17 +112,17 @@ function placesOf(topics: readonly Topic[]): { readonly places: Place[]; readonl
 
 /** If a partition has no leader, `inSync` lists the last replicas that had all data. */
 export async function readPartitions(
-  look: Look,
+  reader: LensReader,
   topics: readonly Topic[],
 ): Promise<{ readonly partitions: Partition[]; readonly total: number }> {
   const { places, total } = placesOf(topics);
   const partitions: Partition[] = [];
   for (let from = 0; from < places.length; from += batch) {
     const part = places.slice(from, from + batch);
-    const znodes = await look.znodes(part.map(({ path }) => path));
+    const znodes = await reader.znodes(part.map(({ path }) => path));
     for (const [index, znode] of znodes.entries()) {
       // A new partition briefly has no state.
-      const fields = await objectIn(look, znode);
+      const fields = await objectIn(reader, znode);
       const leader = numberOf(fields?.['leader']);
       if (znode === null || fields === null || leader === null) continue;
       const { topic, id, path } = part[index]!;
@@ -134,7 +137,7 @@ export async function readPartitions(
         changedAt: changedAt(znode.stat),
       });
     }
-    await look.rest();
+    await reader.yieldIfDue();
   }
   return { partitions, total };
 }
@@ -154,15 +157,15 @@ export interface Broker {
 /** Removes the scheme from an endpoint such as `SSL://h:9093`. */
 const addressOf = (endpoint: string): string => endpoint.replace(/^[^:]*:\/\//, '');
 
-export async function readBrokers(look: Look, root: string): Promise<Broker[]> {
+export async function readBrokers(reader: LensReader, root: string): Promise<Broker[]> {
   const parent = joinPath(root, 'brokers/ids');
-  const names = (await look.children(parent)) ?? [];
-  const znodes = await look.znodes(names.map((name) => joinPath(parent, name)));
+  const names = (await reader.children(parent)) ?? [];
+  const znodes = await reader.znodes(names.map((name) => joinPath(parent, name)));
   const brokers: Broker[] = [];
   for (const [index, znode] of znodes.entries()) {
     const id = numberOf(names[index]);
     if (znode === null || id === null) continue;
-    const fields = await fieldsIn(look, znode);
+    const fields = await fieldsIn(reader, znode);
     const given = fields['endpoints'];
     const endpoints = (Array.isArray(given) ? given : []).flatMap((one) => textOf(one) ?? []);
     const host = textOf(fields['host']);

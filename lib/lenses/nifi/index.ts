@@ -1,9 +1,9 @@
 import { joinPath } from '@/lib/protocol/path';
 import { harmless } from '../command';
 import { ifAllowed } from '../hidden';
-import { say, type Cell, type Finding, type Lens, type Look, type Report, type Znode } from '../lens';
-import { changedAt, fieldsOf, jsonOf, plain, textOf } from '../values';
-import { bytes, figure, short } from '../words';
+import { say, type Cell, type Finding, type Lens, type LensReader, type Report, type Znode } from '../lens';
+import { changedAt, fieldsOf, jsonOf, utf8Text, textOf } from '../values';
+import { bytes, figure, shorten } from '../words';
 
 /** NiFi's leaders (CuratorLeaderElectionManager.java) and the state of its components (ZooKeeperStateProvider.java). */
 
@@ -15,27 +15,27 @@ const stateBytesMax = 900_000;
 const numberIn = (name: string): number => Number(/(\d{10})$/.exec(name)?.[1] ?? 0);
 
 /** Returns the participants in election order, the leader first. */
-async function lineOf(look: Look, root: string, role: string): Promise<Znode[] | null> {
+async function lineOf(reader: LensReader, root: string, role: string): Promise<Znode[] | null> {
   const parent = joinPath(root, `leaders/${role}`);
-  const [stat = null] = await look.stats([parent]);
+  const [stat = null] = await reader.stats([parent]);
   if (stat === null) return null;
-  const names = [...((await look.children(parent)) ?? [])].sort(
+  const names = [...((await reader.children(parent)) ?? [])].sort(
     (left, right) => numberIn(left) - numberIn(right),
   );
-  const znodes = await look.znodes(names.map((name) => joinPath(parent, name)));
+  const znodes = await reader.znodes(names.map((name) => joinPath(parent, name)));
   return znodes.filter((znode) => znode !== null);
 }
 
-async function componentRows(look: Look, components: readonly Znode[]): Promise<Cell[][]> {
+async function componentRows(reader: LensReader, components: readonly Znode[]): Promise<Cell[][]> {
   const rows: Cell[][] = [];
   for (const znode of components) {
-    const text = await look.text(znode);
+    const text = await reader.text(znode);
     const entries = Object.entries(fieldsOf(text === null ? null : jsonOf(text)) ?? {});
     const shown = entries.map(([key, value]) => `${key} = ${textOf(value) ?? ''}`).join('; ');
     rows.push([
       { text: znode.path.slice(znode.path.lastIndexOf('/') + 1), path: znode.path },
       {
-        text: text === null ? say('not readable', '无法读取') : short(shown, 300),
+        text: text === null ? say('not readable', '无法读取') : shorten(shown, 300),
         tone: text === null ? 'warn' : undefined,
       },
       { text: '', at: changedAt(znode.stat) },
@@ -104,26 +104,26 @@ function findingsOf(
   ];
 }
 
-async function report(look: Look, root: string, wasSeen: boolean): Promise<Report | null> {
-  const lines = await Promise.all(roles.map((role) => lineOf(look, root, role)));
+async function report(reader: LensReader, root: string, wasSeen: boolean): Promise<Report | null> {
+  const lines = await Promise.all(roles.map((role) => lineOf(reader, root, role)));
   const parent = joinPath(root, 'components');
-  const [count = null] = await look.stats([parent]);
-  const ids = await look.children(parent);
+  const [count = null] = await reader.stats([parent]);
+  const ids = await reader.children(parent);
   // By default, only NiFi's own user can read these znodes (Creator only).
   const components = await ifAllowed(
     async () =>
-      (await look.znodes((ids ?? []).slice(0, componentsRead).map((id) => joinPath(parent, id)))).filter(
+      (await reader.znodes((ids ?? []).slice(0, componentsRead).map((id) => joinPath(parent, id)))).filter(
         (znode) => znode !== null,
       ),
     null,
   );
   if (!wasSeen && lines.every((line) => line === null)) {
     const [first] = components ?? [];
-    if (first === undefined || first.data[0] !== 1 || (await look.text(first)) === null) return null;
+    if (first === undefined || first.data[0] !== 1 || (await reader.text(first)) === null) return null;
   }
   const leaderOf = (index: number) => {
     const [first] = lines[index] ?? [];
-    return first === undefined ? say('none', '无') : short(plain(first));
+    return first === undefined ? say('none', '无') : shorten(utf8Text(first));
   };
   const [coordinators] = lines;
   return {
@@ -155,7 +155,7 @@ async function report(look: Look, root: string, wasSeen: boolean): Promise<Repor
         label: say('State of components', '组件状态'),
         columns: [say('Component', '组件'), say('State', '状态'), say('Changed', '更改时间')],
         total: count?.numChildren ?? 0,
-        rows: await componentRows(look, components ?? []),
+        rows: await componentRows(reader, components ?? []),
       },
     ],
     warnings: [

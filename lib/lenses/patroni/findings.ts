@@ -1,8 +1,8 @@
 import { joinPath } from '@/lib/protocol/path';
 import { destructive, harmless, shell } from '../command';
-import { say, type Finding, type Look, type Warning } from '../lens';
+import { say, type Finding, type LensReader, type Warning } from '../lens';
 import { changedAt, fieldsIn, isTrue, numberOf, textOf, type Fields } from '../values';
-import { bytes, few, short } from '../words';
+import { bytes, listSome, shorten } from '../words';
 
 /** Problems of a Patroni cluster, and warnings about manual changes (patroni/ha.py). */
 
@@ -79,7 +79,7 @@ export const behind = ({ end }: Cluster, { location }: Member): number =>
 
 export function memberFindings(cluster: Cluster, member: Member): Finding[] {
   const { scope, leader, members, config } = cluster;
-  const name = short(member.name);
+  const name = shorten(member.name);
   const common = { since: null, path: member.path, isBrief: true } as const;
   const findings: Finding[] = [];
   if (
@@ -91,8 +91,8 @@ export function memberFindings(cluster: Cluster, member: Member): Finding[] {
       kind: `state ${member.name}`,
       tone: 'warn',
       is: say(
-        `${scope}: ${name} is in the state “${short(member.state)}”`,
-        `${scope}：${name} 的状态为“${short(member.state)}”`,
+        `${scope}: ${name} is in the state “${shorten(member.state)}”`,
+        `${scope}：${name} 的状态为“${shorten(member.state)}”`,
       ),
       next: say(
         'Read the log of PostgreSQL there. This starts it again:',
@@ -155,12 +155,15 @@ export function memberFindings(cluster: Cluster, member: Member): Finding[] {
 }
 
 /** With `failsafe_mode`, the leader keeps a list of all members. */
-export async function missingMembers(look: Look, { root, scope, members }: Cluster): Promise<Finding[]> {
-  const [failsafe = null] = await look.znodes([joinPath(root, 'failsafe')]);
-  const names = Object.keys(await fieldsIn(look, failsafe));
+export async function missingMembers(
+  reader: LensReader,
+  { root, scope, members }: Cluster,
+): Promise<Finding[]> {
+  const [failsafe = null] = await reader.znodes([joinPath(root, 'failsafe')]);
+  const names = Object.keys(await fieldsIn(reader, failsafe));
   const missing = names.filter((name) => !members.some((member) => member.name === name));
   if (missing.length === 0 || members.length === 0) return [];
-  const shown = few(missing);
+  const shown = listSome(missing);
   return [
     {
       kind: 'missing',
@@ -184,14 +187,14 @@ export async function missingMembers(look: Look, { root, scope, members }: Clust
   ];
 }
 
-export async function modeFindings(look: Look, cluster: Cluster): Promise<Finding[]> {
+export async function modeFindings(reader: LensReader, cluster: Cluster): Promise<Finding[]> {
   const { root, scope, config, configChangedAt, leader } = cluster;
-  const [sync = null, failover = null] = await look.znodes([
+  const [sync = null, failover = null] = await reader.znodes([
     joinPath(root, 'sync'),
     joinPath(root, 'failover'),
   ]);
-  const standby = textOf((await fieldsIn(look, sync))['sync_standby']) ?? '';
-  const planned = textOf((await fieldsIn(look, failover))['scheduled_at']);
+  const standby = textOf((await fieldsIn(reader, sync))['sync_standby']) ?? '';
+  const planned = textOf((await fieldsIn(reader, failover))['scheduled_at']);
   const findings: Finding[] = [];
   if (isTrue(config['pause']))
     findings.push({
@@ -231,8 +234,8 @@ export async function modeFindings(look: Look, cluster: Cluster): Promise<Findin
       kind: 'planned',
       tone: 'note',
       is: say(
-        `${scope}: a switchover is scheduled for ${short(planned)}`,
-        `${scope}：已计划在 ${short(planned)} 切换`,
+        `${scope}: a switchover is scheduled for ${shorten(planned)}`,
+        `${scope}：已计划在 ${shorten(planned)} 切换`,
       ),
       next: say('This cancels it:', '此命令取消它：'),
       since: failover === null ? null : changedAt(failover.stat),
@@ -251,8 +254,8 @@ export function warningsOf({ root, scope, leader }: Cluster): Warning[] {
       tone: led ? 'warn' : 'danger',
       text: led
         ? say(
-            `${short(leader)} leads ${scope} and writes this znode again. If it stops before that, a member with an empty data folder can create a new, empty database.`,
-            `${short(leader)} 是 ${scope} 的 leader，会重新写入此 znode。如果它在此之前停止，数据目录为空的成员可能会创建一个新的空数据库。`,
+            `${shorten(leader)} leads ${scope} and writes this znode again. If it stops before that, a member with an empty data folder can create a new, empty database.`,
+            `${shorten(leader)} 是 ${scope} 的 leader，会重新写入此 znode。如果它在此之前停止，数据目录为空的成员可能会创建一个新的空数据库。`,
           )
         : say(
             `${scope} has no leader now. Without this znode, a member with an empty data folder creates a new, empty database, and members with the old data refuse to start (“system ID mismatch”).`,

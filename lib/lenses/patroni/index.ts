@@ -1,7 +1,17 @@
 import { joinPath, nodeName } from '@/lib/protocol/path';
-import { say, type Cell, type Lens, type Look, type Report } from '../lens';
-import { changedAt, createdAt, fieldsIn, isTrue, jsonOf, listOf, numberOf, plain, textOf } from '../values';
-import { bytes, short } from '../words';
+import { say, type Cell, type Lens, type LensReader, type Report } from '../lens';
+import {
+  changedAt,
+  createdAt,
+  fieldsIn,
+  isTrue,
+  jsonOf,
+  listOf,
+  numberOf,
+  utf8Text,
+  textOf,
+} from '../values';
+import { bytes, shorten } from '../words';
 import {
   behind,
   leaderless,
@@ -30,14 +40,14 @@ const known = [
 /** `postgres://10.0.0.1:5432/postgres` */
 const hostIn = (url: string): string => /^[a-z]+:\/\/(?:[^@/]*@)?([^/?]+)/.exec(url)?.[1] ?? '';
 
-async function readMembers(look: Look, root: string): Promise<Member[]> {
+async function readMembers(reader: LensReader, root: string): Promise<Member[]> {
   const parent = joinPath(root, 'members');
-  const names = (await look.children(parent)) ?? [];
-  const znodes = await look.znodes(names.map((name) => joinPath(parent, name)));
+  const names = (await reader.children(parent)) ?? [];
+  const znodes = await reader.znodes(names.map((name) => joinPath(parent, name)));
   const members: Member[] = [];
   for (const znode of znodes) {
     if (znode === null) continue;
-    const fields = await fieldsIn(look, znode);
+    const fields = await fieldsIn(reader, znode);
     members.push({
       name: nodeName(znode.path),
       path: znode.path,
@@ -81,35 +91,35 @@ function memberTable(cluster: Cluster): Report['tables'][number] {
   };
 }
 
-async function endOfLog(look: Look, root: string): Promise<number | null> {
-  const [status = null, optime = null] = await look.znodes([
+async function endOfLog(reader: LensReader, root: string): Promise<number | null> {
+  const [status = null, optime = null] = await reader.znodes([
     joinPath(root, 'status'),
     joinPath(root, 'optime/leader'),
   ]);
-  return numberOf((await fieldsIn(look, status))['optime']) ?? numberOf(plain(optime));
+  return numberOf((await fieldsIn(reader, status))['optime']) ?? numberOf(utf8Text(optime));
 }
 
-async function report(look: Look, root: string): Promise<Report | null> {
-  const [configNode = null, leaderNode = null, history = null] = await look.znodes(
+async function report(reader: LensReader, root: string): Promise<Report | null> {
+  const [configNode = null, leaderNode = null, history = null] = await reader.znodes(
     ['config', 'leader', 'history'].map((name) => joinPath(root, name)),
   );
-  const config = await fieldsIn(look, configNode);
-  const members = await readMembers(look, root);
+  const config = await fieldsIn(reader, configNode);
+  const members = await readMembers(reader, root);
   const isPatroni =
     (config['ttl'] !== undefined && config['loop_wait'] !== undefined) ||
     members.some(({ host, role }) => host !== '' && role !== '');
   if (!isPatroni) return null;
-  const leader = plain(leaderNode).trim();
+  const leader = utf8Text(leaderNode).trim();
   const cluster: Cluster = {
     root,
-    scope: short(nodeName(root)),
+    scope: shorten(nodeName(root)),
     config,
     configChangedAt: configNode === null ? null : changedAt(configNode.stat),
     leader: leader === '' ? null : leader,
     members,
-    end: await endOfLog(look, root),
+    end: await endOfLog(reader, root),
   };
-  const failovers = listOf(jsonOf(plain(history)));
+  const failovers = listOf(jsonOf(utf8Text(history)));
   return {
     title: nodeName(root),
     facts: [
@@ -141,9 +151,9 @@ async function report(look: Look, root: string): Promise<Report | null> {
     ],
     findings: [
       ...(cluster.leader === null ? [leaderless(cluster)] : []),
-      ...(await missingMembers(look, cluster)),
+      ...(await missingMembers(reader, cluster)),
       ...members.flatMap((member) => memberFindings(cluster, member)),
-      ...(await modeFindings(look, cluster)),
+      ...(await modeFindings(reader, cluster)),
     ],
     tables: [memberTable(cluster)],
     warnings: warningsOf(cluster),

@@ -1,20 +1,20 @@
 import { joinPath } from '@/lib/protocol/path';
 import { destructive, harmless } from '../command';
-import { say, type Cell, type Finding, type Lens, type Look, type Report } from '../lens';
+import { say, type Cell, type Finding, type Lens, type LensReader, type Report } from '../lens';
 import { createdAt, fieldsIn, textOf } from '../values';
-import { figure, short } from '../words';
+import { figure, shorten } from '../words';
 import { readStorage, storageTable } from './storage';
 
 /** Based on pulsar-broker-common/…/resources. Pulsar may store its bundles in a topic, so missing bundles are normal. */
 
 async function findingsOf(
-  look: Look,
+  reader: LensReader,
   root: string,
   brokers: number,
   leader: string | null,
 ): Promise<Finding[]> {
   const flag = joinPath(root, 'admin/flags/policies-readonly');
-  const [readOnly = null] = await look.stats([flag]);
+  const [readOnly = null] = await reader.stats([flag]);
   const findings: Finding[] = [];
   if (brokers === 0)
     findings.push({
@@ -60,22 +60,22 @@ async function findingsOf(
   return findings;
 }
 
-async function report(look: Look, root: string): Promise<Report | null> {
+async function report(reader: LensReader, root: string): Promise<Report | null> {
   const parent = joinPath(root, 'loadbalance/brokers');
-  const signs = await look.stats(
+  const signs = await reader.stats(
     ['loadbalance/brokers', 'admin/clusters'].map((name) => joinPath(root, name)),
   );
   if (signs.every((stat) => stat === null)) return null;
-  const names = (await look.children(parent)) ?? [];
-  const brokers = await look.znodes(names.map((name) => joinPath(parent, name)));
-  const [leaderNode = null] = await look.znodes([joinPath(root, 'loadbalance/leader')]);
-  const fields = await fieldsIn(look, leaderNode);
+  const names = (await reader.children(parent)) ?? [];
+  const brokers = await reader.znodes(names.map((name) => joinPath(parent, name)));
+  const [leaderNode = null] = await reader.znodes([joinPath(root, 'loadbalance/leader')]);
+  const fields = await fieldsIn(reader, leaderNode);
   const leader =
     leaderNode === null ? null : (textOf(fields['brokerId']) ?? textOf(fields['serviceUrl']) ?? '?');
-  const namespaces = await readStorage(look, root);
+  const namespaces = await readStorage(reader, root);
   const rows = await Promise.all(
     brokers.map(async (znode, index): Promise<Cell[]> => {
-      const own = await fieldsIn(look, znode);
+      const own = await fieldsIn(reader, znode);
       return [
         { text: names[index]!, path: joinPath(parent, names[index]!), session: znode?.stat.ephemeralOwner },
         { text: textOf(own['pulsarServiceUrl']) ?? '' },
@@ -91,7 +91,7 @@ async function report(look: Look, root: string): Promise<Report | null> {
       {
         name: 'leader',
         label: say('Leader', 'Leader'),
-        value: leader === null ? say('none', '无') : short(leader),
+        value: leader === null ? say('none', '无') : shorten(leader),
       },
       {
         name: 'namespaces',
@@ -105,7 +105,7 @@ async function report(look: Look, root: string): Promise<Report | null> {
         value: figure(namespaces.reduce((sum, { topics }) => sum + topics, 0)),
       },
     ],
-    findings: await findingsOf(look, root, names.length, leader),
+    findings: await findingsOf(reader, root, names.length, leader),
     tables: [
       storageTable(namespaces),
       {

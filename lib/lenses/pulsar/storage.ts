@@ -1,5 +1,5 @@
 import { joinPath } from '@/lib/protocol/path';
-import { say, type Cell, type Look, type Report } from '../lens';
+import { say, type Cell, type LensReader, type Report } from '../lens';
 import { fieldsIn, fieldsOf, listOf, numberOf } from '../values';
 import { bytes, figure } from '../words';
 
@@ -15,25 +15,25 @@ interface Namespace {
   readonly bytes: number;
 }
 
-async function childPaths(look: Look, paths: readonly string[]): Promise<string[][]> {
-  const lists = await Promise.all(paths.map((path) => look.children(path)));
+async function childPaths(reader: LensReader, paths: readonly string[]): Promise<string[][]> {
+  const lists = await Promise.all(paths.map((path) => reader.children(path)));
   return lists.map((names, index) => (names ?? []).map((name) => joinPath(paths[index]!, name)));
 }
 
-export async function readStorage(look: Look, root: string): Promise<Namespace[]> {
+export async function readStorage(reader: LensReader, root: string): Promise<Namespace[]> {
   const top = joinPath(root, 'managed-ledgers');
-  const [tenants = []] = await childPaths(look, [top]);
-  const namespaces = (await childPaths(look, tenants.slice(0, 100))).flat().slice(0, 300);
+  const [tenants = []] = await childPaths(reader, [top]);
+  const namespaces = (await childPaths(reader, tenants.slice(0, 100))).flat().slice(0, 300);
   const domains = namespaces.map((path) => joinPath(path, 'persistent'));
-  const counts = await look.stats(domains);
-  const lists = await childPaths(look, domains);
+  const counts = await reader.stats(domains);
+  const lists = await childPaths(reader, domains);
   const each = Math.max(1, Math.floor(topicsMax / Math.max(1, namespaces.length)));
   const found: Namespace[] = [];
   for (const [index, path] of namespaces.entries()) {
-    const topics = await look.znodes(lists[index]!.slice(0, each));
+    const topics = await reader.znodes(lists[index]!.slice(0, each));
     let sum = 0;
     for (const topic of topics)
-      for (const ledger of listOf((await fieldsIn(look, topic))['ledgerInfo']))
+      for (const ledger of listOf((await fieldsIn(reader, topic))['ledgerInfo']))
         sum += numberOf(fieldsOf(ledger)?.['size']) ?? 0;
     found.push({
       name: path.slice(top.length + 1),

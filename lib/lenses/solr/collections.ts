@@ -1,5 +1,5 @@
 import { joinPath } from '@/lib/protocol/path';
-import type { Look } from '../lens';
+import type { LensReader } from '../lens';
 import { fieldsIn, fieldsOf, isName, isTrue, numberOf, objectIn, textOf, type Fields } from '../values';
 
 /** Collections, shards and replicas, based on ZkStateReader.java, DocCollection.java and PerReplicaStates.java. */
@@ -80,18 +80,18 @@ function replicaOf(
 }
 
 async function collectionOf(
-  look: Look,
+  reader: LensReader,
   root: string,
   name: string,
   shared: Fields,
   live: ReadonlySet<string>,
 ): Promise<Collection | null> {
   const path = joinPath(root, `collections/${name}/state.json`);
-  const [znode = null] = await look.znodes([path]);
-  const fields = fieldsOf((await fieldsIn(look, znode))[name]) ?? fieldsOf(shared[name]);
+  const [znode = null] = await reader.znodes([path]);
+  const fields = fieldsOf((await fieldsIn(reader, znode))[name]) ?? fieldsOf(shared[name]);
   if (fields === null) return null;
   const own = isTrue(fields['perReplicaState'])
-    ? ownStates((await look.children(path)) ?? [])
+    ? ownStates((await reader.children(path)) ?? [])
     : new Map<string, OwnState>();
   const shards = Object.entries(fieldsOf(fields['shards']) ?? {}).flatMap(([shard, value]): Shard[] => {
     const given = fieldsOf(value);
@@ -102,39 +102,39 @@ async function collectionOf(
     return [{ collection: name, name: shard, path, replicas }];
   });
   const [link = null] =
-    textOf(fields['configName']) === null ? await look.znodes([joinPath(root, `collections/${name}`)]) : [];
+    textOf(fields['configName']) === null ? await reader.znodes([joinPath(root, `collections/${name}`)]) : [];
   return {
     name,
     path,
-    config: textOf(fields['configName']) ?? textOf((await fieldsIn(look, link))['configName']),
+    config: textOf(fields['configName']) ?? textOf((await fieldsIn(reader, link))['configName']),
     bytes: znode?.data.length ?? 0,
     shards,
   };
 }
 
 export async function readCollections(
-  look: Look,
+  reader: LensReader,
   root: string,
   live: ReadonlySet<string>,
 ): Promise<Collection[]> {
-  const names = (await look.children(joinPath(root, 'collections'))) ?? [];
+  const names = (await reader.children(joinPath(root, 'collections'))) ?? [];
   // Before Solr 9, collections can share one znode.
-  const [old = null] = await look.znodes([joinPath(root, 'clusterstate.json')]);
-  const shared = await fieldsIn(look, old);
-  const found = await Promise.all(names.map((name) => collectionOf(look, root, name, shared, live)));
+  const [old = null] = await reader.znodes([joinPath(root, 'clusterstate.json')]);
+  const shared = await fieldsIn(reader, old);
+  const found = await Promise.all(names.map((name) => collectionOf(reader, root, name, shared, live)));
   return found.filter((one) => one !== null);
 }
 
 /** Whether a live replica is the leader, even if the collection's state does not show it yet. */
 export async function hasLeader(
-  look: Look,
+  reader: LensReader,
   root: string,
   { collection, name, replicas }: Shard,
 ): Promise<boolean> {
   if (replicas.some(({ isLeader, isLive }) => isLeader && isLive)) return true;
   const path = joinPath(root, `collections/${collection}/leaders/${name}`);
-  const [leader = null, old = null] = await look.znodes([joinPath(path, 'leader'), path]);
-  const fields = (await objectIn(look, leader)) ?? (await fieldsIn(look, old));
+  const [leader = null, old = null] = await reader.znodes([joinPath(path, 'leader'), path]);
+  const fields = (await objectIn(reader, leader)) ?? (await fieldsIn(reader, old));
   const node = textOf(fields['node_name']) ?? '';
   const core = textOf(fields['core_node_name']) ?? textOf(fields['core']);
   return replicas.some((one) => one.isLive && (one.name === core || one.core === core || one.node === node));
@@ -142,12 +142,12 @@ export async function hasLeader(
 
 /** As in ShardTerms.canBecomeLeader: a replica needs the highest term and must not be recovering. `{}` allows all. */
 export async function mayLead(
-  look: Look,
+  reader: LensReader,
   root: string,
   { collection, name, replicas }: Shard,
 ): Promise<Replica[]> {
-  const [znode = null] = await look.znodes([joinPath(root, `collections/${collection}/terms/${name}`)]);
-  const terms = await fieldsIn(look, znode);
+  const [znode = null] = await reader.znodes([joinPath(root, `collections/${collection}/terms/${name}`)]);
+  const terms = await fieldsIn(reader, znode);
   const termOf = (id: string): number => numberOf(terms[id]) ?? 0;
   const ids = Object.keys(terms).filter((id) => !id.endsWith('_recovering'));
   const highest = Math.max(0, ...ids.map(termOf));

@@ -1,8 +1,8 @@
 import { joinPath } from '@/lib/protocol/path';
 import { destructive, harmless, shell } from '../command';
-import { say, type Cell, type Finding, type Lens, type Look, type Report, type Warning } from '../lens';
+import { say, type Cell, type Finding, type Lens, type LensReader, type Report, type Warning } from '../lens';
 import { fieldsIn, isName, textOf } from '../values';
-import { bytes, counted, few, figure, short } from '../words';
+import { bytes, counted, listSome, figure, shorten } from '../words';
 import {
   hasLeader,
   mayLead,
@@ -17,7 +17,7 @@ import {
 const queueMax = 1_000;
 /** By default, ZooKeeper rejects values above about a megabyte. */
 const stateBytesMax = 900_000;
-const toldMax = 5;
+const findingsMax = 5;
 
 /** `10.0.0.1:8983_solr` */
 const hostOf = (node: string): string => node.replace(/_[^_]*$/, '');
@@ -36,13 +36,19 @@ function apiOf(collections: readonly Collection[]): string {
   return url ?? 'http://HOST:8983/solr';
 }
 
-async function leaderless(look: Look, root: string, shard: Shard, api: string): Promise<Finding | null> {
-  if (shard.replicas.length === 0 || (await hasLeader(look, root, shard))) return null;
-  const able = await mayLead(look, root, shard);
+async function leaderless(
+  reader: LensReader,
+  root: string,
+  shard: Shard,
+  api: string,
+): Promise<Finding | null> {
+  if (shard.replicas.length === 0 || (await hasLeader(reader, root, shard))) return null;
+  const able = await mayLead(reader, root, shard);
   const live = shard.replicas.filter(({ isLive }) => isLive);
   const hosts = [...new Set(shard.replicas.filter(({ isLive }) => !isLive).map(({ node }) => hostOf(node)))];
-  const away = hosts.length > 0 ? few(hosts) : say('the node of the last leader', '最后的 leader 所在节点');
-  const name = short(`${shard.collection}/${shard.name}`);
+  const away =
+    hosts.length > 0 ? listSome(hosts) : say('the node of the last leader', '最后的 leader 所在节点');
+  const name = shorten(`${shard.collection}/${shard.name}`);
   const force = curl(
     `${api}/admin/collections?action=FORCELEADER&collection=${encodeURIComponent(shard.collection)}&shard=${encodeURIComponent(shard.name)}`,
   );
@@ -99,12 +105,12 @@ function nodeFindings(root: string, placed: readonly Placed[]): Finding[] {
   const away = new Map<string, number>();
   for (const { replica } of placed)
     if (!replica.isLive && replica.node !== '') away.set(replica.node, (away.get(replica.node) ?? 0) + 1);
-  return [...away].slice(0, toldMax).map(([node, replicas]): Finding => ({
+  return [...away].slice(0, findingsMax).map(([node, replicas]): Finding => ({
     kind: `node ${node}`,
     tone: 'warn',
     is: say(
-      `The node ${short(hostOf(node))} is not live. It has ${counted(replicas, 'replica')}`,
-      `节点 ${short(hostOf(node))} 不在线。它有 ${figure(replicas).zh} 个副本`,
+      `The node ${shorten(hostOf(node))} is not live. It has ${counted(replicas, 'replica')}`,
+      `节点 ${shorten(hostOf(node))} 不在线。它有 ${figure(replicas).zh} 个副本`,
     ),
     next: say(
       `Check whether Solr runs there and reaches ZooKeeper. ${sameZooKeeper.en}`,
@@ -119,16 +125,16 @@ function nodeFindings(root: string, placed: readonly Placed[]): Finding[] {
 
 function replicaFindings(placed: readonly Placed[]): Finding[] {
   const ill = placed.filter(({ replica }) => replica.isLive && replica.state !== 'active');
-  return ill.slice(0, toldMax).map(({ shard, replica }): Finding => {
+  return ill.slice(0, findingsMax).map(({ shard, replica }): Finding => {
     const { state, core, url } = replica;
-    const name = short(core);
+    const name = shorten(core);
     const isRecovering = state === 'recovering';
     return {
       kind: `replica ${shard.collection}/${replica.name}`,
       tone: isRecovering ? 'note' : 'warn',
       is: say(
-        `The replica ${name} on ${short(hostOf(replica.node))} is in the state “${short(state)}”`,
-        `${short(hostOf(replica.node))} 上的副本 ${name} 状态为“${short(state)}”`,
+        `The replica ${name} on ${shorten(hostOf(replica.node))} is in the state “${shorten(state)}”`,
+        `${shorten(hostOf(replica.node))} 上的副本 ${name} 状态为“${shorten(state)}”`,
       ),
       next: isRecovering
         ? say('It copies what it lacks from the leader.', '它正在从 leader 复制缺少的数据。')
@@ -152,11 +158,11 @@ function replicaFindings(placed: readonly Placed[]): Finding[] {
   });
 }
 
-async function overseerFindings(look: Look, root: string): Promise<Finding[]> {
+async function overseerFindings(reader: LensReader, root: string): Promise<Finding[]> {
   const queues = ['queue', 'queue-work', 'collection-queue-work'].map((name) =>
     joinPath(root, `overseer/${name}`),
   );
-  const [leader = null, ...stats] = await look.stats([joinPath(root, 'overseer_elect/leader'), ...queues]);
+  const [leader = null, ...stats] = await reader.stats([joinPath(root, 'overseer_elect/leader'), ...queues]);
   const waiting = stats.reduce((sum, stat) => sum + (stat?.numChildren ?? 0), 0);
   const findings: Finding[] = [];
   if (leader === null)
@@ -194,20 +200,20 @@ async function overseerFindings(look: Look, root: string): Promise<Finding[]> {
 }
 
 async function collectionFindings(
-  look: Look,
+  reader: LensReader,
   root: string,
   collections: readonly Collection[],
 ): Promise<Finding[]> {
   const named = collections.filter(({ config }) => config !== null && isName(config));
-  const sets = await look.stats(named.map(({ config }) => joinPath(root, `configs/${config}`)));
+  const sets = await reader.stats(named.map(({ config }) => joinPath(root, `configs/${config}`)));
   const orphans = named.filter((_, index) => (sets[index] ?? null) === null);
   return [
-    ...orphans.slice(0, toldMax).map(({ name, config, path }): Finding => ({
+    ...orphans.slice(0, findingsMax).map(({ name, config, path }): Finding => ({
       kind: `config ${name}`,
       tone: 'warn',
       is: say(
-        `The config set ${short(config!)} of ${short(name)} is missing`,
-        `${short(name)} 的配置集 ${short(config!)} 不存在`,
+        `The config set ${shorten(config!)} of ${shorten(name)} is missing`,
+        `${shorten(name)} 的配置集 ${shorten(config!)} 不存在`,
       ),
       next: say('Its cores cannot start again. Upload it:', '其 core 无法再次启动。请上传它：'),
       since: null,
@@ -222,8 +228,8 @@ async function collectionFindings(
         kind: `size ${one.name}`,
         tone: 'warn',
         is: say(
-          `The state of ${short(one.name)} has ${bytes(one.bytes)}`,
-          `${short(one.name)} 的状态有 ${bytes(one.bytes)}`,
+          `The state of ${shorten(one.name)} has ${bytes(one.bytes)}`,
+          `${shorten(one.name)} 的状态有 ${bytes(one.bytes)}`,
         ),
         next: say(
           'Above jute.maxbuffer, Solr cannot change the collection. Use fewer shards, or per-replica states:',
@@ -310,28 +316,28 @@ function warningsOf(root: string, api: string): Warning[] {
   ];
 }
 
-async function report(look: Look, root: string): Promise<Report | null> {
-  const nodes = await look.children(joinPath(root, 'live_nodes'));
-  const [elect = null, leader = null] = await look.znodes([
+async function report(reader: LensReader, root: string): Promise<Report | null> {
+  const nodes = await reader.children(joinPath(root, 'live_nodes'));
+  const [elect = null, leader = null] = await reader.znodes([
     joinPath(root, 'overseer_elect'),
     joinPath(root, 'overseer_elect/leader'),
   ]);
-  const [queue = null] = await look.stats([joinPath(root, 'overseer/queue')]);
+  const [queue = null] = await reader.stats([joinPath(root, 'overseer/queue')]);
   const isBare = elect === null || (elect.stat.numChildren === 0 && queue === null);
   if (nodes === null || (isBare && !nodes.some((name) => name.includes('_')))) return null;
-  const collections = await readCollections(look, root, new Set(nodes));
+  const collections = await readCollections(reader, root, new Set(nodes));
   const api = apiOf(collections);
-  const [all = null] = await look.stats([joinPath(root, 'collections')]);
+  const [all = null] = await reader.stats([joinPath(root, 'collections')]);
   const placed = collections.flatMap(({ shards }) =>
     shards.flatMap((shard) => shard.replicas.map((replica) => ({ shard, replica }))),
   );
   const without = new Map<Shard, Finding>();
   for (const shard of collections.flatMap(({ shards }) => shards)) {
-    const finding = await leaderless(look, root, shard, api);
+    const finding = await leaderless(reader, root, shard, api);
     if (finding !== null) without.set(shard, finding);
   }
   // The id of a leader begins with its session: `93064219964014594-10.0.0.1:8983_solr-n_0000000001`.
-  const overseer = /^-?\d+-(.+)-n_\d+$/.exec(textOf((await fieldsIn(look, leader))['id']) ?? '')?.[1];
+  const overseer = /^-?\d+-(.+)-n_\d+$/.exec(textOf((await fieldsIn(reader, leader))['id']) ?? '')?.[1];
   return {
     title: root,
     facts: [
@@ -344,7 +350,7 @@ async function report(look: Look, root: string): Promise<Report | null> {
       {
         name: 'overseer',
         label: say('Overseer', 'Overseer'),
-        value: overseer === undefined ? say('none', '无') : short(hostOf(overseer)),
+        value: overseer === undefined ? say('none', '无') : shorten(hostOf(overseer)),
         path: joinPath(root, 'overseer_elect'),
       },
       {
@@ -360,12 +366,12 @@ async function report(look: Look, root: string): Promise<Report | null> {
       },
     ],
     findings: [
-      ...[...without.values()].slice(0, toldMax),
+      ...[...without.values()].slice(0, findingsMax),
       ...nodeFindings(root, placed),
       // A replica cannot recover before its shard has a leader.
       ...replicaFindings(placed.filter(({ shard }) => !without.has(shard))),
-      ...(await overseerFindings(look, root)),
-      ...(await collectionFindings(look, root, collections)),
+      ...(await overseerFindings(reader, root)),
+      ...(await collectionFindings(reader, root, collections)),
     ],
     tables: tablesOf(collections, new Set(without.keys())),
     warnings: warningsOf(root, api),

@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import { findType, seal, typeName, unseal } from './encryption';
-import { KerberosError, shownSpan, shownTime } from './fault';
+import { KerberosError, formatKerberosSpan, formatKerberosTime } from './fault';
 import { contextChecksum, contextFlags, framed, GssContext, tokenKinds, unframed } from './gss';
-import { randomNumber, reading } from './kdc-client';
+import { randomNumber, readPeerMessage } from './kdc-client';
 import { describeKeys, principalsOf, type KeytabEntry } from './keytab';
 import * as records from './messages';
 import { formatPrincipal, isSamePrincipal, type Principal } from './principal';
@@ -39,19 +39,19 @@ export class Acceptor {
 
   /** Throws a KerberosError. */
   accept(token: Buffer): Accepted {
-    const request = reading('its token', () => {
+    const request = readPeerMessage('its token', () => {
       const { kind, message } = unframed(token);
       if (kind !== tokenKinds.request) throw new KerberosError('its token begins no exchange', 'malformed');
       return records.readApRequest(message);
     });
     const content = this.open(request.ticket);
     this.checkTimes(content);
-    const plain = reading('its proof', () =>
+    const plain = readPeerMessage('its proof', () =>
       unseal(content.key, usages.authenticator, request.authenticator.cipher),
     );
     if (plain === null)
       throw new KerberosError('its proof was not encrypted with the key of its ticket', 'wrongKey');
-    const proof = reading('its proof', () => records.readAuthenticator(plain));
+    const proof = readPeerMessage('its proof', () => records.readAuthenticator(plain));
     this.checkProof(proof, content, request.authenticator.cipher);
     return this.answer(proof, content, request.isMutual);
   }
@@ -85,8 +85,8 @@ export class Acceptor {
       );
     }
     for (const { key } of fitting) {
-      const plain = reading('its ticket', () => unseal(key, usages.ticket, sealed.cipher));
-      if (plain !== null) return reading('its ticket', () => records.readTicketContent(plain));
+      const plain = readPeerMessage('its ticket', () => unseal(key, usages.ticket, sealed.cipher));
+      if (plain !== null) return readPeerMessage('its ticket', () => records.readTicketContent(plain));
     }
     throw new KerberosError(`the key of ${asked} in ${name} does not match the KDC's`, 'wrongKey');
   }
@@ -97,12 +97,12 @@ export class Acceptor {
     const who = formatPrincipal(client);
     if (endTime + clockSkewSeconds < now)
       throw new KerberosError(
-        `the ticket of ${who} expired at ${shownTime(endTime)}, ${shownSpan(now - endTime)} ago`,
+        `the ticket of ${who} expired at ${formatKerberosTime(endTime)}, ${formatKerberosSpan(now - endTime)} ago`,
         'expired',
       );
     if (startTime - clockSkewSeconds > now || (flags & records.ticketFlags.invalid) !== 0)
       throw new KerberosError(
-        `the ticket of ${who} is valid from ${shownTime(startTime)} on, and it is ${shownTime(now)} here`,
+        `the ticket of ${who} is valid from ${formatKerberosTime(startTime)} on, and it is ${formatKerberosTime(now)} here`,
         'clock',
       );
   }
@@ -119,9 +119,12 @@ export class Acceptor {
       throw new KerberosError(`${formatPrincipal(client)} came with a ticket of ${who}`, 'foreign');
     const ahead = stamp.seconds + stamp.micros / 1e6 - now;
     if (Math.abs(ahead) > clockSkewSeconds) {
-      const clocks = `${shownTime(stamp.seconds)} there, ${shownTime(now)} here`;
-      const way = ahead > 0 ? 'ahead' : 'behind';
-      throw new KerberosError(`the clock of ${who} is ${shownSpan(ahead)} ${way} (${clocks})`, 'clock');
+      const clocks = `${formatKerberosTime(stamp.seconds)} there, ${formatKerberosTime(now)} here`;
+      const direction = ahead > 0 ? 'ahead' : 'behind';
+      throw new KerberosError(
+        `the clock of ${who} is ${formatKerberosSpan(ahead)} ${direction} (${clocks})`,
+        'clock',
+      );
     }
     this.forgetOld(now - 2 * clockSkewSeconds);
     const mark = createHash('sha256').update(cipher).digest('base64');
@@ -139,9 +142,9 @@ export class Acceptor {
 
   private answer(proof: records.Authenticator, content: records.TicketContent, isMutual: boolean): Accepted {
     const { key, client } = content;
-    const wishes = proof.checksum?.type === contextChecksum ? proof.checksum.value : Buffer.alloc(0);
+    const requested = proof.checksum?.type === contextChecksum ? proof.checksum.value : Buffer.alloc(0);
     const asksProof =
-      isMutual || (wishes.length >= 24 && (wishes.readUInt32LE(20) & contextFlags.mutual) !== 0);
+      isMutual || (requested.length >= 24 && (requested.readUInt32LE(20) & contextFlags.mutual) !== 0);
     const subkey = proof.subkey ?? key;
     if (findType(subkey.type) === undefined)
       throw new KerberosError(

@@ -32,14 +32,14 @@ export type KerberosReason =
   | 'malformed';
 
 /** Sanitizes text from a peer for an error message. */
-export const shown = (text: string): string => text.slice(0, 200).replace(/[^\x20-\x7e]/g, '?');
+export const sanitizePeerText = (text: string): string => text.slice(0, 200).replace(/[^\x20-\x7e]/g, '?');
 
 /** `2026-01-31 12:00:00 UTC`. */
-export const shownTime = (seconds: number): string =>
+export const formatKerberosTime = (seconds: number): string =>
   `${new Date(seconds * 1000).toISOString().slice(0, 19).replace('T', ' ')} UTC`;
 
 /** `6 min 5 s`, `3 h 2 min`. */
-export function shownSpan(seconds: number): string {
+export function formatKerberosSpan(seconds: number): string {
   const whole = Math.round(Math.abs(seconds));
   if (whole < 60) return `${whole} s`;
   if (whole < 3600) return `${Math.floor(whole / 60)} min ${whole % 60} s`;

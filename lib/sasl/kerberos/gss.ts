@@ -40,7 +40,7 @@ export const contextFlags = { mutual: 2, replay: 4, sequence: 8, integrity: 32 }
 export const contextChecksum = 0x8003;
 
 /** Builds the authenticator's checksum field, which carries the requested context flags. */
-export function wishesOf(flags: number): Buffer {
+export function contextFlagsChecksum(flags: number): Buffer {
   const bytes = Buffer.alloc(24);
   bytes.writeUInt32LE(16, 0);
   bytes.writeUInt32LE(flags, 20);
@@ -95,9 +95,9 @@ export class GssContext {
     if (((flags & bits.fromAcceptor) !== 0) !== isInitiator)
       throw new GssError('it sent a token of ours back');
     const extra = token.readUInt16BE(4);
-    const turn = token.readUInt16BE(6);
+    const rotation = token.readUInt16BE(6);
     const number = token.readBigUInt64BE(8);
-    const body = turned(token.subarray(headBytes), turn);
+    const body = unrotate(token.subarray(headBytes), rotation);
     const head = Buffer.from(token.subarray(0, headBytes));
     const usage = isInitiator ? usages.acceptor : usages.initiator;
     let data: Buffer;
@@ -123,7 +123,7 @@ export class GssContext {
 }
 
 /** Undoes the right rotation (RRC) that Windows applies. */
-function turned(body: Buffer, by: number): Buffer {
+function unrotate(body: Buffer, by: number): Buffer {
   if (by === 0 || body.length === 0) return body;
   const at = by % body.length;
   return Buffer.concat([body.subarray(at), body.subarray(0, at)]);

@@ -1,8 +1,16 @@
 import { randomKey, seal, unseal, type Key } from './encryption';
 import { KerberosError } from './fault';
-import { contextChecksum, contextFlags, framed, GssContext, tokenKinds, unframed, wishesOf } from './gss';
-import { newStamp, randomNumber, reading } from './kdc-client';
-import { kdcFault } from './kdc-errors';
+import {
+  contextChecksum,
+  contextFlags,
+  framed,
+  GssContext,
+  tokenKinds,
+  unframed,
+  contextFlagsChecksum,
+} from './gss';
+import { newStamp, randomNumber, readPeerMessage } from './kdc-client';
+import { kerberosErrorFromKdc } from './kdc-errors';
 import * as records from './messages';
 import type { Credential } from './ticket-cache';
 
@@ -24,7 +32,10 @@ export class Initiator {
     const { mutual, replay, sequence, integrity } = contextFlags;
     const authenticator = records.authenticatorRecord({
       client,
-      checksum: { type: contextChecksum, value: wishesOf(mutual | replay | sequence | integrity) },
+      checksum: {
+        type: contextChecksum,
+        value: contextFlagsChecksum(mutual | replay | sequence | integrity),
+      },
       stamp: this.stamp,
       subkey: this.subkey,
       sequence: this.first,
@@ -37,14 +48,18 @@ export class Initiator {
   /** Verifies the service's reply. Throws a KerberosError, or an error of `unframed`. */
   finish(token: Buffer): GssContext {
     const { key, service, client } = this.credential;
-    const { kind, message } = reading('its answer', () => unframed(token));
+    const { kind, message } = readPeerMessage('its answer', () => unframed(token));
     if (kind === tokenKinds.error) {
-      const error = reading('its answer', () => records.readError(message));
+      const error = readPeerMessage('its answer', () => records.readError(message));
       if (error === null) throw new KerberosError('its answer cannot be read', 'malformed');
       const now = Math.floor(Date.now() / 1000);
-      throw kdcFault(error, { client, service, types: [], now, secret: 'the ticket' }, service.realm);
+      throw kerberosErrorFromKdc(
+        error,
+        { client, service, types: [], now, secret: 'the ticket' },
+        service.realm,
+      );
     }
-    const proof = reading('its answer', () => {
+    const proof = readPeerMessage('its answer', () => {
       const plain = unseal(key, usages.reply, records.readApReply(message).cipher);
       return plain && records.readApProof(plain);
     });

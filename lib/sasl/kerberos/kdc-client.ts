@@ -11,8 +11,8 @@ import {
   type Key,
 } from './encryption';
 import { KerberosError } from './fault';
-import { kdcCodes, kdcFault, type Asked } from './kdc-errors';
-import type { AskKdc } from './kdc-link';
+import { kdcCodes, kerberosErrorFromKdc, type KdcRequestContext } from './kdc-errors';
+import type { KdcTransport } from './kdc-link';
 import * as records from './messages';
 import {
   formatPrincipal,
@@ -37,7 +37,7 @@ export interface ClientSecret {
   readonly text: string;
 }
 
-export interface TicketWishes {
+export interface TicketRequestOptions {
   readonly types: readonly number[];
   readonly seconds: number;
   /** 0 requests a non-renewable ticket. */
@@ -73,7 +73,7 @@ export function newStamp(): records.Stamp {
 const malformed = (what: string): KerberosError => new KerberosError(`${what} cannot be read`, 'malformed');
 
 /** Runs `read`, and converts parsing and encryption errors to a KerberosError. */
-export function reading<Result>(what: string, read: () => Result): Result {
+export function readPeerMessage<Result>(what: string, read: () => Result): Result {
   try {
     return read();
   } catch (error) {
@@ -90,14 +90,14 @@ export class KdcClient {
   /** The seconds by which the KDC's clock is ahead, or null until it has reported its time. */
   clockAhead: number | null = null;
 
-  constructor(private readonly ask: AskKdc) {}
+  constructor(private readonly ask: KdcTransport) {}
 
   private async exchange(realm: string, request: Buffer): Promise<Buffer | records.KdcError> {
     let answer = await this.ask(realm, request);
-    let error = reading('the answer of the KDC', () => records.readError(answer.bytes));
+    let error = readPeerMessage('the answer of the KDC', () => records.readError(answer.bytes));
     if (error?.code === kdcCodes.tooLongForUdp) {
       answer = await this.ask(realm, request, true);
-      error = reading('the answer of the KDC', () => records.readError(answer.bytes));
+      error = readPeerMessage('the answer of the KDC', () => records.readError(answer.bytes));
     }
     this.answeredBy = answer.from;
     if (error !== null) this.clockAhead = error.time - nowSeconds();
@@ -108,45 +108,45 @@ export class KdcClient {
   async login(
     client: Principal,
     secret: ClientSecret,
-    wishes: TicketWishes,
+    requested: TicketRequestOptions,
     service = ticketGranter(client.realm),
   ): Promise<Credential> {
     const { realm } = client;
-    const types = wishes.types.filter((type) => secret.types.includes(type));
+    const types = requested.types.filter((type) => secret.types.includes(type));
     if (types.length === 0) {
       const own = secret.types.map(typeName).join(', ') || 'none';
-      const wanted = wishes.types.map(typeName).join(', ') || 'none';
+      const wanted = requested.types.map(typeName).join(', ') || 'none';
       throw new KerberosError(
         `${secret.text} has no key of a type that krb5.conf permits (there: ${own}; permitted: ${wanted})`,
         'encryptionType',
       );
     }
     const now = nowSeconds();
-    const asked: Asked = { client, service, types, now, secret: secret.text };
+    const asked: KdcRequestContext = { client, service, types, now, secret: secret.text };
     const nonce = randomInt(2 ** 31);
-    const ask = records.kdcAskRecord({
+    const ask = records.kdcRequestBodyRecord({
       options:
-        records.ticketFlags.forwardable | (wishes.renewSeconds > 0 ? records.ticketFlags.renewable : 0),
+        records.ticketFlags.forwardable | (requested.renewSeconds > 0 ? records.ticketFlags.renewable : 0),
       client,
       service,
-      till: now + wishes.seconds,
-      renewTill: wishes.renewSeconds > 0 ? now + wishes.renewSeconds : null,
+      till: now + requested.seconds,
+      renewTill: requested.renewSeconds > 0 ? now + requested.renewSeconds : null,
       nonce,
       types,
     });
     let answer = await this.exchange(realm, records.kdcRequest(10, [], ask));
     if (!Buffer.isBuffer(answer) && answer.code === kdcCodes.preauthenticationRequired) {
       const proof = this.stampProof(answer, secret, types);
-      if (proof === null) throw kdcFault({ ...answer, code: 14 }, asked, realm);
+      if (proof === null) throw kerberosErrorFromKdc({ ...answer, code: 14 }, asked, realm);
       answer = await this.exchange(realm, records.kdcRequest(10, [proof], ask));
     }
-    if (!Buffer.isBuffer(answer)) throw kdcFault(answer, asked, realm);
+    if (!Buffer.isBuffer(answer)) throw kerberosErrorFromKdc(answer, asked, realm);
     const bytes = answer;
-    return reading('the answer of the KDC', () => {
+    return readPeerMessage('the answer of the KDC', () => {
       const reply = records.readKdcReply(bytes, 11);
       const key = secret.keyOf(hintFor(reply.proofs, reply.sealed.type));
       const grant = key && unseal(key, usages.asReply, reply.sealed.cipher);
-      if (grant === null) throw kdcFault(wrongKey, asked, realm);
+      if (grant === null) throw kerberosErrorFromKdc(wrongKey, asked, realm);
       return credentialOf(reply, grant, nonce, client);
     });
   }
@@ -157,7 +157,7 @@ export class KdcClient {
     secret: ClientSecret,
     types: readonly number[],
   ): records.Preauthentication | null {
-    return reading('the answer of the KDC', () => {
+    return readPeerMessage('the answer of the KDC', () => {
       const methods = error.data === null ? [] : records.readMethods(error.data);
       const listed = methods.find(({ type }) => type === proofTypes.keyHints);
       const hints = listed === undefined ? types.map(plainHint) : records.readKeyHints(listed.value);
@@ -173,13 +173,17 @@ export class KdcClient {
   }
 
   /** Gets a service ticket with the ticket-granting ticket `first`, across realms if necessary. */
-  async ticketFor(service: Principal, first: Credential, wishes: TicketWishes): Promise<Credential> {
+  async ticketFor(
+    service: Principal,
+    first: Credential,
+    requested: TicketRequestOptions,
+  ): Promise<Credential> {
     let granter = first;
     for (let hop = 0; hop < hopsMax; hop += 1) {
       const realm = granter.service.names[1]!;
       const isThere = realm === service.realm;
       const wanted = isThere ? { ...service, realm } : ticketGranter(service.realm, realm);
-      const next = await this.grant(wanted, granter, wishes, 0);
+      const next = await this.grant(wanted, granter, requested, 0);
       if (!isTicketGranter(next.service) || isTicketGranter(service)) return next;
       if (isSamePrincipal(next.service, granter.service)) break;
       granter = next;
@@ -191,31 +195,31 @@ export class KdcClient {
   }
 
   /** Extends a renewable ticket. */
-  renew(ticket: Credential, wishes: TicketWishes): Promise<Credential> {
+  renew(ticket: Credential, requested: TicketRequestOptions): Promise<Credential> {
     const { renew, renewable } = records.ticketFlags;
-    return this.grant(ticket.service, ticket, wishes, renew | renewable);
+    return this.grant(ticket.service, ticket, requested, renew | renewable);
   }
 
   private async grant(
     service: Principal,
     granter: Credential,
-    wishes: TicketWishes,
+    requested: TicketRequestOptions,
     options: number,
   ): Promise<Credential> {
     const { client, key } = granter;
     const realm = granter.service.names[1]!;
     const now = nowSeconds();
     const nonce = randomInt(2 ** 31);
-    const ask = records.kdcAskRecord({
+    const ask = records.kdcRequestBodyRecord({
       options: options | (granter.flags & records.ticketFlags.forwardable),
       client: null,
       service,
-      till: options === 0 ? granter.endTime : now + wishes.seconds,
+      till: options === 0 ? granter.endTime : now + requested.seconds,
       renewTill: null,
       nonce,
-      types: wishes.types,
+      types: requested.types,
     });
-    const request = reading('the ticket', () => {
+    const request = readPeerMessage('the ticket', () => {
       const sum = checksum(key, usages.askChecksum, ask);
       const authenticator = records.authenticatorRecord({
         client,
@@ -229,9 +233,9 @@ export class KdcClient {
       return records.kdcRequest(12, [{ type: proofTypes.tgsRequest, value }], ask);
     });
     const answer = await this.exchange(realm, request);
-    const asked: Asked = { client, service, types: wishes.types, now, secret: 'the ticket' };
-    if (!Buffer.isBuffer(answer)) throw kdcFault(answer, asked, realm);
-    return reading('the answer of the KDC', () => {
+    const asked: KdcRequestContext = { client, service, types: requested.types, now, secret: 'the ticket' };
+    if (!Buffer.isBuffer(answer)) throw kerberosErrorFromKdc(answer, asked, realm);
+    return readPeerMessage('the answer of the KDC', () => {
       const reply = records.readKdcReply(answer, 13);
       const grant = unseal(key, usages.tgsReply, reply.sealed.cipher);
       if (grant === null) throw malformed('the answer of the KDC');

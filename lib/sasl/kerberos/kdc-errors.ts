@@ -1,5 +1,11 @@
 import { typeName } from './encryption';
-import { KerberosError, shown, shownSpan, shownTime, type KerberosReason } from './fault';
+import {
+  KerberosError,
+  sanitizePeerText,
+  formatKerberosSpan,
+  formatKerberosTime,
+  type KerberosReason,
+} from './fault';
 import type { KdcError } from './messages';
 import { formatPrincipal, type Principal } from './principal';
 
@@ -11,7 +17,7 @@ export const kdcCodes = {
   tooLongForUdp: 52,
 } as const;
 
-export interface Asked {
+export interface KdcRequestContext {
   readonly client: Principal;
   readonly service: Principal;
   readonly types: readonly number[];
@@ -47,13 +53,17 @@ const known: Readonly<Record<number, readonly [KerberosReason, Text]>> = {
   68: ['refused', ({ client, realm }) => `${client} belongs to another realm than ${realm}`],
 };
 
-export function kdcFault(error: KdcError, asked: Asked, realm: string): KerberosError {
+export function kerberosErrorFromKdc(
+  error: KdcError,
+  asked: KdcRequestContext,
+  realm: string,
+): KerberosError {
   const { code, time } = error;
   if (code === 37) {
     const ahead = asked.now - time;
-    const way = ahead > 0 ? 'ahead of' : 'behind';
-    const clocks = `${shownTime(asked.now)} here, ${shownTime(time)} there`;
-    const message = `this machine's clock is ${shownSpan(ahead)} ${way} the KDC's (${clocks})`;
+    const direction = ahead > 0 ? 'ahead of' : 'behind';
+    const clocks = `${formatKerberosTime(asked.now)} here, ${formatKerberosTime(time)} there`;
+    const message = `this machine's clock is ${formatKerberosSpan(ahead)} ${direction} the KDC's (${clocks})`;
     return new KerberosError(message, 'clock', code);
   }
   const texts = {
@@ -64,6 +74,6 @@ export function kdcFault(error: KdcError, asked: Asked, realm: string): Kerberos
     secret: asked.secret,
   };
   const [reason, text] = known[code] ?? ['refused', () => `the KDC of ${realm} refuses with error ${code}`];
-  const said = error.text === '' ? '' : ` (it says ${shown(error.text)})`;
-  return new KerberosError(`${text(texts)}${said}`, reason, code);
+  const detail = error.text === '' ? '' : ` (it says ${sanitizePeerText(error.text)})`;
+  return new KerberosError(`${text(texts)}${detail}`, reason, code);
 }

@@ -13,7 +13,7 @@ export interface KdcAnswer {
 }
 
 /** Sends a request to the KDCs of a realm until one answers. Throws a KerberosError. */
-export type AskKdc = (realm: string, request: Buffer, needsTcp?: boolean) => Promise<KdcAnswer>;
+export type KdcTransport = (realm: string, request: Buffer, needsTcp?: boolean) => Promise<KdcAnswer>;
 
 const udpWaitMs = 1000;
 const tcpWaitMs = 3000;
@@ -100,7 +100,7 @@ export async function kdcsOf(realm: string, config: Krb5Config): Promise<readonl
 }
 
 /** Calls `config` for each request, because the file may change. */
-export function kdcLink(config: () => Krb5Config): AskKdc {
+export function kdcLink(config: () => Krb5Config): KdcTransport {
   return async (realm, request, needsTcp = false) => {
     const settings = config();
     const kdcs = await kdcsOf(realm, settings);
@@ -114,12 +114,12 @@ export function kdcLink(config: () => Krb5Config): AskKdc {
     for (const isUdp of usesUdp ? [true, false] : [false])
       for (const kdc of kdcs) {
         if (isUdp && kdc.isTcpOnly) continue;
-        const way = isUdp ? 'UDP' : 'TCP';
+        const protocol = isUdp ? 'UDP' : 'TCP';
         try {
           const bytes = await (isUdp ? overUdp : overTcp)(kdc, request);
-          return { bytes, from: `${nameOf(kdc)} over ${way}` };
+          return { bytes, from: `${nameOf(kdc)} over ${protocol}` };
         } catch (error) {
-          failed.push(`${nameOf(kdc)} over ${way}: ${reasonOf(error)}`);
+          failed.push(`${nameOf(kdc)} over ${protocol}: ${reasonOf(error)}`);
         }
       }
     throw new KerberosError(`no KDC of ${realm} answers (${failed.join('; ')})`, 'unreachable');

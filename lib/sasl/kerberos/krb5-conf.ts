@@ -47,7 +47,7 @@ const includesMax = 10;
 /** The file names that `includedir` reads. */
 const includedName = /^(?:[\w-]+|[^.].*\.conf)$/;
 
-class Reading {
+class ConfParser {
   readonly files: string[] = [];
   readonly root: Section = new Map();
 
@@ -172,16 +172,16 @@ function typesOf(defaults: Section | undefined): number[] {
 
 /** Merges the files as for `KRB5_CONFIG`: earlier ones take precedence. Throws a Krb5ConfError. */
 export function readKrb5Conf(paths: readonly string[], disk: ConfFiles): Krb5Config {
-  const reading = new Reading(disk);
-  for (const path of paths) reading.read(path);
-  const defaults = sectionOf(reading.root, 'libdefaults');
+  const parser = new ConfParser(disk);
+  for (const path of paths) parser.read(path);
+  const defaults = sectionOf(parser.root, 'libdefaults');
   const one = (key: string): string | undefined => textsOf(defaults, key)[0];
   const span = (key: string, otherwise: number): number => secondsOf(one(key) ?? '') ?? otherwise;
   const yes = (key: string, otherwise: boolean): boolean => {
     const said = one(key);
     return said === undefined ? otherwise : isYes(said);
   };
-  const realms = sectionOf(reading.root, 'realms') ?? (new Map() as Section);
+  const realms = sectionOf(parser.root, 'realms') ?? (new Map() as Section);
   const kdcs = new Map<string, KdcAddress[]>();
   for (const name of realms.keys()) {
     const realm = sectionOf(realms, name);
@@ -196,9 +196,9 @@ export function readKrb5Conf(paths: readonly string[], disk: ConfFiles): Krb5Con
       addresses.filter((address) => address !== null),
     );
   }
-  const domains = sectionOf(reading.root, 'domain_realm') ?? (new Map() as Section);
+  const domains = sectionOf(parser.root, 'domain_realm') ?? (new Map() as Section);
   return {
-    files: reading.files,
+    files: parser.files,
     defaultRealm: one('default_realm') ?? null,
     kdcs,
     domainRealm: new Map(

@@ -1,5 +1,5 @@
-import { KerberosError, shownSpan, shownTime } from './fault';
-import { KdcClient, type ClientSecret, type TicketWishes } from './kdc-client';
+import { KerberosError, formatKerberosSpan, formatKerberosTime } from './fault';
+import { KdcClient, type ClientSecret, type TicketRequestOptions } from './kdc-client';
 import { kdcLink } from './kdc-link';
 import { describeKeys, newestKeys, principalsOf } from './keytab';
 import type { Krb5Config } from './krb5-conf';
@@ -77,7 +77,7 @@ export class Tickets {
     return loadKrb5Conf(this.login.krb5Conf);
   }
 
-  private wishes(): TicketWishes {
+  private wishes(): TicketRequestOptions {
     const { types, ticketSeconds, renewSeconds } = this.config();
     return { types, seconds: ticketSeconds, renewSeconds };
   }
@@ -134,7 +134,7 @@ export class Tickets {
     const { endTime, renewTill } = found;
     const now = nowSeconds();
     if (endTime <= now) {
-      const since = `${shownTime(endTime)}, ${shownSpan(now - endTime)} ago`;
+      const since = `${formatKerberosTime(endTime)}, ${formatKerberosSpan(now - endTime)} ago`;
       throw new KerberosError(
         `the ticket of ${formatPrincipal(principal)} in ${path} expired at ${since}; run kinit, or use a keytab`,
         'expired',

@@ -116,7 +116,7 @@ export const ticketFlags = {
   renew: 0x0000_0002,
 } as const;
 
-export interface KdcAsk {
+export interface KdcRequestBody {
   readonly options: number;
   /** Null in a TGS request. */
   readonly client: Principal | null;
@@ -127,7 +127,7 @@ export interface KdcAsk {
   readonly types: readonly number[];
 }
 
-export function kdcAskRecord(ask: KdcAsk): Buffer {
+export function kdcRequestBodyRecord(ask: KdcRequestBody): Buffer {
   const { client, service } = ask;
   const type = service.names[0] === 'krbtgt' ? nameTypes.service : nameTypes.host;
   return sequence(

@@ -9,7 +9,7 @@ import { readTicketCache, type TicketCache } from './ticket-cache';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
-const fault = (message: string): KerberosError => new KerberosError(message, 'file');
+const fileError = (message: string): KerberosError => new KerberosError(message, 'file');
 
 const disk = {
   readText: (path: string): string => readFileSync(path, 'utf8'),
@@ -28,7 +28,7 @@ export function loadKrb5Conf(named: string | null, environment: Environment = pr
   try {
     return readKrb5Conf(confFiles(named, environment), disk);
   } catch (error) {
-    if (error instanceof Krb5ConfError) throw fault(error.message);
+    if (error instanceof Krb5ConfError) throw fileError(error.message);
     throw error;
   }
 }
@@ -37,7 +37,7 @@ export function loadKrb5Conf(named: string | null, environment: Environment = pr
 export function plainPath(named: string, what: string): string {
   const [, kind, path] = /^([A-Za-z]{2,}):(.*)$/.exec(named) ?? [null, 'FILE', named];
   if (kind!.toUpperCase() === 'FILE' || kind!.toUpperCase() === 'WRFILE') return path!;
-  throw fault(`${named} cannot be read: only ${what} in files (FILE:) are supported`);
+  throw fileError(`${named} cannot be read: only ${what} in files (FILE:) are supported`);
 }
 
 function readWith<Content>(path: string, what: string, read: (bytes: Buffer) => Content | string): Content {
@@ -50,10 +50,10 @@ function readWith<Content>(path: string, what: string, read: (bytes: Buffer) => 
       ENOENT: 'there is no such file',
       EACCES: `the user ${userInfo().username} may not read it`,
     }[code ?? ''];
-    throw fault(`the ${what} ${path} cannot be read: ${why ?? (error as Error).message}`);
+    throw fileError(`the ${what} ${path} cannot be read: ${why ?? (error as Error).message}`);
   }
   const content = read(bytes);
-  if (typeof content === 'string') throw fault(`the ${what} ${path} cannot be read: ${content}`);
+  if (typeof content === 'string') throw fileError(`the ${what} ${path} cannot be read: ${content}`);
   return content;
 }
 

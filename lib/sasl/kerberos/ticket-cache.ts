@@ -33,7 +33,7 @@ function readPrincipal(reader: BinaryReader): Principal {
 }
 
 /** Skips a list of addresses or authorization data. */
-function passList(reader: BinaryReader): void {
+function skipList(reader: BinaryReader): void {
   for (let left = reader.number(4); left > 0; left -= 1) {
     reader.number(2);
     reader.data(4);
@@ -52,8 +52,8 @@ function readCredential(reader: BinaryReader, isOld: boolean): Credential {
   const renewTill = reader.number(4) || null;
   reader.number(1);
   const flags = reader.number(4);
-  passList(reader);
-  passList(reader);
+  skipList(reader);
+  skipList(reader);
   const ticket = Buffer.from(reader.data(4));
   reader.data(4);
   return { client, service, key, startTime, endTime, renewTill, flags, ticket };

@@ -6,7 +6,7 @@ import { formatZxid } from '@/lib/protocol/zxid';
 
 export type Value = string | number | boolean | null | readonly Value[] | { readonly [name: string]: Value };
 
-export interface Answer {
+export interface CliResult {
   /** As Apache's shell prints it; null prints nothing. */
   readonly text: string | null;
   /** The result for programs, with ids as hex strings. Null if there is none. */
@@ -18,7 +18,7 @@ export interface Answer {
 export const outputs = ['text', 'table', 'json'] as const;
 export type Output = (typeof outputs)[number];
 
-export const nothing: Answer = { text: null, value: null };
+export const nothing: CliResult = { text: null, value: null };
 
 export function statValue(stat: Stat): Record<string, Value> {
   return {
@@ -82,7 +82,7 @@ function table(value: Value): string {
 }
 
 /** Returns null if there is nothing to print. */
-export function shown({ text, value }: Answer, output: Output): string | null {
+export function formatCliResult({ text, value }: CliResult, output: Output): string | null {
   if (output === 'text') return text;
   if (value === null) return null;
   return output === 'json' ? JSON.stringify(value) : table(value);

@@ -4,7 +4,7 @@ import { isKeeperError } from '@/lib/protocol/errors';
 import { creationOf, integerOf, pathOf, versionOf } from '@/lib/shell/operands';
 import { aclText, parseAcl, statText } from '@/lib/shell/text';
 import type { Arguments } from '@/lib/shell/words';
-import { aclValue, dataValue, nothing, statValue, type Answer } from './answer';
+import { aclValue, dataValue, nothing, statValue, type CliResult } from './answer';
 import { outstandingMax, statOf, subtree } from './command';
 
 /** The znode commands. ZooKeeper 3.4's positional arguments still work. */
@@ -19,7 +19,7 @@ function oldWatch(given: Arguments, old: string, current: string): { watch: bool
   return { watch, notice: `'${old}' has been deprecated. Please use '${current}' instead.` };
 }
 
-async function ls(client: ZooKeeperClient, given: Arguments): Promise<Answer> {
+async function ls(client: ZooKeeperClient, given: Arguments): Promise<CliResult> {
   const path = pathOf(given);
   const { watch, notice } = oldWatch(given, 'ls path [watch]', 'ls [-w] path');
   const said = notice === undefined ? {} : { notice };
@@ -37,7 +37,7 @@ async function ls(client: ZooKeeperClient, given: Arguments): Promise<Answer> {
   };
 }
 
-async function get(client: ZooKeeperClient, given: Arguments): Promise<Answer> {
+async function get(client: ZooKeeperClient, given: Arguments): Promise<CliResult> {
   const path = pathOf(given);
   const { watch, notice } = oldWatch(given, 'get path [watch]', 'get [-s] [-w] path');
   const { data, stat } = (await client.getData(path, watch)).value;
@@ -50,27 +50,27 @@ async function get(client: ZooKeeperClient, given: Arguments): Promise<Answer> {
   };
 }
 
-async function set(client: ZooKeeperClient, given: Arguments): Promise<Answer> {
+async function set(client: ZooKeeperClient, given: Arguments): Promise<CliResult> {
   const [, data] = given.operands;
   const version = versionOf(given, 2);
   const { value } = await client.setData(pathOf(given), Buffer.from(data!), version);
   return { text: given.flags.has('s') ? statText(value) : null, value: statValue(value) };
 }
 
-async function stat(client: ZooKeeperClient, given: Arguments): Promise<Answer> {
+async function stat(client: ZooKeeperClient, given: Arguments): Promise<CliResult> {
   const { watch, notice } = oldWatch(given, 'stat path [watch]', 'stat [-w] path');
   const found = await statOf(client, pathOf(given), watch);
   return { text: statText(found), value: statValue(found), ...(notice === undefined ? {} : { notice }) };
 }
 
-async function create(client: ZooKeeperClient, given: Arguments): Promise<Answer> {
+async function create(client: ZooKeeperClient, given: Arguments): Promise<CliResult> {
   const { path, data, acl, mode, ttlMs } = creationOf(given);
   const bytes = data === null ? null : Buffer.from(data);
   const { value } = await client.create(path, bytes, acl ?? openAcl, mode, ttlMs ?? 0);
   return { text: `Created ${value.path}`, value: { path: value.path, ...statValue(value.stat) } };
 }
 
-async function remove(client: ZooKeeperClient, given: Arguments): Promise<Answer> {
+async function remove(client: ZooKeeperClient, given: Arguments): Promise<CliResult> {
   const [, old] = given.operands;
   await client.delete(pathOf(given), versionOf(given, 1));
   if (old === undefined) return nothing;
@@ -80,7 +80,7 @@ async function remove(client: ZooKeeperClient, given: Arguments): Promise<Answer
   };
 }
 
-async function deleteAll(client: ZooKeeperClient, given: Arguments): Promise<Answer> {
+async function deleteAll(client: ZooKeeperClient, given: Arguments): Promise<CliResult> {
   const batch = given.values.get('b');
   const asked = batch === undefined ? outstandingMax : integerOf(batch, '-b');
   const atOnce = Math.max(1, Math.min(asked, outstandingMax));
@@ -100,7 +100,7 @@ async function deleteAll(client: ZooKeeperClient, given: Arguments): Promise<Ans
   return { text: null, value: { deleted: paths.length } };
 }
 
-async function getAcl(client: ZooKeeperClient, given: Arguments): Promise<Answer> {
+async function getAcl(client: ZooKeeperClient, given: Arguments): Promise<CliResult> {
   const { acl, stat: found } = (await client.getACL(pathOf(given))).value;
   if (!given.flags.has('s')) return { text: aclText(acl), value: aclValue(acl) };
   return {
@@ -109,7 +109,7 @@ async function getAcl(client: ZooKeeperClient, given: Arguments): Promise<Answer
   };
 }
 
-async function setAcl(client: ZooKeeperClient, given: Arguments): Promise<Answer> {
+async function setAcl(client: ZooKeeperClient, given: Arguments): Promise<CliResult> {
   const path = pathOf(given);
   const acl = parseAcl(given.operands[1]!);
   if (given.flags.has('R')) {
@@ -120,18 +120,18 @@ async function setAcl(client: ZooKeeperClient, given: Arguments): Promise<Answer
   return { text: given.flags.has('s') ? statText(value) : null, value: statValue(value) };
 }
 
-async function getEphemerals(client: ZooKeeperClient, given: Arguments): Promise<Answer> {
+async function getEphemerals(client: ZooKeeperClient, given: Arguments): Promise<CliResult> {
   const prefix = given.operands.length === 0 ? '/' : pathOf(given);
   const paths = (await client.getEphemerals(prefix)).value.sort();
   return { text: list(paths), value: paths };
 }
 
-async function getAllChildrenNumber(client: ZooKeeperClient, given: Arguments): Promise<Answer> {
+async function getAllChildrenNumber(client: ZooKeeperClient, given: Arguments): Promise<CliResult> {
   const { value } = await client.getAllChildrenNumber(pathOf(given));
   return { text: String(value), value };
 }
 
-async function sync(client: ZooKeeperClient, given: Arguments): Promise<Answer> {
+async function sync(client: ZooKeeperClient, given: Arguments): Promise<CliResult> {
   await client.sync(pathOf(given));
   return { text: 'Sync is OK', value: null };
 }

@@ -14,7 +14,7 @@ import {
 } from '@/lib/protocol/quota';
 import { CommandError, type Arguments } from '@/lib/shell/words';
 import { fieldOf, limitOf, pathOf } from '@/lib/shell/operands';
-import { nothing, type Answer, type Value } from './answer';
+import { nothing, type CliResult, type Value } from './answer';
 import { subtree } from './command';
 
 /** Quotas are znodes under /zookeeper/quota that clients maintain. Each branch of the tree may have only one. */
@@ -62,7 +62,7 @@ async function checkBranch(client: ZooKeeperClient, path: string): Promise<void>
       );
 }
 
-async function setQuota(client: ZooKeeperClient, given: Arguments): Promise<Answer> {
+async function setQuota(client: ZooKeeperClient, given: Arguments): Promise<CliResult> {
   const path = pathOf(given);
   if (path === '/' || path === '/zookeeper' || path.startsWith('/zookeeper/'))
     throw new CommandError(`cannot set a quota on ${path}`);
@@ -100,7 +100,7 @@ function exceededText(limits: Limits, used: Limits): string {
   return lines.join('\n');
 }
 
-async function listQuota(client: ZooKeeperClient, given: Arguments): Promise<Answer> {
+async function listQuota(client: ZooKeeperClient, given: Arguments): Promise<CliResult> {
   const path = pathOf(given);
   const at = limitsPath(path);
   const limits = await textAt(client, at);
@@ -126,7 +126,7 @@ async function trim(client: ZooKeeperClient, from: string): Promise<void> {
   }
 }
 
-async function delQuota(client: ZooKeeperClient, given: Arguments): Promise<Answer> {
+async function delQuota(client: ZooKeeperClient, given: Arguments): Promise<CliResult> {
   const path = pathOf(given);
   const at = limitsPath(path);
   const before = await textAt(client, at);

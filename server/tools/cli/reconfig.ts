@@ -6,7 +6,7 @@ import { parseQuorumConfig, parseQuorumText } from '@/server/quorum/quorum-confi
 import { statText } from '@/lib/shell/text';
 import { CommandError, type Arguments } from '@/lib/shell/words';
 import { usageOf } from '@/lib/shell/grammar';
-import { dataValue, statValue, type Answer } from './answer';
+import { dataValue, statValue, type CliResult } from './answer';
 
 /** `config` shows the ensemble's members, and `reconfig` changes them. Versions are hexadecimal, as in Apache. */
 
@@ -15,13 +15,13 @@ interface Config {
   readonly stat: Stat;
 }
 
-function answer({ data, stat }: Config, given: Arguments, heading = ''): Answer {
+function answer({ data, stat }: Config, given: Arguments, heading = ''): CliResult {
   const text = `${heading}${data === null ? 'null' : data.toString('utf8')}`;
   if (!given.flags.has('s')) return { text, value: dataValue(data) };
   return { text: `${text}\n${statText(stat)}`, value: { ...dataValue(data), ...statValue(stat) } };
 }
 
-export async function config(client: ZooKeeperClient, given: Arguments): Promise<Answer> {
+export async function config(client: ZooKeeperClient, given: Arguments): Promise<CliResult> {
   const { value } = await client.getConfig(given.flags.has('w'));
   if (!given.flags.has('c')) return answer(value, given);
   return answer({ ...value, data: Buffer.from(clientAddresses(value.data?.toString('utf8') ?? '')) }, given);
@@ -37,7 +37,7 @@ function clientAddresses(text: string): string {
   return `${version} ${addresses.join(',')}`;
 }
 
-export async function reconfig(client: ZooKeeperClient, given: Arguments): Promise<Answer> {
+export async function reconfig(client: ZooKeeperClient, given: Arguments): Promise<CliResult> {
   const { values } = given;
   const joining = values.get('add')?.toLowerCase();
   const leaving = values.get('remove')?.toLowerCase();

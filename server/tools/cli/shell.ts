@@ -4,7 +4,7 @@ import { joinPath } from '@/lib/protocol/path';
 import { failureText } from '@/lib/shell/text';
 import { CommandError, splitWords } from '@/lib/shell/words';
 import { commands } from '@/lib/shell/grammar';
-import { shown, type Output } from './answer';
+import { formatCliResult, type Output } from './answer';
 import { runCommand } from './commands';
 import { historyMax, isKept, loadHistory, saveHistory } from './history';
 
@@ -71,7 +71,7 @@ export class Shell {
   private isClosed = false;
   private printsWatches = true;
   /** Draws the prompt again. */
-  private ask = (): void => {};
+  private redrawPrompt = (): void => {};
 
   constructor(private readonly options: ShellOptions) {
     this.server = options.server;
@@ -102,13 +102,13 @@ export class Shell {
         void complete(this.client, line).then((result) => done(null, result));
       },
     });
-    this.ask = () => {
+    this.redrawPrompt = () => {
       if (!isTerminal || this.isOver) return;
       lines.setPrompt(this.prompt());
       lines.prompt();
     };
     this.endOnInterrupt(lines);
-    this.ask();
+    this.redrawPrompt();
     for await (const line of lines) {
       await this.runLine(line);
       if (isTerminal && historyFile !== null && isKept(line)) {
@@ -116,7 +116,7 @@ export class Shell {
         saveHistory(historyFile, before);
       }
       if (this.isOver) break;
-      this.ask();
+      this.redrawPrompt();
     }
     this.isOver = true;
     lines.close();
@@ -140,8 +140,8 @@ export class Shell {
     client.onWatch(({ type, path }) => {
       if (!this.printsWatches || client !== this.client) return;
       const event = { text: `\nWATCHER::\n\nWatchedEvent state:SyncConnected type:${type} path:${path}` };
-      print(shown({ ...event, value: { event: type, path } }, output) ?? '');
-      this.ask();
+      print(formatCliResult({ ...event, value: { event: type, path } }, output) ?? '');
+      this.redrawPrompt();
     });
     client.onStatus((status) => {
       if (this.isOver || client !== this.client) return;
@@ -213,7 +213,7 @@ export class Shell {
         if (this.isClosed && commands.has(words[0]!)) throw new CommandError('Not connected');
         const answer = await runCommand(this.client, words);
         if (answer.notice !== undefined) complain(answer.notice);
-        const text = shown(answer, output);
+        const text = formatCliResult(answer, output);
         if (text !== null) print(text);
       }
     }

@@ -2,11 +2,11 @@ import type { ZooKeeperClient } from '@/lib/client/client';
 import type { WatchKind } from '@/lib/client/watch-registry';
 import { pathOf, watchKindOf, watchModeOf } from '@/lib/shell/operands';
 import type { Arguments } from '@/lib/shell/words';
-import { nothing, type Answer } from './answer';
+import { nothing, type CliResult } from './answer';
 
 /** The commands that add persistent watches and remove watches. */
 
-async function addWatch(client: ZooKeeperClient, given: Arguments): Promise<Answer> {
+async function addWatch(client: ZooKeeperClient, given: Arguments): Promise<CliResult> {
   const mode = watchModeOf(given);
   await client.addWatch(pathOf(given), mode);
   return nothing;
@@ -20,7 +20,7 @@ const removedTypes: Readonly<Record<WatchKind, string>> = {
   exist: 'DataWatchRemoved',
 };
 
-async function removeWatches(client: ZooKeeperClient, given: Arguments): Promise<Answer> {
+async function removeWatches(client: ZooKeeperClient, given: Arguments): Promise<CliResult> {
   const path = pathOf(given);
   const kind = watchKindOf(given);
   const removed = await client.removeWatchesOf(path, kind, given.flags.has('l'));

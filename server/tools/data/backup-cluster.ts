@@ -3,22 +3,22 @@ import { stat, unlink } from 'node:fs/promises';
 import path from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { BackupError } from '@/lib/data/backup/error';
-import { folderFault, listBackups, surplusOf, type BackupOwner } from '@/lib/data/backup/folder';
-import { checkBackup, makeBackup, writeBackupFile, type ToldOfSubtrees } from '@/lib/data/backup/make';
-import { packed } from '@/lib/data/backup/pack';
-import { backedUp } from '@/lib/data/backup/subtrees';
+import { toFolderError, listBackups, surplusBackupsOf, type BackupOwner } from '@/lib/data/backup/folder';
+import { checkBackup, makeBackup, writeBackupFile, type SubtreeBackupProgress } from '@/lib/data/backup/make';
+import { gzipText } from '@/lib/data/backup/pack';
+import { walkForBackup } from '@/lib/data/backup/subtrees';
 import { backupText, type BackupSource } from '@/lib/data/backup/write';
-import { pathFault } from '@/lib/protocol/path';
-import { nearest } from '@/lib/data/subtree/roots';
-import type { Walked } from '@/lib/data/subtree/walk';
+import { pathError } from '@/lib/protocol/path';
+import { commonAncestorOf } from '@/lib/data/subtree/roots';
+import type { WalkedZnode } from '@/lib/data/subtree/walk';
 import { StorageError } from '@/server/storage/errors';
-import { reachCluster, type ReachOptions } from './cluster-client';
+import { openClusterClient, type ClusterClientOptions } from './cluster-client';
 import type { LineOutput } from './output';
 import { counted, Progress } from './progress';
 
 /** `zkData backup` and `zkData check-backup`: the console's scheduled backups, for cron and Kubernetes. */
 
-export interface BackupOptions extends ReachOptions {
+export interface BackupOptions extends ClusterClientOptions {
   readonly folder?: string;
   /** `-` for standard output. */
   readonly file?: string;
@@ -35,7 +35,7 @@ function markOf(server: string, { name }: BackupOptions, paths: readonly string[
 }
 
 async function dropSurplus(folder: string, mark: string, keep: number, out: LineOutput): Promise<void> {
-  for (const { name } of surplusOf(await listBackups(folder, mark), keep)) {
+  for (const { name } of surplusBackupsOf(await listBackups(folder, mark), keep)) {
     await unlink(path.join(folder, name));
     out.line(`removed ${path.join(folder, name)}`);
   }
@@ -46,16 +46,16 @@ async function write(
   options: BackupOptions,
   owner: BackupOwner,
   source: BackupSource,
-  told: ToldOfSubtrees,
+  totals: SubtreeBackupProgress,
 ): Promise<string | null> {
   const { folder, file } = options;
-  if (folder !== undefined) return path.join(folder, (await makeBackup(folder, owner, source, told)).name);
+  if (folder !== undefined) return path.join(folder, (await makeBackup(folder, owner, source, totals)).name);
   if (file === '-') {
-    await pipeline(packed(backupText(source, told)), process.stdout, { end: false });
+    await pipeline(gzipText(backupText(source, totals)), process.stdout, { end: false });
     return null;
   }
   const [into, name] = [path.dirname(path.resolve(file!)), path.basename(file!)];
-  await writeBackupFile(into, () => name, source, told);
+  await writeBackupFile(into, () => name, source, totals);
   return file!;
 }
 
@@ -64,45 +64,45 @@ export async function runBackup(
   given: readonly string[],
   options: BackupOptions,
   out: LineOutput,
-): Promise<ToldOfSubtrees> {
+): Promise<SubtreeBackupProgress> {
   const paths = given.length === 0 ? ['/'] : given;
   const { folder, file, keep, name } = options;
   if ((folder === undefined) === (file === undefined))
     throw new StorageError('Give either --folder or --file.');
   if (keep !== undefined && folder === undefined) throw new StorageError('--keep needs --folder.');
   for (const one of paths) {
-    const fault = pathFault(one);
+    const fault = pathError(one);
     if (fault !== null) throw new StorageError(`${one} cannot be backed up: ${fault}.`);
   }
-  const cluster = reachCluster(options, true);
+  const cluster = openClusterClient(options, true);
   const progress = new Progress();
-  const told = { nodes: 0, unread: 0, masked: 0, bytes: 0 };
-  const nodes = async function* (): AsyncGenerator<readonly Walked[]> {
-    for await (const some of backedUp({ run: cluster.run, reads: cluster.pace }, paths, told)) {
+  const totals = { nodes: 0, unread: 0, masked: 0, bytes: 0 };
+  const nodes = async function* (): AsyncGenerator<readonly WalkedZnode[]> {
+    for await (const some of walkForBackup({ run: cluster.run, reads: cluster.pace }, paths, totals)) {
       yield some;
-      progress.show(`${counted(told.nodes, 'znode')} read`);
+      progress.show(`${counted(totals.nodes, 'znode')} read`);
     }
   };
   try {
-    const source = { cluster: name, root: nearest(paths), nodes: nodes() };
+    const source = { cluster: name, root: commonAncestorOf(paths), nodes: nodes() };
     const owner = { cluster: name, paths, mark: markOf(cluster.name, options, paths) };
-    const written = await write(options, owner, source, told);
+    const written = await write(options, owner, source, totals);
     progress.clear();
-    if (written !== null) out.line(`${written}: ${counted(told.nodes, 'znode')}, checked`);
+    if (written !== null) out.line(`${written}: ${counted(totals.nodes, 'znode')}, checked`);
     if (folder !== undefined && keep !== undefined) await dropSurplus(folder, owner.mark, keep, out);
-    return told;
+    return totals;
   } finally {
     progress.clear();
     cluster.close();
   }
 }
 
-async function filesOf(place: string): Promise<string[]> {
+async function filesOf(location: string): Promise<string[]> {
   try {
-    if (!(await stat(place)).isDirectory()) return [place];
-    return (await listBackups(place, null)).map(({ name }) => path.join(place, name));
+    if (!(await stat(location)).isDirectory()) return [location];
+    return (await listBackups(location, null)).map(({ name }) => path.join(location, name));
   } catch (error) {
-    throw folderFault(error, place);
+    throw toFolderError(error, location);
   }
 }
 
@@ -114,13 +114,13 @@ const hourMs = 3_600_000;
 
 /** Reads backups completely. Returns the number of damaged files, plus locations without a recent backup. */
 export async function runCheckBackup(
-  places: readonly string[],
+  locations: readonly string[],
   { maxAgeHours }: CheckOptions,
   out: LineOutput,
 ): Promise<number> {
   let faults = 0;
-  for (const place of places) {
-    const files = await filesOf(place);
+  for (const location of locations) {
+    const files = await filesOf(location);
     let newest = 0;
     for (const file of files) {
       try {
@@ -137,9 +137,10 @@ export async function runCheckBackup(
       }
       out.flush();
     }
-    if (files.length === 0) out.line(`${place} has no backup.`);
+    if (files.length === 0) out.line(`${location} has no backup.`);
     const isOld = maxAgeHours !== undefined && Date.now() - newest > maxAgeHours * hourMs;
-    if (isOld && files.length > 0) out.line(`${place} has no good backup of the last ${maxAgeHours} hours.`);
+    if (isOld && files.length > 0)
+      out.line(`${location} has no good backup of the last ${maxAgeHours} hours.`);
     if (files.length === 0 || isOld) faults += 1;
   }
   return faults;

@@ -27,7 +27,7 @@ function wholeNumber(text: string): number {
 }
 
 /** Converts disk and ZooKeeper errors into readable messages. */
-async function told(work: () => Promise<void>): Promise<void> {
+async function withReadableErrors(work: () => Promise<void>): Promise<void> {
   try {
     await work();
   } catch (error) {
@@ -37,7 +37,7 @@ async function told(work: () => Promise<void>): Promise<void> {
   }
 }
 
-function reaching(
+function withClusterOptions(
   command: Command,
   authOf: (text: string, before: BackupOptions['auth']) => BackupOptions['auth'],
 ) {
@@ -51,10 +51,10 @@ function reaching(
 
 export function addBackupCommands(
   zkData: Command,
-  authOf: Parameters<typeof reaching>[1],
+  authOf: Parameters<typeof withClusterOptions>[1],
   { out, complain, wrong }: CommandShell,
 ): void {
-  reaching(
+  withClusterOptions(
     zkData
       .command('backup')
       .description('write subtrees of a running cluster to a file, and check it')
@@ -66,7 +66,7 @@ export function addBackupCommands(
     .option('--keep <count>', 'keep this many backups of the same kind in the folder', wholeNumber)
     .option('--name <word>', 'the cluster name in the backup and its file name', 'zookeeper')
     .action((paths: string[], options: BackupOptions) =>
-      told(async () => {
+      withReadableErrors(async () => {
         const { unread, masked } = await runBackup(paths, options, out);
         if (unread > 0)
           complain(
@@ -79,7 +79,7 @@ export function addBackupCommands(
         if (unread + masked > 0) wrong();
       }),
     );
-  reaching(
+  withClusterOptions(
     zkData
       .command('restore')
       .description('restore a backup into a running cluster; prints its plan first')
@@ -93,11 +93,11 @@ export function addBackupCommands(
     )
     .option('--dry-run', 'only print what would be done')
     .action((file: string, options: RestoreOptions) =>
-      told(async () => {
+      withReadableErrors(async () => {
         if ((await runRestore(file, options, out)) > 0) wrong();
       }),
     );
-  reaching(
+  withClusterOptions(
     zkData
       .command('apply')
       .description('apply a plan from compare or the console, checking the versions that it names')
@@ -107,7 +107,7 @@ export function addBackupCommands(
     .option('--to <path>', 'apply under this znode instead of the one that was compared')
     .option('--dry-run', 'only print what would be done')
     .action((file: string, options: ApplyOptions) =>
-      told(async () => {
+      withReadableErrors(async () => {
         if ((await runApply(file, options, out)) > 0) wrong();
       }),
     );
@@ -117,7 +117,7 @@ export function addBackupCommands(
     .argument('<place...>', 'backups, or folders of them')
     .option('--max-age-hours <count>', 'the maximum age of the newest good backup', wholeNumber)
     .action((places: string[], options: CheckOptions) =>
-      told(async () => {
+      withReadableErrors(async () => {
         if ((await runCheckBackup(places, options, out)) > 0) wrong();
       }),
     );

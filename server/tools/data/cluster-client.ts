@@ -1,7 +1,7 @@
 import { formatConnectionString, parseConnectionString } from '@/lib/base/connection-string';
 import { withoutPassword } from '@/lib/base/copied-connection';
 import { ZooKeeperClient } from '@/lib/client/client';
-import { untilAnswered } from '@/lib/data/subtree/again';
+import { retryOnConnectionLoss } from '@/lib/data/subtree/again';
 import { Pacer } from '@/lib/data/subtree/pace';
 import { readTextFile } from '@/lib/store/files/text-file';
 import { StorageError } from '@/server/storage/errors';
@@ -14,7 +14,7 @@ export interface Credential {
   readonly auth: Buffer;
 }
 
-export interface ReachOptions {
+export interface ClusterClientOptions {
   /** `host:port,…/chroot` */
   readonly server: string;
   readonly auth: readonly Credential[];
@@ -25,7 +25,7 @@ export interface ReachOptions {
   readonly pace: number;
 }
 
-export interface ReachedCluster {
+export interface ClusterClientHandle {
   /** The connection string, without secrets. */
   readonly name: string;
   readonly pace: Pacer;
@@ -59,7 +59,7 @@ function credentialsIn(file: string): Credential[] {
   });
 }
 
-export function reachCluster(options: ReachOptions, readOnly: boolean): ReachedCluster {
+export function openClusterClient(options: ClusterClientOptions, readOnly: boolean): ClusterClientHandle {
   const { server, auth, authFile, clientConfiguration = null, pace } = options;
   const connection = parseConnectionString(server);
   if (typeof connection === 'string')
@@ -78,7 +78,7 @@ export function reachCluster(options: ReachOptions, readOnly: boolean): ReachedC
     name: formatConnectionString(connection),
     pace: new Pacer(pace),
     run: (work) =>
-      untilAnswered(
+      retryOnConnectionLoss(
         () => work(client),
         () => false,
       ),

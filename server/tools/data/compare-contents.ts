@@ -23,7 +23,7 @@ import type { Credential } from './cluster-client';
 import { directoryDatabase, treeOf } from './directory-tree';
 import { liveRecords } from './live-tree';
 import type { LineOutput } from './output';
-import { dataPlace } from './places';
+import { dataLocationOf } from './places';
 import { isUnread } from './run-compare';
 
 /** `zkData compare` for subtrees: compares contents, but not who wrote them or when. */
@@ -57,7 +57,7 @@ interface Side {
   readonly close: () => void;
 }
 
-interface Place {
+interface LocalSource {
   readonly name: string;
   /** The subtree's path, such as /config in `data/zk1:/config`. */
   readonly path: string;
@@ -65,7 +65,7 @@ interface Place {
 }
 
 /** Parses a local folder or file. Returns null for a running cluster. */
-function placeOf(given: string): Place | null {
+function localSourceOf(given: string): LocalSource | null {
   const [, before = '', path = ''] = /^(.*?):(\/.*)$/.exec(given) ?? [];
   const isWhole = fs.existsSync(given);
   const name = isWhole ? given : before;
@@ -77,7 +77,7 @@ function placeOf(given: string): Place | null {
 
 /** Whether a side is a subtree or a file, rather than a whole member. */
 export function isPart(given: string): boolean {
-  const place = placeOf(given);
+  const place = localSourceOf(given);
   return place === null ? /^[^/]*:\d+\/./.test(given) : !place.isFolder || place.path !== '/';
 }
 
@@ -96,8 +96,11 @@ const contentOf = (record: NodeRecord, path: string, isFolder: boolean): Content
   ...kindOf(record, isFolder),
 });
 
-async function folderSide({ name: folder, path: root }: Place, options: ContentsOptions): Promise<Side> {
-  const tree = treeOf(await directoryDatabase(dataPlace(folder), options.upTo, options.complain));
+async function folderSide(
+  { name: folder, path: root }: LocalSource,
+  options: ContentsOptions,
+): Promise<Side> {
+  const tree = treeOf(await directoryDatabase(dataLocationOf(folder), options.upTo, options.complain));
   if (tree.find(root) === null) throw new StorageError(`${folder} has no znode ${root}.`);
   function* contents(): Iterable<Content> {
     for (const record of tree.records()) {
@@ -109,7 +112,7 @@ async function folderSide({ name: folder, path: root }: Place, options: Contents
 }
 
 async function* fileContents(
-  { name, path: root }: Place,
+  { name, path: root }: LocalSource,
   { complain }: ContentsOptions,
   refused: (path: string) => void,
 ): AsyncGenerator<Content> {
@@ -157,7 +160,7 @@ function sideOf(
   options: ContentsOptions,
   refused: (path: string) => void,
 ): Side | Promise<Side> {
-  const place = placeOf(given);
+  const place = localSourceOf(given);
   if (place?.isFolder) return folderSide(place, options);
   if (place !== null) return { contents: fileContents(place, options, refused), close: () => undefined };
   return liveSide(given, options, refused);
@@ -183,7 +186,11 @@ export async function compareContents(
   const { rules, hasAll, isJson, complain, onDifference } = options;
   const unread = new Set<string>();
   const counts = { left: 0, right: 0, different: 0, equal: 0 };
-  const tell = (difference: ContentDifference, left: SideContent | null, right: SideContent | null): void => {
+  const reportDifference = (
+    difference: ContentDifference,
+    left: SideContent | null,
+    right: SideContent | null,
+  ): void => {
     // A file may list only the znodes below its root, so a missing root is not a difference.
     if (isUnread(difference.path, unread) || (difference.is !== 'different' && difference.path === '/'))
       return;
@@ -209,14 +216,14 @@ export async function compareContents(
       const other = left.get(content.path);
       left.delete(content.path);
       if (other === undefined) {
-        tell({ path: content.path, is: 'right', in: [] }, null, content);
+        reportDifference({ path: content.path, is: 'right', in: [] }, null, content);
         continue;
       }
       const difference = differenceOf(other, content, rules);
       if (difference === null) counts.equal += 1;
-      else tell(difference, other, content);
+      else reportDifference(difference, other, content);
     }
-    for (const [path, content] of left) tell({ path, is: 'left', in: [] }, content, null);
+    for (const [path, content] of left) reportDifference({ path, is: 'left', in: [] }, content, null);
   } finally {
     for (const side of sides) side.close();
   }

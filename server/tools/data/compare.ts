@@ -43,7 +43,7 @@ export interface FieldDifference {
 }
 
 /** Each member updates these znodes itself, without transactions. */
-export function isOwnOfMember(path: string): boolean {
+export function isMemberLocal(path: string): boolean {
   return (
     path === '/zookeeper/config' ||
     (path.startsWith('/zookeeper/quota/') && path.endsWith('/zookeeper_stats'))
@@ -98,7 +98,7 @@ export async function compareTrees(
   const inB = new Set<string>();
   let compared = 0;
   for await (const record of b) {
-    if (isOwnOfMember(record.path)) continue;
+    if (isMemberLocal(record.path)) continue;
     compared += 1;
     inB.add(record.path);
     const other = a.find(record.path);
@@ -110,6 +110,6 @@ export async function compareTrees(
     if (fields.length > 0) differs({ kind: 'differs', path: record.path, fields });
   }
   for (const { path } of a.records())
-    if (!isOwnOfMember(path) && !inB.has(path)) differs({ kind: 'onlyA', path });
+    if (!isMemberLocal(path) && !inB.has(path)) differs({ kind: 'onlyA', path });
   return { compared };
 }

@@ -9,7 +9,7 @@ import type { Database } from '@/server/processors/database';
 import { readTxn, type Txn } from '@/server/tree/txn';
 import { emptyDatabase } from './empty-database';
 import type { LineOutput } from './output';
-import type { DataPlace } from './places';
+import type { DataLocation } from './places';
 import type { Touch } from '@/server/tree/touched';
 import { ZnodeHistory, type Content, type ZnodeChange } from './znode-history';
 
@@ -26,8 +26,8 @@ export interface HistoryOptions {
 type Complain = (sentence: string) => void;
 
 /** Loads the oldest readable snapshot, which gives the longest history. */
-async function oldestTree(place: DataPlace, complain: Complain): Promise<Database> {
-  for (const snapshot of listSnapshots(place.snapDir)) {
+async function oldestTree(location: DataLocation, complain: Complain): Promise<Database> {
+  for (const snapshot of listSnapshots(location.snapDir)) {
     const database = emptyDatabase();
     try {
       await readSnapshot(snapshot, database.beginRestore());
@@ -66,9 +66,9 @@ const aclText = (content: Content | null | undefined): string =>
   content?.acl?.map(({ scheme, id, perms }) => `${scheme}:${id}:${perms}`).join(',') ?? 'not known';
 
 /** The transaction's fields that are printed. */
-export type ToldTxn = Pick<Txn, 'timeMs' | 'zxid' | 'clientId'>;
+export type PrintedTxn = Pick<Txn, 'timeMs' | 'zxid' | 'clientId'>;
 
-export function lineOf(txn: ToldTxn, { path, kind, before, after }: ZnodeChange): string {
+export function lineOf(txn: PrintedTxn, { path, kind, before, after }: ZnodeChange): string {
   const shown = kind === 'acl' ? aclText : valueText;
   const what =
     kind === 'create' ? shown(after) : after === null ? shown(before) : `${shown(before)} -> ${shown(after)}`;
@@ -79,7 +79,7 @@ export function lineOf(txn: ToldTxn, { path, kind, before, after }: ZnodeChange)
 const contentJson = (content: Content | null | undefined) =>
   content && { data: content.data?.toString('base64') ?? null, acl: content.acl };
 
-export function jsonOf(txn: ToldTxn, { path, kind, before, after }: ZnodeChange): string {
+export function jsonOf(txn: PrintedTxn, { path, kind, before, after }: ZnodeChange): string {
   return JSON.stringify({
     at: txn.timeMs,
     zxid: formatZxid(txn.zxid),
@@ -93,16 +93,16 @@ export function jsonOf(txn: ToldTxn, { path, kind, before, after }: ZnodeChange)
 
 /** Returns false if transactions are missing, and reports them to `complain`. */
 export async function printHistory(
-  place: DataPlace,
+  location: DataLocation,
   options: HistoryOptions,
   out: LineOutput,
   complain: Complain,
 ): Promise<boolean> {
-  const database = await oldestTree(place, complain);
+  const database = await oldestTree(location, complain);
   const begin = database.lastApplied;
   const history = new ZnodeHistory(database, options.path);
-  const logs = listLogs(place.logDir);
-  if (logs.length === 0) throw new StorageError(`${place.logDir} holds no transaction log.`);
+  const logs = listLogs(location.logDir);
+  if (logs.length === 0) throw new StorageError(`${location.logDir} holds no transaction log.`);
   let [last, isWhole] = [0n, true];
   const visit = (payload: Buffer, zxid: bigint): void => {
     // Two logs may share transactions.

@@ -137,12 +137,12 @@ export function repairLog(
   complain: (sentence: string) => void,
 ): void {
   let entries = 0;
-  let mended = 0;
+  let repairedCount = 0;
   const written = copy(file, 'repaired', options, (into) => {
     for (const { zxid, offset, bytes, isSound } of entriesOf(file, complain)) {
       entries += 1;
       if (!isSound) {
-        mended += 1;
+        repairedCount += 1;
         bytes.writeBigInt64BE(BigInt(adler32(bytes, entryHeadBytes, bytes.length - 1)), 0);
         out.line(`The checksum of transaction ${formatZxid(zxid)} at offset ${offset} is repaired.`);
       }
@@ -150,7 +150,7 @@ export function repairLog(
     }
     return true;
   });
-  out.line(`${written}: ${entries} transactions, ${mended} checksums repaired.`);
+  out.line(`${written}: ${entries} transactions, ${repairedCount} checksums repaired.`);
 }
 
 /** Copies the log up to and including `last`. Returns false and writes nothing if that zxid is not found. */

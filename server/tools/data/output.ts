@@ -6,7 +6,7 @@ const heldCharactersMax = 64 << 10;
 const retryMs = 5;
 
 /** The reader closed the pipe. The command should stop without an error. */
-export class ReaderGone extends Error {}
+export class OutputClosedError extends Error {}
 
 export class LineOutput {
   private held = '';
@@ -27,7 +27,7 @@ export class LineOutput {
         from += fs.writeSync(this.fd, bytes, from);
       } catch (error) {
         const { code } = error as NodeJS.ErrnoException;
-        if (code === 'EPIPE') throw new ReaderGone('', { cause: error });
+        if (code === 'EPIPE') throw new OutputClosedError('', { cause: error });
         // The pipe is non-blocking and full.
         if (code !== 'EAGAIN') throw error;
         Atomics.wait(this.pause, 0, 0, retryMs);

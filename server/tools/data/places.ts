@@ -7,7 +7,7 @@ import { readTextFile } from '@/lib/store/files/text-file';
 
 /** Resolves command-line arguments to data folders and files. */
 
-export interface DataPlace extends Folders {
+export interface DataLocation extends Folders {
   /** The folder that contains myid. */
   readonly dataDir: string;
 }
@@ -32,13 +32,13 @@ function folderIn(text: string, key: 'dataDir' | 'dataLogDir'): string | undefin
 }
 
 /** `given` is a dataDir, its version-2, or a zoo.cfg. `logGiven` is the dataLogDir, if that is separate. */
-export function dataPlace(given: string, logGiven?: string): DataPlace {
+export function dataLocationOf(given: string, logGiven?: string): DataLocation {
   if (!fs.existsSync(given)) throw new StorageError(`${given} does not exist.`);
   if (fs.statSync(given).isFile()) {
     const text = readTextFile(given);
     const dataDir = folderIn(text, 'dataDir');
     if (dataDir === undefined) throw new StorageError(`${given} is not a zoo.cfg: it has no dataDir.`);
-    return dataPlace(dataDir, logGiven ?? folderIn(text, 'dataLogDir'));
+    return dataLocationOf(dataDir, logGiven ?? folderIn(text, 'dataLogDir'));
   }
   const snapDir = existing(versionFolder(given));
   const logDir = logGiven === undefined ? snapDir : existing(versionFolder(logGiven));

@@ -3,7 +3,7 @@ import type { ZooKeeperClient } from '@/lib/client/client';
 import { parseConnectionString } from '@/lib/base/connection-string';
 import { BackupError } from '@/lib/data/backup/error';
 import type { ContentDifference } from '@/lib/data/compare/contents';
-import { broughtOver } from '@/lib/data/compare/plan';
+import { planZnodeSync } from '@/lib/data/compare/plan';
 import {
   planEndLine,
   planHeadLine,
@@ -18,7 +18,7 @@ import { checkPlannedChange, sendPlannedChange } from '@/lib/data/subtree/planne
 import { isKeeperError } from '@/lib/protocol/errors';
 import { parentPath } from '@/lib/protocol/path';
 import { StorageError } from '@/server/storage/errors';
-import { reachCluster, type ReachOptions } from './cluster-client';
+import { openClusterClient, type ClusterClientOptions } from './cluster-client';
 import type { SideContent } from './compare-contents';
 import type { LineOutput } from './output';
 import { counted } from './progress';
@@ -50,7 +50,12 @@ export class ComparePlan {
     if (this.isNewOnly && is !== 'left') return;
     const { versions } = right ?? {};
     const current = right === null || versions === undefined ? null : { ...right, versions };
-    const { lines, stays, substitutions = [], copiesIgnored } = broughtOver(left, current, parts, this.rules);
+    const {
+      lines,
+      stays,
+      substitutions = [],
+      copiesIgnored,
+    } = planZnodeSync(left, current, parts, this.rules);
     if (stays !== null)
       this.warn(`${path} is ${lines.length === 0 ? 'not' : 'only partly'} in the plan: ${reasons[stays]}.`);
     if (copiesIgnored === true)
@@ -108,7 +113,7 @@ const reasons = {
   substitution: 'a substitution cannot be applied to its value exactly',
 } as const;
 
-export interface ApplyOptions extends ReachOptions {
+export interface ApplyOptions extends ClusterClientOptions {
   readonly to?: string;
   readonly dryRun?: boolean;
 }
@@ -150,7 +155,7 @@ export async function runApply(file: string, options: ApplyOptions, out: LineOut
   if (head.certainty !== undefined)
     out.line(`The plan was made from an incomplete history (${head.certainty.reasons.join(', ')}).`);
   const root = options.to ?? head.root;
-  const cluster = reachCluster(options, isDry);
+  const cluster = openClusterClient(options, isDry);
   const dry = isDry ? new Map<string, number>() : null;
   let [done, skipped] = [0, 0];
   try {

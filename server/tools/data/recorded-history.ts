@@ -1,4 +1,4 @@
-import type { Image } from '@/lib/data/history/changes';
+import type { ZnodeImage } from '@/lib/data/history/changes';
 import { HistoryReader } from '@/lib/data/history/reader';
 import { jsonOf, lineOf, type HistoryOptions } from './history-print';
 import type { LineOutput } from './output';
@@ -6,7 +6,7 @@ import type { Content } from './znode-history';
 
 /** `zkData history` for a recorder's folder, in the same format as for transaction logs. */
 
-const contentOf = (image: Image | null | undefined): Content | null | undefined =>
+const contentOf = (image: ZnodeImage | null | undefined): Content | null | undefined =>
   image && { data: image.data, acl: image.acl };
 
 export type PrintRecorded = typeof printRecorded;
@@ -33,9 +33,9 @@ export function printRecorded(
       }
       if (thinned > 0) complain(`${thinned} values of ${change.path} are left out here.`);
       const { before, after } = change.images();
-      const told = { path: change.path, kind, before: contentOf(before), after: contentOf(after) ?? null };
+      const printed = { path: change.path, kind, before: contentOf(before), after: contentOf(after) ?? null };
       const txn = { timeMs: atMs, zxid, clientId: session };
-      out.line(isJson ? jsonOf(txn, told) : lineOf(txn, told));
+      out.line(isJson ? jsonOf(txn, printed) : lineOf(txn, printed));
     }
   } finally {
     reader.close();

@@ -5,11 +5,11 @@ import { openBackup } from '@/lib/data/backup/read';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { openAcl } from '@/lib/protocol/data';
 import { isKeeperError } from '@/lib/protocol/errors';
-import { parentPath, pathFault } from '@/lib/protocol/path';
+import { parentPath, pathError } from '@/lib/protocol/path';
 import { ReadWindow } from '@/lib/data/subtree/read-window';
 import { StorageError } from '@/server/storage/errors';
 import { failureText } from '@/lib/shell/text';
-import { reachCluster, type ReachedCluster, type ReachOptions } from './cluster-client';
+import { openClusterClient, type ClusterClientHandle, type ClusterClientOptions } from './cluster-client';
 import type { LineOutput } from './output';
 import { counted, Progress } from './progress';
 import { create, differenceOf, isEphemeralZnode, readLiveZnode, replace } from './restore-node';
@@ -21,7 +21,7 @@ import { printResult, printPlan, type Done, type Found } from './restore-text';
  * Running an interrupted restore again continues it.
  */
 
-export interface RestoreOptions extends ReachOptions {
+export interface RestoreOptions extends ClusterClientOptions {
   /** The target path, if it differs from the backup's root. */
   readonly to?: string;
   readonly overwrite?: boolean;
@@ -42,7 +42,7 @@ class Restore {
 
   constructor(
     private readonly file: string,
-    private readonly cluster: ReachedCluster,
+    private readonly cluster: ClusterClientHandle,
     private readonly options: RestoreOptions,
   ) {}
 
@@ -166,12 +166,12 @@ class Restore {
 
 /** Returns the number of znodes that conflict with the backup or could not be restored. */
 export async function runRestore(file: string, options: RestoreOptions, out: LineOutput): Promise<number> {
-  const cluster = reachCluster(options, options.dryRun === true);
+  const cluster = openClusterClient(options, options.dryRun === true);
   try {
     const restore = new Restore(file, cluster, options);
     const head = await restore.head();
     const target = options.to ?? head.root;
-    const fault = pathFault(target);
+    const fault = pathError(target);
     if (fault !== null) throw new StorageError(`--to ${target}: ${fault}.`);
     out.line(`${file}: ${head.cluster}:${head.root}, made ${head.at}`);
     out.line(`into ${cluster.name}, ${target}`);

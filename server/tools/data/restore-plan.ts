@@ -1,7 +1,7 @@
 import { BackupError } from '@/lib/data/backup/error';
 import type { BackupNode } from '@/lib/data/backup/format';
 import { hiddenDigest } from '@/lib/protocol/acl';
-import { isSystem, parentPath, pathFault } from '@/lib/protocol/path';
+import { isSystem, parentPath, pathError } from '@/lib/protocol/path';
 
 /** Selects the znodes of a backup that can be restored, and their target paths. Both passes of a restore use it. */
 
@@ -20,7 +20,7 @@ export class Selection {
   pathOf({ path }: BackupNode): string {
     const { target } = this;
     const whole = path === '' ? target : target === '/' ? path : `${target}${path}`;
-    const fault = pathFault(whole);
+    const fault = pathError(whole);
     if (fault !== null)
       throw new BackupError(`${JSON.stringify(whole.slice(0, 200))} is not a valid path: ${fault}`);
     return whole;

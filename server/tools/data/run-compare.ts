@@ -7,7 +7,7 @@ import { compareTrees, type ComparedTree, type Difference, type NodeRecord } fro
 import { directoryDatabase, treeOf } from './directory-tree';
 import { liveRecords } from './live-tree';
 import type { LineOutput } from './output';
-import { dataPlace } from './places';
+import { dataLocationOf } from './places';
 
 /** Opens the two sides of a whole-tree comparison, and prints the result. */
 
@@ -41,7 +41,7 @@ const requestTimeoutMs = 30_000;
 /** An argument that starts with `host:port` is a server. Any other is a folder. */
 async function sideOf(given: string, options: CompareOptions): Promise<Side> {
   if (!/^[^/]*:\d/.test(given)) {
-    const database = await directoryDatabase(dataPlace(given), options.upTo, options.complain);
+    const database = await directoryDatabase(dataLocationOf(given), options.upTo, options.complain);
     const { tree } = database;
     return {
       kind: 'directory',
@@ -88,7 +88,7 @@ function differenceText(difference: Difference): string {
 }
 
 /** Swaps the sides of a difference. */
-function turned(difference: Difference): Difference {
+function swapped(difference: Difference): Difference {
   if (difference.kind !== 'differs')
     return { ...difference, kind: difference.kind === 'onlyA' ? 'onlyB' : 'onlyA' };
   return { ...difference, fields: difference.fields.map(({ field, a, b }) => ({ field, a: b, b: a })) };
@@ -125,8 +125,8 @@ async function compareSides(
   const recordsOf = (side: Side) =>
     side.kind === 'live' ? liveRecords(side.client, (path) => void refused.add(path)) : side.tree.records();
   // Prefer a directory as the side that is held in memory.
-  const isTurned = a.kind === 'live' && b.kind === 'directory';
-  const [held, other] = isTurned ? [b, a] : [a, b];
+  const isSwapped = a.kind === 'live' && b.kind === 'directory';
+  const [held, other] = isSwapped ? [b, a] : [a, b];
   const tree =
     held.kind === 'directory'
       ? held.tree
@@ -135,7 +135,7 @@ async function compareSides(
   const { compared } = await compareTrees(tree, recordsOf(other), (difference) => {
     if (difference.kind !== 'differs' && isUnread(difference.path, refused)) return;
     found += 1;
-    const shown = isTurned ? turned(difference) : difference;
+    const shown = isSwapped ? swapped(difference) : difference;
     out.line(isJson ? JSON.stringify(shown) : differenceText(shown));
   });
   for (const path of refused)

@@ -5,21 +5,21 @@ import { purgeable } from '@/server/storage/purge';
 import { readSnapshot, SnapshotDamage } from '@/server/storage/snapshot-reader';
 import { emptyDatabase } from './empty-database';
 import type { LineOutput } from './output';
-import type { DataPlace } from './places';
+import type { DataLocation } from './places';
 
 /**
  * `zkData purge` works like Apache's zkCleanup, but counts a snapshot only after reading it completely. So the older
  * files that would replace a damaged one are kept. It may run while a server is running.
  */
 export async function runPurge(
-  place: DataPlace,
+  location: DataLocation,
   retainCount: number,
   isDryRun: boolean,
   out: LineOutput,
   complain: (sentence: string) => void,
 ): Promise<void> {
   const kept: SnapshotFile[] = [];
-  for (const snapshot of listSnapshots(place.snapDir).reverse()) {
+  for (const snapshot of listSnapshots(location.snapDir).reverse()) {
     if (kept.length === retainCount) break;
     try {
       await readSnapshot(snapshot, emptyDatabase().beginRestore());
@@ -31,11 +31,11 @@ export async function runPurge(
   }
   if (kept.length < retainCount) {
     out.line(
-      `Nothing is removed: ${place.snapDir} holds ${kept.length} readable snapshots, ${retainCount} are kept.`,
+      `Nothing is removed: ${location.snapDir} holds ${kept.length} readable snapshots, ${retainCount} are kept.`,
     );
     return;
   }
-  const files = purgeable(place, kept.reverse());
+  const files = purgeable(location, kept.reverse());
   for (const { path } of files) {
     try {
       if (!isDryRun) fs.rmSync(path, { force: true });

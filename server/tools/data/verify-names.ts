@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { listLogs, listSnapshots } from '@/server/storage/files';
-import type { DataPlace } from './places';
+import type { DataLocation } from './places';
 
 /** error: a server fails to start, or data is lost. warning: a server repairs or ignores it. note: information. */
 export type Level = 'error' | 'warning' | 'note';
@@ -19,8 +19,8 @@ function firstLine(file: string): string | null {
   }
 }
 
-function checkMyid(place: DataPlace, report: Report): void {
-  const file = path.join(place.dataDir, 'myid');
+function checkMyid(location: DataLocation, report: Report): void {
+  const file = path.join(location.dataDir, 'myid');
   const text = firstLine(file);
   if (text === null) return;
   if (!/^-?\d{1,19}$/.test(text))
@@ -38,7 +38,7 @@ function epoch(file: string, report: Report): number | null {
   return null;
 }
 
-function checkEpochs({ snapDir }: DataPlace, ofLast: number, report: Report): void {
+function checkEpochs({ snapDir }: DataLocation, ofLast: number, report: Report): void {
   const currentFile = path.join(snapDir, 'currentEpoch');
   const acceptedFile = path.join(snapDir, 'acceptedEpoch');
   const current = epoch(currentFile, report);
@@ -77,16 +77,16 @@ function checkLeftovers(folder: string, report: Report): void {
   }
 }
 
-export function checkNames(place: DataPlace, epochOfLast: number, report: Report): void {
-  checkMyid(place, report);
-  checkEpochs(place, epochOfLast, report);
-  const isApart = fs.realpathSync(place.snapDir) !== fs.realpathSync(place.logDir);
-  for (const folder of isApart ? [place.snapDir, place.logDir] : [place.snapDir])
+export function checkNames(location: DataLocation, epochOfLast: number, report: Report): void {
+  checkMyid(location, report);
+  checkEpochs(location, epochOfLast, report);
+  const isApart = fs.realpathSync(location.snapDir) !== fs.realpathSync(location.logDir);
+  for (const folder of isApart ? [location.snapDir, location.logDir] : [location.snapDir])
     checkLeftovers(folder, report);
   if (!isApart) return;
-  for (const log of listLogs(place.snapDir))
+  for (const log of listLogs(location.snapDir))
     report('error', `${log.path} is a transaction log in the snapshot folder: no server starts on this.`);
-  for (const snapshot of listSnapshots(place.logDir))
+  for (const snapshot of listSnapshots(location.logDir))
     report(
       'error',
       `${snapshot.path} is a snapshot in the transaction-log folder: no server starts on this.`,

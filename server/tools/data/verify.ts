@@ -10,7 +10,7 @@ import { entryStart } from '@/server/storage/log-format';
 import { readSnapshot, SnapshotDamage } from '@/server/storage/snapshot-reader';
 import { readTxn } from '@/server/tree/txn';
 import { emptyDatabase } from './empty-database';
-import type { DataPlace } from './places';
+import type { DataLocation } from './places';
 import { checkNames } from './verify-names';
 import type { Level } from './verify-names';
 
@@ -42,13 +42,13 @@ interface SnapshotDigest {
 }
 
 export async function verify(
-  place: DataPlace,
+  location: DataLocation,
   checksumsOnly: boolean,
   found: (finding: Finding) => void,
 ): Promise<Verified> {
   const report: Report = (level, message) => found({ level, message });
-  const snapshots = listSnapshots(place.snapDir);
-  const logs = listLogs(place.logDir);
+  const snapshots = listSnapshots(location.snapDir);
+  const logs = listLogs(location.logDir);
   const digests = new Map<bigint, SnapshotDigest>();
   const readable: SnapshotFile[] = [];
   for (const snapshot of snapshots) {
@@ -57,17 +57,17 @@ export async function verify(
   if (snapshots.length > 0 && readable.length === 0)
     report(
       'error',
-      `None of the ${snapshots.length} snapshots in ${place.snapDir} can be read: no server starts on them.`,
+      `None of the ${snapshots.length} snapshots in ${location.snapDir} can be read: no server starts on them.`,
     );
   const check = new LogCheck({ snapshots, readable, digests, checksumsOnly, report });
   const { transactions, zxid } = await check.run(logs);
   if (snapshots.length === 0 && transactions > 0) {
     report(
       'error',
-      `${place.snapDir} holds no snapshot, but ${place.logDir} holds transactions: a server starts on them only with snapshot.trust.empty=true.`,
+      `${location.snapDir} holds no snapshot, but ${location.logDir} holds transactions: a server starts on them only with snapshot.trust.empty=true.`,
     );
   }
-  checkNames(place, epochOf(zxid), report);
+  checkNames(location, epochOf(zxid), report);
   return { snapshots: snapshots.length, logs: logs.length, transactions, zxid, digest: check.digest() };
 }
 
@@ -79,8 +79,8 @@ async function checkSnapshot(
   report: Report,
 ): Promise<boolean> {
   const database = emptyDatabase();
-  let isForetold = true;
-  database.onDigestMismatch = () => (isForetold = false);
+  let isDigestValid = true;
+  database.onDigestMismatch = () => (isDigestValid = false);
   const restore = database.beginRestore();
   const sink = checksumsOnly
     ? { ...restore, node: skipNode, session() {}, acl() {}, digest() {}, finish() {} }
@@ -99,7 +99,8 @@ async function checkSnapshot(
     report('error', `${error.message}${isPassedOver ? '; a server skips it and uses an older one.' : ''}`);
     return false;
   }
-  if (!isForetold) report('error', `${snapshot.path} is readable, but its znodes do not match its digest.`);
+  if (!isDigestValid)
+    report('error', `${snapshot.path} is readable, but its znodes do not match its digest.`);
   return true;
 }
 

@@ -1,4 +1,4 @@
-import { dataPlace } from '../data/places';
+import { dataLocationOf } from '../data/places';
 import { runPurge } from '../data/run-purge';
 import { exitDone, exitFailed, type Toolkit } from './toolkit';
 
@@ -27,7 +27,7 @@ export const cleanup: Toolkit = async (words, out, complain) => {
     return exitFailed;
   }
   const [logDir = process.env.ZOOCFG ?? 'conf/zoo.cfg', snapDir] = folders;
-  const place = snapDir === undefined ? dataPlace(logDir) : dataPlace(snapDir, logDir);
-  await runPurge(place, count, false, out, complain);
+  const location = snapDir === undefined ? dataLocationOf(logDir) : dataLocationOf(snapDir, logDir);
+  await runPurge(location, count, false, out, complain);
   return exitDone;
 };

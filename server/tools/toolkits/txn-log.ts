@@ -57,7 +57,7 @@ export const txnLog: Toolkit = (words, out, complain) => {
     return chopLog(file, last, copy, out, complain) ? exitDone : exitFailed;
   }
   if (!values.recover) return printLog(file, everything, out, complain) ? exitDone : exitFailed;
-  const fault = faultOf(file);
+  const fault = firstErrorOf(file);
   if (fault !== null && !values.yes && !isAgreed(fault)) {
     complain('Recovery aborted.');
     return exitDone;
@@ -68,7 +68,7 @@ export const txnLog: Toolkit = (words, out, complain) => {
 };
 
 /** Returns the error of the first damaged transaction, or null. */
-function faultOf(file: string): string | null {
+function firstErrorOf(file: string): string | null {
   try {
     readLog(file, () => {}, true);
     return null;

@@ -1,6 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { hasPath, hasSubtree, leadsBelow, pathPattern, patternFault } from '@/lib/access/path-pattern';
+import {
+  patternMatchesPath,
+  patternCoversSubtree,
+  mayMatchDescendant,
+  pathPattern,
+  pathPatternError,
+} from '@/lib/access/path-pattern';
 
 describe('what a pattern has', () => {
   test.each<[string, readonly string[], readonly string[]]>([
@@ -16,20 +22,22 @@ describe('what a pattern has', () => {
     ['/', ['/'], ['/x']],
   ])('%s', (text, has, lacks) => {
     const pattern = pathPattern(text);
-    expect(has.filter((path) => !hasPath(pattern, path))).toEqual([]);
-    expect(lacks.filter((path) => hasPath(pattern, path))).toEqual([]);
+    expect(has.filter((path) => !patternMatchesPath(pattern, path))).toEqual([]);
+    expect(lacks.filter((path) => patternMatchesPath(pattern, path))).toEqual([]);
   });
 
   test('a subtree is had only by a pattern that ends with /**', () => {
-    expect(hasSubtree(pathPattern('/app/**'), '/app/x')).toBe(true);
-    expect(hasSubtree(pathPattern('/app/x'), '/app/x')).toBe(false);
-    expect(hasSubtree(pathPattern('/app/**'), '/')).toBe(false);
+    expect(patternCoversSubtree(pathPattern('/app/**'), '/app/x')).toBe(true);
+    expect(patternCoversSubtree(pathPattern('/app/x'), '/app/x')).toBe(false);
+    expect(patternCoversSubtree(pathPattern('/app/**'), '/')).toBe(false);
   });
 
   test('the way down leads from the root to what a pattern has, and to nothing beside it', () => {
     const pattern = pathPattern('/app/orders/live');
-    expect(['/', '/app', '/app/orders'].every((path) => leadsBelow(pattern, path))).toBe(true);
-    expect(['/app/orders/live', '/app/users', '/apps'].some((path) => leadsBelow(pattern, path))).toBe(false);
+    expect(['/', '/app', '/app/orders'].every((path) => mayMatchDescendant(pattern, path))).toBe(true);
+    expect(
+      ['/app/orders/live', '/app/users', '/apps'].some((path) => mayMatchDescendant(pattern, path)),
+    ).toBe(false);
   });
 
   test('wherever a pattern has a znode, each znode above it leads there', () => {
@@ -41,9 +49,9 @@ describe('what a pattern has', () => {
         const pattern = pathPattern(
           `/${parts.join('/')}${isDeep ? (parts.length === 0 ? '**' : '/**') : ''}`,
         );
-        if (!hasPath(pattern, `/${path.join('/')}`)) return;
+        if (!patternMatchesPath(pattern, `/${path.join('/')}`)) return;
         for (let depth = 0; depth < path.length; depth += 1)
-          expect(leadsBelow(pattern, `/${path.slice(0, depth).join('/')}`)).toBe(true);
+          expect(mayMatchDescendant(pattern, `/${path.slice(0, depth).join('/')}`)).toBe(true);
       }),
     );
   });
@@ -56,5 +64,5 @@ test.each([
   ['/app-*', '* matches one whole name and cannot be part of "app-*"'],
   ['/**/secrets', '** is allowed only at the end'],
 ])('%s is refused: it %s', (text, why) => {
-  expect(patternFault(text)).toContain(why);
+  expect(pathPatternError(text)).toContain(why);
 });

@@ -1,6 +1,11 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { hasPath, hasSubtree, pathPattern, patternOfBoth } from '@/lib/access/path-pattern';
+import {
+  patternMatchesPath,
+  patternCoversSubtree,
+  pathPattern,
+  intersectPatterns,
+} from '@/lib/access/path-pattern';
 
 const names = (choices: readonly string[]) => fc.array(fc.constantFrom(...choices), { maxLength: 4 });
 const path = names(['a', 'b', 'c']).map((parts) => `/${parts.join('/')}`);
@@ -12,11 +17,15 @@ const pattern = fc.tuple(names(['a', 'b', '*']), fc.boolean()).map(([parts, isDe
 test('what two patterns have in common is what both have', () => {
   fc.assert(
     fc.property(pattern, pattern, path, (left, right, at) => {
-      const both = patternOfBoth(left, right);
+      const both = intersectPatterns(left, right);
       const again = both && pathPattern(both.text);
       expect(again).toEqual(both);
-      expect(both !== null && hasPath(both, at)).toBe(hasPath(left, at) && hasPath(right, at));
-      expect(both !== null && hasSubtree(both, at)).toBe(hasSubtree(left, at) && hasSubtree(right, at));
+      expect(both !== null && patternMatchesPath(both, at)).toBe(
+        patternMatchesPath(left, at) && patternMatchesPath(right, at),
+      );
+      expect(both !== null && patternCoversSubtree(both, at)).toBe(
+        patternCoversSubtree(left, at) && patternCoversSubtree(right, at),
+      );
     }),
     { numRuns: 2_000 },
   );

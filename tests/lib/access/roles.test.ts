@@ -1,18 +1,24 @@
 import { expect, test } from 'vitest';
 import { pathPattern } from '@/lib/access/path-pattern';
-import { grantedRights, type Granted } from '@/lib/access/rights';
-import { bothOf, isAmong, namesFor, reachOf, type Role } from '@/lib/access/roles';
+import { grantedPermissions, type GrantedPermission } from '@/lib/access/rights';
+import {
+  intersectPermissions,
+  isAssignedTo,
+  roleSubjectsOf,
+  permissionsOfRoles,
+  type Role,
+} from '@/lib/access/roles';
 
-const role = (can: readonly Granted[], paths: readonly string[] | null, who = ['*']): Role => ({
+const role = (can: readonly GrantedPermission[], paths: readonly string[] | null, who = ['*']): Role => ({
   name: 'role',
   who,
   clusters: null,
   paths: paths?.map(pathPattern) ?? null,
-  can: grantedRights(can),
+  can: grantedPermissions(can),
 });
 
 test('a role only grants, and only where it is', () => {
-  const reach = reachOf([role(['read'], ['/shared/**']), role(['edit'], ['/app/orders/**'])]);
+  const reach = permissionsOfRoles([role(['read'], ['/shared/**']), role(['edit'], ['/app/orders/**'])]);
   expect(reach.at('edit', '/app/orders/x')).toBe(true);
   expect(reach.at('edit', '/shared/x')).toBe(false);
   expect(reach.at('delete', '/app/orders/x')).toBe(false);
@@ -23,15 +29,15 @@ test('a role only grants, and only where it is', () => {
 });
 
 test('who may change a znode may read it, and all is every right', () => {
-  expect([...grantedRights(['delete'])].sort()).toEqual(['delete', 'read']);
-  expect([...grantedRights(['audit'])]).toEqual(['audit']);
-  expect(reachOf([role(['all'], null)]).hasAll('approve')).toBe(true);
+  expect([...grantedPermissions(['delete'])].sort()).toEqual(['delete', 'read']);
+  expect([...grantedPermissions(['audit'])]).toEqual(['audit']);
+  expect(permissionsOfRoles([role(['all'], null)]).hasAll('approve')).toBe(true);
 });
 
 test('names must be equal: another case, a look-alike letter and a group of that name are somebody else', () => {
   const one = role(['read'], null, ['user:ann']);
   const fits = (user: string, groups: readonly string[] = []) =>
-    isAmong(one, namesFor({ user, groups, token: null }));
+    isAssignedTo(one, roleSubjectsOf({ user, groups, token: null }));
   expect(fits('ann')).toBe(true);
   expect([fits('Ann'), fits('аnn'), fits('bob', ['ann']), fits('bob', ['user:ann'])]).toEqual([
     false,
@@ -42,7 +48,10 @@ test('names must be equal: another case, a look-alike letter and a group of that
 });
 
 test('a token may do no more than its owner, and no more than it was made for', () => {
-  const both = bothOf(reachOf([role(['edit'], ['/app/**'])]), reachOf([role(['read'], ['/app/x/**'])]));
+  const both = intersectPermissions(
+    permissionsOfRoles([role(['edit'], ['/app/**'])]),
+    permissionsOfRoles([role(['read'], ['/app/x/**'])]),
+  );
   expect([both.at('read', '/app/x'), both.at('edit', '/app/x'), both.at('read', '/app/y')]).toEqual([
     true,
     false,

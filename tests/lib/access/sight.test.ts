@@ -1,46 +1,59 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { pathPattern } from '@/lib/access/path-pattern';
-import { grantedRights } from '@/lib/access/rights';
-import { bothOf, everything, nothing, reachOf } from '@/lib/access/roles';
-import { homeOf, sightOf } from '@/lib/access/sight';
+import { grantedPermissions } from '@/lib/access/rights';
+import { intersectPermissions, fullAccess, noAccess, permissionsOfRoles } from '@/lib/access/roles';
+import { homePathOf, visibilityOf } from '@/lib/access/sight';
 import { joinPath } from '@/lib/protocol/path';
 
 const reach = (...paths: readonly string[]) =>
-  reachOf([
-    { name: 'role', who: ['*'], clusters: null, paths: paths.map(pathPattern), can: grantedRights(['read']) },
+  permissionsOfRoles([
+    {
+      name: 'role',
+      who: ['*'],
+      clusters: null,
+      paths: paths.map(pathPattern),
+      can: grantedPermissions(['read']),
+    },
   ]);
-const sight = (...paths: readonly string[]) => sightOf(reach(...paths));
+const sight = (...paths: readonly string[]) => visibilityOf(reach(...paths));
 
 test('the way down is shown, and the siblings are not', () => {
   const orders = sight('/app/orders/**');
-  expect(['/', '/app', '/app/orders', '/app/orders/x'].map(orders.shows)).toEqual([true, true, true, true]);
-  expect(['/apple', '/app/order', '/app/orders2', '/other'].map(orders.shows)).toEqual(Array(4).fill(false));
+  expect(['/', '/app', '/app/orders', '/app/orders/x'].map(orders.showsName)).toEqual([
+    true,
+    true,
+    true,
+    true,
+  ]);
+  expect(['/apple', '/app/order', '/app/orders2', '/other'].map(orders.showsName)).toEqual(
+    Array(4).fill(false),
+  );
   expect(['/', '/app', '/app/orders'].map(orders.sees)).toEqual([false, false, true]);
-  expect(orders.among('/app', ['billing', 'orders', 'orders2'])).toEqual(['orders']);
+  expect(orders.visibleChildren('/app', ['billing', 'orders', 'orders2'])).toEqual(['orders']);
   const below = ['a', 'b'];
-  expect(orders.among('/app/orders', below)).toBe(below);
+  expect(orders.visibleChildren('/app/orders', below)).toBe(below);
 });
 
 test('a role for one znode shows none of its children', () => {
   const one = sight('/app');
-  expect([one.sees('/app'), one.seesBelow('/app'), one.shows('/app/x')]).toEqual([true, false, false]);
-  expect(one.among('/app', ['x'])).toEqual([]);
+  expect([one.sees('/app'), one.seesBelow('/app'), one.showsName('/app/x')]).toEqual([true, false, false]);
+  expect(one.visibleChildren('/app', ['x'])).toEqual([]);
 });
 
 test('a star shows the names that it stands for', () => {
   const configs = sight('/app/*/config/**');
   expect(configs.children('/app')).toBe(null);
   expect(configs.sees('/app/billing')).toBe(false);
-  expect(configs.among('/app/billing', ['config', 'keys'])).toEqual(['config']);
+  expect(configs.visibleChildren('/app/billing', ['config', 'keys'])).toEqual(['config']);
 });
 
 test('who sees one place begins there', () => {
-  expect(homeOf(sight('/app/orders/**'))).toBe('/app/orders');
-  expect(homeOf(sight('/app/orders/**', '/app/billing/**'))).toBe('/app');
-  expect(homeOf(sight('/app/*/config'))).toBe('/app');
-  expect(homeOf(sight('/app/**', '/other'))).toBe(null);
-  expect([homeOf(sightOf(everything)), homeOf(sightOf(nothing))]).toEqual([null, null]);
+  expect(homePathOf(sight('/app/orders/**'))).toBe('/app/orders');
+  expect(homePathOf(sight('/app/orders/**', '/app/billing/**'))).toBe('/app');
+  expect(homePathOf(sight('/app/*/config'))).toBe('/app');
+  expect(homePathOf(sight('/app/**', '/other'))).toBe(null);
+  expect([homePathOf(visibilityOf(fullAccess)), homePathOf(visibilityOf(noAccess))]).toEqual([null, null]);
 });
 
 const names = fc.constantFrom('a', 'b', 'ab', 'c');
@@ -59,11 +72,11 @@ test('whoever sees a znode finds it from the root, and a name is shown only if i
       const parts = at === '/' ? [] : at.slice(1).split('/');
       const isFound = parts.every((name, index) => {
         const parent = parts.slice(0, index).reduce(joinPath, '/');
-        return seen.among(parent, [name]).length === 1;
+        return seen.visibleChildren(parent, [name]).length === 1;
       });
       if (seen.sees(at)) expect(isFound).toBe(true);
-      expect(seen.shows(at)).toBe(seen.sees(at) || seen.leads(at));
-      if (seen.shows(at)) expect(isFound).toBe(true);
+      expect(seen.showsName(at)).toBe(seen.sees(at) || seen.leads(at));
+      if (seen.showsName(at)) expect(isFound).toBe(true);
     }),
   );
 });
@@ -71,9 +84,10 @@ test('whoever sees a znode finds it from the root, and a name is shown only if i
 test('a token shows no more than either its owner or its own paths', () => {
   fc.assert(
     fc.property(patterns, patterns, path, (owner, limits, at) => {
-      const both = sightOf(bothOf(reach(...owner), reach(...limits)));
-      if (both.shows(at)) expect(sight(...owner).shows(at) && sight(...limits).shows(at)).toBe(true);
-      if (both.sees(at)) expect(both.shows(at)).toBe(true);
+      const both = visibilityOf(intersectPermissions(reach(...owner), reach(...limits)));
+      if (both.showsName(at))
+        expect(sight(...owner).showsName(at) && sight(...limits).showsName(at)).toBe(true);
+      if (both.sees(at)) expect(both.showsName(at)).toBe(true);
     }),
   );
 });

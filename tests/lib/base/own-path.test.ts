@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { ownPath } from '@/lib/base/own-path';
+import { safeRedirectPath } from '@/lib/base/own-path';
 
 test.each(['/', '/c/orders/tree?path=%2Fapp&x=//y', '/c/a/overview#b', '/account/rights', '/logged-in'])(
   'after a login the console may lead to %s',
-  (path) => expect(ownPath(path)).toBe(path),
+  (path) => expect(safeRedirectPath(path)).toBe(path),
 );
 
 test.each([
@@ -19,4 +19,4 @@ test.each([
     null,
     undefined,
   ],
-])('instead of %j it leads home', (path) => expect(ownPath(path)).toBe('/'));
+])('instead of %j it leads home', (path) => expect(safeRedirectPath(path)).toBe('/'));

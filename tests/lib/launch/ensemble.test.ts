@@ -2,8 +2,8 @@ import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from '
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { ensembleMembers } from '@/lib/config/bundled';
-import { StartFault } from '@/lib/launch/fault';
-import { carrySingleData, refuseEnsembleData } from '@/lib/launch/upgrade-data';
+import { StartupError } from '@/lib/launch/fault';
+import { migrateStandaloneData, refuseEnsembleData } from '@/lib/launch/upgrade-data';
 import { memberZooCfg, zooCfg } from '@/lib/launch/zoo-cfg';
 import { removeDir, tempDir } from '../../support/temp';
 
@@ -82,7 +82,7 @@ describe("a standalone server's data", () => {
     write(path.join(single(), 'log.1'), 'transactions');
     write(path.join(single(), 'zoodeck.lock'), '{}');
   }
-  const carry = () => carrySingleData(data, members, (line) => told.push(line));
+  const carry = () => migrateStandaloneData(data, members, (line) => told.push(line));
   function expectCarried(): void {
     for (const { name } of members) {
       expect(readFileSync(inside(name, 'version-2', 'log.1'), 'utf8')).toBe('transactions');
@@ -136,6 +136,6 @@ describe("a standalone server's data", () => {
     expect(() => refuseEnsembleData(data, members)).not.toThrow();
     giveSingleData();
     await carry();
-    expect(() => refuseEnsembleData(data, members)).toThrow(StartFault);
+    expect(() => refuseEnsembleData(data, members)).toThrow(StartupError);
   });
 });

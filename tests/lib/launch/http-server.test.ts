@@ -1,7 +1,7 @@
 import type { RequestListener } from 'node:http';
 import { connect, type AddressInfo, type Socket } from 'node:net';
 import { afterEach, expect, test, vi } from 'vitest';
-import { createHttpServer, keptIdleMs, type HttpServer } from '@/lib/launch/http-server';
+import { createHttpServer, httpIdleTimeoutMs, type HttpServer } from '@/lib/launch/http-server';
 import { stalledMs } from '@/lib/launch/stalled-uploads';
 
 const opened: { server: HttpServer; sockets: Socket[] }[] = [];
@@ -46,7 +46,7 @@ test('an idle connection is kept longer than the proxies in front keep theirs', 
   const { server, open } = await listening((_, response) => void response.end('done'));
   const socket = await open();
   socket.write('GET / HTTP/1.1\r\nHost: a\r\n\r\n');
-  expect(await answerOn(socket)).toContain(`\r\nKeep-Alive: timeout=${keptIdleMs / 1000}\r\n`);
+  expect(await answerOn(socket)).toContain(`\r\nKeep-Alive: timeout=${httpIdleTimeoutMs / 1000}\r\n`);
   // nginx and AWS 60 s, Traefik 90 s, Google 600 s, Cloudflare 900 s, Envoy 3600 s.
   const { keepAliveTimeout, headersTimeout } = server.server;
   expect(Math.min(keepAliveTimeout, headersTimeout)).toBeGreaterThan(3_600_000);

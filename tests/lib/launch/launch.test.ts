@@ -2,12 +2,12 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer, type AddressInfo } from 'node:net';
 import { afterEach, describe, expect, test } from 'vitest';
-import { holdDataFolder } from '@/lib/launch/data-folder';
-import { StartFault } from '@/lib/launch/fault';
+import { lockDataFolder } from '@/lib/launch/data-folder';
+import { StartupError } from '@/lib/launch/fault';
 import { contentSecurityPolicy, newNonce } from '@/lib/launch/headers';
 import { readable } from '@/lib/launch/log';
 import { nodeFault, oldestNode } from '@/lib/launch/node-version.mjs';
-import { listenFault, requireFreePorts } from '@/lib/launch/ports';
+import { describeListenError, requireFreePorts } from '@/lib/launch/ports';
 import { zooCfg } from '@/lib/launch/zoo-cfg';
 import { ensemblePorts, freePort } from '../../support/ports';
 import { removeDir, tempDir } from '../../support/temp';
@@ -47,8 +47,8 @@ describe('the version of Node', () => {
 });
 
 test('a port that Windows reserves is not a question of rights', () => {
-  expect(listenFault('127.0.0.1', 80, 'EACCES', 'linux')).toContain('needs privileges');
-  expect(listenFault('127.0.0.1', 3000, 'EACCES', 'win32')).toContain('is reserved. `netsh ');
+  expect(describeListenError('127.0.0.1', 80, 'EACCES', 'linux')).toContain('needs privileges');
+  expect(describeListenError('127.0.0.1', 3000, 'EACCES', 'win32')).toContain('is reserved. `netsh ');
 });
 
 test('the policy lets only scripts with this request’s nonce run, and no two requests share one', () => {
@@ -101,18 +101,18 @@ describe('before anything starts', () => {
   test('a data folder has one holder at a time; the next is told who', async () => {
     const folder = await tempDir('hold');
     cleanups.push(() => removeDir(folder));
-    const release = holdDataFolder(folder);
-    expect(() => holdDataFolder(folder)).toThrow(StartFault);
-    expect(() => holdDataFolder(folder)).toThrow(`in use by another Zoodeck (process ${process.pid})`);
+    const release = lockDataFolder(folder);
+    expect(() => lockDataFolder(folder)).toThrow(StartupError);
+    expect(() => lockDataFolder(folder)).toThrow(`in use by another Zoodeck (process ${process.pid})`);
     release();
-    holdDataFolder(folder)();
+    lockDataFolder(folder)();
   });
 
   test('a data folder that cannot be made is one line', async () => {
     const folder = await tempDir('hold');
     cleanups.push(() => removeDir(folder));
     writeFileSync(`${folder}/file`, '');
-    expect(() => holdDataFolder(`${folder}/file`)).toThrow(
+    expect(() => lockDataFolder(`${folder}/file`)).toThrow(
       `The data folder ${folder}/file cannot be used (ENOTDIR).`,
     );
   });
@@ -121,7 +121,7 @@ describe('before anything starts', () => {
     const folder = await tempDir('hold');
     cleanups.push(() => removeDir(folder));
     mkdirSync(`${folder}/console/hold.db`, { recursive: true });
-    expect(() => holdDataFolder(folder)).toThrow(
+    expect(() => lockDataFolder(folder)).toThrow(
       /^The data folder \S+ cannot be used \(\S+hold\.db cannot be opened for writing\)\.$/,
     );
   });

@@ -5,8 +5,8 @@ import { describe, expect, test } from 'vitest';
 import { parseBasePath } from '@/lib/config/base-path';
 import { remoteAddressHeader, trustedProxyHeader } from '@/lib/config/host';
 import { builtBasePath } from '@/lib/launch/built-base-path.mjs';
-import { settleForwarded, trustedAddresses, withoutPrefix } from '@/lib/launch/forwarded';
-import { encodingOf, rewriteAnswer, withPrefix } from '@/lib/launch/rewrite';
+import { applyForwardedHeaders, trustedAddresses, withoutPrefix } from '@/lib/launch/forwarded';
+import { encodingOf, rewriteResponse, withPrefix } from '@/lib/launch/rewrite';
 
 describe('a sub-path', () => {
   test('is segments after slashes; a slash at the end does not matter', () => {
@@ -56,7 +56,7 @@ describe('what a proxy says', () => {
   test('is believed from a trusted address: the first prefix and host, the last address that is no proxy', () => {
     for (const address of ['10.2.3.4', '::ffff:10.2.3.4', '::1', '192.168.1.1']) {
       const request = asked(address, said);
-      expect(settleForwarded(request, trusts, '/configured')).toEqual({
+      expect(applyForwardedHeaders(request, trusts, '/configured')).toEqual({
         prefix: '/zk',
         innerHosts: ['middle', 'inner'],
       });
@@ -74,7 +74,7 @@ describe('what a proxy says', () => {
       [remoteAddressHeader]: '6.6.6.6',
       [trustedProxyHeader]: '1',
     });
-    expect(settleForwarded(request, trusts, '/configured')).toEqual({
+    expect(applyForwardedHeaders(request, trusts, '/configured')).toEqual({
       prefix: '/configured',
       innerHosts: [],
     });
@@ -82,7 +82,7 @@ describe('what a proxy says', () => {
   });
 
   test('a prefix that is none is refused', () => {
-    expect(() => settleForwarded(asked('::1', { 'x-forwarded-prefix': '//evil' }), trusts, '')).toThrow(
+    expect(() => applyForwardedHeaders(asked('::1', { 'x-forwarded-prefix': '//evil' }), trusts, '')).toThrow(
       RangeError,
     );
   });
@@ -97,7 +97,7 @@ describe('what a proxy says', () => {
     ['', '::1'],
   ])('the client behind "%s" is %s', (hops, client) => {
     const request = asked('::1', { 'x-forwarded-for': hops });
-    settleForwarded(request, trusts, '');
+    applyForwardedHeaders(request, trusts, '');
     expect(request.headers[remoteAddressHeader]).toBe(client);
   });
 
@@ -112,7 +112,7 @@ describe('what a proxy says', () => {
     ['x', '::1'],
   ])('the client in the header Forwarded: %s is %s', (forwarded, client) => {
     const request = asked('::1', { forwarded });
-    settleForwarded(request, trusts, '');
+    applyForwardedHeaders(request, trusts, '');
     expect(request.headers[remoteAddressHeader]).toBe(client);
     expect(request.headers.host).toBe(forwarded.includes('host=') ? 'outer' : 'inner');
     expect(request.headers.forwarded).toBeUndefined();
@@ -120,7 +120,7 @@ describe('what a proxy says', () => {
 
   test('X-Forwarded headers come before Forwarded, which the client may have sent', () => {
     const request = asked('::1', { forwarded: 'for=6.6.6.6;host=evil', 'x-forwarded-for': '9.9.9.9' });
-    settleForwarded(request, trusts, '');
+    applyForwardedHeaders(request, trusts, '');
     expect(request.headers).toEqual({
       host: 'inner',
       [remoteAddressHeader]: '9.9.9.9',
@@ -136,7 +136,7 @@ describe('an answer', () => {
     options: { prefix?: string; accept?: string; method?: string } = {},
   ): Promise<{ status: number; headers: IncomingMessage['headers']; body: Buffer }> {
     const server = createServer((request, response) => {
-      rewriteAnswer(response, options.prefix ?? '/zk', encodingOf(request.headers['accept-encoding']));
+      rewriteResponse(response, options.prefix ?? '/zk', encodingOf(request.headers['accept-encoding']));
       answer(response);
     });
     await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));

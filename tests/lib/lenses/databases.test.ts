@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { hasPath, pathPattern } from '@/lib/access/path-pattern';
+import { patternMatchesPath, pathPattern } from '@/lib/access/path-pattern';
 import {
   factsOf,
   findingOf,
@@ -13,7 +13,7 @@ import {
 import { hbaseValue, proto } from '../../support/lens-trees/proto';
 
 const warningAt = (seen: Seen, path: string) =>
-  seen.warnings.find((warning) => hasPath(pathPattern(warning.at), path));
+  seen.warnings.find((warning) => patternMatchesPath(pathPattern(warning.at), path));
 
 describe('Patroni', () => {
   // patroni/ha.py (touch_member), as Patroni 3.0.2 writes it.

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { hasPath, pathPattern } from '@/lib/access/path-pattern';
+import { patternMatchesPath, pathPattern } from '@/lib/access/path-pattern';
 import {
   below,
   factsOf,
@@ -116,7 +116,8 @@ test('after the move to KRaft, nothing here is a fault any more', async () => {
 
 test('says what the deletion of a broker or a topic does', async () => {
   const seen = await onlySeen(kafkaOf([1, 2, 3], [orders()]));
-  const at = (path: string) => seen.warnings.find((warning) => hasPath(pathPattern(warning.at), path));
+  const at = (path: string) =>
+    seen.warnings.find((warning) => patternMatchesPath(pathPattern(warning.at), path));
   expect(at('/brokers/ids/1')?.text.en).toContain('Broker 1 is running');
   expect(at('/brokers/topics/orders')?.command?.line).toBe(
     'kafka-topics.sh --bootstrap-server kafka1:9093 --delete --topic orders',

@@ -2,14 +2,14 @@ import { QueryObserver } from '@tanstack/react-query';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { ApiError, type ApiErrorCode } from '@/lib/api/errors';
 import { newQueryClient } from '@/lib/queries/client';
-import { ReadAgain } from '@/lib/queries/read-again';
+import { ReconnectRefetcher } from '@/lib/queries/read-again';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
 function page() {
   const client = newQueryClient();
-  const readAgain = new ReadAgain(client, 'one');
+  const readAgain = new ReconnectRefetcher(client, 'one');
   const end = readAgain.start();
   /** A query on screen, which fails with the code while there is one. */
   const shown = (cluster: string, code: ApiErrorCode) => {

@@ -7,7 +7,7 @@ import { DynamicConfigStore } from '@/server/config/dynamic-config';
 import { loadConfig } from '@/server/config/load';
 import { parseQuorumText } from '@/server/quorum/quorum-config';
 import { locateServer } from '@/server/tools/server-process';
-import { dataPlace } from '@/server/tools/data/places';
+import { dataLocationOf } from '@/server/tools/data/places';
 
 /** A zoo.cfg in UTF-8 whose dataDir has letters beyond ASCII: Apache's server reads the name as ISO-8859-1. */
 
@@ -43,13 +43,13 @@ test('data of Apache’s server is found by the server and its tools', () => {
     `dataDir=${named()}: the data is in ${ofJava()}, as Apache's server reads that name.`,
   ]);
   expect(locateServer(file, {}).dataDir).toBe(ofJava());
-  expect(dataPlace(file).dataDir).toBe(ofJava());
+  expect(dataLocationOf(file).dataDir).toBe(ofJava());
 });
 
 test('where both folders hold data, the server and its tools name both and use none', () => {
   for (const folder of [named(), ofJava()]) put(folder, 'version-2/log.1');
   expect(() => loadConfig([file], {})).toThrow(`dataDir=${named()}: ${ofJava()} holds data as well`);
-  expect(() => dataPlace(file)).toThrow(`Both ${named()} and ${ofJava()} hold data`);
+  expect(() => dataLocationOf(file)).toThrow(`Both ${named()} and ${ofJava()} hold data`);
 });
 
 test('a name in escapes is the same for every server', () => {
@@ -64,5 +64,5 @@ test('a zoo.cfg that a reconfig rewrites goes on naming the folder with the data
   const config = parseQuorumText('server.1=127.0.0.1:1:2:participant;127.0.0.1:3\nversion=100000001');
   new DynamicConfigStore(file, 1, null).commit(config);
   expect(fs.readFileSync(file, 'latin1')).toContain(`dataDir=${escapeProperty(ofJava())}\n`);
-  expect(dataPlace(file).dataDir).toBe(ofJava());
+  expect(dataLocationOf(file).dataDir).toBe(ofJava());
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Faults } from '@/server/config/faults';
+import { ConfigErrors } from '@/server/config/faults';
 import { makeQuorumTls, securityDefaults } from '@/server/config/security-keys';
 import { tlsDefaults } from '@/server/config/tls-keys';
 
@@ -18,7 +18,7 @@ test.each([
 ])(
   'fips-mode=%s and ssl.quorum.hostnameVerification=%s: names are checked: %s',
   (fipsMode, hostnameVerification, isChecked, warning) => {
-    const faults = new Faults();
+    const faults = new ConfigErrors();
     const stores = { ...tlsDefaults(), keyStore: store, trustStore: store };
     const tls = makeQuorumTls(
       { ...securityDefaults(), sslQuorum: true, fipsMode },

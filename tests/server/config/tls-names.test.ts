@@ -1,6 +1,6 @@
 import { getCiphers } from 'node:tls';
 import { expect, test } from 'vitest';
-import { Faults } from '@/server/config/faults';
+import { ConfigErrors } from '@/server/config/faults';
 import { tlsCiphers, tlsVersions, versionsWithSuites } from '@/server/config/tls-names';
 
 /** Java's names in zoo.cfg, OpenSSL's names in Node. */
@@ -16,13 +16,13 @@ test.each([
   ['ssl.', 'TLS', null, both],
   ['ssl.', null, 'TLSv1.3', ['TLSv1.3']],
 ] as const)('%sprotocol=%s with enabledProtocols=%s speaks %j', (prefix, protocol, enabled, spoken) => {
-  const faults = new Faults();
+  const faults = new ConfigErrors();
   expect(tlsVersions(prefix, protocol, enabled, faults)).toEqual(spoken);
   expect([...faults.list, ...faults.warnings]).toEqual([]);
 });
 
 test('ssl.protocol is no limit for clients, and says so', () => {
-  const faults = new Faults();
+  const faults = new ConfigErrors();
   expect(tlsVersions('ssl.', 'TLSv1.2', null, faults)).toEqual(both);
   expect(faults.warnings).toEqual([
     'ssl.protocol=TLSv1.2 does not prevent clients from using TLSv1.3; ssl.enabledProtocols=TLSv1.2 does.',
@@ -30,7 +30,7 @@ test('ssl.protocol is no limit for clients, and says so', () => {
 });
 
 test('a version that is too old is left out with a warning, and refused where it is the only one', () => {
-  const faults = new Faults();
+  const faults = new ConfigErrors();
   expect(tlsVersions('ssl.quorum.', null, 'TLSv1.2,TLSv1.1', faults)).toEqual(['TLSv1.2']);
   expect(faults.warnings).toEqual([
     'ssl.quorum.enabledProtocols=TLSv1.2,TLSv1.1: TLSv1.1 is not supported; TLSv1.2 is.',
@@ -49,7 +49,7 @@ test("every suite of Apache's own list has a name here", () => {
     'TLS_RSA_WITH_AES_256_CBC_SHA',
     'TLS_AES_256_GCM_SHA384',
   ];
-  const faults = new Faults();
+  const faults = new ConfigErrors();
   const spoken = tlsCiphers('ssl.', [...names, ...others].join(','), faults);
   expect(faults.list).toEqual([]);
   expect(spoken).toContain('ECDHE-RSA-AES128-GCM-SHA256');
@@ -58,7 +58,7 @@ test("every suite of Apache's own list has a name here", () => {
 });
 
 test('an unknown suite is a fault', () => {
-  const faults = new Faults();
+  const faults = new ConfigErrors();
   tlsCiphers('ssl.quorum.', 'TLS_ROT13', faults);
   expect(faults.list).toEqual(["ssl.quorum.ciphersuites: TLS_ROT13 is not known to this server's TLS."]);
 });
@@ -69,13 +69,13 @@ test.each([
   [['TLS_AES_256_GCM_SHA384'], ['TLSv1.3']],
   [['TLS_AES_256_GCM_SHA384', 'AES256-SHA'], both],
 ] as const)('with the suites %j these versions are spoken: %j', (ciphers, spoken) => {
-  const faults = new Faults();
+  const faults = new ConfigErrors();
   expect(versionsWithSuites('ssl.', ['TLSv1.2', 'TLSv1.3'], ciphers, faults)).toEqual(spoken);
   expect(faults.list).toEqual([]);
 });
 
 test('suites of another version than the only one that is enabled are a fault', () => {
-  const faults = new Faults();
+  const faults = new ConfigErrors();
   versionsWithSuites('ssl.', ['TLSv1.3'], ['AES256-SHA'], faults);
   expect(faults.list).toEqual(['ssl.ciphersuites: none of these suites belongs to TLSv1.3.']);
 });

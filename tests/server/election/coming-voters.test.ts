@@ -24,7 +24,7 @@ function comingVoter() {
       newerConfig: () => false,
     },
   );
-  election.look({ isVoter: false, lastLogged: 2n, currentEpoch: 1 });
+  election.lookForLeader({ isVoter: false, lastLogged: 2n, currentEpoch: 1 });
   return { election, elected, due };
 }
 

@@ -53,7 +53,7 @@ test('a voter that cannot be reached does not keep the others from hearing a vot
     },
     { config, lastSeen: null, elected: () => {}, newerConfig: () => false },
   );
-  election.look({ isVoter: true, lastLogged: 0x100000045n, currentEpoch: 1 });
+  election.lookForLeader({ isVoter: true, lastLogged: 0x100000045n, currentEpoch: 1 });
   try {
     await until('the vote is repeated', () => Promise.resolve(heard.length >= 4 || undefined));
     expect(new Set(heard.map(({ leader, state }) => `${state} ${leader}`))).toEqual(new Set(['LOOKING 2']));

@@ -19,7 +19,7 @@ function memberOf(serverId: ServerId, members: string) {
     },
     { config: configOf(members), lastSeen: null, elected() {}, newerConfig: () => false },
   );
-  election.look({ isVoter: true, lastLogged: 0n, currentEpoch: 0 });
+  election.lookForLeader({ isVoter: true, lastLogged: 0n, currentEpoch: 0 });
   return { election, sent };
 }
 

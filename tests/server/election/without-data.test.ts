@@ -24,7 +24,7 @@ function voter(serverId: number, members: string, lastLogged: bigint) {
       newerConfig: () => false,
     },
   );
-  election.look({ isVoter: true, lastLogged, currentEpoch: lastLogged < 0n ? -1 : 0 });
+  election.lookForLeader({ isVoter: true, lastLogged, currentEpoch: lastLogged < 0n ? -1 : 0 });
   return { election, elected, hasDecision: () => due.length > 1 };
 }
 

@@ -18,9 +18,9 @@ function framesOf(chunks: readonly Buffer[]): { frames: string[]; fault: string 
   for (const chunk of chunks) {
     reader.push(chunk);
     while (reader.next()) frames.push(reader.bytes.toString('hex', reader.start, reader.end));
-    if (reader.fault !== null) break;
+    if (reader.errorMessage !== null) break;
   }
-  return { frames, fault: reader.fault };
+  return { frames, fault: reader.errorMessage };
 }
 
 const payloads = [

@@ -1,6 +1,6 @@
 import { JuteReader } from '@/lib/jute/reader';
 import { JuteWriter } from '@/lib/jute/writer';
-import { openAcl, type AskedAcl } from '@/lib/protocol/data';
+import { openAcl, type RequestedAcl } from '@/lib/protocol/data';
 import type { MultiOp } from '@/lib/protocol/multi';
 import { writeMultiRequest } from '@/lib/protocol/multi';
 import { ops, type OpName } from '@/lib/protocol/ops';
@@ -151,7 +151,7 @@ export class TestClient implements ClientIo {
 
   create(
     path: string,
-    options: { data?: Buffer | null; acl?: readonly AskedAcl[]; flags?: number } = {},
+    options: { data?: Buffer | null; acl?: readonly RequestedAcl[]; flags?: number } = {},
   ): number {
     const { data = Buffer.from('x'), acl = openAcl, flags = 0 } = options;
     return this.send('create', proto.createRequest.encode({ path, data, acl: [...acl], flags }));

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { addressFaults } from '@/server/quorum/addresses';
+import { addressConflicts } from '@/server/quorum/addresses';
 import type { QuorumConfig } from '@/server/quorum/contract';
 import {
   isHierarchical,
@@ -89,7 +89,7 @@ test('members may have the same client address where each means its own machine'
 
 function faultsOf(lines: string): readonly string[] {
   try {
-    return addressFaults(parse(lines));
+    return addressConflicts(parse(lines));
   } catch (error) {
     if (error instanceof QuorumConfigError) return error.faults;
     throw error;

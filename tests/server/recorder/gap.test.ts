@@ -6,7 +6,7 @@ import { JuteWriter } from '@/lib/jute/writer';
 import { HistoryReader } from '@/lib/data/history/reader';
 import { HistoryWriter } from '@/lib/data/history/writer';
 import type { Database } from '@/server/processors/database';
-import { Notes } from '@/server/recorder/notes';
+import { TxnApplier } from '@/server/recorder/notes';
 import { OldTree } from '@/server/recorder/old-tree';
 import { removeDir, tempDir } from '../../support/temp';
 import { create, multi, newDatabase, payload, remove, set, startMs, told, txn, type TxnFacts } from './stage';
@@ -32,11 +32,11 @@ class Stage {
   nowMs = startMs + 3;
   readonly database = newDatabase();
   readonly writer: HistoryWriter;
-  readonly notes: Notes;
+  readonly notes: TxnApplier;
 
   constructor(readonly home: string) {
     this.writer = new HistoryWriter(path.join(home, 'changes'), { days: 9, bytes: 1e9 }, () => startMs);
-    this.notes = new Notes({
+    this.notes = new TxnApplier({
       database: this.database,
       writer: this.writer,
       oldTree: new OldTree(path.join(home, 'before')),

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { currentMs, Lag } from '@/server/recorder/lag';
+import { upToDateLagMsMax, LeaderLag } from '@/server/recorder/lag';
 
 /** The decisions to stay or to leave, over a simulated link. Each step is 100 ms, and the recorder ticks once a second. */
 
@@ -12,7 +12,7 @@ interface Link {
 }
 
 function follow({ writes, carries, isStalled = () => false }: Link, seconds: number) {
-  const lag = new Lag(0);
+  const lag = new LeaderLag(0);
   lag.synced();
   const answersAt: number[] = [];
   let [queued, delivered, longestQueueSeconds, longestUnnoticedSeconds] = [0, 0, 0, 0];
@@ -24,7 +24,7 @@ function follow({ writes, carries, isStalled = () => false }: Link, seconds: num
     delivered += bytes;
     if (bytes > 0) lag.heard(bytes, nowMs);
     for (; answersAt.length > 0 && answersAt[0]! <= delivered && bytes > 0; answersAt.shift()) lag.answered();
-    if (lag.behindMs(nowMs) <= currentMs)
+    if (lag.behindMs(nowMs) <= upToDateLagMsMax)
       longestUnnoticedSeconds = Math.max(longestUnnoticedSeconds, (queued - delivered) / writes);
     if (nowMs % 1000 !== 0) continue;
     if (lag.excess !== null) return { hasLeft: true, longestQueueSeconds, longestUnnoticedSeconds };
@@ -55,7 +55,7 @@ test.each<[string, Omit<Link, 'writes'>]>([
 });
 
 test('a silent leader gets one probe, and the recorder does not count as up to date', () => {
-  const lag = new Lag(0);
+  const lag = new LeaderLag(0);
   lag.synced();
   expect([1000, 2000, 3000].map((nowMs) => lag.takeProbe(nowMs))).toEqual([true, false, false]);
   expect(lag.behindMs(6000)).toBe(5000);
@@ -74,7 +74,7 @@ test.each([
   { name: 'slow, without reports', speed: 300e3, perSecond: null, proposalBytes: null, leftAt: 121 },
   { name: 'fast, with large writes', speed: 20e6, perSecond: 75, proposalBytes: 20_000, leftAt: null },
 ])('a sync of ten minutes that is $name', ({ speed, perSecond, proposalBytes, leftAt }) => {
-  const lag = new Lag(0);
+  const lag = new LeaderLag(0);
   const seconds = Array.from({ length: 600 }, (_, index) => index + 1);
   const found = seconds.find((second) => {
     lag.heard(speed, second * 1000);
@@ -85,7 +85,7 @@ test.each([
 });
 
 test('a new epoch does not count as billions of writes', () => {
-  const lag = new Lag(0);
+  const lag = new LeaderLag(0);
   for (let second = 1; second <= 30; second += 1) {
     lag.heard(1000, second * 1000);
     lag.observe({ zxid: BigInt(second) << 32n, proposalBytes: 100 });

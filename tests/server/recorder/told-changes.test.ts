@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { openAcl } from '@/lib/protocol/data';
-import type { ChangeDraft, Image } from '@/lib/data/history/changes';
+import type { ChangeDraft, ZnodeImage } from '@/lib/data/history/changes';
 import type { FromRecorder } from '@/lib/data/history/recorder-messages';
-import { packStat, ToldChanges } from '@/server/recorder/told-changes';
+import { packStat, ChangeReporter } from '@/server/recorder/told-changes';
 import { until } from '../../support/wait';
 
 /** What a recorder tells at once of the znodes that somebody looks at. */
 
-const image = (zxid: bigint, isOpen = true): Image => ({
+const image = (zxid: bigint, isOpen = true): ZnodeImage => ({
   data: null,
   acl: isOpen ? openAcl : [{ perms: 31, scheme: 'digest', id: 'bob:x' }],
   stat: {
@@ -23,7 +23,7 @@ const change = (kind: ChangeDraft['kind'], path: string, zxid: bigint, isOpen = 
 
 async function toldOf(changes: readonly ChangeDraft[], nodes: string[], subtrees: string[]) {
   const heard: FromRecorder[] = [];
-  const told = new ToldChanges(
+  const told = new ChangeReporter(
     () => image(99n),
     (message) => void heard.push(message),
   );

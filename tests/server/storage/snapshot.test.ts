@@ -4,7 +4,7 @@ import { gunzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import type { JuteWriter } from '@/lib/jute/writer';
 import { listSnapshots } from '@/server/storage/files';
-import { looksWhole, purge } from '@/server/storage/purge';
+import { looksComplete, purge } from '@/server/storage/purge';
 import { readSnapshot, SnapshotDamage } from '@/server/storage/snapshot-reader';
 import { SnapshotTrigger } from '@/server/storage/snapshot-trigger';
 import { writeSnapshot } from '@/server/storage/snapshot-writer';
@@ -170,7 +170,7 @@ test.each(['gz', 'snappy'] as const)(
     const bytes = fs.readFileSync(file);
     expect(bytes.length).toBeLessThan(20_000);
     const kept = listSnapshots(snapDir);
-    expect(kept.map((file) => looksWhole(file))).toEqual([true]);
+    expect(kept.map((file) => looksComplete(file))).toEqual([true]);
     for (let length = 0; length < bytes.length - 60; length += 397) {
       fs.writeFileSync(file, bytes.subarray(0, length));
       await expect(load(file), `${length} bytes`).rejects.toBeInstanceOf(SnapshotDamage);

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { expect, test } from 'vitest';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { KeeperError } from '@/lib/protocol/errors';
-import { dataValue, shown, type Answer } from '@/server/tools/cli/answer';
+import { dataValue, formatCliResult, type CliResult } from '@/server/tools/cli/answer';
 import { clientTls } from '@/server/tools/cli/client-tls';
 import { commands } from '@/lib/shell/grammar';
 import { historyFile, historyMax, loadHistory, saveHistory } from '@/server/tools/cli/history';
@@ -114,21 +114,21 @@ test('help lists every command', () => {
 });
 
 test('answers are shown as text, as a table, or as one line of JSON', () => {
-  const answer: Answer = {
+  const answer: CliResult = {
     text: 'as Apache has it',
     value: [
       { scheme: 'world', id: 'anyone', perms: 31 },
       { scheme: 'ip', id: '127.0.0.1', perms: 1 },
     ],
   };
-  expect(shown(answer, 'text')).toBe('as Apache has it');
-  expect(shown(answer, 'table')).toBe(
+  expect(formatCliResult(answer, 'text')).toBe('as Apache has it');
+  expect(formatCliResult(answer, 'table')).toBe(
     'scheme  id         perms\nworld   anyone     31\nip      127.0.0.1  1',
   );
-  expect(shown(answer, 'json')).toBe(JSON.stringify(answer.value));
-  expect(shown({ text: 'x', value: { a: 1, longer: null } }, 'table')).toBe('a       1\nlonger');
-  expect(shown({ text: 'x', value: ['/a', '/b'] }, 'table')).toBe('/a\n/b');
-  expect(shown({ text: null, value: null }, 'json')).toBeNull();
+  expect(formatCliResult(answer, 'json')).toBe(JSON.stringify(answer.value));
+  expect(formatCliResult({ text: 'x', value: { a: 1, longer: null } }, 'table')).toBe('a       1\nlonger');
+  expect(formatCliResult({ text: 'x', value: ['/a', '/b'] }, 'table')).toBe('/a\n/b');
+  expect(formatCliResult({ text: null, value: null }, 'json')).toBeNull();
   expect(dataValue(Buffer.from([0xff, 0]))).toEqual({ dataBase64: '/wA=' });
 });
 

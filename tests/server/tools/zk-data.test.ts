@@ -6,7 +6,7 @@ import { openAcl, type Acl } from '@/lib/protocol/data';
 import { fileHeaderBytes } from '@/lib/protocol/txn';
 import { printLog } from '@/server/tools/data/log-print';
 import { LineOutput } from '@/server/tools/data/output';
-import { dataPlace, logFiles, snapshotFile } from '@/server/tools/data/places';
+import { dataLocationOf, logFiles, snapshotFile } from '@/server/tools/data/places';
 import { runCompare } from '@/server/tools/data/run-compare';
 import { runPurge } from '@/server/tools/data/run-purge';
 import { printSnapshot } from '@/server/tools/data/snapshot-print';
@@ -83,14 +83,14 @@ async function printed(work: (out: LineOutput) => unknown): Promise<string[]> {
 
 async function verified(folder: string, checksumsOnly = false) {
   const findings: string[] = [];
-  const whole = await verify(dataPlace(folder), checksumsOnly, ({ level, message }) =>
+  const whole = await verify(dataLocationOf(folder), checksumsOnly, ({ level, message }) =>
     findings.push(`${level}: ${message}`),
   );
   return { ...whole, findings };
 }
 
 const filesOf = (folder: string, kind: 'log' | 'snapshot'): string[] => {
-  const place = dataPlace(folder);
+  const place = dataLocationOf(folder);
   return (
     kind === 'log'
       ? logFiles(folder)
@@ -398,10 +398,10 @@ test('purging counts only readable snapshots, keeps the logs they need, and a st
   damage(snapshots.at(-1)!, (bytes) => bytes.fill(bytes[300]! ^ 1, 300, 301));
   const complaints: string[] = [];
   const complain = (text: string) => complaints.push(text);
-  const dry = await printed((out) => runPurge(dataPlace(folder), 3, true, out, complain));
+  const dry = await printed((out) => runPurge(dataLocationOf(folder), 3, true, out, complain));
   expect(dry.length).toBeGreaterThan(1);
   expect(filesOf(folder, 'snapshot')).toEqual(snapshots);
-  const removed = await printed((out) => runPurge(dataPlace(folder), 3, false, out, complain));
+  const removed = await printed((out) => runPurge(dataLocationOf(folder), 3, false, out, complain));
   expect(removed).toEqual(dry.map((line) => line.replace('Would remove', 'Removing')));
   expect(filesOf(folder, 'snapshot')).toEqual(snapshots.slice(-4));
   expect(complaints[0]).toMatch(/snapshot\.\w+ is damaged: .*; it does not count as one that is kept\.$/);
@@ -410,7 +410,7 @@ test('purging counts only readable snapshots, keeps the logs they need, and a st
   const [before, server] = [await verified(source), await startInProcess(folder)];
   expect(server.database.tree.digest.value).toBe(before.digest);
   await server.close();
-  expect(await printed((out) => runPurge(dataPlace(folder), 9, false, out, complain))).toEqual([
+  expect(await printed((out) => runPurge(dataLocationOf(folder), 9, false, out, complain))).toEqual([
     expect.stringMatching(/^Nothing is removed: .* holds \d readable snapshots, 9 are kept\.$/),
   ]);
 });
@@ -425,12 +425,12 @@ test('folders are named as a dataDir, its version-2, or through a zoo.cfg, with 
     dataDir: data,
   };
   fs.writeFileSync(path.join(root, 'zoo.cfg'), `dataDir=${data}\ndataLogDir=${logs}\n`);
-  expect(dataPlace(path.join(root, 'zoo.cfg'))).toEqual(apart);
-  expect(dataPlace(data, logs)).toEqual(apart);
-  expect(dataPlace(path.join(data, 'version-2'))).toEqual({ ...apart, logDir: apart.snapDir });
-  expect(() => dataPlace(path.join(root, 'none'))).toThrow('none does not exist.');
-  expect(() => dataPlace(root)).toThrow('is not a folder: name a dataDir');
+  expect(dataLocationOf(path.join(root, 'zoo.cfg'))).toEqual(apart);
+  expect(dataLocationOf(data, logs)).toEqual(apart);
+  expect(dataLocationOf(path.join(data, 'version-2'))).toEqual({ ...apart, logDir: apart.snapDir });
+  expect(() => dataLocationOf(path.join(root, 'none'))).toThrow('none does not exist.');
+  expect(() => dataLocationOf(root)).toThrow('is not a folder: name a dataDir');
   fs.writeFileSync(path.join(root, 'other'), 'x=1');
-  expect(() => dataPlace(path.join(root, 'other'))).toThrow('is not a zoo.cfg: it has no dataDir');
+  expect(() => dataLocationOf(path.join(root, 'other'))).toThrow('is not a zoo.cfg: it has no dataDir');
   expect(() => snapshotFile(data)).toThrow('holds no snapshot');
 });

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { openAcl } from '@/lib/protocol/data';
 import { formatSessionId } from '@/lib/protocol/session-id';
 import { printHistory } from '@/server/tools/data/history-print';
-import { dataPlace } from '@/server/tools/data/places';
+import { dataLocationOf } from '@/server/tools/data/places';
 import { connectTo } from '@/tests/support/connect';
 import { startInProcess } from '@/tests/support/in-process';
 import { Lines } from '@/tests/support/lines';
@@ -43,7 +43,9 @@ async function history(path: string, isJson: boolean): Promise<string[]> {
   const out = new Lines(1);
   const complaints: string[] = [];
   const options = { path, isJson, from: 0n, to: zxidMax };
-  expect(await printHistory(dataPlace(folder), options, out, (line) => complaints.push(line))).toBe(true);
+  expect(await printHistory(dataLocationOf(folder), options, out, (line) => complaints.push(line))).toBe(
+    true,
+  );
   expect(complaints).toEqual([]);
   return out.all;
 }

@@ -202,9 +202,9 @@ describe('ACLs', () => {
     const cache = new AclCache();
     expect(cache.retain([...openAcl])).toBe(openAclId);
     expect([cache.retain(mine), cache.retain([...mine]), cache.retain(read)]).toEqual([1, 1, 2]);
-    cache.give(1);
+    cache.release(1);
     expect(cache.entries()).toHaveLength(2);
-    cache.give(1);
+    cache.release(1);
     expect(cache.entries()).toEqual([{ aclId: 2n, acl: read }]);
     expect(cache.retain(mine)).toBe(3);
   });
@@ -213,7 +213,7 @@ describe('ACLs', () => {
     const cache = new AclCache();
     cache.restore(5, mine);
     cache.restore(9, read);
-    expect([cache.join(5), cache.join(openAclId)]).toEqual([5, openAclId]);
+    expect([cache.retainId(5), cache.retainId(openAclId)]).toEqual([5, openAclId]);
     cache.dropUnused();
     expect(cache.entries()).toEqual([{ aclId: 5n, acl: mine }]);
     expect(cache.retain(read)).toBe(10);
@@ -222,13 +222,13 @@ describe('ACLs', () => {
   test('that a snapshot names and does not hold allow nobody until they are set', () => {
     const cache = new AclCache();
     cache.restore(5, mine);
-    const unknown = [cache.join(7), cache.join(6), cache.join(3)];
+    const unknown = [cache.retainId(7), cache.retainId(6), cache.retainId(3)];
     expect(new Set(unknown).size).toBe(1);
     expect(cache.get(unknown[0]!)).toEqual([{ perms: 0, scheme: 'world', id: 'anyone' }]);
     expect(cache.unknownCount).toBe(3);
     // The same ACL, set by somebody, is a known one.
     expect(cache.retain(cache.get(unknown[0]!))).not.toBe(unknown[0]);
-    for (const aclId of unknown) cache.give(aclId);
+    for (const aclId of unknown) cache.release(aclId);
     expect(cache.unknownCount).toBe(0);
   });
 });

@@ -11,7 +11,7 @@ const JobDialog = dynamic(() => import('@/components/jobs/job-dialog').then((mod
   ssr: false,
 });
 
-interface Asking {
+interface PendingSync {
   readonly cluster: string;
   readonly request: JobRequest;
   readonly again: () => void;
@@ -20,25 +20,25 @@ interface Asking {
 /** The Compare page, with the job dialog that syncs differences. */
 export function CompareWithJobs({ cluster }: { readonly cluster: string }) {
   const clusters = useClusters().data?.clusters ?? [];
-  const [asking, setAsking] = useState<Asking | null>(null);
-  const target = clusters.find(({ id }) => id === asking?.cluster);
-  const close = (): void => setAsking(null);
+  const [pendingSync, setPendingSync] = useState<PendingSync | null>(null);
+  const target = clusters.find(({ id }) => id === pendingSync?.cluster);
+  const close = (): void => setPendingSync(null);
   return (
     <>
       <ComparePage
         cluster={cluster}
         valueChange={ValueChange}
-        onBring={(to, request, again) => setAsking({ cluster: to, request, again })}
+        onBring={(to, request, again) => setPendingSync({ cluster: to, request, again })}
       />
-      {asking !== null && target !== undefined && (
+      {pendingSync !== null && target !== undefined && (
         <JobDialog
           cluster={target}
-          request={asking.request}
+          request={pendingSync.request}
           valueChange={ValueChange}
           onClose={close}
           onDone={() => {
             close();
-            asking.again();
+            pendingSync.again();
           }}
         />
       )}

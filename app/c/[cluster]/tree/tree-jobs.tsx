@@ -23,7 +23,7 @@ import type { JobRequest, JobView } from '@/lib/api/jobs';
 import type { NodeResponse } from '@/lib/api/znodes';
 import { isSystem, parentPath } from '@/lib/protocol/path';
 import { useClusters } from '@/lib/queries/clusters';
-import { useStartExport, type ExportWish } from '@/lib/queries/exports';
+import { useStartExport, type ExportParams } from '@/lib/queries/exports';
 import { pagePaths } from '@/lib/queries/paths';
 import { dropUploadOf } from '@/lib/queries/uploads';
 import { nodeQuery } from '@/lib/queries/znodes';
@@ -51,14 +51,14 @@ const QuotaDialog = dynamic(
 );
 
 /** The open dialog for an action on one or more subtrees. */
-export type Asking =
+export type SubtreeDialog =
   | { readonly kind: 'job'; readonly cluster: string; readonly request: JobRequest }
   | { readonly kind: 'copy'; readonly paths: readonly string[] }
   | { readonly kind: 'acl'; readonly paths: readonly string[] }
   | { readonly kind: 'quota'; readonly path: string }
   | { readonly kind: 'import'; readonly path: string };
 
-export function deletionOf(cluster: string, paths: readonly string[]): Asking {
+export function deletionOf(cluster: string, paths: readonly string[]): SubtreeDialog {
   return { kind: 'job', cluster, request: { kind: 'deleteTree', paths: [...paths] } };
 }
 
@@ -66,8 +66,8 @@ export interface TreeJobsProps {
   readonly cluster: ClusterView;
   /** The znode that the page shows. */
   readonly path: string;
-  readonly asking: Asking | null;
-  readonly onAsk: (asking: Asking | null) => void;
+  readonly asking: SubtreeDialog | null;
+  readonly onAsk: (asking: SubtreeDialog | null) => void;
   readonly onDone: (request: JobRequest, view: JobView) => void;
 }
 
@@ -138,7 +138,7 @@ export function TreeJobs({ cluster, path, asking, onAsk, onDone }: TreeJobsProps
 }
 
 /** Returns a function that starts an export and shows a toast if it cannot start. */
-function useExportTo(cluster: string): (paths: readonly string[], format: ExportWish['format']) => void {
+function useExportTo(cluster: string): (paths: readonly string[], format: ExportParams['format']) => void {
   const t = useTranslations('transfer.exports');
   const toast = useToast();
   const { mutate } = useStartExport();
@@ -174,7 +174,7 @@ function useReadingActions(cluster: string, path: string): readonly Action[] {
 export function useJobActions(
   cluster: ClusterView,
   path: string,
-  onAsk: (asking: Asking) => void,
+  onAsk: (asking: SubtreeDialog) => void,
 ): (node: NodeResponse | undefined) => readonly Action[] {
   const t = useTranslations('jobs.menu');
   const transfer = useTranslations('transfer');
@@ -260,7 +260,7 @@ export function useJobActions(
 /** Returns the menu actions for the znodes that are selected in the tree. */
 export function useMarkedActions(
   cluster: ClusterView,
-  onAsk: (asking: Asking) => void,
+  onAsk: (asking: SubtreeDialog) => void,
 ): (paths: readonly string[]) => readonly Action[] {
   const t = useTranslations('tree.marks');
   const exportTo = useExportTo(cluster.id);

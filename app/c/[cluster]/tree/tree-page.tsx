@@ -10,7 +10,7 @@ import { NodePane, nodeTabs, type NodeTab } from '@/components/node/node-pane';
 import { useRefusal } from '@/components/node/use-refusal';
 import { useLeaveGuard, type LeaveGuard } from '@/components/node/use-leave-guard';
 import { PlacesButton } from '@/components/places/places-button';
-import { MomentBar, MomentButton } from '@/components/tree/moment-bar';
+import { PointInTimeBar, PointInTimeButton } from '@/components/tree/moment-bar';
 import { TreePane } from '@/components/tree/tree-pane';
 
 import { useExpanded } from '@/components/tree/use-expanded';
@@ -22,12 +22,12 @@ import type { ClusterView } from '@/lib/api/clusters';
 import type { JobRequest } from '@/lib/api/jobs';
 import { parentPath } from '@/lib/protocol/path';
 import { useCluster } from '@/lib/queries/clusters';
-import { MomentProvider, useMoment } from '@/lib/queries/moment';
+import { PointInTimeProvider, usePointInTime } from '@/lib/queries/moment';
 import { pagePaths } from '@/lib/queries/paths';
 import { usePlaces } from '@/lib/queries/places';
 import { useHome } from '@/lib/queries/rights';
 import { useInvalidateNode } from '@/lib/queries/znodes';
-import { deletionOf, useJobActions, useMarkedActions, TreeJobs, type Asking } from './tree-jobs';
+import { deletionOf, useJobActions, useMarkedActions, TreeJobs, type SubtreeDialog } from './tree-jobs';
 import { ValueChange } from '../value-change';
 import { useShownPath } from './use-shown-path';
 import type { TreeMenuActions } from '../../../../components/tree/row-menu';
@@ -35,17 +35,17 @@ import type { TreeMenuActions } from '../../../../components/tree/row-menu';
 /** Shows the tree, the znode and the live feed, now or at a past time. On a phone, tree and znode are separate views. */
 export function TreePage({ clusterId }: { readonly clusterId: string }) {
   const cluster = useCluster(clusterId);
-  const [at] = useTreeMoment();
+  const [at] = useTreePointInTime();
   if (cluster === undefined) return null;
   return (
-    <MomentProvider cluster={clusterId} at={at}>
+    <PointInTimeProvider cluster={clusterId} at={at}>
       <Panes cluster={cluster} />
-    </MomentProvider>
+    </PointInTimeProvider>
   );
 }
 
 /** The point in time at which the tree is shown, or null for the present. */
-const useTreeMoment = () => useQueryState('at', parseAsInteger.withOptions({ history: 'push' }));
+const useTreePointInTime = () => useQueryState('at', parseAsInteger.withOptions({ history: 'push' }));
 
 // Loaded on first use, because many visits do not need these.
 const AclTab = dynamic(() => import('@/components/acl/acl-tab').then((module) => module.AclTab), {
@@ -80,18 +80,19 @@ const replace = { history: 'replace', throttleMs: 200 } as const;
 
 function Panes({ cluster }: { readonly cluster: ClusterView }) {
   const t = useTranslations('tree');
-  const address = useTreeAddress();
-  const [moment] = useTreeMoment();
+  const address = useTreeUrlState();
+  const [moment] = useTreePointInTime();
   const { setPath } = address;
   const guard = useLeaveGuard();
   const start = useHome(cluster.id) ?? '/';
   const path = useShownPath(address.path ?? start, guard, (back) => void address.setPath(back));
   const isNew = useFirstVisit(cluster.id, start);
   // A znode with unsaved edits stays on screen.
-  const starting = address.path === null && moment === null && path === start && !isNew && !guard.isDirty();
+  const showsStartPane =
+    address.path === null && moment === null && path === start && !isNew && !guard.isDirty();
   const expansion = useExpanded(path, start);
   const [creating, setCreating] = useState<Creating | null>(null);
-  const [asking, setAsking] = useState<Asking | null>(null);
+  const [asking, setAsking] = useState<SubtreeDialog | null>(null);
   const remove = useCallback((at: string) => setAsking(deletionOf(cluster.id, [at])), [cluster.id]);
   const go = (to: string): void => {
     void setPath(to);
@@ -120,13 +121,13 @@ function Panes({ cluster }: { readonly cluster: ClusterView }) {
           >
             <TreePane
               cluster={cluster.id}
-              selected={starting ? '' : path}
+              selected={showsStartPane ? '' : path}
               expansion={expansion}
               filter={address.filter}
               onFilter={(next) => void address.setFilter(next === '' ? null : next)}
               onSelect={go}
               menu={menu}
-              onMarked={moment === null ? markedActions : nothingToDo}
+              onMarked={moment === null ? markedActions : noActions}
               tools={<TreeTools cluster={cluster.id} path={path} filter={address.filter} onGo={go} />}
             />
           </div>
@@ -134,7 +135,7 @@ function Panes({ cluster }: { readonly cluster: ClusterView }) {
             className={cx('flex min-h-0 min-w-0 grow flex-col', address.path === null && 'hidden md:flex')}
           >
             <div className="min-h-0 grow">
-              {starting ? (
+              {showsStartPane ? (
                 <StartPane cluster={cluster.id} onGo={go} />
               ) : (
                 <ChosenNode
@@ -169,20 +170,20 @@ function Panes({ cluster }: { readonly cluster: ClusterView }) {
 }
 
 /** A past tree is read-only. */
-const nothingToDo = () => [];
+const noActions = () => [];
 
 interface PastBarProps {
   readonly cluster: ClusterView;
   readonly path: string;
-  readonly onAsk: (asking: Asking) => void;
+  readonly onAsk: (asking: SubtreeDialog) => void;
 }
 
 function PastBar({ cluster, path, onAsk }: PastBarProps) {
   const refusal = useRefusal(cluster, true);
-  const [at, setMoment] = useTreeMoment();
+  const [at, setMoment] = useTreePointInTime();
   if (at === null) return null;
   return (
-    <MomentBar
+    <PointInTimeBar
       cluster={cluster.id}
       at={at}
       path={path}
@@ -214,7 +215,7 @@ interface TreeToolsProps {
 
 /** The toolbar above the tree: search, point in time and bookmarks. */
 function TreeTools({ cluster, path, filter, onGo }: TreeToolsProps) {
-  const [moment, setMoment] = useTreeMoment();
+  const [moment, setMoment] = useTreePointInTime();
   const t = useTranslations('search');
   const router = useRouter();
   return (
@@ -224,7 +225,7 @@ function TreeTools({ cluster, path, filter, onGo }: TreeToolsProps) {
         label={t('open')}
         onClick={() => router.push(pagePaths.search(cluster, path, filter))}
       />
-      {moment === null && <MomentButton cluster={cluster} onMoment={(at) => void setMoment(at)} />}
+      {moment === null && <PointInTimeButton cluster={cluster} onMoment={(at) => void setMoment(at)} />}
       <PlacesButton cluster={cluster} onGo={onGo} />
     </>
   );
@@ -233,12 +234,12 @@ function TreeTools({ cluster, path, filter, onGo }: TreeToolsProps) {
 interface ChosenNodeProps {
   readonly cluster: ClusterView;
   readonly path: string;
-  readonly address: ReturnType<typeof useTreeAddress>;
+  readonly address: ReturnType<typeof useTreeUrlState>;
   readonly guard: LeaveGuard;
   readonly onGo: (path: string) => void;
   readonly onCreate: (parent: string, name?: string) => void;
   readonly onDelete: (path: string) => void;
-  readonly onAsk: (asking: Asking) => void;
+  readonly onAsk: (asking: SubtreeDialog) => void;
 }
 
 /** The selected znode, with links to other pages and the tabs that other features provide. */
@@ -246,7 +247,7 @@ function ChosenNode({ cluster, path, address, guard, onGo, onCreate, onDelete, o
   const router = useRouter();
   const refusal = useRefusal(cluster);
   const jobActions = useJobActions(cluster, path, onAsk);
-  const isPast = useMoment() !== null;
+  const isPast = usePointInTime() !== null;
   const { id } = cluster;
   return (
     <NodePane
@@ -263,7 +264,7 @@ function ChosenNode({ cluster, path, address, guard, onGo, onCreate, onDelete, o
       onSession={(session) => router.push(pagePaths.sessions(id, { id: session }))}
       onCreate={onCreate}
       onDelete={onDelete}
-      moreActions={isPast ? nothingToDo : jobActions}
+      moreActions={isPast ? noActions : jobActions}
       onBack={() => void address.setPath(null)}
       guard={guard}
       owner={(node) => !isPast && <OwnerPanel key={node.path} cluster={id} stat={node.stat} />}
@@ -284,9 +285,9 @@ interface NodeDialogsProps {
   readonly cluster: ClusterView;
   readonly path: string;
   readonly creating: Creating | null;
-  readonly asking: Asking | null;
+  readonly asking: SubtreeDialog | null;
   readonly onCreating: (creating: Creating | null) => void;
-  readonly onAsk: (asking: Asking | null) => void;
+  readonly onAsk: (asking: SubtreeDialog | null) => void;
   readonly onGo: (path: string) => void;
   readonly onExpand: (paths: readonly string[]) => void;
 }
@@ -294,7 +295,7 @@ interface NodeDialogsProps {
 /** The create and job dialogs. Afterwards the page moves to the new znode, or to the parent of the deleted one. */
 function NodeDialogs(props: NodeDialogsProps) {
   const { cluster, path, creating, asking, onCreating, onAsk, onGo } = props;
-  const [, setMoment] = useTreeMoment();
+  const [, setMoment] = useTreePointInTime();
   return (
     <>
       {creating !== null && (
@@ -355,7 +356,7 @@ function useTreeMenu(
 }
 
 /** The page's state in the URL, so that a link opens the same view. */
-function useTreeAddress() {
+function useTreeUrlState() {
   const [address, setAddress] = useQueryState('path', parseAsString.withOptions({ history: 'push' }));
   const [tab, setTab] = useQueryState('tab', parseAsStringLiteral(nodeTabs).withOptions({ history: 'push' }));
   const [filter, setFilter] = useQueryState('q', parseAsString.withDefault('').withOptions(replace));
@@ -382,7 +383,7 @@ function useTreeAddress() {
 }
 
 interface FeedDrawerProps {
-  readonly address: ReturnType<typeof useTreeAddress>;
+  readonly address: ReturnType<typeof useTreeUrlState>;
   readonly path: string;
   readonly onGo: (path: string) => void;
 }

@@ -21,8 +21,8 @@ import { orTooMany, stepFor, type HexStep } from './hex-keys';
 import {
   bytesPerRow,
   hexBytesMax,
-  moved,
-  put,
+  moveCursor,
+  writeBytesAtCursor,
   removed,
   selectionOf,
   type HexPane,
@@ -88,7 +88,7 @@ export default function HexEditor(props: HexEditorProps) {
   const onPointer = (event: MouseEvent): void => {
     const cell = (event.target as HTMLElement).closest<HTMLElement>('[data-at]');
     if (cell === null) return;
-    const next = moved(state, Number(cell.dataset['at']), event.shiftKey);
+    const next = moveCursor(state, Number(cell.dataset['at']), event.shiftKey);
     take({ state: { ...next, pane: cell.dataset['pane'] as HexPane } });
   };
   const clipboard = useClipboard(state, readOnly, take);
@@ -192,9 +192,9 @@ function useClipboard(state: HexState, readOnly: boolean, take: (step: HexStep) 
       if (readOnly) return;
       event.preventDefault();
       const text = event.clipboardData.getData('text/plain');
-      if (state.pane === 'text') return take(orTooMany(put(state, encodeText(text))));
+      if (state.pane === 'text') return take(orTooMany(writeBytesAtCursor(state, encodeText(text))));
       const parsed = parseHex(text.replace(/0x/gi, '  '));
-      if ('bytes' in parsed) return take(orTooMany(put(state, parsed.bytes)));
+      if ('bytes' in parsed) return take(orTooMany(writeBytesAtCursor(state, parsed.bytes)));
       toast({ tone: 'danger', title: t('faults.hex', { at: String(parsed.faultAt + 1) }) });
     },
   };

@@ -1,5 +1,14 @@
 import { shortcutOf, type KeyPress } from '@/components/ui/shortcuts';
-import { allSelected, moved, put, redone, removed, typedDigit, undone, type HexState } from './hex-model';
+import {
+  allSelected,
+  moveCursor,
+  writeBytesAtCursor,
+  redone,
+  removed,
+  typedDigit,
+  undone,
+  type HexState,
+} from './hex-model';
 
 const utf8 = new TextEncoder();
 
@@ -46,7 +55,7 @@ function moveFor(
   { perRow, pageRows }: HexLayout,
 ): HexState | null {
   const { cursor, bytes, pane } = state;
-  const to = (offset: number): HexState => moved(state, offset, press.shiftKey === true);
+  const to = (offset: number): HexState => moveCursor(state, offset, press.shiftKey === true);
   const row = cursor - (cursor % perRow);
   switch (shortcut) {
     case 'hexLeft':
@@ -82,7 +91,7 @@ function typed(press: KeyPress, state: HexState): HexStep | null {
   if (press.key.length !== 1 || press.ctrlKey === true || press.metaKey === true || press.altKey === true) {
     return null;
   }
-  if (state.pane === 'text') return orTooMany(put(state, utf8.encode(press.key)));
+  if (state.pane === 'text') return orTooMany(writeBytesAtCursor(state, utf8.encode(press.key)));
   if (!/[0-9a-f]/i.test(press.key)) return null;
   return orTooMany(typedDigit(state, Number.parseInt(press.key, 16)));
 }

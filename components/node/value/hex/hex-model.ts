@@ -66,7 +66,7 @@ export function selectionOf({ cursor, anchor, bytes }: HexState): { from: number
 }
 
 /** Moves the cursor, at most to one past the last byte. */
-export function moved(state: HexState, to: number, extend: boolean): HexState {
+export function moveCursor(state: HexState, to: number, extend: boolean): HexState {
   const cursor = Math.max(0, Math.min(state.bytes.length, to));
   return { ...state, cursor, anchor: extend ? (state.anchor ?? state.cursor) : null, halfTyped: false };
 }
@@ -109,7 +109,7 @@ export function removed(state: HexState, back: boolean): HexState {
 }
 
 /** Replaces the selection, or else inserts or overwrites at the cursor. Returns null above `hexBytesMax`. */
-export function put(state: HexState, added: Uint8Array): HexState | null {
+export function writeBytesAtCursor(state: HexState, added: Uint8Array): HexState | null {
   const selection = selectionOf(state);
   const at = selection?.from ?? state.cursor;
   const over = state.insert ? 0 : Math.min(added.length, state.bytes.length - at);

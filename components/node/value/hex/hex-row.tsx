@@ -25,7 +25,7 @@ export const HexRow = memo(function HexRow(props: HexRowProps) {
   const cells = Array.from({ length: perRow }, (_, column) => first + column);
   const end = first + bytes.length;
   const isSelected = (at: number): boolean => selection !== null && at >= selection.from && at < selection.to;
-  const look = (at: number, own: HexPane): string =>
+  const cellClass = (at: number, own: HexPane): string =>
     at === cursor && own === pane
       ? 'bg-accent text-accent-ink'
       : cx(isSelected(at) && 'bg-selected', at === cursor && 'ring-1 ring-accent ring-inset');
@@ -51,7 +51,7 @@ export const HexRow = memo(function HexRow(props: HexRowProps) {
             className={cx(
               'flex w-6 cursor-text justify-center leading-[22px]',
               at % 8 === 0 && at !== first && 'ml-2',
-              look(at, 'hex'),
+              cellClass(at, 'hex'),
             )}
           >
             {at < end ? hexOf(bytes[at - first]) : ' '}
@@ -66,7 +66,7 @@ export const HexRow = memo(function HexRow(props: HexRowProps) {
             data-pane="text"
             className={cx(
               'flex w-2 cursor-text justify-center leading-[22px] whitespace-pre',
-              look(at, 'text'),
+              cellClass(at, 'text'),
             )}
           >
             {at < end ? printable(bytes[at - first]) : ' '}

@@ -58,7 +58,7 @@ function Editor(props: ProtobufDialogProps & { readonly known: ProtobufResponse 
   const messages = useMemo(() => known.files.flatMap((file) => file.messages).sort(), [known]);
   const [chosen, setChosen] = useState<string | null>(null);
   const message = chosen ?? rule?.message ?? (messages.length === 1 ? messages[0]! : '');
-  const places = placesOf(path);
+  const places = pathAndAncestors(path);
   const [place, setPlace] = useState(rule !== null && places.includes(rule.path) ? rule.path : places[1]!);
   const isKnown = messages.includes(message);
   const save = (next: string | null, at: string): void =>
@@ -165,7 +165,7 @@ function Choice({ messages, message, onMessage, places, place, onPlace }: Choice
 }
 
 /** Returns the path and its ancestors, nearest first. The result has at least two items. */
-function placesOf(path: string): string[] {
+function pathAndAncestors(path: string): string[] {
   const names = path.split('/').filter((name) => name !== '');
   const places = names.map((_, index) => `/${names.slice(0, names.length - index).join('/')}`);
   return [...places, '/', ...(places.length === 0 ? ['/'] : [])];

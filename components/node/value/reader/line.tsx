@@ -89,7 +89,7 @@ function Explained(props: {
   readonly color: string | undefined;
   readonly meaning: Meaning;
 }) {
-  const words = useWords(props.meaning);
+  const words = useMeaningText(props.meaning);
   return (
     <span
       className={cx(props.color, 'underline decoration-ink-3 decoration-dotted underline-offset-2')}
@@ -100,7 +100,7 @@ function Explained(props: {
   );
 }
 
-function useWords(meaning: Meaning): string {
+function useMeaningText(meaning: Meaning): string {
   const t = useTranslations('node.value.meaning');
   const { locale, zone } = useDisplay();
   const now = useNow();

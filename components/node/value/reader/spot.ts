@@ -1,7 +1,7 @@
 import type { Shape } from '../open-value';
 
 /** A position in a text and the screen offset of its line. Editing starts there without moving the line. */
-export interface Spot {
+export interface CaretPosition {
   /** 1-based. */
   readonly line: number;
   /** 0-based. */

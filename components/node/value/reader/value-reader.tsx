@@ -5,7 +5,7 @@ import { shortcutOf } from '@/components/ui/shortcuts';
 import type { Shape } from '../open-value';
 import { foldsOf } from './folds';
 import { Line } from './line';
-import { hasFolds, type Spot } from './spot';
+import { hasFolds, type CaretPosition } from './spot';
 import { linesOf } from './tokens';
 
 export interface ValueReaderProps {
@@ -18,7 +18,7 @@ export interface ValueReaderProps {
   /** Called on hover or focus, to preload the editor. Null if the text is read-only. */
   readonly onNear: (() => void) | null;
   /** Starts editing at the clicked position, or at the start for null. The prop is null if the text is read-only. */
-  readonly onEdit: ((spot: Spot | null) => void) | null;
+  readonly onEdit: ((spot: CaretPosition | null) => void) | null;
   readonly onSave: () => void;
 }
 
@@ -41,7 +41,8 @@ export function ValueReader(props: ValueReaderProps) {
   };
   const onClick = (): void => {
     const selection = window.getSelection();
-    if (onEdit !== null && selection?.isCollapsed !== false) onEdit(spotOf(host.current!, selection));
+    if (onEdit !== null && selection?.isCollapsed !== false)
+      onEdit(caretPositionOf(host.current!, selection));
   };
   return (
     <div
@@ -103,7 +104,7 @@ function shownLines(
 }
 
 /** Returns the caret's position, or null if it is outside the lines. */
-function spotOf(host: HTMLElement, selection: Selection | null): Spot | null {
+function caretPositionOf(host: HTMLElement, selection: Selection | null): CaretPosition | null {
   const node = selection?.focusNode ?? null;
   const element = node instanceof Element ? node : (node?.parentElement ?? null);
   const line = element?.closest('[data-line]') ?? null;

@@ -119,7 +119,7 @@ export function unnamedSeparators(text: string): string[] {
 }
 
 /** A UTF-8 byte order mark that a program read in a legacy encoding and saved again. */
-export const doubleMark = /^("?)\u00ef\u00bb\u00bf/;
+export const misencodedBom = /^("?)\u00ef\u00bb\u00bf/;
 
 export function isNamed(text: string, separator: string): boolean {
   return headOf(text, separator).some((cells) => cells.length > 1 && columnsOf(cells) !== null);
@@ -127,7 +127,7 @@ export function isNamed(text: string, separator: string): boolean {
 
 /** Returns null if the text is not a table. */
 export function separatorOf(whole: string): string | null {
-  const text = whole.replace(doubleMark, '$1');
+  const text = whole.replace(misencodedBom, '$1');
   return separators.find((separator) => isNamed(text, separator)) ?? unnamedSeparators(text)[0] ?? null;
 }
 

@@ -1,12 +1,12 @@
 import { CsvQuoteError, csvRecords } from '@/lib/base/csv';
 import { isTtlMs } from '@/lib/protocol/owners';
 import { nodeName } from '@/lib/protocol/path';
-import { Turn } from '@/lib/data/subtree/turn';
+import { TimeSlice } from '@/lib/data/subtree/turn';
 import { CellError, valueOf } from '../csv-values';
-import { checkCount, checkedPath, importFault, type ImportNode, type ParsedImport } from '../imported';
+import { checkCount, checkedPath, importError, type ImportNode, type ParsedImport } from '../imported';
 import {
   columnsOf,
-  doubleMark,
+  misencodedBom,
   isNamed,
   isSeparatorLine,
   separatorNames,
@@ -22,7 +22,7 @@ import {
  */
 
 /** Reads the kind of a znode from its note. Returns null for a plain persistent znode. */
-function moreOf(note: string): Partial<ImportNode> | null {
+function kindFromNote(note: string): Partial<ImportNode> | null {
   if (/^ephemeral\b/.test(note)) return { isNot: 'ephemeral' };
   if (/^container\b/.test(note)) return { kind: { kind: 'container' } };
   const ttlMs = /^ttl (\d+)/.exec(note)?.[1];
@@ -56,16 +56,16 @@ class Table {
     const path = this.pathOf(cell(columns.path), line);
     const name = cell(columns.name).trim();
     if (name !== '' && path !== '' && name !== nodeName(path))
-      throw importFault(`the path ${path} does not end with the name ${name}; write the whole path`, line);
+      throw importError(`the path ${path} does not end with the name ${name}; write the whole path`, line);
     if (note === 'unread') {
       this.unread.push(path);
       return;
     }
     const part = Number(/\bpart (\d+)$/.exec(note)?.[1] ?? 0);
-    const more = moreOf(note);
+    const more = kindFromNote(note);
     if (more !== null) this.more.set(path, more);
     const parts = this.parts.get(path) ?? new Map<number, Buffer | null>();
-    if (parts.has(part)) throw importFault(`${path || columns.root} appears twice`, line);
+    if (parts.has(part)) throw importError(`${path || columns.root} appears twice`, line);
     parts.set(part, this.valueOf(cell(columns.value), cell(columns.bytes).trim(), line));
     this.parts.set(path, parts);
     checkCount(this.parts.size);
@@ -77,12 +77,12 @@ class Table {
     const more = cells.slice(width);
     const shown = separatorNames[this.separator];
     if (more.some((cell) => cell.trim() !== '') || (more.length > 0 && value < width - 1))
-      throw importFault(
+      throw importError(
         `the row has ${cells.length} cells, and the table has ${width} columns; put a value with ${shown} in quotes`,
         line,
       );
     if (cells.length === 1 && width > 1)
-      throw importFault(
+      throw importError(
         `the row has one cell; put a value of several lines in quotes, and end a row without a value with ${shown}`,
         line,
       );
@@ -90,7 +90,7 @@ class Table {
 
   private pathOf(cell: string, line: number): string {
     const { root } = this.columns;
-    if (cell === '') throw importFault('a value has no path', line);
+    if (cell === '') throw importError('a value has no path', line);
     const path = cell.startsWith('/') || !this.columns.hasKeys ? cell : `/${cell}`;
     if (path === '/') return '';
     if (root === null || root === '/') return checkedPath(path, line);
@@ -98,7 +98,7 @@ class Table {
     const top = [root, root.trimEnd()].find((one) =>
       `${path}/`.toLowerCase().startsWith(`${one}/`.toLowerCase()),
     );
-    if (top === undefined) throw importFault(`${path.slice(0, 200)} is not below ${root}`, line);
+    if (top === undefined) throw importError(`${path.slice(0, 200)} is not below ${root}`, line);
     return checkedPath(path.slice(top.length), line);
   }
 
@@ -108,7 +108,7 @@ class Table {
     try {
       return valueOf(cell, bytes);
     } catch (error) {
-      if (error instanceof CellError) throw importFault(error.message, line);
+      if (error instanceof CellError) throw importError(error.message, line);
       throw error;
     }
   }
@@ -119,13 +119,13 @@ class Table {
       const numbers = [...parts.keys()].sort((left, right) => left - right);
       const first = numbers[0] === 0 ? 0 : 1;
       const missing = numbers.findIndex((number, index) => number !== index + first);
-      if (missing >= 0) throw importFault(`part ${missing + first} of the value of ${path} is missing`);
+      if (missing >= 0) throw importError(`part ${missing + first} of the value of ${path} is missing`);
       const values = numbers.map((number) => parts.get(number)!);
       const data =
         values.length === 1 ? values[0]! : Buffer.concat(values.map((value) => value ?? Buffer.of()));
       nodes.push({ path, data, acl: null, ...this.more.get(path) });
     }
-    if (nodes.length === 0 && this.unread.length === 0) throw importFault('it has no rows with a path');
+    if (nodes.length === 0 && this.unread.length === 0) throw importError('it has no rows with a path');
     // An export may be incomplete if it has no end row: it was truncated, or is from an older version.
     const isWhole = !this.columns.isOwn || this.hasEnd;
     return { format: 'csv', nodes, deletes: [], unread: isWhole ? this.unread : null };
@@ -133,28 +133,28 @@ class Table {
 }
 
 /** Rejects a table without a header if more than one separator fits. */
-function requireOneReading(text: string): void {
+function requireOneSeparator(text: string): void {
   const all = unnamedSeparators(text);
   if (all.length > 1)
-    throw importFault(
+    throw importError(
       `the separator could be ${all.map((one) => separatorNames[one]).join(' or ')}; name the columns in the first row`,
       1,
     );
 }
 
 export async function parseCsv(text: string, separator: string): Promise<ParsedImport> {
-  if (doubleMark.test(text))
-    throw importFault(
+  if (misencodedBom.test(text))
+    throw importError(
       'a program read UTF-8 as another encoding and saved it so; open the original as UTF-8',
       1,
     );
-  const turn = new Turn();
+  const turn = new TimeSlice();
   const isUnnamed = !isNamed(text, separator);
-  if (isUnnamed) requireOneReading(text);
+  if (isUnnamed) requireOneSeparator(text);
   let table = isUnnamed ? new Table(unnamedColumns, separator) : null;
   try {
     for (const { cells, line } of csvRecords(text.replace(/^\ufeff/, ''), separator)) {
-      await turn.giveWay();
+      await turn.yieldIfDue();
       if (isSeparatorLine(cells)) continue;
       if (table !== null) table.add(cells, line);
       else {
@@ -163,8 +163,8 @@ export async function parseCsv(text: string, separator: string): Promise<ParsedI
       }
     }
   } catch (error) {
-    throw error instanceof CsvQuoteError ? importFault(error.message, error.line) : error;
+    throw error instanceof CsvQuoteError ? importError(error.message, error.line) : error;
   }
-  if (table === null) throw importFault('it has no path and value columns');
+  if (table === null) throw importError('it has no path and value columns');
   return table.parsed();
 }

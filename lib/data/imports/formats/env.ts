@@ -1,6 +1,6 @@
-import { Turn } from '@/lib/data/subtree/turn';
+import { TimeSlice } from '@/lib/data/subtree/turn';
 import { linesOf } from '../decode';
-import { importFault, type ParsedImport } from '../imported';
+import { importError, type ParsedImport } from '../imported';
 import { SettingNodes } from './setting-nodes';
 
 /**
@@ -32,11 +32,11 @@ function closingOf(text: string, start: number): number {
 
 function quotedValue(text: string, start: number, line: number): { value: string; end: number } {
   const closing = closingOf(text, start);
-  if (closing < 0) throw importFault('a quote is not closed', line);
+  if (closing < 0) throw importError('a quote is not closed', line);
   const value = text.slice(start + 1, closing);
   const end = endOfLine(text, closing);
   if (!/^\s*(#|$)/.test(text.slice(closing + 1, end)))
-    throw importFault(
+    throw importError(
       'there is unexpected text after the closing quote',
       line + value.split('\n').length - 1,
     );
@@ -44,19 +44,19 @@ function quotedValue(text: string, start: number, line: number): { value: string
 }
 
 /** `rawText` starts directly after the separator. A comment needs a space before it, so `#ff0000` is a value. */
-function plainValue(said: string, line: number): string {
-  const value = said.replace(/\s#.*$/, '').trim();
+function plainValue(rawText: string, line: number): string {
+  const value = rawText.replace(/\s#.*$/, '').trim();
   if (!value.endsWith('\\')) return value;
-  throw importFault('it ends with a backslash; put a value of several lines in quotes', line);
+  throw importError('it ends with a backslash; put a value of several lines in quotes', line);
 }
 
-function keyOf(said: string, line: number): { key: string; from: number } {
-  const [start, key] = assignment.exec(said) ?? [];
-  if (severalExported.test(said))
-    throw importFault('it sets several variables; give each its own line', line);
+function keyOf(rawText: string, line: number): { key: string; from: number } {
+  const [start, key] = assignment.exec(rawText) ?? [];
+  if (severalExported.test(rawText))
+    throw importError('it sets several variables; give each its own line', line);
   if (start !== undefined && key !== undefined) return { key, from: start.length };
-  const name = nameAlone.exec(said)?.[1];
-  throw importFault(
+  const name = nameAlone.exec(rawText)?.[1];
+  throw importError(
     name === undefined
       ? 'it is not of the form NAME=value'
       : `${name.slice(0, 200)} has no value; write ${name.slice(0, 200)}= for an empty one`,
@@ -72,15 +72,15 @@ function endOfLine(text: string, at: number): number {
 export async function parseEnv(source: string): Promise<ParsedImport> {
   const text = linesOf(source).join('\n');
   const nodes = new SettingNodes();
-  const turn = new Turn();
+  const turn = new TimeSlice();
   let line = 1;
   for (let at = 0; at < text.length;) {
-    await turn.giveWay();
+    await turn.yieldIfDue();
     let end = endOfLine(text, at);
-    const said = text.slice(at, end);
-    if (!/^\s*([#;]|$)/.test(said)) {
-      const { key, from } = keyOf(said, line);
-      const rest = said.slice(from);
+    const rawText = text.slice(at, end);
+    if (!/^\s*([#;]|$)/.test(rawText)) {
+      const { key, from } = keyOf(rawText, line);
+      const rest = rawText.slice(from);
       const quote = at + from + rest.search(/\S|$/);
       const quoted = /^\s*["']/.test(rest) ? quotedValue(text, quote, line) : null;
       nodes.add(`/${key}`, { key, value: quoted?.value ?? plainValue(rest, line), line });
@@ -90,6 +90,6 @@ export async function parseEnv(source: string): Promise<ParsedImport> {
     at = end + 1;
   }
   const all = nodes.all();
-  if (all.length === 0) throw importFault('it has no settings');
+  if (all.length === 0) throw importError('it has no settings');
   return { format: 'env', nodes: all, deletes: [], unread: [] };
 }

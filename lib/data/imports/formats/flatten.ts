@@ -1,4 +1,4 @@
-import { checkCount, importFault, storeInstead, type ImportNode } from '../imported';
+import { checkCount, importError, storeInsteadError, type ImportNode } from '../imported';
 import type { Setting } from './setting-nodes';
 import { springNodes } from './spring-profiles';
 import { tableNodes } from './path-tables';
@@ -13,7 +13,7 @@ function keyBelow(above: string, name: string): string {
 }
 
 function* flattened(tree: Tree, key: string, line: number, depth = 1): Generator<Setting> {
-  if (depth > depthMax) throw importFault(`it is more than ${depthMax} levels deep`, line);
+  if (depth > depthMax) throw importError(`it is more than ${depthMax} levels deep`, line);
   if (tree.kind === 'leaf') yield { key, value: tree.value ?? '', line };
   else if (tree.kind === 'list') {
     // Spring reads an empty value as an empty list.
@@ -22,7 +22,7 @@ function* flattened(tree: Tree, key: string, line: number, depth = 1): Generator
       yield* flattened(item, `${key}[${index}]`, item.line, depth + 1);
   } else {
     if (tree.entries.size === 0)
-      throw storeInstead(`the empty map of ${key} cannot be stored as a znode`, line);
+      throw storeInsteadError(`the empty map of ${key} cannot be stored as a znode`, line);
     for (const [name, entry] of tree.entries)
       yield* flattened(entry.value, keyBelow(key, name), entry.line, depth + 1);
   }
@@ -46,11 +46,11 @@ export function settingNodes(trees: readonly Tree[]): ImportNode[] {
     .filter((tree) => tree.kind !== 'branch' || tree.entries.size > 0)
     .map((tree) => {
       if (tree.kind === 'branch') return settingsOf(tree);
-      throw storeInstead(
+      throw storeInsteadError(
         'the document has no keys with values; a list needs entries with a path and a value',
         tree.line,
       );
     });
-  if (documents.length === 0) throw importFault('it has no settings');
+  if (documents.length === 0) throw importError('it has no settings');
   return springNodes(documents);
 }

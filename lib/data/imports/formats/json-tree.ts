@@ -1,7 +1,7 @@
 import { createScanner } from 'jsonc-parser';
 import { jobNodesMax } from '@/lib/api/jobs';
-import { Turn } from '@/lib/data/subtree/turn';
-import { importFault } from '../imported';
+import { TimeSlice } from '@/lib/data/subtree/turn';
+import { importError } from '../imported';
 import { requireNewKey, type Entry, type Tree } from './tree';
 
 /** Parses valid JSON again, because `JSON.parse` turns 1.10 into 1.1 and drops duplicate keys. */
@@ -22,14 +22,14 @@ interface Open {
 
 export async function jsonTree(text: string): Promise<Tree> {
   const scanner = createScanner(text, true);
-  const turn = new Turn();
+  const turn = new TimeSlice();
   const open: Open[] = [];
   let root: Tree | null = null;
   let parts = 0;
   const add = (tree: Tree): void => {
     const into = open.at(-1);
     parts += 1;
-    if (parts > partsMax) throw importFault(`it has more than ${partsMax} values`);
+    if (parts > partsMax) throw importError(`it has more than ${partsMax} values`);
     if (into === undefined) root = tree;
     else if (into.items !== null) into.items.push(tree);
     else if (into.key !== null) {
@@ -40,7 +40,7 @@ export async function jsonTree(text: string): Promise<Tree> {
   };
   scanner.scan();
   for (let tokens = 1; scanner.getTokenLength() > 0; tokens += 1) {
-    if (tokens % tokensAtOnce === 0) await turn.giveWay();
+    if (tokens % tokensAtOnce === 0) await turn.yieldIfDue();
     const line = scanner.getTokenStartLine() + 1;
     const value = scanner.getTokenValue();
     const first = text.charAt(scanner.getTokenOffset());

@@ -1,6 +1,6 @@
 import { parse as parseLoosely, printParseErrorCode, type ParseError } from 'jsonc-parser';
 import { linesOf } from '../decode';
-import { importFault, type ParsedImport } from '../imported';
+import { importError, type ParsedImport } from '../imported';
 import { requireFewLevels } from '../levels';
 import { settingNodes } from './flatten';
 import { jsonTree } from './json-tree';
@@ -8,7 +8,7 @@ import { parseSaved } from './saved-json';
 
 /** Parses JSON: either another tool's backup of znodes, or settings. */
 
-const faults: Partial<Record<string, string>> = {
+const errorTexts: Partial<Record<string, string>> = {
   PropertyNameExpected: 'a name in quotes is missing',
   ValueExpected: 'a value is missing',
   ColonExpected: 'a colon is missing',
@@ -23,14 +23,14 @@ const faults: Partial<Record<string, string>> = {
 };
 
 /** Parses JSON with comments and trailing commas. Reports the first other error with its position. */
-function handWritten(text: string): unknown {
+function parseLenient(text: string): unknown {
   const errors: ParseError[] = [];
   const value: unknown = parseLoosely(text, errors, { allowTrailingComma: true });
   const [error] = errors;
   if (error === undefined) return value;
   const before = linesOf(text.slice(0, error.offset));
-  const what = faults[printParseErrorCode(error.error)] ?? 'it is not valid JSON';
-  throw importFault(`${what} at character ${before.at(-1)!.length + 1}`, before.length);
+  const what = errorTexts[printParseErrorCode(error.error)] ?? 'it is not valid JSON';
+  throw importError(`${what} at character ${before.at(-1)!.length + 1}`, before.length);
 }
 
 export async function parseJson(text: string): Promise<ParsedImport> {
@@ -39,7 +39,7 @@ export async function parseJson(text: string): Promise<ParsedImport> {
   try {
     value = JSON.parse(text);
   } catch {
-    value = handWritten(text);
+    value = parseLenient(text);
   }
   const known = await parseSaved(value as object, text);
   if (known !== null) return known;

@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import { base64, permissionNames } from '@/lib/api/common';
 import { nodeName } from '@/lib/protocol/path';
-import { importFault, type ParsedImport } from '../imported';
-import { entryFault, SavedTree } from './saved-tree';
+import { importError, type ParsedImport } from '../imported';
+import { invalidEntryError, SavedTree } from './saved-tree';
 
 /** ZooNavigator's export: a list of trees `{h: {path, data, acl}, t: […]}` with data in base64. */
 
@@ -28,13 +28,13 @@ export async function parseNavigator(roots: readonly unknown[]): Promise<ParsedI
   const add = async (tree: unknown, root: string | null, depth: number): Promise<void> => {
     count += 1;
     const parsed = navigatorTree.safeParse(tree);
-    if (!parsed.success) throw entryFault(`znode ${count}`, 'ZooNavigator', parsed.error);
-    if (depth > depthMax) throw importFault(`it is more than ${depthMax} levels deep`);
+    if (!parsed.success) throw invalidEntryError(`znode ${count}`, 'ZooNavigator', parsed.error);
+    if (depth > depthMax) throw importError(`it is more than ${depthMax} levels deep`);
     const { h, t } = parsed.data;
     const top = root ?? h.path;
     const above = top === '/' ? '' : top;
     if (h.path !== top && !h.path.startsWith(`${above}/`))
-      throw importFault(`${h.path.slice(0, 200)} is not below ${top}`);
+      throw importError(`${h.path.slice(0, 200)} is not below ${top}`);
     const path = top === '/' ? h.path : `/${nodeName(top)}${h.path.slice(top.length)}`;
     await all.add({ path, data: Buffer.from(h.data, 'base64'), acl: h.acl });
     for (const child of t) await add(child, top, depth + 1);

@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { importFault, type ParsedImport } from '../imported';
-import { aclEntries, entryFault, savedAcl, savedOwner, SavedTree } from './saved-tree';
+import { importError, type ParsedImport } from '../imported';
+import { aclEntries, invalidEntryError, savedAcl, savedOwner, SavedTree } from './saved-tree';
 
 /**
  * The format of NiFi's zk-migrator: a list whose first item names the ensemble, followed by one item per znode in any
@@ -37,10 +37,10 @@ export async function parseMigrator([first, ...rest]: readonly unknown[]): Promi
   const tree = new SavedTree();
   for (const [index, item] of rest.entries()) {
     const node = entry.safeParse(item);
-    if (!node.success) throw entryFault(`znode ${index + 1}`, 'NiFi’s zk-migrator', node.error);
+    if (!node.success) throw invalidEntryError(`znode ${index + 1}`, 'NiFi’s zk-migrator', node.error);
     const { data, acls, ephemeralOwner: owner } = node.data;
     const path = `${node.data.path}/`.startsWith(`${root}/`) ? node.data.path.slice(root.length) : null;
-    if (path === null) throw importFault(`${node.data.path.slice(0, 200)} is not below ${root}`);
+    if (path === null) throw importError(`${node.data.path.slice(0, 200)} is not below ${root}`);
     const bytes = data === null ? null : Buffer.from(data);
     await tree.add({ path: path || '/', data: bytes, acl: aclEntries(acls), owner });
   }

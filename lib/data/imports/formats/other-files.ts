@@ -1,4 +1,4 @@
-import { storeInstead } from '../imported';
+import { storeInsteadError } from '../imported';
 
 /** Recognizes common file types that cannot be imported as znodes, by their first bytes. */
 
@@ -17,9 +17,9 @@ const starts: readonly (readonly [start: string, what: string])[] = [
 ];
 const tarMark = { at: 257, text: 'ustar' };
 
-export function requireNoOther(bytes: Uint8Array): void {
+export function rejectKnownFileTypes(bytes: Uint8Array): void {
   const head = Buffer.from(bytes.subarray(0, 512)).toString('latin1');
   const isTar = head.startsWith(tarMark.text, tarMark.at) && head.includes('\0');
   const what = isTar ? toUnpack : starts.find(([start]) => head.startsWith(start))?.[1];
-  if (what !== undefined) throw storeInstead(`it ${what}`);
+  if (what !== undefined) throw storeInsteadError(`it ${what}`);
 }

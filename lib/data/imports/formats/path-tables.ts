@@ -1,4 +1,4 @@
-import { importFault, type ImportNode } from '../imported';
+import { importError, type ImportNode } from '../imported';
 import { SettingNodes } from './setting-nodes';
 import type { Branch, Entry, Tree } from './tree';
 
@@ -22,12 +22,12 @@ const pathOf = ({ entries }: Branch): Entry | undefined =>
 function rowOf(item: Tree): Row {
   const path = item.kind === 'branch' ? pathOf(item) : undefined;
   if (item.kind !== 'branch' || path?.value.kind !== 'leaf')
-    throw importFault('this entry has no path, and others have one', item.line);
+    throw importError('this entry has no path, and others have one', item.line);
   const others = [...item.entries].filter(([, entry]) => entry !== path);
   const value = others.find(([name]) => valueNames.includes(name.toLowerCase()));
   const unread = others.find((other) => other !== value);
   if (unread !== undefined)
-    throw importFault(
+    throw importError(
       `only a path and a value are read, and this entry also has ${JSON.stringify(unread[0].slice(0, 200))}`,
       unread[1].line,
     );
@@ -44,7 +44,7 @@ function rowsOf(tree: Tree): Row[] | null {
   if (!entries.some(([path]) => path.startsWith('/'))) return null;
   const other = entries.find(([path]) => !path.startsWith('/'));
   if (other !== undefined)
-    throw importFault(
+    throw importError(
       `${JSON.stringify(other[0].slice(0, 200))} does not begin with a slash, but other keys are paths`,
       other[1].line,
     );
@@ -58,7 +58,7 @@ export function tableNodes(tree: Tree): ImportNode[] | null {
   const nodes = new SettingNodes();
   for (const { path, value, line } of rows) {
     if (value !== undefined && value.kind !== 'leaf')
-      throw importFault(
+      throw importError(
         `the value of ${path.slice(0, 200)} is a ${value.kind === 'list' ? 'list' : 'map'}; write it as one text in quotes`,
         value.line,
       );

@@ -1,6 +1,6 @@
 import { PropertiesError, propertyLines, type PropertyLine } from '@/lib/base/properties';
 import { linesOf } from '../decode';
-import { importFault, storeInstead, type ImportNode, type ParsedImport } from '../imported';
+import { importError, storeInsteadError, type ImportNode, type ParsedImport } from '../imported';
 import { SettingNodes } from './setting-nodes';
 import { springNodes, type SpringDocument } from './spring-profiles';
 
@@ -10,7 +10,7 @@ function linesWithin(text: string): PropertyLine[] {
   try {
     return propertyLines(text);
   } catch (error) {
-    if (error instanceof PropertiesError) throw importFault(error.message, error.line ?? undefined);
+    if (error instanceof PropertiesError) throw importError(error.message, error.line ?? undefined);
     throw error;
   }
 }
@@ -19,8 +19,8 @@ function linesWithin(text: string): PropertyLine[] {
 function requireNoIni(lines: readonly PropertyLine[]): void {
   for (const { key, value, line } of lines) {
     if (/^\[.*\]$/.test(key) && value === '')
-      throw storeInstead(`${key.slice(0, 200)} begins a section, and .properties have none`, line);
-    if (key.startsWith(';')) throw importFault('comments in .properties must begin with #', line);
+      throw storeInsteadError(`${key.slice(0, 200)} begins a section, and .properties have none`, line);
+    if (key.startsWith(';')) throw importError('comments in .properties must begin with #', line);
   }
 }
 
@@ -44,7 +44,7 @@ function pathNodes(lines: readonly PropertyLine[]): ImportNode[] | null {
 
 export function parseProperties(text: string): ParsedImport {
   const lines = linesWithin(text);
-  if (lines.length === 0) throw importFault('it has no settings');
+  if (lines.length === 0) throw importError('it has no settings');
   requireNoIni(lines);
   const nodes = pathNodes(lines) ?? springNodes(documentsOf(text, lines));
   return { format: 'properties', nodes, deletes: [], unread: [] };

@@ -3,8 +3,8 @@ import type { AclEntry } from '@/lib/api/common';
 import type { ApiError } from '@/lib/api/errors';
 import { aclView } from '@/lib/protocol/acl';
 import { nodeKindOf } from '@/lib/protocol/owners';
-import { Turn } from '@/lib/data/subtree/turn';
-import { checkCount, checkedPath, importFault, type ImportNode, type ParsedImport } from '../imported';
+import { TimeSlice } from '@/lib/data/subtree/turn';
+import { checkCount, checkedPath, importError, type ImportNode, type ParsedImport } from '../imported';
 
 /** Code shared by the parsers of other tools' backups, which have absolute paths, numeric ACLs and system znodes. */
 
@@ -21,9 +21,9 @@ export const savedAcl = z.array(
 export const savedOwner = z.string().regex(/^-?\d{1,20}$/);
 
 /** Creates the error for an entry that does not match its tool's format. */
-export function entryFault(entry: string, program: string, { issues }: z.ZodError): ApiError {
+export function invalidEntryError(entry: string, program: string, { issues }: z.ZodError): ApiError {
   const field = issues[0]?.path.join('.') ?? '';
-  return importFault(
+  return importError(
     `${field === '' ? '' : `${field} of `}${entry.slice(0, 200)} does not match the format of ${program}`,
   );
 }
@@ -51,21 +51,21 @@ function kindOf(owner: string): Partial<ImportNode> {
 export class SavedTree {
   private readonly nodes: ImportNode[] = [];
   private readonly left: { path: string; why: 'system' }[] = [];
-  private readonly turn = new Turn();
+  private readonly turn = new TimeSlice();
 
   async add({ path, data, acl, owner = '0' }: SavedNode): Promise<void> {
-    await this.turn.giveWay();
+    await this.turn.yieldIfDue();
     if (path === '/zookeeper' || path.startsWith('/zookeeper/')) {
       this.left.push({ path, why: 'system' });
       return;
     }
-    const place = path === '/' ? '' : checkedPath(path);
-    this.nodes.push({ path: place, data, acl: knownAcl(acl), ...kindOf(owner) });
+    const relativePath = path === '/' ? '' : checkedPath(path);
+    this.nodes.push({ path: relativePath, data, acl: knownAcl(acl), ...kindOf(owner) });
     checkCount(this.nodes.length);
   }
 
   parsed(format: ParsedImport['format']): ParsedImport {
-    if (this.nodes.length === 0) throw importFault('it has no znodes');
+    if (this.nodes.length === 0) throw importError('it has no znodes');
     return { format, nodes: this.nodes, deletes: [], unread: [], left: this.left };
   }
 }

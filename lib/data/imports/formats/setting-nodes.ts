@@ -1,4 +1,4 @@
-import { checkCount, checkedPath, importFault, storeInstead, type ImportNode } from '../imported';
+import { checkCount, checkedPath, importError, storeInsteadError, type ImportNode } from '../imported';
 
 /** Collects the znodes of a settings file. A duplicate key is accepted only if it has the same value. */
 
@@ -22,13 +22,13 @@ export class SettingNodes {
     if (earlier !== undefined) {
       const { node, line: first } = earlier;
       if (node.data === data || (node.data !== null && data !== null && node.data.equals(data))) return;
-      throw storeInstead(
+      throw storeInsteadError(
         `${JSON.stringify(key.slice(0, 200))} already has a different value in line ${first}`,
         line,
       );
     }
     this.bytes += data?.length ?? 0;
-    if (this.bytes > bytesMax) throw importFault(`its values have more than ${bytesMax} bytes`, line);
+    if (this.bytes > bytesMax) throw importError(`its values have more than ${bytesMax} bytes`, line);
     this.found.set(path, { node: { path: checkedPath(path, line), data, acl: null }, line });
     checkCount(this.found.size);
   }
@@ -42,5 +42,5 @@ export class SettingNodes {
 function bytesOf(text: string, line: number): Buffer {
   const half = /\p{Surrogate}/u.exec(text)?.[0];
   if (half === undefined) return Buffer.from(text);
-  throw importFault(`\\u${half.charCodeAt(0).toString(16)} is half of a character`, line);
+  throw importError(`\\u${half.charCodeAt(0).toString(16)} is half of a character`, line);
 }

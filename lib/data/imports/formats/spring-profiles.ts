@@ -1,4 +1,4 @@
-import { importFault, storeInstead, type ImportNode } from '../imported';
+import { importError, storeInsteadError, type ImportNode } from '../imported';
 import { SettingNodes, type Setting } from './setting-nodes';
 
 /**
@@ -28,19 +28,19 @@ function profilesOf(settings: SpringDocument): string[] {
       const own = textOf(setting).split(',');
       const expression = own.find((name) => /[!&|()\s/]/.test(name.trim()));
       if (expression !== undefined)
-        throw storeInstead(
+        throw storeInsteadError(
           `the profile ${JSON.stringify(expression.trim())} is an expression, and Spring Cloud ZooKeeper supports only profile names`,
           line,
         );
       names.push(...own.map((name) => name.trim()).filter((name) => name !== ''));
     } else if (relaxed(key).startsWith(activation))
-      throw storeInstead(`Spring Cloud ZooKeeper has no settings that depend on ${key}`, line);
+      throw storeInsteadError(`Spring Cloud ZooKeeper has no settings that depend on ${key}`, line);
   }
   return names;
 }
 
 /** Returns the parent paths for the settings of each document, relative to the target. */
-function placesOf(documents: readonly SpringDocument[]): string[][] {
+function parentPathsOf(documents: readonly SpringDocument[]): string[][] {
   const profiles = documents.map(profilesOf);
   if (profiles.every(({ length }) => length === 0)) return documents.map(() => ['']);
   const name = documents
@@ -54,9 +54,9 @@ function placesOf(documents: readonly SpringDocument[]): string[][] {
 }
 
 function requireName({ key, line }: Setting): void {
-  if (key === '') throw importFault('a value has no key', line);
+  if (key === '') throw importError('a value has no key', line);
   if (key.includes('/'))
-    throw storeInstead(
+    throw storeInsteadError(
       `the key ${JSON.stringify(key.slice(0, 200))} has a slash, which no znode’s name can have. Paths begin with a slash, in all lines`,
       line,
     );
@@ -64,13 +64,13 @@ function requireName({ key, line }: Setting): void {
 
 export function springNodes(documents: readonly SpringDocument[]): ImportNode[] {
   const nodes = new SettingNodes();
-  const places = placesOf(documents);
+  const parentPaths = parentPathsOf(documents);
   for (const [index, settings] of documents.entries()) {
-    for (const place of places[index]!) {
+    for (const parentPath of parentPaths[index]!) {
       for (const setting of settings) {
         if (profileKey.test(relaxed(setting.key))) continue;
         requireName(setting);
-        nodes.add(`${place}/${setting.key}`, setting);
+        nodes.add(`${parentPath}/${setting.key}`, setting);
       }
     }
   }

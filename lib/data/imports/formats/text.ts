@@ -1,6 +1,6 @@
 import { isContinued } from '@/lib/base/properties';
 import { linesOf } from '../decode';
-import { importFault, storeInstead, type ParsedImport } from '../imported';
+import { importError, storeInsteadError, type ParsedImport } from '../imported';
 import { parseCsv } from './csv';
 import { separatorOf } from './csv-columns';
 import { parseEnv } from './env';
@@ -33,10 +33,10 @@ const isPropertiesNamed = /\.properties$/i;
 const isEnvNamed = /(^|[\\/])\.env(\.[^\\/]*)?$|\.env$/i;
 
 /** Whether a key has an indented block as its value, as in YAML. Java would read two keys. */
-function hasLevels(said: readonly string[]): boolean {
+function hasLevels(content: readonly string[]): boolean {
   const depthOf = (line: string): number => line.length - line.trimStart().length;
-  return said.some((line, index) => {
-    const next = said[index + 1];
+  return content.some((line, index) => {
+    const next = content[index + 1];
     if (next === undefined || !/^[^=]*:\s*$/.test(line)) return false;
     return /^\s*- /.test(next) || (depthOf(next) > depthOf(line) && yamlLine.test(next.trim()));
   });
@@ -49,12 +49,12 @@ function hasLevels(said: readonly string[]): boolean {
 function parsePlain(text: string): ParsedImport {
   let isWithin = false;
   for (const [index, line] of linesOf(text).entries()) {
-    const said = line.trim();
-    if (!isWithin && /^([#!]|$)/.test(said)) continue;
-    if (!isWithin && !propertyLine.test(said) && !section.test(said))
-      throw storeInstead('it is not of the form key=value', index + 1);
-    if (inQuotes.test(said))
-      throw importFault(
+    const content = line.trim();
+    if (!isWithin && /^([#!]|$)/.test(content)) continue;
+    if (!isWithin && !propertyLine.test(content) && !section.test(content))
+      throw storeInsteadError('it is not of the form key=value', index + 1);
+    if (inQuotes.test(content))
+      throw importError(
         'in .properties the quotes belong to the value, and in .env they do not; give the file one of these names',
         index + 1,
       );
@@ -64,22 +64,22 @@ function parsePlain(text: string): ParsedImport {
 }
 
 /** `/app/url=a=b` may be a path with its value, or zkui's path, name and value. */
-function refuseBoth(): never {
-  throw importFault(
+function rejectAmbiguous(): never {
+  throw importError(
     'its lines could be zkui entries or paths with values; name the file .txt for zkui, or write “/path: value” into a .yaml file',
   );
 }
 
-function parserOf(said: readonly string[], name: string): Parser | null {
-  const lines = said.map((line) => line.trim());
+function parserOf(content: readonly string[], name: string): Parser | null {
+  const lines = content.map((line) => line.trim());
   const first = lines[0] ?? '';
   const isAssigned = assignment.test(first) && !yamlLine.test(first);
   if (isEnvNamed.test(name)) return parseEnv;
   if (isYamlNamed.test(name) && !isAssigned) return parseYaml;
   if (lines.some((line) => exported.test(line))) return parseEnv;
   if (isPropertiesNamed.test(name)) {
-    if (lines.every((line) => zkuiLine.test(line))) return refuseBoth;
-    return hasLevels(said) ? parseYaml : parseProperties;
+    if (lines.every((line) => zkuiLine.test(line))) return rejectAmbiguous;
+    return hasLevels(content) ? parseYaml : parseProperties;
   }
   if (lines.some((line) => zkuiLine.test(line)) && /^-?\s*\//.test(first)) return parseZkui;
   if (yamlLine.test(first)) return parseYaml;
@@ -90,11 +90,11 @@ function parserOf(said: readonly string[], name: string): Parser | null {
 export function parseText(text: string, name: string): ParsedImport | Promise<ParsedImport> {
   const separator = separatorOf(text);
   if (separator !== null) return parseCsv(text, separator);
-  const said = linesOf(text).filter((line) => !/^\s*([#!]|$)/.test(line));
-  if (said.length === 0) throw importFault('it has no settings');
-  const parser = parserOf(said, name.replace(/\.gz$/i, ''));
+  const content = linesOf(text).filter((line) => !/^\s*([#!]|$)/.test(line));
+  if (content.length === 0) throw importError('it has no settings');
+  const parser = parserOf(content, name.replace(/\.gz$/i, ''));
   if (parser === null && isTableNamed.test(name))
-    throw storeInstead('no row has the titles “path” and “value” for two of its columns');
+    throw storeInsteadError('no row has the titles “path” and “value” for two of its columns');
   if (parser === null) throw unknownFormat('its format is not known');
   return parser(text);
 }

@@ -1,4 +1,4 @@
-import { storeInstead } from '../imported';
+import { storeInsteadError } from '../imported';
 
 /** A parsed JSON or YAML value with line numbers. Scalars stay as they are written, so `1.10` is not a number. */
 
@@ -33,7 +33,7 @@ export interface Entry {
 export function requireNewKey(entries: ReadonlyMap<string, Entry>, key: string, line: number): void {
   const earlier = entries.get(key);
   if (earlier === undefined) return;
-  throw storeInstead(
+  throw storeInsteadError(
     `the key ${JSON.stringify(key.slice(0, 200))} appears twice, first in line ${earlier.line}`,
     line,
   );

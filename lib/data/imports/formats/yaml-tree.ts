@@ -12,7 +12,7 @@ import {
   type Scalar,
 } from 'yaml';
 import { tabIndentLine } from '@/lib/base/hidden-spaces';
-import { importFault, storeInstead } from '../imported';
+import { importError, storeInsteadError } from '../imported';
 import { requireNewKey, type Branch, type Entry, type Tree } from './tree';
 
 /** Parses the documents of a YAML file, and skips empty ones. */
@@ -66,15 +66,18 @@ function requireValid({ errors, warnings }: Document.Parsed, text: string, lines
   const [error] = errors;
   if (error !== undefined) {
     const tab = tabIndentLine(text);
-    if (tab !== null) throw importFault('it is indented with a tab; YAML needs spaces', tab);
+    if (tab !== null) throw importError('it is indented with a tab; YAML needs spaces', tab);
     const { [error.code]: more } = advice;
     const what = more === undefined ? error.message : `${error.message.replace(/\.$/, '')}; ${more}`;
-    throw importFault(what, lines.linePos(error.pos[0]).line);
+    throw importError(what, lines.linePos(error.pos[0]).line);
   }
   for (const { code, pos } of warnings) {
     const tag = text.slice(...pos);
     if (code === 'TAG_RESOLVE_FAILED' && !plainTags.test(tag))
-      throw storeInstead(`a znode cannot store the tag ${tag.slice(0, 200)}`, lines.linePos(pos[0]).line);
+      throw storeInsteadError(
+        `a znode cannot store the tag ${tag.slice(0, 200)}`,
+        lines.linePos(pos[0]).line,
+      );
   }
 }
 
@@ -88,7 +91,7 @@ class Reader {
     const own = node?.range ? this.lines.linePos(node.range[0]).line : line;
     if (isAlias(node)) {
       const found = this.anchors.get(node.source);
-      if (found === undefined) throw importFault(`*${node.source} has no anchor before it`, own);
+      if (found === undefined) throw importError(`*${node.source} has no anchor before it`, own);
       return found;
     }
     const tree = this.treeOf(node, own);
@@ -116,7 +119,7 @@ class Reader {
       }
       const name = key.kind === 'leaf' ? key.value : null;
       if (typeof name !== 'string')
-        throw storeInstead(
+        throw storeInsteadError(
           key.kind === 'branch'
             ? 'a key is not a string; put a template such as {{ name }} in quotes'
             : 'a key is not a string',
@@ -126,7 +129,7 @@ class Reader {
       entries.set(name, { value, line: key.line });
     }
     for (const one of merged) {
-      if (one.kind !== 'branch') throw importFault('<< needs a map', line);
+      if (one.kind !== 'branch') throw importError('<< needs a map', line);
       for (const [key, entry] of one.entries) if (!entries.has(key)) entries.set(key, entry);
     }
     return { kind: 'branch', entries, line };
@@ -139,7 +142,7 @@ function valueOf({ value, type, tag }: Scalar, line: number): string | Buffer | 
     const packed = text.replace(/\s/g, '');
     const bytes = Buffer.from(packed, 'base64');
     if (bytes.toString('base64') === packed) return bytes;
-    throw importFault('the value after !!binary is not valid base64', line);
+    throw importError('the value after !!binary is not valid base64', line);
   }
   if (tag?.endsWith(':null') === true) return null;
   return type === 'PLAIN' && tag === undefined && nulls.test(text) ? null : text;

@@ -1,6 +1,6 @@
 import { noBreakSpaceLine } from '@/lib/base/hidden-spaces';
 import { linesOf } from '../decode';
-import { importFault, type ParsedImport } from '../imported';
+import { importError, type ParsedImport } from '../imported';
 import { requireFewLevels, requireLittleIndentation } from '../levels';
 import { settingNodes } from './flatten';
 import { yamlTrees } from './yaml-tree';
@@ -11,10 +11,10 @@ const charsMax = 1_048_576;
 
 export function parseYaml(source: string): ParsedImport {
   const spaced = noBreakSpaceLine(source);
-  if (spaced !== null) throw importFault('a no-break space is not allowed here; use a normal space', spaced);
+  if (spaced !== null) throw importError('a no-break space is not allowed here; use a normal space', spaced);
   const text = linesOf(source).join('\n');
   if (text.length > charsMax)
-    throw importFault(`it has ${text.length} characters, and the limit for YAML is ${charsMax}`);
+    throw importError(`it has ${text.length} characters, and the limit for YAML is ${charsMax}`);
   requireFewLevels(text);
   requireLittleIndentation(text);
   return { format: 'yaml', nodes: settingNodes(yamlTrees(text)), deletes: [], unread: [] };

@@ -3,7 +3,7 @@ import { buffer } from 'node:stream/consumers';
 import { crc32 } from 'node:zlib';
 import { fromBufferPromise, getFileNameLowLevel, type Entry, type ZipFile } from 'yauzl';
 import { isJunk, ownValueName, topFolderOf } from '@/lib/base/file-trees';
-import { checkCount, checkedPath, importFault, type ImportNode, type ParsedImport } from '../imported';
+import { checkCount, checkedPath, importError, type ImportNode, type ParsedImport } from '../imported';
 
 /** Imports a zip, such as a Solr configuration set: each file becomes a znode with a value, and each folder a parent. */
 
@@ -35,13 +35,13 @@ function nameOf({ fileNameRaw: raw, generalPurposeBitFlag: flags, extraFields }:
 
 async function bytesOf(zip: ZipFile, entry: Entry, name: string): Promise<Buffer> {
   const shown = name.slice(0, 200);
-  if (entry.isEncrypted()) throw importFault(`${shown} is encrypted; pack the files without a password`);
+  if (entry.isEncrypted()) throw importError(`${shown} is encrypted; pack the files without a password`);
   if (!entry.canDecodeFileData())
-    throw importFault(
+    throw importError(
       `${shown} is packed by method ${entry.compressionMethod}; pack the files as a plain zip`,
     );
   const data = await buffer(await zip.openReadStreamPromise(entry));
-  if (crc32(data) !== entry.crc32) throw importFault(`${shown} is damaged`);
+  if (crc32(data) !== entry.crc32) throw importError(`${shown} is damaged`);
   return data;
 }
 
@@ -52,13 +52,13 @@ async function entriesOf(zip: ZipFile): Promise<Map<string, Entry>> {
   for await (const entry of zip.eachEntry()) {
     const name = nameOf(entry);
     if (name === '') continue;
-    if (entries.has(name)) throw importFault(`${name.slice(0, 200)} appears twice`);
+    if (entries.has(name)) throw importError(`${name.slice(0, 200)} appears twice`);
     entries.set(name, entry);
     checkCount(entries.size);
     bytes += entry.uncompressedSize;
   }
   if (bytes > unpackedBytesMax)
-    throw importFault(
+    throw importError(
       `it has ${bytes} bytes when decompressed, and at most ${unpackedBytesMax} can be imported`,
     );
   return entries;
@@ -67,11 +67,11 @@ async function entriesOf(zip: ZipFile): Promise<Map<string, Entry>> {
 async function read(zip: ZipFile, keepTop: boolean): Promise<ParsedImport> {
   const entries = await entriesOf(zip);
   if (entries.has('[Content_Types].xml'))
-    throw importFault('it is an Excel or Word file; save it as CSV UTF-8, with the columns path and value');
+    throw importError('it is an Excel or Word file; save it as CSV UTF-8, with the columns path and value');
   if (entries.has('mimetype') && entries.has('content.xml'))
-    throw importFault('it is a LibreOffice file; save it as CSV in UTF-8, with the columns path and value');
+    throw importError('it is a LibreOffice file; save it as CSV in UTF-8, with the columns path and value');
   const wanted = [...entries].filter(([name]) => !isJunk(name));
-  if (wanted.length === 0) throw importFault('it has no files');
+  if (wanted.length === 0) throw importError('it has no files');
   const top = keepTop ? null : topFolderOf(wanted.map(([name]) => name));
   const pathOf = (name: string): string =>
     `/${top === null ? name : name.slice(top.length + 1)}`.replace(/\/+$/, '');
@@ -100,6 +100,6 @@ export async function parseZip(file: Buffer, keepTop: boolean): Promise<ParsedIm
     return await read(zip, keepTop);
   } catch (error) {
     if (!(error instanceof Error) || error.name === 'ApiError') throw error;
-    throw importFault(`it is not a readable zip file: ${error.message}`);
+    throw importError(`it is not a readable zip file: ${error.message}`);
   }
 }

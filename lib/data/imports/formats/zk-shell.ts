@@ -1,8 +1,8 @@
 import { isUtf8 } from 'node:buffer';
 import { z } from 'zod';
 import { base64 } from '@/lib/api/common';
-import { importFault, type ParsedImport } from '../imported';
-import { aclEntries, entryFault, savedAcl, SavedTree } from './saved-tree';
+import { importError, type ParsedImport } from '../imported';
+import { aclEntries, invalidEntryError, savedAcl, SavedTree } from './saved-tree';
 
 /**
  * Parses a zk_shell backup (`cp /a json://!tmp!backup.json/a true`): one object with a property per path, without
@@ -28,14 +28,14 @@ export async function parseZkShell(value: object): Promise<ParsedImport | null> 
   if (!members.some(isNode)) return null;
   const entries = members.map(([path, member]) => {
     const node = entry.safeParse(member);
-    if (!node.success) throw entryFault(path, 'zk_shell', node.error);
+    if (!node.success) throw invalidEntryError(path, 'zk_shell', node.error);
     return { path, ...node.data };
   });
   const encoding = hasTexts(entries) ? 'utf8' : 'base64';
   const tree = new SavedTree();
   for (const { path, content, acls } of entries) {
     if (content !== null && encoding === 'base64' && !base64.safeParse(content).success)
-      throw importFault(`content of ${path.slice(0, 200)} does not match the format of zk_shell`);
+      throw importError(`content of ${path.slice(0, 200)} does not match the format of zk_shell`);
     const data = content === null ? null : Buffer.from(content, encoding);
     await tree.add({ path, data, acl: aclEntries(acls ?? []) });
   }

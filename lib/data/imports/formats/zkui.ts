@@ -1,7 +1,7 @@
 import { joinPath, parentPath } from '@/lib/protocol/path';
-import { Turn } from '@/lib/data/subtree/turn';
+import { TimeSlice } from '@/lib/data/subtree/turn';
 import { linesOf } from '../decode';
-import { checkCount, checkedPath, importFault, type ImportNode, type ParsedImport } from '../imported';
+import { checkCount, checkedPath, importError, type ImportNode, type ParsedImport } from '../imported';
 
 /**
  * Parses zkui's lines: `path=name=value`, or `-path` to delete. Line breaks in values are escaped with a backslash.
@@ -12,11 +12,11 @@ import { checkCount, checkedPath, importFault, type ImportNode, type ParsedImpor
 const mask = 'SOPA/PIPA BLACKLISTED VALUE';
 
 /** zkui writes every value as text, so binary bytes are replaced with this character. */
-const lost = '\ufffd';
+const replacementCharacter = '\ufffd';
 
-function faultOf(value: string): Pick<ImportNode, 'isNot'> {
+function skipReasonOf(value: string): Pick<ImportNode, 'isNot'> {
   if (value.trim() === mask) return { isNot: 'masked' };
-  return value.includes(lost) ? { isNot: 'damaged' } : {};
+  return value.includes(replacementCharacter) ? { isNot: 'damaged' } : {};
 }
 
 /** Whether the znode, or an ancestor, is deleted after that line. */
@@ -29,9 +29,9 @@ export async function parseZkui(text: string): Promise<ParsedImport> {
   const nodes = new Map<string, { readonly node: ImportNode; readonly line: number }>();
   /** The last line that deletes each path. */
   const deletes = new Map<string, number>();
-  const turn = new Turn();
+  const turn = new TimeSlice();
   for (const [index, line] of linesOf(text).entries()) {
-    await turn.giveWay();
+    await turn.yieldIfDue();
     const at = index + 1;
     const start = line.trimStart();
     if (start === '' || start.startsWith('#')) continue;
@@ -41,12 +41,12 @@ export async function parseZkui(text: string): Promise<ParsedImport> {
     }
     const [parent, name, ...rest] = start.split('=');
     if (parent === undefined || name === undefined || rest.length === 0 || !parent.startsWith('/')) {
-      throw importFault('a line of zkui must read /path=name=value, or -/path to delete a znode', at);
+      throw importError('a line of zkui must read /path=name=value, or -/path to delete a znode', at);
     }
     const path = checkedPath(joinPath(parent, name), at);
     const value = rest.join('=');
     const data = Buffer.from(value.replaceAll('\\n', '\n'));
-    nodes.set(path, { node: { path, data, acl: null, ...faultOf(value) }, line: at });
+    nodes.set(path, { node: { path, data, acl: null, ...skipReasonOf(value) }, line: at });
     checkCount(nodes.size);
   }
   const left = [...nodes.values()].filter(({ node, line }) => !isDeletedAfter(node.path, line, deletes));

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { base64 } from '@/lib/api/common';
 import type { ParsedImport } from '../imported';
-import { aclEntries, entryFault, savedAcl, savedOwner, SavedTree } from './saved-tree';
+import { aclEntries, invalidEntryError, savedAcl, savedOwner, SavedTree } from './saved-tree';
 
 /** Parses a zoocreeper backup: one object with a property per path, which holds the Stat fields, data and ACL. */
 
@@ -16,7 +16,7 @@ export async function parseZoocreeper(value: object): Promise<ParsedImport | nul
   const tree = new SavedTree();
   for (const [path, member] of members) {
     const node = entry.safeParse(member);
-    if (!node.success) throw entryFault(path, 'zoocreeper', node.error);
+    if (!node.success) throw invalidEntryError(path, 'zoocreeper', node.error);
     const { data, acls, ephemeralOwner: owner } = node.data;
     const bytes = data === null ? null : Buffer.from(data, 'base64');
     await tree.add({ path, data: bytes, acl: aclEntries(acls), owner });

@@ -1,9 +1,9 @@
-import { joined } from '../bytes';
+import { joinByteArrays } from '../bytes';
 import type { Plain } from '../plain';
 import { textsIn } from './blocks';
 
 /** The data of one class in an object's hierarchy. Superclasses come first. */
-export interface Level {
+export interface JavaClassData {
   readonly name: string;
   readonly fields: ReadonlyMap<string, Plain>;
   /** The output of the class's custom write method. */
@@ -20,7 +20,7 @@ export class Block {
   }
 
   get bytes(): Uint8Array {
-    return joined(this.pieces);
+    return joinByteArrays(this.pieces);
   }
 }
 

@@ -1,5 +1,5 @@
 import type { Plain } from '../plain';
-import { Unreadable } from '../reading';
+import { ValueFormatError } from '../reading';
 
 /** Formats addresses, URLs and locales as Java prints them. */
 
@@ -20,7 +20,7 @@ export function inet4Text(written: Written): string {
 
 export function inet6Text(written: Written): string {
   const address = written.fields.get('ipaddress');
-  if (!(address instanceof Uint8Array) || address.length !== 16) throw new Unreadable('no address');
+  if (!(address instanceof Uint8Array) || address.length !== 16) throw new ValueFormatError('no address');
   const parts = Array.from({ length: 8 }, (_, index) =>
     (address[2 * index]! * 256 + address[2 * index + 1]!).toString(16),
   );

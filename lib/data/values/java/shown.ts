@@ -1,8 +1,8 @@
 import type { Plain } from '../plain';
 import { readableText } from '../protobuf';
 import { attempt } from '../reading';
-import { shownPart, type Level } from './object';
-import { standard, type Written } from './standard';
+import { shownPart, type JavaClassData } from './object';
+import { javaClassRenderers, type Written } from './standard';
 
 /** Shows bytes as text if they are readable. Up to three bytes could be readable by chance. */
 export function legible(value: Plain): Plain {
@@ -13,10 +13,10 @@ export function legible(value: Plain): Plain {
  * Renders a standard Java class as its logical value. Other classes show their fields, and the value of a standard
  * superclass as `content`.
  */
-export function shown(levels: readonly Level[]): Plain {
-  if (levels.some(({ name }) => name === 'java.lang.Throwable')) return failure(levels);
-  const known = levels.findLastIndex(({ name }) => standard.has(name));
-  const show = standard.get(levels[known]?.name ?? '');
+export function renderJavaObject(levels: readonly JavaClassData[]): Plain {
+  if (levels.some(({ name }) => name === 'java.lang.Throwable')) return renderThrowable(levels);
+  const known = levels.findLastIndex(({ name }) => javaClassRenderers.has(name));
+  const show = javaClassRenderers.get(levels[known]?.name ?? '');
   const meant = show && attempt(() => ({ value: show(merged(levels.slice(0, known + 1))) }));
   if (!meant) return byFields(levels);
   return known === levels.length - 1
@@ -24,7 +24,7 @@ export function shown(levels: readonly Level[]): Plain {
     : byFields(levels.slice(known + 1)).set('content', meant.value);
 }
 
-function merged(levels: readonly Level[]): Written {
+function merged(levels: readonly JavaClassData[]): Written {
   return {
     fields: new Map(levels.flatMap(({ fields }) => [...fields])),
     own: levels.flatMap(({ own }) => own),
@@ -32,7 +32,7 @@ function merged(levels: readonly Level[]): Written {
 }
 
 /** A shadowed field is qualified with the name of its class. */
-function byFields(levels: readonly Level[]): Map<string, Plain> {
+function byFields(levels: readonly JavaClassData[]): Map<string, Plain> {
   const found = new Map<string, Plain>([['class', levels.at(-1)!.name]]);
   levels.forEach(({ name, fields }, index) => {
     const hidden = levels.slice(index + 1);
@@ -48,7 +48,7 @@ function byFields(levels: readonly Level[]): Map<string, Plain> {
 }
 
 /** Omits Java's placeholders: the exception as its own cause, and an empty list of suppressed exceptions. */
-function failure(levels: readonly Level[]): Plain {
+function renderThrowable(levels: readonly JavaClassData[]): Plain {
   const { fields } = levels.find(({ name }) => name === 'java.lang.Throwable')!;
   const { name } = levels.at(-1)!;
   const cause = fields.get('cause') ?? null;

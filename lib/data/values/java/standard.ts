@@ -1,6 +1,6 @@
 import { ByteReader } from '../byte-reader';
 import { Digits, Entries, entriesOf, wholeNumber, type Plain } from '../plain';
-import { Unreadable } from '../reading';
+import { ValueFormatError } from '../reading';
 import { inet4Text, inet6Text, localeText, socketText, urlText } from './places';
 import { Block, shownPart, type Part } from './object';
 import { fraction, timeIn } from './time';
@@ -19,7 +19,7 @@ const field =
     fields.get(name) ?? null;
 
 /** Returns the parts after the size, which is written as block data. */
-function held({ own }: Written): Plain[] {
+function elementsOf({ own }: Written): Plain[] {
   return own.slice(own.findIndex((part) => part instanceof Block) + 1).map(shownPart);
 }
 
@@ -32,23 +32,23 @@ function pairs(parts: readonly Plain[]): Plain {
   return entriesOf(entries);
 }
 
-const heldPairs: Show = (written) => pairs(held(written));
+const heldPairs: Show = (written) => pairs(elementsOf(written));
 
 function listField({ fields }: Written, name: string): readonly Plain[] {
   const list = fields.get(name);
-  if (!Array.isArray(list)) throw new Unreadable('no list');
+  if (!Array.isArray(list)) throw new ValueFormatError('no list');
   return list as readonly Plain[];
 }
 
 function numberField({ fields }: Written, name: string): number {
   const number = fields.get(name);
-  if (typeof number !== 'number') throw new Unreadable('no number');
+  if (typeof number !== 'number') throw new ValueFormatError('no number');
   return number;
 }
 
 /** Tag 1 is a list, 2 a set, 3 a map and 4 a list that may hold null. */
 const ofImmutable: Show = (written) =>
-  (numberField(written, 'tag') & 0xff) === 3 ? heldPairs(written) : held(written);
+  (numberField(written, 'tag') & 0xff) === 3 ? heldPairs(written) : elementsOf(written);
 
 const ringOfFields: Show = (written) => {
   const items = listField(written, 'items');
@@ -68,7 +68,7 @@ const bitsSet: Show = (written) =>
 
 const copies: Show = (written) => {
   const count = numberField(written, 'n');
-  if (count > 10_000) throw new Unreadable('too many copies');
+  if (count > 10_000) throw new ValueFormatError('too many copies');
   return Array.from({ length: count }, () => written.fields.get('element') ?? null);
 };
 
@@ -78,7 +78,7 @@ const magnitudeBytesMax = 4096;
 const bigInteger: Show = ({ fields }) => {
   const magnitude = fields.get('magnitude');
   if (!(magnitude instanceof Uint8Array) || magnitude.length > magnitudeBytesMax)
-    throw new Unreadable('no number');
+    throw new ValueFormatError('no number');
   const size = magnitude.reduce((sum, byte) => (sum << 8n) | BigInt(byte), 0n);
   return wholeNumber(fields.get('signum') === -1 ? -size : size);
 };
@@ -87,7 +87,7 @@ const bigInteger: Show = ({ fields }) => {
 const bigDecimal: Show = (written) => {
   const value = written.fields.get('intVal');
   const scale = numberField(written, 'scale');
-  if (typeof value !== 'bigint' && typeof value !== 'number') throw new Unreadable('no number');
+  if (typeof value !== 'bigint' && typeof value !== 'number') throw new ValueFormatError('no number');
   const digits = String(value).replace('-', '');
   const sign = value < 0 ? '-' : '';
   const exponent = digits.length - 1 - scale;
@@ -113,13 +113,13 @@ const uuid: Show = ({ fields }) => {
 
 function blockOf({ own }: Written): Uint8Array {
   const [first] = own;
-  if (!(first instanceof Block)) throw new Unreadable('no bytes');
+  if (!(first instanceof Block)) throw new ValueFormatError('no bytes');
   return first.bytes;
 }
 
 function isoTime(milliseconds: number): string {
   const time = new Date(milliseconds);
-  if (Number.isNaN(time.getTime())) throw new Unreadable('no time');
+  if (Number.isNaN(time.getTime())) throw new ValueFormatError('no time');
   return time.toISOString();
 }
 
@@ -174,7 +174,7 @@ function each(prefix: string, names: string, show: Show): [string, Show][] {
   return names.split(' ').map((name) => [prefix + name, show]);
 }
 
-export const standard: ReadonlyMap<string, Show> = new Map<string, Show>([
+export const javaClassRenderers: ReadonlyMap<string, Show> = new Map<string, Show>([
   ...each('java.lang.', 'Integer Long Short Byte Boolean Character Float Double', field('value')),
   ['java.lang.StackTraceElement', traceElement],
   [
@@ -188,7 +188,7 @@ export const standard: ReadonlyMap<string, Show> = new Map<string, Show>([
   ...each(
     'java.util.',
     'ArrayList LinkedList ArrayDeque HashSet LinkedHashSet TreeSet PriorityQueue concurrent.CopyOnWriteArrayList',
-    held,
+    elementsOf,
   ),
   ...each('java.util.', 'HashMap LinkedHashMap TreeMap Hashtable IdentityHashMap EnumMap', heldPairs),
   ...each('java.util.', 'Vector Stack', (written) =>
@@ -267,7 +267,7 @@ function keysOf(name: string): Show {
   return ({ fields }) => {
     const map = fields.get(name);
     if (map instanceof Entries) return map.keyParts;
-    if (!Array.isArray(map)) throw new Unreadable('no map');
+    if (!Array.isArray(map)) throw new ValueFormatError('no map');
     return (map as readonly ReadonlyMap<string, Plain>[]).map((entry) => entry.get('key') ?? null);
   };
 }

@@ -1,10 +1,10 @@
 import { ByteReader } from '../byte-reader';
 import { startsWith } from '../bytes';
 import { wholeNumber, type Plain } from '../plain';
-import { Unreadable } from '../reading';
+import { ValueFormatError } from '../reading';
 import { readUtf } from './blocks';
-import { Block, isShort, shownPart, type Level, type Part } from './object';
-import { legible, shown } from './shown';
+import { Block, isShort, shownPart, type JavaClassData, type Part } from './object';
+import { legible, renderJavaObject } from './shown';
 import { fromModified } from './text';
 
 /**
@@ -72,7 +72,7 @@ const end = Symbol('end');
 
 class JavaStream {
   /** The handle table: later parts refer to earlier ones by index. */
-  private readonly known: (Plain | ClassDescription)[] = [];
+  private readonly handles: (Plain | ClassDescription)[] = [];
 
   constructor(
     private readonly reader: ByteReader,
@@ -85,13 +85,13 @@ class JavaStream {
       const part = this.content();
       if (part !== end) add(parts, part);
     }
-    if (parts.length === 0) throw new Unreadable('nothing serialised');
+    if (parts.length === 0) throw new ValueFormatError('nothing serialised');
     return parts.map(shownPart);
   }
 
   private value(): Plain {
     const part = this.content();
-    if (part === end || part instanceof Block) throw new Unreadable('expected a value');
+    if (part === end || part instanceof Block) throw new ValueFormatError('expected a value');
     return part;
   }
 
@@ -116,7 +116,7 @@ class JavaStream {
         case 0x78:
           return end;
         case 0x79:
-          this.known.length = 0;
+          this.handles.length = 0;
           return this.content();
         case 0x7a:
           return new Block().add(reader.take(reader.u32()));
@@ -124,34 +124,34 @@ class JavaStream {
           return this.remember(fromModified(reader.take(Number(reader.u64()))));
         case 0x7e: {
           this.description();
-          const place = this.reserve();
-          return this.settle(place, this.value());
+          const handle = this.reserve();
+          return this.settle(handle, this.value());
         }
         default:
-          throw new Unreadable('an unknown part');
+          throw new ValueFormatError('an unknown part');
       }
     });
   }
 
   private remember<T extends Plain | ClassDescription>(part: T): T {
-    this.known.push(part);
+    this.handles.push(part);
     return part;
   }
 
   /** Reserves a handle for the value that starts here, because its own parts may refer to it. */
   private reserve(name = ''): number {
-    return this.known.push(`(the ${name} above)`) - 1;
+    return this.handles.push(`(the ${name} above)`) - 1;
   }
 
   /** References repeat a short value. For long or cyclic values, they only show the name. */
-  private settle(place: number, found: Plain): Plain {
-    if (isShort(found)) this.known[place] = found;
+  private settle(handle: number, found: Plain): Plain {
+    if (isShort(found)) this.handles[handle] = found;
     return found;
   }
 
   private earlier(): Plain {
-    const found = this.known[this.reader.u32() - 0x7e_0000];
-    if (found === undefined) throw new Unreadable('a reference to nothing');
+    const found = this.handles[this.reader.u32() - 0x7e_0000];
+    if (found === undefined) throw new ValueFormatError('a reference to nothing');
     return isDescription(found) ? `class ${found.name}` : found;
   }
 
@@ -161,20 +161,20 @@ class JavaStream {
       const tag = reader.u8();
       if (tag === 0x70) return null;
       if (tag === 0x71) {
-        const found = this.known[reader.u32() - 0x7e_0000];
-        if (found === undefined || !isDescription(found)) throw new Unreadable('no class');
+        const found = this.handles[reader.u32() - 0x7e_0000];
+        if (found === undefined || !isDescription(found)) throw new ValueFormatError('no class');
         return found;
       }
       if (tag === 0x7d) return this.proxy();
-      if (tag !== 0x72) throw new Unreadable('no class');
+      if (tag !== 0x72) throw new ValueFormatError('no class');
       const name = readUtf(reader);
       reader.take(8);
-      const place = this.reserve();
+      const handle = this.reserve();
       const flags = reader.u8();
       const fields: (readonly [string, string])[] = [];
       for (let left = reader.u16(); left > 0; left -= 1) fields.push(this.field());
       const found: ClassDescription = { name, flags, fields, parent: null };
-      this.known[place] = found;
+      this.handles[handle] = found;
       this.ownParts();
       found.parent = this.description();
       return found;
@@ -183,12 +183,12 @@ class JavaStream {
 
   /** Reads a dynamic proxy class, which is named after its interfaces. */
   private proxy(): ClassDescription {
-    const place = this.reserve();
+    const handle = this.reserve();
     const names: string[] = [];
     for (let left = this.reader.u32(); left > 0; left -= 1)
       names.push(this.reader.part(() => readUtf(this.reader)));
     const found: ClassDescription = { name: names.join(', '), flags: 2, fields: [], parent: null };
-    this.known[place] = found;
+    this.handles[handle] = found;
     this.ownParts();
     found.parent = this.description();
     return found;
@@ -222,32 +222,32 @@ class JavaStream {
 
   private array(): Plain {
     const { name = '' } = this.description() ?? {};
-    const place = this.reserve('list');
+    const handle = this.reserve('list');
     const length = this.reader.u32();
-    if (name === '[B') return this.settle(place, this.reader.take(length));
+    if (name === '[B') return this.settle(handle, this.reader.take(length));
     const parts: Plain[] = [];
     for (let index = 0; index < length; index += 1)
       parts.push(this.reader.part(() => this.typed(name[1] ?? 'L')));
-    return this.settle(place, name === '[C' ? parts.join('') : parts);
+    return this.settle(handle, name === '[C' ? parts.join('') : parts);
   }
 
   private object(): Plain {
     const described = this.description();
-    if (described === null) throw new Unreadable('an object without a class');
-    const place = this.reserve(described.name);
+    if (described === null) throw new ValueFormatError('an object without a class');
+    const handle = this.reserve(described.name);
     const lineage: ClassDescription[] = [];
     for (let one: ClassDescription | null = described; one !== null; one = one.parent) {
-      if (lineage.length > 50) throw new Unreadable('too many parents');
+      if (lineage.length > 50) throw new ValueFormatError('too many parents');
       lineage.unshift(one);
     }
-    const levels = lineage.map(({ name, flags, fields: declared }): Level => {
+    const levels = lineage.map(({ name, flags, fields: declared }): JavaClassData => {
       const isOutside = (flags & isExternal) !== 0;
       const fields = new Map(
         (isOutside ? [] : declared).map(([field, type]) => [field, this.typed(type)] as const),
       );
       return { name, fields, own: isOutside || (flags & hasOwnWriter) !== 0 ? this.ownParts() : [] };
     });
-    return this.settle(place, shown(levels));
+    return this.settle(handle, renderJavaObject(levels));
   }
 }
 

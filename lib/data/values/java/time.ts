@@ -1,6 +1,6 @@
 import { ByteReader } from '../byte-reader';
 import type { Plain } from '../plain';
-import { Unreadable } from '../reading';
+import { ValueFormatError } from '../reading';
 import { readUtf } from './blocks';
 
 /** All `java.time` values are serialized by the class `Ser`: a type byte, then the fields. They are shown as in Java. */
@@ -28,7 +28,7 @@ const kinds: Readonly<Record<number, (reader: ByteReader) => Plain>> = {
 
 export function readTime(reader: ByteReader): Plain {
   const read = kinds[reader.u8()];
-  if (read === undefined) throw new Unreadable('no time');
+  if (read === undefined) throw new ValueFormatError('no time');
   return read(reader);
 }
 
@@ -92,7 +92,7 @@ const daySeconds = 86_400;
 function instant(seconds: bigint, nanos: number): string {
   const rest = Number(((seconds % 86_400n) + 86_400n) % 86_400n);
   const days = Number((seconds - BigInt(rest)) / 86_400n);
-  if (Math.abs(days) > 366_000_000_000 || nanos < 0) throw new Unreadable('no time');
+  if (Math.abs(days) > 366_000_000_000 || nanos < 0) throw new ValueFormatError('no time');
   const [hour, minute, second] = [Math.floor(rest / 3600), Math.floor(rest / 60) % 60, rest % 60];
   return `${dateOfDay(days)}T${two(hour)}:${two(minute)}:${two(second)}${fraction(nanos)}Z`;
 }
@@ -116,7 +116,7 @@ function period(years: number, months: number, days: number): string {
 }
 
 function duration(seconds: bigint, nanos: number): string {
-  if (nanos < 0) throw new Unreadable('no time');
+  if (nanos < 0) throw new ValueFormatError('no time');
   const total = seconds * 1_000_000_000n + BigInt(nanos);
   const size = total < 0n ? -total : total;
   const sign = total < 0n ? '-' : '';

@@ -1,8 +1,8 @@
 import { ByteWriter } from '../byte-writer';
-import { joined } from '../bytes';
+import { joinByteArrays } from '../bytes';
 import { Digits, type Plain } from '../plain';
 import { asDouble, asText, asWhole } from '../plain-parse';
-import { Unreadable, attempt } from '../reading';
+import { ValueFormatError, attempt } from '../reading';
 import { readJavaObject, type Leaf } from './stream';
 import { toModified } from './text';
 
@@ -31,23 +31,23 @@ export function writeJavaObject(wanted: Plain, before: Uint8Array, path: string)
     for (const leaf of leaves) {
       if (leaf.value !== from) continue;
       tries += 1;
-      if (tries > triesMax) throw new Unreadable('too large to be edited');
+      if (tries > triesMax) throw new ValueFormatError('too large to be edited');
       next = attempt(() => replaced(now.bytes, leaf, to, path, wanted));
       if (next !== null && next.left.length < now.left.length) break;
       next = null;
     }
-    if (next === null) throw new Unreadable(only);
+    if (next === null) throw new ValueFormatError(unsupportedEditMessage);
     now = next;
   }
   return now.bytes;
 }
 
 function replaced(bytes: Uint8Array, leaf: Leaf, to: Plain, path: string, wanted: Plain) {
-  const next = joined([bytes.subarray(0, leaf.from), encode(to, leaf.type), bytes.subarray(leaf.to)]);
+  const next = joinByteArrays([bytes.subarray(0, leaf.from), encode(to, leaf.type), bytes.subarray(leaf.to)]);
   return { bytes: next, left: differences(readJavaObject(next, path), wanted) };
 }
 
-const only = 'only texts and numbers can be changed here';
+const unsupportedEditMessage = 'only texts and numbers can be changed here';
 
 interface Difference {
   readonly from: Plain;
@@ -55,17 +55,17 @@ interface Difference {
 }
 
 function differences(now: Plain, wanted: Plain): Difference[] {
-  if (isWhole(now) || isWhole(wanted)) return isSame(now, wanted) ? [] : [{ from: now, to: wanted }];
+  if (isScalar(now) || isScalar(wanted)) return isSame(now, wanted) ? [] : [{ from: now, to: wanted }];
   const [parts, others] = [partsOf(now), partsOf(wanted)];
   const isAlike =
     Array.isArray(now) === Array.isArray(wanted) &&
     parts.length === others.length &&
     parts.every(([name], index) => name === others[index]![0]);
-  if (!isAlike) throw new Unreadable(only);
+  if (!isAlike) throw new ValueFormatError(unsupportedEditMessage);
   return parts.flatMap(([, part], index) => differences(part, others[index]![1]));
 }
 
-function isWhole(value: Plain): boolean {
+function isScalar(value: Plain): boolean {
   return !Array.isArray(value) && !(value instanceof Map);
 }
 
@@ -95,13 +95,13 @@ function encode(value: Plain, type: string): Uint8Array {
   const writer = new ByteWriter();
   if (type === 'T') {
     const text = toModified(asText(value));
-    if (text.length > 0xffff) throw new Unreadable('too long a text');
+    if (text.length > 0xffff) throw new ValueFormatError('too long a text');
     return writer.u16(text.length).raw(text).finish();
   }
   if (type === 'D') return writer.double(asDouble(value)).finish();
   if (type === 'Z' && typeof value === 'boolean') return writer.u8(value ? 1 : 0).finish();
   const size = bits[type];
-  if (size === undefined) throw new Unreadable(only);
+  if (size === undefined) throw new ValueFormatError(unsupportedEditMessage);
   return writer
     .i64(asWhole(value, size))
     .finish()

@@ -1,16 +1,16 @@
 import { ByteReader } from '../byte-reader';
 import { ByteWriter } from '../byte-writer';
 import { encodeText, startsWith } from '../bytes';
-import { messagesIn } from '../definitions';
+import { defineMessages } from '../definitions';
 import type { Plain } from '../plain';
 import { readMessage } from '../protobuf';
 import { writeMessage } from '../protobuf-write';
-import { Unreadable } from '../reading';
-import { readByForm, writeByForm, type MessageForm } from './message-form';
+import { ValueFormatError } from '../reading';
+import { readProductMessage, writeProductMessage, type ProductMessages } from './message-form';
 
 /** Apache BookKeeper's binary values: ledger metadata (format version 3), and the service info of bookies. */
 
-const message = messagesIn(`
+const message = defineMessages(`
   State = - OPEN IN_RECOVERY CLOSED
   Digest = - CRC32 HMAC CRC32C DUMMY
   Segment: 1 ensembleMember text*, 2 firstEntryId int!
@@ -19,24 +19,24 @@ const message = messagesIn(`
   BookieServiceInfo: 6 endpoints Endpoint*, 7 properties text%
 `);
 
-const bookie: MessageForm = {
+const bookie: ProductMessages = {
   byPath: [[/\/available\/(readonly\/)?[^/]+$/, message('BookieServiceInfo')]],
-  byLook: [[message('BookieServiceInfo'), (found) => found.has('endpoints')]],
+  byFields: [[message('BookieServiceInfo'), (found) => found.has('endpoints')]],
 };
 
 /** Versions 1 and 2 are plain text. */
 const ledgerMark = encodeText('BookieMetadataFormatVersion\t3\n');
 
 export function readBookkeeper(bytes: Uint8Array, path: string): Plain {
-  if (!startsWith(bytes, ledgerMark)) return readByForm(bytes, path, bookie);
+  if (!startsWith(bytes, ledgerMark)) return readProductMessage(bytes, path, bookie);
   const reader = new ByteReader(bytes.subarray(ledgerMark.length));
   const ledger = reader.take(reader.count());
-  if (reader.left > 0) throw new Unreadable('something follows');
+  if (reader.left > 0) throw new ValueFormatError('something follows');
   return readMessage(ledger, message('LedgerMetadata'));
 }
 
 export function writeBookkeeper(value: Plain, before: Uint8Array, path: string): Uint8Array {
-  if (!startsWith(before, ledgerMark)) return writeByForm(value, before, path, bookie);
+  if (!startsWith(before, ledgerMark)) return writeProductMessage(value, before, path, bookie);
   const ledger = writeMessage(value, message('LedgerMetadata'));
   return new ByteWriter().raw(ledgerMark).varint(BigInt(ledger.length)).raw(ledger).finish();
 }

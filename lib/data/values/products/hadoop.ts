@@ -1,9 +1,9 @@
-import { messagesIn } from '../definitions';
-import type { MessageForm } from './message-form';
+import { defineMessages } from '../definitions';
+import type { ProductMessages } from './message-form';
 
 /** Hadoop's protobuf values: the active node of HDFS and YARN, and the application state of YARN's ResourceManager. */
 
-const message = messagesIn(`
+const message = defineMessages(`
   AppState = - NEW NEW_SAVING SUBMITTED ACCEPTED RUNNING FINAL_SAVING FINISHING FINISHED FAILED KILLED
   AttemptState = - NEW SUBMITTED SCHEDULED ALLOCATED LAUNCHED FAILED RUNNING FINISHING FINISHED KILLED ALLOCATED_SAVING LAUNCHED_UNMANAGED_SAVING RECOVERED FINAL_SAVING
   FinalStatus = UNDEFINED SUCCEEDED FAILED KILLED ENDED
@@ -25,7 +25,7 @@ const message = messagesIn(`
 
 const election = /\/Active(StandbyElectorLock|BreadCrumb)$/;
 
-export const hadoop: MessageForm = {
+export const hadoop: ProductMessages = {
   byPath: [
     [election, message('ActiveNodeInfo')],
     [election, message('ActiveRMInfo')],
@@ -34,5 +34,5 @@ export const hadoop: MessageForm = {
     [/\/ZKRMStateRoot\/EpochNode$/, message('Epoch')],
     [/\/ZKRMStateRoot\/RMVersionNode$/, message('Version')],
   ],
-  byLook: [[message('ActiveNodeInfo'), () => true]],
+  byFields: [[message('ActiveNodeInfo'), () => true]],
 };

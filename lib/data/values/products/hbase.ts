@@ -1,13 +1,13 @@
-import { joined, startsWith } from '../bytes';
-import { messagesIn } from '../definitions';
+import { joinByteArrays, startsWith } from '../bytes';
+import { defineMessages } from '../definitions';
 import type { Plain } from '../plain';
 import { readWire } from '../protobuf';
-import { Unreadable, attempt } from '../reading';
-import { readByForm, writeByForm, type MessageForm } from './message-form';
+import { ValueFormatError, attempt } from '../reading';
+import { readProductMessage, writeProductMessage, type ProductMessages } from './message-form';
 
 /** Apache HBase stores protobuf messages after a magic prefix. The definitions come from its sources. */
 
-const message = messagesIn(`
+const message = defineMessages(`
   RegionState = OFFLINE PENDING_OPEN OPENING OPEN PENDING_CLOSE CLOSING CLOSED SPLITTING SPLIT FAILED_OPEN FAILED_CLOSE MERGING MERGED SPLITTING_NEW MERGING_NEW ABNORMALLY_CLOSED
   TableState = ENABLED DISABLED DISABLING ENABLING
   PeerState = ENABLED DISABLED
@@ -46,7 +46,7 @@ const message = messagesIn(`
 `);
 
 /** Only the end of the path is matched, because the root's name is configurable. */
-const hbase: MessageForm = {
+const hbase: ProductMessages = {
   byPath: [
     [/\/(master|backup-masters\/[^/]+)$/, message('Master')],
     [/\/meta-region-server[^/]*$/, message('MetaRegionServer')],
@@ -68,7 +68,7 @@ const hbase: MessageForm = {
     [/\/namespace\/[^/]+$/, message('NamespaceDescriptor')],
   ],
   // Messages with a single field would match too many values.
-  byLook: [
+  byFields: [
     [message('Master'), () => true],
     [message('MetaRegionServer'), () => true],
     [message('RegionServerInfo'), (found) => found.has('version_info')],
@@ -91,12 +91,15 @@ export function isHbase(bytes: Uint8Array): boolean {
 
 export function readHbase(bytes: Uint8Array, path: string): Plain {
   const at = bodyAt(bytes);
-  if (at === null) throw new Unreadable('not an HBase value');
+  if (at === null) throw new ValueFormatError('not an HBase value');
   const body = bytes.subarray(at);
-  return attempt(() => readByForm(body, path, hbase)) ?? readWire(body);
+  return attempt(() => readProductMessage(body, path, hbase)) ?? readWire(body);
 }
 
 export function writeHbase(value: Plain, before: Uint8Array, path: string): Uint8Array {
   const at = bodyAt(before) ?? 0;
-  return joined([before.subarray(0, at), writeByForm(value, before.subarray(at), path, hbase)]);
+  return joinByteArrays([
+    before.subarray(0, at),
+    writeProductMessage(value, before.subarray(at), path, hbase),
+  ]);
 }

@@ -4,7 +4,7 @@ import { readUtf } from '../java/blocks';
 import { toModified } from '../java/text';
 import { entriesOf, type Plain } from '../plain';
 import { asMap, asText, inPart } from '../plain-parse';
-import { Unreadable } from '../reading';
+import { ValueFormatError } from '../reading';
 
 /** The state of an Apache NiFi component: a version, a count, then keys and values, each after a presence flag. */
 
@@ -12,21 +12,21 @@ const version = 1;
 
 export function readNifi(bytes: Uint8Array, path: string): Plain {
   const reader = new ByteReader(bytes);
-  if (reader.u8() !== version) throw new Unreadable('not a NiFi state');
+  if (reader.u8() !== version) throw new ValueFormatError('not a NiFi state');
   const count = reader.i32();
-  if (count < 0) throw new Unreadable('not a NiFi state');
+  if (count < 0) throw new ValueFormatError('not a NiFi state');
   const part = (): Plain => {
     const mark = reader.u8();
-    if (mark > 1) throw new Unreadable('not a NiFi state');
+    if (mark > 1) throw new ValueFormatError('not a NiFi state');
     return mark === 1 ? readUtf(reader) : null;
   };
   const entries: (readonly [Plain, Plain])[] = [];
   for (let left = count; left > 0; left -= 1) entries.push(reader.part(() => [part(), part()] as const));
-  if (reader.left > 0) throw new Unreadable('something follows');
+  if (reader.left > 0) throw new ValueFormatError('something follows');
   // Without readable keys, only the path can identify these few bytes.
   const isNamed =
     entries.length > 0 && entries.every(([key]) => typeof key === 'string' && /^[^\p{Cc}]+$/u.test(key));
-  if (!isNamed && !/\/components\/[^/]+$/.test(path)) throw new Unreadable('not a NiFi state');
+  if (!isNamed && !/\/components\/[^/]+$/.test(path)) throw new ValueFormatError('not a NiFi state');
   return entriesOf(entries);
 }
 
@@ -35,7 +35,7 @@ export function writeNifi(value: Plain): Uint8Array {
   const writer = new ByteWriter().u8(version).i32(entries.size);
   const add = (text: string): void => {
     const bytes = toModified(text);
-    if (bytes.length > 0xffff) throw new Unreadable('longer than 65,535 bytes');
+    if (bytes.length > 0xffff) throw new ValueFormatError('longer than 65,535 bytes');
     writer.u8(1).u16(bytes.length).raw(bytes);
   };
   for (const [key, part] of entries) {

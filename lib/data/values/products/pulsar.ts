@@ -1,10 +1,10 @@
-import { messagesIn } from '../definitions';
+import { defineMessages } from '../definitions';
 import type { Plain } from '../plain';
-import type { MessageForm } from './message-form';
+import type { ProductMessages } from './message-form';
 
 /** Apache Pulsar's protobuf values: the ledgers of topics, the cursors of subscriptions, and schema locators. */
 
-const message = messagesIn(`
+const message = defineMessages(`
   Position: 1 ledgerId int!, 2 entryId int!
   KeyValue: 1 key text!, 2 value text!
   LongProperty: 1 name text!, 2 value int!
@@ -32,13 +32,13 @@ function hasTime(found: ReadonlyMap<string, Plain>): boolean {
   });
 }
 
-export const pulsar: MessageForm = {
+export const pulsar: ProductMessages = {
   byPath: [
     [/\/managed-ledgers\/.*\/(non-)?persistent\/[^/]+$/, message('ManagedLedgerInfo')],
     [/\/managed-ledgers\/.*\/(non-)?persistent\/[^/]+\/[^/]+$/, message('ManagedCursorInfo')],
     [/\/schemas\/.+$/, message('SchemaLocator')],
   ],
-  byLook: [
+  byFields: [
     [message('ManagedLedgerInfo'), hasTime],
     [message('SchemaLocator'), () => true],
   ],

@@ -1,7 +1,7 @@
 import { ByteReader } from '../byte-reader';
 import { decodeText } from '../bytes';
 import { entriesOf, wholeNumber, type Plain } from '../plain';
-import { Unreadable } from '../reading';
+import { ValueFormatError } from '../reading';
 
 /** Responses of Apache Solr's Overseer in the javabin format: a version, then values that each start with a type tag. */
 
@@ -14,10 +14,10 @@ const end = Symbol('end');
 export function readSolr(bytes: Uint8Array): Plain {
   const kind = (bytes[1] ?? 0) >> 5;
   if (bytes[0] !== version || (kind !== kinds.orderedMap && kind !== kinds.namedList))
-    throw new Unreadable('not a Solr value');
+    throw new ValueFormatError('not a Solr value');
   const walk = new Walk(new ByteReader(bytes.subarray(1)));
   const value = walk.value();
-  if (walk.reader.left > 0 || walk.names === 0) throw new Unreadable('not a Solr value');
+  if (walk.reader.left > 0 || walk.names === 0) throw new ValueFormatError('not a Solr value');
   return value;
 }
 
@@ -30,7 +30,7 @@ class Walk {
 
   value(): Plain {
     const found = this.next();
-    if (found === end) throw new Unreadable('expected a value');
+    if (found === end) throw new ValueFormatError('expected a value');
     return found;
   }
 
@@ -86,13 +86,13 @@ class Walk {
       case 15:
         return end;
       default:
-        throw new Unreadable('an unknown kind');
+        throw new ValueFormatError('an unknown kind');
     }
   }
 
   /** Validates a count: each item takes at least one byte. */
   private counted(count: number): number {
-    if (count > this.reader.left) throw new Unreadable('cut off');
+    if (count > this.reader.left) throw new ValueFormatError('cut off');
     return count;
   }
 
@@ -107,18 +107,18 @@ class Walk {
 
   private text(length: number): string {
     const text = decodeText(this.reader.take(length));
-    if (text === null) throw new Unreadable('not text');
+    if (text === null) throw new ValueFormatError('not text');
     return text;
   }
 
   private knownText(place: number): string {
     if (place > 0) {
       const found = this.known[place - 1];
-      if (found === undefined) throw new Unreadable('a reference to an unknown name');
+      if (found === undefined) throw new ValueFormatError('a reference to an unknown name');
       return found;
     }
     const tag = this.reader.u8();
-    if (tag >> 5 !== kinds.text) throw new Unreadable('not text');
+    if (tag >> 5 !== kinds.text) throw new ValueFormatError('not text');
     const text = this.text(this.size(tag));
     this.known.push(text);
     return text;
@@ -127,7 +127,7 @@ class Walk {
   private map(count: number): Plain {
     const entries = Array.from({ length: count }, () => {
       const name = this.value();
-      if (typeof name !== 'string') throw new Unreadable('an invalid map key');
+      if (typeof name !== 'string') throw new ValueFormatError('an invalid map key');
       this.names += 1;
       return [name, this.value()] as const;
     });

@@ -1,12 +1,12 @@
 import type { Plain } from '../plain';
-import { Unreadable, attempt } from '../reading';
+import { ValueFormatError, attempt } from '../reading';
 import { readThrift } from '../thrift/read';
-import { structsIn, type Struct } from '../thrift/types';
+import { defineStructs, type Struct } from '../thrift/types';
 import { writeThrift } from '../thrift/write';
 
 /** Apache Storm stores Thrift structs, optionally compressed. The definitions come from its sources. */
 
-const structs = structsIn(`
+const structs = defineStructs(`
   ActionKind = JPROFILE_STOP JPROFILE_START JPROFILE_DUMP JMAP_DUMP JSTACK_DUMP JVM_RESTART
   LevelAction = - UNCHANGED UPDATE REMOVE
   Status = - ACTIVE INACTIVE REBALANCING KILLED
@@ -49,17 +49,23 @@ const byPath: readonly (readonly [path: RegExp, struct: string])[] = [
 ];
 
 /** Only these structs have enough fields to be recognized at any path. */
-const plain = ['SupervisorInfo', 'StormBase', 'Assignment', 'NimbusSummary', 'ClusterWorkerHeartbeat'];
+const distinctiveStructs = [
+  'SupervisorInfo',
+  'StormBase',
+  'Assignment',
+  'NimbusSummary',
+  'ClusterWorkerHeartbeat',
+];
 
 function readAs(bytes: Uint8Array, path: string): { readonly struct: Struct; readonly value: Plain } {
   const named = byPath.find(([end]) => end.test(path))?.[1];
   const byName = named === undefined ? null : fitting(bytes, named, false);
   if (byName !== null) return byName;
-  for (const name of plain) {
+  for (const name of distinctiveStructs) {
     const found = fitting(bytes, name, true);
     if (found !== null && found.value.size > 3) return found;
   }
-  throw new Unreadable('not a Storm value');
+  throw new ValueFormatError('not a Storm value');
 }
 
 function fitting(bytes: Uint8Array, name: string, strict: boolean) {

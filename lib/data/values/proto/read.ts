@@ -3,9 +3,9 @@ import { isReadable } from '@/lib/base/readable';
 import { ByteReader } from '../byte-reader';
 import { decodeText, fromBase64 } from '../bytes';
 import { wholeNumber, type Plain } from '../plain';
-import { Unreadable, attempt } from '../reading';
+import { ValueFormatError, attempt } from '../reading';
 import { wellKnown } from './well-known';
-import { heldOf, scalarOf, wireOf, wires, type Field, type Held } from './wire';
+import { readWireValue, scalarOf, wireOf, wires, type Field, type WireValue } from './wire';
 
 /**
  * Decodes a message with its descriptor into protobuf's JSON form: 64-bit numbers are strings, and bytes are base64.
@@ -41,23 +41,23 @@ class Walk {
 
   /** Reads to the end of the input, or of the given group. `message` is null for an unknown type. */
   message(reader: ByteReader, message: DescMessage | null, depth: number, group = 0): Found {
-    if (depth > depthMax) throw new Unreadable('too deep');
+    if (depth > depthMax) throw new ValueFormatError('too deep');
     const found: Found = new Map();
     while (reader.left > 0) {
       const tag = reader.count();
       const [number, wire] = [Math.floor(tag / 8), tag % 8];
-      if (number < 1 || number > 536_870_911) throw new Unreadable('no protobuf');
+      if (number < 1 || number > 536_870_911) throw new ValueFormatError('no protobuf');
       if (wire === wires.groupEnd) {
         if (number === group) return found;
-        throw new Unreadable('the end of a group that did not begin');
+        throw new ValueFormatError('the end of a group that did not begin');
       }
       const field = message === null ? undefined : this.fieldOf(message, number);
       this.budget.parts -= 1;
-      if (this.budget.parts < 0) throw new Unreadable('too many parts');
+      if (this.budget.parts < 0) throw new ValueFormatError('too many parts');
       if (wire === wires.groupStart) this.group(reader, field, number, found, depth + 1);
-      else this.field(heldOf(reader, wire), field, { number, wire }, found, depth + 1);
+      else this.field(readWireValue(reader, wire), field, { number, wire }, found, depth + 1);
     }
-    if (group !== 0) throw new Unreadable('cut off');
+    if (group !== 0) throw new ValueFormatError('cut off');
     return found;
   }
 
@@ -70,7 +70,7 @@ class Walk {
   }
 
   private field(
-    held: Held,
+    held: WireValue,
     field: Field | undefined,
     { number, wire }: { readonly number: number; readonly wire: number },
     found: Found,
@@ -95,28 +95,33 @@ class Walk {
     } else put(found, name, this.value(field, held, depth), field.fieldKind === 'list');
   }
 
-  private *unpacked(field: Field, bytes: Uint8Array): Generator<Held> {
+  private *unpacked(field: Field, bytes: Uint8Array): Generator<WireValue> {
     const reader = new ByteReader(bytes, this.budget);
-    while (reader.left > 0) yield reader.part(() => heldOf(reader, wireOf(field)));
+    while (reader.left > 0) yield reader.part(() => readWireValue(reader, wireOf(field)));
   }
 
-  private entry(field: Field & { readonly fieldKind: 'map' }, held: Held, entries: Found, depth: number) {
-    if (typeof held === 'bigint') throw new Unreadable('a number where a map belongs');
+  private entry(
+    field: Field & { readonly fieldKind: 'map' },
+    held: WireValue,
+    entries: Found,
+    depth: number,
+  ) {
+    if (typeof held === 'bigint') throw new ValueFormatError('a number where a map belongs');
     const reader = new ByteReader(held, this.budget);
     const keyWire = wireOf({ scalar: field.mapKey, message: undefined });
     let key: Plain = scalarOf(field.mapKey, zeroOf(keyWire));
     let value = zeroOf(wireOf(field));
     while (reader.left > 0) {
       const tag = reader.count();
-      const part = reader.part(() => heldOf(reader, tag % 8));
+      const part = reader.part(() => readWireValue(reader, tag % 8));
       if (tag === 8 + keyWire) key = scalarOf(field.mapKey, part);
       else if (tag === 16 + wireOf(field)) value = part;
-      else throw new Unreadable('no entry of a map');
+      else throw new ValueFormatError('no entry of a map');
     }
     entries.set(String(key), this.value(field, value, depth));
   }
 
-  private value(field: Field, held: Held, depth: number): Plain {
+  private value(field: Field, held: WireValue, depth: number): Plain {
     if (field.message !== undefined) return this.inner(field.message, held as Uint8Array, depth);
     if (field.enum === undefined) return scalarOf(field.scalar ?? ScalarType.BYTES, held);
     const number = Number(BigInt.asIntN(32, held as bigint));
@@ -144,7 +149,7 @@ class Walk {
     ]);
   }
 
-  private unnamed(wire: number, held: Held, depth: number): Plain {
+  private unnamed(wire: number, held: WireValue, depth: number): Plain {
     if (typeof held === 'bigint') return wholeNumber(BigInt.asIntN(64, held));
     if (wire === wires.fixed64) return new ByteReader(held).double(true);
     if (wire === wires.fixed32) return new ByteReader(held).float(true);
@@ -168,7 +173,7 @@ function nameOf(field: Field): string {
 }
 
 /** Returns the default value of a wire type. */
-function zeroOf(wire: number): Held {
+function zeroOf(wire: number): WireValue {
   if (wire === wires.varint) return 0n;
   return new Uint8Array(wire === wires.fixed64 ? 8 : wire === wires.fixed32 ? 4 : 0);
 }

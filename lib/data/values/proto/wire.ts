@@ -2,7 +2,7 @@ import { ScalarType, type DescExtension, type DescField } from '@bufbuild/protob
 import { ByteReader, unzigzag } from '../byte-reader';
 import { decodeText, toBase64 } from '../bytes';
 import type { Plain } from '../plain';
-import { Unreadable } from '../reading';
+import { ValueFormatError } from '../reading';
 
 /** Protobuf's wire types, and their conversion to protobuf's JSON form. */
 
@@ -16,9 +16,9 @@ export const wires = {
 } as const;
 
 export type Field = DescField | DescExtension;
-export type Held = bigint | Uint8Array;
+export type WireValue = bigint | Uint8Array;
 
-export function heldOf(reader: ByteReader, wire: number): Held {
+export function readWireValue(reader: ByteReader, wire: number): WireValue {
   switch (wire) {
     case wires.varint:
       return reader.varint();
@@ -29,7 +29,7 @@ export function heldOf(reader: ByteReader, wire: number): Held {
     case wires.fixed32:
       return reader.take(4);
     default:
-      throw new Unreadable('no protobuf');
+      throw new ValueFormatError('no protobuf');
   }
 }
 
@@ -53,7 +53,7 @@ export function wireOf({ scalar, message }: Pick<Field, 'scalar' | 'message'>): 
 }
 
 /** `held` must have the wire type of `kind`. */
-export function scalarOf(kind: ScalarType, held: Held): Plain {
+export function scalarOf(kind: ScalarType, held: WireValue): Plain {
   if (typeof held === 'bigint') {
     switch (kind) {
       case ScalarType.BOOL:

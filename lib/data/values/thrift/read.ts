@@ -2,7 +2,7 @@ import { isReadable } from '@/lib/base/readable';
 import { ByteReader } from '../byte-reader';
 import { decodeText } from '../bytes';
 import { entriesOf, wholeNumber, type Plain } from '../plain';
-import { Unreadable, attempt } from '../reading';
+import { ValueFormatError, attempt } from '../reading';
 import { elementsOf, wireOf, wires, type Struct, type Type } from './types';
 
 /** Reads Thrift's binary protocol with a struct definition, or without one by field number. */
@@ -15,7 +15,7 @@ export function readThrift(
 ): ReadonlyMap<string, Plain> {
   const walk = new Walk(new ByteReader(bytes), strict);
   const found = walk.struct(struct);
-  if (walk.reader.left > 0) throw new Unreadable('something follows');
+  if (walk.reader.left > 0) throw new ValueFormatError('something follows');
   return found;
 }
 
@@ -31,15 +31,15 @@ class Walk {
       const number = this.reader.i16();
       const field = struct?.fields.get(number);
       const fits = field !== undefined && isWire(field.type, wire);
-      if (this.strict && !fits) throw new Unreadable(`no ${struct?.name ?? 'struct'}`);
+      if (this.strict && !fits) throw new ValueFormatError(`no ${struct?.name ?? 'struct'}`);
       const name = fits ? field.name : String(number);
-      if (found.has(name)) throw new Unreadable('a field that comes twice');
+      if (found.has(name)) throw new ValueFormatError('a field that comes twice');
       found.set(name, this.value(wire, fits ? field.type : null));
     }
     const lacking = [...(struct?.fields.values() ?? [])].some(
       (field) => field.required && !found.has(field.name),
     );
-    if (lacking) throw new Unreadable(`not a whole ${struct?.name ?? 'struct'}`);
+    if (lacking) throw new ValueFormatError(`not a whole ${struct?.name ?? 'struct'}`);
     return found;
   }
 
@@ -69,7 +69,7 @@ class Walk {
         case wires.list:
           return this.list(type);
         default:
-          throw new Unreadable('an unknown type');
+          throw new ValueFormatError('an unknown type');
       }
     });
   }
@@ -98,7 +98,7 @@ class Walk {
   /** Each element takes at least one byte. */
   private count(): number {
     const count = this.reader.i32();
-    if (count < 0 || count > this.reader.left) throw new Unreadable('cut off');
+    if (count < 0 || count > this.reader.left) throw new ValueFormatError('cut off');
     return count;
   }
 
@@ -112,15 +112,15 @@ class Walk {
 /** Treats i32 and i64 as compatible, because products have widened some fields between versions. */
 function isWire(type: Type, wire: number): boolean {
   const declared = wireOf(type);
-  return declared === wire || (type.kind !== 'enum' && isWhole(declared) && isWhole(wire));
+  return declared === wire || (type.kind !== 'enum' && isInteger(declared) && isInteger(wire));
 }
 
-function isWhole(wire: number): boolean {
+function isInteger(wire: number): boolean {
   return wire === wires.i32 || wire === wires.i64;
 }
 
 function flag(byte: number): boolean {
-  if (byte > 1) throw new Unreadable('neither true nor false');
+  if (byte > 1) throw new ValueFormatError('neither true nor false');
   return byte === 1;
 }
 

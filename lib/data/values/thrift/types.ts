@@ -46,7 +46,7 @@ export function elementsOf(type: Type): readonly Type[] {
  * Parses compact struct definitions, one per line: `Node: 1 node string!, 2 port set<i64>!`. `!` marks a required
  * field. `Status = ACTIVE INACTIVE` is an enum from 0, in which `-` skips a number.
  */
-export function structsIn(definitions: string): ReadonlyMap<string, Struct> {
+export function defineStructs(definitions: string): ReadonlyMap<string, Struct> {
   const structs = new Map<string, Struct>();
   const words = new Map<string, readonly string[]>();
   const typeOf = (text: string): Type => {

@@ -2,7 +2,7 @@ import { ByteWriter } from '../byte-writer';
 import type { Plain } from '../plain';
 import { asDouble, asList, asMap, asText, asWhole, inPart } from '../plain-parse';
 import { bytesOf } from '../protobuf-write';
-import { Unreadable } from '../reading';
+import { ValueFormatError } from '../reading';
 import { wireOf, wires, type Struct, type Type } from './types';
 
 /** The inverse of `readThrift`. Fields are written in numeric order. */
@@ -16,20 +16,20 @@ function writeStruct(writer: ByteWriter, value: Plain, struct: Struct): void {
   const found = new Map(asMap(value));
   for (const [number, { name, type, required }] of struct.fields) {
     const part = found.get(name);
-    if (part === undefined && required) throw new Unreadable(`${name} is missing`);
+    if (part === undefined && required) throw new ValueFormatError(`${name} is missing`);
     if (part === undefined) continue;
     writer.u8(wireOf(type)).u16(number);
     inPart(name, () => write(writer, part, type));
     found.delete(name);
   }
-  if (found.size > 0) throw new Unreadable(`${[...found.keys()].join()} is unknown`);
+  if (found.size > 0) throw new ValueFormatError(`${[...found.keys()].join()} is unknown`);
   writer.u8(wires.stop);
 }
 
 function write(writer: ByteWriter, value: Plain, type: Type): void {
   switch (type.kind) {
     case 'bool':
-      if (typeof value !== 'boolean') throw new Unreadable('neither true nor false');
+      if (typeof value !== 'boolean') throw new ValueFormatError('neither true nor false');
       return void writer.u8(value ? 1 : 0);
     case 'i8':
       return void writer.u8(Number(asWhole(value, 8)));
@@ -47,7 +47,7 @@ function write(writer: ByteWriter, value: Plain, type: Type): void {
     }
     case 'enum': {
       const place = typeof value === 'string' ? type.words.indexOf(value) : Number(asWhole(value, 32));
-      if (place < 0) throw new Unreadable(`there is no ${String(value)}`);
+      if (place < 0) throw new ValueFormatError(`there is no ${String(value)}`);
       return void writer.i32(place);
     }
     case 'struct':
@@ -75,7 +75,7 @@ function pairsOf(value: Plain): (readonly [Plain, Plain])[] {
   return (value as readonly Plain[]).map((one) => {
     const entry = asMap(one);
     if (entry.size !== 2 || !entry.has('key') || !entry.has('value'))
-      throw new Unreadable('not a key and a value');
+      throw new ValueFormatError('not a key and a value');
     return [entry.get('key')!, entry.get('value')!] as const;
   });
 }

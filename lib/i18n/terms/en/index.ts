@@ -1,7 +1,7 @@
-import type { Texts } from '../text';
+import type { TermTexts } from '../text';
 import { commands } from './commands';
 import { labels } from './labels';
 import { settings } from './settings';
 import { words } from './words';
 
-export const texts: Texts = { labels, words, commands, settings };
+export const texts: TermTexts = { labels, words, commands, settings };

@@ -1,6 +1,6 @@
-import type { Texts } from '../text';
+import type { TermTexts } from '../text';
 
-export const commands: Texts['commands'] = {
+export const commands: TermTexts['commands'] = {
   conf: [
     '显示服务器当前使用的设置。',
     '它们可能与 `zoo.cfg` 不同，例如有人改了文件却没有重启服务器。在集群中，应答还会列出成员。',

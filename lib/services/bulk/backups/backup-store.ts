@@ -4,7 +4,7 @@ import { z } from 'zod';
 import type { BackupSettings } from '@/lib/api/backups';
 import { parseStored, parseStoredOrNull } from '@/lib/base/stored-json';
 
-import type { History, NotedRun } from './due';
+import type { BackupRunHistory, StoredBackupRun } from './due';
 import type { Db } from '@/lib/services/core/databases/db';
 import { storedStrings } from '@/lib/services/core/databases/stored-values';
 
@@ -45,7 +45,7 @@ interface RunRow {
 
 const pathsOf = (text: string | null): readonly string[] | null =>
   parseStoredOrNull(storedStrings, text, 'backup run');
-const runOf = ({ ended, paths, ...run }: RunRow): NotedRun => ({
+const runOf = ({ ended, paths, ...run }: RunRow): StoredBackupRun => ({
   ...run,
   endedAt: ended,
   paths: pathsOf(paths),
@@ -76,7 +76,7 @@ export class BackupStore {
     this.db.prepare('DELETE FROM backupSchedules WHERE cluster = ? AND name = ?').run(cluster, name);
   }
 
-  addRun(cluster: string, name: string, run: NotedRun): void {
+  addRun(cluster: string, name: string, run: StoredBackupRun): void {
     const { at, endedAt, file, nodes, unread, bytes, fault, paths } = run;
     this.db
       .prepare(
@@ -92,7 +92,7 @@ export class BackupStore {
       .run(cluster, name, cluster, name, runsKept);
   }
 
-  history(cluster: string, name: string): History {
+  history(cluster: string, name: string): BackupRunHistory {
     const newest = (which: string): RunRow | undefined =>
       this.db
         .prepare(

@@ -8,19 +8,19 @@ const retryMaxMs = 6 * 60 * minuteMs;
 /** A backup may take a long time, or wait for another one. */
 const lateAfterMs = 60 * minuteMs;
 
-export type NotedRun = BackupRun & {
+export type StoredBackupRun = BackupRun & {
   /** Null if the backup failed. */
   readonly file: string | null;
   /** The subtrees in the backup, or null if they were not recorded. */
   readonly paths: readonly string[] | null;
 };
 
-export interface History {
-  readonly last: NotedRun | null;
+export interface BackupRunHistory {
+  readonly last: StoredBackupRun | null;
   /** The number of consecutive failures, up to the last attempt. */
   readonly failures: number;
   /** The last successful attempt. */
-  readonly lastGood: NotedRun | null;
+  readonly lastGood: StoredBackupRun | null;
 }
 
 export interface Times {
@@ -34,7 +34,7 @@ export interface Times {
  */
 export function dueAt(
   times: Times,
-  { last, failures }: History,
+  { last, failures }: BackupRunHistory,
   changedAt: number,
   correctedAt = changedAt,
 ): number | null {
@@ -46,7 +46,7 @@ export function dueAt(
   return planned === null ? again : Math.min(planned, again);
 }
 
-export interface Seen {
+export interface ScheduleSnapshot {
   readonly now: number;
   /** When the schedule was last changed, or first seen. */
   readonly changedAt: number;
@@ -59,7 +59,7 @@ export interface Seen {
 
 type Problem = Omit<BackupProblem, 'schedule' | 'name'>;
 
-export function problemOf(times: Times, history: History, seen: Seen): Problem | null {
+export function problemOf(times: Times, history: BackupRunHistory, seen: ScheduleSnapshot): Problem | null {
   const { last, lastGood } = history;
   const { now, files, folderFault } = seen;
   const problem = (kind: Problem['kind'], since: number, message: string | null): Problem => ({

@@ -4,19 +4,19 @@ import { unlink } from 'node:fs/promises';
 import path from 'node:path';
 import { ApiError } from '@/lib/api/errors';
 import { BackupError } from '@/lib/data/backup/error';
-import { folderFault, listBackups, type StoredBackup } from '@/lib/data/backup/folder';
+import { toFolderError, listBackups, type StoredBackup } from '@/lib/data/backup/folder';
 import { backupHeadOf } from '@/lib/data/backup/read';
 import { clock } from '@/lib/config/clock';
 import { processSingleton } from '@/lib/config/host';
-import { currentReach } from '@/lib/services/core/access/decide';
-import { concernsPaths } from '@/lib/services/core/audit/asked';
-import { mayHave } from './may-have';
+import { currentPermissions } from '@/lib/services/core/access/decide';
+import { setAuditPaths } from '@/lib/services/core/audit/asked';
+import { mayAccessBackup } from './may-have';
 import { backupStore, type Schedule } from './schedules';
 import { requireRevealed } from './secrets';
 
 /** Accesses the backup files of schedules. A network disk may hang, so listings time out after a few seconds. */
 
-export interface FolderReading {
+export interface FolderListing {
   /** Newest first. Null if the folder could not be read. */
   readonly files: readonly StoredBackup[] | null;
   readonly fault: string | null;
@@ -26,20 +26,20 @@ export interface FolderReading {
 
 const headBytes = 65_536;
 const waitMs = 3_000;
-const unread: FolderReading = { files: null, fault: null, faultSince: 0 };
+const unread: FolderListing = { files: null, fault: null, faultSince: 0 };
 
-const readings = () => processSingleton('backupFolders', () => new Map<string, FolderReading>());
-const underWay = () => processSingleton('backupFoldersRead', () => new Map<string, Promise<Found>>());
+const listings = () => processSingleton('backupFolders', () => new Map<string, FolderListing>());
+const pendingListings = () => processSingleton('backupFoldersRead', () => new Map<string, Promise<Found>>());
 
 /** Returns the cached listing without reading the disk. */
-export const lastReading = ({ id }: Schedule): FolderReading => readings().get(id) ?? unread;
+export const lastFolderListing = ({ id }: Schedule): FolderListing => listings().get(id) ?? unread;
 
-type Found = Pick<FolderReading, 'files' | 'fault'>;
+type Found = Pick<FolderListing, 'files' | 'fault'>;
 
-function keep(schedule: Schedule, { files, fault }: Found): FolderReading {
-  const { faultSince } = lastReading(schedule);
+function keep(schedule: Schedule, { files, fault }: Found): FolderListing {
+  const { faultSince } = lastFolderListing(schedule);
   const read = { files, fault, faultSince: fault === null ? 0 : faultSince || clock.now() };
-  readings().set(schedule.id, read);
+  listings().set(schedule.id, read);
   return read;
 }
 
@@ -48,29 +48,29 @@ function begin(schedule: Schedule): Promise<Found> {
   const reading = listBackups(settings.folder, id)
     .then(
       (files): Found => ({ files, fault: null }),
-      (error: unknown): Found => ({ files: null, fault: faultText(error) }),
+      (error: unknown): Found => ({ files: null, fault: errorText(error) }),
     )
     .then((found) => {
-      underWay().delete(id);
+      pendingListings().delete(id);
       return keep(schedule, found);
     });
-  underWay().set(id, reading);
+  pendingListings().set(id, reading);
   return reading;
 }
 
-function faultText(error: unknown): string {
+function errorText(error: unknown): string {
   const text = (error as Error).message;
   return error instanceof BackupError ? `${text[0]!.toUpperCase()}${text.slice(1)}.` : text;
 }
 
-export async function readFolder(schedule: Schedule): Promise<FolderReading> {
+export async function readFolder(schedule: Schedule): Promise<FolderListing> {
   const { folder } = schedule.settings;
   let timer: NodeJS.Timeout | undefined;
   const late = new Promise<Found>((resolve) => {
     const fault = `The folder ${folder} did not answer within ${waitMs / 1_000} s.`;
     timer = setTimeout(() => resolve({ files: null, fault }), waitMs);
   });
-  const found = await Promise.race([underWay().get(schedule.id) ?? begin(schedule), late]);
+  const found = await Promise.race([pendingListings().get(schedule.id) ?? begin(schedule), late]);
   clearTimeout(timer);
   return keep(schedule, found);
 }
@@ -79,10 +79,13 @@ export async function readFolder(schedule: Schedule): Promise<FolderReading> {
  * Returns the files that the caller may access. Older files can cover other paths, if the schedule was changed or
  * reuses the name of a removed one.
  */
-export function ownFiles({ cluster, settings }: Schedule, files: readonly StoredBackup[]): StoredBackup[] {
-  const reach = currentReach(cluster.id);
+export function accessibleFiles(
+  { cluster, settings }: Schedule,
+  files: readonly StoredBackup[],
+): StoredBackup[] {
+  const reach = currentPermissions(cluster.id);
   const contents = backupStore().contents(cluster.id, settings.name);
-  return files.filter(({ name }) => mayHave(reach, contents.get(name)?.paths ?? null));
+  return files.filter(({ name }) => mayAccessBackup(reach, contents.get(name)?.paths ?? null));
 }
 
 /** Finds a file among those of the schedule, so that a caller cannot name any other file. */
@@ -91,7 +94,7 @@ export async function findFile(
   name: string,
 ): Promise<StoredBackup & { readonly path: string }> {
   const { files, fault } = await readFolder(schedule);
-  const found = ownFiles(schedule, files ?? []).find((file) => file.name === name);
+  const found = accessibleFiles(schedule, files ?? []).find((file) => file.name === name);
   if (found !== undefined) return { ...found, path: path.join(schedule.settings.folder, found.name) };
   throw new ApiError(
     'UNKNOWN_BACKUP',
@@ -112,7 +115,7 @@ export async function allowedFile(schedule: Schedule, name: string) {
     (await backupHeadOf(createReadStream(file.path, { end: headBytes - 1 })))?.root ?? '/',
   ];
   await requireRevealed(cluster, file.path, paths);
-  concernsPaths(paths);
+  setAuditPaths(paths);
   return file;
 }
 
@@ -147,6 +150,6 @@ export async function removeFile(schedule: Schedule, name: string): Promise<void
   try {
     await unlink(file.path);
   } catch (error) {
-    throw new ApiError('NOT_KEPT', faultText(folderFault(error, schedule.settings.folder)), { name });
+    throw new ApiError('NOT_KEPT', errorText(toFolderError(error, schedule.settings.folder)), { name });
   }
 }

@@ -3,32 +3,37 @@ import { mkdir, unlink } from 'node:fs/promises';
 import path from 'node:path';
 import { isApiError } from '@/lib/api/errors';
 import { BackupError } from '@/lib/data/backup/error';
-import { listBackups, surplusOf, type StoredBackup } from '@/lib/data/backup/folder';
-import { lackingIn, makeBackup, type MadeBackup, type ToldOfSubtrees } from '@/lib/data/backup/make';
-import { backedUp } from '@/lib/data/backup/subtrees';
+import { listBackups, surplusBackupsOf, type StoredBackup } from '@/lib/data/backup/folder';
+import {
+  incompleteCountOf,
+  makeBackup,
+  type MadeBackup,
+  type SubtreeBackupProgress,
+} from '@/lib/data/backup/make';
+import { walkForBackup } from '@/lib/data/backup/subtrees';
 import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
-import { nearest } from '@/lib/data/subtree/roots';
+import { commonAncestorOf } from '@/lib/data/subtree/roots';
 import { asApiError } from '@/lib/services/core/clusters/failures';
 import { lineageOf } from '@/lib/services/core/clusters/lineage';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { treeReader } from '@/lib/services/core/clusters/walk';
 import { asPurpose } from '@/lib/services/core/meter/meter';
-import type { NotedRun } from './due';
-import { ownFolder, type Schedule } from './schedules';
+import type { StoredBackupRun } from './due';
+import { defaultBackupFolder, type Schedule } from './schedules';
 
 /** Makes one backup of a schedule, then deletes the files beyond its retention count. */
 
 export interface BackupWork {
   /** Updated while the backup runs. */
-  readonly progress: ToldOfSubtrees;
+  readonly progress: SubtreeBackupProgress;
   readonly cancelled: () => boolean;
 }
 
 /** Files older than this time belong to the cluster that was at this address before. */
-export const otherBefore = (cluster: string): number => lineageOf(cluster).setBack?.at ?? 0;
+export const clusterReplacedAt = (cluster: string): number => lineageOf(cluster).setBack?.at ?? 0;
 
-export async function runBackup(schedule: Schedule, work: BackupWork): Promise<NotedRun> {
+export async function runBackup(schedule: Schedule, work: BackupWork): Promise<StoredBackupRun> {
   const at = clock.now();
   const { progress } = work;
   const { paths } = schedule.settings;
@@ -40,19 +45,19 @@ export async function runBackup(schedule: Schedule, work: BackupWork): Promise<N
       endedAt: clock.now(),
       file: made.name,
       nodes: made.nodes,
-      unread: lackingIn(progress),
+      unread: incompleteCountOf(progress),
       bytes: made.bytes,
       fault: null,
       paths,
     };
   } catch (error) {
-    const fault = faultText(schedule, error);
+    const fault = errorText(schedule, error);
     return {
       at,
       endedAt: clock.now(),
       file: null,
       nodes: progress.nodes,
-      unread: lackingIn(progress),
+      unread: incompleteCountOf(progress),
       bytes: 0,
       fault,
       paths,
@@ -63,25 +68,25 @@ export async function runBackup(schedule: Schedule, work: BackupWork): Promise<N
 async function make({ id, cluster, settings }: Schedule, work: BackupWork): Promise<MadeBackup> {
   const { folder, paths } = settings;
   // Only create the default folder. If a configured one is missing, its disk is not mounted.
-  if (folder === ownFolder()) await mkdir(folder, { recursive: true });
+  if (folder === defaultBackupFolder()) await mkdir(folder, { recursive: true });
   const reader = treeReader(cluster, work.cancelled);
   const lineage = lineageOf(cluster.id);
   const release = clusterSession(cluster).hold();
   const nodes = async function* () {
     // Opening a session reveals whether the cluster was replaced.
     await reader.run((client) => client.exists('/'));
-    await lineage.isOtherSince(0);
+    await lineage.wasReplacedSince(0);
     const at = clock.now();
-    for await (const some of backedUp(reader, paths, work.progress)) {
+    for await (const some of walkForBackup(reader, paths, work.progress)) {
       if (work.cancelled()) throw new BackupError('the console stopped');
       yield some;
     }
     // A backup that mixes two clusters is useless.
-    if (await lineage.isOtherSince(at))
+    if (await lineage.wasReplacedSince(at))
       throw new BackupError('another cluster, or older data, was found at the address while it was read');
   };
   try {
-    const source = { cluster: cluster.id, root: nearest(paths), nodes: nodes() };
+    const source = { cluster: cluster.id, root: commonAncestorOf(paths), nodes: nodes() };
     return await makeBackup(folder, { cluster: cluster.id, paths, mark: id }, source, work.progress);
   } finally {
     release();
@@ -100,8 +105,8 @@ async function dropSurplus({ id, cluster, settings }: Schedule): Promise<void> {
   };
   try {
     const own = await listBackups(folder, id);
-    for (const file of surplusOf(
-      own.filter(({ at }) => at >= otherBefore(cluster.id)),
+    for (const file of surplusBackupsOf(
+      own.filter(({ at }) => at >= clusterReplacedAt(cluster.id)),
       keep,
     ))
       await drop(file);
@@ -111,7 +116,7 @@ async function dropSurplus({ id, cluster, settings }: Schedule): Promise<void> {
   }
 }
 
-function faultText({ cluster, settings }: Schedule, error: unknown): string {
+function errorText({ cluster, settings }: Schedule, error: unknown): string {
   if (error instanceof BackupError) return `${error.message[0]!.toUpperCase()}${error.message.slice(1)}.`;
   const known = asApiError(error, clusterSession(cluster), settings.paths[0] ?? '/');
   if (isApiError(known)) return known.message;

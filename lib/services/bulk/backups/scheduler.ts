@@ -2,49 +2,49 @@ import 'server-only';
 import { clock } from '@/lib/config/clock';
 import { consoleHost, dropSingleton, processSingleton } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
-import type { ToldOfSubtrees } from '@/lib/data/backup/make';
-import { asActor, nobody } from '@/lib/services/core/access/actor';
+import type { SubtreeBackupProgress } from '@/lib/data/backup/make';
+import { asActor, backgroundActor } from '@/lib/services/core/access/actor';
 import { every } from '@/lib/services/core/periodic/every';
-import { dueAt, type History, type NotedRun } from './due';
+import { dueAt, type BackupRunHistory, type StoredBackupRun } from './due';
 import { readFolder } from './files';
 import { runBackup } from './run';
 import { backupStore, schedulesOf, type Schedule } from './schedules';
 
 /** Runs backups when they are due or requested, one at a time per cluster. */
 
-const lookEveryMs = 15_000;
+const checkEveryMs = 15_000;
 /** Folders may be large, and on a network disk. */
 const filesEveryMs = 60_000;
 const stopWaitMs = 1_500;
 
-export interface UnderWay {
+export interface RunningBackup {
   readonly schedule: string;
   readonly at: number;
-  readonly progress: ToldOfSubtrees;
+  readonly progress: SubtreeBackupProgress;
 }
 
 class Scheduler {
   readonly startedAt = clock.now();
-  private readonly underWay = new Map<string, UnderWay>();
-  private readonly asked = new Set<string>();
+  private readonly runningByCluster = new Map<string, RunningBackup>();
+  private readonly requested = new Set<string>();
   /** The last run of each schedule, if it could not be stored because the console's disk was full. */
-  private readonly unnoted = new Map<string, NotedRun>();
+  private readonly unsavedRuns = new Map<string, StoredBackupRun>();
   private readonly working = new Set<Promise<void>>();
   private isStopped = false;
   private readonly filesSeenAt = new Map<string, number>();
-  private readonly loop = every('backupScheduling', lookEveryMs, () => this.look());
+  private readonly loop = every('backupScheduling', checkEveryMs, () => this.startDue());
 
   constructor() {
     this.loop.runIn(0);
   }
 
   /** Starts the backups that are due. */
-  private look(): void {
-    for (const cluster of consoleHost().settings.clusters) this.lookAt(cluster);
+  private startDue(): void {
+    for (const cluster of consoleHost().settings.clusters) this.startDueOn(cluster);
   }
 
   /** Checks that the files still exist, for the overview. */
-  private lookForFiles(schedules: readonly Schedule[]): void {
+  private refreshListings(schedules: readonly Schedule[]): void {
     for (const schedule of schedules) {
       if (clock.now() - (this.filesSeenAt.get(schedule.id) ?? 0) < filesEveryMs) continue;
       this.filesSeenAt.set(schedule.id, clock.now());
@@ -52,11 +52,11 @@ class Scheduler {
     }
   }
 
-  private lookAt(cluster: ClusterSettings): void {
-    if (this.isStopped || this.underWay.has(cluster.id)) return;
+  private startDueOn(cluster: ClusterSettings): void {
+    if (this.isStopped || this.runningByCluster.has(cluster.id)) return;
     try {
       const schedules = schedulesOf(cluster);
-      this.lookForFiles(schedules);
+      this.refreshListings(schedules);
       const next = this.next(schedules);
       if (next !== undefined) this.begin(next);
     } catch (error) {
@@ -68,7 +68,7 @@ class Scheduler {
   /** Returns a requested schedule, or else the one that has been due for longest. */
   private next(schedules: readonly Schedule[]): Schedule | undefined {
     const due = schedules.flatMap((schedule) => {
-      if (this.asked.has(schedule.id)) return [{ schedule, at: 0 }];
+      if (this.requested.has(schedule.id)) return [{ schedule, at: 0 }];
       const { calendar, changedAt, correctedAt } = schedule;
       const at = dueAt(calendar, this.historyOf(schedule), changedAt, correctedAt);
       return at !== null && at <= clock.now() ? [{ schedule, at }] : [];
@@ -78,34 +78,34 @@ class Scheduler {
 
   private begin(schedule: Schedule): void {
     const { cluster, settings, id } = schedule;
-    this.asked.delete(id);
+    this.requested.delete(id);
     const progress = { nodes: 0, unread: 0, masked: 0, bytes: 0 };
-    this.underWay.set(cluster.id, { schedule: id, at: clock.now(), progress });
+    this.runningByCluster.set(cluster.id, { schedule: id, at: clock.now(), progress });
     const work = runBackup(schedule, { progress, cancelled: () => this.isStopped })
       .then((run) => {
         // A backup that was interrupted by a shutdown runs again after the restart.
         if (this.isStopped && run.fault !== null) return;
-        this.note(schedule, run);
+        this.saveRun(schedule, run);
         const fields = { cluster: cluster.id, schedule: settings.name, file: run.file, nodes: run.nodes };
         const { log } = consoleHost();
         if (run.fault === null) log.info({ event: 'backupMade', ...fields }, 'a backup was made');
         else log.warn({ event: 'backupNotMade', ...fields, fault: run.fault }, 'a backup failed');
       })
       .finally(() => {
-        this.underWay.delete(cluster.id);
+        this.runningByCluster.delete(cluster.id);
         void readFolder(schedule);
         this.working.delete(work);
-        this.lookAt(cluster);
+        this.startDueOn(cluster);
       });
     this.working.add(work);
   }
 
-  private note({ id, cluster, settings }: Schedule, run: NotedRun): void {
-    this.unnoted.delete(id);
+  private saveRun({ id, cluster, settings }: Schedule, run: StoredBackupRun): void {
+    this.unsavedRuns.delete(id);
     try {
       backupStore().addRun(cluster.id, settings.name, run);
     } catch (error) {
-      this.unnoted.set(id, run);
+      this.unsavedRuns.set(id, run);
       consoleHost().log.error(
         { event: 'backupNotNoted', err: error },
         'the result of a backup could not be stored',
@@ -113,36 +113,36 @@ class Scheduler {
     }
   }
 
-  historyOf({ id, cluster, settings }: Schedule): History {
-    const noted = backupStore().history(cluster.id, settings.name);
-    const run = this.unnoted.get(id);
-    if (run === undefined) return noted;
+  historyOf({ id, cluster, settings }: Schedule): BackupRunHistory {
+    const stored = backupStore().history(cluster.id, settings.name);
+    const run = this.unsavedRuns.get(id);
+    if (run === undefined) return stored;
     if (run.fault === null) return { last: run, lastGood: run, failures: 0 };
-    return { last: run, lastGood: noted.lastGood, failures: noted.failures + 1 };
+    return { last: run, lastGood: stored.lastGood, failures: stored.failures + 1 };
   }
 
   ask({ id, cluster }: Schedule): void {
-    this.asked.add(id);
+    this.requested.add(id);
     // Other due backups may follow, and none may run with the requester's permissions.
-    asActor(nobody, () => this.lookAt(cluster));
+    asActor(backgroundActor, () => this.startDueOn(cluster));
   }
 
   /** Returns the running backup of this schedule, or null. */
-  runningOf({ id, cluster }: Schedule): UnderWay | null {
-    const running = this.underWay.get(cluster.id);
+  runningOf({ id, cluster }: Schedule): RunningBackup | null {
+    const running = this.runningByCluster.get(cluster.id);
     return running?.schedule === id ? running : null;
   }
 
   isAsked({ id }: Schedule): boolean {
-    return this.asked.has(id);
+    return this.requested.has(id);
   }
 
   async stop(): Promise<void> {
     this.isStopped = true;
     this.loop.stop();
     // A file that is still being verified is abandoned. A later backup removes it.
-    const patience = new Promise((resolve) => setTimeout(resolve, stopWaitMs).unref());
-    await Promise.race([Promise.all(this.working), patience]);
+    const timeout = new Promise((resolve) => setTimeout(resolve, stopWaitMs).unref());
+    await Promise.race([Promise.all(this.working), timeout]);
   }
 }
 

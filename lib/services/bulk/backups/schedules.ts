@@ -7,11 +7,11 @@ import { BackupCalendar } from '@/lib/config/backup-calendar';
 import { clock } from '@/lib/config/clock';
 import { consoleHost, processSingleton } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { pathFault } from '@/lib/protocol/path';
-import { currentReach, requireRight } from '@/lib/services/core/access/decide';
+import { pathError } from '@/lib/protocol/path';
+import { currentPermissions, requirePermission } from '@/lib/services/core/access/decide';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
 import { BackupStore } from './backup-store';
-import { mayHave } from './may-have';
+import { mayAccessBackup } from './may-have';
 
 /** The schedules of a cluster: first those from the configuration file, then those created in the console. */
 
@@ -54,30 +54,32 @@ export function schedulesOf(cluster: ClusterSettings): Schedule[] {
 }
 
 /** Returns the schedules that the caller may use. */
-export const ownSchedules = (cluster: ClusterSettings): Schedule[] =>
-  schedulesOf(cluster).filter(({ settings }) => mayHave(currentReach(cluster.id), settings.paths));
+export const accessibleSchedules = (cluster: ClusterSettings): Schedule[] =>
+  schedulesOf(cluster).filter(({ settings }) =>
+    mayAccessBackup(currentPermissions(cluster.id), settings.paths),
+  );
 
 export function findSchedule(cluster: ClusterSettings, id: string): Schedule {
-  const schedule = ownSchedules(cluster).find((one) => one.id === id);
+  const schedule = accessibleSchedules(cluster).find((one) => one.id === id);
   if (schedule === undefined) throw new ApiError('UNKNOWN_BACKUP', 'This schedule no longer exists.', { id });
   return schedule;
 }
 
 /** Returns the console's default folder, which it creates if necessary. */
-export const ownFolder = (): string => path.join(consoleHost().settings.dataDir, 'backups');
+export const defaultBackupFolder = (): string => path.join(consoleHost().settings.dataDir, 'backups');
 
 /** Returns the only folders that users may choose, so that they cannot write anywhere on the console's machine. */
 export function allowedFolders(): string[] {
-  return [...new Set([ownFolder(), ...consoleHost().settings.backupFolders])];
+  return [...new Set([defaultBackupFolder(), ...consoleHost().settings.backupFolders])];
 }
 
 function checked(cluster: ClusterSettings, settings: BackupSettings): BackupSettings {
-  requireRight(cluster, 'backups', { below: settings.paths });
+  requirePermission(cluster, 'backups', { below: settings.paths });
   const refuse = (message: string): never => {
     throw new ApiError('BAD_REQUEST', message);
   };
   for (const one of settings.paths) {
-    const fault = pathFault(one);
+    const fault = pathError(one);
     if (fault !== null) refuse(`${one.slice(0, 200)} cannot be backed up: ${fault}.`);
   }
   const calendar = BackupCalendar.of(settings.when, settings.timeZone);
@@ -104,7 +106,7 @@ export function addSchedule(cluster: ClusterSettings, settings: BackupSettings):
   backupStore().put(cluster.id, checked(cluster, settings), clock.now());
 }
 
-function onPage(cluster: ClusterSettings, id: string): Schedule {
+function editableSchedule(cluster: ClusterSettings, id: string): Schedule {
   const schedule = findSchedule(cluster, id);
   if (schedule.origin === 'page') return schedule;
   throw new ApiError(
@@ -115,11 +117,11 @@ function onPage(cluster: ClusterSettings, id: string): Schedule {
 
 /** The name cannot change, because it links the schedule to its files. */
 export function changeSchedule(cluster: ClusterSettings, id: string, settings: BackupSettings): void {
-  const { name } = onPage(cluster, id).settings;
+  const { name } = editableSchedule(cluster, id).settings;
   backupStore().put(cluster.id, checked(cluster, { ...settings, name }), clock.now());
 }
 
 /** The files are kept, and belong to the next schedule with this name. */
 export function removeSchedule(cluster: ClusterSettings, id: string): void {
-  backupStore().remove(cluster.id, onPage(cluster, id).settings.name);
+  backupStore().remove(cluster.id, editableSchedule(cluster, id).settings.name);
 }

@@ -6,17 +6,17 @@ import { openBackup } from '@/lib/data/backup/read';
 import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { isSign, possibleRoots } from '@/lib/lenses/secrets';
-import { currentReach, requireRight } from '@/lib/services/core/access/decide';
+import { currentPermissions, requirePermission } from '@/lib/services/core/access/decide';
 import { ValueGate } from '@/lib/services/core/redaction/gate';
-import { Turn } from '@/lib/services/core/meter/turn';
+import { TimeSlice } from '@/lib/data/subtree/turn';
 
 /** A backup has the real values. The file itself decides what is masked in it, because the cluster may have changed since. */
 
 async function* znodesIn(file: string): AsyncGenerator<{ path: string; hasValue: boolean }[]> {
   const { head, batches } = await openBackup(createReadStream(file));
-  const turn = new Turn();
+  const turn = new TimeSlice();
   for await (const { nodes } of batches) {
-    await turn.giveWay();
+    await turn.yieldIfDue();
     yield nodes.map(({ node }) => ({
       path: `${head.root === '/' ? '' : head.root}${node.path}` || '/',
       hasValue: (node.data ?? '') !== '',
@@ -44,20 +44,20 @@ export async function requireRevealed(
   file: string,
   paths: readonly string[],
 ): Promise<void> {
-  const reach = currentReach(cluster.id);
+  const reach = currentPermissions(cluster.id);
   if (paths.every((path) => reach.below('reveal', path))) return;
   const { masked } = consoleHost().settings.access;
   const below = paths.filter((path) => masked.some((place) => touchesSubtree(place, cluster.id, path)));
-  requireRight(cluster, 'reveal', { below });
+  requirePermission(cluster, 'reveal', { below });
   const gate = backupGate(cluster, file, 'all');
   try {
     for await (const some of znodesIn(file))
       for (const { path, hasValue } of some)
         if (hasValue && possibleRoots(path).length > 0 && (await gate.hides(path)))
-          requireRight(cluster, 'reveal', { at: [path] });
+          requirePermission(cluster, 'reveal', { at: [path] });
   } catch (error) {
     if (!(error instanceof BackupError)) throw error;
     // The rest of a damaged file could contain anything.
-    requireRight(cluster, 'reveal', { below: paths });
+    requirePermission(cluster, 'reveal', { below: paths });
   }
 }

@@ -1,23 +1,23 @@
 import 'server-only';
 import type { BackupProblem, BackupSchedule, BackupsResponse } from '@/lib/api/backups';
-import { ownTimeZone } from '@/lib/config/backup-calendar';
+import { systemTimeZone } from '@/lib/config/backup-calendar';
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { nearest } from '@/lib/data/subtree/roots';
-import { currentReach } from '@/lib/services/core/access/decide';
-import { dueAt, problemOf, type History } from './due';
-import { lastReading, ownFiles, readFolder, type FolderReading } from './files';
-import { mayHave } from './may-have';
-import { otherBefore } from './run';
+import { commonAncestorOf } from '@/lib/data/subtree/roots';
+import { currentPermissions } from '@/lib/services/core/access/decide';
+import { dueAt, problemOf, type BackupRunHistory } from './due';
+import { lastFolderListing, accessibleFiles, readFolder, type FolderListing } from './files';
+import { mayAccessBackup } from './may-have';
+import { clusterReplacedAt } from './run';
 import { backupScheduler } from './scheduler';
-import { allowedFolders, backupStore, ownSchedules, schedulesOf, type Schedule } from './schedules';
+import { allowedFolders, backupStore, accessibleSchedules, schedulesOf, type Schedule } from './schedules';
 
 /** Builds the views of schedules for browsers, the overview and Prometheus. */
 
 function problemView(
   schedule: Schedule,
-  history: History,
-  { files, fault, faultSince }: FolderReading,
+  history: BackupRunHistory,
+  { files, fault, faultSince }: FolderListing,
 ): BackupProblem | null {
   const { id, cluster, settings, calendar, changedAt } = schedule;
   const scheduler = backupScheduler();
@@ -30,7 +30,7 @@ function problemView(
   });
   if (problem === null) return null;
   // The failed backup may have covered other subtrees.
-  const isOwn = history.last === null || mayHave(currentReach(cluster.id), history.last.paths);
+  const isOwn = history.last === null || mayAccessBackup(currentPermissions(cluster.id), history.last.paths);
   return { schedule: id, name: settings.name, ...problem, message: isOwn ? problem.message : null };
 }
 
@@ -41,7 +41,7 @@ async function viewOf(schedule: Schedule): Promise<BackupSchedule> {
   const history = scheduler.historyOf(schedule);
   const running = scheduler.runningOf(schedule);
   const contents = backupStore().contents(cluster.id, settings.name);
-  const before = otherBefore(cluster.id);
+  const before = clusterReplacedAt(cluster.id);
   return {
     ...settings,
     paths: [...settings.paths],
@@ -50,12 +50,14 @@ async function viewOf(schedule: Schedule): Promise<BackupSchedule> {
     running: running && { at: running.at, nodes: running.progress.nodes },
     asked: scheduler.isAsked(schedule),
     last:
-      history.last !== null && mayHave(currentReach(cluster.id), history.last.paths) ? history.last : null,
+      history.last !== null && mayAccessBackup(currentPermissions(cluster.id), history.last.paths)
+        ? history.last
+        : null,
     nextAt: dueAt(calendar, history, changedAt, correctedAt),
     problem: problemView(schedule, history, folder),
-    files: ownFiles(schedule, folder.files ?? []).map((file) => ({
+    files: accessibleFiles(schedule, folder.files ?? []).map((file) => ({
       ...file,
-      root: nearest(contents.get(file.name)?.paths ?? settings.paths),
+      root: commonAncestorOf(contents.get(file.name)?.paths ?? settings.paths),
       nodes: contents.get(file.name)?.nodes ?? null,
       before: file.at < before,
     })),
@@ -65,14 +67,15 @@ async function viewOf(schedule: Schedule): Promise<BackupSchedule> {
 }
 
 export async function backupsOf(cluster: ClusterSettings): Promise<BackupsResponse> {
-  const schedules = await Promise.all(ownSchedules(cluster).map(viewOf));
-  return { schedules, folders: allowedFolders(), timeZone: ownTimeZone() };
+  const schedules = await Promise.all(accessibleSchedules(cluster).map(viewOf));
+  return { schedules, folders: allowedFolders(), timeZone: systemTimeZone() };
 }
 
 /** Uses cached listings, so it never waits for a disk. */
 export function backupProblems(cluster: ClusterSettings): BackupProblem[] {
-  return ownSchedules(cluster).flatMap(
-    (schedule) => problemView(schedule, backupScheduler().historyOf(schedule), lastReading(schedule)) ?? [],
+  return accessibleSchedules(cluster).flatMap(
+    (schedule) =>
+      problemView(schedule, backupScheduler().historyOf(schedule), lastFolderListing(schedule)) ?? [],
   );
 }
 
@@ -93,7 +96,7 @@ export function backupFigures(cluster: ClusterSettings): BackupFigures[] {
     return {
       cluster: cluster.id,
       schedule: schedule.settings.name,
-      hasProblem: problemView(schedule, history, lastReading(schedule)) !== null,
+      hasProblem: problemView(schedule, history, lastFolderListing(schedule)) !== null,
       lastGoodAt: history.lastGood?.at ?? null,
       bytes: history.lastGood?.bytes ?? null,
       nodes: history.lastGood?.nodes ?? null,

@@ -5,8 +5,8 @@ import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { Run } from '@/lib/services/core/running/run';
 import { diskFull, isDiskFull } from '../transfer/uploads';
 import { judge } from './judge';
-import type { Pairs, SideName } from './pairs';
-import { areMoments, Reading, type Side } from './side';
+import type { ComparisonStore, SideName } from './pairs';
+import { isOneTreeAtTwoTimes, SideWriter, type Side } from './side';
 
 /** A comparison reads both sides to disk and compares them. It compares them again whenever its rules change. */
 export class Comparison extends Run {
@@ -21,7 +21,7 @@ export class Comparison extends Run {
     left: Side,
     right: Side,
     rules: ComparisonRules,
-    readonly pairs: Pairs,
+    readonly pairs: ComparisonStore,
   ) {
     super(cluster, '/');
     this.sides = { left, right };
@@ -63,7 +63,7 @@ export class Comparison extends Run {
     const others = [left.cluster, right.cluster].filter((one) => one !== null && one !== this.cluster);
     const releases = others.map((one) => clusterSession(one!).hold());
     try {
-      if (areMoments(left.state.side, right.state.side)) await this.readMoments();
+      if (isOneTreeAtTwoTimes(left.state.side, right.state.side)) await this.readPointsInTime();
       else await Promise.all([this.read('left'), this.read('right')]);
       this.isRead = true;
       await this.judge();
@@ -71,15 +71,15 @@ export class Comparison extends Run {
       throw isDiskFull(error) ? diskFull(error) : error;
     } finally {
       for (const release of releases) release();
-      if (this.isRead) this.pairs.rest();
+      if (this.isRead) this.pairs.shrinkCache();
     }
   }
 
-  private into(name: SideName): Reading {
-    return new Reading(this.pairs, name, this.sides[name].state, () => this.stopAsked);
+  private into(name: SideName): SideWriter {
+    return new SideWriter(this.pairs, name, this.sides[name].state, () => this.stopAsked);
   }
 
-  private async readMoments(): Promise<void> {
+  private async readPointsInTime(): Promise<void> {
     const { left, right } = this.sides;
     await left.readWith!(right, this.into('left'), this.into('right'));
   }
@@ -98,11 +98,11 @@ export class Comparison extends Run {
   /** Compares the stored sides again with new rules. */
   async judgeBy(rules: ComparisonRules): Promise<void> {
     this.rules = rules;
-    this.pairs.wake();
+    this.pairs.growCache();
     try {
       await this.judge();
     } finally {
-      this.pairs.rest();
+      this.pairs.shrinkCache();
     }
   }
 

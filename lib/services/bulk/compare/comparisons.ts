@@ -16,7 +16,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { knownClusters } from '@/lib/services/core/clusters/find';
 import { Runner } from '@/lib/services/core/running/runner';
 import { Comparison } from './comparison';
-import { Pairs } from './pairs';
+import { ComparisonStore } from './pairs';
 import { openSide } from './sides';
 
 /** Comparisons that users started. Their data stays on disk until it has been unused for an hour. */
@@ -41,15 +41,16 @@ export function comparisonFolder(): string {
   });
 }
 
-export const newPairs = (): Pairs => new Pairs(path.join(comparisonFolder(), `${randomUUID()}.db`));
+export const newPairs = (): ComparisonStore =>
+  new ComparisonStore(path.join(comparisonFolder(), `${randomUUID()}.db`));
 
 const timers = () => processSingleton('comparisonTimers', () => new Map<string, NodeJS.Timeout>());
 
-function used(run: Comparison): Comparison {
+function keepAlive(run: Comparison): Comparison {
   clearTimeout(timers().get(run.id));
   const timer = setTimeout(() => {
     timers().delete(run.id);
-    if (run.isRunning) used(run);
+    if (run.isRunning) keepAlive(run);
     else comparisons.drop(run.id);
   }, keptMs).unref();
   timers().set(run.id, timer);
@@ -74,10 +75,10 @@ export async function startComparison(
     throw new ApiError('TOO_MANY', `${runningMax} comparisons are running; wait for one, or stop it.`);
   const [one, other] = [await openSide(cluster, left), await openSide(cluster, right)];
   const run = new Comparison(cluster, one, other, rules, newPairs());
-  return used(comparisons.start(run, () => run.compare())).view;
+  return keepAlive(comparisons.start(run, () => run.compare())).view;
 }
 
-const find = (cluster: ClusterSettings, id: string): Comparison => used(comparisons.find(cluster, id));
+const find = (cluster: ClusterSettings, id: string): Comparison => keepAlive(comparisons.find(cluster, id));
 
 export const readComparison = (cluster: ClusterSettings, id: string): ComparisonView =>
   find(cluster, id).view;
@@ -94,7 +95,7 @@ export function changeRules(cluster: ClusterSettings, id: string, rules: Compari
   if (run.isRunning) run.change(rules);
   else if (run.wasRead) {
     run.stopAsked = false;
-    run.follow(() => run.judgeBy(rules)).catch(() => undefined);
+    run.execute(() => run.judgeBy(rules)).catch(() => undefined);
   } else throw new ApiError('BAD_REQUEST', 'This comparison did not read both sides; compare again.');
   return run.view;
 }

@@ -10,11 +10,11 @@ import {
 import { compareRules } from '@/lib/data/compare/rules';
 import { isBelow } from '@/lib/data/subtree/roots';
 import { parseEach } from '@/lib/services/core/parser-pool/parse';
-import type { Pair, Pairs, SideName, StagedNode } from './pairs';
+import type { Pair, ComparisonStore, SideName, StagedNode } from './pairs';
 
 /** Compares the stored znodes of both sides, and stores the results. */
 
-export interface Judging {
+export interface JudgeOptions {
   readonly rules: ComparisonRules;
   readonly cancelled: () => boolean;
   /** Whether the caller may see a path on each side. */
@@ -22,7 +22,7 @@ export interface Judging {
 }
 
 /** Tracks the subtrees of one side whose children could not be read. */
-class Closed {
+class ClosedSubtrees {
   private root: string | null = null;
 
   /** Znodes arrive parents first, so only one subtree needs to be tracked at a time. */
@@ -62,11 +62,14 @@ function judged({ left, right }: Both, hasSameValue: boolean): Verdict {
   return { is: isOpen ? 'equal' : 'unread' };
 }
 
-export async function judge(pairs: Pairs, { rules, cancelled, sees }: Judging): Promise<ComparisonCounts> {
+export async function judge(
+  pairs: ComparisonStore,
+  { rules, cancelled, sees }: JudgeOptions,
+): Promise<ComparisonCounts> {
   const hasAll = rules.all;
   const { ignores } = compareRules(rules.ignore, rules.substitute);
   const counts = { left: 0, right: 0, different: 0, unread: 0, equal: 0, sequential: 0 };
-  const closed = { left: new Closed(), right: new Closed() };
+  const closed = { left: new ClosedSubtrees(), right: new ClosedSubtrees() };
   const counted = (node: StagedNode | null): StagedNode | null =>
     node === null || (!hasAll && (node.isSystem || isRuntimeState(node))) ? null : node;
   const verdictOf = (pair: Pair): Verdict | Both | null => {

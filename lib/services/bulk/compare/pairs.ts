@@ -14,7 +14,7 @@ import {
 } from '@/lib/data/compare/contents';
 import type { Acl } from '@/lib/protocol/data';
 import type { Db } from '@/lib/services/core/databases/db';
-import { diskFull, makePrivate } from '../transfer/uploads';
+import { diskFull, makePrivateFolder } from '../transfer/uploads';
 
 /**
  * Stores both sides of a comparison on disk, each left znode directly before its counterpart. Memory use is constant,
@@ -39,7 +39,7 @@ const pageRows = 2_000;
 const aclsHeld = 1_000;
 /** The disk space left free for the console's databases, and how much is written between two checks of it. */
 const reservedBytes = 256 * 1_048_576;
-const lookedAfterBytes = 32 * 1_048_576;
+const spaceCheckEveryBytes = 32 * 1_048_576;
 
 /** These keys sort a path directly before its descendants, because no name contains such a low character. */
 const keyOf = (at: string): string => (at === '/' ? '' : at.replaceAll('/', '\u0001'));
@@ -91,7 +91,7 @@ export interface Pair {
 /** A stored znode whose value and ACL are loaded on demand. */
 export class StagedNode {
   constructor(
-    private readonly pairs: Pairs,
+    private readonly pairs: ComparisonStore,
     readonly path: string,
     private readonly row: Row,
   ) {}
@@ -153,18 +153,18 @@ export class StagedNode {
   }
 }
 
-export class Pairs {
+export class ComparisonStore {
   private readonly db: Db;
   private readonly insert;
   private readonly otherData;
   private readonly insertData;
   private readonly insertFound;
   private readonly acls = new Map<string, number>();
-  private unlooked = lookedAfterBytes;
+  private bytesSinceSpaceCheck = spaceCheckEveryBytes;
   private bytes = [0, 0];
 
   constructor(private readonly file: string) {
-    makePrivate(path.dirname(file));
+    makePrivateFolder(path.dirname(file));
     this.db = new Database(file);
     this.db.exec(`${pragmas} PRAGMA cache_size = -${busyCacheKb}; ${schema} BEGIN`);
     this.insert = this.db.prepare('INSERT OR REPLACE INTO nodes VALUES (?, ?, ?, ?, ?, ?, ?)');
@@ -194,7 +194,7 @@ export class Pairs {
         (node.isUncertain === true ? flag.uncertain : 0) |
         (isSystem === true ? flag.system : 0);
       const kindId = kind === 'ttl' ? ttlFrom + (ttlMs ?? 0) : kinds.indexOf(kind);
-      const said = stamp === undefined ? null : `${stamp.czxid} ${stamp.version} ${stamp.aversion}`;
+      const stampText = stamp === undefined ? null : `${stamp.czxid} ${stamp.version} ${stamp.aversion}`;
       this.insert.run(
         key,
         side,
@@ -202,7 +202,7 @@ export class Pairs {
         this.aclId(node.acl),
         kindId,
         flags,
-        said,
+        stampText,
       );
     }
   }
@@ -224,9 +224,9 @@ export class Pairs {
   }
 
   private requireSpace(bytes: number): void {
-    this.unlooked += bytes;
-    if (this.unlooked < lookedAfterBytes) return;
-    this.unlooked = 0;
+    this.bytesSinceSpaceCheck += bytes;
+    if (this.bytesSinceSpaceCheck < spaceCheckEveryBytes) return;
+    this.bytesSinceSpaceCheck = 0;
     const { bavail, bsize } = statfsSync(path.dirname(this.file));
     if (bavail * bsize < reservedBytes) throw diskFull();
   }
@@ -331,12 +331,12 @@ export class Pairs {
   }
 
   /** Frees memory while the file is idle. */
-  rest(): void {
+  shrinkCache(): void {
     this.acls.clear();
     this.db.exec(`PRAGMA cache_size = -${restingCacheKb}; PRAGMA shrink_memory`);
   }
 
-  wake(): void {
+  growCache(): void {
     this.db.exec(`PRAGMA cache_size = -${busyCacheKb}`);
   }
 

@@ -4,7 +4,7 @@ import { clock } from '@/lib/config/clock';
 import { consoleHost, dropSingleton, processSingleton } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { asActor } from '@/lib/services/core/access/actor';
-import { isStillValid } from '@/lib/services/core/access/still-valid';
+import { isAccountValid } from '@/lib/services/core/access/still-valid';
 import { every } from '@/lib/services/core/periodic/every';
 import {
   addRun,
@@ -18,26 +18,26 @@ import { openSide } from './sides';
 
 /** Runs saved comparisons when they are due or requested, one at a time. */
 
-const lookEveryMs = 15_000;
+const checkEveryMs = 15_000;
 
-interface Waiting {
+interface QueuedComparison {
   readonly cluster: ClusterSettings;
   readonly saved: StoredComparison;
 }
 
-async function runOf({ cluster, saved }: Waiting, cancelled: () => boolean): Promise<SavedRun> {
+async function runOf({ cluster, saved }: QueuedComparison, cancelled: () => boolean): Promise<SavedRun> {
   const at = clock.now();
   const { left, right, ignore, substitute, all } = saved.settings;
   const actor = actorOf(saved);
   try {
-    if (!isStillValid(actor))
+    if (!isAccountValid(actor))
       throw new Error(`The account of ${actor.name ?? 'the author'} was removed, or has expired.`);
     const run = await asActor(actor, async () => {
       const [one, other] = [await openSide(cluster, left), await openSide(cluster, right)];
       const comparison = new Comparison(cluster, one, other, { ignore, substitute, all }, newPairs());
       const timer = setInterval(() => cancelled() && comparison.stop(), 500).unref();
       await comparison
-        .follow(() => comparison.compare())
+        .execute(() => comparison.compare())
         .finally(() => {
           clearInterval(timer);
           comparison.dropped();
@@ -51,23 +51,23 @@ async function runOf({ cluster, saved }: Waiting, cancelled: () => boolean): Pro
 }
 
 class SavedRuns {
-  private readonly asked = new Map<string, Waiting>();
+  private readonly requested = new Map<string, QueuedComparison>();
   private current: string | null = null;
   private isStopped = false;
-  private readonly loop = every('savedComparisons', lookEveryMs, () => this.look());
+  private readonly loop = every('savedComparisons', checkEveryMs, () => this.look());
 
   get running(): ReadonlySet<string> {
-    return new Set([...this.asked.keys(), ...(this.current === null ? [] : [this.current])]);
+    return new Set([...this.requested.keys(), ...(this.current === null ? [] : [this.current])]);
   }
 
-  ask(waiting: Waiting): void {
-    if (this.current !== waiting.saved.id) this.asked.set(waiting.saved.id, waiting);
+  ask(waiting: QueuedComparison): void {
+    if (this.current !== waiting.saved.id) this.requested.set(waiting.saved.id, waiting);
     this.look();
   }
 
-  private next(): Waiting | undefined {
-    const [asked] = this.asked.values();
-    if (asked !== undefined) return asked;
+  private next(): QueuedComparison | undefined {
+    const [requested] = this.requested.values();
+    if (requested !== undefined) return requested;
     for (const cluster of consoleHost().settings.clusters)
       for (const saved of savedComparisons(cluster.id))
         if ((dueAt(cluster.id, saved) ?? Infinity) <= clock.now()) return { cluster, saved };
@@ -87,10 +87,10 @@ class SavedRuns {
     }
   }
 
-  private async run(waiting: Waiting): Promise<void> {
+  private async run(waiting: QueuedComparison): Promise<void> {
     const { cluster, saved } = waiting;
     this.current = saved.id;
-    this.asked.delete(saved.id);
+    this.requested.delete(saved.id);
     const run = await runOf(waiting, () => this.isStopped);
     this.current = null;
     if (this.isStopped) return;
@@ -139,7 +139,7 @@ export function runSaved(cluster: ClusterSettings, id: string): SavedResponse {
 }
 
 /** Call this after saving a comparison, because it may be due now. */
-export function savedNow(cluster: ClusterSettings): SavedResponse {
+export function runDueAndListSaved(cluster: ClusterSettings): SavedResponse {
   runs().look();
   return savedOf(cluster);
 }

@@ -4,10 +4,10 @@ import { seesSources } from '@/lib/access/viewer';
 import { ApiError } from '@/lib/api/errors';
 import type { SavedComparison, SavedResponse, SavedView } from '@/lib/api/saved-comparisons';
 import { parseStoredOrNull } from '@/lib/base/stored-json';
-import { BackupCalendar, ownTimeZone } from '@/lib/config/backup-calendar';
+import { BackupCalendar, systemTimeZone } from '@/lib/config/backup-calendar';
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { currentActor, nobody, type Actor } from '@/lib/services/core/access/actor';
+import { currentActor, backgroundActor, type Actor } from '@/lib/services/core/access/actor';
 import { storedActor } from '@/lib/services/core/access/stored-actor';
 import { currentViewer } from '@/lib/services/core/access/viewer';
 import {
@@ -45,7 +45,7 @@ export function dueAt(cluster: string, { id, settings, changedAt }: StoredCompar
 }
 
 export const actorOf = ({ actor }: StoredComparison): Actor =>
-  parseStoredOrNull(storedActor, actor, 'author of a comparison') ?? nobody;
+  parseStoredOrNull(storedActor, actor, 'author of a comparison') ?? backgroundActor;
 
 function viewOf(cluster: ClusterSettings, one: StoredComparison, running: ReadonlySet<string>): SavedView {
   const runs = comparisonRuns(cluster.id, one.id);
@@ -61,7 +61,7 @@ function viewOf(cluster: ClusterSettings, one: StoredComparison, running: Readon
 
 export function listSaved(cluster: ClusterSettings, running: ReadonlySet<string>): SavedResponse {
   const seen = savedComparisons(cluster.id).filter((one) => sees(cluster, one));
-  return { comparisons: seen.map((one) => viewOf(cluster, one, running)), timeZone: ownTimeZone() };
+  return { comparisons: seen.map((one) => viewOf(cluster, one, running)), timeZone: systemTimeZone() };
 }
 
 export function findSaved(cluster: ClusterSettings, id: string): StoredComparison {

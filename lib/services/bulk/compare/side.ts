@@ -7,7 +7,7 @@ import {
   type ComparisonView,
 } from '@/lib/api/comparisons';
 import type { ClusterSettings } from '@/lib/config/settings';
-import type { Pairs, SideName, SideNode } from './pairs';
+import type { ComparisonStore, SideName, SideNode } from './pairs';
 
 /** One side of a comparison, which is validated before anything is read. */
 
@@ -19,15 +19,15 @@ export interface Side {
   readonly cluster: ClusterSettings | null;
   /** Whether the requester may see a znode on this side. */
   readonly sees: (path: string) => boolean;
-  readonly read: (into: Reading) => Promise<void>;
+  readonly read: (into: SideWriter) => Promise<void>;
   /** Reads one subtree at two points in time. The values of unchanged znodes are equal, so they are not read. */
-  readonly readWith?: (other: Side, into: Reading, otherInto: Reading) => Promise<void>;
+  readonly readWith?: (other: Side, into: SideWriter, otherInto: SideWriter) => Promise<void>;
 }
 
 /** Receives the znodes of one side, and enforces the size limits. */
-export class Reading {
+export class SideWriter {
   constructor(
-    private readonly pairs: Pairs,
+    private readonly pairs: ComparisonStore,
     readonly name: SideName,
     private readonly state: SideState,
     readonly cancelled: () => boolean,
@@ -52,7 +52,7 @@ export function tooLarge(name: SideName, limit: string): ApiError {
   return new ApiError('TOO_MANY', `The ${name} side has more than ${limit}. Compare a smaller part of it.`);
 }
 
-export const newState = (side: ComparedSide): SideState => ({
+export const newSideState = (side: ComparedSide): SideState => ({
   side,
   read: 0,
   expected: null,
@@ -62,15 +62,15 @@ export const newState = (side: ComparedSide): SideState => ({
 });
 
 /** Converts a path relative to the root of a side to the cluster's path. */
-export const placeBelow = (root: string, path: string): string =>
+export const absolutePathOf = (root: string, path: string): string =>
   path === '/' ? root : root === '/' ? path : `${root}${path}`;
 
 /** The inverse, for a path at or below the root. */
-export const placeWithin = (root: string, path: string): string =>
+export const relativePathOf = (root: string, path: string): string =>
   root === '/' ? path : path === root ? '/' : path.slice(root.length);
 
 /** Whether both sides are the same subtree at different points in time. */
-export function areMoments(left: ComparedSide, right: ComparedSide): boolean {
+export function isOneTreeAtTwoTimes(left: ComparedSide, right: ComparedSide): boolean {
   if (left.kind !== 'tree' || right.kind !== 'tree' || left.at === right.at) return false;
   return left.cluster === right.cluster && left.path === right.path;
 }

@@ -3,17 +3,17 @@ import type { ComparedSide } from '@/lib/api/comparisons';
 import { ApiError } from '@/lib/api/errors';
 import { BackupError } from '@/lib/data/backup/error';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { requireRight } from '@/lib/services/core/access/decide';
+import { requirePermission } from '@/lib/services/core/access/decide';
 import type { ValueGate } from '@/lib/services/core/redaction/gate';
-import { findFile, ownFiles, readFolder } from '../backups/files';
+import { findFile, accessibleFiles, readFolder } from '../backups/files';
 import { findSchedule } from '../backups/schedules';
 import { backupGate } from '../backups/secrets';
 import { findCluster } from '@/lib/services/core/clusters/find';
 import { requirePath } from '@/lib/services/core/clusters/views';
-import { Turn } from '@/lib/services/core/meter/turn';
+import { TimeSlice } from '@/lib/data/subtree/turn';
 import { parseFile } from '@/lib/services/core/parser-pool/parse';
 import { uploadedFile } from '../transfer/uploads';
-import { newState, placeBelow, type Reading, type Side, type SideState } from './side';
+import { newSideState, absolutePathOf, type SideWriter, type Side, type SideState } from './side';
 import { openTree } from './tree-side';
 
 /** Opens a side: a subtree, a backup, or an uploaded file. */
@@ -22,20 +22,20 @@ import { openTree } from './tree-side';
 async function readFileSide(
   { file, name, path }: { readonly file: string; readonly name: string; readonly path: string },
   state: SideState,
-  into: Reading,
+  into: SideWriter,
   gate: ValueGate | null,
 ): Promise<void> {
-  const turn = new Turn();
+  const turn = new TimeSlice();
   try {
     for await (const { head, contents, unread } of parseFile('comparedParts', { file, name, path })) {
       state.hasAcls = head.hasAcls;
       state.file = { name, root: head.root };
-      const top = placeBelow(head.root ?? '/', path);
-      await turn.giveWay();
+      const top = absolutePathOf(head.root ?? '/', path);
+      await turn.yieldIfDue();
       if (into.cancelled()) return;
       const shown = [];
       for (const one of contents) {
-        const isHidden = gate !== null && (await gate.hides(placeBelow(top, one.path)));
+        const isHidden = gate !== null && (await gate.hides(absolutePathOf(top, one.path)));
         shown.push(isHidden ? { ...one, data: null, isUnknown: true as const } : one);
       }
       into.add(shown);
@@ -67,14 +67,14 @@ async function openBackup({
   ...side
 }: ComparedSide & { kind: 'backup' }): Promise<Side> {
   const cluster = findCluster(id);
-  requireRight(cluster, 'backups', 'somewhere');
+  requirePermission(cluster, 'backups', 'somewhere');
   requirePath(path);
   const schedule = findSchedule(cluster, scheduleId);
-  const newest = ownFiles(schedule, (await readFolder(schedule)).files ?? [])[0];
+  const newest = accessibleFiles(schedule, (await readFolder(schedule)).files ?? [])[0];
   if (file === undefined && newest === undefined)
     throw new ApiError('UNKNOWN_BACKUP', `The schedule "${schedule.settings.name}" has no backup yet.`);
   const found = await findFile(schedule, file ?? newest!.name);
-  const state = newState({ ...side, cluster: id, schedule: scheduleId, file, path });
+  const state = newSideState({ ...side, cluster: id, schedule: scheduleId, file, path });
   state.file = { name: found.name, root: null };
   const gate = backupGate(cluster, found.path);
   return {
@@ -89,7 +89,7 @@ function openUpload(cluster: ClusterSettings, side: ComparedSide & { kind: 'uplo
   const { upload, name = 'The file', path } = side;
   requirePath(path);
   const file = uploadedFile(cluster, upload);
-  const state = newState(side);
+  const state = newSideState(side);
   state.file = { name, root: null };
   return {
     state,

@@ -5,24 +5,24 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { aclOf } from '@/lib/protocol/acl';
 import { nodeKindOf } from '@/lib/protocol/owners';
 import { formatZxid } from '@/lib/protocol/zxid';
-import type { Image } from '@/lib/data/history/changes';
+import type { ZnodeImage } from '@/lib/data/history/changes';
 import { belowChroot, fromChroot } from '@/lib/services/core/clusters/chroot';
-import { clusterHistory } from '@/lib/services/core/journal/recorded-history';
+import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
 import { ValueGate } from '@/lib/services/core/redaction/gate';
 import type { KnownAcl } from '@/lib/services/core/redaction/hidden-images';
-import { isValueKnown, Rewind, type Trail } from '@/lib/services/history/changes/rewind';
+import { isValueKnown, Rewind, type ChangeTrail } from '@/lib/services/history/changes/rewind';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { imageOf } from '@/lib/services/core/journal/image';
-import { Turn } from '@/lib/services/core/meter/turn';
+import { TimeSlice } from '@/lib/data/subtree/turn';
 import { Coverage } from '@/lib/services/history/recorder/coverage';
-import { requireLevel, requireMoment } from '@/lib/services/history/recorder/reach';
+import { requireRecorderInSync, requirePointInTime } from '@/lib/services/history/recorder/reach';
 import type { SideNode } from './pairs';
-import { placeBelow, placeWithin, tooLarge, type Reading, type SideState } from './side';
+import { absolutePathOf, relativePathOf, tooLarge, type SideWriter, type SideState } from './side';
 
 /** Builds a side at a point in time: the current tree, with changed znodes replaced from the history. */
 
 export interface PastSide {
-  readonly into: Reading;
+  readonly into: SideWriter;
   readonly state: SideState;
   /** Null for the present. */
   readonly at: number | null;
@@ -47,8 +47,8 @@ const unknownNode = (path: string): SideNode => ({
 
 /** Returns a function that marks current znodes as unknown if the recorder did not cover them since `at`. */
 export function recordedOnly({ cluster, path }: PastTree, at: number | null) {
-  const coverage = Coverage.of(clusterHistory(cluster));
-  const covered = (place: string) => coverage.of(fromChroot(cluster, placeBelow(path, place)), at);
+  const coverage = Coverage.of(recordedHistoryOf(cluster));
+  const covered = (place: string) => coverage.of(fromChroot(cluster, absolutePathOf(path, place)), at);
   const isAll = covered('/') === 'all';
   return (nodes: readonly SideNode[]): readonly SideNode[] =>
     isAll ? nodes : nodes.map((node) => (covered(node.path) === 'all' ? node : unknownNode(node.path)));
@@ -58,7 +58,7 @@ export function recordedOnly({ cluster, path }: PastTree, at: number | null) {
 async function nodeOf(
   { cluster }: PastTree,
   { path, place, later }: { readonly path: string; readonly place: string; readonly later: KnownAcl },
-  image: Image,
+  image: ZnodeImage,
   gate: ValueGate,
 ): Promise<SideNode> {
   const client = clusterSession(cluster).use();
@@ -77,9 +77,15 @@ async function nodeOf(
 }
 
 /** Returns the znode before or after a trail of changes. */
-async function nodeBy(tree: PastTree, path: string, trail: Trail, end: 'before' | 'after', gate: ValueGate) {
-  const history = clusterHistory(tree.cluster);
-  const place = placeWithin(tree.path, path);
+async function nodeBy(
+  tree: PastTree,
+  path: string,
+  trail: ChangeTrail,
+  end: 'before' | 'after',
+  gate: ValueGate,
+) {
+  const history = recordedHistoryOf(tree.cluster);
+  const place = relativePathOf(tree.path, path);
   const last = history.get(trail.newest)?.images();
   const image = end === 'after' ? last?.after : history.get(trail.oldest)?.images().before;
   if (!image) return image === null ? null : unknownNode(place);
@@ -94,13 +100,13 @@ async function rewound(tree: PastTree, sides: readonly PastSide[], coverage: Cov
   const past = rewinds.filter((one) => one !== null);
   const fromMs = Math.min(...past.map(({ readsFromMs }) => readsFromMs));
   const { into } = sides[0]!;
-  const turn = new Turn();
-  for (const some of clusterHistory(cluster).find({
+  const turn = new TimeSlice();
+  for (const some of recordedHistoryOf(cluster).find({
     path: fromChroot(cluster, path),
     scope: 'below',
     fromMs,
   })) {
-    await turn.giveWay();
+    await turn.yieldIfDue();
     if (into.cancelled()) break;
     const seen = some.filter((change) => sees(belowChroot(cluster, change.path) ?? '/'));
     for (const rewind of past) {
@@ -116,26 +122,26 @@ async function rewound(tree: PastTree, sides: readonly PastSide[], coverage: Cov
  * Rewinds the sides to their points in time. With two sides, no values were read, because unchanged znodes are equal.
  * If a znode changed only since one of the times, the other side gets its state after those changes.
  */
-export async function takeBack(tree: PastTree, sides: readonly PastSide[]): Promise<void> {
+export async function rewindSides(tree: PastTree, sides: readonly PastSide[]): Promise<void> {
   const { cluster, path: root } = tree;
   const since = Math.min(...sides.map(({ at }) => at ?? Infinity));
-  await requireLevel(cluster, since, { below: root });
-  const coverage = Coverage.of(clusterHistory(cluster));
+  await requireRecorderInSync(cluster, since, { below: root });
+  const coverage = Coverage.of(recordedHistoryOf(cluster));
   const rewinds = await rewound(tree, sides, coverage);
-  for (const { at } of sides) if (at !== null) await requireMoment(cluster, at);
+  for (const { at } of sides) if (at !== null) await requirePointInTime(cluster, at);
   const gate = new ValueGate(cluster);
   const changed = new Set(rewinds.flatMap((rewind) => [...(rewind?.paths() ?? [])]));
-  const turn = new Turn();
+  const turn = new TimeSlice();
   for (const [index, { into, state, at }] of sides.entries()) {
     const doubts = new Set<Doubt>(rewinds[index]?.isDamaged === true ? ['damaged'] : []);
     if (coverage.of(fromChroot(cluster, root), at) !== 'all') doubts.add('notWatched');
     if (at !== null && coverage.lacksUnreadable(fromChroot(cluster, root), 'below', at))
       doubts.add('unreadable');
     for (const full of changed) {
-      await turn.giveWay();
+      await turn.yieldIfDue();
       if (into.cancelled()) return;
       const path = belowChroot(cluster, full)!;
-      const place = placeWithin(root, path);
+      const place = relativePathOf(root, path);
       const past = rewinds[index]?.at(full);
       const other = rewinds[1 - index]?.at(full);
       for (const reason of past?.reasons ?? []) doubts.add(reason);

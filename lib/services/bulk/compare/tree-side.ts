@@ -3,40 +3,48 @@ import { comparedNodesMax, type ComparedSide } from '@/lib/api/comparisons';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { nodeKindOf } from '@/lib/protocol/owners';
 import { formatZxid } from '@/lib/protocol/zxid';
-import { rootsBelow } from '@/lib/access/sight';
-import { walkTree, type Walked, type WalkWants } from '@/lib/data/subtree/walk';
+import { visibleRoots } from '@/lib/access/sight';
+import { walkTree, type WalkedZnode, type TreeWalkOptions } from '@/lib/data/subtree/walk';
 import { ValueGate } from '@/lib/services/core/redaction/gate';
-import { requireShown } from '@/lib/services/core/access/sight';
+import { requireVisible } from '@/lib/services/core/access/sight';
 import { requirePast, syncFor } from '@/lib/services/history/recorder/reach';
 import { findCluster } from '@/lib/services/core/clusters/find';
-import { seenRoots, type SeenRoots } from '@/lib/services/core/clusters/require-readable';
+import { visibleSubtrees, type VisibleSubtrees } from '@/lib/services/core/clusters/require-readable';
 import { requirePath } from '@/lib/services/core/clusters/views';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { treeReader } from '@/lib/services/core/clusters/walk';
 import { asPurpose } from '@/lib/services/core/meter/meter';
-import { Turn } from '@/lib/services/core/meter/turn';
+import { TimeSlice } from '@/lib/data/subtree/turn';
 import { countOf } from '@/lib/services/tree/edit/count';
 import type { SideNode } from './pairs';
-import { newState, placeBelow, placeWithin, tooLarge, type Reading, type Side, type SideState } from './side';
-import { recordedOnly, takeBack, type PastTree } from './tree-past';
+import {
+  newSideState,
+  absolutePathOf,
+  relativePathOf,
+  tooLarge,
+  type SideWriter,
+  type Side,
+  type SideState,
+} from './side';
+import { recordedOnly, rewindSides, type PastTree } from './tree-past';
 
 /** A subtree of a cluster as one side of a comparison. */
 
 interface TreeRoot {
   readonly cluster: ClusterSettings;
   readonly path: string;
-  readonly seen: SeenRoots;
+  readonly seen: VisibleSubtrees;
 }
 
 /** Members report containers and znodes with a TTL as plain ones. */
-function kindOf({ stat }: Walked): SideNode['kind'] {
+function kindOf({ stat }: WalkedZnode): SideNode['kind'] {
   return stat === null || stat.ephemeralOwner === 0n ? null : nodeKindOf(stat.ephemeralOwner).kind;
 }
 
-function sideNode(node: Walked, root: string, isSystem: boolean, isMasked: boolean): SideNode {
+function sideNode(node: WalkedZnode, root: string, isSystem: boolean, isMasked: boolean): SideNode {
   const { path, stat, acl, data, readable } = node;
   return {
-    path: placeWithin(root, path),
+    path: relativePathOf(root, path),
     data,
     acl,
     kind: kindOf(node),
@@ -52,21 +60,21 @@ function sideNode(node: Walked, root: string, isSystem: boolean, isMasked: boole
 }
 
 /** The root may have been deleted since that time, so it only has to be visible, not to exist. */
-async function rootsAt(cluster: ClusterSettings, path: string): Promise<SeenRoots> {
+async function rootsAt(cluster: ClusterSettings, path: string): Promise<VisibleSubtrees> {
   requirePath(path);
-  const sight = requireShown(cluster, path);
-  return { paths: [path], roots: rootsBelow(sight, path), sight };
+  const sight = requireVisible(cluster, path);
+  return { paths: [path], roots: visibleRoots(sight, path), sight };
 }
 
 async function walked(
   { cluster, path, seen }: TreeRoot,
-  into: Reading,
-  wants: Pick<WalkWants, 'acl' | 'data'>,
+  into: SideWriter,
+  wants: Pick<TreeWalkOptions, 'acl' | 'data'>,
   visit: (nodes: readonly SideNode[], changed: number) => void,
 ): Promise<void> {
   const client = clusterSession(cluster).use();
   const began = client.lastZxid;
-  const turn = new Turn();
+  const turn = new TimeSlice();
   const gate = new ValueGate(cluster);
   let read = 0;
   const expect = (_: string, children: number): void => {
@@ -78,7 +86,7 @@ async function walked(
     sight: seen.sight,
     isMasked: gate.hides,
   })) {
-    await turn.giveWay();
+    await turn.yieldIfDue();
     if (into.cancelled()) return;
     read += nodes.length;
     const later = nodes.filter(
@@ -102,7 +110,12 @@ async function pastTree(
   return { cluster, path, sees: (one) => seen.sight.sees(one), settledZxid };
 }
 
-async function readTree(root: TreeRoot, state: SideState, at: number | null, into: Reading): Promise<void> {
+async function readTree(
+  root: TreeRoot,
+  state: SideState,
+  at: number | null,
+  into: SideWriter,
+): Promise<void> {
   state.expected = await countOf(root.cluster, root.seen.roots);
   const tree = await pastTree(root, [at]);
   const known = recordedOnly(tree, at);
@@ -111,22 +124,22 @@ async function readTree(root: TreeRoot, state: SideState, at: number | null, int
     state.changed += at === null ? changed : 0;
   });
   if (at === null || into.cancelled()) return;
-  await takeBack(tree, [{ into, state, at }]);
+  await rewindSides(tree, [{ into, state, at }]);
 }
 
 export async function openTree(side: ComparedSide & { kind: 'tree' }): Promise<Side> {
   const cluster = findCluster(side.cluster);
   const { path } = side;
   const at = side.at ?? null;
-  const seen = at === null ? await seenRoots(cluster, [path]) : await rootsAt(cluster, path);
+  const seen = at === null ? await visibleSubtrees(cluster, [path]) : await rootsAt(cluster, path);
   if (at !== null) await requirePast(cluster, path, at);
-  const state = newState(side);
+  const state = newSideState(side);
   const root = { cluster, path, seen };
   const sees = (one: string): boolean => seen.sight.sees(one);
   return {
     state,
     cluster,
-    sees: (one) => sees(placeBelow(path, one)),
+    sees: (one) => sees(absolutePathOf(path, one)),
     read: (into) => asPurpose(cluster.id, 'search', () => readTree(root, state, at, into)),
     readWith: (other, into, otherInto) =>
       asPurpose(cluster.id, 'search', async () => {
@@ -140,7 +153,7 @@ export async function openTree(side: ComparedSide & { kind: 'tree' }): Promise<S
           otherInto.add(otherKnown(nodes));
         });
         if (into.cancelled()) return;
-        await takeBack(tree, [
+        await rewindSides(tree, [
           { into, state, at },
           { into: otherInto, state: other.state, at: otherAt },
         ]);

@@ -9,7 +9,7 @@ import { createFlags } from '@/lib/protocol/proto';
 import { formatZxid } from '@/lib/protocol/zxid';
 import { aclOf, hiddenDigest } from '@/lib/protocol/acl';
 import { shownStat } from '@/lib/services/core/clusters/shown-stat';
-import type { ToldWrite } from '@/lib/services/core/clusters/told-writes';
+import type { JournaledWrite } from '@/lib/services/core/clusters/told-writes';
 import { imageOf, readParts, type ImageParts } from '@/lib/services/core/journal/image';
 import type { JobItem, NewItem } from './job-items';
 import { checkPlannedChange } from '@/lib/data/subtree/planned-change';
@@ -20,30 +20,30 @@ import type { ReadWindow } from '@/lib/data/subtree/read-window';
  * their versions in one transaction. If an item fails, the transaction is retried without it.
  */
 
-export interface Fault {
+export interface ItemFailure {
   readonly code: string;
   readonly message: string;
 }
 
 export interface Applied {
   readonly item: JobItem;
-  readonly fault: Fault | null;
+  readonly fault: ItemFailure | null;
   /** `stood`: the znode was already as planned. `gone`: another client deleted it first. `not`: see `fault`. */
   readonly how: 'sent' | 'stood' | 'gone' | 'not';
   readonly before: NodeImage | null;
   readonly after: NodeImage | null;
   /** Identifies a sent item in the recorder's history. */
-  readonly place?: ToldWrite;
+  readonly place?: JournaledWrite;
 }
 
 /** An item about to be sent, with the znode's current state, or null if it does not exist. */
-export interface Sending {
+export interface PendingItem {
   readonly item: JobItem;
   readonly before: NodeImage | null;
 }
 
 /** An item with the znode's current state and the value to write. */
-interface Ready {
+interface PreparedItem {
   readonly item: JobItem;
   readonly now: ImageParts | null;
   readonly data: Buffer | null;
@@ -61,21 +61,25 @@ const sentences: Partial<Record<ErrorName, string>> = {
   QUOTAEXCEEDED: 'A quota above it does not allow this.',
   INVALIDACL: 'The member does not accept this ACL.',
 };
-export const changedFault: Fault = {
+export const changedFailure: ItemFailure = {
   code: 'CHANGED',
   message: 'It was changed or re-created since the plan was made.',
 };
 
-export function faultNamed(name: ErrorName): Fault {
+export function failureForCode(name: ErrorName): ItemFailure {
   return { code: name, message: sentences[name] ?? `The member answered ${name}.` };
 }
 
-export type Verdict = 'send' | 'done' | Fault;
+export type Verdict = 'send' | 'done' | ItemFailure;
 
-export function judge({ item, now, data }: Omit<Ready, 'item'> & { readonly item: NewItem }): Verdict {
+export function checkItem({
+  item,
+  now,
+  data,
+}: Omit<PreparedItem, 'item'> & { readonly item: NewItem }): Verdict {
   const result = checkPlannedChange({ ...item.args, op: item.op, data }, now);
   if (result === 'send' || result === 'done') return result;
-  return result === 'CHANGED' ? changedFault : faultNamed(result);
+  return result === 'CHANGED' ? changedFailure : failureForCode(result);
 }
 
 /** Reads only the Stat, which is enough to identify the znode that the plan saw. */
@@ -84,11 +88,11 @@ async function readStat(client: ZooKeeperClient, path: string): Promise<ImagePar
   return stat === null ? null : { stat: stat === 'hidden' ? null : stat, data: 'noAuth', acl: null };
 }
 
-async function ready(
+async function prepareItem(
   client: ZooKeeperClient,
   item: JobItem,
   { source, keepsImages }: Pick<ChunkContext, 'source' | 'keepsImages'>,
-): Promise<Ready | Fault> {
+): Promise<PreparedItem | ItemFailure> {
   const { args } = item;
   const hidden = hiddenDigest(args.acl ?? []);
   if (hidden !== null)
@@ -111,7 +115,7 @@ async function ready(
   return { item, now, data: from.data === null ? null : Buffer.from(from.data) };
 }
 
-function operationOf({ item, data }: Ready): MultiOp {
+function operationOf({ item, data }: PreparedItem): MultiOp {
   const { path, args } = item;
   if (item.op === 'delete') return { op: 'delete', path, version: args.version ?? 0 };
   if (item.op === 'set') return { op: 'setData', path, data, version: args.version ?? 0 };
@@ -122,15 +126,15 @@ function operationOf({ item, data }: Ready): MultiOp {
   return { op: 'createTTL', ...fields, flags: createFlags.persistentWithTtl, ttl: BigInt(args.kind.ttlMs) };
 }
 
-function afterOf({ item, now, data }: Ready, stat: ImageParts['stat']): NodeImage | null {
+function afterOf({ item, now, data }: PreparedItem, stat: ImageParts['stat']): NodeImage | null {
   if (item.op === 'delete') return null;
   const acl: readonly Acl[] | null = item.args.acl === undefined ? (now?.acl ?? null) : aclOf(item.args.acl);
   return imageOf({ stat, data: item.op === 'acl' ? (now?.data ?? null) : data, acl });
 }
 
-const beforeOf = ({ now }: Ready): NodeImage | null => (now === null ? null : imageOf(now));
+const beforeOf = ({ now }: PreparedItem): NodeImage | null => (now === null ? null : imageOf(now));
 
-function sent(one: Ready, stat: Stat | null, place: ToldWrite): Applied {
+function sent(one: PreparedItem, stat: Stat | null, place: JournaledWrite): Applied {
   return {
     item: one.item,
     fault: null,
@@ -141,7 +145,7 @@ function sent(one: Ready, stat: Stat | null, place: ToldWrite): Applied {
   };
 }
 
-function notDone(one: Ready, fault: Fault): Applied {
+function notDone(one: PreparedItem, fault: ItemFailure): Applied {
   return { item: one.item, fault, how: 'not', before: beforeOf(one), after: null };
 }
 
@@ -149,7 +153,7 @@ function notDone(one: Ready, fault: Fault): Applied {
 const sessionErrors: readonly ErrorName[] = ['NOTREADONLY', 'SESSIONEXPIRED', 'SESSIONMOVED', 'THROTTLEDOP'];
 
 /** A transaction cannot contain setACL, so each is a separate request. */
-async function sendAcls(client: ZooKeeperClient, items: readonly Ready[]): Promise<Applied[]> {
+async function sendAcls(client: ZooKeeperClient, items: readonly PreparedItem[]): Promise<Applied[]> {
   return Promise.all(
     items.map(async (one) => {
       const { path, args } = one.item;
@@ -158,7 +162,7 @@ async function sendAcls(client: ZooKeeperClient, items: readonly Ready[]): Promi
         return sent(one, value, { session: client.status.sessionId, zxid });
       } catch (error) {
         if (isKeeperError(error) && !sessionErrors.includes(error.code))
-          return notDone(one, faultNamed(error.code));
+          return notDone(one, failureForCode(error.code));
         throw error;
       }
     }),
@@ -166,7 +170,7 @@ async function sendAcls(client: ZooKeeperClient, items: readonly Ready[]): Promi
 }
 
 /** Sends one transaction, and splits it if it exceeds jute.maxbuffer. */
-async function sendTogether(client: ZooKeeperClient, items: readonly Ready[]): Promise<Applied[]> {
+async function sendTogether(client: ZooKeeperClient, items: readonly PreparedItem[]): Promise<Applied[]> {
   try {
     return await transact(client, items);
   } catch (error) {
@@ -179,14 +183,14 @@ async function sendTogether(client: ZooKeeperClient, items: readonly Ready[]): P
   }
 }
 
-async function transact(client: ZooKeeperClient, items: readonly Ready[]): Promise<Applied[]> {
+async function transact(client: ZooKeeperClient, items: readonly PreparedItem[]): Promise<Applied[]> {
   const out: Applied[] = [];
   let left = [...items];
   while (left.length > 0) {
     const { value, zxid } = await client.tryMulti(left.map(operationOf));
     const failed = failureOf(value);
     if (failed === null) {
-      const statOf = ({ data }: Ready, result: MultiResult | undefined) => {
+      const statOf = ({ data }: PreparedItem, result: MultiResult | undefined) => {
         if (result?.op === 'create') return createdStat(zxid, data?.byteLength ?? 0);
         return result?.op === 'setData' || result?.op === 'create2' ? result.stat : null;
       };
@@ -197,15 +201,15 @@ async function transact(client: ZooKeeperClient, items: readonly Ready[]): Promi
     const culprit = left[failed.index]!;
     const gone = culprit.item.op === 'delete' && failed.name === 'NONODE';
     if (gone) out.push({ item: culprit.item, fault: null, how: 'gone', before: null, after: null });
-    else out.push(notDone(culprit, faultNamed(failed.name)));
+    else out.push(notDone(culprit, failureForCode(failed.name)));
     // Dependent items would fail too: the children of a failed create, and the parents of a failed delete.
-    const isDependent = (one: Ready) =>
+    const isDependent = (one: PreparedItem) =>
       !gone &&
       (culprit.item.op === 'create'
         ? one.item.path.startsWith(`${culprit.item.path}/`)
         : culprit.item.op === 'delete' && culprit.item.path.startsWith(`${one.item.path}/`));
     const rest = left.filter((one) => one !== culprit);
-    out.push(...rest.filter(isDependent).map((one) => notDone(one, dependentFault(culprit.item.path))));
+    out.push(...rest.filter(isDependent).map((one) => notDone(one, dependencyFailure(culprit.item.path))));
     left = rest.filter((one) => !isDependent(one));
   }
   return out;
@@ -215,7 +219,7 @@ export interface Preview {
   readonly before: NodeImage | null;
   readonly after: NodeImage | null;
   /** Why the item would fail now. */
-  readonly fault: Fault | null;
+  readonly fault: ItemFailure | null;
 }
 
 /** Returns what the item would change now, without writing. */
@@ -224,24 +228,24 @@ export async function previewItem(
   item: JobItem,
   source: ReadSource,
 ): Promise<Preview> {
-  const one = await ready(client, item, { source, keepsImages: true });
+  const one = await prepareItem(client, item, { source, keepsImages: true });
   if ('code' in one) {
     const now = await readParts(client, item.path);
     return { before: now === null ? null : imageOf(now), after: null, fault: one };
   }
-  const verdict = judge(one);
+  const verdict = checkItem(one);
   const fault = typeof verdict === 'string' ? null : verdict;
   return { before: beforeOf(one), after: afterOf(one, null), fault };
 }
 
-export function dependentFault(path: string): Fault {
+export function dependencyFailure(path: string): ItemFailure {
   return { code: 'DEPENDS', message: `It depends on ${path}, which failed.` };
 }
 
 export interface ChunkContext {
   readonly source: ReadSource;
   /** Called before anything is sent. */
-  readonly begin: (sending: readonly Sending[]) => void;
+  readonly begin: (sending: readonly PendingItem[]) => void;
   /** Whether previous values are stored for undo. If not, a delete reads only the Stat. */
   readonly keepsImages: boolean;
   readonly window: ReadWindow;
@@ -253,15 +257,15 @@ export async function applyChunk(
   items: readonly JobItem[],
   context: ChunkContext,
 ): Promise<Applied[]> {
-  const prepared = await context.window.map(items, (item) => ready(client, item, context));
+  const prepared = await context.window.map(items, (item) => prepareItem(client, item, context));
   const out: Applied[] = [];
-  const sending: Ready[] = [];
+  const sending: PreparedItem[] = [];
   prepared.forEach((one, index) => {
     if ('code' in one) {
       out.push({ item: items[index]!, fault: one, how: 'not', before: null, after: null });
       return;
     }
-    const verdict = judge(one);
+    const verdict = checkItem(one);
     if (verdict === 'send') sending.push(one);
     else if (verdict !== 'done') out.push(notDone(one, verdict));
     else out.push({ item: one.item, fault: null, how: 'stood', before: null, after: beforeOf(one) });

@@ -4,8 +4,8 @@ import type { ApprovalRequest, ApprovalView, JobRunRequest, JobView } from '@/li
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { currentActor, type Actor } from '@/lib/services/core/access/actor';
-import { concernsPaths } from '@/lib/services/core/audit/asked';
-import { noteAct } from '@/lib/services/core/audit/note';
+import { setAuditPaths } from '@/lib/services/core/audit/asked';
+import { recordAuditEvent } from '@/lib/services/core/audit/note';
 import type { JobRecord } from './job-store';
 import { findJob, jobs, mayDecide, viewOf } from './registry';
 
@@ -23,7 +23,7 @@ export function isApproved(job: JobRecord): boolean {
   return !job.facts.needsApproval || how === 'approved' || how === 'emergency';
 }
 
-function said(actor: Actor, note: string | null) {
+function signed(actor: Actor, note: string | null) {
   return { name: actor.name, at: clock.now(), note: note === '' ? null : note };
 }
 
@@ -38,11 +38,11 @@ export function noteApproval(act: 'requestApproval' | 'approve' | 'reject', job:
   const { items } = jobs().store.counts(job.id);
   const details = { job: job.id, items, ...(decided !== null && { requester: asked.name }) };
   const actor = { ...currentActor(), reason: (decided ?? asked).note };
-  noteAct({ act, cluster: job.cluster, paths: [job.path], details }, actor);
+  recordAuditEvent({ act, cluster: job.cluster, paths: [job.path], details }, actor);
 }
 
 /** Puts a plan in the queue for approval. */
-function ask(job: JobRecord, actor: Actor): JobRecord {
+function submitForApproval(job: JobRecord, actor: Actor): JobRecord {
   const { store } = jobs();
   if (store.underWay(job.cluster).waiting >= waitingMax) {
     throw new ApiError('TOO_MANY', `${waitingMax} plans are already waiting for approval.`, {
@@ -52,7 +52,7 @@ function ask(job: JobRecord, actor: Actor): JobRecord {
   const asked = withApproval(
     { ...job, facts: { ...job.facts, author: job.actor ?? actor }, actor, state: 'waiting' },
     {
-      asked: said(actor, actor.reason),
+      asked: signed(actor, actor.reason),
       decided: null,
     },
   );
@@ -62,13 +62,13 @@ function ask(job: JobRecord, actor: Actor): JobRecord {
 }
 
 /** Decides whether a plan runs now, waits for approval (`held`), or runs as an emergency. */
-export function settleWish(
+export function applyApprovalRule(
   job: JobRecord,
   run: JobRunRequest,
   actor: Actor,
 ): { readonly held: JobRecord } | { readonly job: JobRecord; readonly actor: Actor } {
   if (isApproved(job)) return { job, actor };
-  if (run.without === 'ask') return { held: ask(job, actor) };
+  if (run.without === 'ask') return { held: submitForApproval(job, actor) };
   if (run.without !== 'emergency') {
     throw new ApiError(
       'APPROVAL_REQUIRED',
@@ -79,8 +79,8 @@ export function settleWish(
   if (actor.reason === null)
     throw new ApiError('REASON_REQUIRED', 'An emergency needs a reason; the others are alerted with it.');
   const approval = {
-    asked: said(actor, actor.reason),
-    decided: { ...said(actor, actor.reason), how: 'emergency' as const },
+    asked: signed(actor, actor.reason),
+    decided: { ...signed(actor, actor.reason), how: 'emergency' as const },
   };
   return { job: withApproval(job, approval), actor: { ...actor, reason: `Emergency: ${actor.reason}` } };
 }
@@ -92,7 +92,7 @@ export function decide(
   { decision, note = '' }: ApprovalRequest,
 ): { readonly job: JobRecord; readonly actor: Actor } | JobView {
   const job = findJob(cluster, id);
-  concernsPaths([job.path]);
+  setAuditPaths([job.path]);
   const approval = approvalOf(job);
   if (job.state !== 'waiting' || approval === null || job.actor === null) return viewOf(job);
   const actor = currentActor();
@@ -102,7 +102,7 @@ export function decide(
     throw new ApiError('FORBIDDEN', message, { right: 'approve', cluster: cluster.id });
   }
   const how = decision === 'approve' ? ('approved' as const) : ('refused' as const);
-  const decided = withApproval(job, { ...approval, decided: { ...said(actor, note.trim()), how } });
+  const decided = withApproval(job, { ...approval, decided: { ...signed(actor, note.trim()), how } });
   if (how === 'refused') {
     const refused: JobRecord = { ...decided, state: 'refused' };
     jobs().store.put(refused);

@@ -7,10 +7,14 @@ import { matches, type HistoryQuery, type ReadChange } from '@/lib/data/history/
 import { completenessOf } from '@/lib/services/history/changes/completeness';
 import { Rewind } from '@/lib/services/history/changes/rewind';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
-import { clusterHistory } from '@/lib/services/core/journal/recorded-history';
-import { Turn } from '@/lib/services/core/meter/turn';
+import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
+import { TimeSlice } from '@/lib/data/subtree/turn';
 import { Coverage } from '@/lib/services/history/recorder/coverage';
-import { becomesLevel, requireLevel, requireMoment } from '@/lib/services/history/recorder/reach';
+import {
+  waitForRecorder,
+  requireRecorderInSync,
+  requirePointInTime,
+} from '@/lib/services/history/recorder/reach';
 import { historyQuery } from '@/lib/services/history/recorder/recorded-rows';
 import { idAfter } from '@/lib/services/history/recorder/transactions';
 import type { PlanBuilder } from './plan';
@@ -23,7 +27,7 @@ export type UndoRequest = JobRequest & { readonly kind: 'undoChanges' };
 const undoneMax = 300_000;
 
 /** Whether the request covers all changes since a point in time, by any client. */
-export const isWholeMoment = ({ from, to, session, client, zxid, kinds }: UndoRequest): boolean =>
+export const isPointInTimeRestore = ({ from, to, session, client, zxid, kinds }: UndoRequest): boolean =>
   from !== undefined && [to, session, client, zxid, kinds].every((one) => one === undefined);
 
 function chosenBy({ zxid, session, client, kinds }: UndoRequest) {
@@ -42,9 +46,9 @@ async function* changesOf(
     plan,
   }: { readonly zxid: bigint | null; readonly rewind: Rewind; readonly plan: PlanBuilder },
 ): AsyncGenerator<ReadChange[]> {
-  const turn = new Turn();
-  for (const some of clusterHistory(cluster).find(query)) {
-    await turn.giveWay();
+  const turn = new TimeSlice();
+  for (const some of recordedHistoryOf(cluster).find(query)) {
+    await turn.yieldIfDue();
     if (plan.cancelled()) return;
     rewind.isDamaged ||= some.isDamaged;
     yield some.filter(({ kind }) => kind !== 'gap');
@@ -61,8 +65,8 @@ async function noteDoubts(
 ) {
   await clusterSession(cluster).use().sync('/');
   const checked = { below: request.path };
-  if (isWholeMoment(request)) await requireLevel(cluster, request.from!, checked);
-  else if (request.zxid === undefined && !(await becomesLevel(cluster, checked))) plan.doubt(['behind']);
+  if (isPointInTimeRestore(request)) await requireRecorderInSync(cluster, request.from!, checked);
+  else if (request.zxid === undefined && !(await waitForRecorder(cluster, checked))) plan.doubt(['behind']);
   if (request.client !== undefined) plan.doubt(['addresses']);
   if (request.zxid !== undefined) return plan.doubt([]);
   const { doubts, areGapsSummed } = await completenessOf(cluster, query);
@@ -78,7 +82,7 @@ export async function chosenChanges(
 ): Promise<Rewind> {
   const query = historyQuery(cluster, { ...request, below: true });
   await noteDoubts(cluster, request, query, plan);
-  const history = clusterHistory(cluster);
+  const history = recordedHistoryOf(cluster);
   const coverage = Coverage.of(history);
   const settledZxid = history.position ?? 0n;
   const rewind = new Rewind({ coverage, fromMs: request.from ?? null, settledZxid, ...chosenBy(request) });
@@ -102,7 +106,7 @@ export async function chosenChanges(
         `These changes affect more than ${undoneMax} znodes; choose a path further down, or a shorter time.`,
       );
   }
-  if (isWholeMoment(request)) await requireMoment(cluster, request.from!);
+  if (isPointInTimeRestore(request)) await requirePointInTime(cluster, request.from!);
   else if (firstDeleteMs < Infinity) {
     const deletes = {
       path: query.path!,

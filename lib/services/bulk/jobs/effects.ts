@@ -3,10 +3,10 @@ import { jobListedMax, type JobEffects } from '@/lib/api/jobs';
 import type { ReadingSource } from '@/lib/api/reading';
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { requireRight } from '@/lib/services/core/access/decide';
+import { requirePermission } from '@/lib/services/core/access/decide';
 import { fromChroot } from '@/lib/services/core/clusters/chroot';
 import { findCluster } from '@/lib/services/core/clusters/find';
-import { Turn } from '@/lib/services/core/meter/turn';
+import { TimeSlice } from '@/lib/data/subtree/turn';
 import { clusterSessions } from '@/lib/services/ensemble/sessions/session-reading';
 import { clusterWatches } from '@/lib/services/ensemble/sessions/watch-reading';
 import { plannedOf } from './read-jobs';
@@ -20,7 +20,7 @@ import { touchedBy } from './touched';
 
 export async function readEffects(cluster: ClusterSettings, id: string): Promise<JobEffects> {
   for (const { cluster: of, paths, isSource } of touchedBy(findJob(cluster, id)))
-    if (isSource !== true) requireRight(findCluster(of), 'clients', { below: paths });
+    if (isSource !== true) requirePermission(findCluster(of), 'clients', { below: paths });
   const { clusters, changed, ephemerals } = plannedOf(cluster, id);
   const now = clock.now();
   const sources: ReadingSource[] = [];
@@ -43,9 +43,9 @@ export async function readEffects(cluster: ClusterSettings, id: string): Promise
     }
   }
   // ACL changes fire no watches. Members report only data watches, not child watches.
-  const turn = new Turn();
+  const turn = new TimeSlice();
   for (const { cluster: of, path } of changed) {
-    await turn.giveWay();
+    await turn.yieldIfDue();
     const ids = watchersOf.get(of)?.(path);
     if (ids === undefined) continue;
     watched.push({ path, watchers: ids.length });

@@ -5,7 +5,7 @@ import type { ImportNode } from '@/lib/data/imports/imported';
 
 /** Tracks the ancestors of the znode that an import is planning. Znodes arrive parents first, so no others are held. */
 
-export interface Wanted extends ImportNode {
+export interface TargetNode extends ImportNode {
   /** Only an ancestor of znodes in the file. It is created if it is missing, and never changed. */
   readonly implied: boolean;
 }
@@ -28,7 +28,7 @@ interface Frame extends Ancestor {
 }
 
 /** Converts a path in the file to its destination. */
-export function placeOf(target: string, path: string): string {
+export function destinationOf(target: string, path: string): string {
   if (path === '') return target;
   return target === '/' ? path : `${target}${path}`;
 }
@@ -36,7 +36,7 @@ export function placeOf(target: string, path: string): string {
 export class ImportAncestors {
   private readonly frames: Frame[] = [];
   /** The last znode, and its ancestors up to the target. */
-  private came: string[] = [];
+  private chain: string[] = [];
 
   constructor(
     private readonly target: string,
@@ -45,19 +45,19 @@ export class ImportAncestors {
   ) {}
 
   /** Returns a znode of the file, preceded by the ancestors that the file omits, with their destination paths. */
-  withImplied(node: ImportNode): Wanted[] {
+  withImplied(node: ImportNode): TargetNode[] {
     const { target } = this;
-    const path = placeOf(target, node.path);
-    while (this.came.length > 0 && !isBelow(path, this.came.at(-1)!)) this.came.pop();
-    const held = this.came.at(-1) ?? parentPath(target);
-    const missing: Wanted[] = [];
+    const path = destinationOf(target, node.path);
+    while (this.chain.length > 0 && !isBelow(path, this.chain.at(-1)!)) this.chain.pop();
+    const held = this.chain.at(-1) ?? parentPath(target);
+    const missing: TargetNode[] = [];
     for (let above = path; above !== '/' && above !== target;) {
       above = parentPath(above);
       if (above === '/' || above === held) break;
       missing.push({ path: above, data: null, acl: null, implied: true });
     }
     missing.reverse();
-    this.came.push(...missing.map((one) => one.path), path);
+    this.chain.push(...missing.map((one) => one.path), path);
     return [...missing, { ...node, path, implied: node.isFolder === true }];
   }
 
@@ -72,7 +72,7 @@ export class ImportAncestors {
     return this.frames.at(-1) ?? null;
   }
 
-  push({ path, cversion }: Pick<Wanted, 'path' | 'cversion'>, ancestor: Ancestor): void {
+  push({ path, cversion }: Pick<TargetNode, 'path' | 'cversion'>, ancestor: Ancestor): void {
     const parent = this.frames.at(-1);
     if (parent !== undefined) {
       parent.children += 1;

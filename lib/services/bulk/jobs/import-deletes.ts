@@ -10,7 +10,7 @@ import { aclLoss } from './losses';
 import type { PlanBuilder } from './plan';
 import { TreeDeletes } from './tree-deletes';
 
-export interface Pruned {
+export interface PruneOptions {
   readonly cluster: ClusterSettings;
   /** The destination of the file's root. */
   readonly target: string;
@@ -26,7 +26,7 @@ export interface Pruned {
  * are kept, because their deletion could not be undone.
  */
 export async function pruneTrees(
-  { cluster, target, roots, staging, isAsked }: Pruned,
+  { cluster, target, roots, staging, isAsked }: PruneOptions,
   acls: PlannedAcls,
   plan: PlanBuilder,
 ): Promise<void> {

@@ -4,7 +4,7 @@ import type { NodeImage } from '@/lib/api/changes';
 import type { JobItemResponse } from '@/lib/api/jobs';
 import { valueBytesEager } from '@/lib/api/znodes';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { guarded } from '@/lib/services/core/clusters/failures';
+import { withApiErrors } from '@/lib/services/core/clusters/failures';
 import { findCluster } from '@/lib/services/core/clusters/find';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { readParts } from '@/lib/services/core/journal/image';
@@ -30,7 +30,7 @@ export async function readItem(cluster: ClusterSettings, id: string, seq: number
     return { item: row, isKnown, before, after, fault: null, ...substitutionsIn(after, item) };
   }
   const session = clusterSession(findCluster(item.cluster));
-  const preview = await guarded(session, item.path, () =>
+  const preview = await withApiErrors(session, item.path, () =>
     previewItem(session.use(), item, (source) =>
       readParts(clusterSession(findCluster(source.cluster)).use(), source.path),
     ),

@@ -5,9 +5,14 @@ import { clock } from '@/lib/config/clock';
 import { aclOf } from '@/lib/protocol/acl';
 import { journal, journalFirst, journalSafely } from '@/lib/services/core/journal/journal';
 import { intendedOf } from '@/lib/services/core/journal/image';
-import { marksOf, outcomeOf, type Outcome, type SentChange } from '@/lib/services/core/journal/outcome-of';
+import {
+  imageFingerprint,
+  outcomeOf,
+  type Outcome,
+  type SentChange,
+} from '@/lib/services/core/journal/outcome-of';
 import type { JournalStore, NewChange, Settled } from '@/lib/services/core/journal/journal-store';
-import type { Applied, Sending } from './apply';
+import type { Applied, PendingItem } from './apply';
 import type { JobItem } from './job-items';
 import type { JobRecord } from './job-store';
 
@@ -17,9 +22,9 @@ import type { JobRecord } from './job-store';
  * so the previous state is always kept.
  */
 
-type Place = Pick<JobItem, 'cluster' | 'op' | 'path'>;
+type ItemKey = Pick<JobItem, 'cluster' | 'op' | 'path'>;
 
-const keyOf = ({ cluster, op, path }: Place) => `${cluster}\n${op}\n${path}`;
+const keyOf = ({ cluster, op, path }: ItemKey) => `${cluster}\n${op}\n${path}`;
 
 type Kept = JobView['undo']['kept'];
 
@@ -27,14 +32,14 @@ const withoutValue = (image: NodeImage | null): NodeImage | null =>
   image === null || image.data === null ? image : { ...image, data: null, dataOmitted: 'tooLarge' };
 
 /** An unsettled entry, with the marks that identify the znode's previous state. */
-interface Open {
+interface OpenEntry {
   readonly id: number;
   readonly before: SentChange['before'];
 }
 
 const outcomes = { notApplied: 'failed', unclear: 'unknown' } as const;
 
-function lostOutcome({ item, before: now }: Applied, { before }: Open): Outcome {
+function lostOutcome({ item, before: now }: Applied, { before }: OpenEntry): Outcome {
   const { op, path, args, data } = item;
   // The value of a copy is only read when it runs.
   if (now === null || (args.source !== undefined && op !== 'delete'))
@@ -45,7 +50,7 @@ function lostOutcome({ item, before: now }: Applied, { before }: Open): Outcome 
 
 export class JobJournal {
   /** Entries whose outcome is unknown, by item. */
-  private readonly open = new Map<string, Open>();
+  private readonly open = new Map<string, OpenEntry>();
   /** Items whose entry the last `begin` opened. */
   private sent = new Set<string>();
 
@@ -71,7 +76,7 @@ export class JobJournal {
   }
 
   /** Opens the entries of a chunk. They replace those of an earlier attempt that did not apply these items. */
-  begin(sending: readonly Sending[]): void {
+  begin(sending: readonly PendingItem[]): void {
     if (this.kept === 'nothing') return;
     const keys = sending.map(({ item }) => keyOf(item));
     const stale = keys.map((key) => this.open.get(key)?.id).filter((id) => id !== undefined);
@@ -82,7 +87,9 @@ export class JobJournal {
       journal.drop(stale);
       return journal.addAll(entries);
     });
-    ids.forEach((id, index) => this.open.set(keys[index]!, { id, before: marksOf(sending[index]!.before) }));
+    ids.forEach((id, index) =>
+      this.open.set(keys[index]!, { id, before: imageFingerprint(sending[index]!.before) }),
+    );
   }
 
   settle(results: readonly Applied[]): void {
@@ -109,7 +116,7 @@ export class JobJournal {
   }
 
   /** `lost` is the entry of an attempt whose reply was lost. A failed retry does not prove that this attempt failed. */
-  private settlementOf(result: Applied, lost: Open | null): Omit<Settled, 'id'> {
+  private settlementOf(result: Applied, lost: OpenEntry | null): Omit<Settled, 'id'> {
     const { item, fault, after, place } = result;
     if (fault === null) return { outcome: 'done', after: this.imageOf(after), sent: place };
     const { code, message } = fault;

@@ -6,7 +6,7 @@ import { readParts } from '@/lib/services/core/journal/image';
 import { lineageOf } from '@/lib/services/core/clusters/lineage';
 import { requireAllowed } from '@/lib/services/core/access/decide';
 import { meter } from '@/lib/services/core/meter/meter';
-import { applyChunk, dependentFault, type Applied } from './apply';
+import { applyChunk, dependencyFailure, type Applied } from './apply';
 import { JobJournal } from './job-journal';
 import type { ItemResult, JobItem } from './job-items';
 import type { JobRecord, JobStore } from './job-store';
@@ -14,7 +14,7 @@ import { requireItems } from './touched';
 import { pacesOf } from '@/lib/services/core/clusters/paces';
 import { countWithin } from '@/lib/services/core/databases/within-bytes';
 import { ReadWindow } from '@/lib/data/subtree/read-window';
-import { persistently } from '@/lib/services/core/clusters/walk';
+import { withReconnectRetry } from '@/lib/services/core/clusters/walk';
 
 /**
  * Runs a plan chunk by chunk. A chunk is journaled before it is sent, and its results are stored in the journal and the
@@ -61,7 +61,7 @@ function chunkOf(items: readonly JobItem[]): JobItem[] {
 export class JobRun {
   private faults = 0;
   /** The paths that failed, by operation. Items that depend on them are not attempted. */
-  private readonly faulty = new Map<JobItem['op'], string[]>();
+  private readonly failedPaths = new Map<JobItem['op'], string[]>();
 
   /** After a lost reply, in this run or an earlier one, the next member may not have that write yet. */
   private mayBeBehind = true;
@@ -94,11 +94,11 @@ export class JobRun {
   }
 
   private async perform(cluster: ClusterSettings, chunk: readonly JobItem[]): Promise<void> {
-    const hanging = chunk.filter((item) => this.hangsOn(item) !== null);
-    const free = chunk.filter((item) => !hanging.includes(item));
-    const results: Applied[] = hanging.map((item) => ({
+    const blocked = chunk.filter((item) => this.failedDependencyOf(item) !== null);
+    const free = chunk.filter((item) => !blocked.includes(item));
+    const results: Applied[] = blocked.map((item) => ({
       item,
-      fault: dependentFault(this.hangsOn(item) ?? ''),
+      fault: dependencyFailure(this.failedDependencyOf(item) ?? ''),
       how: 'not' as const,
       before: null,
       after: null,
@@ -109,7 +109,7 @@ export class JobRun {
 
   private apply(cluster: ClusterSettings, items: readonly JobItem[]): Promise<Applied[]> {
     const { job, cancelled, clusterOf } = this.context;
-    return persistently(cluster, cancelled, async (client) => {
+    return withReconnectRetry(cluster, cancelled, async (client) => {
       if (this.mayBeBehind) await client.sync(items[0]!.path);
       this.mayBeBehind = false;
       // A new session may connect to a replaced cluster, so wait for a reply before checking that.
@@ -118,7 +118,7 @@ export class JobRun {
       try {
         return await applyChunk(client, items, {
           source: ({ cluster: of, path }) =>
-            persistently(clusterOf(of), cancelled, (at) => readParts(at, path)),
+            withReconnectRetry(clusterOf(of), cancelled, (at) => readParts(at, path)),
           begin: (sending) => this.journal.begin(sending),
           keepsImages: this.journal.keepsImages,
           window: this.window,
@@ -130,9 +130,9 @@ export class JobRun {
     });
   }
 
-  private hangsOn(item: JobItem): string | null {
+  private failedDependencyOf(item: JobItem): string | null {
     if (item.op !== 'create' && item.op !== 'delete') return null;
-    for (const path of this.faulty.get(item.op) ?? []) {
+    for (const path of this.failedPaths.get(item.op) ?? []) {
       const hangs =
         item.op === 'create' ? item.path.startsWith(`${path}/`) : path.startsWith(`${item.path}/`);
       if (hangs) return path;
@@ -146,7 +146,7 @@ export class JobRun {
     for (const { item, fault } of results) {
       if (fault === null) continue;
       this.faults += 1;
-      this.faulty.set(item.op, [...(this.faulty.get(item.op) ?? []), item.path]);
+      this.failedPaths.set(item.op, [...(this.failedPaths.get(item.op) ?? []), item.path]);
     }
     const failed = results.filter(({ fault }) => fault !== null).length;
     meter().jobItems(cluster.id, results.length - failed, failed);

@@ -7,33 +7,42 @@ import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { nodeName } from '@/lib/protocol/path';
 import { asActor, currentActor, type Actor } from '@/lib/services/core/access/actor';
-import { currentAsked, type Asked } from '@/lib/services/core/audit/asked';
+import { currentAuditContext, type AuditContext } from '@/lib/services/core/audit/asked';
 import { journalFirst, journalSafely } from '@/lib/services/core/journal/journal';
 import { asApiError } from '@/lib/services/core/clusters/failures';
 import { findCluster } from '@/lib/services/core/clusters/find';
 import { lineageOf } from '@/lib/services/core/clusters/lineage';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
-import { asTold, type ToldWrite } from '@/lib/services/core/clusters/told-writes';
+import { asJournaled, type JournaledWrite } from '@/lib/services/core/clusters/told-writes';
 import { requireAllowed } from '@/lib/services/core/access/decide';
 import { needsLogin } from '@/lib/services/core/access/person';
-import { needsSecond } from '@/lib/services/core/access/second-person';
+import { pathNeedsApproval } from '@/lib/services/core/access/second-person';
 import { clusterChanged } from '@/lib/services/core/probes/changed';
-import { decide, noteApproval, settleWish } from './approval';
+import { decide, noteApproval, applyApprovalRule } from './approval';
 import { JobRun } from './job-run';
 import type { JobRecord, JobStore } from './job-store';
 import { PlanBuilder } from './plan';
 import { readJob } from './read-jobs';
-import { findJob, isOwnJob, isResumable, jobs, planning, unkept, viewOf, type Busy } from './registry';
+import {
+  findJob,
+  isOwnJob,
+  isResumable,
+  jobs,
+  planning,
+  unsavedJobs,
+  viewOf,
+  type ActiveJob,
+} from './registry';
 import { checkRequest, copyOf, planOf, requireUndo, rootsOf } from './requests';
 import { requireItems, requireJobs, requireRequest } from './touched';
-import { nearest } from '@/lib/data/subtree/roots';
+import { commonAncestorOf } from '@/lib/data/subtree/roots';
 
 /** Bulk jobs: plans them in the background, runs and stops them, and resumes them after an interruption. */
 
 /** How many jobs may be planning or running at once, across all clusters. */
 const busyMax = 4;
 
-function requireRoom(): void {
+function requireFreeSlot(): void {
   if (jobs().busy.size < busyMax) return;
   throw new ApiError(
     'TOO_MANY',
@@ -41,9 +50,9 @@ function requireRoom(): void {
   );
 }
 
-function hold(id: string): Busy {
-  requireRoom();
-  const own: Busy = { stopAsked: false };
+function hold(id: string): ActiveJob {
+  requireFreeSlot();
+  const own: ActiveJob = { stopAsked: false };
   jobs().busy.set(id, own);
   return own;
 }
@@ -70,7 +79,7 @@ export async function planJob(
       remove: (seqs) => store.items.remove(id, seqs),
     },
     () => own.stopAsked,
-    needsSecond,
+    pathNeedsApproval,
   );
   plan.facts.roots = roots.length;
   plan.facts.copy = copyOf(request);
@@ -80,7 +89,7 @@ export async function planJob(
     id,
     cluster: cluster.id,
     kind: request.kind,
-    path: nearest(roots),
+    path: commonAncestorOf(roots),
     state: 'planning',
     at: clock.now(),
     facts: { ...plan.facts },
@@ -95,10 +104,10 @@ export async function planJob(
     .then(async () => {
       plan.flush();
       plan.facts.quotas = await plan.quotas.excesses(plan.cancelled);
-      keep(store, { ...job, facts: plan.facts, state: own.stopAsked ? 'cancelled' : 'planned' });
+      saveJob(store, { ...job, facts: plan.facts, state: own.stopAsked ? 'cancelled' : 'planned' });
     })
     .catch((error: unknown) =>
-      keep(store, { ...job, facts: plan.facts, state: 'failed', error: told(cluster, job, error) }),
+      saveJob(store, { ...job, facts: plan.facts, state: 'failed', error: jobErrorOf(cluster, job, error) }),
     )
     .finally(() => {
       planning().delete(id);
@@ -107,7 +116,7 @@ export async function planJob(
   return viewOf(job);
 }
 
-function told(cluster: ClusterSettings, job: JobRecord, error: unknown): NonNullable<JobView['error']> {
+function jobErrorOf(cluster: ClusterSettings, job: JobRecord, error: unknown): NonNullable<JobView['error']> {
   const known = asApiError(error, clusterSession(cluster), job.path);
   if (isApiError(known)) {
     const { code, message, details } = known;
@@ -121,11 +130,11 @@ function told(cluster: ClusterSettings, job: JobRecord, error: unknown): NonNull
 }
 
 /** Stores a job. During shutdown the database may be closed: the job is then interrupted, or must be planned again. */
-function keep(store: JobStore, job: JobRecord): void {
+function saveJob(store: JobStore, job: JobRecord): void {
   try {
     store.put(job);
   } catch (error) {
-    unkept().set(job.id, job);
+    unsavedJobs().set(job.id, job);
     consoleHost().log.error(
       { event: 'jobNotKept', job: job.id, err: error },
       'the result of a job could not be stored',
@@ -162,7 +171,7 @@ async function requireSameClusters(job: JobRecord): Promise<void> {
 
 /** Running, forwarding or stopping somebody else's plan needs the permissions that the plan itself needs. */
 function requireControl(job: JobRecord): void {
-  Object.assign(currentAsked(), { act: 'jobs', paths: [job.path] } satisfies Partial<Asked>);
+  Object.assign(currentAuditContext(), { act: 'jobs', paths: [job.path] } satisfies Partial<AuditContext>);
   requireJobs(job);
   if (job.kind !== 'change' || !needsLogin() || isOwnJob(job)) return;
   const items = [...jobs().store.items.whole(job.id)];
@@ -179,7 +188,7 @@ export async function runJob(cluster: ClusterSettings, id: string, run: JobRunRe
   requireControl(job);
   requireChanges(job, actor);
   requireConfirmed(job, run);
-  const wish = settleWish(job, run, actor);
+  const wish = applyApprovalRule(job, run, actor);
   return 'held' in wish ? viewOf(wish.held) : begin(cluster, wish.job, wish.actor);
 }
 
@@ -195,7 +204,7 @@ export async function decideJob(
   if (!('job' in decided)) return decided;
   const { job, actor } = decided;
   requireChanges(job, actor);
-  requireRoom();
+  requireFreeSlot();
   noteApproval('approve', job);
   return begin(cluster, job, actor);
 }
@@ -215,7 +224,7 @@ function begin(cluster: ClusterSettings, job: JobRecord, actor: Actor): JobView 
   const head = job.head ?? asActor(actor, () => openHead(job, actor));
   const running: JobRecord = { ...job, state: 'running', actor, head, error: null };
   store.put(running);
-  unkept().delete(id);
+  unsavedJobs().delete(id);
   void asActor(actor, () => work(cluster, running, clusters, own));
   return viewOf(running);
 }
@@ -239,20 +248,24 @@ async function work(
   cluster: ClusterSettings,
   job: JobRecord,
   clusters: readonly ClusterSettings[],
-  own: Busy,
+  own: ActiveJob,
 ): Promise<void> {
   const { store, busy } = jobs();
   const releases = clusters.map((touched) => clusterSession(touched).hold());
-  const sent: ToldWrite = { session: null, zxid: null };
+  const sent: JournaledWrite = { session: null, zxid: null };
   let ended: JobRecord;
   try {
     const run = new JobRun({ job, store, clusterOf: findCluster, cancelled: () => own.stopAsked });
-    ended = { ...job, state: await asTold(sent, () => run.run()) };
+    ended = { ...job, state: await asJournaled(sent, () => run.run()) };
   } catch (error) {
-    ended = { ...job, state: own.stopAsked ? 'cancelled' : 'interrupted', error: told(cluster, job, error) };
+    ended = {
+      ...job,
+      state: own.stopAsked ? 'cancelled' : 'interrupted',
+      error: jobErrorOf(cluster, job, error),
+    };
   }
   try {
-    keep(store, ended);
+    saveJob(store, ended);
     settleHead(store, ended, sent);
   } catch (error) {
     consoleHost().log.error(
@@ -267,7 +280,7 @@ async function work(
 }
 
 /** Records the outcome of the whole job in the journal. */
-function settleHead(store: JobStore, { id, head, state }: JobRecord, sent?: ToldWrite): void {
+function settleHead(store: JobStore, { id, head, state }: JobRecord, sent?: JournaledWrite): void {
   if (head === null) return;
   const { items, done } = store.counts(id);
   const message = state === 'done' ? null : `${done} of ${items} znodes; ${state}.`;

@@ -1,4 +1,4 @@
-import { keptJobBytesMax, keptValueBytes } from '@/lib/api/changes';
+import { keptJobBytesMax, journalValueBytesMax } from '@/lib/api/changes';
 import type { JobOp, JobView } from '@/lib/api/jobs';
 import type { NewItem } from './job-items';
 
@@ -14,7 +14,7 @@ const imageBytes: Readonly<Record<JobOp, number>> = { create: 1_200, delete: 1_2
 const namedBytes = 450;
 
 /** The stored size of a value, in base64. */
-const valueBytes = (bytes: number): number => (bytes > keptValueBytes ? 0 : Math.ceil((bytes * 4) / 3));
+const valueBytes = (bytes: number): number => (bytes > journalValueBytesMax ? 0 : Math.ceil((bytes * 4) / 3));
 
 export class JournalForecast {
   private items = 0;
@@ -29,10 +29,10 @@ export class JournalForecast {
     this.items += sign;
     this.images += sign * imageBytes[op];
     this.values += sign * (valueBytes(before) + valueBytes(after));
-    return this.told();
+    return this.forecast();
   }
 
-  private told(): Undo {
+  private forecast(): Undo {
     const { images, values } = this;
     const sizes = { all: images + values, versions: images, names: this.items * namedBytes, nothing: 0 };
     const kept = (['all', 'versions', 'names'] as const).find((one) => sizes[one] <= keptJobBytesMax);

@@ -2,26 +2,26 @@ import 'server-only';
 import type { ComparisonList, ComparisonRules, DifferenceRow } from '@/lib/api/comparisons';
 import { ApiError } from '@/lib/api/errors';
 import type { JobRequest } from '@/lib/api/jobs';
-import { broughtOver, type Brought } from '@/lib/data/compare/plan';
+import { planZnodeSync, type ZnodeSyncPlan } from '@/lib/data/compare/plan';
 import type { PlannedLine } from '@/lib/data/compare/plan-file';
 import { compareRules } from '@/lib/data/compare/rules';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { parentPath } from '@/lib/protocol/path';
 import type { Comparison } from '../compare/comparison';
 import { comparisonAnywhere } from '../compare/comparisons';
-import { placeBelow } from '../compare/side';
-import { Turn } from '@/lib/services/core/meter/turn';
+import { absolutePathOf } from '../compare/side';
+import { TimeSlice } from '@/lib/data/subtree/turn';
 import { parseEach } from '@/lib/services/core/parser-pool/parse';
 import type { NewItem } from './job-items';
 import type { PlanBuilder } from './plan';
-import { addInverse, targetOf } from './plan-restore';
+import { addCheckedItems, targetOf } from './plan-restore';
 
 /**
  * Plans a sync of the right side of a comparison from the left side, for whole lists or single paths. Each item has the
  * version that was compared, so that later changes are not overwritten.
  */
 
-type BringOver = JobRequest & { kind: 'bringOver' };
+type SyncRequest = JobRequest & { kind: 'bringOver' };
 
 const pageItems = 500;
 /** A page ends early after this many substitutions or bytes of values, because rules can make values large. */
@@ -29,11 +29,11 @@ const pageSubstitutions = 20_000;
 const pageBytes = 8 * 1_048_576;
 
 /** The differences to sync. A new znode includes its ancestors, and a deleted one includes its descendants. */
-class Wanted {
+class SelectedDifferences {
   private readonly paths: ReadonlySet<string>;
   private readonly above = new Set<string>();
 
-  constructor(private readonly request: BringOver) {
+  constructor(private readonly request: SyncRequest) {
     this.paths = new Set(request.paths);
     for (const path of this.paths)
       for (let at = path; at !== '/' && !this.above.has((at = parentPath(at)));) this.above.add(at);
@@ -54,7 +54,7 @@ export function itemOf(cluster: ClusterSettings, root: string, line: PlannedLine
   return {
     cluster: cluster.id,
     op,
-    path: placeBelow(root, path || '/'),
+    path: absolutePathOf(root, path || '/'),
     args: {
       ...(acl !== undefined && { acl }),
       ...(version !== undefined && { version }),
@@ -67,7 +67,7 @@ export function itemOf(cluster: ClusterSettings, root: string, line: PlannedLine
   };
 }
 
-export function requireTarget(cluster: ClusterSettings, { comparison, path }: BringOver): Comparison {
+export function requireTarget(cluster: ClusterSettings, { comparison, path }: SyncRequest): Comparison {
   const run = comparisonAnywhere(comparison);
   const { side } = run.side('right').state;
   const isThere = side.kind === 'tree' && side.cluster === cluster.id && side.path === path;
@@ -81,26 +81,26 @@ export function requireTarget(cluster: ClusterSettings, { comparison, path }: Br
 function sidesAt(run: Comparison, row: DifferenceRow) {
   const { left, right } = run.pairs.pair(row.path);
   const versions = right?.stamp;
-  const standing = right === null || !versions ? null : { ...right.content(), versions };
-  return { left: row.is === 'right' ? null : (left?.content() ?? null), right: standing, parts: row.in };
+  const current = right === null || !versions ? null : { ...right.content(), versions };
+  return { left: row.is === 'right' ? null : (left?.content() ?? null), right: current, parts: row.in };
 }
 
 const noRules = compareRules([], []);
 
 /** Plans the sync of each row. Values are only parsed if there are rules. */
-async function* broughtAt(run: Comparison, rules: ComparisonRules, rows: readonly DifferenceRow[]) {
+async function* planRows(run: Comparison, rules: ComparisonRules, rows: readonly DifferenceRow[]) {
   const hasRules = rules.ignore.length + rules.substitute.length > 0;
   for await (const [row, outcome] of parseEach('sync', rules, rows, (one) =>
     hasRules ? sidesAt(run, one) : null,
   )) {
     const sides = outcome === null ? sidesAt(run, row) : null;
-    if (sides !== null) yield { row, brought: broughtOver(sides.left, sides.right, sides.parts, noRules) };
+    if (sides !== null) yield { row, brought: planZnodeSync(sides.left, sides.right, sides.parts, noRules) };
     else yield { row, brought: outcome !== null && 'value' in outcome ? outcome.value : null };
   }
 }
 
 /** Adds what the rules did to a value, so that the plan can show it. */
-function withNotes(item: NewItem, { substitutions = [], copiesIgnored = false }: Brought): NewItem {
+function withNotes(item: NewItem, { substitutions = [], copiesIgnored = false }: ZnodeSyncPlan): NewItem {
   if (item.op !== 'create' && item.op !== 'set') return item;
   const notes = {
     ...(substitutions.length > 0 && { substitutions }),
@@ -120,24 +120,24 @@ function* rowsOf(run: Comparison, is: ComparisonList): Generator<DifferenceRow[]
   }
 }
 
-export async function planBringOver(
+export async function planSync(
   cluster: ClusterSettings,
-  request: BringOver,
+  request: SyncRequest,
   plan: PlanBuilder,
 ): Promise<void> {
   const run = requireTarget(cluster, request);
   const { certainty } = run.side('left').state;
   if (certainty !== undefined) plan.doubt(certainty.reasons);
-  const wanted = new Wanted(request);
+  const wanted = new SelectedDifferences(request);
   const { rules } = run.view;
   const target = await targetOf(cluster, plan);
-  const turn = new Turn();
+  const turn = new TimeSlice();
   for (const is of ['left', 'different', 'right'] as const)
     for (const rows of rowsOf(run, is)) {
-      await turn.giveWay();
+      await turn.yieldIfDue();
       if (plan.cancelled()) return;
       let page = { items: [] as NewItem[], substitutions: 0, bytes: 0 };
-      for await (const { row, brought } of broughtAt(
+      for await (const { row, brought } of planRows(
         run,
         rules,
         rows.filter((one) => wanted.has(one)),
@@ -145,7 +145,7 @@ export async function planBringOver(
         if (plan.cancelled()) return;
         plan.facts.read += 1;
         const stays = brought === null ? 'parserLimit' : brought.stays;
-        if (stays !== null) plan.leave(placeBelow(request.path, row.path), stays);
+        if (stays !== null) plan.leave(absolutePathOf(request.path, row.path), stays);
         if (brought === null) continue;
         page.items.push(
           ...brought.lines.map((line) => withNotes(itemOf(cluster, request.path, line), brought)),
@@ -153,9 +153,9 @@ export async function planBringOver(
         page.substitutions += brought.substitutions?.length ?? 0;
         page.bytes += brought.lines[0]?.data?.byteLength ?? 0;
         if (page.substitutions < pageSubstitutions && page.bytes < pageBytes) continue;
-        await addInverse(page.items, target, plan);
+        await addCheckedItems(page.items, target, plan);
         page = { items: [], substitutions: 0, bytes: 0 };
       }
-      await addInverse(page.items, target, plan);
+      await addCheckedItems(page.items, target, plan);
     }
 }

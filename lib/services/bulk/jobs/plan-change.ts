@@ -7,22 +7,22 @@ import { openAcl, type Stat } from '@/lib/protocol/data';
 import { KeeperError } from '@/lib/protocol/errors';
 import { isEphemeral } from '@/lib/protocol/owners';
 import { identitiesOf } from '@/lib/services/core/acls/identities';
-import { lostUnder } from '@/lib/services/core/acls/lockout';
+import { permissionsLostUnder } from '@/lib/services/core/acls/lockout';
 import { doubtsOfChange, wouldDisclose } from '@/lib/services/history/changes/undo';
 import { lineageOf } from '@/lib/services/core/clusters/lineage';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { shownStat } from '@/lib/services/core/clusters/shown-stat';
 import { readMissingParents } from '@/lib/services/tree/edit/create-parents';
 import { journal } from '@/lib/services/core/journal/journal';
-import { clusterHistory } from '@/lib/services/core/journal/recorded-history';
-import { seenChange } from '@/lib/services/core/journal/seen-changes';
-import { keptOf } from '@/lib/services/history/recorder/recorded-rows';
+import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
+import { visibleChange } from '@/lib/services/core/journal/seen-changes';
+import { keptChangeOf } from '@/lib/services/history/recorder/recorded-rows';
 import { zxidsOf, type PlanBuilder } from './plan';
-import { addInverse, inverseOf, targetOf } from './plan-restore';
+import { addCheckedItems, inverseOf, targetOf } from './plan-restore';
 
 /** Plans a single change of one znode, so that a second person can review it. */
 
-async function standing(cluster: ClusterSettings, path: string): Promise<Stat> {
+async function currentStat(cluster: ClusterSettings, path: string): Promise<Stat> {
   const stat = await shownStat(clusterSession(cluster).use(), path);
   if (stat === null) throw new KeeperError('NONODE', { path });
   // Without the Stat, there is no way to check that this is the znode that the user saw.
@@ -35,7 +35,7 @@ async function planCreate(
   { path, data, acl }: PlannedChange & { op: 'create' },
   plan: PlanBuilder,
 ): Promise<void> {
-  await plan.quotas.know(cluster);
+  await plan.quotas.loadQuotas(cluster);
   const given = acl ?? aclView(openAcl);
   const { missing } = await readMissingParents(cluster, path);
   for (const parent of missing)
@@ -51,9 +51,9 @@ async function planUndo(
   { path, id }: PlannedChange & { op: 'undo' },
   plan: PlanBuilder,
 ): Promise<void> {
-  const recorded = clusterHistory(cluster).get(id);
-  const change = journal().get(cluster.id, id) ?? (recorded && keptOf(cluster, recorded));
-  if (change === null || change.row.path !== path || seenChange(cluster.id, change.row) === null)
+  const recorded = recordedHistoryOf(cluster).get(id);
+  const change = journal().get(cluster.id, id) ?? (recorded && keptChangeOf(cluster, recorded));
+  if (change === null || change.row.path !== path || visibleChange(cluster.id, change.row) === null)
     throw new ApiError('UNKNOWN_CHANGE', `There is no change ${id} of ${path}.`);
   lineageOf(cluster.id).requireSame(change.row.at, 'The change');
   plan.doubt(doubtsOfChange(cluster, change));
@@ -64,7 +64,7 @@ async function planUndo(
   if (await wouldDisclose(cluster, change)) return plan.leave(path, 'valueHidden');
   const recordedAcl = recorded !== null && item.op === 'set' ? before?.acl : null;
   const args = { ...item.args, isRecorded: recorded !== null, ...(recordedAcl && { recordedAcl }) };
-  await addInverse([{ ...item, args }], await targetOf(cluster, plan), plan);
+  await addCheckedItems([{ ...item, args }], await targetOf(cluster, plan), plan);
 }
 
 export async function planChange(
@@ -76,20 +76,20 @@ export async function planChange(
   if (change.op === 'create') return planCreate(cluster, change, plan);
   if (change.op === 'undo') return planUndo(cluster, change, plan);
   const { path } = change;
-  const stat = await standing(cluster, path);
+  const stat = await currentStat(cluster, path);
   const { czxid } = zxidsOf(stat);
   const seen = change.op === 'set' ? change.version : change.aversion;
   const now = change.op === 'set' ? stat.version : stat.aversion;
   if (seen !== now) throw new KeeperError('BADVERSION', { path });
   if (change.op === 'acl') {
     const identities = await identitiesOf(cluster, clusterSession(cluster).use());
-    plan.facts.lockout = lostUnder(aclOf(change.acl), identities);
+    plan.facts.lockout = permissionsLostUnder(aclOf(change.acl), identities);
     plan.add({ cluster: cluster.id, op: 'acl', path, args: { version: seen, acl: change.acl, czxid } });
     return;
   }
   const data = change.data === null ? null : Buffer.from(change.data, 'base64');
   plan.facts.bytes = data?.byteLength ?? 0;
-  await plan.quotas.know(cluster);
+  await plan.quotas.loadQuotas(cluster);
   const item = { cluster: cluster.id, op: 'set', path, args: { version: seen, czxid }, data } as const;
   plan.add(item, plan.facts.bytes - stat.dataLength);
 }

@@ -9,10 +9,10 @@ import {
   bytesOf,
   createCommands,
   deleteCommands,
-  joinedLists,
-  listOf,
+  joinCommandLists,
+  commandListOf,
   setCommands,
-  without,
+  noCommandsBecause,
 } from '@/lib/shell/changes';
 import { pacesOf } from '@/lib/services/core/clusters/paces';
 import { readItem } from './item-detail';
@@ -23,16 +23,16 @@ import { findJob, jobs } from './registry';
 
 async function commandsOf(cluster: ClusterSettings, job: string, item: JobItem): Promise<CommandList> {
   const { op, path, args } = item;
-  if (item.cluster !== cluster.id) return without('twoClusters');
+  if (item.cluster !== cluster.id) return noCommandsBecause('twoClusters');
   if (op === 'delete') return deleteCommands(path, args.version);
   await pacesOf(cluster).reads.wait(1);
   const { after } = await readItem(cluster, job, item.seq);
-  if (after === null) return without('outdated');
+  if (after === null) return noCommandsBecause('outdated');
   const { data, dataOmitted, acl } = after;
   if (op !== 'acl' && dataOmitted !== null)
-    return without(dataOmitted === 'tooLarge' ? 'tooLarge' : 'hidden');
+    return noCommandsBecause(dataOmitted === 'tooLarge' ? 'tooLarge' : 'hidden');
   if (op === 'set') return setCommands(path, bytesOf(data), args.version);
-  if (acl === null || hiddenDigest(acl) !== null) return without('hidden');
+  if (acl === null || hiddenDigest(acl) !== null) return noCommandsBecause('hidden');
   if (op === 'acl') return aclCommands(path, acl, args.version);
   const { kind } = args;
   if (kind?.kind === 'ttl')
@@ -42,20 +42,20 @@ async function commandsOf(cluster: ClusterSettings, job: string, item: JobItem):
 
 export async function readPlanCommands(cluster: ClusterSettings, id: string): Promise<CommandList> {
   const { kind, path, facts, state } = findJob(cluster, id);
-  if (state !== 'planned' && state !== 'waiting') return without('outdated');
+  if (state !== 'planned' && state !== 'waiting') return noCommandsBecause('outdated');
   const { store } = jobs();
   const { items } = store.counts(id);
   if (facts.roots === 1 && facts.leftCount === 0 && items > 1) {
-    if (kind === 'deleteTree') return listOf(['deleteall', path]);
+    if (kind === 'deleteTree') return commandListOf(['deleteall', path]);
     const [first] = store.items.whole(id);
     if (kind === 'aclTree' && first?.args.acl !== undefined) return aclTreeCommands(path, first.args.acl);
   }
-  if (items > planCommandsMax) return without('tooMany');
+  if (items > planCommandsMax) return noCommandsBecause('tooMany');
   const lists: CommandList[] = [];
   for (const item of store.items.whole(id)) {
     const list = await commandsOf(cluster, id, item);
     if (list.why !== null) return list;
     lists.push(list);
   }
-  return joinedLists(lists);
+  return joinCommandLists(lists);
 }

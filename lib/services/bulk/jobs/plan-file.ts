@@ -3,13 +3,13 @@ import { ApiError } from '@/lib/api/errors';
 import { BackupError } from '@/lib/data/backup/error';
 import { planEndLine, planHeadLine, planLineText } from '@/lib/data/compare/plan-file';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { importFault } from '@/lib/data/imports/imported';
-import { requireRight } from '@/lib/services/core/access/decide';
-import { concernsPaths } from '@/lib/services/core/audit/asked';
-import { placeWithin } from '../compare/side';
+import { importError } from '@/lib/data/imports/imported';
+import { requirePermission } from '@/lib/services/core/access/decide';
+import { setAuditPaths } from '@/lib/services/core/audit/asked';
+import { relativePathOf } from '../compare/side';
 import { findCluster } from '@/lib/services/core/clusters/find';
 import { requirePath } from '@/lib/services/core/clusters/views';
-import { Turn } from '@/lib/services/core/meter/turn';
+import { TimeSlice } from '@/lib/data/subtree/turn';
 import type { ImportFile } from '../transfer/stage';
 import { Revealed } from '@/lib/services/core/redaction/revealed';
 import { JobGate } from './job-gate';
@@ -19,7 +19,7 @@ import { itemOf } from './plan-bring-over';
 import { parseFile } from '@/lib/services/core/parser-pool/parse';
 import { fileHead } from '../transfer/uploads';
 import type { PlanBuilder } from './plan';
-import { addInverse, targetOf } from './plan-restore';
+import { addCheckedItems, targetOf } from './plan-restore';
 import { findJob, jobs } from './registry';
 
 /** Plan files: a plan can be saved before it runs, reviewed, and loaded again. */
@@ -40,7 +40,7 @@ export async function planSaved(
   let items: NewItem[] = [];
   const flush = async (): Promise<void> => {
     plan.facts.read += items.length;
-    await addInverse(items, target, plan);
+    await addCheckedItems(items, target, plan);
     items = [];
   };
   try {
@@ -54,7 +54,7 @@ export async function planSaved(
       }
     await flush();
   } catch (error) {
-    throw error instanceof BackupError ? importFault(error.message, error.line) : error;
+    throw error instanceof BackupError ? importError(error.message, error.line) : error;
   }
 }
 
@@ -62,7 +62,7 @@ function lineOf({ op, path, args, data }: JobItem, root: string): string {
   const { acl, version, aversion, czxid, kind } = args;
   return planLineText({
     op,
-    path: placeWithin(root, path),
+    path: relativePathOf(root, path),
     ...(data !== undefined && { data }),
     ...(acl !== undefined && { acl }),
     ...(version !== undefined && { version }),
@@ -76,13 +76,13 @@ function lineOf({ op, path, args, data }: JobItem, root: string): string {
 /** A file with missing values would not match the plan, so the caller must be able to see all of them. */
 async function requireShownItems(job: JobRecord, revealed: Revealed): Promise<void> {
   const gate = new JobGate(job, { reveals: 'all', onRevealed: revealed.add });
-  const turn = new Turn();
+  const turn = new TimeSlice();
   for (const item of jobs().store.items.whole(job.id)) {
-    await turn.giveWay();
+    await turn.yieldIfDue();
     const { path } = item;
     const refusal = await gate.refusal(item);
     if (refusal === null) continue;
-    if (refusal === 'masked') requireRight(findCluster(item.cluster), 'reveal', { at: [path] });
+    if (refusal === 'masked') requirePermission(findCluster(item.cluster), 'reveal', { at: [path] });
     throw new ApiError(
       'NO_AUTH',
       `The plan cannot be saved, because the ACL of ${path} hides its value or its digests from the console. You can still run the plan.`,
@@ -98,7 +98,7 @@ export async function planText(cluster: ClusterSettings, id: string): Promise<It
     throw new ApiError('BAD_REQUEST', 'Only a plan that has not run can be saved.');
   if (job.kind === 'copyTree' || job.kind === 'moveTree')
     throw new ApiError('BAD_REQUEST', 'A copy reads its values when it runs, so its plan cannot be saved.');
-  concernsPaths([job.path]);
+  setAuditPaths([job.path]);
   const revealed = new Revealed();
   await requireShownItems(job, revealed);
   function* text(): Generator<string> {

@@ -10,13 +10,13 @@ import { ReadWindow } from '@/lib/data/subtree/read-window';
 import { PlannedAcls } from '@/lib/services/core/acls/planned-acls';
 import { pacesOf } from '@/lib/services/core/clusters/paces';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
-import { persistently } from '@/lib/services/core/clusters/walk';
+import { withReconnectRetry } from '@/lib/services/core/clusters/walk';
 import { aclHash, readParts, type ImageParts } from '@/lib/services/core/journal/image';
-import { Turn } from '@/lib/services/core/meter/turn';
+import { TimeSlice } from '@/lib/data/subtree/turn';
 import type { ImportNode } from '@/lib/data/imports/imported';
 import { withStaged, type ImportFile, type StagedImport } from '../transfer/stage';
 import { ValueGate } from '@/lib/services/core/redaction/gate';
-import { ImportAncestors, placeOf, type Ancestor, type Wanted } from './import-ancestors';
+import { ImportAncestors, destinationOf, type Ancestor, type TargetNode } from './import-ancestors';
 import { pruneTrees } from './import-deletes';
 import { aclLoss, valueLoss } from './losses';
 import { NewKinds } from './new-kinds';
@@ -45,13 +45,13 @@ export async function planImport(
   const work = async (staged: StagedImport): Promise<void> => {
     const { staging, left, deletes, lacksAcls } = staged;
     const { path } = options;
-    for (const one of left) plan.leave(placeOf(path, one.path), one.why);
-    for (const one of staging.unread()) plan.leave(placeOf(path, one), 'unread');
+    for (const one of left) plan.leave(destinationOf(path, one.path), one.why);
+    for (const one of staging.unread()) plan.leave(destinationOf(path, one), 'unread');
     plan.facts.lacksAcls = lacksAcls;
     plan.facts.expected = staging.count;
     const acls = await PlannedAcls.of(cluster, plan.cancelled);
     await new ImportComparison(cluster, options, acls, plan).add(staging.pages());
-    const roots = deletes.map((one) => placeOf(path, one));
+    const roots = deletes.map((one) => destinationOf(path, one));
     // If the file was not read to the end, it is not known which znodes it lacks.
     if (plan.cancelled()) return;
     const pruned = { cluster, target: path, staging };
@@ -80,13 +80,13 @@ class ImportComparison {
 
   async add(pages: Iterable<readonly ImportNode[]>): Promise<void> {
     const { plan, above } = this;
-    const turn = new Turn();
+    const turn = new TimeSlice();
     for (const page of pages) {
       if (plan.cancelled()) return;
       const wanted = page.filter((node) => !this.isSystem(node)).flatMap((node) => above.withImplied(node));
       const found = await this.read(wanted);
       for (const node of wanted) {
-        await turn.giveWay();
+        await turn.yieldIfDue();
         const parent = above.enter(node.path);
         const now = found.get(node.path) ?? null;
         const isThere = await this.compare(node, now, parent);
@@ -103,27 +103,27 @@ class ImportComparison {
 
   /** ZooKeeper's system znodes are never changed. A znode with the same name deeper in the tree is an ordinary one. */
   private isSystem(node: ImportNode): boolean {
-    const path = placeOf(this.options.path, node.path);
+    const path = destinationOf(this.options.path, node.path);
     const isSystem = clusterSession(this.cluster).use().isSystem(path);
     if (isSystem) this.plan.leave(path, 'system');
     return isSystem;
   }
 
   /** Reads the current znodes. Skips paths below a znode that does not exist. */
-  private async read(wanted: readonly Wanted[]): Promise<ReadonlyMap<string, ImageParts | null>> {
+  private async read(wanted: readonly TargetNode[]): Promise<ReadonlyMap<string, ImageParts | null>> {
     const { cluster, plan, window } = this;
     const missing = this.above.missing;
     const asked = wanted.filter(({ path }) => missing === null || !isBelow(path, missing));
     if (asked.length === 0) return new Map();
     await pacesOf(cluster).reads.wait(asked.length * 2);
-    const found = await persistently(cluster, plan.cancelled, (client) =>
+    const found = await withReconnectRetry(cluster, plan.cancelled, (client) =>
       window.map(asked, async ({ path }) => [path, await readParts(client, path)] as const),
     );
     return new Map(found);
   }
 
   /** Plans one znode, and returns whether it can have children afterwards. */
-  private async compare(node: Wanted, now: ImageParts | null, parent: Ancestor | null): Promise<boolean> {
+  private async compare(node: TargetNode, now: ImageParts | null, parent: Ancestor | null): Promise<boolean> {
     const { plan } = this;
     const { path } = node;
     if (node.isNot !== undefined) plan.leave(path, node.isNot);
@@ -136,7 +136,7 @@ class ImportComparison {
     return now !== null;
   }
 
-  private async create(node: Wanted, parent: Ancestor | null): Promise<boolean> {
+  private async create(node: TargetNode, parent: Ancestor | null): Promise<boolean> {
     const { cluster, acls, plan } = this;
     const { path, data } = node;
     if (parent !== null && !parent.canHold) {
@@ -154,7 +154,7 @@ class ImportComparison {
     return true;
   }
 
-  private async change({ path, data, acl }: Wanted, now: ImageParts): Promise<void> {
+  private async change({ path, data, acl }: TargetNode, now: ImageParts): Promise<void> {
     const { plan } = this;
     const cluster = this.cluster.id;
     if (now.stat === null || now.data === 'noAuth') return plan.leave(path, 'unreadable');

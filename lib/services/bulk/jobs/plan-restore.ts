@@ -5,8 +5,8 @@ import { isEphemeral, nodeKindOf } from '@/lib/protocol/owners';
 import { journal } from '@/lib/services/core/journal/journal';
 import { findCluster } from '@/lib/services/core/clusters/find';
 import { lineageOf } from '@/lib/services/core/clusters/lineage';
-import { Turn } from '@/lib/services/core/meter/turn';
-import type { KeptChange } from '@/lib/services/core/journal/journal-store';
+import { TimeSlice } from '@/lib/data/subtree/turn';
+import type { JournalEntry } from '@/lib/services/core/journal/journal-store';
 import type { ItemArgs, NewItem } from './job-items';
 import { NewKinds } from './new-kinds';
 import type { PlanBuilder } from './plan';
@@ -29,7 +29,7 @@ function kindOf({ ephemeralOwner }: NodeImage): Pick<ItemArgs, 'kind'> {
 }
 
 /** Returns the item that undoes a change, or null if the earlier state was not kept or the console cannot restore it. */
-export function inverseOf({ cluster, row, before, after }: KeptChange): NewItem | null {
+export function inverseOf({ cluster, row, before, after }: JournalEntry): NewItem | null {
   const { path } = row;
   const value = before?.data ?? null;
   const data = value === null ? null : Buffer.from(value, 'base64');
@@ -65,16 +65,16 @@ export async function planRestore(job: string, plan: PlanBuilder): Promise<void>
     targets.set(id, target);
     return target;
   };
-  const turn = new Turn();
+  const turn = new TimeSlice();
   for (let before = Number.MAX_SAFE_INTEGER; ;) {
-    await turn.giveWay();
+    await turn.yieldIfDue();
     const changes = journal().jobItems(job, before, pageRows);
     const items = changes.map((change) => itemOf(change, plan)).filter((item) => item !== null);
     // A move can have changes in two clusters, one after the other.
     while (items.length > 0) {
       const { cluster } = items[0]!;
       const end = items.findIndex((item) => item.cluster !== cluster);
-      await addInverse(items.splice(0, end < 0 ? items.length : end), await targetFor(cluster), plan);
+      await addCheckedItems(items.splice(0, end < 0 ? items.length : end), await targetFor(cluster), plan);
     }
     const last = changes.at(-1);
     if (last === undefined || plan.cancelled()) return;
@@ -83,7 +83,7 @@ export async function planRestore(job: string, plan: PlanBuilder): Promise<void>
 }
 
 /** Returns the item that undoes a change. If that is impossible, records the reason in the plan and returns null. */
-function itemOf(change: KeptChange, plan: PlanBuilder): NewItem | null {
+function itemOf(change: JournalEntry, plan: PlanBuilder): NewItem | null {
   const { row, before } = change;
   plan.facts.read += 1;
   if (row.outcome === 'failed') return null;
@@ -100,13 +100,13 @@ interface Target {
 }
 
 export async function targetOf(cluster: ClusterSettings, plan: PlanBuilder): Promise<Target> {
-  await plan.quotas.know(cluster);
+  await plan.quotas.loadQuotas(cluster);
   const forecast = await RestoreForecast.of(cluster, plan.cancelled);
   return { forecast, kinds: new NewKinds(cluster, plan) };
 }
 
 /** Checks items against the current tree and adds them to the plan. They must be in execution order. */
-export async function addInverse(
+export async function addCheckedItems(
   items: readonly NewItem[],
   { forecast, kinds }: Target,
   plan: PlanBuilder,

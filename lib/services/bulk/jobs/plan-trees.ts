@@ -4,9 +4,9 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { aclOf, aclView, hiddenDigest } from '@/lib/protocol/acl';
 import type { Acl } from '@/lib/protocol/data';
 import { isEphemeral, nodeKindOf } from '@/lib/protocol/owners';
-import type { Place, Walked } from '@/lib/data/subtree/walk';
+import type { WalkPosition, WalkedZnode } from '@/lib/data/subtree/walk';
 import { identitiesOf } from '@/lib/services/core/acls/identities';
-import { lostUnder, mayUnder } from '@/lib/services/core/acls/lockout';
+import { permissionsLostUnder, aclMayGrant } from '@/lib/services/core/acls/lockout';
 import { ValueGate } from '@/lib/services/core/redaction/gate';
 import { PlannedAcls } from '@/lib/services/core/acls/planned-acls';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
@@ -55,7 +55,7 @@ export async function planAcl(
   const client = clusterSession(cluster).use();
   const identities = await identitiesOf(cluster, client);
   const wanted = aclHash(acl);
-  plan.facts.lockout = lostUnder(aclOf(acl), identities);
+  plan.facts.lockout = permissionsLostUnder(aclOf(acl), identities);
   await walk(cluster, roots, {
     wants: { acl: true },
     cancelled: plan.cancelled,
@@ -70,7 +70,7 @@ export async function planAcl(
         if (stat === null || now === null) plan.leave(path, 'unreadable');
         else if (aclHash(aclView(now)) === wanted) plan.facts.unchanged += 1;
         else {
-          if (!mayUnder(now, 'ADMIN', identities)) plan.refuse(path);
+          if (!aclMayGrant(now, 'ADMIN', identities)) plan.refuse(path);
           const args = { version: stat.aversion, acl, ...zxidsOf(stat) };
           plan.add({ cluster: cluster.id, op: 'acl', path, args });
           const loss = aclLoss(now);
@@ -103,16 +103,16 @@ interface Copy {
 
 export async function planCopy({ source, target, copies, move }: CopyPlan, plan: PlanBuilder): Promise<void> {
   const roots = new Map(copies.map(({ from, to }) => [from, to]));
-  await plan.quotas.know(target);
+  await plan.quotas.loadQuotas(target);
   const acls = await PlannedAcls.of(target, plan.cancelled);
   const sourceAcls = await PlannedAcls.of(source, plan.cancelled);
   const kinds = new NewKinds(target, plan);
   const deletes = move ? new TreeDeletes(source, sourceAcls, plan) : null;
   const gate = new ValueGate(source);
-  const copied = new WeakMap<Place, Copy>();
+  const copied = new WeakMap<WalkPosition, Copy>();
 
   /** If a znode is skipped, records that in the plan and returns null. */
-  const copyOf = async ({ path, place, stat, readable, acl }: Walked): Promise<Copy | null> => {
+  const copyOf = async ({ path, place, stat, readable, acl }: WalkedZnode): Promise<Copy | null> => {
     const above = place.above === null ? null : (copied.get(place.above) ?? null);
     if (stat === null || acl === null || !readable) plan.leave(path, 'unreadable');
     else if (isEphemeral(stat.ephemeralOwner)) plan.ephemeral(path, stat.ephemeralOwner);

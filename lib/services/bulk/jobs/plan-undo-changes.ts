@@ -4,17 +4,22 @@ import { aclOf, aclView } from '@/lib/protocol/acl';
 import { nodeKindOf } from '@/lib/protocol/owners';
 import { isSystem, parentPath } from '@/lib/protocol/path';
 import { formatZxid } from '@/lib/protocol/zxid';
-import type { Image } from '@/lib/data/history/changes';
-import { isValueKnown, type Marks, type Rewind, type Trail } from '@/lib/services/history/changes/rewind';
+import type { ZnodeImage } from '@/lib/data/history/changes';
+import {
+  isValueKnown,
+  type StateMarks,
+  type Rewind,
+  type ChangeTrail,
+} from '@/lib/services/history/changes/rewind';
 import { belowChroot } from '@/lib/services/core/clusters/chroot';
-import { clusterHistory } from '@/lib/services/core/journal/recorded-history';
-import { Turn } from '@/lib/services/core/meter/turn';
+import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
+import { TimeSlice } from '@/lib/data/subtree/turn';
 import { busyPaths } from '@/lib/services/history/recorder/busy-paths';
 import { ValueGate } from '@/lib/services/core/redaction/gate';
 import { chosenChanges, type UndoRequest } from './chosen-changes';
 import type { NewItem } from './job-items';
 import type { PlanBuilder } from './plan';
-import { addInverse, targetOf } from './plan-restore';
+import { addCheckedItems, targetOf } from './plan-restore';
 
 /**
  * Plans the undo of recorded changes: each znode returns to its state before the first of them. Znodes that somebody
@@ -24,7 +29,7 @@ import { addInverse, targetOf } from './plan-restore';
 interface Step {
   /** The path as the console sees it, without the chroot. */
   readonly path: string;
-  readonly net: Trail;
+  readonly net: ChangeTrail;
   /** It is not known whether its ACL changed before or after the point in time. */
   readonly keepsAcl: boolean;
 }
@@ -82,9 +87,9 @@ const isEqual = (one: Buffer | null, other: Buffer | null): boolean =>
 /** Returns the writes for a znode that exists before and after the undo. */
 function writesOf(
   base: Pick<NewItem, 'cluster' | 'path'>,
-  left: Marks,
-  before: Image,
-  after: Image,
+  left: StateMarks,
+  before: ZnodeImage,
+  after: ZnodeImage,
   keepsAcl: boolean,
 ): NewItem[] {
   const czxid = formatZxid(left.czxid);
@@ -117,14 +122,14 @@ function itemsOf(cluster: ClusterSettings, { path, net, keepsAcl }: Step): NewIt
         args: { version: after.version, aversion: after.aversion, czxid: formatZxid(after.czxid) },
       },
     ];
-  const was = clusterHistory(cluster).get(net.oldest)?.images().before;
+  const was = recordedHistoryOf(cluster).get(net.oldest)?.images().before;
   if (!was) return null;
   if (after === null) {
     const kind = nodeKindOf(was.stat.ephemeralOwner);
     const args = { acl: aclView(was.acl), ...(kind.kind !== 'persistent' && { kind }), isRecorded: true };
     return [{ ...base, op: 'create', args, data: was.data }];
   }
-  const is = clusterHistory(cluster).get(net.newest)?.images().after;
+  const is = recordedHistoryOf(cluster).get(net.newest)?.images().after;
   return is ? writesOf(base, after, was, is, keepsAcl) : null;
 }
 
@@ -140,17 +145,17 @@ export async function planUndoChanges(
   const busy = await busyPaths(cluster, request.path, 'below');
   const target = await targetOf(cluster, plan);
   const { deletes, creates, writes } = stepsOf(cluster, rewind, plan);
-  const turn = new Turn();
+  const turn = new TimeSlice();
   const gate = new ValueGate(cluster);
   let page: NewItem[] = [];
   let bytes = 0;
   const add = async (): Promise<void> => {
-    await addInverse(page, target, plan);
+    await addCheckedItems(page, target, plan);
     page = [];
     bytes = 0;
   };
   for (const step of [...deletes, ...creates, ...writes]) {
-    await turn.giveWay();
+    await turn.yieldIfDue();
     if (plan.cancelled()) return;
     const items = itemsOf(cluster, step);
     if (items === null) plan.leave(step.path, 'notKept');

@@ -1,7 +1,7 @@
 import 'server-only';
 import { LRUCache } from 'lru-cache';
 import { certaintyOf, type Doubt } from '@/lib/api/certainty';
-import { jobListedMax, type LeftWhy, type LostWhy } from '@/lib/api/jobs';
+import { jobListedMax, type PlanSkipReason, type IrreversibleReason } from '@/lib/api/jobs';
 import { parentPath } from '@/lib/protocol/path';
 import { formatSessionId } from '@/lib/protocol/session-id';
 import { formatZxid } from '@/lib/protocol/zxid';
@@ -33,7 +33,7 @@ const batchItems = 1_000;
 const batchBytes = 8 * 1_048_576;
 
 /** Smaller values do not count towards the size of a chunk. */
-const notedBytes = 16_384;
+const largeReadBytes = 16_384;
 
 /** How many skipped creates are remembered, in order to skip their descendants. */
 const absentMax = 100_000;
@@ -82,7 +82,7 @@ export class PlanBuilder {
     private readonly store: PlanStore,
     readonly cancelled: () => boolean,
     /** Whether a change at this path needs approval. */
-    private readonly needsSecond: (cluster: string, path: string) => boolean = () => false,
+    private readonly needsApprovalAt: (cluster: string, path: string) => boolean = () => false,
   ) {}
 
   /**
@@ -113,12 +113,12 @@ export class PlanBuilder {
       this.leave(path, 'aclHidden');
       return null;
     }
-    this.facts.needsApproval ||= this.needsSecond(cluster, path);
+    this.facts.needsApproval ||= this.needsApprovalAt(cluster, path);
     const count = this.counts[stage]!;
     this.counts[stage] = count + 1;
     const seq = stage === stages.delete ? (stage + 1) * stageSize - 1 - count : stage * stageSize + count;
     const reads = bytesRead(item, bytes);
-    this.batch.push({ ...item, args: reads > notedBytes ? { ...item.args, reads } : item.args, seq });
+    this.batch.push({ ...item, args: reads > largeReadBytes ? { ...item.args, reads } : item.args, seq });
     this.quotas.grow(item, bytes, stage);
     this.facts.ops[op] += 1;
     this.noteRules(item);
@@ -170,7 +170,7 @@ export class PlanBuilder {
     }
   }
 
-  leave(path: string, why: LeftWhy): void {
+  leave(path: string, why: PlanSkipReason): void {
     this.facts.leftCount += 1;
     if (this.facts.left.length < jobListedMax) this.facts.left.push({ path, why });
   }
@@ -181,7 +181,7 @@ export class PlanBuilder {
   }
 
   /** Records that undo will not restore the znode's current state. */
-  lose(path: string, why: LostWhy): void {
+  lose(path: string, why: IrreversibleReason): void {
     this.facts.lostCount += 1;
     if (this.facts.lost.length < jobListedMax) this.facts.lost.push({ path, why });
   }

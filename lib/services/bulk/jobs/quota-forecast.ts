@@ -5,11 +5,11 @@ import { parentPath } from '@/lib/protocol/path';
 import { limitsPath, parseLimits, statsPath, type Limits } from '@/lib/protocol/quota';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { findCluster } from '@/lib/services/core/clusters/find';
-import { lineInForce } from '@/lib/services/ensemble/members/line-in-force';
+import { settingInForce } from '@/lib/services/ensemble/members/line-in-force';
 import { quotasBelow } from '@/lib/services/tree/quota/tree';
 import { pacesOf } from '@/lib/services/core/clusters/paces';
 import type { NewItem } from './job-items';
-import { persistently } from '@/lib/services/core/clusters/walk';
+import { withReconnectRetry } from '@/lib/services/core/clusters/walk';
 
 /**
  * Predicts which hard quota limits a plan would exceed, from the current usage and the plan's peak growth. The peak
@@ -44,7 +44,7 @@ export class QuotaForecast {
   private readonly clusters = new Map<string, Map<string, Map<number, Sums>>>();
 
   /** Loads the quota paths of a cluster. Items that were added earlier are not counted. */
-  async know(cluster: ClusterSettings): Promise<void> {
+  async loadQuotas(cluster: ClusterSettings): Promise<void> {
     // A connection with a chroot cannot reach the quotas.
     if (cluster.chroot !== '' || this.clusters.has(cluster.id)) return;
     const quotas = await quotasBelow(cluster, '/', Infinity);
@@ -67,7 +67,7 @@ export class QuotaForecast {
 
   /** Returns the quotas that the plan would exceed. */
   async excesses(cancelled: () => boolean): Promise<QuotaExcess[]> {
-    const told: QuotaExcess[] = [];
+    const result: QuotaExcess[] = [];
     for (const [id, quotas] of this.clusters) {
       const found: Excess[] = [];
       for (const [path, stages] of quotas) {
@@ -77,10 +77,10 @@ export class QuotaForecast {
           found.push(...(await excessesOf(findCluster(id), path, peak, cancelled)));
       }
       if (found.length === 0) continue;
-      const enforced = await lineInForce(findCluster(id), 'enforceQuota');
-      if (enforced !== 'off') told.push(...found.map((excess) => ({ ...excess, enforced })));
+      const enforced = await settingInForce(findCluster(id), 'enforceQuota');
+      if (enforced !== 'off') result.push(...found.map((excess) => ({ ...excess, enforced })));
     }
-    return told;
+    return result;
   }
 }
 
@@ -109,7 +109,7 @@ async function excessesOf(
   cancelled: () => boolean,
 ): Promise<Excess[]> {
   await pacesOf(cluster).reads.wait(2);
-  const [hard, used] = await persistently(cluster, cancelled, (client) => {
+  const [hard, used] = await withReconnectRetry(cluster, cancelled, (client) => {
     const limitsAt = async (at: string): Promise<Limits | null> => {
       try {
         return parseLimits((await client.getData(at)).value.data?.toString('utf8') ?? '');

@@ -8,8 +8,8 @@ import type {
   JobView,
 } from '@/lib/api/jobs';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { currentReach } from '@/lib/services/core/access/decide';
-import { findJob, jobs, unkept, viewOf } from './registry';
+import { currentPermissions } from '@/lib/services/core/access/decide';
+import { findJob, jobs, unsavedJobs, viewOf } from './registry';
 import { seesJob } from './touched';
 
 /** Read access to jobs: their state, their items and their list. */
@@ -29,20 +29,20 @@ export function jobsUnderWay(cluster: ClusterSettings): {
   waiting: number;
 } {
   const { store } = jobs();
-  if (currentReach(cluster.id).hasAll('read')) return store.underWay(cluster.id);
+  if (currentPermissions(cluster.id).hasAll('read')) return store.underWay(cluster.id);
   const seen = store.list(cluster.id, allMax).filter(seesJob);
   const count = (wanted: JobState) => seen.filter(({ state }) => state === wanted).length;
   return { running: count('running'), interrupted: count('interrupted'), waiting: count('waiting') };
 }
 
 export function listJobs(cluster: ClusterSettings): JobsResponse {
-  const seesAll = currentReach(cluster.id).hasAll('read');
+  const seesAll = currentPermissions(cluster.id).hasAll('read');
   return {
     jobs: jobs()
       .store.list(cluster.id, seesAll ? shownMax : allMax)
       .filter(seesJob)
       .slice(0, shownMax)
-      .map((job) => viewOf(unkept().get(job.id) ?? job)),
+      .map((job) => viewOf(unsavedJobs().get(job.id) ?? job)),
   };
 }
 

@@ -3,30 +3,30 @@ import { ApiError } from '@/lib/api/errors';
 import { jobListedMax, type JobView } from '@/lib/api/jobs';
 import { consoleHost, dropSingleton, processSingleton } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { currentActor, nobody } from '@/lib/services/core/access/actor';
-import { currentReach } from '@/lib/services/core/access/decide';
+import { currentActor, backgroundActor } from '@/lib/services/core/access/actor';
+import { currentPermissions } from '@/lib/services/core/access/decide';
 import { isSamePerson } from '@/lib/services/core/access/second-person';
 import { writesPerSecond } from '@/lib/services/core/clusters/paces';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
 import { deleteCost } from './job-run';
 import { JobStore, type JobRecord } from './job-store';
-import { hasRightFor, seesJob } from './touched';
+import { hasJobPermission, seesJob } from './touched';
 import type { PlanBuilder } from './plan';
 
 /** The job state of this process: the store, and the jobs that are planning or running. */
 
-export interface Busy {
+export interface ActiveJob {
   stopAsked: boolean;
 }
 
 interface Jobs {
   readonly store: JobStore;
-  readonly busy: Map<string, Busy>;
+  readonly busy: Map<string, ActiveJob>;
 }
 
 export function jobs(): Jobs {
   return processSingleton('jobs', () => {
-    const busy = new Map<string, Busy>();
+    const busy = new Map<string, ActiveJob>();
     // Ask jobs to stop between chunks. One that ends in the middle of a chunk is marked as interrupted.
     consoleHost().onStop.push(() => {
       dropSingleton('jobs');
@@ -40,7 +40,7 @@ export function jobs(): Jobs {
 export const planning = () => processSingleton('planning', () => new Map<string, PlanBuilder>());
 
 /** Job results that could not be stored, as on a full disk. They stay until the job resumes or the console stops. */
-export const unkept = () => processSingleton('unkeptJobs', () => new Map<string, JobRecord>());
+export const unsavedJobs = () => processSingleton('unkeptJobs', () => new Map<string, JobRecord>());
 
 /** A job that was stopped during planning has an incomplete plan. One that has run was reviewed and confirmed. */
 export function isResumable(job: JobRecord): boolean {
@@ -56,7 +56,7 @@ export function viewOf(job: JobRecord): JobView {
   const { store } = jobs();
   const { items, done, faults } = store.counts(job.id);
   const { author: _, ...facts } = planning().get(job.id)?.facts ?? job.facts;
-  const reach = currentReach(job.cluster);
+  const reach = currentPermissions(job.cluster);
   return {
     ...facts,
     // A quota above the caller's subtree also counts other users' znodes.
@@ -72,7 +72,7 @@ export function viewOf(job: JobRecord): JobView {
     done,
     faultCount: faults,
     leastSeconds: leastSecondsOf(items - done - faults, facts.ops.delete),
-    by: job.actor ?? nobody,
+    by: job.actor ?? backgroundActor,
     mayDecide: job.state === 'waiting' && mayDecide(job),
     resumable: isResumable(job) && done + faults < items,
     sample: store.items.sample(job.id, jobListedMax),
@@ -88,11 +88,11 @@ export function isOwnJob({ actor, facts }: JobRecord): boolean {
 }
 
 export function mayDecide(job: JobRecord): boolean {
-  return hasRightFor(job, 'approve') && !isOwnJob(job);
+  return hasJobPermission(job, 'approve') && !isOwnJob(job);
 }
 
 export function findJob(cluster: ClusterSettings, id: string): JobRecord {
-  const job = unkept().get(id) ?? jobs().store.get(id);
+  const job = unsavedJobs().get(id) ?? jobs().store.get(id);
   if (job === null || job.cluster !== cluster.id || !seesJob(job)) {
     throw new ApiError('UNKNOWN_JOB', 'This job no longer exists; plan it again.', { id });
   }

@@ -6,7 +6,7 @@ import { KeeperError } from '@/lib/protocol/errors';
 import { joinPath, nodeName, parentPath } from '@/lib/protocol/path';
 import { requirePath } from '@/lib/services/core/clusters/views';
 import { journal } from '@/lib/services/core/journal/journal';
-import { guarded } from '@/lib/services/core/clusters/failures';
+import { withApiErrors } from '@/lib/services/core/clusters/failures';
 import { findCluster } from '@/lib/services/core/clusters/find';
 import { lineageOf } from '@/lib/services/core/clusters/lineage';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
@@ -17,8 +17,8 @@ import { type PlanBuilder } from './plan';
 import { withStaged, type ImportFile } from '../transfer/stage';
 import { uploadedFile } from '../transfer/uploads';
 import { countOf } from '@/lib/services/tree/edit/count';
-import { isWholeMoment } from './chosen-changes';
-import { planBringOver, requireTarget } from './plan-bring-over';
+import { isPointInTimeRestore } from './chosen-changes';
+import { planSync, requireTarget } from './plan-bring-over';
 import { planChange } from './plan-change';
 import { isPlanFile, planSaved } from './plan-file';
 import { planImport } from './plan-import';
@@ -29,7 +29,7 @@ import { requirePast } from '@/lib/services/history/recorder/reach';
 import { jobs } from './registry';
 import { requireJobs, seesJob, touchedBy } from './touched';
 import { planAcl, planCopy, planDelete, type Copied } from './plan-trees';
-import { isBelow, nearest, topmost } from '@/lib/data/subtree/roots';
+import { isBelow, commonAncestorOf, topmost } from '@/lib/data/subtree/roots';
 
 /** Validates job requests and dispatches them to the planners. */
 
@@ -56,7 +56,7 @@ export function rootsOf(request: JobRequest): string[] {
 export function copyOf(request: JobRequest): JobFacts['copy'] {
   if (request.kind !== 'copyTree' && request.kind !== 'moveTree') return null;
   const { from, to, into } = request;
-  return { from: { cluster: from.cluster, path: nearest(topmost(from.paths)) }, to, into };
+  return { from: { cluster: from.cluster, path: commonAncestorOf(topmost(from.paths)) }, to, into };
 }
 
 type CopyRequest = JobRequest & { kind: 'copyTree' | 'moveTree' };
@@ -105,14 +105,14 @@ function requireNotSystem(cluster: ClusterSettings, path: string): void {
 
 async function requireThere(cluster: ClusterSettings, path: string): Promise<void> {
   const session = clusterSession(cluster);
-  await guarded(session, path, async () => {
+  await withApiErrors(session, path, async () => {
     if ((await shownStat(session.use(), path)) === null) throw new KeeperError('NONODE', { path });
   });
 }
 
 async function requireFree(cluster: ClusterSettings, path: string): Promise<void> {
   const session = clusterSession(cluster);
-  await guarded(session, path, async () => {
+  await withApiErrors(session, path, async () => {
     if ((await shownStat(session.use(), path)) !== null) throw new KeeperError('NODEEXISTS', { path });
   });
 }
@@ -151,7 +151,7 @@ export async function checkRequest(cluster: ClusterSettings, request: JobRequest
     case 'undoChanges':
       requirePath(request.path);
       requireHistory(cluster);
-      return isWholeMoment(request) ? requirePast(cluster, request.path, request.from!) : undefined;
+      return isPointInTimeRestore(request) ? requirePast(cluster, request.path, request.from!) : undefined;
     case 'bringOver':
       requireTarget(cluster, request);
       return requireThere(cluster, request.path);
@@ -235,13 +235,13 @@ export async function planOf(
     case 'undoChanges':
       return planUndoChanges(cluster, request, plan);
     case 'bringOver':
-      return planBringOver(cluster, request, plan);
+      return planSync(cluster, request, plan);
     case 'change':
       return planChange(cluster, request.change, plan);
     case 'import': {
       const file = fileOf(cluster, request);
       if (await isPlanFile(file)) return planSaved(cluster, { file, path: request.path }, plan);
-      await plan.quotas.know(cluster);
+      await plan.quotas.loadQuotas(cluster);
       return planImport(cluster, { ...request, file }, plan);
     }
   }

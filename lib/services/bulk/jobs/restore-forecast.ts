@@ -1,35 +1,35 @@
 import 'server-only';
-import type { LeftWhy, LostWhy } from '@/lib/api/jobs';
+import type { PlanSkipReason, IrreversibleReason } from '@/lib/api/jobs';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { Stat } from '@/lib/protocol/data';
 import { isEphemeral } from '@/lib/protocol/owners';
 import { parentPath } from '@/lib/protocol/path';
 import { aclOf } from '@/lib/protocol/acl';
 import { readParts } from '@/lib/services/core/journal/image';
-import { changedFault, judge, type Fault, type Verdict } from './apply';
+import { changedFailure, checkItem, type ItemFailure, type Verdict } from './apply';
 import type { NewItem } from './job-items';
 import { aclLoss, valueLoss } from './losses';
 import { shownStat } from '@/lib/services/core/clusters/shown-stat';
 import { pacesOf } from '@/lib/services/core/clusters/paces';
 import { PlannedAcls } from '@/lib/services/core/acls/planned-acls';
-import { persistently } from '@/lib/services/core/clusters/walk';
+import { withReconnectRetry } from '@/lib/services/core/clusters/walk';
 
 /**
  * Predicts the outcome of items before they run. Each is checked against the current znode, as it will be again when it
  * runs, and against the effects of the items before it.
  */
 
-const abreast = 16;
+const concurrency = 16;
 
 /** `go`: will be applied. `refused`: planned, but an ACL will reject it. `stands`: already applied. Others: skipped. */
-type Outlook = 'go' | 'refused' | 'stands' | LeftWhy;
+type Outlook = 'go' | 'refused' | 'stands' | PlanSkipReason;
 
 /** The predicted outcome of an item, and the current size of its znode's data. */
 interface ItemForecast {
   readonly outlook: Outlook;
   readonly held: number;
   /** Why a later undo would not restore the znode's current state. */
-  readonly loss: LostWhy | null;
+  readonly loss: IrreversibleReason | null;
 }
 
 /** The current state of a path. `hidden` is a znode whose Stat the console may not read. */
@@ -37,10 +37,10 @@ type Found = Stat | null | 'hidden';
 
 const seen = (found: Found): Stat | null => (found === 'hidden' ? null : found);
 
-const whyOf = ({ code }: Fault): LeftWhy =>
+const whyOf = ({ code }: ItemFailure): PlanSkipReason =>
   code === 'NODEEXISTS' ? 'exists' : code === 'NONODE' ? 'gone' : 'changed';
 
-const asks = { create: 'CREATE', delete: 'DELETE', set: 'WRITE', acl: 'ADMIN' } as const;
+const permissionFor = { create: 'CREATE', delete: 'DELETE', set: 'WRITE', acl: 'ADMIN' } as const;
 
 export class RestoreForecast {
   /** Znodes that the plan itself creates (true) or deletes. */
@@ -61,23 +61,23 @@ export class RestoreForecast {
 
   /** The items must be in execution order. */
   async forecast(items: readonly NewItem[]): Promise<ItemForecast[]> {
-    const told: ItemForecast[] = [];
-    for (let at = 0; at < items.length && !this.cancelled(); at += abreast) {
-      const batch = items.slice(at, at + abreast);
+    const forecasts: ItemForecast[] = [];
+    for (let at = 0; at < items.length && !this.cancelled(); at += concurrency) {
+      const batch = items.slice(at, at + concurrency);
       const stats = await Promise.all(batch.map(({ path }) => this.stat(path)));
       for (const [index, item] of batch.entries()) {
         const stat = stats[index] ?? null;
         // Do this first, because `outlook` records the ACL that the znode will have.
         const loss = stat === null ? null : await this.lossOf(item, stat);
-        told.push({ outlook: await this.outlook(item, stat), held: seen(stat)?.dataLength ?? 0, loss });
+        forecasts.push({ outlook: await this.outlook(item, stat), held: seen(stat)?.dataLength ?? 0, loss });
       }
     }
-    return told;
+    return forecasts;
   }
 
   private async stat(path: string): Promise<Found> {
     await pacesOf(this.cluster).reads.wait(1);
-    return persistently(this.cluster, this.cancelled, (client) => shownStat(client, path));
+    return withReconnectRetry(this.cluster, this.cancelled, (client) => shownStat(client, path));
   }
 
   private async outlook(item: NewItem, stat: Found): Promise<Outlook> {
@@ -90,8 +90,8 @@ export class RestoreForecast {
       return 'hasChildren';
     const isAllowed =
       op === 'create' || op === 'delete'
-        ? await this.acls.allow(path, asks[op])
-        : await this.acls.allowAt(path, asks[op]);
+        ? await this.acls.allow(path, permissionFor[op])
+        : await this.acls.allowAt(path, permissionFor[op]);
     this.note(item);
     if (args.acl !== undefined) this.acls.note(path, aclOf(args.acl));
     return isAllowed ? 'go' : 'refused';
@@ -102,17 +102,17 @@ export class RestoreForecast {
     const { op, path, args, data = null } = item;
     const stat = seen(found);
     const isThere = this.planned.get(path) ?? found !== null;
-    if (!isThere) return judge({ item, now: null, data });
-    if (op === 'delete' && stat !== null && stat.version !== args.version) return changedFault;
-    const verdict = judge({ item, now: { stat, data: 'noAuth', acl: null }, data });
+    if (!isThere) return checkItem({ item, now: null, data });
+    if (op === 'delete' && stat !== null && stat.version !== args.version) return changedFailure;
+    const verdict = checkItem({ item, now: { stat, data: 'noAuth', acl: null }, data });
     if (verdict === 'send' || op === 'delete') return verdict;
     // A different version is not a conflict if the value or ACL is already the intended one, so read them.
     await pacesOf(this.cluster).reads.wait(2);
-    const now = await persistently(this.cluster, this.cancelled, (client) => readParts(client, path));
-    return judge({ item, now, data });
+    const now = await withReconnectRetry(this.cluster, this.cancelled, (client) => readParts(client, path));
+    return checkItem({ item, now, data });
   }
 
-  private async lossOf({ op, path }: NewItem, stat: Stat | 'hidden'): Promise<LostWhy | null> {
+  private async lossOf({ op, path }: NewItem, stat: Stat | 'hidden'): Promise<IrreversibleReason | null> {
     if (op === 'create') return null;
     if (stat === 'hidden') return 'unreadable';
     const acl = await this.acls.at(path);

@@ -3,8 +3,8 @@ import { ApiError } from '@/lib/api/errors';
 import { searchNodesMax } from '@/lib/api/searches';
 import type { SizesView, SubtreeSize } from '@/lib/api/sizes';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { seenRoots, type SeenRoots } from '@/lib/services/core/clusters/require-readable';
-import { tooMany, walk } from '@/lib/services/core/clusters/walk';
+import { visibleSubtrees, type VisibleSubtrees } from '@/lib/services/core/clusters/require-readable';
+import { tooManyZnodesError, walk } from '@/lib/services/core/clusters/walk';
 import { Run } from '@/lib/services/core/running/run';
 import { Runner } from '@/lib/services/core/running/runner';
 import { countOf } from '@/lib/services/tree/edit/count';
@@ -40,7 +40,7 @@ class Measure extends Run {
   constructor(
     cluster: ClusterSettings,
     path: string,
-    private readonly seen: SeenRoots,
+    private readonly seen: VisibleSubtrees,
   ) {
     super(cluster, path);
   }
@@ -56,7 +56,7 @@ class Measure extends Run {
     const start = path === '/' ? 1 : path.length + 1;
     // The members' count includes hidden znodes.
     this.expected = this.isWhole ? await countOf(cluster, [path]) : null;
-    if ((this.expected ?? 0) > searchNodesMax) throw tooMany(path, searchNodesMax);
+    if ((this.expected ?? 0) > searchNodesMax) throw tooManyZnodesError(path, searchNodesMax);
     await walk(cluster, roots, {
       sight,
       nodesMax: searchNodesMax,
@@ -78,12 +78,15 @@ class Measure extends Run {
 const measures = new Runner<Measure>('subtreeSizes', 20, 'These sizes have expired; measure again.');
 
 export async function startMeasure(cluster: ClusterSettings, path: string): Promise<SizesView> {
-  const seen = await seenRoots(cluster, [path]);
+  const seen = await visibleSubtrees(cluster, [path]);
   const [running] = measures.running(cluster);
-  if (running?.path === path && (running.isOfAsker || (running.isWhole && seen.sight.seesBelow(path))))
+  if (
+    running?.path === path &&
+    (running.isVisibleToCaller || (running.isWhole && seen.sight.seesBelow(path)))
+  )
     return running.share().view;
   if (running !== undefined) {
-    const what = seen.sight.shows(running.path) ? running.path : 'another subtree';
+    const what = seen.sight.showsName(running.path) ? running.path : 'another subtree';
     throw new ApiError('TOO_MANY', `The console is measuring ${what}; wait for it, or stop it.`);
   }
   const measure = new Measure(cluster, path, seen);

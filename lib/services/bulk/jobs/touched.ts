@@ -1,6 +1,6 @@
 import 'server-only';
-import type { Right } from '@/lib/access/rights';
-import type { Reach } from '@/lib/access/roles';
+import type { RolePermission } from '@/lib/access/rights';
+import type { ClusterPermissions } from '@/lib/access/roles';
 import { ApiError } from '@/lib/api/errors';
 import type { JobKind, JobOp, JobRequest } from '@/lib/api/jobs';
 import { consoleHost } from '@/lib/config/host';
@@ -8,9 +8,9 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { joinPath, nodeName } from '@/lib/protocol/path';
 import { topmost } from '@/lib/data/subtree/roots';
 import type { Actor } from '@/lib/services/core/access/actor';
-import { currentReach, requireRight } from '@/lib/services/core/access/decide';
+import { currentPermissions, requirePermission } from '@/lib/services/core/access/decide';
 import { needsLogin } from '@/lib/services/core/access/person';
-import { isStillValid } from '@/lib/services/core/access/still-valid';
+import { isAccountValid } from '@/lib/services/core/access/still-valid';
 import { isKnownMasked } from '@/lib/services/core/redaction/gate';
 import { findCluster } from '@/lib/services/core/clusters/find';
 import type { JobItem } from './job-items';
@@ -18,10 +18,10 @@ import type { JobRecord, Touched } from './job-store';
 
 /** The subtrees that a job touches, and the permissions needed to request it, to see it, and to run each item. */
 
-type Needed = Touched & { readonly rights: readonly Right[] };
+type Needed = Touched & { readonly rights: readonly RolePermission[] };
 type Planned = Exclude<JobRequest, { kind: 'restore' }>;
 
-const rightFor: Readonly<Record<JobOp, Right>> = {
+const permissionFor: Readonly<Record<JobOp, RolePermission>> = {
   create: 'edit',
   set: 'edit',
   acl: 'acl',
@@ -32,14 +32,17 @@ const rightFor: Readonly<Record<JobOp, Right>> = {
 const isSingle = (kind: JobKind): boolean => kind === 'change';
 
 /** The permission that a kind of job needs for its changes. `delete` and `acl` also cover whole subtrees. */
-const rightOfKind = (kind: JobKind): Right =>
+const permissionOfKind = (kind: JobKind): RolePermission =>
   kind === 'deleteTree' ? 'delete' : kind === 'aclTree' ? 'acl' : 'jobs';
 
 const copied = (paths: readonly string[], to: string, into: boolean): string[] =>
   topmost(paths).map((path) => (into ? joinPath(to, nodeName(path)) : to));
 
 /** Filtering by session or client reveals which znodes that client used. */
-const clientsRight = ({ session, client }: Planned & { kind: 'undoChanges' }): readonly Right[] =>
+const clientsPermission = ({
+  session,
+  client,
+}: Planned & { kind: 'undoChanges' }): readonly RolePermission[] =>
   session === undefined && client === undefined ? [] : ['clients'];
 
 /** The content of a file is only known later, and is checked by `requireItems`. */
@@ -69,13 +72,13 @@ function neededBy({ id }: ClusterSettings, request: Planned): Needed[] {
         },
       ];
     case 'undoChanges':
-      return [{ cluster: id, paths: [request.path], rights: ['jobs', ...clientsRight(request)] }];
+      return [{ cluster: id, paths: [request.path], rights: ['jobs', ...clientsPermission(request)] }];
     case 'bringOver':
       return [{ cluster: id, paths: [request.path], rights: ['jobs'] }];
     case 'change': {
       const { op, path } = request.change;
       // The operation of an undo is only known after planning.
-      return [{ cluster: id, paths: [path], rights: [op === 'undo' ? 'read' : rightFor[op]] }];
+      return [{ cluster: id, paths: [path], rights: [op === 'undo' ? 'read' : permissionFor[op]] }];
     }
   }
 }
@@ -85,7 +88,7 @@ export function requireRequest(cluster: ClusterSettings, request: Planned): Touc
   const needed = neededBy(cluster, request);
   for (const { cluster: id, paths, rights } of needed)
     for (const right of rights)
-      requireRight(findCluster(id), right, isSingle(request.kind) ? { at: paths } : { below: paths });
+      requirePermission(findCluster(id), right, isSingle(request.kind) ? { at: paths } : { below: paths });
   return needed.map(({ rights: _, ...touched }) => touched);
 }
 
@@ -106,21 +109,21 @@ export function touchedBy({ cluster, path, kind, facts }: Job): readonly Touched
 }
 
 /** Whether the caller has a permission for everything that the job touches. */
-export const hasRightFor = (job: Job, right: Right): boolean =>
+export const hasJobPermission = (job: Job, right: RolePermission): boolean =>
   touchedBy(job).every(({ cluster, paths }) => {
-    const reach = currentReach(cluster);
+    const reach = currentPermissions(cluster);
     const has = isSingle(job.kind) ? reach.at : reach.below;
     return reach.hasAll(right) || paths.every((path) => has(right, path));
   });
 
 /** Whether the caller may read everything that the job touches. It is hidden from other users. */
-export const seesJob = (job: Job): boolean => !needsLogin() || hasRightFor(job, 'read');
+export const seesJob = (job: Job): boolean => !needsLogin() || hasJobPermission(job, 'read');
 
 /** Throws unless the caller may run, stop or undo the job in every subtree that it changes. */
-export function requireJobs(job: Job, right = rightOfKind(job.kind)): void {
+export function requireJobs(job: Job, right = permissionOfKind(job.kind)): void {
   if (!needsLogin() || isSingle(job.kind)) return;
   for (const { cluster, paths, isSource } of touchedBy(job))
-    if (isSource !== true) requireRight(findCluster(cluster), right, { below: paths });
+    if (isSource !== true) requirePermission(findCluster(cluster), right, { below: paths });
 }
 
 function isMasked(id: string, path: string): boolean {
@@ -135,34 +138,34 @@ export function requireItems(
   kind: JobKind,
 ): void {
   if (!needsLogin()) return;
-  if (actor !== null && !isStillValid(actor))
+  if (actor !== null && !isAccountValid(actor))
     throw new ApiError(
       'FORBIDDEN',
       `The account of ${actor.name ?? 'the requester'} was removed, or has expired.`,
     );
-  const known = new Map<string, Reach>();
-  const reachAt = (cluster: string): Reach => {
-    const reach = known.get(cluster) ?? currentReach(cluster, actor ?? stranger);
+  const known = new Map<string, ClusterPermissions>();
+  const permissionsIn = (cluster: string): ClusterPermissions => {
+    const reach = known.get(cluster) ?? currentPermissions(cluster, actor ?? anonymous);
     known.set(cluster, reach);
     return reach;
   };
-  const requireAt = (cluster: string, right: Right, path: string): void => {
-    if (reachAt(cluster).at(right, path)) return;
+  const requireAt = (cluster: string, right: RolePermission, path: string): void => {
+    if (permissionsIn(cluster).at(right, path)) return;
     const message = `You don't have the "${right}" permission for ${path}.`;
     throw new ApiError('FORBIDDEN', message, { right, cluster });
   };
   for (const { cluster, op, path, args } of items) {
-    if (!isSingle(kind)) requireAt(cluster, rightOfKind(kind), path);
-    requireAt(cluster, rightFor[op], path);
+    if (!isSingle(kind)) requireAt(cluster, permissionOfKind(kind), path);
+    requireAt(cluster, permissionFor[op], path);
     const { source } = args;
     if (source === undefined) continue;
     requireAt(source.cluster, 'read', source.path);
     if (!isMasked(source.cluster, source.path)) continue;
     // The copy must not show a value that the original hides.
-    if (!isMasked(cluster, path) || reachAt(cluster).at('reveal', path))
+    if (!isMasked(cluster, path) || permissionsIn(cluster).at('reveal', path))
       requireAt(source.cluster, 'reveal', source.path);
   }
 }
 
 /** An actor without permissions. */
-const stranger: Actor = { address: null, name: null, reason: null, person: null };
+const anonymous: Actor = { address: null, name: null, reason: null, person: null };

@@ -1,9 +1,9 @@
 import 'server-only';
 import type { ClusterSettings } from '@/lib/config/settings';
-import type { LostWhy } from '@/lib/api/jobs';
+import type { IrreversibleReason } from '@/lib/api/jobs';
 import type { Acl, Stat } from '@/lib/protocol/data';
 import { isEphemeral } from '@/lib/protocol/owners';
-import type { Place, Walked } from '@/lib/data/subtree/walk';
+import type { WalkPosition, WalkedZnode } from '@/lib/data/subtree/walk';
 import type { PlannedAcls } from '@/lib/services/core/acls/planned-acls';
 import { aclLoss, valueLoss } from './losses';
 import { zxidsOf, type Planned, type PlanBuilder } from './plan';
@@ -22,7 +22,7 @@ interface Found {
 }
 
 export class TreeDeletes {
-  private readonly found = new WeakMap<Place, Found>();
+  private readonly found = new WeakMap<WalkPosition, Found>();
 
   constructor(
     private readonly cluster: ClusterSettings,
@@ -31,7 +31,7 @@ export class TreeDeletes {
   ) {}
 
   /** Plans to delete a znode. The walk must have read its ACL. */
-  async add({ path, place, stat, acl }: Walked): Promise<void> {
+  async add({ path, place, stat, acl }: WalkedZnode): Promise<void> {
     const { cluster, acls, plan } = this;
     if (stat === null) return this.keep(place);
     const above = place.above === null ? undefined : this.found.get(place.above);
@@ -46,13 +46,17 @@ export class TreeDeletes {
     this.found.set(place, { acl, planned, isLost: loss !== null });
   }
 
-  private async lossOf(path: string, stat: Stat, acl: Walked['acl']): Promise<LostWhy | null> {
+  private async lossOf(
+    path: string,
+    stat: Stat,
+    acl: WalkedZnode['acl'],
+  ): Promise<IrreversibleReason | null> {
     const loss = aclLoss(acl) ?? valueLoss(stat.dataLength);
     return loss === null && !(await this.acls.mayRead(path, acl)) ? 'unreadable' : loss;
   }
 
   /** Keeps a znode, and therefore its ancestors. The plan lists those that it would have deleted. */
-  keep(place: Place): void {
+  keep(place: WalkPosition): void {
     for (let at = place.above; at !== null; at = at.above) {
       const found = this.found.get(at);
       // The ancestors of a kept znode are already kept.

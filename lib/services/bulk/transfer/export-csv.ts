@@ -1,8 +1,8 @@
 import 'server-only';
 import { csvLine, csvMark } from '@/lib/base/csv';
 import { nodeKindOf } from '@/lib/protocol/owners';
-import { nearest } from '@/lib/data/subtree/roots';
-import type { Walked } from '@/lib/data/subtree/walk';
+import { commonAncestorOf } from '@/lib/data/subtree/roots';
+import type { WalkedZnode } from '@/lib/data/subtree/walk';
 import { cellsOf } from '@/lib/data/imports/csv-values';
 import type { ExportRun } from './exports';
 
@@ -16,7 +16,7 @@ const columns = ['path', 'value', 'bytes', 'version', 'modified', 'note'];
 export const csvHead = (root: string): string => csvMark + csvLine([...columns, `root ${root}`]);
 export const csvEnd = csvLine(['', '', '', '', '', 'end', '']);
 
-type Row = Pick<Walked, 'path' | 'stat' | 'data' | 'readable'>;
+type Row = Pick<WalkedZnode, 'path' | 'stat' | 'data' | 'readable'>;
 
 function kindNote(stat: Row['stat']): string {
   const kind = nodeKindOf(stat?.ephemeralOwner ?? 0n);
@@ -39,7 +39,7 @@ export function csvRows({ path, stat, data, readable }: Row): string {
 
 /** Emits the file in parts, with backpressure. */
 export async function exportCsv(run: ExportRun, emit: (text: string) => Promise<void>): Promise<void> {
-  await emit(csvHead(nearest(run.roots)));
+  await emit(csvHead(commonAncestorOf(run.roots)));
   for await (const found of run.nodes({ data: true })) {
     if (found.length > 0) await emit(found.map(csvRows).join(''));
   }

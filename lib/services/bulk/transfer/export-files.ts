@@ -4,8 +4,8 @@ import { ApiError } from '@/lib/api/errors';
 import { ownValueName } from '@/lib/base/file-trees';
 import { pathBelow } from '@/lib/data/backup/write';
 import { isEphemeral } from '@/lib/protocol/owners';
-import { nearest } from '@/lib/data/subtree/roots';
-import type { Walked } from '@/lib/data/subtree/walk';
+import { commonAncestorOf } from '@/lib/data/subtree/roots';
+import type { WalkedZnode } from '@/lib/data/subtree/walk';
 import type { ExportRun } from './exports';
 
 /**
@@ -21,7 +21,7 @@ const bytesMax = 0xffff_ffff;
  * A leaf without a value becomes an empty folder. Folders are deflated too, because Java rejects uncompressed entries
  * whose size follows their data, as it does in every streamed zip.
  */
-function addTo(zip: Zip, name: string, { stat, data }: Walked): number {
+function addTo(zip: Zip, name: string, { stat, data }: WalkedZnode): number {
   const isFolder = (stat?.numChildren ?? 0) > 0 || data === null;
   if (isFolder && name !== '') {
     const folder = new ZipDeflate(`${name}/`);
@@ -36,7 +36,7 @@ function addTo(zip: Zip, name: string, { stat, data }: Walked): number {
 }
 
 export async function exportFiles(run: ExportRun, emit: (part: Uint8Array) => Promise<void>): Promise<void> {
-  const root = nearest(run.roots);
+  const root = commonAncestorOf(run.roots);
   let parts: Uint8Array[] = [];
   let bytes = 0;
   const send = async (): Promise<void> => {

@@ -1,11 +1,11 @@
 import 'server-only';
 import type { ExportFormat } from '@/lib/api/transfer';
-import { packed } from '@/lib/data/backup/pack';
+import { gzipText } from '@/lib/data/backup/pack';
 import { backupText, kindFields, pathBelow } from '@/lib/data/backup/write';
 import { clock } from '@/lib/config/clock';
 import { aclView } from '@/lib/protocol/acl';
-import { nearest } from '@/lib/data/subtree/roots';
-import type { Walked } from '@/lib/data/subtree/walk';
+import { commonAncestorOf } from '@/lib/data/subtree/roots';
+import type { WalkedZnode } from '@/lib/data/subtree/walk';
 import { dataView } from '@/lib/services/core/clusters/views';
 import { exportCsv } from './export-csv';
 import { exportFiles } from './export-files';
@@ -20,22 +20,22 @@ async function exportBackup(run: ExportRun, emit: Emit): Promise<void> {
   const cut: unknown[] = [];
   const source = {
     cluster: run.cluster.id,
-    root: nearest(run.roots),
+    root: commonAncestorOf(run.roots),
     nodes: run.nodes({ acl: true, data: true }),
     whyCut(error: unknown) {
       cut.push(error);
       return run.failureOf(error).message;
     },
   };
-  const told = { nodes: 0, unread: 0, bytes: 0 };
-  for await (const part of packed(backupText(source, told))) await emit(part);
+  const progress = { nodes: 0, unread: 0, bytes: 0 };
+  for await (const part of gzipText(backupText(source, progress))) await emit(part);
   if (cut.length > 0) throw cut[0];
 }
 
 /** An import with `prune` needs to know which znodes the export could not read. */
 const unreadableNamedMax = 1_000;
 
-function jsonLine({ path, stat, data, acl }: Walked, root: string): string {
+function jsonLine({ path, stat, data, acl }: WalkedZnode, root: string): string {
   const node = {
     path: pathBelow(path, root),
     data: dataView(data),
@@ -47,7 +47,7 @@ function jsonLine({ path, stat, data, acl }: Walked, root: string): string {
 
 /** Writes version 1 of the backup format, plain JSON lines, for programs that depend on it. */
 async function exportLines(run: ExportRun, emit: Emit): Promise<void> {
-  const root = nearest(run.roots);
+  const root = commonAncestorOf(run.roots);
   const head = {
     format: 'zoodeck',
     version: 1,

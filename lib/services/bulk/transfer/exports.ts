@@ -1,11 +1,11 @@
 import 'server-only';
-import type { PartFault } from '@/lib/api/common';
+import type { PartError } from '@/lib/api/common';
 import { ApiError } from '@/lib/api/errors';
 import type { ExportView } from '@/lib/api/transfer';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { nearest } from '@/lib/data/subtree/roots';
-import { walkTree, type Walked, type WalkWants } from '@/lib/data/subtree/walk';
-import type { SeenRoots } from '@/lib/services/core/clusters/require-readable';
+import { commonAncestorOf } from '@/lib/data/subtree/roots';
+import { walkTree, type WalkedZnode, type TreeWalkOptions } from '@/lib/data/subtree/walk';
+import type { VisibleSubtrees } from '@/lib/services/core/clusters/require-readable';
 import { treeReader } from '@/lib/services/core/clusters/walk';
 import { Run } from '@/lib/services/core/running/run';
 import { Runner } from '@/lib/services/core/running/runner';
@@ -14,21 +14,21 @@ import { Revealed } from '@/lib/services/core/redaction/revealed';
 
 /** Tracks running and recent exports. Browsers do not show why a download failed, so the page polls for the reason. */
 
-const stopped: PartFault = { code: 'STOPPED', message: 'It was stopped in the console.' };
-const left: PartFault = { code: 'LEFT', message: 'The browser ended the download.' };
+const stopped: PartError = { code: 'STOPPED', message: 'It was stopped in the console.' };
+const left: PartError = { code: 'LEFT', message: 'The browser ended the download.' };
 
 export class ExportRun extends Run {
   protected readonly failed = { event: 'exportFailed', message: 'an export failed' };
   /** False until the browser starts the download. */
   private isFetched = false;
-  private told = { nodes: 0, unread: 0, bytes: 0 };
+  private progress = { nodes: 0, unread: 0, bytes: 0 };
   private gone = (): boolean => false;
 
   constructor(
     cluster: ClusterSettings,
-    readonly seen: SeenRoots,
+    readonly seen: VisibleSubtrees,
   ) {
-    super(cluster, nearest(seen.roots));
+    super(cluster, commonAncestorOf(seen.roots));
   }
 
   get roots(): readonly string[] {
@@ -36,9 +36,9 @@ export class ExportRun extends Run {
   }
 
   get view(): ExportView {
-    const { id, path, startedAt: at, told, error } = this;
+    const { id, path, startedAt: at, progress, error } = this;
     const state = this.state === 'running' && !this.isFetched ? 'waiting' : this.state;
-    return { id, path, at, state, ...told, error };
+    return { id, path, at, state, ...progress, error };
   }
 
   override get isRunning(): boolean {
@@ -55,12 +55,12 @@ export class ExportRun extends Run {
     if (this.error === stopped) throw new ApiError('BAD_REQUEST', stopped.message);
     this.isFetched = true;
     this.gone = gone;
-    this.told = { nodes: 0, unread: 0, bytes: 0 };
-    await this.follow(work);
+    this.progress = { nodes: 0, unread: 0, bytes: 0 };
+    await this.execute(work);
   }
 
   /** Yields the znodes, without system znodes. Throws if the export is stopped or the browser disconnects. */
-  async *nodes(wants: Pick<WalkWants, 'acl' | 'data'>): AsyncGenerator<readonly Walked[]> {
+  async *nodes(wants: Pick<TreeWalkOptions, 'acl' | 'data'>): AsyncGenerator<readonly WalkedZnode[]> {
     const isUnwanted = (): boolean => !this.isRunning || this.gone();
     const revealed = new Revealed();
     // A system's tree is useless without its credentials.
@@ -74,8 +74,8 @@ export class ExportRun extends Run {
       })) {
         if (isUnwanted()) throw new ApiError('BAD_REQUEST', (this.error ?? left).message);
         for (const { readable, data } of nodes) {
-          this.told[readable ? 'nodes' : 'unread'] += 1;
-          this.told.bytes += data?.byteLength ?? 0;
+          this.progress[readable ? 'nodes' : 'unread'] += 1;
+          this.progress.bytes += data?.byteLength ?? 0;
         }
         yield nodes;
       }
@@ -84,7 +84,7 @@ export class ExportRun extends Run {
     }
   }
 
-  override failureOf(error: unknown): PartFault {
+  override failureOf(error: unknown): PartError {
     return this.error === null && this.gone() ? this.end('stopped', left) : super.failureOf(error);
   }
 }
@@ -92,14 +92,18 @@ export class ExportRun extends Run {
 const runs = new Runner<ExportRun>('exports', 200, 'This export no longer exists.');
 
 /** Registers an export that waits for its download to start. */
-export function announceExport(cluster: ClusterSettings, seen: SeenRoots): ExportRun {
+export function announceExport(cluster: ClusterSettings, seen: VisibleSubtrees): ExportRun {
   return runs.keep(new ExportRun(cluster, seen));
 }
 
 export const findExport = (cluster: ClusterSettings, id: string): ExportRun => runs.find(cluster, id);
 
 /** Returns the export that was announced for this file, or a new one: a browser may request the URL much later. */
-export function exportFor(cluster: ClusterSettings, seen: SeenRoots, id: string | undefined): ExportRun {
+export function exportFor(
+  cluster: ClusterSettings,
+  seen: VisibleSubtrees,
+  id: string | undefined,
+): ExportRun {
   const announced = id === undefined ? undefined : runs.known(cluster, id);
   const isSame = announced?.roots.join('\n') === seen.roots.join('\n');
   return announced !== undefined && isSame ? announced : announceExport(cluster, seen);

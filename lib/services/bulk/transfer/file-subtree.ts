@@ -1,4 +1,4 @@
-import { importFault, type ImportNode } from '@/lib/data/imports/imported';
+import { importError, type ImportNode } from '@/lib/data/imports/imported';
 import { isBelow } from '@/lib/data/subtree/roots';
 
 /** Selects the subtree of a file to import. The resulting paths are relative, and empty for its root. */
@@ -27,7 +27,7 @@ export class FileSubtree {
   requireFound(isFound: boolean, isUnread: boolean): void {
     if (this.root === '/' || isFound) return;
     const root = this.root.slice(0, 200);
-    throw importFault(
+    throw importError(
       isUnread
         ? `it lacks ${root}, which could not be read when the file was made`
         : `it has no znode ${root} below its root`,

@@ -1,10 +1,10 @@
 import 'server-only';
 import { randomUUID } from 'node:crypto';
 import path from 'node:path';
-import type { LeftWhy } from '@/lib/api/jobs';
+import type { PlanSkipReason } from '@/lib/api/jobs';
 import { BackupError } from '@/lib/data/backup/error';
-import { Turn } from '@/lib/services/core/meter/turn';
-import { importFault, namingFile } from '@/lib/data/imports/imported';
+import { TimeSlice } from '@/lib/data/subtree/turn';
+import { importError, withFileNameInErrors } from '@/lib/data/imports/imported';
 import type { ImportFile } from '@/lib/data/imports/file-parts';
 import type { ParseOptions } from '@/lib/data/imports/parse';
 import { parseFile } from '@/lib/services/core/parser-pool/parse';
@@ -29,7 +29,7 @@ export interface StagedImport {
   /** The paths that the file asks to delete. */
   readonly deletes: readonly string[];
   /** Entries of the file that are skipped. */
-  readonly left: readonly { readonly path: string; readonly why: LeftWhy }[];
+  readonly left: readonly { readonly path: string; readonly why: PlanSkipReason }[];
   /** Whether the file has no ACLs at all, like most files of other programs. */
   readonly lacksAcls: boolean;
 }
@@ -42,7 +42,7 @@ async function stage(
 ): Promise<Omit<StagedImport, 'staging'>> {
   const subtree = new FileSubtree(options.subtree ?? '/');
   const { name, keepTop = false, asItIs } = options;
-  const turn = new Turn();
+  const turn = new TimeSlice();
   const found = { deletes: [] as string[], left: [] as StagedImport['left'], lacksAcls: false };
   let [hasNodes, hasAcls] = [false, false];
   for await (const part of parseFile('importParts', { file, options: { name, keepTop, asItIs } })) {
@@ -50,7 +50,7 @@ async function stage(
     hasNodes ||= nodes.length > 0;
     hasAcls ||= nodes.some(({ node }) => node.acl !== null);
     for (let at = 0; at < nodes.length; at += stagedAtOnce) {
-      await turn.giveWay();
+      await turn.yieldIfDue();
       staging.add(nodes.slice(at, at + stagedAtOnce));
     }
     if (part.unread !== undefined) staging.addUnread(subtree.takeTrees(part.unread));
@@ -76,9 +76,9 @@ export async function withStaged<Result>(
   const staging = new Staging(path.join(uploads().folder, `${randomUUID()}.db`));
   try {
     const staged = stage(file, options, staging, cancelled).catch((error: unknown) => {
-      throw error instanceof BackupError ? importFault(error.message, error.line) : error;
+      throw error instanceof BackupError ? importError(error.message, error.line) : error;
     });
-    return await work({ staging, ...(await namingFile(options.name, staged)) });
+    return await work({ staging, ...(await withFileNameInErrors(options.name, staged)) });
   } catch (error) {
     throw isDiskFull(error) ? diskFull(error) : error;
   } finally {

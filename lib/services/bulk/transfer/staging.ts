@@ -7,8 +7,8 @@ import { parseStoredOrNull } from '@/lib/base/stored-json';
 import { parentPath } from '@/lib/protocol/path';
 
 import { countWithin } from '@/lib/services/core/databases/within-bytes';
-import { importFault, type ImportNode } from '@/lib/data/imports/imported';
-import { makePrivate } from './uploads';
+import { importError, type ImportNode } from '@/lib/data/imports/imported';
+import { makePrivateFolder } from './uploads';
 import type { Db } from '@/lib/services/core/databases/db';
 import { storedAcl, storedNodeKind } from '@/lib/services/core/databases/stored-values';
 
@@ -69,7 +69,7 @@ export class Staging {
   isUnreadKnown = true;
 
   constructor(private readonly file: string) {
-    makePrivate(path.dirname(file));
+    makePrivateFolder(path.dirname(file));
     this.db = new Database(file);
     this.db.exec(`${pragmas} ${schema} BEGIN`);
     this.insert = this.db.prepare('INSERT INTO nodes (key, line, data, acl, more) VALUES (?, ?, ?, ?, ?)');
@@ -85,7 +85,7 @@ export class Staging {
         this.insert.run(keyOf(at), line, data, acl === null ? null : JSON.stringify(acl), rest);
       } catch (error) {
         if (String((error as { code?: unknown }).code).startsWith('SQLITE_CONSTRAINT'))
-          throw importFault(`${JSON.stringify(at.slice(0, 200))} appears twice`, line ?? undefined);
+          throw importError(`${JSON.stringify(at.slice(0, 200))} appears twice`, line ?? undefined);
         throw error;
       }
       this.count += 1;

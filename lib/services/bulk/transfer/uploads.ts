@@ -9,7 +9,7 @@ import { ApiError, isApiError } from '@/lib/api/errors';
 import type { UploadView } from '@/lib/api/transfer';
 import { consoleHost, dropSingleton, processSingleton } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { askerKey } from '@/lib/services/core/access/asker';
+import { callerKey } from '@/lib/services/core/access/asker';
 import type { ImportFile } from '@/lib/data/imports/file-parts';
 import { parseOne, requireParsed, type Result } from '@/lib/services/core/parser-pool/parse';
 
@@ -22,10 +22,10 @@ const keptMs = 3_600_000;
 /** Left free for the console's databases, because the console makes no change that it cannot record. */
 const reservedBytes = 64 * 1_048_576;
 /** How much is written between two checks of the free space. */
-const lookedAfterBytes = 16 * 1_048_576;
+const spaceCheckEveryBytes = 16 * 1_048_576;
 
 /** Creates a folder that only its owner can read, because znodes may hold secrets. */
-export function makePrivate(folder: string): void {
+export function makePrivateFolder(folder: string): void {
   mkdirSync(folder, { recursive: true, mode: 0o700 });
 }
 
@@ -49,11 +49,11 @@ class Uploads {
   }
 
   add(cluster: string): string {
-    makePrivate(this.folder);
+    makePrivateFolder(this.folder);
     const id = randomUUID();
     const file = path.join(this.folder, id);
     const timer = this.timerOf(id);
-    const owner = askerKey();
+    const owner = callerKey();
     this.all.set(id, { cluster, owner, file, bytes: 0, root: null, writing: Promise.resolve(), timer });
     return id;
   }
@@ -61,7 +61,7 @@ class Uploads {
   /** Finds an upload, and keeps it for another hour. */
   find({ id: cluster }: ClusterSettings, id: string): Upload {
     const upload = this.all.get(id);
-    if (upload?.cluster !== cluster || upload.owner !== askerKey()) {
+    if (upload?.cluster !== cluster || upload.owner !== callerKey()) {
       throw new ApiError('UNKNOWN_UPLOAD', 'The uploaded file is no longer kept; choose it again.', { id });
     }
     clearTimeout(upload.timer);
@@ -115,13 +115,13 @@ export function isDiskFull(error: unknown): boolean {
 }
 
 async function* whileThereIsSpace(body: AsyncIterable<Uint8Array>, folder: string) {
-  let unseen = lookedAfterBytes;
+  let bytesSinceCheck = spaceCheckEveryBytes;
   for await (const part of body) {
-    unseen += part.byteLength;
-    if (unseen >= lookedAfterBytes) {
+    bytesSinceCheck += part.byteLength;
+    if (bytesSinceCheck >= spaceCheckEveryBytes) {
       const { bavail, bsize } = await statfs(folder);
       if (bavail * bsize < reservedBytes + part.byteLength) throw diskFull();
-      unseen = 0;
+      bytesSinceCheck = 0;
     }
     yield part;
   }

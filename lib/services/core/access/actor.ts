@@ -25,13 +25,13 @@ export interface Actor extends Author {
 }
 
 /** The actor of work that no request started. */
-export const nobody: Actor = { address: null, name: null, reason: null, person: 'console' };
+export const backgroundActor: Actor = { address: null, name: null, reason: null, person: 'console' };
 const nameLengthMax = 200;
 
 const storage = () => processSingleton('actor', () => new AsyncLocalStorage<Actor>());
 
 export function currentActor(): Actor {
-  return storage().getStore() ?? nobody;
+  return storage().getStore() ?? backgroundActor;
 }
 
 export function asActor<T>(actor: Actor, work: () => T): T {
@@ -73,6 +73,6 @@ export function actorOf(request: Request): Actor {
 }
 
 /** The actor of a request with missing or invalid credentials. */
-export function strangerOf(request: Request): Actor {
+export function anonymousActorOf(request: Request): Actor {
   return { address: request.headers.get(remoteAddressHeader), name: null, reason: null, person: null };
 }

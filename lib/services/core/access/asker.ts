@@ -9,7 +9,7 @@ import { needsLogin } from './person';
  * Returns a key that is equal for two callers only if they have the same permissions. A more limited token of the same
  * user has a different key.
  */
-export function askerKey({ person }: Pick<Actor, 'person'> = currentActor()): string {
+export function callerKey({ person }: Pick<Actor, 'person'> = currentActor()): string {
   if (!needsLogin() || person === null || person === 'console') return '';
   return JSON.stringify([person.claims, person.limits]);
 }
@@ -19,14 +19,14 @@ export function askerKey({ person }: Pick<Actor, 'person'> = currentActor()): st
  * returns false once the login or token has ended. Only a new request can confirm a proxy's login, so responses that
  * the client can request again expire after `proxyMs`.
  */
-export function stillAsks(request: Request, proxyMs = Infinity): () => boolean {
+export function callerValidator(request: Request, proxyMs = Infinity): () => boolean {
   if (!needsLogin()) return () => true;
-  const key = askerKey();
+  const key = callerKey();
   const endsAt = personOf(request)?.way === 'proxy' ? clock.now() + proxyMs : Infinity;
   return () => {
     if (clock.now() > endsAt) return false;
     try {
-      return askerKey({ person: personOf(request) }) === key;
+      return callerKey({ person: personOf(request) }) === key;
     } catch (error) {
       if (isApiError(error, 'LOGIN_REQUIRED')) return false;
       throw error;

@@ -1,11 +1,11 @@
 import 'server-only';
-import { rights, type Right } from '@/lib/access/rights';
-import type { Reach } from '@/lib/access/roles';
+import { rolePermissions, type RolePermission } from '@/lib/access/rights';
+import type { ClusterPermissions } from '@/lib/access/roles';
 import type { ChangeRefusal } from '@/lib/api/clusters';
 import { ApiError } from '@/lib/api/errors';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { currentActor, type Actor } from './actor';
-import { needsLogin, reachFor } from './person';
+import { needsLogin, permissionsFor } from './person';
 
 /** All authorization decisions are made here: for every route, stream and download, and for each cluster of a job. */
 
@@ -13,14 +13,18 @@ import { needsLogin, reachFor } from './person';
  * `prepare` plans or stops a change, but writes nothing yet. `arrange` changes shared console settings, such as how
  * values are decoded, and does not touch the cluster, so a read-only cluster allows it.
  */
-export type Act = 'read' | 'arrange' | 'prepare' | 'change';
+export type ClusterAction = 'read' | 'arrange' | 'prepare' | 'change';
 
 /** Returns why the cluster accepts no changes. Responses pass this on to the pages. */
 export function changeRefusal(cluster: ClusterSettings): ChangeRefusal | null {
   return cluster.readOnly ? 'readOnly' : null;
 }
 
-export function requireAllowed(cluster: ClusterSettings, act: Act, actor: Actor = currentActor()): void {
+export function requireAllowed(
+  cluster: ClusterSettings,
+  act: ClusterAction,
+  actor: Actor = currentActor(),
+): void {
   if (act === 'read' || act === 'arrange') return;
   if (changeRefusal(cluster) !== null) {
     throw new ApiError(
@@ -40,51 +44,59 @@ export function requireAllowed(cluster: ClusterSettings, act: Act, actor: Actor 
  * The scope in which a permission is needed: `everywhere` in the cluster; `somewhere`, if the operation reads only
  * visible znodes; `at` these znodes; or `below`, which means their whole subtrees.
  */
-export type Where =
+export type PermissionScope =
   'everywhere' | 'somewhere' | { readonly at: readonly string[] } | { readonly below: readonly string[] };
 
 /** Returns the caller's permissions in the cluster. Responses that cover many znodes are filtered by them. */
-export function currentReach(cluster: string, actor: Actor = currentActor()): Reach {
-  return reachFor(actor.person, cluster);
+export function currentPermissions(cluster: string, actor: Actor = currentActor()): ClusterPermissions {
+  return permissionsFor(actor.person, cluster);
 }
 
 /** Whether the caller has any permission in the cluster. To other callers it appears not to exist. */
 export function knowsCluster(cluster: string, actor: Actor = currentActor()): boolean {
   if (!needsLogin()) return true;
-  const reach = currentReach(cluster, actor);
-  return rights.some((right) => reach.has(right));
+  const permissions = currentPermissions(cluster, actor);
+  return rolePermissions.some((right) => permissions.has(right));
 }
 
 /** Returns the path with which the permissions page prefills its query. */
-function firstPath(reach: Reach, right: Right, where: Where): string | undefined {
+function firstPath(
+  permissions: ClusterPermissions,
+  right: RolePermission,
+  where: PermissionScope,
+): string | undefined {
   if (typeof where === 'string') return undefined;
-  if ('at' in where) return where.at.find((path) => !reach.at(right, path));
-  const path = where.below.find((one) => !reach.below(right, one));
+  if ('at' in where) return where.at.find((path) => !permissions.at(right, path));
+  const path = where.below.find((one) => !permissions.below(right, one));
   return path === undefined ? undefined : `${path === '/' ? '' : path}/**`;
 }
 
-function missingAt(reach: Reach, right: Right, where: Where): string | null {
-  if (where === 'everywhere') return reach.hasAll(right) ? null : 'the whole cluster';
-  if (where === 'somewhere') return reach.has(right) ? null : 'any part of the cluster';
-  if ('at' in where) return where.at.find((path) => !reach.at(right, path)) ?? null;
-  const missing = where.below.find((path) => !reach.below(right, path));
+function missingAt(
+  permissions: ClusterPermissions,
+  right: RolePermission,
+  where: PermissionScope,
+): string | null {
+  if (where === 'everywhere') return permissions.hasAll(right) ? null : 'the whole cluster';
+  if (where === 'somewhere') return permissions.has(right) ? null : 'any part of the cluster';
+  if ('at' in where) return where.at.find((path) => !permissions.at(right, path)) ?? null;
+  const missing = where.below.find((path) => !permissions.below(right, path));
   return missing === undefined ? null : `${missing} and its descendants`;
 }
 
 /** Checks before anything is read, so the result does not reveal whether the znode exists. */
-export function requireRight(
+export function requirePermission(
   cluster: ClusterSettings,
-  right: Right,
-  where: Where,
+  right: RolePermission,
+  where: PermissionScope,
   actor: Actor = currentActor(),
 ): void {
   if (!needsLogin()) return;
-  const reach = currentReach(cluster.id, actor);
-  const missing = missingAt(reach, right, where);
+  const permissions = currentPermissions(cluster.id, actor);
+  const missing = missingAt(permissions, right, where);
   if (missing === null) return;
   throw new ApiError('FORBIDDEN', `You don't have the "${right}" permission for ${missing}.`, {
     right,
     cluster: cluster.id,
-    path: firstPath(reach, right, where),
+    path: firstPath(permissions, right, where),
   });
 }

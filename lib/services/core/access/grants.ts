@@ -1,7 +1,7 @@
 import 'server-only';
-import { pathPattern, patternOfBoth, type PathPattern } from '@/lib/access/path-pattern';
-import { grantedRights } from '@/lib/access/rights';
-import { concerns, isAmong, namesFor } from '@/lib/access/roles';
+import { pathPattern, intersectPatterns, type PathPattern } from '@/lib/access/path-pattern';
+import { grantedPermissions } from '@/lib/access/rights';
+import { appliesToCluster, isAssignedTo, roleSubjectsOf } from '@/lib/access/roles';
 import type { TokenLimits } from '@/lib/access/accounts/tokens';
 import type { Grant } from '@/lib/api/clusters';
 import { consoleHost } from '@/lib/config/host';
@@ -12,20 +12,20 @@ type Patterns = readonly PathPattern[] | null;
 
 function inBoth(left: Patterns, right: Patterns): Patterns {
   if (left === null || right === null) return left ?? right;
-  return left.flatMap((one) => right.flatMap((other) => patternOfBoth(one, other) ?? []));
+  return left.flatMap((one) => right.flatMap((other) => intersectPatterns(one, other) ?? []));
 }
 
 function limited({ can, paths }: Grant, limits: TokenLimits): Grant {
-  const allowed = grantedRights(limits.can);
+  const allowed = grantedPermissions(limits.can);
   const both = inBoth(paths?.map(pathPattern) ?? null, limits.paths?.map(pathPattern) ?? null);
   return { can: can.filter((right) => allowed.has(right)), paths: both?.map(({ text }) => text) ?? null };
 }
 
 /** Lists a user's permissions in a cluster, so that pages know what to offer. The server uses `permissionsFor`. */
 function grantsOf({ claims, limits }: Person, cluster: string): Grant[] {
-  const names = namesFor(claims);
+  const names = roleSubjectsOf(claims);
   const grants = consoleHost()
-    .settings.access.roles.filter((role) => concerns(role, cluster) && isAmong(role, names))
+    .settings.access.roles.filter((role) => appliesToCluster(role, cluster) && isAssignedTo(role, names))
     .map(({ can, paths }): Grant => ({ can: [...can], paths: paths?.map(({ text }) => text) ?? null }));
   if (limits === null) return grants;
   if (limits.clusters !== null && !limits.clusters.includes(cluster)) return [];

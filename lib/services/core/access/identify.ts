@@ -24,11 +24,11 @@ function knownPerson(key: string, make: () => Person): Person {
   return person;
 }
 
-const sameAgain = (person: Person | null): Person | null =>
+const interned = (person: Person | null): Person | null =>
   person && knownPerson(JSON.stringify(person), () => person);
 
 /** A request, or the headers that a server-rendered page has of it. */
-export interface Asked {
+export interface RequestWithHeaders {
   readonly headers: Pick<Headers, 'get'>;
 }
 
@@ -38,11 +38,11 @@ export function loginCookie(): string {
   return `zoodeck-login-${port}${basePath.replace(/[^A-Za-z0-9-]/g, '-')}`;
 }
 
-export function cookieOf(request: Asked, name: string): string | null {
+export function cookieOf(request: RequestWithHeaders, name: string): string | null {
   return cookieValue(request.headers.get('cookie'), name) ?? null;
 }
 
-function byToken(request: Asked): Person | null {
+function byToken(request: RequestWithHeaders): Person | null {
   const [, text] = /^Bearer +(\S+)$/i.exec(request.headers.get('authorization') ?? '') ?? [];
   if (text === undefined) return null;
   const token = accounts().tokens.find(text, request.headers.get(remoteAddressHeader));
@@ -73,20 +73,20 @@ function groupsNow({ name, owner, way, groups }: TokenRecord): readonly string[]
 }
 
 /** The launcher marks requests from a trusted proxy, and strips the proxy headers from all others. */
-function byProxy(request: Asked): Person | null {
+function byProxy(request: RequestWithHeaders): Person | null {
   const proxy = consoleHost().settings.access.login?.proxy ?? null;
   if (proxy === null || request.headers.get(trustedProxyHeader) === null) return null;
   const { userHeader, groupsHeader } = proxy;
   const sent = [userHeader, groupsHeader].map((name) => (name === null ? null : request.headers.get(name)));
-  const person = knownPerson(JSON.stringify([userHeader, sent]), () => personBehind(userHeader, sent));
+  const person = knownPerson(JSON.stringify([userHeader, sent]), () => personFromHeaders(userHeader, sent));
   const { user, groups } = person.claims;
   if (user === null) return null;
-  accounts().tokens.follow(user, 'proxy', groups);
+  accounts().tokens.syncGroups(user, 'proxy', groups);
   return person;
 }
 
 /** Builds a person from the proxy's headers. `claims.user` is null if they name no user. */
-function personBehind(userHeader: string, sent: readonly (string | null)[]): Person {
+function personFromHeaders(userHeader: string, sent: readonly (string | null)[]): Person {
   const [user = '', all = ''] = sent.map((text) => oneLine(textOfHeader(text ?? '')));
   const groups = all
     .split(',')
@@ -102,7 +102,7 @@ function personBehind(userHeader: string, sent: readonly (string | null)[]): Per
   };
 }
 
-function byLogin(request: Asked): Person | null {
+function byLogin(request: RequestWithHeaders): Person | null {
   const id = cookieOf(request, loginCookie());
   const login = id === null ? null : accounts().logins.find(id);
   if (login === null) return null;
@@ -111,7 +111,7 @@ function byLogin(request: Asked): Person | null {
 }
 
 /** Returns null if the caller is not logged in, or if no login is required. */
-export function personOf(request: Asked): Person | null {
+export function personOf(request: RequestWithHeaders): Person | null {
   if (consoleHost().settings.access.login === null) return null;
-  return sameAgain(byToken(request)) ?? byProxy(request) ?? sameAgain(byLogin(request));
+  return interned(byToken(request)) ?? byProxy(request) ?? interned(byLogin(request));
 }

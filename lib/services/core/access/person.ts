@@ -1,17 +1,17 @@
 import 'server-only';
 import { LRUCache } from 'lru-cache';
 import { pathPattern } from '@/lib/access/path-pattern';
-import { grantedRights } from '@/lib/access/rights';
+import { grantedPermissions } from '@/lib/access/rights';
 import {
-  bothOf,
-  concerns,
-  everything,
-  isAmong,
-  namesFor,
-  nothing,
-  reachOf,
+  intersectPermissions,
+  appliesToCluster,
+  fullAccess,
+  isAssignedTo,
+  roleSubjectsOf,
+  noAccess,
+  permissionsOfRoles,
   type Claims,
-  type Reach,
+  type ClusterPermissions,
   type Role,
 } from '@/lib/access/roles';
 import type { TokenLimits } from '@/lib/access/accounts/tokens';
@@ -40,47 +40,52 @@ export function subjectOf({ way, facts }: Person): string | null {
 
 export const needsLogin = (): boolean => consoleHost().settings.access.login !== null;
 
-function limitsReach(limits: TokenLimits, cluster: string): Reach {
+function permissionsOfLimits(limits: TokenLimits, cluster: string): ClusterPermissions {
   const role = {
     name: '',
     who: [],
     clusters: limits.clusters,
     paths: limits.paths?.map(pathPattern) ?? null,
-    can: grantedRights(limits.can),
+    can: grantedPermissions(limits.can),
   };
-  return concerns(role, cluster) ? reachOf([role]) : nothing;
+  return appliesToCluster(role, cluster) ? permissionsOfRoles([role]) : noAccess;
 }
 
 /** Keyed by cluster, roles and limits. Users with equal keys share one object, and so share cached responses. */
-const reaches = new WeakMap<readonly Role[], LRUCache<string, Reach>>();
-const reachesMax = 2_000;
+const permissionsCache = new WeakMap<readonly Role[], LRUCache<string, ClusterPermissions>>();
+const cacheEntriesMax = 2_000;
 /** Cached per person, because each request checks several times and a person sends many requests. */
-const ofPerson = new WeakMap<Person, { readonly roles: readonly Role[]; readonly of: Map<string, Reach> }>();
+const ofPerson = new WeakMap<
+  Person,
+  { readonly roles: readonly Role[]; readonly of: Map<string, ClusterPermissions> }
+>();
 
-function findReach({ claims, limits }: Person, cluster: string): Reach {
+function findPermissions({ claims, limits }: Person, cluster: string): ClusterPermissions {
   const { roles } = consoleHost().settings.access;
-  const known = reaches.get(roles) ?? new LRUCache<string, Reach>({ max: reachesMax });
-  reaches.set(roles, known);
-  const names = namesFor(claims);
-  const held = roles.filter((role) => concerns(role, cluster) && isAmong(role, names));
+  const known =
+    permissionsCache.get(roles) ?? new LRUCache<string, ClusterPermissions>({ max: cacheEntriesMax });
+  permissionsCache.set(roles, known);
+  const names = roleSubjectsOf(claims);
+  const held = roles.filter((role) => appliesToCluster(role, cluster) && isAssignedTo(role, names));
   const key = JSON.stringify([cluster, held.map((role) => roles.indexOf(role)), limits]);
   const found = known.get(key);
   if (found !== undefined) return found;
-  const reach = reachOf(held);
-  const own = limits === null ? reach : bothOf(reach, limitsReach(limits, cluster));
+  const permissions = permissionsOfRoles(held);
+  const own =
+    limits === null ? permissions : intersectPermissions(permissions, permissionsOfLimits(limits, cluster));
   known.set(key, own);
   return own;
 }
 
 /** Returns a person's permissions in a cluster. `console` is background work, and null is an anonymous caller. */
-export function reachFor(person: Person | 'console' | null, cluster: string): Reach {
-  if (person === 'console' || !needsLogin()) return everything;
-  if (person === null) return nothing;
+export function permissionsFor(person: Person | 'console' | null, cluster: string): ClusterPermissions {
+  if (person === 'console' || !needsLogin()) return fullAccess;
+  if (person === null) return noAccess;
   const { roles } = consoleHost().settings.access;
   const known = ofPerson.get(person);
-  const { of } = known?.roles === roles ? known : { of: new Map<string, Reach>() };
+  const { of } = known?.roles === roles ? known : { of: new Map<string, ClusterPermissions>() };
   if (known?.of !== of) ofPerson.set(person, { roles, of });
-  const reach = of.get(cluster) ?? findReach(person, cluster);
-  of.set(cluster, reach);
-  return reach;
+  const permissions = of.get(cluster) ?? findPermissions(person, cluster);
+  of.set(cluster, permissions);
+  return permissions;
 }

@@ -1,5 +1,5 @@
 import 'server-only';
-import { hasZnode } from '@/lib/access/roles';
+import { appliesToZnode } from '@/lib/access/roles';
 import { ApiError } from '@/lib/api/errors';
 import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
@@ -8,13 +8,13 @@ import { nameOf, subjectOf, type Person } from './person';
 
 /** Whether a change of this znode needs a second person's approval (`approval` in the configuration). */
 
-export function needsSecond(cluster: string, path: string): boolean {
-  return consoleHost().settings.access.approval.some((place) => hasZnode(place, cluster, path));
+export function pathNeedsApproval(cluster: string, path: string): boolean {
+  return consoleHost().settings.access.approval.some((place) => appliesToZnode(place, cluster, path));
 }
 
 /** A direct change cannot be approved, so it must be planned as a job instead. */
-export function requireNoSecond(cluster: ClusterSettings, path: string, actor: Actor): void {
-  if (actor.person === 'console' || !needsSecond(cluster.id, path)) return;
+export function requireNoApprovalNeeded(cluster: ClusterSettings, path: string, actor: Actor): void {
+  if (actor.person === 'console' || !pathNeedsApproval(cluster.id, path)) return;
   throw new ApiError(
     'APPROVAL_REQUIRED',
     `A second person must approve changes of ${path}. Plan the change as a job, and ask for approval.`,

@@ -2,14 +2,14 @@ import 'server-only';
 import type { Viewer } from '@/lib/access/viewer';
 import { consoleHost } from '@/lib/config/host';
 import { currentActor } from './actor';
-import { currentReach } from './decide';
+import { currentPermissions } from './decide';
 
 export function currentViewer(cluster: string): Viewer {
   const actor = currentActor();
-  const reachAt = (id: string) => currentReach(id, actor);
+  const reachAt = (id: string) => currentPermissions(id, actor);
   return {
     reach: reachAt(cluster),
-    reachAt,
+    permissionsIn: reachAt,
     readsAll: consoleHost().settings.clusters.every(({ id }) => reachAt(id).hasAll('read')),
   };
 }

@@ -23,7 +23,7 @@ export function ownIdentities(cluster: ClusterSettings, client: ZooKeeperClient)
  * Returns the identities that the member reports: the address that it sees, a certificate's subject, the superuser. The
  * list is empty before 3.7 and for ClickHouse Keeper.
  */
-export async function toldIdentities(client: ZooKeeperClient): Promise<Identity[]> {
+export async function reportedIdentities(client: ZooKeeperClient): Promise<Identity[]> {
   try {
     const { value } = await client.whoAmI();
     // The member reports only the user part of a digest, without the password hash.
@@ -35,5 +35,5 @@ export async function toldIdentities(client: ZooKeeperClient): Promise<Identity[
 }
 
 export async function identitiesOf(cluster: ClusterSettings, client: ZooKeeperClient): Promise<Identity[]> {
-  return [...ownIdentities(cluster, client), ...(await toldIdentities(client))];
+  return [...ownIdentities(cluster, client), ...(await reportedIdentities(client))];
 }

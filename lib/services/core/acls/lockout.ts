@@ -12,7 +12,7 @@ export interface Identity {
   readonly id: string;
 }
 
-export type Need = 'ADMIN' | 'READ';
+export type EssentialPermission = 'ADMIN' | 'READ';
 
 /** The schemes that authenticate a client. An `auth` entry expands to every identity with one of them. */
 const authenticating: readonly string[] = ['digest', 'x509', 'sasl'];
@@ -43,21 +43,24 @@ function matches(entry: Acl, identities: readonly Identity[]): boolean {
 }
 
 /** Whether the ACL grants a permission bit to one of the identities. The superuser may do everything. */
-export function mayDo(acl: readonly Acl[], permission: number, identities: readonly Identity[]): boolean {
+export function aclGrants(acl: readonly Acl[], permission: number, identities: readonly Identity[]): boolean {
   if (identities.some((identity) => identity.scheme === 'super')) return true;
   return acl.some((entry) => (entry.perms & permission) !== 0 && matches(entry, identities));
 }
 
 /** Returns the permissions that the console would lack under `acl`. */
-export function lostUnder(acl: readonly Acl[], identities: readonly Identity[]): Need[] {
-  return (['ADMIN', 'READ'] as const).filter((need) => !mayDo(acl, permissions[need], identities));
+export function permissionsLostUnder(
+  acl: readonly Acl[],
+  identities: readonly Identity[],
+): EssentialPermission[] {
+  return (['ADMIN', 'READ'] as const).filter((need) => !aclGrants(acl, permissions[need], identities));
 }
 
 /** Like `aclGrants`, but an unknown ACL counts as granting the permission. */
-export function mayUnder(
+export function aclMayGrant(
   acl: readonly Acl[] | null,
   permission: PermissionName,
   identities: readonly Identity[],
 ): boolean {
-  return acl === null || mayDo(acl, permissions[permission], identities);
+  return acl === null || aclGrants(acl, permissions[permission], identities);
 }

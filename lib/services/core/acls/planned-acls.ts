@@ -7,9 +7,9 @@ import { parentPath } from '@/lib/protocol/path';
 import { clusterSession } from '../clusters/sessions';
 import type { Identity } from './lockout';
 import { pacesOf } from '../clusters/paces';
-import { persistently } from '../clusters/walk';
+import { withReconnectRetry } from '../clusters/walk';
 import { identitiesOf } from './identities';
-import { mayUnder } from './lockout';
+import { aclMayGrant } from './lockout';
 
 /** The size of the ACL cache. A tree walk needs the same few ACLs repeatedly. */
 const knownMax = 50_000;
@@ -39,7 +39,7 @@ export class PlannedAcls {
 
   /** False only if the ACL is known and does not grant the console this permission. */
   gives(acl: readonly Acl[] | null, permission: PermissionName): boolean {
-    return mayUnder(acl, permission, this.identities);
+    return aclMayGrant(acl, permission, this.identities);
   }
 
   /** Whether the console may read the value. If the known ACL does not allow it, the member decides. */
@@ -48,7 +48,7 @@ export class PlannedAcls {
     if (this.gives(acl, 'READ')) return true;
     await pacesOf(this.cluster).reads.wait(1);
     try {
-      await persistently(this.cluster, this.cancelled, (client) => client.getData(path));
+      await withReconnectRetry(this.cluster, this.cancelled, (client) => client.getData(path));
     } catch (error) {
       if (isKeeperError(error, 'NOAUTH')) return false;
       if (!isKeeperError(error, 'NONODE')) throw error;
@@ -76,7 +76,8 @@ export class PlannedAcls {
   private async read(path: string): Promise<readonly Acl[] | null> {
     await pacesOf(this.cluster).reads.wait(1);
     try {
-      return (await persistently(this.cluster, this.cancelled, (client) => client.getACL(path))).value.acl;
+      return (await withReconnectRetry(this.cluster, this.cancelled, (client) => client.getACL(path))).value
+        .acl;
     } catch (error) {
       if (isKeeperError(error, 'NOAUTH') || isKeeperError(error, 'NONODE')) return null;
       throw error;

@@ -3,7 +3,7 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 import { processSingleton } from '@/lib/config/host';
 
 /** Describes the current request for the audit log. The route wrapper fills it in. */
-export interface Asked {
+export interface AuditContext {
   act: string;
   cluster: string | null;
   paths: readonly string[];
@@ -11,22 +11,27 @@ export interface Asked {
   isNoted: boolean;
 }
 
-const storage = () => processSingleton('asked', () => new AsyncLocalStorage<Asked>());
+const storage = () => processSingleton('asked', () => new AsyncLocalStorage<AuditContext>());
 
-export const newAsked = (): Asked => ({ act: 'request', cluster: null, paths: [], isNoted: false });
+export const newAuditContext = (): AuditContext => ({
+  act: 'request',
+  cluster: null,
+  paths: [],
+  isNoted: false,
+});
 
-export function asAsked<T>(asked: Asked, work: () => T): T {
-  return storage().run(asked, work);
+export function withAuditContext<T>(context: AuditContext, work: () => T): T {
+  return storage().run(context, work);
 }
 
 /** Outside a request, returns a throwaway object. */
-export function currentAsked(): Asked {
-  return storage().getStore() ?? newAsked();
+export function currentAuditContext(): AuditContext {
+  return storage().getStore() ?? newAuditContext();
 }
 
 /** Sets the affected znodes of a request whose query and body do not name them. */
-export function concernsPaths(paths: readonly string[]): void {
-  currentAsked().paths = paths;
+export function setAuditPaths(paths: readonly string[]): void {
+  currentAuditContext().paths = paths;
 }
 
 /** Returns the znodes in the `path` and `paths` fields of a query or body. */

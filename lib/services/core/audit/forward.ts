@@ -15,8 +15,8 @@ import { syslogTo, type Send } from './syslog';
  */
 
 /** Polling is needed because the command line adds lines without notifying the console. */
-const lookEveryMs = 5_000;
-const linesTogether = 200;
+const pollEveryMs = 5_000;
+const batchLines = 200;
 
 const writeSome = promisify(write);
 const pipeFullMs = 100;
@@ -35,7 +35,7 @@ const toStdout: Send = async (line) => {
 };
 
 export class Forwarder {
-  private isAtWork = false;
+  private isRunning = false;
   private isDown = false;
 
   constructor(
@@ -49,8 +49,8 @@ export class Forwarder {
 
   /** Sends the lines that the target does not have yet. The next call retries after a failure. */
   async run(): Promise<void> {
-    if (this.isAtWork) return;
-    this.isAtWork = true;
+    if (this.isRunning) return;
+    this.isRunning = true;
     try {
       while (await this.next());
     } catch (error) {
@@ -61,14 +61,14 @@ export class Forwarder {
         );
       this.isDown = true;
     } finally {
-      this.isAtWork = false;
+      this.isRunning = false;
     }
   }
 
   private async next(): Promise<boolean> {
     const [dropped, last] = this.audit.range();
     const after = Math.max(this.audit.sent(this.name), dropped);
-    const upTo = Math.min(after + linesTogether, last);
+    const upTo = Math.min(after + batchLines, last);
     if (upTo <= after) return false;
     let sent = after;
     try {
@@ -104,7 +104,7 @@ export function startForwarding(): void {
   const { settings, onStop } = consoleHost();
   if (settings.audit.targets.length === 0) return;
   forwardLines();
-  onStop.push(every('auditForwarding', lookEveryMs, forwardLines).stop);
+  onStop.push(every('auditForwarding', pollEveryMs, forwardLines).stop);
 }
 
 /** Called after each new line. */

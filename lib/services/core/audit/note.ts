@@ -2,16 +2,16 @@ import 'server-only';
 import type { AuditEntry, AuditResult } from '@/lib/access/accounts/audit';
 import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
-import { nearest } from '@/lib/data/subtree/roots';
+import { commonAncestorOf } from '@/lib/data/subtree/roots';
 import { accounts } from '../access/accounts';
 import { currentActor, type Actor, type Author } from '../access/actor';
 import { nameOf } from '../access/person';
-import { currentAsked } from './asked';
+import { currentAuditContext } from './asked';
 import { forwardLines } from './forward';
 
 /** Adds lines to the audit log. The caller, address and reason come from the request. */
 
-export interface Noted {
+export interface AuditEvent {
   /** One searchable word: `login`, `reveal`, `download`, or the kind of a change. */
   readonly act: string;
   readonly result?: AuditResult;
@@ -25,7 +25,7 @@ export interface Noted {
 }
 
 /** Returns the actor's name as written in roles, such as `user:ann`. */
-export function whoIs({ person, name, address }: Actor): string | null {
+export function auditNameOf({ person, name, address }: Actor): string | null {
   if (person !== null && person !== 'console') return nameOf(person);
   if (name !== null) return `user:${name}`;
   return person === 'console' && address === null ? 'console' : null;
@@ -39,7 +39,7 @@ function tokenOf({ person }: Actor): { readonly token?: string } {
 }
 
 /** A failure is logged and does not fail the request. */
-export function writeLine(entry: AuditEntry): void {
+export function writeAuditLine(entry: AuditEntry): void {
   try {
     accounts().audit.note(entry);
     forwardLines();
@@ -51,20 +51,20 @@ export function writeLine(entry: AuditEntry): void {
   }
 }
 
-export function noteAct(noted: Noted, actor: Actor = currentActor()): void {
-  const { act, result = 'done', cluster = null, paths = [], details = {}, by = actor } = noted;
-  currentAsked().isNoted = true;
+export function recordAuditEvent(auditEvent: AuditEvent, actor: Actor = currentActor()): void {
+  const { act, result = 'done', cluster = null, paths = [], details = {}, by = actor } = auditEvent;
+  currentAuditContext().isNoted = true;
   const isActor = by.name === actor.name && by.address === actor.address;
   const facts = { ...(isActor && tokenOf(actor)), ...details };
-  writeLine({
+  writeAuditLine({
     at: clock.now(),
     // The history stores only a name, which may be a user's or a token's.
-    who: isActor ? whoIs(actor) : by.name,
+    who: isActor ? auditNameOf(actor) : by.name,
     from: by.address,
     act,
     cluster,
     result,
-    path: paths.length === 0 ? null : nearest(paths),
+    path: paths.length === 0 ? null : commonAncestorOf(paths),
     reason: by.reason,
     details: Object.keys(facts).length === 0 ? null : facts,
   });

@@ -4,38 +4,43 @@ import type { AuditQuery } from '@/lib/api/audit';
 import { ApiError } from '@/lib/api/errors';
 import { consoleHost } from '@/lib/config/host';
 import { accounts } from '../access/accounts';
-import { currentReach } from '../access/decide';
+import { currentPermissions } from '../access/decide';
 
 /** Reads the audit log, filtered to the clusters and znodes on which the caller has the `audit` permission. */
 
 /** The number of lines scanned before yielding to the event loop. */
 const windowLines = 5_000;
 
-export type Sees = (line: AuditLine) => boolean;
+export type AuditLinePredicate = (line: AuditLine) => boolean;
 
 /** Returns a predicate for the lines that the caller may see. */
-export function auditSight(): Sees {
-  const reaches = new Map(consoleHost().settings.clusters.map(({ id }) => [id, currentReach(id)]));
-  const all = [...reaches.values()];
-  if (!all.some((reach) => reach.has('audit')))
+export function auditVisibility(): AuditLinePredicate {
+  const permissionsByCluster = new Map(
+    consoleHost().settings.clusters.map(({ id }) => [id, currentPermissions(id)]),
+  );
+  const all = [...permissionsByCluster.values()];
+  if (!all.some((permissions) => permissions.has('audit')))
     throw new ApiError('FORBIDDEN', `You don't have the "audit" permission.`, { right: 'audit' });
-  const seesAll = all.every((reach) => reach.hasAll('audit'));
+  const seesAll = all.every((permissions) => permissions.hasAll('audit'));
   return ({ cluster, path, details }) => {
-    const reach = cluster === null ? undefined : reaches.get(cluster);
-    if (seesAll || reach === undefined) return seesAll;
+    const permissions = cluster === null ? undefined : permissionsByCluster.get(cluster);
+    if (seesAll || permissions === undefined) return seesAll;
     // A check that compares with another subtree names that one too.
     const { otherCluster, otherPath } = details ?? {};
-    if (typeof otherCluster === 'string' && !reaches.get(otherCluster)?.below('audit', String(otherPath)))
+    if (
+      typeof otherCluster === 'string' &&
+      !permissionsByCluster.get(otherCluster)?.below('audit', String(otherPath))
+    )
       return false;
-    if (path === null) return reach.hasAll('audit');
+    if (path === null) return permissions.hasAll('audit');
     // A job's count of changed znodes reveals something about the whole subtree.
-    return details?.items === undefined ? reach.at('audit', path) : reach.below('audit', path);
+    return details?.items === undefined ? permissions.at('audit', path) : permissions.below('audit', path);
   };
 }
 
 const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
-function placeOf(id: string | undefined): number | null {
+function sequenceOf(id: string | undefined): number | null {
   if (id === undefined) return null;
   const place = accounts().audit.find(id);
   if (place === null)
@@ -47,16 +52,16 @@ function placeOf(id: string | undefined): number | null {
 }
 
 /** Yields the oldest line first. An unknown line id throws immediately, before a download begins. */
-export function auditLines(query: AuditQuery, sees: Sees): AsyncGenerator<AuditLine> {
-  for (const id of [query.after, query.before]) placeOf(id);
+export function auditLines(query: AuditQuery, sees: AuditLinePredicate): AsyncGenerator<AuditLine> {
+  for (const id of [query.after, query.before]) sequenceOf(id);
   return linesOf(query, sees);
 }
 
-async function* linesOf(query: AuditQuery, sees: Sees): AsyncGenerator<AuditLine> {
+async function* linesOf(query: AuditQuery, sees: AuditLinePredicate): AsyncGenerator<AuditLine> {
   const { audit } = accounts();
   const [dropped, last] = audit.range();
-  const start = Math.max(placeOf(query.after) ?? 0, dropped);
-  const end = Math.min((placeOf(query.before) ?? last + 1) - 1, last);
+  const start = Math.max(sequenceOf(query.after) ?? 0, dropped);
+  const end = Math.min((sequenceOf(query.before) ?? last + 1) - 1, last);
   const most = query.limit === 'all' ? Infinity : query.limit;
   const window = (after: number, upTo: number) => audit.between(after, upTo, query).filter(sees);
   if (query.after === undefined && most !== Infinity) {

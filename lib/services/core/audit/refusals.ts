@@ -1,40 +1,40 @@
 import 'server-only';
 import { consoleHost, dropSingleton, processSingleton } from '@/lib/config/host';
 import type { Actor } from '../access/actor';
-import { noteAct, whoIs, type Noted } from './note';
+import { recordAuditEvent, auditNameOf, type AuditEvent } from './note';
 
 /**
  * Logs denied requests without letting retries or probing flood the audit log. The first denial is logged immediately.
  * Identical ones within this window share one further line with their count.
  */
 
-const togetherMs = 5 * 60_000;
+const windowMs = 5 * 60_000;
 /** The number of distinct denials per user or address that get their own lines in one window. */
 const ownLinesMax = 50;
 /** The number of users and addresses that are tracked separately. */
 const sourcesMax = 1_000;
 
 interface Repeated {
-  readonly noted: Noted;
+  readonly noted: AuditEvent;
   readonly actor: Actor;
   times: number;
 }
 
-export class Refusals {
+export class DeniedRequestLog {
   private readonly repeated = new Map<string, Repeated>();
   private readonly sources = new Map<string, number>();
   private timer: NodeJS.Timeout | null = null;
 
-  constructor(private readonly note: (noted: Noted, actor: Actor) => void) {}
+  constructor(private readonly note: (noted: AuditEvent, actor: Actor) => void) {}
 
-  add(refused: Noted, actor: Actor): void {
-    const source = `${whoIs(actor)} ${actor.address}`;
+  add(refused: AuditEvent, actor: Actor): void {
+    const source = `${auditNameOf(actor)} ${actor.address}`;
     const isKnown = this.sources.has(source) || this.sources.size < sourcesMax;
     const lines = isKnown ? (this.sources.get(source) ?? 0) : ownLinesMax;
     const own = JSON.stringify([source, refused.act, refused.cluster, refused.paths]);
     const key = this.repeated.has(own) || lines < ownLinesMax ? own : isKnown ? source : '';
     const earlier = this.repeated.get(key);
-    this.timer ??= setTimeout(() => this.flush(), togetherMs).unref();
+    this.timer ??= setTimeout(() => this.flush(), windowMs).unref();
     if (earlier !== undefined) {
       earlier.times += 1;
       return;
@@ -46,7 +46,7 @@ export class Refusals {
       return;
     }
     // Above the first limit, the details are dropped. Above the second, the caller is dropped too.
-    const noted: Noted = { act: 'request', result: 'refused' };
+    const noted: AuditEvent = { act: 'request', result: 'refused' };
     const nobody: Actor = { address: null, name: null, reason: null, person: null };
     this.repeated.set(key, { noted, actor: isKnown ? actor : nobody, times: 1 });
   }
@@ -62,9 +62,9 @@ export class Refusals {
   }
 }
 
-export function refusals(): Refusals {
+export function deniedRequestLog(): DeniedRequestLog {
   return processSingleton('auditRefusals', () => {
-    const kept = new Refusals(noteAct);
+    const kept = new DeniedRequestLog(recordAuditEvent);
     // Must run before the accounts database closes.
     consoleHost().onStop.unshift(() => {
       dropSingleton('auditRefusals');

@@ -2,17 +2,17 @@ import 'server-only';
 import { isApiError } from '@/lib/api/errors';
 import { consoleHost } from '@/lib/config/host';
 import type { Actor } from '../access/actor';
-import type { Act } from '../access/decide';
-import type { Asked } from './asked';
-import { noteAct } from './note';
-import { refusals } from './refusals';
+import type { ClusterAction } from '../access/decide';
+import type { AuditContext } from './asked';
+import { recordAuditEvent } from './note';
+import { deniedRequestLog } from './refusals';
 
 /** Audits requests. The route wrapper calls these functions, so every new route is audited automatically. */
 
 const codeOf = (error: unknown): string => (isApiError(error) ? error.code : 'INTERNAL');
 
 /** Logs a request that was denied for lack of a permission or a login. */
-export function noteRefusal({ act, cluster, paths }: Asked, error: unknown, actor: Actor): void {
+export function noteRefusal({ act, cluster, paths }: AuditContext, error: unknown, actor: Actor): void {
   const isHidden =
     isApiError(error, 'UNKNOWN_CLUSTER') && consoleHost().settings.clusters.some(({ id }) => id === cluster);
   if (!isHidden && !isApiError(error, 'FORBIDDEN') && !isApiError(error, 'LOGIN_REQUIRED')) return;
@@ -20,7 +20,7 @@ export function noteRefusal({ act, cluster, paths }: Asked, error: unknown, acto
   const { code, message } = error;
   // The other messages name znodes, which belong only in the line's path.
   const details = { code, ...(code === 'LOGIN_REQUIRED' && { message }) };
-  refusals().add({ act, cluster, paths, result: 'refused', details }, actor);
+  deniedRequestLog().add({ act, cluster, paths, result: 'refused', details }, actor);
 }
 
 /** Returns a route such as `POST backups`, without ids, which mean nothing to a reader. */
@@ -28,16 +28,16 @@ const routeOf = ({ method, url }: Request): string =>
   `${method} ${/\/api\/clusters\/[^/]+\/([a-z-]+)/.exec(new URL(url).pathname)?.[1] ?? ''}`;
 
 /** The history logs cluster changes in more detail. This logs all other changes, such as settings. */
-export function noteEnd(asked: Asked, act: Act, request: Request, error: unknown): void {
-  if (asked.isNoted || act === 'read' || act === 'prepare') return;
+export function noteEnd(context: AuditContext, act: ClusterAction, request: Request, error: unknown): void {
+  if (context.isNoted || act === 'read' || act === 'prepare') return;
   if (isApiError(error, 'FORBIDDEN') || isApiError(error, 'BAD_REQUEST')) return;
-  const { cluster, paths } = asked;
+  const { cluster, paths } = context;
   const details = { request: routeOf(request), ...(error !== null && { code: codeOf(error) }) };
   const result = error === null ? 'done' : 'failed';
-  noteAct({ act: act === 'arrange' ? 'settings' : asked.act, result, cluster, paths, details });
+  recordAuditEvent({ act: act === 'arrange' ? 'settings' : context.act, result, cluster, paths, details });
 }
 
-export function noteDownload({ cluster, paths }: Asked, { headers }: Response): void {
+export function noteDownload({ cluster, paths }: AuditContext, { headers }: Response): void {
   const [, file] = /^attachment; filename="(.*)"$/.exec(headers.get('content-disposition') ?? '') ?? [];
-  if (file !== undefined) noteAct({ act: 'download', cluster, paths, details: { file } });
+  if (file !== undefined) recordAuditEvent({ act: 'download', cluster, paths, details: { file } });
 }

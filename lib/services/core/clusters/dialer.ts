@@ -28,7 +28,7 @@ function tlsOf({ tls }: ClusterSettings): ConnectionTls | null {
 }
 
 export const clusterDialer = perCluster('dialers', (cluster: ClusterSettings): Dialer =>
-  dialerOver(hasTunnel(cluster) ? clusterTunnels(cluster).way : directly(), {
+  dialerOver(hasTunnel(cluster) ? clusterTunnels(cluster).transport : directly(), {
     tls: tlsOf(cluster),
     onOpen: noteCertificate,
   }),

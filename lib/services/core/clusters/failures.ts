@@ -30,7 +30,7 @@ const answers: Partial<Record<ErrorName, readonly [ApiErrorCode, (path: string) 
   MARSHALLINGERROR: ['BAD_REQUEST', () => 'The member could not read the request.'],
 };
 
-function fromAnswer(error: KeeperError, path: string): ApiError | null {
+function fromKeeperError(error: KeeperError, path: string): ApiError | null {
   const known = answers[error.code];
   if (known === undefined) return null;
   const about = error.context.path ?? path;
@@ -49,7 +49,7 @@ const faultCodes: Record<ConnectionFault['kind'], ApiErrorCode> = {
   busy: 'TOO_MANY',
 };
 
-function fromFault(fault: ConnectionFault, session: ClusterSession, path: string): ApiError {
+function fromConnectionError(fault: ConnectionFault, session: ClusterSession, path: string): ApiError {
   if (isTooLongList(fault)) {
     const { path: parent, numChildren, limit } = fault;
     const details = { path: parent, numChildren, limit };
@@ -74,13 +74,17 @@ function fromFault(fault: ConnectionFault, session: ClusterSession, path: string
 /** Converts a failure to an `ApiError`. An unexpected error is returned unchanged and becomes INTERNAL. */
 export function asApiError(error: unknown, session: ClusterSession, path: string): unknown {
   if (isApiError(error)) return error;
-  if (isConnectionFault(error)) return fromFault(error, session, path);
-  if (isKeeperError(error)) return fromAnswer(error, path) ?? error;
+  if (isConnectionFault(error)) return fromConnectionError(error, session, path);
+  if (isKeeperError(error)) return fromKeeperError(error, path) ?? error;
   return error;
 }
 
 /** Runs work against a cluster and turns its failures into ApiErrors about `path`. */
-export async function guarded<T>(session: ClusterSession, path: string, work: () => Promise<T>): Promise<T> {
+export async function withApiErrors<T>(
+  session: ClusterSession,
+  path: string,
+  work: () => Promise<T>,
+): Promise<T> {
   try {
     return await work();
   } catch (error) {

@@ -31,7 +31,7 @@ export class Landmarks {
   ) {}
 
   /** True if several landmarks exist and none is the original. Picks new landmarks if no original remains. */
-  async areOthers(client: ZooKeeperClient): Promise<boolean> {
+  async wereReplaced(client: ZooKeeperClient): Promise<boolean> {
     const known = this.db
       .prepare('SELECT path, made FROM landmarks WHERE cluster = ?')
       .all(this.cluster) as Landmark[];

@@ -8,7 +8,7 @@ import { knownRequestLimit } from './request-limit';
 /** Tracks znodes that are near a limit. It sends no requests, but inspects every Stat that the session receives. */
 
 const nearShare = 0.9;
-const keptMax = 100;
+const trackedMax = 100;
 
 export interface NearLimit {
   readonly path: string;
@@ -47,7 +47,7 @@ export class LargeZnodes {
     const before = this.near.get(key);
     if (!isNear) {
       if (before !== undefined) this.forget(path, kind);
-    } else if (before !== undefined || this.near.size < keptMax)
+    } else if (before !== undefined || this.near.size < trackedMax)
       this.near.set(key, { path, kind, value, limit, since: before?.since ?? now });
   }
 

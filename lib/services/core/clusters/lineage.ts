@@ -1,5 +1,5 @@
 import 'server-only';
-import type { SetBack } from '@/lib/api/overview';
+import type { ZxidRegression } from '@/lib/api/overview';
 import { ApiError } from '@/lib/api/errors';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { clock } from '@/lib/config/clock';
@@ -27,26 +27,26 @@ interface Row {
 
 export class Lineage {
   private newest = 0n;
-  private kept = 0n;
-  private last: SetBack | null = null;
+  private stored = 0n;
+  private last: ZxidRegression | null = null;
   private checking: Promise<void> = Promise.resolve();
   private readonly landmarks: Landmarks;
 
   constructor(
     private readonly db: Db,
     private readonly cluster: string,
-    private readonly onSetBack: (setBack: SetBack) => void,
+    private readonly onSetBack: (setBack: ZxidRegression) => void,
   ) {
     this.landmarks = new Landmarks(db, cluster);
     const row = db.prepare('SELECT * FROM lineages WHERE cluster = ?').get(cluster) as Row | undefined;
     if (row === undefined) return;
-    this.newest = this.kept = parseZxid(row.newest) ?? 0n;
+    this.newest = this.stored = parseZxid(row.newest) ?? 0n;
     const { setBackAt: at, setBackFrom: from, setBackTo: to } = row;
     if (at !== null && from !== null && to !== null) this.last = { at, from, to };
   }
 
   /** The last detected rollback or replacement, or null. */
-  get setBack(): SetBack | null {
+  get setBack(): ZxidRegression | null {
     return this.last;
   }
 
@@ -57,7 +57,7 @@ export class Lineage {
 
   /** Stores the newest zxid for the console's next start. */
   keep(): void {
-    if (this.kept !== this.newest) this.write();
+    if (this.stored !== this.newest) this.write();
   }
 
   /** Checks the leader's zxid and the landmarks. Called for each new session. */
@@ -67,7 +67,7 @@ export class Lineage {
       .then(() => client.exists('/'))
       .then(async ({ zxid }) => {
         const isBehind = this.judge(zxid, clock.now());
-        const areOthers = await this.landmarks.areOthers(client);
+        const areOthers = await this.landmarks.wereReplaced(client);
         if (areOthers && !isBehind) this.replaced(zxid, clock.now());
       })
       // The session was lost again. The next session repeats the check.
@@ -76,23 +76,23 @@ export class Lineage {
   }
 
   /** Whether the cluster was replaced or rolled back after `at`. Waits for a running check. */
-  async isOtherSince(at: number): Promise<boolean> {
+  async wasReplacedSince(at: number): Promise<boolean> {
     await this.checking;
-    return this.otherThanAt(at) !== null;
+    return this.setBackAfter(at) !== null;
   }
 
   /** Like `wasReplacedSince`, but does not wait. */
-  isOtherThan(at: number): boolean {
-    return this.otherThanAt(at) !== null;
+  isKnownReplacedSince(at: number): boolean {
+    return this.setBackAfter(at) !== null;
   }
 
-  private otherThanAt(at: number): SetBack | null {
+  private setBackAfter(at: number): ZxidRegression | null {
     return this.last !== null && at < this.last.at ? this.last : null;
   }
 
   /** Throws CLUSTER_REPLACED if the cluster is known to have been replaced since `what` was created at `at`. */
   requireSame(at: number, what: string): void {
-    const other = this.otherThanAt(at);
+    const other = this.setBackAfter(at);
     if (other === null) return;
     throw new ApiError(
       'CLUSTER_REPLACED',
@@ -127,7 +127,7 @@ export class Lineage {
 
   /** If the write fails (a full disk), the state remains in memory until the console stops. */
   private write(): void {
-    this.kept = this.newest;
+    this.stored = this.newest;
     const { at = null, from = null, to = null } = this.last ?? {};
     try {
       this.db

@@ -39,7 +39,7 @@ export class LongLists {
   private readonly lengths = new LRUCache<string, number>({ max: lengthsMax, ttl: refusedMs });
   private readonly refused = new LRUCache<string, TooLongList>({ max: refusedMax, ttl: refusedMs });
   /** Pending reads of long lists, in the order in which the member answers them. */
-  private readonly underWay = new Map<string, Promise<unknown>>();
+  private readonly pending = new Map<string, Promise<unknown>>();
 
   note(path: string, numChildren: number): void {
     this.lengths.set(path, numChildren);
@@ -55,15 +55,15 @@ export class LongLists {
     if (length < suspectChildren) return ask();
     if (length > childrenMax) throw new TooLongList(path, length, 'is too long to be read');
     // Share a pending read's failure, but not its result, which may be stale for this caller.
-    if (this.underWay.has(path)) await this.underWay.get(path);
+    if (this.pending.has(path)) await this.pending.get(path);
     const refused = this.refused.get(path);
     if (refused !== undefined && length >= refused.numChildren * shorterShare) throw refused;
     const asked = this.asked(path, length, ask);
-    this.underWay.set(path, asked);
+    this.pending.set(path, asked);
     try {
       return await asked;
     } finally {
-      if (this.underWay.get(path) === asked) this.underWay.delete(path);
+      if (this.pending.get(path) === asked) this.pending.delete(path);
     }
   }
 
@@ -73,9 +73,9 @@ export class LongLists {
     } catch (error) {
       if (isConnectionFault(error, 'tooLarge')) throw this.refuse(path, length, `has ${error.size} bytes`);
       // Members answer in order, so only the first pending list can be the cause.
-      const [first] = this.underWay.keys();
+      const [first] = this.pending.keys();
       if (!isConnectionFault(error, 'lost') || first !== path) throw error;
-      this.underWay.clear();
+      this.pending.clear();
       throw this.refuse(
         path,
         length,

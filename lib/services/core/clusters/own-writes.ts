@@ -7,9 +7,9 @@ import type { ZnodeEventKind } from '@/lib/api/live';
  */
 
 /** Far more than a job writes before its first notifications are delivered. */
-const keptMax = 20_000;
+const trackedMax = 20_000;
 
-export interface Reported {
+export interface NotifiedChange {
   readonly kind: ZnodeEventKind;
   readonly path: string;
   /** One zxid per notification in this event; null if the member sent none. */
@@ -17,8 +17,8 @@ export interface Reported {
 }
 
 export class OwnWrites {
-  private readonly zxids = new LRUCache<bigint, true>({ max: keptMax });
-  private readonly deleted = new LRUCache<string, true>({ max: keptMax });
+  private readonly zxids = new LRUCache<bigint, true>({ max: trackedMax });
+  private readonly deleted = new LRUCache<string, true>({ max: trackedMax });
   private readonly awaited = new Set<Promise<unknown>>();
 
   /** Records the write's zxid when the reply arrives. */
@@ -46,7 +46,7 @@ export class OwnWrites {
   }
 
   /** Whether the console made all of these changes. Ambiguous changes are attributed to other clients. */
-  made({ kind, path, zxids }: Reported): boolean {
+  made({ kind, path, zxids }: NotifiedChange): boolean {
     if (kind === 'deleted') {
       const isNoted = this.deleted.delete(path);
       if (zxids.length === 1 && zxids[0] === null) return isNoted;

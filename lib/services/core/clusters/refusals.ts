@@ -5,7 +5,7 @@ import { isBelow } from '@/lib/data/subtree/roots';
 
 /** Tracks znodes that members did not let the console read, as users or background reads encounter them. */
 
-export interface Refusal {
+export interface DeniedRead {
   readonly path: string;
   readonly since: number;
   /** The time of the last denial, not counting rechecks. */
@@ -15,8 +15,8 @@ export interface Refusal {
 const keptMax = 50;
 const keptMs = 3_600_000;
 
-export class Refusals {
-  private readonly kept = new Map<string, Refusal>();
+export class DeniedReads {
+  private readonly kept = new Map<string, DeniedRead>();
   /** The paths that are being rechecked. Their denials are not recorded. */
   private readonly checked = new Set<string>();
 
@@ -33,7 +33,7 @@ export class Refusals {
     this.kept.delete(path);
   }
 
-  list(now: number): Refusal[] {
+  list(now: number): DeniedRead[] {
     for (const { path, at } of this.kept.values()) if (now - at > keptMs) this.kept.delete(path);
     return [...this.kept.values()];
   }
@@ -49,4 +49,4 @@ export class Refusals {
   }
 }
 
-export const refusals = perCluster<string, Refusals>('refusals', () => new Refusals());
+export const deniedReads = perCluster<string, DeniedReads>('refusals', () => new DeniedReads());

@@ -11,7 +11,7 @@ export interface RequestLimit {
 }
 
 /** Members accept requests up to this size with any setting, so the limit is not looked up for them. */
-export const alwaysTakenBytes = 16_384;
+export const alwaysAcceptedBytes = 16_384;
 
 const byDefault: RequestLimit = {
   bytes: jutemaxbufferDefault,
@@ -28,7 +28,7 @@ interface Limits {
 
 const limits = () => processSingleton('requestLimits', (): Limits => ({ ask: null, known: new Map() }));
 
-export function learnLimitsBy(ask: AskMembers): void {
+export function setRequestLimitSource(ask: AskMembers): void {
   limits().ask = ask;
 }
 

@@ -1,13 +1,13 @@
 import 'server-only';
 import pMap from 'p-map';
-import type { Sight } from '@/lib/access/sight';
+import type { Visibility } from '@/lib/access/sight';
 import type { StatView } from '@/lib/api/common';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { isConnectionFault } from '@/lib/client/faults';
 import type { Stat } from '@/lib/protocol/data';
 import { joinPath } from '@/lib/protocol/path';
 import { partStat } from '@/lib/data/subtree/part-stat';
-import { currentSight } from '../access/sight';
+import { currentVisibility } from '../access/sight';
 import { shownStat } from './shown-stat';
 import { statView } from './views';
 
@@ -21,10 +21,10 @@ const concurrency = 16;
  */
 export async function namedChildren(
   client: ZooKeeperClient,
-  sight: Sight,
+  visibility: Visibility,
   path: string,
 ): Promise<string[] | null> {
-  const names = sight.children(path);
+  const names = visibility.children(path);
   if (names === null) return null;
   const stats = await pMap([...names], (name) => shownStat(client, joinPath(path, name)), { concurrency });
   return [...names].filter((_, index) => stats[index] !== null);
@@ -34,15 +34,15 @@ export async function namedChildren(
  * Returns the Stat with only the caller's visible children counted. A write still gets its Stat if the connection is
  * lost before they are counted.
  */
-export async function seenStat(
+export async function visibleStat(
   cluster: string,
   client: ZooKeeperClient,
   path: string,
   stat: Stat,
 ): Promise<StatView> {
-  const sight = currentSight(cluster);
-  if (sight.seesBelow(path)) return statView(stat);
-  const children = await namedChildren(client, sight, path).catch((error: unknown) => {
+  const visibility = currentVisibility(cluster);
+  if (visibility.seesBelow(path)) return statView(stat);
+  const children = await namedChildren(client, visibility, path).catch((error: unknown) => {
     if (isConnectionFault(error)) return [];
     throw error;
   });

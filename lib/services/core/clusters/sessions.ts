@@ -11,14 +11,14 @@ import { formatSessionId } from '@/lib/protocol/session-id';
 import { formatZxid } from '@/lib/protocol/zxid';
 import { KerberosClient } from '@/lib/sasl/kerberos-client';
 import { countRequest } from '../meter/meter';
-import { noteOwnSession, noteUntoldWrite } from '../databases/own-sessions';
+import { noteOwnSession, noteUnjournaledWrite } from '../databases/own-sessions';
 import { clusterDialer } from './dialer';
 import { largeZnodes } from './large-znodes';
 import { lineageOf } from './lineage';
 import { LongLists } from './long-lists';
 import { memberVersion } from './member-versions';
 import { OwnWrites } from './own-writes';
-import { refusals } from './refusals';
+import { deniedReads } from './refusals';
 import { requestLimit } from './request-limit';
 import { WritingClient } from './writing-client';
 
@@ -32,7 +32,7 @@ const idleMs = 600_000;
 const sweepEveryMs = 30_000;
 
 /** Named hooks that run when a session attaches to a member with a quorum, after the lineage check. */
-export const whenAttached = () =>
+export const sessionAttachHooks = () =>
   processSingleton(
     'whenAttached',
     () => new Map<string, (cluster: string, client: ZooKeeperClient) => Promise<void>>(),
@@ -48,7 +48,7 @@ export class ClusterSession {
   private readonly listeners = new Set<(view: SessionView) => void>();
   private readonly openListeners = new Set<(client: ZooKeeperClient) => void>();
   private readonly sweep = setInterval(() => {
-    this.keepLineage();
+    this.saveLineage();
     this.closeIfIdle(clock.now());
   }, sweepEveryMs).unref();
 
@@ -68,13 +68,13 @@ export class ClusterSession {
 
   /** Opens and closes another session, which creates two transactions that change no znode. Never rejects. */
   async causeTransactions(): Promise<void> {
-    const client = new ZooKeeperClient(this.connecting());
+    const client = new ZooKeeperClient(this.clientOptions());
     client.connect();
     await client.sync('/').catch(() => undefined);
     await client.close();
   }
 
-  private connecting(): ClientOptions {
+  private clientOptions(): ClientOptions {
     const { settings } = this;
     return {
       connection: { members: settings.members, chroot: settings.chroot },
@@ -97,12 +97,12 @@ export class ClusterSession {
 
   private open(): ZooKeeperClient {
     const { settings } = this;
-    const onUntold = (zxid: bigint): void => noteUntoldWrite(settings.id, zxid);
-    const client = new WritingClient(this.writes, this.lists, () => requestLimit(settings), onUntold, {
-      ...this.connecting(),
+    const onUnjournaled = (zxid: bigint): void => noteUnjournaledWrite(settings.id, zxid);
+    const client = new WritingClient(this.writes, this.lists, () => requestLimit(settings), onUnjournaled, {
+      ...this.clientOptions(),
       readOnly: true,
       onStat: (path, stat, listBytes) => largeZnodes(settings.id).note(path, stat, listBytes),
-      onRefused: (path) => refusals(settings.id).note(path),
+      onRefused: (path) => deniedReads(settings.id).note(path),
     });
     this.client = client;
     client.onStatus((status) => this.onStatus(status));
@@ -113,7 +113,7 @@ export class ClusterSession {
       const checked = newSession ? lineageOf(settings.id).check(client) : Promise.resolve();
       // If the connection is lost again, the next one retries.
       checked
-        .then(() => Promise.all([...whenAttached().values()].map((work) => work(settings.id, client))))
+        .then(() => Promise.all([...sessionAttachHooks().values()].map((work) => work(settings.id, client))))
         .catch(() => undefined);
     });
     for (const listener of this.openListeners) listener(client);
@@ -202,7 +202,7 @@ export class ClusterSession {
     };
   }
 
-  private keepLineage(): void {
+  private saveLineage(): void {
     if (this.client !== null) lineageOf(this.settings.id).saw(this.client.lastZxid);
     lineageOf(this.settings.id).keep();
   }
@@ -225,7 +225,7 @@ export class ClusterSession {
     clearInterval(this.sweep);
     this.close();
     this.kerberos?.close();
-    this.keepLineage();
+    this.saveLineage();
   }
 }
 

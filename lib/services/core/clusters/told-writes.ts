@@ -7,16 +7,16 @@ import { processSingleton } from '@/lib/config/host';
  * already records. A recorder sees the same writes, and lists must show each only once.
  */
 
-export interface ToldWrite {
+export interface JournaledWrite {
   session: bigint | null;
   zxid: bigint | null;
 }
 
-const storage = () => processSingleton('toldWrites', () => new AsyncLocalStorage<ToldWrite>());
+const storage = () => processSingleton('toldWrites', () => new AsyncLocalStorage<JournaledWrite>());
 
-export function asTold<T>(write: ToldWrite, work: () => T): T {
+export function asJournaled<T>(write: JournaledWrite, work: () => T): T {
   return storage().run(write, work);
 }
 
 /** Returns null outside `asJournaled`. */
-export const currentTold = (): ToldWrite | null => storage().getStore() ?? null;
+export const currentJournaledWrite = (): JournaledWrite | null => storage().getStore() ?? null;

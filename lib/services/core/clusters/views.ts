@@ -3,7 +3,7 @@ import type { Provenance, StatView } from '@/lib/api/common';
 import { ApiError } from '@/lib/api/errors';
 import type { Answered } from '@/lib/client/session-client';
 import type { Stat } from '@/lib/protocol/data';
-import { pathFault } from '@/lib/protocol/path';
+import { pathError } from '@/lib/protocol/path';
 import { formatSessionId } from '@/lib/protocol/session-id';
 import { formatZxid } from '@/lib/protocol/zxid';
 
@@ -34,6 +34,6 @@ export function dataView(data: Uint8Array | null): string | null {
 }
 
 export function requirePath(path: string): void {
-  const fault = pathFault(path);
+  const fault = pathError(path);
   if (fault !== null) throw new ApiError('BAD_PATH', `Not a path: ${fault}.`, { path });
 }

@@ -1,10 +1,10 @@
 import 'server-only';
-import type { Sight } from '@/lib/access/sight';
+import type { Visibility } from '@/lib/access/sight';
 import { ApiError } from '@/lib/api/errors';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { untilAnswered } from '@/lib/data/subtree/again';
-import { walkTree, type TreeReader, type Walked, type WalkWants } from '@/lib/data/subtree/walk';
+import { retryOnConnectionLoss } from '@/lib/data/subtree/again';
+import { walkTree, type TreeReader, type WalkedZnode, type TreeWalkOptions } from '@/lib/data/subtree/walk';
 import { clusterSession } from './sessions';
 import { pacesOf } from './paces';
 
@@ -13,33 +13,33 @@ import { pacesOf } from './paces';
 export interface WalkOptions {
   /** The walk fails if the tree has more znodes. */
   readonly nodesMax?: number;
-  readonly wants: Pick<WalkWants, 'acl' | 'data'>;
+  readonly wants: Pick<TreeWalkOptions, 'acl' | 'data'>;
   readonly cancelled: () => boolean;
   /** Called with the znodes of each batch, in order. */
-  readonly visit: (nodes: readonly Walked[]) => void | Promise<void>;
+  readonly visit: (nodes: readonly WalkedZnode[]) => void | Promise<void>;
   /** Returns true for a znode to skip together with its descendants. */
   readonly skip?: (path: string) => boolean;
   /** The user's visibility. Without it, everything is read. */
-  readonly sight?: Sight;
-  readonly isMasked?: WalkWants['isMasked'];
+  readonly sight?: Visibility;
+  readonly isMasked?: TreeWalkOptions['isMasked'];
 }
 
 /** Runs reads, and retries them if a lost connection comes back in time. */
-export function persistently<T>(
+export function withReconnectRetry<T>(
   cluster: ClusterSettings,
   cancelled: () => boolean,
   work: (client: ZooKeeperClient) => Promise<T>,
 ): Promise<T> {
   const session = clusterSession(cluster);
-  return untilAnswered(() => work(session.use()), cancelled);
+  return retryOnConnectionLoss(() => work(session.use()), cancelled);
 }
 
 /** Returns a reader that uses the cluster's shared rate limit and retries after a lost connection. */
 export function treeReader(cluster: ClusterSettings, cancelled: () => boolean): TreeReader {
-  return { run: (work) => persistently(cluster, cancelled, work), reads: pacesOf(cluster).reads };
+  return { run: (work) => withReconnectRetry(cluster, cancelled, work), reads: pacesOf(cluster).reads };
 }
 
-export function tooMany(path: string, limit: number): ApiError {
+export function tooManyZnodesError(path: string, limit: number): ApiError {
   return new ApiError(
     'TOO_MANY',
     `There are more than ${limit} znodes below ${path}; choose a smaller subtree.`,
@@ -60,12 +60,12 @@ export async function walk(
   let known = roots.length;
   const reader = treeReader(cluster, cancelled);
   const expect = (path: string, children: number): void => {
-    if (known + children > nodesMax) throw tooMany(path, nodesMax);
+    if (known + children > nodesMax) throw tooManyZnodesError(path, nodesMax);
   };
   for await (const nodes of walkTree(reader, roots, { ...wants, skip, sight, isMasked, expect })) {
     seen += nodes.length;
     for (const { stat } of nodes) known += stat?.numChildren ?? 0;
-    if (known > nodesMax) throw tooMany(roots[0] ?? '/', nodesMax);
+    if (known > nodesMax) throw tooManyZnodesError(roots[0] ?? '/', nodesMax);
     await visit(nodes);
     if (cancelled()) break;
   }

@@ -10,8 +10,8 @@ import { isKeeperError } from '@/lib/protocol/errors';
 import { ops } from '@/lib/protocol/ops';
 import type { LongLists } from './long-lists';
 import type { OwnWrites } from './own-writes';
-import { alwaysTakenBytes, type RequestLimit } from './request-limit';
-import { currentTold } from './told-writes';
+import { alwaysAcceptedBytes, type RequestLimit } from './request-limit';
+import { currentJournaledWrite } from './told-writes';
 
 /**
  * The client of the console's session. It tracks its writes, rejects requests that are too large for the members, and
@@ -22,7 +22,7 @@ export class WritingClient extends ZooKeeperClient {
     private readonly written: OwnWrites,
     private readonly lists: LongLists,
     private readonly limit: () => Promise<RequestLimit>,
-    private readonly onUntold: (zxid: bigint) => void,
+    private readonly onUnjournaled: (zxid: bigint) => void,
     options: ClientOptions,
   ) {
     super({
@@ -35,39 +35,39 @@ export class WritingClient extends ZooKeeperClient {
     });
   }
 
-  protected override request<T>(asked: RequestShape<T>): Promise<Answered<T>> {
-    if (asked.op.code === ops.getChildren2.code) return this.requestList(asked);
-    const isLarge = frameBytesOf(asked.body) > alwaysTakenBytes;
-    const answer = isLarge ? this.requestWithin(asked) : super.request(asked);
-    if (!asked.op.write) return answer;
+  protected override request<T>(requestShape: RequestShape<T>): Promise<Answered<T>> {
+    if (requestShape.op.code === ops.getChildren2.code) return this.requestList(requestShape);
+    const isLarge = frameBytesOf(requestShape.body) > alwaysAcceptedBytes;
+    const answer = isLarge ? this.requestWithin(requestShape) : super.request(requestShape);
+    if (!requestShape.op.write) return answer;
     this.noteWrite(answer);
     return this.written.follow(answer);
   }
 
   /** Passes the write's session and zxid to the journal, or records that the journal does not have this write. */
   private noteWrite(answer: Promise<Answered<unknown>>): void {
-    const told = currentTold();
+    const journaled = currentJournaledWrite();
     const session = this.status.sessionId;
-    if (told !== null) told.session = session;
+    if (journaled !== null) journaled.session = session;
     answer.then(
       ({ zxid }) => {
-        if (told === null) this.onUntold(zxid);
-        else told.zxid = zxid;
+        if (journaled === null) this.onUnjournaled(zxid);
+        else journaled.zxid = zxid;
       },
       () => undefined,
     );
   }
 
-  private async requestList<T>(asked: RequestShape<T>): Promise<Answered<T>> {
-    const { path } = asked;
-    if (!this.lists.knows(path)) await this.exists(path).catch(ignoreAnswer);
-    return this.lists.read(path, () => super.request(asked));
+  private async requestList<T>(requestShape: RequestShape<T>): Promise<Answered<T>> {
+    const { path } = requestShape;
+    if (!this.lists.knows(path)) await this.exists(path).catch(ignoreKeeperError);
+    return this.lists.read(path, () => super.request(requestShape));
   }
 
-  private async requestWithin<T>(asked: RequestShape<T>): Promise<Answered<T>> {
-    const size = frameBytesOf(asked.body);
+  private async requestWithin<T>(requestShape: RequestShape<T>): Promise<Answered<T>> {
+    const size = frameBytesOf(requestShape.body);
     const { bytes, from } = await this.limit();
-    if (size <= bytes) return super.request(asked);
+    if (size <= bytes) return super.request(requestShape);
     const message = `the request has ${size} bytes, and members accept at most ${bytes} (${from})`;
     throw new ConnectionFault('tooLarge', message, size, bytes);
   }
@@ -87,6 +87,6 @@ export class WritingClient extends ZooKeeperClient {
 }
 
 /** If the member rejects `exists`, the list request will report the same error. */
-function ignoreAnswer(error: unknown): void {
+function ignoreKeeperError(error: unknown): void {
   if (!isKeeperError(error)) throw error;
 }

@@ -11,7 +11,7 @@ const percentileOf: Readonly<Record<string, string>> = { '0.5': 'p50', '0.95': '
  * Collects metrics under their default names. Every probe passes hundreds of metrics, so this uses a single map and
  * runs a regular expression only if it can match.
  */
-export class DefaultNames {
+export class MetricNameNormalizer {
   private readonly values = new Map<string, string>();
   private readonly summed = new Set<string>();
 
@@ -47,7 +47,7 @@ export class DefaultNames {
 }
 
 /** Returns a pattern for the mntr lines of these metrics, under either provider's names. */
-export function linesOf(figures: readonly string[]): RegExp {
+export function mntrLinesPattern(figures: readonly string[]): RegExp {
   const names = figures.flatMap((figure) => {
     const [, kind, name] = /^(sum|cnt|avg|p\d+)_(.+)$/.exec(figure) ?? [];
     if (kind === undefined) return [figure];
@@ -57,7 +57,7 @@ export function linesOf(figures: readonly string[]): RegExp {
 }
 
 export function withDefaultNames(figures: ReadonlyMap<string, string>): Map<string, string> {
-  const names = new DefaultNames();
+  const names = new MetricNameNormalizer();
   for (const [key, value] of figures) names.add(key, value);
   return names.all();
 }

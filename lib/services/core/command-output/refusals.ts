@@ -1,4 +1,4 @@
-import { isWordOf, type FourLetterWord } from '@/lib/api/words';
+import { supportsWord, type FourLetterWord } from '@/lib/api/words';
 
 /** Distinguishes a real reply to a four-letter word from the two error texts that servers send instead. */
 export type ReplyKind = 'answer' | 'refused' | 'notServing';
@@ -34,7 +34,7 @@ export function keeperRefusal(
   member: string,
   words: readonly FourLetterWord[],
 ): { readonly message: string; readonly enableWith: string | null } {
-  const known = words.filter((word) => isWordOf(true, word));
+  const known = words.filter((word) => supportsWord(true, word));
   if (known.length === 0)
     return { message: `${member} is ClickHouse Keeper, which has no ${words.join(', ')}.`, enableWith: null };
   const list = [...new Set([...keeperDefaults, ...known])].join(',');

@@ -1,4 +1,4 @@
-import { DefaultNames } from './monitor-keys';
+import { MetricNameNormalizer } from './monitor-keys';
 
 /**
  * Parses the output of mntr, srvr and stat from ZooKeeper 3.4 to 3.9 and ClickHouse Keeper. Malformed lines are skipped
@@ -9,7 +9,7 @@ const everyLine = /^zk_([^\t\n]+)\t(.*)$/gm;
 
 /** Returns mntr's raw values by key, without `zk_`. Pass a `mntrLinesPattern` to select only some. */
 export function parseMntr(text: string, lines = everyLine): Map<string, string> {
-  const names = new DefaultNames();
+  const names = new MetricNameNormalizer();
   for (const [, key, value] of text.matchAll(lines)) names.add(key!, value!.trim());
   return names.all();
 }

@@ -31,7 +31,7 @@ export function parseWchc(text: string, truncated = false): WatchedPaths {
     const sessionId = sessionIdOf(line);
     if (sessionId !== null) bySession.set(sessionId, (paths = []));
   }
-  return turned(bySession);
+  return invert(bySession);
 }
 
 /** AdminServer's `watches_by_path`. */
@@ -50,10 +50,10 @@ export function watchesByPathFromJson(reply: unknown): WatchedPaths {
 
 /** AdminServer's `watches`. */
 export function watchesFromJson(reply: unknown): WatchedPaths {
-  return turned(pathsBySession(recordOf(reply)['session_id_to_watched_paths']));
+  return invert(pathsBySession(recordOf(reply)['session_id_to_watched_paths']));
 }
 
-function turned(bySession: ReadonlyMap<bigint, readonly string[]>): WatchedPaths {
+function invert(bySession: ReadonlyMap<bigint, readonly string[]>): WatchedPaths {
   const paths = new Map<string, bigint[]>();
   for (const [sessionId, watched] of bySession) {
     for (const path of watched) {

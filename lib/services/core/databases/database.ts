@@ -2,7 +2,7 @@ import 'server-only';
 import path from 'node:path';
 import { consoleHost, processSingleton } from '@/lib/config/host';
 import { openDatabase as openAny } from '@/lib/store/sqlite/open';
-import { settleEnsembles } from './ensembles';
+import { reassignClusterRows } from './ensembles';
 import { metricsMigrations } from '@/lib/store/schemas/metrics-schema';
 import type { Db } from './db';
 
@@ -15,12 +15,12 @@ export function openDatabase(file: string, migrations = metricsMigrations): Db {
   return openAny(file, migrations);
 }
 
-const keeping = () => processSingleton('databaseKept', () => ({ kept: true }));
+const durability = () => processSingleton('databaseKept', () => ({ kept: true }));
 
 /** Opens the database, and returns whether it is on disk. */
-export function databaseIsKept(): boolean {
+export function metricsAreDurable(): boolean {
   consoleDatabase();
-  return keeping().kept;
+  return durability().kept;
 }
 
 /**
@@ -28,14 +28,14 @@ export function databaseIsKept(): boolean {
  * so that the console still shows members and recent metrics.
  */
 export function consoleDatabase(): Db {
-  const opened = keeping();
+  const opened = durability();
   return processSingleton('database', () => {
     const { settings, onStop, log } = consoleHost();
     const file = path.join(settings.dataDir, 'console', 'metrics.db');
     let db: Db;
     try {
       db = openDatabase(file);
-      settleEnsembles(db);
+      reassignClusterRows(db);
     } catch (error) {
       opened.kept = false;
       log.error({ event: 'metricsNotKept', file, err: error }, 'metrics are kept in memory only');

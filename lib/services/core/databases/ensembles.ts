@@ -30,7 +30,7 @@ function isSame(one: Ensemble, other: Ensemble): boolean {
 }
 
 /** Returns the moves to apply, in order, and the ensembles to record afterwards. */
-export function sortEnsembles(
+export function planRowMoves(
   known: readonly Ensemble[],
   configured: readonly Ensemble[],
 ): { moves: Move[]; known: Ensemble[] } {
@@ -78,7 +78,7 @@ const tablesByCluster = `SELECT tables.name FROM sqlite_schema AS tables, pragma
   WHERE tables.type = 'table' AND columns.name = 'cluster'`;
 
 /** Moves rows to the ids of the current configuration, in every table that has a column `cluster`. */
-export function settleEnsembles(db: Db): void {
+export function reassignClusterRows(db: Db): void {
   const { settings, log } = consoleHost();
   const tables = db.prepare(tablesByCluster).all() as { name: string }[];
   const known = (db.prepare('SELECT * FROM ensembles').all() as Stored[]).map(
@@ -88,7 +88,7 @@ export function settleEnsembles(db: Db): void {
       chroot,
     }),
   );
-  const sorted = sortEnsembles(known, settings.clusters.map(ensembleOf));
+  const sorted = planRowMoves(known, settings.clusters.map(ensembleOf));
   db.transaction(() => {
     for (const { from, to } of sorted.moves)
       for (const { name } of tables)

@@ -8,7 +8,7 @@ import type { Db } from './db';
  * the event.
  */
 
-export const eventsKeptMs = 30 * 86_400_000;
+export const eventRetentionMs = 30 * 86_400_000;
 
 interface EventRow {
   readonly at: number;
@@ -27,7 +27,7 @@ export interface EventRange {
 export class EventStore {
   constructor(
     private readonly db: Db,
-    private readonly onFault: (error: unknown) => void = logFault,
+    private readonly onError: (error: unknown) => void = logError,
   ) {}
 
   add(cluster: string, event: ClusterEvent): void {
@@ -36,7 +36,7 @@ export class EventStore {
         .prepare('INSERT INTO events (cluster, at, kind, member, before, after) VALUES (?, ?, ?, ?, ?, ?)')
         .run(cluster, event.at, event.kind, event.member, event.from, event.to);
     } catch (error) {
-      this.onFault(error);
+      this.onError(error);
     }
   }
 
@@ -51,16 +51,16 @@ export class EventStore {
         .all(cluster, range.from, range.to, range.limit) as EventRow[];
       return rows.map(({ before, after, ...row }) => ({ ...row, from: before, to: after }));
     } catch (error) {
-      this.onFault(error);
+      this.onError(error);
       return [];
     }
   }
 
   prune(now: number): void {
-    this.db.prepare('DELETE FROM events WHERE at < ?').run(now - eventsKeptMs);
+    this.db.prepare('DELETE FROM events WHERE at < ?').run(now - eventRetentionMs);
   }
 }
 
-function logFault(error: unknown): void {
+function logError(error: unknown): void {
   consoleHost().log.error({ event: 'eventsFailed', err: error }, 'member events could not be stored or read');
 }

@@ -2,7 +2,7 @@ import 'server-only';
 import path from 'node:path';
 import { consoleHost, dropSingleton, processSingleton } from '@/lib/config/host';
 import { openDatabase } from './database';
-import { settleEnsembles } from './ensembles';
+import { reassignClusterRows } from './ensembles';
 import { journalMigrations } from '@/lib/store/schemas/journal-schema';
 import type { Db } from './db';
 
@@ -29,7 +29,7 @@ function open(): Opened {
   let durable = true;
   try {
     db = openFile(file);
-    settleEnsembles(db);
+    reassignClusterRows(db);
   } catch (error) {
     log.error({ event: 'journalNotKept', file, err: error }, 'changes are journalled in memory only');
     db = openFile(':memory:');

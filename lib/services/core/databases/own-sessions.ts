@@ -48,7 +48,7 @@ export function noteOwnSession(cluster: string, session: bigint): void {
   remember('ownSessions', cluster, id);
 }
 
-export function noteUntoldWrite(cluster: string, zxid: bigint): void {
+export function noteUnjournaledWrite(cluster: string, zxid: bigint): void {
   const id = formatZxid(zxid);
   ownOf(cluster).untold.add(id);
   remember('untoldWrites', cluster, id);
@@ -59,7 +59,7 @@ export const isOwnSession = (cluster: string, session: bigint): boolean =>
   ownOf(cluster).sessions.has(formatSessionId(session));
 
 /** Whether this console made the change and has it in its history. */
-export function isTold(cluster: string, session: bigint, zxid: bigint): boolean {
+export function isJournaledWrite(cluster: string, session: bigint, zxid: bigint): boolean {
   const { sessions, untold } = ownOf(cluster);
   return sessions.has(formatSessionId(session)) && !untold.has(formatZxid(zxid));
 }

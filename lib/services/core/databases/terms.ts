@@ -5,7 +5,7 @@ import type { Db } from './db';
 
 /** Stores leader terms, limited by age and by count per cluster. A database error loses only the record. */
 
-export const termsKeptMs = 90 * 86_400_000;
+export const termRetentionMs = 90 * 86_400_000;
 const termsKeptMax = 500;
 
 interface TermRow {
@@ -21,7 +21,7 @@ interface TermRow {
 }
 
 /** A term, and the last time that its leader was seen leading. */
-export interface KeptTerm {
+export interface StoredTerm {
   readonly term: LeaderTerm;
   readonly seenAt: number;
 }
@@ -29,11 +29,11 @@ export interface KeptTerm {
 export class TermStore {
   constructor(
     private readonly db: Db,
-    private readonly onFault: (error: unknown) => void = logFault,
+    private readonly onError: (error: unknown) => void = logError,
   ) {}
 
   /** Adds a term, or updates the one with the same start and leader. */
-  put(cluster: string, { term, seenAt }: KeptTerm): void {
+  put(cluster: string, { term, seenAt }: StoredTerm): void {
     try {
       this.db
         .prepare(
@@ -48,12 +48,12 @@ export class TermStore {
           term.departure && JSON.stringify(term.departure),
         );
     } catch (error) {
-      this.onFault(error);
+      this.onError(error);
     }
   }
 
   /** Newest first. Returns an empty list after a database error. */
-  list(cluster: string, limit: number): KeptTerm[] {
+  list(cluster: string, limit: number): StoredTerm[] {
     try {
       const rows = this.db
         .prepare(
@@ -61,15 +61,15 @@ export class TermStore {
            WHERE cluster = ? ORDER BY started DESC LIMIT ?`,
         )
         .all(cluster, limit) as TermRow[];
-      return rows.map(keptTerm);
+      return rows.map(storedTermOf);
     } catch (error) {
-      this.onFault(error);
+      this.onError(error);
       return [];
     }
   }
 
   prune(now: number): void {
-    this.db.prepare('DELETE FROM terms WHERE seen < ?').run(now - termsKeptMs);
+    this.db.prepare('DELETE FROM terms WHERE seen < ?').run(now - termRetentionMs);
     const clusters = this.db.prepare('SELECT DISTINCT cluster FROM terms').all() as { cluster: string }[];
     const surplus = this.db.prepare(
       `DELETE FROM terms WHERE cluster = ? AND started <= (
@@ -79,7 +79,7 @@ export class TermStore {
   }
 }
 
-function keptTerm({ leader, epoch, started, ended, seen, gap, departure, ...row }: TermRow): KeptTerm {
+function storedTermOf({ leader, epoch, started, ended, seen, gap, departure, ...row }: TermRow): StoredTerm {
   const term: LeaderTerm = {
     leader,
     epoch,
@@ -93,6 +93,6 @@ function keptTerm({ leader, epoch, started, ended, seen, gap, departure, ...row 
   return { term, seenAt: seen };
 }
 
-function logFault(error: unknown): void {
+function logError(error: unknown): void {
   consoleHost().log.error({ event: 'termsFailed', err: error }, 'leader terms could not be stored or read');
 }

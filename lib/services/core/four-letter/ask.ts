@@ -12,7 +12,7 @@ import { countWord } from '../meter/meter';
  * a hung member causes only a bounded delay.
  */
 
-export interface AskOptions {
+export interface SendWordOptions {
   readonly dialer: Dialer;
   readonly timeoutMs: number;
   readonly bytesMax: number;
@@ -29,13 +29,13 @@ export interface WordAnswer {
  * `silent`: the connection was accepted, then closed or reset without any data. `foreign`: the peer is not a ZooKeeper
  * server.
  */
-export type AskFaultKind = 'unreachable' | 'timeout' | 'silent' | 'foreign';
+export type WordErrorKind = 'unreachable' | 'timeout' | 'silent' | 'foreign';
 
-export class AskFault extends Error {
+export class WordError extends Error {
   override readonly name = 'WordError';
 
   constructor(
-    readonly kind: AskFaultKind,
+    readonly kind: WordErrorKind,
     message: string,
     options?: ErrorOptions,
     /** Whether something accepted the connection. */
@@ -45,7 +45,7 @@ export class AskFault extends Error {
   }
 
   /** Whether a retry may succeed: a packet was lost, or a name server or jump host was slow. A refusal is final. */
-  get passing(): boolean {
+  get isTransient(): boolean {
     const code = (this.cause as NodeJS.ErrnoException | undefined)?.code;
     return this.kind === 'timeout' || code === 'EAI_AGAIN' || code === 'silent';
   }
@@ -63,16 +63,17 @@ const reasons: Readonly<Record<string, string>> = {
 /** Whether a TLS error code means that the peer does not speak TLS. */
 export const isNoTls = (code: string): boolean => /^(EPROTO|ERR_SSL_(?!.*ALERT))/.test(code);
 /** Whether a TLS error code means that the peer rejected our certificate or requires one. */
-export const isOwnCertificate = (code: string): boolean => /ALERT_.*(CERTIFICATE|UNKNOWN_CA)/.test(code);
+export const isClientCertificateError = (code: string): boolean =>
+  /ALERT_.*(CERTIFICATE|UNKNOWN_CA)/.test(code);
 
-function unreachable(member: Member, error: NodeJS.ErrnoException): AskFault {
+function unreachable(member: Member, error: NodeJS.ErrnoException): WordError {
   const { code = '', message } = error;
   const { step = null, address = null } = isDialFault(error) ? error : {};
   const name = memberName(member);
   const options = { cause: error };
-  if (step === 'hop') return new AskFault('unreachable', message, options);
+  if (step === 'hop') return new WordError('unreachable', message, options);
   if (isNoTls(code))
-    return new AskFault(
+    return new WordError(
       'foreign',
       `${name} does not speak TLS: name its secureClientPort, or remove tls for this cluster.`,
       options,
@@ -81,52 +82,52 @@ function unreachable(member: Member, error: NodeJS.ErrnoException): AskFault {
     reasons[code] ??
     (step === 'certificate'
       ? `has a certificate that the console does not trust (${code})`
-      : isOwnCertificate(code)
+      : isClientCertificateError(code)
         ? `does not accept the console’s certificate (${code})`
         : `cannot be reached (${code || message})`);
   // Show the address only if it differs from the host name.
   const at = address === null || address === member.host ? '' : ` (${address})`;
-  return new AskFault('unreachable', `${name}${at} ${reason}.`, options);
+  return new WordError('unreachable', `${name}${at} ${reason}.`, options);
 }
 
 /**
  * A member accepts and closes connections while it looks for a leader, when it is at maxClientCnxns, or when its TLS
  * port receives plain text.
  */
-function silent(member: Member, cause?: NodeJS.ErrnoException): AskFault {
+function silent(member: Member, cause?: NodeJS.ErrnoException): WordError {
   const isTls = isDialFault(cause) && cause.step === 'tls';
   const message =
     `${memberName(member)} accepts connections and closes them without an answer: it may be looking for a leader, have ` +
     `reached maxClientCnxns, or ${isTls ? 'not speak' : 'expect'} TLS.`;
-  return new AskFault('silent', message, { cause }, true);
+  return new WordError('silent', message, { cause }, true);
 }
 
-function late(member: Member, accepted: boolean, timeoutMs: number, cause?: DialFault): AskFault {
+function timedOut(member: Member, accepted: boolean, timeoutMs: number, cause?: DialFault): WordError {
   const within = `within ${timeoutMs} ms`;
   const what = accepted
     ? `accepted the connection but did not answer ${within}: it hangs, or speaks another protocol (TLS, HTTP)`
     : `did not accept a connection ${within}`;
-  return new AskFault('timeout', `${memberName(member)} ${what}.`, { cause }, accepted);
+  return new WordError('timeout', `${memberName(member)} ${what}.`, { cause }, accepted);
 }
 
 /** A reset implies that the connection was accepted, even if it arrives before the connect event. */
-const isCut = (code: string | undefined): boolean => code === 'ECONNRESET' || code === 'EPIPE';
+const isReset = (code: string | undefined): boolean => code === 'ECONNRESET' || code === 'EPIPE';
 
-async function open(member: Member, { dialer, timeoutMs }: AskOptions): Promise<Duplex> {
+async function open(member: Member, { dialer, timeoutMs }: SendWordOptions): Promise<Duplex> {
   try {
     return await dialer.connect(member, { withinMs: timeoutMs });
   } catch (error) {
     if (!isDialFault(error)) throw error;
-    if (error.code === 'ETIMEDOUT') throw late(member, error.step === 'tls', timeoutMs, error);
-    throw isCut(error.code) ? silent(member, error) : unreachable(member, error);
+    if (error.code === 'ETIMEDOUT') throw timedOut(member, error.step === 'tls', timeoutMs, error);
+    throw isReset(error.code) ? silent(member, error) : unreachable(member, error);
   }
 }
 
 /** Sends one four-letter word and reads the whole reply. Throws `WordError`. */
-export async function askWord(
+export async function sendFourLetterWord(
   member: Member,
   word: FourLetterWord,
-  options: AskOptions,
+  options: SendWordOptions,
 ): Promise<WordAnswer> {
   countWord();
   const startedAt = performance.now();
@@ -137,20 +138,20 @@ export async function askWord(
     let waiting: { resolve: typeof resolve; reject: typeof reject } | null = { resolve, reject };
     let chunks: Buffer[] = [];
     let bytes = 0;
-    const settle = (outcome: WordAnswer | AskFault) => {
+    const settle = (outcome: WordAnswer | WordError) => {
       const asker = waiting;
       waiting = null;
       chunks = [];
       clearTimeout(deadline);
       stream.destroy();
-      if (outcome instanceof AskFault) asker?.reject(outcome);
+      if (outcome instanceof WordError) asker?.reject(outcome);
       else asker?.resolve(outcome);
     };
-    const deadline = setTimeout(() => settle(late(member, true, options.timeoutMs)), leftMs);
+    const deadline = setTimeout(() => settle(timedOut(member, true, options.timeoutMs)), leftMs);
     const answer = (truncated: boolean) => {
       const kept = Buffer.concat(chunks).subarray(0, options.bytesMax);
       const foreign = foreignAnswer(kept);
-      if (foreign !== null) settle(new AskFault('foreign', `${memberName(member)} ${foreign}.`));
+      if (foreign !== null) settle(new WordError('foreign', `${memberName(member)} ${foreign}.`));
       else settle({ text: kept.toString('utf8'), bytes: kept.length, truncated });
     };
     const over = () => {
@@ -166,7 +167,7 @@ export async function askWord(
     stream.once('error', (error: NodeJS.ErrnoException) => {
       // A server that answers and resets instead of closing has still answered.
       if (bytes > 0) return over();
-      settle(isCut(error.code) ? silent(member, error) : unreachable(member, error));
+      settle(isReset(error.code) ? silent(member, error) : unreachable(member, error));
     });
     // An aborted connection emits `close` without `end`.
     stream.once('end', over).once('close', over);

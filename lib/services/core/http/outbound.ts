@@ -9,12 +9,12 @@ import { systemAuthorities } from '@/lib/client/authorities';
 
 let dispatcher: EnvHttpProxyAgent | null = null;
 
-function outwards(): EnvHttpProxyAgent {
+function outboundDispatcher(): EnvHttpProxyAgent {
   const trust = { ca: [...systemAuthorities()] };
   dispatcher ??= new EnvHttpProxyAgent({ connect: trust, requestTls: trust, proxyTls: trust });
   return dispatcher;
 }
 
-export function fetchOutside(url: string, init: RequestInit): Promise<Response> {
-  return fetch(url, { ...init, dispatcher: outwards() });
+export function fetchOutbound(url: string, init: RequestInit): Promise<Response> {
+  return fetch(url, { ...init, dispatcher: outboundDispatcher() });
 }

@@ -3,7 +3,7 @@ import { Readable } from 'node:stream';
 import { ApiError } from '@/lib/api/errors';
 import { JsonSize } from '@/lib/api/json-size';
 import { processSingleton } from '@/lib/config/host';
-import { Turn } from '../meter/turn';
+import { TimeSlice } from '@/lib/data/subtree/turn';
 
 /** Reads request bodies, with limits per request and in total (docs/limits.md). */
 
@@ -49,7 +49,7 @@ export async function readBody(request: Request): Promise<unknown> {
   if (declared > requestBytesMax) throw tooLarge;
   const chunks: Uint8Array[] = [];
   const size = new JsonSize();
-  const turn = new Turn();
+  const turn = new TimeSlice();
   let bytes = 0;
   let refusal: ApiError | null = null;
   const reader = request.body?.getReader();
@@ -64,12 +64,12 @@ export async function readBody(request: Request): Promise<unknown> {
       chunks.length = 0;
       releaseBody(request);
     }
-    await turn.giveWay();
+    await turn.yieldIfDue();
   }
   if (refusal !== null) throw refusal;
   try {
     const body = JSON.parse(Buffer.concat(chunks).toString('utf8')) as unknown;
-    await turn.giveWay();
+    await turn.yieldIfDue();
     return body;
   } catch (cause) {
     throw new ApiError('BAD_REQUEST', 'The body is not JSON.', {}, { cause });

@@ -1,13 +1,13 @@
 import 'server-only';
 import { createHash } from 'node:crypto';
-import { keptAclEntries, keptValueBytes, type NodeImage } from '@/lib/api/changes';
+import { journalAclEntriesMax, journalValueBytesMax, type NodeImage } from '@/lib/api/changes';
 import type { AclEntry } from '@/lib/api/common';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import type { Acl, Stat } from '@/lib/protocol/data';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { aclView } from '@/lib/protocol/acl';
 import { dataView, statView } from '../clusters/views';
-import type { Birthplace, Intended } from './outcome-of';
+import type { CreateContext, IntendedResult } from './outcome-of';
 
 /** An image is a znode's state at one time, in the form that the journal stores. */
 
@@ -29,8 +29,8 @@ export function dataHash(data: Uint8Array | null): string | null {
 export function intendedOf(
   data: Uint8Array | null,
   acl: readonly Acl[] | null,
-  birthplace?: Birthplace,
-): Intended {
+  birthplace?: CreateContext,
+): IntendedResult {
   const isFixed = acl !== null && acl.every(({ scheme }) => scheme !== 'auth');
   return { dataHash: dataHash(data), aclHash: isFixed ? aclHash(aclView(acl)) : null, birthplace };
 }
@@ -44,7 +44,7 @@ export interface ImageParts {
 export function imageOf({ stat, data, acl }: ImageParts): NodeImage {
   const hidden = data === 'noAuth';
   const bytes = hidden ? null : data;
-  const tooLarge = (bytes?.byteLength ?? 0) > keptValueBytes;
+  const tooLarge = (bytes?.byteLength ?? 0) > journalValueBytesMax;
   const view = stat === null ? null : statView(stat);
   const entries = acl === null ? null : aclView(acl);
   return {
@@ -52,7 +52,7 @@ export function imageOf({ stat, data, acl }: ImageParts): NodeImage {
     dataOmitted: hidden ? 'noAuth' : tooLarge ? 'tooLarge' : null,
     dataLength: bytes?.byteLength ?? view?.dataLength ?? 0,
     dataHash: dataHash(bytes),
-    acl: entries === null || entries.length > keptAclEntries ? null : entries,
+    acl: entries === null || entries.length > journalAclEntriesMax ? null : entries,
     aclHash: entries === null ? null : aclHash(entries),
     version: view?.version ?? null,
     aversion: view?.aversion ?? null,

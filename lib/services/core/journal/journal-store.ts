@@ -7,7 +7,7 @@ import {
   type ChangeOutcome,
   type ChangeRow,
   type ChangesQuery,
-  type CopyPlaces,
+  type CopyEndpoints,
   type NodeImage,
 } from '@/lib/api/changes';
 
@@ -15,9 +15,9 @@ import { nextChangeId } from '@/lib/data/history/change-ids';
 import { formatSessionId } from '@/lib/protocol/session-id';
 import { formatZxid } from '@/lib/protocol/zxid';
 import type { Author } from '../access/actor';
-import type { ToldWrite } from '../clusters/told-writes';
+import type { JournaledWrite } from '../clusters/told-writes';
 import { countWithin } from '../databases/within-bytes';
-import { marksOf, type Intended, type SentChange } from './outcome-of';
+import { imageFingerprint, type IntendedResult, type SentChange } from './outcome-of';
 import { imageFrom, storedImage, type StoredImage } from './stored-image';
 import type { Db } from '../databases/db';
 import { copyFrom, intendedFrom } from './stored-change';
@@ -37,13 +37,13 @@ export interface NewChange {
   /** The job's summary row, which lists show. */
   readonly isJobHead?: boolean;
   /** Set on the summary row of a copy or move. */
-  readonly copy?: CopyPlaces | null;
+  readonly copy?: CopyEndpoints | null;
   readonly items?: number | null;
   readonly undoes?: number | null;
   readonly before: NodeImage | null;
   readonly after: NodeImage | null;
   /** The intended result of a single change. */
-  readonly intended?: Intended;
+  readonly intended?: IntendedResult;
   readonly outcome?: ChangeOutcome;
   readonly code?: string | null;
   readonly message?: string | null;
@@ -57,7 +57,7 @@ export interface Settlement {
   readonly after?: NodeImage | null;
   readonly items?: number | null;
   /** The write's session and zxid. */
-  readonly sent?: ToldWrite;
+  readonly sent?: JournaledWrite;
 }
 
 export interface Settled extends Settlement {
@@ -65,24 +65,24 @@ export interface Settled extends Settlement {
 }
 
 /** A job's entry whose outcome was never recorded. */
-export type OpenItem = Pick<ChangeRow, 'id' | 'kind' | 'path'> & {
+export type UnsettledItem = Pick<ChangeRow, 'id' | 'kind' | 'path'> & {
   readonly cluster: string;
   readonly before: SentChange['before'];
 };
 
-export interface KeptChange {
+export interface JournalEntry {
   readonly cluster: string;
   readonly row: ChangeRow;
   readonly before: NodeImage | null;
   readonly after: NodeImage | null;
 }
 
-export interface OpenChange extends KeptChange {
-  readonly intended: Intended;
+export interface UnsettledChange extends JournalEntry {
+  readonly intended: IntendedResult;
 }
 
 /** The number of unsettled changes that are checked at a time. */
-const leftOpenMax = 200;
+const unsettledMax = 200;
 
 type StoredImages = Readonly<Record<'before' | 'after', StoredImage | null>>;
 
@@ -100,7 +100,7 @@ export interface JournalBounds {
 }
 
 /** The event for a listed change that has ended, or a job that has started. */
-export type ToldChange = Pick<
+export type JournalEvent = Pick<
   ChangeRow,
   'id' | 'path' | 'kind' | 'address' | 'name' | 'reason' | 'outcome' | 'code' | 'items' | 'undoes'
 > & { readonly cluster: string; readonly isStart: boolean };
@@ -111,10 +111,10 @@ interface Size {
 }
 
 /** The number of a job's entries deleted before yielding to the event loop. */
-const droppedTogether = 200;
+const dropBatchSize = 200;
 
 /** The size limit for a batch of a job's entries. */
-const heldBytesMax = 16 * 1_048_576;
+const batchBytesMax = 16 * 1_048_576;
 
 /** The approximate size of a row and its indexes, without its texts. */
 const rowBytes = 300;
@@ -135,7 +135,7 @@ export class JournalStore {
   constructor(
     private readonly db: Db,
     private readonly bounds: JournalBounds = { bytes: keptBytesMax, entries: keptEntriesMax },
-    private readonly tell: (change: ToldChange) => void = () => undefined,
+    private readonly onEvent: (change: JournalEvent) => void = () => undefined,
   ) {
     const held = db.prepare(
       'SELECT count(*) AS entries, coalesce(sum(bytes), 0) AS bytes FROM changes WHERE head = ?',
@@ -188,18 +188,18 @@ export class JournalStore {
     this.count(1, added[1].bytes, added[1].entries);
     this.prune();
     changes.forEach((change, index) => {
-      if (change.isJobHead === true && change.kind !== 'createPath') this.tellOf(ids[index]!, true);
+      if (change.isJobHead === true && change.kind !== 'createPath') this.emitEvent(ids[index]!, true);
     });
     return ids;
   }
 
-  private tellOf(id: number, isStart: boolean): void {
+  private emitEvent(id: number, isStart: boolean): void {
     const row = this.db
       .prepare(
         `SELECT id, cluster, path, kind, address, name, reason, outcome, code, items, undoes FROM changes WHERE id = ?`,
       )
-      .get(id) as Omit<ToldChange, 'isStart'> | undefined;
-    if (row !== undefined) this.tell({ ...row, isStart });
+      .get(id) as Omit<JournalEvent, 'isStart'> | undefined;
+    if (row !== undefined) this.onEvent({ ...row, isStart });
   }
 
   settle(id: number, settlement: Settlement): void {
@@ -236,7 +236,7 @@ export class JournalStore {
         if (row?.head === 1) heads.push(id);
       }
     })();
-    for (const id of heads) this.tellOf(id, false);
+    for (const id of heads) this.emitEvent(id, false);
   }
 
   drop(ids: readonly number[]): void {
@@ -249,7 +249,7 @@ export class JournalStore {
     })();
   }
 
-  get(cluster: string, id: number): KeptChange | null {
+  get(cluster: string, id: number): JournalEntry | null {
     const row = this.db
       .prepare(`SELECT ${columns}, c.before, c.after FROM changes c WHERE c.id = ? AND c.cluster = ?`)
       .get(id, cluster) as (StoredRow & StoredImages) | undefined;
@@ -291,14 +291,14 @@ export class JournalStore {
   }
 
   /** Returns the session and zxid of a change, if they are known. */
-  placeOf(id: number): { readonly session: string | null; readonly zxid: string | null } {
+  transactionOf(id: number): { readonly session: string | null; readonly zxid: string | null } {
     const row = this.db.prepare('SELECT session, zxid FROM changes WHERE id = ?').get(id) as
       { session: string | null; zxid: string | null } | undefined;
     return { session: row?.session ?? null, zxid: row?.zxid ?? null };
   }
 
   /** Returns the job's summary entry. */
-  head(job: string): KeptChange | null {
+  head(job: string): JournalEntry | null {
     const row = this.db
       .prepare(`SELECT ${columns}, c.before, c.after FROM changes c WHERE c.job = ? AND c.head = 1`)
       .get(job) as (StoredRow & StoredImages) | undefined;
@@ -306,10 +306,10 @@ export class JournalStore {
   }
 
   /** Returns a job's entries with ids below `before`, newest first, up to `limit` and the batch size limit. */
-  jobItems(job: string, before: number, limit: number): KeptChange[] {
+  jobItems(job: string, before: number, limit: number): JournalEntry[] {
     const where = 'WHERE c.job = ? AND c.head = 0 AND c.id < ? ORDER BY c.id DESC LIMIT ?';
     const sizes = this.db.prepare(`SELECT c.bytes FROM changes c ${where}`).all(job, before, limit);
-    const count = countWithin(sizes as { bytes: number }[], heldBytesMax);
+    const count = countWithin(sizes as { bytes: number }[], batchBytesMax);
     const rows = this.db
       .prepare(`SELECT ${columns}, c.before, c.after FROM changes c ${where}`)
       .all(job, before, count) as (StoredRow & StoredImages)[];
@@ -320,7 +320,7 @@ export class JournalStore {
   ofItem(
     job: string,
     { cluster, op, path }: { cluster: string; op: string; path: string },
-  ): KeptChange | null {
+  ): JournalEntry | null {
     const row = this.db
       .prepare(
         `SELECT ${columns}, c.before, c.after FROM changes c
@@ -331,13 +331,13 @@ export class JournalStore {
   }
 
   /** Returns the single changes whose outcome is unknown, newest first. */
-  leftOpen(cluster: string): OpenChange[] {
+  unsettledChanges(cluster: string): UnsettledChange[] {
     const rows = this.db
       .prepare(
         `SELECT ${columns}, c.before, c.after, c.intended FROM changes c
          WHERE c.cluster = ? AND c.outcome = 'unknown' AND c.intended IS NOT NULL ORDER BY c.id DESC LIMIT ?`,
       )
-      .all(cluster, leftOpenMax) as (StoredRow & StoredImages & { intended: string })[];
+      .all(cluster, unsettledMax) as (StoredRow & StoredImages & { intended: string })[];
     return rows.map(({ intended, ...row }) => ({
       ...keptOf(row),
       intended: intendedFrom(intended),
@@ -345,17 +345,17 @@ export class JournalStore {
   }
 
   /** Returns the entries of a job that were never settled because its run was interrupted. */
-  openItems(job: string): OpenItem[] {
+  openItems(job: string): UnsettledItem[] {
     const rows = this.db
       .prepare(
         `SELECT id, cluster, kind, path FROM changes WHERE job = ? AND head = 0 AND outcome = 'unknown' ORDER BY id`,
       )
-      .all(job) as Omit<OpenItem, 'before'>[];
+      .all(job) as Omit<UnsettledItem, 'before'>[];
     // Read the images one at a time, because they may be large.
     const image = this.db.prepare('SELECT before FROM changes WHERE id = ?');
     return rows.map((row) => {
       const { before } = image.get(row.id) as Pick<StoredImages, 'before'>;
-      return { ...row, before: marksOf(imageFrom(before)) };
+      return { ...row, before: imageFingerprint(imageFrom(before)) };
     });
   }
 
@@ -393,7 +393,7 @@ export class JournalStore {
   private async dropItems(job: string): Promise<void> {
     const some = this.db.prepare('SELECT id FROM changes WHERE head = 0 AND job = ? ORDER BY id LIMIT ?');
     for (;;) {
-      const rows = some.all(job, droppedTogether) as { id: number }[];
+      const rows = some.all(job, dropBatchSize) as { id: number }[];
       if (rows.length === 0) return;
       this.drop(rows.map(({ id }) => id));
       await new Promise((resolve) => setImmediate(resolve));
@@ -433,6 +433,6 @@ export function rowOf({ cluster: _cluster, copy, ...row }: StoredRow): ChangeRow
   return { ...row, copy: copyFrom(copy) };
 }
 
-function keptOf({ before, after, ...row }: StoredRow & StoredImages): KeptChange {
+function keptOf({ before, after, ...row }: StoredRow & StoredImages): JournalEntry {
   return { cluster: row.cluster, row: rowOf(row), before: imageFrom(before), after: imageFrom(after) };
 }

@@ -1,21 +1,21 @@
 import 'server-only';
 import type { ChangeKind, ChangeOutcome, NodeImage } from '@/lib/api/changes';
 import { ApiError, isApiError } from '@/lib/api/errors';
-import { lostCheck } from '@/lib/api/lost-check';
+import { outcomeCheckOf } from '@/lib/api/lost-check';
 import type { OutcomeCheck } from '@/lib/api/znodes';
 import { isConnectionFault } from '@/lib/client/faults';
 import { clock } from '@/lib/config/clock';
 import { consoleHost, processSingleton } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { isKeeperError } from '@/lib/protocol/errors';
-import { LostAnswer } from './outcome';
+import { LostReplyError } from './outcome';
 import { journalDatabase } from '../databases/journal-database';
 import { currentActor } from '../access/actor';
-import { requireNoSecond } from '../access/second-person';
-import { noteAct } from '../audit/note';
-import { asTold, type ToldWrite } from '../clusters/told-writes';
-import { JournalStore, type Settlement, type ToldChange } from './journal-store';
-import type { Intended } from './outcome-of';
+import { requireNoApprovalNeeded } from '../access/second-person';
+import { recordAuditEvent } from '../audit/note';
+import { asJournaled, type JournaledWrite } from '../clusters/told-writes';
+import { JournalStore, type Settlement, type JournalEvent } from './journal-store';
+import type { IntendedResult } from './outcome-of';
 
 /** Returns this process's journal, which is written before and after each change. */
 
@@ -24,10 +24,10 @@ export function journal(): JournalStore {
 }
 
 /** The audit log line refers to the history entry, which has the state before and after. */
-function noteChange({ isStart, cluster, path, kind, outcome, ...change }: ToldChange): void {
+function noteChange({ isStart, cluster, path, kind, outcome, ...change }: JournalEvent): void {
   const { id, code, items, undoes, name, address, reason } = change;
   const isZnode = path.startsWith('/');
-  noteAct({
+  recordAuditEvent({
     act: kind,
     cluster,
     paths: isZnode ? [path] : [],
@@ -75,7 +75,7 @@ export function journalSafely<T>(write: (store: JournalStore) => T): T | null {
 
 /** Returns the znode that resulted from a change with a lost reply. Only now is a sequential znode's name known. */
 function leftBy(error: unknown): Pick<Settlement, 'path' | 'after'> {
-  if (!(error instanceof LostAnswer) || error.left === null) return {};
+  if (!(error instanceof LostReplyError) || error.left === null) return {};
   return {
     after: error.left.image,
     ...(error.check.why === 'created' && { path: error.check.path ?? undefined }),
@@ -86,7 +86,7 @@ function leftBy(error: unknown): Pick<Settlement, 'path' | 'after'> {
 export function settlementOf(error: unknown): Settlement {
   const message = error instanceof Error ? error.message : String(error);
   if (isApiError(error, 'OUTCOME_UNKNOWN')) {
-    const check = lostCheck(error);
+    const check = outcomeCheckOf(error);
     const outcomes: Partial<Record<OutcomeCheck['found'], ChangeOutcome>> = {
       applied: 'done',
       notApplied: 'failed',
@@ -105,14 +105,14 @@ export interface Change {
   readonly path: string;
   readonly before: NodeImage | null;
   readonly undoes?: number;
-  readonly intended?: Intended;
+  readonly intended?: IntendedResult;
 }
 
 /** The ids of entries whose reply is pending. */
-export const underWay = () => processSingleton('changesUnderWay', () => new Set<number>());
+export const pendingChangeIds = () => processSingleton('changesUnderWay', () => new Set<number>());
 
 /** Runs a change. Its journal entry is written first, and is settled on success and on failure. */
-export async function journalled<T>(
+export async function withJournalEntry<T>(
   cluster: ClusterSettings,
   change: Change,
   work: () => Promise<T>,
@@ -120,21 +120,21 @@ export async function journalled<T>(
 ): Promise<T> {
   // The other kinds do not change a znode.
   if (['create', 'set', 'acl', 'delete'].includes(change.kind))
-    requireNoSecond(cluster, change.path, currentActor());
+    requireNoApprovalNeeded(cluster, change.path, currentActor());
   const entry = { ...change, cluster: cluster.id, at: clock.now(), actor: currentActor(), after: null };
   const id = journalFirst((store) => store.add(entry));
-  const sent: ToldWrite = { session: null, zxid: null };
+  const sent: JournaledWrite = { session: null, zxid: null };
   const settle = (settlement: Settlement) =>
     journalSafely((store) => store.settle(id, { ...settlement, sent }));
-  underWay().add(id);
+  pendingChangeIds().add(id);
   try {
-    const result = await asTold(sent, work);
+    const result = await asJournaled(sent, work);
     settle({ outcome: 'done', ...after(result) });
     return result;
   } catch (error) {
     settle(settlementOf(error));
     throw error;
   } finally {
-    underWay().delete(id);
+    pendingChangeIds().delete(id);
   }
 }

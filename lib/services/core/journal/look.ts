@@ -10,11 +10,11 @@ import { isTooLongList } from '../clusters/long-lists';
 import { shownStat } from '../clusters/shown-stat';
 import { statView } from '../clusters/views';
 import { imageOf, readParts, type ImageParts } from './image';
-import type { Birthplace, Now, Seen, SentChange } from './outcome-of';
+import type { CreateContext, ObservedState, ObservedNode, SentChange } from './outcome-of';
 
 /** Reads the input of `outcomeOf`: the parent's state before a create, and the znode's state after a lost reply. */
 
-export interface Found extends Seen {
+export interface ObservedNodeWithStat extends ObservedNode {
   readonly stat: StatView | null;
 }
 
@@ -24,13 +24,13 @@ const searchedChildrenMax = 20_000;
 const candidatesMax = 20;
 
 /** Returns the number of children ever created. `cversion` counts both creations and deletions. */
-const birthsIn = ({ cversion, numChildren }: Stat): number => (cversion + numChildren) / 2;
+const childrenEverCreated = ({ cversion, numChildren }: Stat): number => (cversion + numChildren) / 2;
 
-export async function readBirthplace(
+export async function readCreateContext(
   client: ZooKeeperClient,
   path: string,
   mode: { readonly isSequential?: boolean; readonly isEphemeral?: boolean } = {},
-): Promise<Birthplace> {
+): Promise<CreateContext> {
   let at = parentPath(path);
   let stat = await shownStat(client, at);
   for (let level = 0; stat === null && at !== '/' && level < parentsMax; level += 1) {
@@ -42,19 +42,19 @@ export async function readBirthplace(
     isSequential: mode.isSequential === true,
     owner: mode.isEphemeral === true && sessionId !== null ? formatSessionId(sessionId) : null,
     since: formatZxid(client.lastZxid),
-    above: stat === null || stat === 'hidden' ? null : { path: at, births: birthsIn(stat) },
+    above: stat === null || stat === 'hidden' ? null : { path: at, births: childrenEverCreated(stat) },
   };
 }
 
-export const foundOf = (path: string, parts: ImageParts): Found => ({
+export const observedNodeOf = (path: string, parts: ImageParts): ObservedNodeWithStat => ({
   path,
   image: imageOf(parts),
   stat: parts.stat && statView(parts.stat),
 });
 
-async function foundAt(client: ZooKeeperClient, path: string): Promise<Found[]> {
+async function foundAt(client: ZooKeeperClient, path: string): Promise<ObservedNodeWithStat[]> {
   const parts = await readParts(client, path);
-  return parts === null ? [] : [foundOf(path, parts)];
+  return parts === null ? [] : [observedNodeOf(path, parts)];
 }
 
 async function searchedNames(client: ZooKeeperClient, parent: string): Promise<readonly string[]> {
@@ -67,7 +67,10 @@ async function searchedNames(client: ZooKeeperClient, parent: string): Promise<r
 }
 
 /** Returns the children that a sequential create may have created, newest first. */
-async function newestOfName(client: ZooKeeperClient, { path, intended }: SentChange): Promise<Found[]> {
+async function newestOfName(
+  client: ZooKeeperClient,
+  { path, intended }: SentChange,
+): Promise<ObservedNodeWithStat[]> {
   const parent = parentPath(path);
   const start = nodeName(path);
   const stat = await shownStat(client, parent);
@@ -79,7 +82,7 @@ async function newestOfName(client: ZooKeeperClient, { path, intended }: SentCha
     .sort((one, other) => numberOf(other) - numberOf(one))
     .slice(0, candidatesMax);
   const since = parseZxid(intended.birthplace?.since ?? '') ?? 0n;
-  const found: Found[] = [];
+  const found: ObservedNodeWithStat[] = [];
   for (const name of candidates) {
     const at = joinPath(parent, name);
     const of = await shownStat(client, at);
@@ -88,17 +91,20 @@ async function newestOfName(client: ZooKeeperClient, { path, intended }: SentCha
   return found;
 }
 
-export async function lookAt(client: ZooKeeperClient, change: SentChange): Promise<Now<Found>> {
+export async function observeChange(
+  client: ZooKeeperClient,
+  change: SentChange,
+): Promise<ObservedState<ObservedNodeWithStat>> {
   const { kind, path, intended } = change;
   if (kind === 'delete') {
     const stat = await shownStat(client, path);
     const parts = { stat: stat === 'hidden' ? null : stat, data: 'noAuth', acl: null } as const;
-    return { nodes: stat === null ? [] : [foundOf(path, parts)], births: null };
+    return { nodes: stat === null ? [] : [observedNodeOf(path, parts)], births: null };
   }
   const isSequential = intended.birthplace?.isSequential === true;
   const nodes = isSequential ? await newestOfName(client, change) : await foundAt(client, path);
   const above = intended.birthplace?.above ?? null;
   if (above === null) return { nodes, births: null };
   const stat = await shownStat(client, above.path);
-  return { nodes, births: stat === null || stat === 'hidden' ? null : birthsIn(stat) };
+  return { nodes, births: stat === null || stat === 'hidden' ? null : childrenEverCreated(stat) };
 }

@@ -1,5 +1,5 @@
 import type { NodeImage } from '@/lib/api/changes';
-import type { LostReason } from '@/lib/api/znodes';
+import type { OutcomeEvidence } from '@/lib/api/znodes';
 import { hiddenDigest } from '@/lib/protocol/acl';
 import { isEphemeral } from '@/lib/protocol/owners';
 import { parentPath } from '@/lib/protocol/path';
@@ -12,7 +12,7 @@ import { parseZxid } from '@/lib/protocol/zxid';
  */
 
 /** The state before a create. It later shows whether a child was created and deleted again. */
-export interface Birthplace {
+export interface CreateContext {
   readonly isSequential: boolean;
   /** The session that will own an ephemeral. */
   readonly owner: string | null;
@@ -23,15 +23,15 @@ export interface Birthplace {
 }
 
 /** The intended result of a change, as hashes of the value and the ACL. */
-export interface Intended extends Pick<NodeImage, 'dataHash' | 'aclHash'> {
+export interface IntendedResult extends Pick<NodeImage, 'dataHash' | 'aclHash'> {
   /** Only for a create. Entries from earlier versions lack it. */
-  readonly birthplace?: Birthplace;
+  readonly birthplace?: CreateContext;
 }
 
 /** The fields that identify a state of a znode. */
-type Marks = Pick<NodeImage, 'czxid' | 'version' | 'aversion' | 'dataHash'>;
+type Fingerprint = Pick<NodeImage, 'czxid' | 'version' | 'aversion' | 'dataHash'>;
 
-export function marksOf(image: NodeImage | null): Marks | null {
+export function imageFingerprint(image: NodeImage | null): Fingerprint | null {
   if (image === null) return null;
   const { czxid, version, aversion, dataHash } = image;
   return { czxid, version, aversion, dataHash };
@@ -41,35 +41,38 @@ export interface SentChange {
   readonly kind: 'create' | 'set' | 'acl' | 'delete' | 'reconfig';
   readonly path: string;
   /** The state that the change expected, or null if the znode did not exist. */
-  readonly before: Marks | null;
-  readonly intended: Intended;
+  readonly before: Fingerprint | null;
+  readonly intended: IntendedResult;
 }
 
-export interface Seen {
+export interface ObservedNode {
   readonly path: string;
   readonly image: NodeImage;
   /**
    * For checks that hashes cannot express: the ensemble has the requested members, or a znode was created in the same
    * transaction as its parents.
    */
-  readonly isAsAsked?: boolean;
+  readonly isAsRequested?: boolean;
 }
 
-export interface Now<Node extends Seen = Seen> {
+export interface ObservedState<Node extends ObservedNode = ObservedNode> {
   /** The znode at the path or, for a sequential create, the newest children with its prefix. */
   readonly nodes: readonly Node[];
   /** For a create: the number of children ever created in `birthplace.above`, read last. Null if unknown. */
   readonly births: number | null;
 }
 
-export interface Outcome<Node extends Seen = Seen> {
+export interface Outcome<Node extends ObservedNode = ObservedNode> {
   readonly found: 'applied' | 'notApplied' | 'unclear';
-  readonly why: LostReason;
+  readonly why: OutcomeEvidence;
   /** The znode that shows the outcome. */
   readonly node: Node | null;
 }
 
-export function outcomeOf<Node extends Seen>(change: SentChange, now: Now<Node>): Outcome<Node> {
+export function outcomeOf<Node extends ObservedNode>(
+  change: SentChange,
+  now: ObservedState<Node>,
+): Outcome<Node> {
   const node = now.nodes[0] ?? null;
   switch (change.kind) {
     case 'create':
@@ -86,20 +89,23 @@ export function outcomeOf<Node extends Seen>(change: SentChange, now: Now<Node>)
 }
 
 /** Whether a znode matches the intended result. Returns null if its value is unreadable. */
-export function isAsIntended(image: NodeImage, intended: Intended): boolean | null {
+export function isAsIntended(image: NodeImage, intended: IntendedResult): boolean | null {
   if (hasIntendedAcl(image, intended) === false) return false;
   return image.dataOmitted === 'noAuth' ? null : image.dataHash === intended.dataHash;
 }
 
 /** Returns null if the ACL used the `auth` scheme, is unreadable, or has masked digests. */
-function hasIntendedAcl({ acl, aclHash }: NodeImage, intended: Intended): boolean | null {
+function hasIntendedAcl({ acl, aclHash }: NodeImage, intended: IntendedResult): boolean | null {
   if (aclHash === null || intended.aclHash === null) return null;
   if (aclHash === intended.aclHash) return true;
   return acl === null || hiddenDigest(acl) !== null ? null : false;
 }
 
 /** Decides whether a create made this newer znode. `changed` and `hidden` mean that it may have. */
-function makerOf({ image, isAsAsked }: Seen, intended: Intended): 'ours' | 'others' | 'changed' | 'hidden' {
+function creatorOf(
+  { image, isAsRequested: isAsAsked }: ObservedNode,
+  intended: IntendedResult,
+): 'ours' | 'others' | 'changed' | 'hidden' {
   if (isAsAsked === false) return 'others';
   if (image.czxid === null) return 'hidden';
   const session = intended.birthplace?.owner ?? null;
@@ -112,13 +118,13 @@ function makerOf({ image, isAsAsked }: Seen, intended: Intended): 'ours' | 'othe
   return (image.version ?? 0) > 0 || (image.aversion ?? 0) > 0 ? 'changed' : 'others';
 }
 
-function isNewer({ czxid }: NodeImage, { birthplace }: Intended): boolean {
+function isNewer({ czxid }: NodeImage, { birthplace }: IntendedResult): boolean {
   if (czxid === null || birthplace === undefined) return true;
   return (parseZxid(czxid) ?? 0n) > (parseZxid(birthplace.since) ?? 0n);
 }
 
 /** Whether every child created since then was observed, so that none was created and deleted again. */
-function seesAll({ path, intended }: SentChange, { nodes, births }: Now): boolean {
+function seesAll({ path, intended }: SentChange, { nodes, births }: ObservedState): boolean {
   const above = intended.birthplace?.above ?? null;
   if (above === null || births === null) return false;
   const isParent = above.path === parentPath(path);
@@ -126,40 +132,43 @@ function seesAll({ path, intended }: SentChange, { nodes, births }: Now): boolea
   return births - above.births === seen;
 }
 
-function ofCreate<Node extends Seen>(change: SentChange, now: Now<Node>): Outcome<Node> {
+function ofCreate<Node extends ObservedNode>(change: SentChange, now: ObservedState<Node>): Outcome<Node> {
   const [node] = now.nodes;
   if (node === undefined) return ofNone(change, now);
   if (!isNewer(node.image, change.intended)) return { found: 'notApplied', why: 'existed', node };
-  const maker = makerOf(node, change.intended);
-  if (maker === 'ours') return { found: 'applied', why: 'created', node };
-  if (maker !== 'others') return { found: 'unclear', why: maker, node };
+  const creator = creatorOf(node, change.intended);
+  if (creator === 'ours') return { found: 'applied', why: 'created', node };
+  if (creator !== 'others') return { found: 'unclear', why: creator, node };
   return seesAll(change, now)
     ? { found: 'notApplied', why: 'existed', node }
     : { found: 'unclear', why: 'replaced', node };
 }
 
-function ofSequential<Node extends Seen>(change: SentChange, now: Now<Node>): Outcome<Node> {
+function ofSequential<Node extends ObservedNode>(
+  change: SentChange,
+  now: ObservedState<Node>,
+): Outcome<Node> {
   const { intended } = change;
   const candidates = now.nodes.flatMap((node) => {
-    const maker = isNewer(node.image, intended) ? makerOf(node, intended) : 'others';
-    return maker === 'others' ? [] : [{ node, maker }];
+    const creator = isNewer(node.image, intended) ? creatorOf(node, intended) : 'others';
+    return creator === 'others' ? [] : [{ node, maker: creator }];
   });
   const [first] = candidates;
   if (first === undefined) return ofNone(change, now);
-  const { node, maker } = first;
+  const { node, maker: creator } = first;
   if (candidates.length > 1) return { found: 'unclear', why: 'alike', node };
-  return maker === 'ours'
+  return creator === 'ours'
     ? { found: 'applied', why: 'created', node }
-    : { found: 'unclear', why: maker, node };
+    : { found: 'unclear', why: creator, node };
 }
 
-function ofNone<Node extends Seen>(change: SentChange, now: Now<Node>): Outcome<Node> {
+function ofNone<Node extends ObservedNode>(change: SentChange, now: ObservedState<Node>): Outcome<Node> {
   return seesAll(change, now)
     ? { found: 'notApplied', why: 'notCreated', node: null }
     : { found: 'unclear', why: 'absent', node: null };
 }
 
-function ofDelete<Node extends Seen>({ before }: SentChange, node: Node | null): Outcome<Node> {
+function ofDelete<Node extends ObservedNode>({ before }: SentChange, node: Node | null): Outcome<Node> {
   if (node === null) return { found: 'applied', why: 'deleted', node };
   const { czxid } = node.image;
   if (czxid === null || (before?.czxid ?? null) === null) return { found: 'unclear', why: 'hidden', node };
@@ -169,7 +178,7 @@ function ofDelete<Node extends Seen>({ before }: SentChange, node: Node | null):
 }
 
 /** For a write of the value or the ACL, which increments its version by one. */
-function ofWrite<Node extends Seen>(change: SentChange, node: Node | null): Outcome<Node> {
+function ofWrite<Node extends ObservedNode>(change: SentChange, node: Node | null): Outcome<Node> {
   const { kind, before, intended } = change;
   if (node === null) return { found: 'unclear', why: 'gone', node };
   const { image } = node;
@@ -186,10 +195,10 @@ function ofWrite<Node extends Seen>(change: SentChange, node: Node | null): Outc
 }
 
 /** A configuration's text contains the zxid of its change, so every reconfig changes the hash. */
-function ofReconfig<Node extends Seen>({ before }: SentChange, node: Node | null): Outcome<Node> {
+function ofReconfig<Node extends ObservedNode>({ before }: SentChange, node: Node | null): Outcome<Node> {
   if (node === null || before === null) return { found: 'unclear', why: 'hidden', node };
   if (node.image.dataHash === before.dataHash) return { found: 'notApplied', why: 'notSaved', node };
-  return node.isAsAsked === true
+  return node.isAsRequested === true
     ? { found: 'applied', why: 'saved', node }
     : { found: 'unclear', why: 'changed', node };
 }

@@ -1,12 +1,12 @@
 import 'server-only';
 import { ApiError } from '@/lib/api/errors';
-import type { LostReason, OutcomeCheck } from '@/lib/api/znodes';
+import type { OutcomeEvidence, OutcomeCheck } from '@/lib/api/znodes';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { isConnectionFault } from '@/lib/client/faults';
-import { currentSight } from '../access/sight';
+import { currentVisibility } from '../access/sight';
 import type { ClusterSession } from '../clusters/sessions';
-import { lookAt, type Found } from './look';
-import { outcomeOf, type Now, type Outcome, type SentChange } from './outcome-of';
+import { observeChange, type ObservedNodeWithStat } from './look';
+import { outcomeOf, type ObservedState, type Outcome, type SentChange } from './outcome-of';
 
 /**
  * Finds out what happened to a write whose reply was lost. It syncs the member with the leader first, so that it reads
@@ -18,14 +18,14 @@ const checkMs = 6_000;
 const retryEveryMs = 300;
 
 /** OUTCOME_UNKNOWN with the result of the check in `details.check`. */
-export class LostAnswer extends ApiError {
+export class LostReplyError extends ApiError {
   constructor(
     message: string,
     readonly check: OutcomeCheck,
     path: string,
     cause: unknown,
     /** The resulting znode, if the change was applied and left one. */
-    readonly left: Found | null,
+    readonly left: ObservedNodeWithStat | null,
   ) {
     super('OUTCOME_UNKNOWN', message, { path, check }, { cause });
   }
@@ -38,7 +38,7 @@ const sentences: Record<OutcomeCheck['found'], string> = {
   unreachable: 'The console could not check the outcome',
 };
 
-const reasons: Record<LostReason, string> = {
+const reasons: Record<OutcomeEvidence, string> = {
   created: 'the node is there',
   saved: 'it has the intended content',
   deleted: 'the node is gone',
@@ -56,17 +56,17 @@ const reasons: Record<LostReason, string> = {
   unreachable: 'there is no connection',
 };
 
-export const reasonSentence = (why: LostReason): string => reasons[why];
+export const reasonSentence = (why: OutcomeEvidence): string => reasons[why];
 
-export interface Ways {
+export interface OutcomeCheckOptions {
   /** A custom reader, for a change whose outcome the znode alone does not show. */
-  readonly look?: (client: ZooKeeperClient) => Promise<Now<Found>>;
+  readonly look?: (client: ZooKeeperClient) => Promise<ObservedState<ObservedNodeWithStat>>;
   /** The path to show to the user, if it differs from the znode that is written. */
   readonly about?: string;
 }
 
 /** Rephrases the reason as a save, because the user is unaware that a znode was created or deleted. */
-function asSaved({ found, why }: Outcome): LostReason {
+function asSaved({ found, why }: Outcome): OutcomeEvidence {
   if (found === 'applied') return 'saved';
   if (found === 'unclear') return why === 'hidden' ? why : 'changed';
   return why === 'existed' || why === 'overtaken' ? 'overtaken' : 'notSaved';
@@ -75,14 +75,14 @@ function asSaved({ found, why }: Outcome): LostReason {
 async function look(
   session: ClusterSession,
   change: SentChange,
-  ways: Ways,
-): Promise<Outcome<Found> | Error> {
+  options: OutcomeCheckOptions,
+): Promise<Outcome<ObservedNodeWithStat> | Error> {
   const deadline = performance.now() + checkMs;
   for (;;) {
     try {
       const client = session.use();
       await client.sync(change.path);
-      return outcomeOf(change, await (ways.look?.(client) ?? lookAt(client, change)));
+      return outcomeOf(change, await (options.look?.(client) ?? observeChange(client, change)));
     } catch (error) {
       if (!isConnectionFault(error) || performance.now() + retryEveryMs > deadline) return error as Error;
       await new Promise((resolve) => setTimeout(resolve, retryEveryMs));
@@ -95,16 +95,16 @@ export async function withOutcome<T>(
   session: ClusterSession,
   change: SentChange,
   write: (client: ZooKeeperClient) => Promise<T>,
-  ways: Ways = {},
+  options: OutcomeCheckOptions = {},
 ): Promise<T> {
   try {
     return await write(session.use());
   } catch (error) {
     if (!isConnectionFault(error, 'outcomeUnknown')) throw error;
-    const path = ways.about ?? change.path;
-    const outcome = await look(session, change, ways);
+    const path = options.about ?? change.path;
+    const outcome = await look(session, change, options);
     const why =
-      outcome instanceof Error ? 'unreachable' : ways.about === undefined ? outcome.why : asSaved(outcome);
+      outcome instanceof Error ? 'unreachable' : options.about === undefined ? outcome.why : asSaved(outcome);
     const check: OutcomeCheck =
       outcome instanceof Error
         ? { found: 'unreachable', why, message: outcome.message, path: null, stat: null }
@@ -112,12 +112,14 @@ export async function withOutcome<T>(
             found: outcome.found,
             why,
             message: reasonSentence(why),
-            path: ways.about ?? outcome.node?.path ?? path,
+            path: options.about ?? outcome.node?.path ?? path,
             // The Stat counts all children, including hidden ones.
-            stat: currentSight(session.settings.id).seesBelow(path) ? (outcome.node?.stat ?? null) : null,
+            stat: currentVisibility(session.settings.id).seesBelow(path)
+              ? (outcome.node?.stat ?? null)
+              : null,
           };
     const left = outcome instanceof Error || outcome.found !== 'applied' ? null : outcome.node;
-    throw new LostAnswer(
+    throw new LostReplyError(
       `The change to ${path} was sent and its answer was lost (${error.message}). ${sentences[check.found]}: ${check.message}.`,
       check,
       path,

@@ -7,61 +7,61 @@ import { columns, rowOf, type StoredRow } from './journal-store';
 
 /** Matches the console's changes to the ensemble's history by session and zxid, so that lists show each once. */
 
-export interface Placed {
+export interface MatchedChange {
   readonly row: ChangeRow;
   /** Whether lists show this row. The other rows are a job's per-znode entries. */
   readonly isHead: boolean;
 }
 
-type StoredPlace = StoredRow & { readonly head: 0 | 1 };
+type StoredMatch = StoredRow & { readonly head: 0 | 1 };
 
-function select(where: string, ...values: readonly (string | number)[]): Placed[] {
+function select(where: string, ...values: readonly (string | number)[]): MatchedChange[] {
   const rows = journalDatabase()
     .prepare(`SELECT ${columns}, c.session, c.zxid, c.head FROM changes c WHERE ${where}`)
-    .all(...values) as StoredPlace[];
+    .all(...values) as StoredMatch[];
   return rows.map(({ head, ...row }) => ({ row: rowOf(row), isHead: head === 1 }));
 }
 
 /** Returns this transaction's rows for the path, plus its summary row. */
-export const placedIn = (cluster: string, zxid: string, path: string): Placed[] =>
+export const changesInTransaction = (cluster: string, zxid: string, path: string): MatchedChange[] =>
   select(`c.cluster = ? AND c.zxid = ? AND (c.path = ? OR c.head = 1)`, cluster, zxid, path);
 
 /** The allowed clock skew between the console and a leader. */
-const nearMs = 60_000;
+const clockSkewMs = 60_000;
 
 /** Finds a change near this time whose zxid is unknown because its reply was lost. */
-export function unplacedAt(
+export function findChangeWithoutZxid(
   cluster: string,
   kind: ChangeRow['kind'],
   path: string,
   atMs: number,
-): Placed | null {
-  const [from, to] = [firstIdAt(atMs - nearMs), firstIdAt(atMs + nearMs)];
+): MatchedChange | null {
+  const [from, to] = [firstIdAt(atMs - clockSkewMs), firstIdAt(atMs + clockSkewMs)];
   const near = 'c.id BETWEEN ? AND ? ORDER BY c.id DESC LIMIT 1';
   const lost = `c.cluster = ? AND c.path = ? AND c.zxid IS NULL AND c.kind = ? AND c.outcome <> 'failed'`;
   return select(`${lost} AND ${near}`, cluster, path, kind, from, to)[0] ?? null;
 }
 
 /** Returns a znode's successful changes in a time range, newest first. */
-export function madeAt(
+export function ownChangesBetween(
   cluster: string,
   kind: ChangeRow['kind'],
   path: string,
   { fromMs, toMs }: { readonly fromMs: number; readonly toMs: number },
-): Placed[] {
-  const [from, to] = [firstIdAt(fromMs - nearMs), firstIdAt(toMs + nearMs)];
+): MatchedChange[] {
+  const [from, to] = [firstIdAt(fromMs - clockSkewMs), firstIdAt(toMs + clockSkewMs)];
   const where = `c.cluster = ? AND c.path = ? AND c.kind = ? AND c.outcome = 'done' AND c.id BETWEEN ? AND ?`;
   return select(`${where} ORDER BY c.id DESC LIMIT 20`, cluster, path, kind, from, to);
 }
 
 /** If the write fails, as on a full disk, the next lookup matches the change again. */
-export function place(id: number, session: string | null, zxid: string | null): void {
+export function setChangeTransaction(id: number, session: string | null, zxid: string | null): void {
   const update = journalDatabase().prepare('UPDATE changes SET session = ?, zxid = ? WHERE id = ?');
   journalSafely(() => update.run(session, zxid, id));
 }
 
 /** Returns the id of the oldest listed change that has not been pruned. */
-export function oldestKept(): number {
+export function oldestRetainedChangeId(): number {
   const row = journalDatabase().prepare('SELECT min(id) AS id FROM changes WHERE head = 1').get() as {
     id: number | null;
   };

@@ -33,7 +33,7 @@ function folderName(id: string): string {
 export const recorderFolder = ({ id }: Pick<ClusterSettings, 'id'>): string =>
   path.join(consoleHost().settings.dataDir, 'console', 'recorder', folderName(id));
 
-export const clusterHistory = perCluster(
+export const recordedHistoryOf = perCluster(
   'recordedHistory',
   (cluster: ClusterSettings) => new HistoryReader(path.join(recorderFolder(cluster), 'changes')),
   (reader) => reader.close(),

@@ -1,19 +1,19 @@
 import 'server-only';
 import { undoOf, type ChangeRow, type ChangesQuery, type ChangesResponse } from '@/lib/api/changes';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { currentSight } from '../access/sight';
+import { currentVisibility } from '../access/sight';
 import { journalIsDurable } from '../databases/journal-database';
 import { journal } from './journal';
 
 /** Filters the history for the caller. Hidden znodes and the hidden side of a copy are left out. */
 
 /** The number of rows scanned before yielding to the event loop. */
-const togetherMax = 500;
+const scanBatchSize = 500;
 
-const seesBelow = (cluster: string, path: string): boolean => currentSight(cluster).seesBelow(path);
+const seesBelow = (cluster: string, path: string): boolean => currentVisibility(cluster).seesBelow(path);
 
 /** If only one side of a copy or move is visible, returns just that side. */
-function seenSide(
+function visibleSide(
   cluster: string,
   row: ChangeRow,
   { from, to }: NonNullable<ChangeRow['copy']>,
@@ -28,19 +28,19 @@ function seenSide(
  * Returns the row as the caller may see it, or null. A job's summary is visible only to a caller who sees everything
  * that the job touched. Others see its changes to single znodes.
  */
-export function seenChange(cluster: string, row: ChangeRow): ChangeRow | null {
-  if (row.copy !== null) return seenSide(cluster, row, row.copy);
-  const sight = currentSight(cluster);
-  if (sight.isWhole) return row;
+export function visibleChange(cluster: string, row: ChangeRow): ChangeRow | null {
+  if (row.copy !== null) return visibleSide(cluster, row, row.copy);
+  const visibility = currentVisibility(cluster);
+  if (visibility.isWhole) return row;
   const { path, kind, job, message } = row;
   // A command's path is a member. Older copies did not record their source.
   if (!path.startsWith('/') || kind === 'copyTree' || kind === 'moveTree') return null;
   const isTree = undoOf[kind] === 'wholeJob' && kind !== 'createPath';
-  if (!(isTree ? sight.seesBelow(path) : sight.sees(path))) return null;
+  if (!(isTree ? visibility.seesBelow(path) : visibility.sees(path))) return null;
   if (job === null || message === null) return row;
   // The error message of one znode in a job may name the job's other znodes.
   const head = row.items === null ? journal().head(job) : null;
-  return head === null || seenChange(head.cluster, head.row)?.message === head.row.message
+  return head === null || visibleChange(head.cluster, head.row)?.message === head.row.message
     ? row
     : { ...row, message: null };
 }
@@ -48,13 +48,13 @@ export function seenChange(cluster: string, row: ChangeRow): ChangeRow | null {
 export async function listChanges(cluster: ClusterSettings, query: ChangesQuery): Promise<ChangesResponse> {
   const store = journal();
   const durable = journalIsDurable();
-  const { isWhole, shows } = currentSight(cluster.id);
+  const { isWhole, showsName: shows } = currentVisibility(cluster.id);
   if (query.path !== undefined && !shows(query.path))
     return { changes: [], more: false, kept: null, durable };
   const changes: ChangeRow[] = [];
   for (let { before } = query; ;) {
-    const page = store.list(cluster.id, { ...query, before, limit: isWhole ? query.limit : togetherMax });
-    changes.push(...page.changes.flatMap((row) => seenChange(cluster.id, row) ?? []));
+    const page = store.list(cluster.id, { ...query, before, limit: isWhole ? query.limit : scanBatchSize });
+    changes.push(...page.changes.flatMap((row) => visibleChange(cluster.id, row) ?? []));
     if (isWhole) return { changes, more: page.more, kept: store.kept(), durable };
     if (!page.more || changes.length > query.limit) break;
     before = page.changes.at(-1)?.id;

@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { copyPlaces, type CopyPlaces } from '@/lib/api/changes';
+import { copyEndpoints, type CopyEndpoints } from '@/lib/api/changes';
 import { parseStored, parseStoredOrNull } from '@/lib/base/stored-json';
-import type { Intended } from './outcome-of';
+import type { IntendedResult } from './outcome-of';
 
 /** The JSON columns of a change, apart from its images. */
 
@@ -18,7 +18,7 @@ const storedIntended = z.looseObject({
     .optional(),
 });
 
-export const intendedFrom = (text: string): Intended => parseStored(storedIntended, text, 'change');
+export const intendedFrom = (text: string): IntendedResult => parseStored(storedIntended, text, 'change');
 
-export const copyFrom = (text: string | null): CopyPlaces | null =>
-  parseStoredOrNull(copyPlaces, text, 'change');
+export const copyFrom = (text: string | null): CopyEndpoints | null =>
+  parseStoredOrNull(copyEndpoints, text, 'change');

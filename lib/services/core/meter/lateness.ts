@@ -2,7 +2,7 @@
 
 const everyMs = 25;
 
-export async function withLateness<Answer>(
+export async function withLoopDelay<Answer>(
   work: () => Promise<Answer>,
 ): Promise<{ readonly answer: Answer; readonly lateMs: number }> {
   let lateMs = 0;

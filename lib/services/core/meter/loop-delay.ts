@@ -8,7 +8,7 @@ export interface DelayHistogram {
   readonly reset: () => void;
 }
 
-export const minutesTold = 10;
+export const delayWindowMinutes = 10;
 
 interface Minute {
   readonly p99Ms: number;
@@ -28,7 +28,7 @@ export class LoopDelay {
   /** Call once a minute, so that a stall is recorded even without a reader, and expires in time. */
   endMinute(): void {
     this.minutes.push(this.present());
-    if (this.minutes.length >= minutesTold) this.minutes.shift();
+    if (this.minutes.length >= delayWindowMinutes) this.minutes.shift();
     this.histogram.reset();
   }
 

@@ -4,7 +4,7 @@ import { BackupError } from '@/lib/data/backup/error';
 import { consoleHost } from '@/lib/config/host';
 import { receivedError, sizeOf, type ParserReply } from '@/lib/data/parser-process/messages';
 import type { streams, tasks } from '@/lib/data/parser-process/tasks';
-import { Turn } from '../meter/turn';
+import { TimeSlice } from '@/lib/data/subtree/turn';
 import { parserPool } from './process';
 
 /** Parses values and files in another process, with time and memory limits (docs/limits.md). */
@@ -89,7 +89,7 @@ export async function* parseEach<Task extends keyof Tasks, Item>(
   items: Iterable<Item> | AsyncIterable<Item>,
   inputOf: (item: Item) => Input<Task> | null,
 ): AsyncGenerator<readonly [Item, Outcome<Result<Task>> | null]> {
-  const turn = new Turn();
+  const turn = new TimeSlice();
   let batch: (readonly [Item, Input<Task> | null])[] = [];
   let bytes = 0;
   async function* flush() {
@@ -97,12 +97,12 @@ export async function* parseEach<Task extends keyof Tasks, Item>(
     const outcomes = outcomesOf(task, shared, inputs);
     for (const [item, input] of batch) {
       yield [item, input === null ? null : (await outcomes.next()).value!] as const;
-      await turn.giveWay();
+      await turn.yieldIfDue();
     }
     [batch, bytes] = [[], 0];
   }
   for await (const item of items) {
-    await turn.giveWay();
+    await turn.yieldIfDue();
     const input = inputOf(item);
     if (input === null && batch.length === 0) yield [item, null];
     else {

@@ -1,7 +1,7 @@
 import 'server-only';
 import { clock } from '@/lib/config/clock';
 import { consoleHost, processSingleton } from '@/lib/config/host';
-import { asActor, nobody } from '../access/actor';
+import { asActor, backgroundActor } from '../access/actor';
 
 /** The pause after each run in milliseconds, or a function that chooses it after each run. Null pauses until `runIn`. */
 export type Interval = number | (() => number | null);
@@ -27,7 +27,7 @@ export function every(name: string, interval: Interval, work: () => Promise<void
 
   function schedule(delayMs: number | null): void {
     cancel?.();
-    cancel = isStopped || delayMs === null ? null : clock.after(delayMs, () => asActor(nobody, run));
+    cancel = isStopped || delayMs === null ? null : clock.after(delayMs, () => asActor(backgroundActor, run));
   }
 
   const pauseMs = (): number | null => (typeof interval === 'number' ? interval : interval());

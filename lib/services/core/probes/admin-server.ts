@@ -37,19 +37,19 @@ export function adminTarget(cluster: ClusterSettings, member: Member): AdminTarg
   return { member, adminServer, dialer: clusterDialer(cluster), isShared };
 }
 
-const ownersKeptMs = 600_000;
+const portCacheTtlMs = 600_000;
 
-const keptPorts = () =>
+const portCache = () =>
   processSingleton(
     'adminServerPorts',
-    () => new LRUCache<string, readonly string[]>({ max: 1_000, ttl: ownersKeptMs }),
+    () => new LRUCache<string, readonly string[]>({ max: 1_000, ttl: portCacheTtlMs }),
   );
 
 /** Returns the client ports of the member that owns this AdminServer URL. */
 async function portsAt(target: AdminTarget, limits: UrlLimits): Promise<readonly string[]> {
   const url = adminUrl(target.adminServer, target.member, 'configuration');
   if (url === null) return [];
-  let ports = keptPorts().get(url);
+  let ports = portCache().get(url);
   if (ports === undefined) {
     const reply = await adminReply({ ...target, isShared: false }, 'configuration', limits);
     // Not cached, because the AdminServer may be starting.
@@ -58,14 +58,14 @@ async function portsAt(target: AdminTarget, limits: UrlLimits): Promise<readonly
     ports = [fields.get('client_port'), fields.get('secure_client_port')].filter(
       (port) => port !== undefined,
     );
-    keptPorts().set(url, ports);
+    portCache().set(url, ports);
   }
   return ports;
 }
 
 /** Whether the AdminServer that last answered at this member's address is another member's. */
 export function hasOtherOwner({ member, adminServer }: AdminTarget): boolean {
-  const ports = keptPorts().get(adminUrl(adminServer, member, 'configuration') ?? '');
+  const ports = portCache().get(adminUrl(adminServer, member, 'configuration') ?? '');
   return ports !== undefined && !ports.includes(String(member.port));
 }
 

@@ -3,7 +3,7 @@ import type { FourLetterWord } from '@/lib/api/words';
 import type { ReadingSource } from '@/lib/api/reading';
 import { memberName, type Member } from '@/lib/base/connection-string';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { AskFault, askWord, type WordAnswer } from '../four-letter/ask';
+import { WordError, sendFourLetterWord, type WordAnswer } from '../four-letter/ask';
 import { keeperRefusal, replyKind, whitelistLine } from '../command-output/refusals';
 import { clusterDialer } from '../clusters/dialer';
 import { isKeeper } from '../clusters/member-versions';
@@ -18,7 +18,7 @@ const timeoutMs = 10_000;
 /** A shorter timeout for a member that the probes found down, because every viewer would wait for it. */
 const downTimeoutMs = 2_000;
 
-export interface Question<Answer> {
+export interface MemberQuery<Answer> {
   /** Tried in order, until the member allows one. */
   readonly words: readonly {
     readonly word: FourLetterWord;
@@ -43,14 +43,14 @@ function isSeenDown(cluster: ClusterSettings, member: Member): boolean {
 }
 
 /** Never throws if the member cannot be queried, but reports that in `source.fault`. */
-export async function askMember<Answer>(
+export async function queryMember<Answer>(
   cluster: ClusterSettings,
   member: Member,
-  question: Question<Answer>,
+  question: MemberQuery<Answer>,
 ): Promise<MemberAnswer<Answer>> {
   const startedAt = performance.now();
   const head = { member: memberName(member), bytes: 0, truncated: false, fault: null, enableWith: null };
-  const told = (
+  const result = (
     answer: Answer | null,
     rest: Partial<ReadingSource> & { asked: string },
   ): MemberAnswer<Answer> => ({
@@ -68,30 +68,30 @@ export async function askMember<Answer>(
   for (const { word, read } of question.words) {
     let reply: WordAnswer;
     try {
-      reply = await askWord(member, word, limits);
+      reply = await sendFourLetterWord(member, word, limits);
     } catch (error) {
-      if (!(error instanceof AskFault)) throw error;
+      if (!(error instanceof WordError)) throw error;
       if (error.kind === 'silent' && question.silence !== undefined)
-        return told(question.silence, { asked: word });
+        return result(question.silence, { asked: word });
       if (error.kind === 'silent' && keeper !== null) continue;
       refusal = error.message;
       break;
     }
     const { text, bytes, truncated } = reply;
     const kind = replyKind(text);
-    if (kind === 'answer') return told(read(text, truncated), { asked: word, bytes, truncated });
+    if (kind === 'answer') return result(read(text, truncated), { asked: word, bytes, truncated });
     if (kind === 'notServing') {
       const fault = `${head.member} serves no requests: it has no quorum, or is still starting.`;
-      return told(null, { asked: word, fault });
+      return result(null, { asked: word, fault });
     }
   }
   const { command, read } = question.admin;
   const target = adminTarget(cluster, member);
   const reply = await adminReply(target, command, limits);
-  if (reply !== null) return told(read(reply.value), { asked: `/${command}`, bytes: reply.bytes });
+  if (reply !== null) return result(read(reply.value), { asked: `/${command}`, bytes: reply.bytes });
   const asked = question.words[0]!.word;
-  if (refusal !== null) return told(null, { asked, fault: refusal });
-  if (keeper !== null) return told(null, { asked, fault: keeper.message, enableWith: keeper.enableWith });
+  if (refusal !== null) return result(null, { asked, fault: refusal });
+  if (keeper !== null) return result(null, { asked, fault: keeper.message, enableWith: keeper.enableWith });
   const fault = `${head.member} does not allow the word ${asked}, and its AdminServer does not answer either.`;
-  return told(null, { asked, fault, enableWith: whitelistLine() });
+  return result(null, { asked, fault, enableWith: whitelistLine() });
 }

@@ -1,6 +1,6 @@
 import type { LeaderTerm } from '@/lib/api/overview';
 import { isSameProcess } from './member-row';
-import type { Reading } from './reading';
+import type { ProbeReading } from './reading';
 import type { Silence } from './silence';
 
 /** Derives from the probes why a leader stopped leading, and for how long no write was acknowledged. */
@@ -8,7 +8,7 @@ import type { Silence } from './silence';
 /** A member's recent responsiveness. */
 export interface Contact {
   /** The last reading that it answered. */
-  readonly last: Reading | null;
+  readonly last: ProbeReading | null;
   /** The current outage. `since` is the first unanswered probe. */
   readonly now: { readonly since: number; readonly silence: Silence } | null;
   /** The last finished outage. `until` is when the member answered again. */
@@ -16,13 +16,13 @@ export interface Contact {
     readonly since: number;
     readonly until: number;
     readonly silence: Silence;
-    readonly before: Reading | null;
+    readonly before: ProbeReading | null;
   } | null;
 }
 
 export const noContact: Contact = { last: null, now: null, past: null };
 
-export function contactAfter(contact: Contact, reading: Reading): Contact {
+export function contactAfter(contact: Contact, reading: ProbeReading): Contact {
   const { last, now, past } = contact;
   const { silence } = reading;
   if (silence !== undefined) return { last, past, now: now ?? { since: reading.at, silence } };
@@ -37,13 +37,13 @@ const causeOf = (silence: Silence): Why['cause'] =>
   silence === 'refused' ? 'ended' : silence === 'hangs' ? 'hung' : 'cutOff';
 
 /** Whether the member has restarted, or null if it does not report its uptime. */
-function isNewProcess(before: Reading | null, after: Reading | null): boolean | null {
+function isNewProcess(before: ProbeReading | null, after: ProbeReading | null): boolean | null {
   if (before === null || after === null || before.uptimeMs === null || after.uptimeMs === null) return null;
   return !isSameProcess(before, after);
 }
 
 /** `led` is the last reading in which the member was leader. Returns null until it has been probed again. */
-function whyOf({ last, now, past }: Contact, led: Reading): Why | null {
+function whyOf({ last, now, past }: Contact, led: ProbeReading): Why | null {
   if (now !== null) return { cause: causeOf(now.silence), silence: null };
   if (past !== null && past.since > led.at) {
     const isNew = isNewProcess(past.before, last) ?? past.silence === 'refused';
@@ -62,7 +62,11 @@ function whyOf({ last, now, past }: Contact, led: Reading): Why | null {
 function writeGap(
   { now, past }: Contact,
   { cause }: Why,
-  { led, from, measured }: { readonly led: Reading; readonly from: number; readonly measured: number | null },
+  {
+    led,
+    from,
+    measured,
+  }: { readonly led: ProbeReading; readonly from: number; readonly measured: number | null },
 ): Departure['withoutWrites'] {
   const most = Math.max(measured ?? 0, from - led.at - led.probeMs);
   if (cause === 'lostQuorum') return measured === null ? null : { leastMs: measured, mostMs: null };
@@ -75,7 +79,7 @@ function writeGap(
 /** `from` is when the next leader's term began, and `measured` is the leaderless time that it reports. */
 export function departureOf(
   contact: Contact,
-  next: { readonly led: Reading; readonly from: number; readonly measured: number | null },
+  next: { readonly led: ProbeReading; readonly from: number; readonly measured: number | null },
 ): Departure | null {
   const why = whyOf(contact, next.led);
   return why && { ...why, withoutWrites: writeGap(contact, why, next) };

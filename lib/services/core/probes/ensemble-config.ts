@@ -115,7 +115,7 @@ export function isQuorum(config: EnsembleConfig, up: ReadonlySet<string>): boole
 const subsetsMax = 4_096;
 
 /** Returns how many of `up` can fail, in the worst case, without losing the quorum. Null if the search gives up. */
-export function losable(config: EnsembleConfig, up: readonly string[]): number | null {
+export function tolerableFailures(config: EnsembleConfig, up: readonly string[]): number | null {
   if (!isQuorum(config, new Set(up))) return 0;
   let tried = 0;
   for (let lost = 1; lost <= up.length; lost += 1) {

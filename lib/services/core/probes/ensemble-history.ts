@@ -2,19 +2,19 @@ import type { LeaderTerm } from '@/lib/api/overview';
 import type { TermStore } from '../databases/terms';
 import { type Contact, contactAfter, departureOf, noContact } from './departure';
 import { type LeadershipState, noLeadership, observe } from './leadership';
-import type { Reading } from './reading';
+import type { ProbeReading } from './reading';
 import { Trail } from './trail';
 import { type TimeLag, ZxidClock } from './zxid-clock';
 
 /** Derives a cluster's leader terms, which are stored across restarts, and each member's lag from its readings. */
 
 /** How often an unchanged leader's last-seen time is stored. */
-const keepEveryMs = 30_000;
+const storeEveryMs = 30_000;
 
 /** A former leader. It is tracked until it answers again, which shows why it stopped leading. */
-interface Leaving {
+interface FormerLeader {
   readonly leader: string;
-  readonly led: Reading;
+  readonly led: ProbeReading;
   /** The start of the next term. */
   readonly from: number;
   readonly measured: number | null;
@@ -24,11 +24,11 @@ export class EnsembleHistory {
   private readonly clock = new ZxidClock();
   private readonly trails = new Map<string, Trail>();
   private state: LeadershipState;
-  private keptAt = 0;
+  private storedAt = 0;
   private readonly contacts = new Map<string, Contact>();
   /** The last reading of a leader. */
-  private led: Reading | null = null;
-  private leaving: Leaving | null = null;
+  private led: ProbeReading | null = null;
+  private leaving: FormerLeader | null = null;
   /** Each member's leaderless-time counters at its last reading. */
   private readonly leaderless = new Map<string, { readonly count: number; readonly sumMs: number }>();
 
@@ -40,7 +40,7 @@ export class EnsembleHistory {
     this.state = last ?? noLeadership;
   }
 
-  add(member: string, reading: Reading): void {
+  add(member: string, reading: ProbeReading): void {
     this.trailOf(member).add(reading);
     if (reading.zxid !== null) this.clock.see(BigInt(reading.zxid), reading.at);
     const before = this.state;
@@ -57,8 +57,8 @@ export class EnsembleHistory {
       (['leader', 'from', 'epoch', 'to', 'departure'] as const).some(
         (field) => term[field] !== before.term![field],
       );
-    if (!changed && reading.at - this.keptAt < keepEveryMs) return;
-    this.keptAt = reading.at;
+    if (!changed && reading.at - this.storedAt < storeEveryMs) return;
+    this.storedAt = reading.at;
     this.store.put(this.cluster, { term, seenAt: state.seenAt });
   }
 
@@ -67,7 +67,7 @@ export class EnsembleHistory {
   }
 
   /** Records that the newest term has begun or continues. */
-  private noteLeader({ term: last }: LeadershipState, reading: Reading): void {
+  private noteLeader({ term: last }: LeadershipState, reading: ProbeReading): void {
     const { term } = this.state;
     if (term === null || term.to !== null) return;
     const isNext = last !== null && (last.leader !== term.leader || last.from !== term.from);
@@ -106,7 +106,7 @@ export class EnsembleHistory {
   /** Returns the length of the member's one new leaderless period, or null if there were none or several. */
   private newlyLeaderless(
     member: string,
-    { leaderlessCount, leaderlessSumMs, elections }: Reading,
+    { leaderlessCount, leaderlessSumMs, elections }: ProbeReading,
   ): number | null {
     if (leaderlessCount === null || leaderlessSumMs === null) return null;
     const before = this.leaderless.get(member) ?? { count: 0, sumMs: 0 };
@@ -117,7 +117,7 @@ export class EnsembleHistory {
   }
 
   /** Returns how far a reading lagged in time, or null if it did not lag or that is unknown. */
-  lag({ zxid, at }: Pick<Reading, 'zxid' | 'at'>): TimeLag | null {
+  lag({ zxid, at }: Pick<ProbeReading, 'zxid' | 'at'>): TimeLag | null {
     return zxid === null ? null : this.clock.lag(BigInt(zxid), at);
   }
 

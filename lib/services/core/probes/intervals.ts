@@ -1,5 +1,5 @@
 import type { CounterName } from '@/lib/api/measures';
-import type { Reading } from './reading';
+import type { ProbeReading } from './reading';
 
 /** Computes values between consecutive readings of a member, as opposed to totals since its start. */
 
@@ -10,7 +10,7 @@ export interface Interval {
 }
 
 /** Returns a counter's increase, or null after a restart or reset, or if the member does not report it. */
-function growth(before: Reading, after: Reading, counter: CounterName): number | null {
+function growth(before: ProbeReading, after: ProbeReading, counter: CounterName): number | null {
   const [was, is] = [before[counter], after[counter]];
   return was === null || is === null || is < was ? null : is - was;
 }
@@ -19,9 +19,9 @@ function growth(before: Reading, after: Reading, counter: CounterName): number |
  * Applies `valueOf` to each pair of consecutive readings, and skips nulls. This is a plain loop for speed: with 30
  * clusters it scans thousands of readings every few seconds.
  */
-export function between(
-  readings: readonly Reading[],
-  valueOf: (before: Reading, after: Reading) => number | null,
+export function intervalsBetween(
+  readings: readonly ProbeReading[],
+  valueOf: (before: ProbeReading, after: ProbeReading) => number | null,
 ): Interval[] {
   const found: Interval[] = [];
   for (let index = 1; index < readings.length; index += 1) {
@@ -32,13 +32,17 @@ export function between(
   return found;
 }
 
-export function growthOf(readings: readonly Reading[], counter: CounterName): Interval[] {
-  return between(readings, (before, after) => growth(before, after, counter));
+export function growthOf(readings: readonly ProbeReading[], counter: CounterName): Interval[] {
+  return intervalsBetween(readings, (before, after) => growth(before, after, counter));
 }
 
 /** Returns the average per interval, such as the time of a log write. Idle intervals are omitted. */
-export function averagesOf(readings: readonly Reading[], sum: CounterName, count: CounterName): Interval[] {
-  return between(readings, (before, after) => {
+export function averagesOf(
+  readings: readonly ProbeReading[],
+  sum: CounterName,
+  count: CounterName,
+): Interval[] {
+  return intervalsBetween(readings, (before, after) => {
     const times = growth(before, after, count);
     if (times === null || times === 0) return null;
     const total = growth(before, after, sum);
@@ -47,54 +51,53 @@ export function averagesOf(readings: readonly Reading[], sum: CounterName, count
 }
 
 /** A condition that lasted less than this is not reported. */
-const lastsMs = 8_000;
+const sustainedMinMs = 8_000;
 
-export interface Lasting {
+export interface OngoingCondition {
   readonly since: number;
   readonly value: number;
 }
 
 /** A condition is recurring if it occurred this often in the last minute. A longer gap starts a new series. */
-const oftenLeast = 3;
-const apartMostMs = 60_000;
+const occurrencesMin = 3;
+const gapMaxMs = 60_000;
 /** A condition has ended once it has been absent for longer than its recent gaps. */
 const quietMs = { least: 10_000, more: 5_000 };
 
 /** Whether a condition that held in these intervals has ended. `readAt` is the time of the last reading. */
 function isOver(wrong: readonly Interval[], readAt: number): boolean {
-  const last = wrong.slice(-oftenLeast - 1);
+  const last = wrong.slice(-occurrencesMin - 1);
   const longest = Math.max(0, ...last.slice(1).map(({ to }, index) => to - last[index]!.to));
-  const quiet = Math.min(apartMostMs, Math.max(quietMs.least, longest + quietMs.more));
+  const quiet = Math.min(gapMaxMs, Math.max(quietMs.least, longest + quietMs.more));
   return readAt - last.at(-1)!.to > quiet;
 }
 
 /** Returns since when a condition has kept recurring, such as a process that stalls every second, or null. */
-export function recurring(
+export function recurringCondition(
   intervals: readonly Interval[],
   isWrong: (value: number) => boolean,
   readAt: number,
-  least = oftenLeast,
-): Lasting | null {
+  least = occurrencesMin,
+): OngoingCondition | null {
   const wrong = intervals.filter(({ value }) => isWrong(value));
-  if (wrong.filter(({ to }) => readAt - to <= apartMostMs).length < least || isOver(wrong, readAt))
-    return null;
-  const start = wrong.findLastIndex(({ to }, index) => index > 0 && to - wrong[index - 1]!.to > apartMostMs);
+  if (wrong.filter(({ to }) => readAt - to <= gapMaxMs).length < least || isOver(wrong, readAt)) return null;
+  const start = wrong.findLastIndex(({ to }, index) => index > 0 && to - wrong[index - 1]!.to > gapMaxMs);
   return {
     since: wrong[Math.max(0, start)]!.from,
-    value: Math.max(...wrong.slice(-oftenLeast).map(({ value }) => value)),
+    value: Math.max(...wrong.slice(-occurrencesMin).map(({ value }) => value)),
   };
 }
 
 /** Returns since when a condition has held continuously, or null if it does not hold or has only just begun. */
-export function lasting(
+export function sustainedCondition(
   intervals: readonly Interval[],
   isWrong: (value: number) => boolean,
   readAt: number,
-): Lasting | null {
+): OngoingCondition | null {
   const last = intervals.at(-1);
   if (last === undefined || !isWrong(last.value)) return null;
   const start = intervals.findLastIndex(({ value }) => !isWrong(value)) + 1;
   const since = intervals[start]!.from;
-  if (last.to - since < lastsMs || isOver(intervals.slice(start), readAt)) return null;
+  if (last.to - since < sustainedMinMs || isOver(intervals.slice(start), readAt)) return null;
   return { since, value: last.value };
 }

@@ -29,7 +29,7 @@ export class LastKnown<T> {
   }
 
   /** Waits at most `waitMs` for the first value, and returns null if it has not arrived by then. */
-  async look(key: string, waitMs: number, read: () => Promise<T>): Promise<T | null> {
+  async get(key: string, waitMs: number, read: () => Promise<T>): Promise<T | null> {
     const last = this.known.get(key);
     if (last !== undefined && Math.abs(clock.now() - last.at) < this.everyMs) return last.value;
     let round = this.reading.get(key);

@@ -1,5 +1,5 @@
 import type { LeaderTerm } from '@/lib/api/overview';
-import type { Reading } from './reading';
+import type { ProbeReading } from './reading';
 
 /**
  * Derives leader terms from readings. A leader that allows mntr reports when its term began and how long the ensemble
@@ -7,7 +7,7 @@ import type { Reading } from './reading';
  */
 
 /** A longer gap between observations means that the console was away, not that the ensemble was leaderless. */
-const gapToldMaxMs = 300_000;
+const observedGapMaxMs = 300_000;
 /** The tolerance between two reports of a term's start, for clock skew and probe duration. */
 const sameTermMs = 3_000;
 
@@ -32,7 +32,7 @@ function epochOf(zxid: string | null): number | null {
 export function observe(
   state: LeadershipState,
   member: string,
-  reading: Reading,
+  reading: ProbeReading,
   leaderlessMs: number | null,
 ): { readonly state: LeadershipState; readonly closed: LeaderTerm | null } {
   const { term } = state;
@@ -53,7 +53,7 @@ export function observe(
   return begin(state, member, epoch, reading, leaderlessMs);
 }
 
-function isSame(term: LeaderTerm, member: string, epoch: number | null, reading: Reading): boolean {
+function isSame(term: LeaderTerm, member: string, epoch: number | null, reading: ProbeReading): boolean {
   if (term.leader !== member) return false;
   if (term.epoch !== null && epoch !== null) return term.epoch === epoch;
   if (reading.leaderUptimeMs === null || !term.fromExact) return true;
@@ -64,14 +64,14 @@ function begin(
   { term: last, seenAt }: LeadershipState,
   leader: string,
   epoch: number | null,
-  reading: Reading,
+  reading: ProbeReading,
   measured: number | null,
 ): { readonly state: LeadershipState; readonly closed: LeaderTerm | null } {
   const fromExact = reading.leaderUptimeMs !== null;
   const from = reading.at - (reading.leaderUptimeMs ?? 0);
   // If terms were missed, the gap before this one is unknown.
   const follows = last !== null && (epoch === null || last.epoch === null || epoch === last.epoch + 1);
-  const seenGap = follows && from - seenAt <= gapToldMaxMs ? Math.max(0, from - seenAt) : null;
+  const seenGap = follows && from - seenAt <= observedGapMaxMs ? Math.max(0, from - seenAt) : null;
   const withoutLeaderMs = follows && measured !== null ? measured : seenGap;
   const term: LeaderTerm = {
     leader,

@@ -3,7 +3,7 @@ import { memberName, type Member } from '@/lib/base/connection-string';
 import { jutemaxbufferDefault } from '@/lib/client/session-client';
 import { processSingleton } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { learnLimitsBy, type RequestLimit } from '../clusters/request-limit';
+import { setRequestLimitSource, type RequestLimit } from '../clusters/request-limit';
 import { adminReply, adminTarget } from './admin-server';
 import { LastKnown } from './last-known';
 import { clusterProber } from './prober';
@@ -68,5 +68,5 @@ export function startLearningLimits(): void {
     'learnedLimits',
     () => new LastKnown<RequestLimit | null>(readEveryMs, (before) => before),
   );
-  learnLimitsBy((cluster) => known.look(cluster.id, firstWaitMs, () => read(cluster)));
+  setRequestLimitSource((cluster) => known.get(cluster.id, firstWaitMs, () => read(cluster)));
 }

@@ -1,12 +1,12 @@
 import { memberRole, type BlindSpot, type ClusterEvent, type MemberView } from '@/lib/api/overview';
-import { type Reading, unread } from './reading';
+import { type ProbeReading, unread } from './reading';
 import type { TimeLag } from './zxid-clock';
 
 /** Tracks a member over time: its row in the overview, and the events between two readings. */
 
 export interface MemberRow {
   readonly name: string;
-  readonly reading: Reading | null;
+  readonly reading: ProbeReading | null;
   /** Since when it has been up or down, as observed by this console. */
   readonly since: number;
   /** The last role in which it served. Retained while it is down, to detect a return in another role. */
@@ -14,15 +14,15 @@ export interface MemberRow {
   /** Its newest zxid, retained while it is down. */
   readonly lastZxid: string | null;
   /** The last period in which it was up, retained while it does not answer. */
-  readonly lastUp: { readonly since: number; readonly reading: Reading } | null;
+  readonly lastUp: { readonly since: number; readonly reading: ProbeReading } | null;
   /** The last reading with an uptime since the member came up. A member in an election reports no uptime. */
-  readonly lastTimed: Reading | null;
+  readonly lastTimed: ProbeReading | null;
   /** When each restart was first seen, newest last. */
   readonly starts: readonly number[];
   /** When several members were last seen answering at this address, as behind a proxy or a Kubernetes service. */
   readonly sharedAt: number | null;
   /** While a jump host is failing: the last reading that reached the member. */
-  readonly beforeHop?: Reading | null;
+  readonly beforeHop?: ProbeReading | null;
 }
 
 /** For this long after `sharedAt`, roles and restarts cannot be attributed to one member. */
@@ -53,26 +53,26 @@ const uptimeSlackMs = 2_000;
  * Returns when the member began to serve, on the console's clock. It is a range, because the uptime was taken at some
  * point during the probe, which is long if the member pauses.
  */
-function startOf({ at, probeMs, uptimeMs }: Reading): { earliest: number; latest: number } | null {
+function startOf({ at, probeMs, uptimeMs }: ProbeReading): { earliest: number; latest: number } | null {
   return uptimeMs === null ? null : { earliest: at - uptimeMs, latest: at + probeMs - uptimeMs };
 }
 
 /** Whether a different process answers, one that started before the previous one. A restart cannot cause that. */
-function isAnother(before: Reading, after: Reading): boolean {
+function isOlderProcess(before: ProbeReading, after: ProbeReading): boolean {
   const [was, is] = [startOf(before), startOf(after)];
   return was !== null && is !== null && is.latest + uptimeSlackMs < was.earliest;
 }
 
-function restarted(before: Reading, after: Reading): boolean {
+function restarted(before: ProbeReading, after: ProbeReading): boolean {
   if (before.uptimeMs === null || after.uptimeMs === null) return false;
   if (startOf(after)!.latest + uptimeSlackMs < before.at) return false;
   if (after.uptimeMs + uptimeSlackMs >= before.uptimeMs) return false;
-  const counted = (reading: Reading) => (reading.elections ?? 0) + (reading.observerSyncs ?? 0);
+  const counted = (reading: ProbeReading) => (reading.elections ?? 0) + (reading.observerSyncs ?? 0);
   return counted(after) <= counted(before);
 }
 
 /** Whether a member that answers again is still the same process, as after a pause or a network partition. */
-export function isSameProcess(before: Reading, after: Reading): boolean {
+export function isSameProcess(before: ProbeReading, after: ProbeReading): boolean {
   const start = startOf(after);
   if (start === null || before.uptimeMs === null) return false;
   if (start.earliest <= before.at) return true;
@@ -81,7 +81,7 @@ export function isSameProcess(before: Reading, after: Reading): boolean {
 }
 
 /** Whether a new process answers for the first time. */
-function isStart({ reading: before, lastUp, lastTimed, starts }: MemberRow, reading: Reading): boolean {
+function isStart({ reading: before, lastUp, lastTimed, starts }: MemberRow, reading: ProbeReading): boolean {
   if (before === null || reading.silence !== undefined) return false;
   // No process was listening before.
   if (before.silence === 'refused') return true;
@@ -92,30 +92,33 @@ function isStart({ reading: before, lastUp, lastTimed, starts }: MemberRow, read
 }
 
 /** Resets when the member is down, so that its return is not also reported as a restart. */
-function timed(last: Reading | null, reading: Reading): Reading | null {
+function timed(last: ProbeReading | null, reading: ProbeReading): ProbeReading | null {
   if (!reading.up) return null;
   return reading.uptimeMs === null ? last : reading;
 }
 
 /** Applies a reading to a row, and returns the events since the previous reading. */
-export function advance(row: MemberRow, reading: Reading): { row: MemberRow; events: ClusterEvent[] } {
+export function advanceMemberRow(
+  row: MemberRow,
+  reading: ProbeReading,
+): { row: MemberRow; events: ClusterEvent[] } {
   const events: ClusterEvent[] = [];
   const { reading: before, name: member } = row;
   const event = (kind: ClusterEvent['kind'], from: string | null, to: string | null, agoMs = 0) =>
     // A new leader reports when it was elected. Backdate the event, but not beyond the previous reading.
     events.push({ at: Math.max(reading.at - agoMs, before?.at ?? 0), kind, member, from, to });
-  const isShared = row.lastTimed !== null && isAnother(row.lastTimed, reading);
+  const isShared = row.lastTimed !== null && isOlderProcess(row.lastTimed, reading);
   const sharedAt = isShared ? reading.at : row.sharedAt;
-  const isOne = sharedAt === null || reading.at - sharedAt > sharedMs;
+  const isSingleMember = sharedAt === null || reading.at - sharedAt > sharedMs;
   const named = reading.role === 'unknown' || reading.role === 'down' ? null : reading.role;
   const known = before?.silence === 'hop' ? (row.beforeHop ?? null) : before;
-  const isBlind = reading.silence === 'hop';
-  if (!isBlind && known?.up === true && !reading.up) event('memberDown', known.role, null);
-  if (!isBlind && known?.up === false && reading.up) event('memberUp', null, reading.role);
-  if (isOne && row.lastTimed !== null && restarted(row.lastTimed, reading)) {
+  const isHopDown = reading.silence === 'hop';
+  if (!isHopDown && known?.up === true && !reading.up) event('memberDown', known.role, null);
+  if (!isHopDown && known?.up === false && reading.up) event('memberUp', null, reading.role);
+  if (isSingleMember && row.lastTimed !== null && restarted(row.lastTimed, reading)) {
     event('memberRestarted', row.lastTimed.role, reading.role);
   }
-  if (isOne && named !== null && row.lastRole !== null && named !== row.lastRole)
+  if (isSingleMember && named !== null && row.lastRole !== null && named !== row.lastRole)
     event('roleChanged', row.lastRole, named, reading.leaderUptimeMs ?? 0);
   const changed = before === null || before.up !== reading.up;
   const { lastUp } = row;
@@ -131,16 +134,16 @@ export function advance(row: MemberRow, reading: Reading): { row: MemberRow; eve
       lastZxid: reading.zxid ?? row.lastZxid,
       lastUp: reading.up ? { since, reading } : lastUp,
       lastTimed: timed(row.lastTimed, reading),
-      starts: isOne && isStart(row, reading) ? [...starts, reading.at] : starts,
-      sharedAt: isOne ? null : sharedAt,
-      beforeHop: isBlind ? known : null,
+      starts: isSingleMember && isStart(row, reading) ? [...starts, reading.at] : starts,
+      sharedAt: isSingleMember ? null : sharedAt,
+      beforeHop: isHopDown ? known : null,
     },
     events,
   };
 }
 
 /** Facts about a member that do not come from its own replies. */
-export interface Placed {
+export interface MemberContext {
   /** N of `server.N`. */
   readonly serverId: string | null;
   readonly lag: TimeLag | null;
@@ -153,7 +156,7 @@ function sharedAddress(name: string): BlindSpot {
   return { what: 'sharedAddress', message, enableWith: null };
 }
 
-export function memberView(row: MemberRow, now: number, { serverId, lag }: Placed): MemberView {
+export function memberView(row: MemberRow, now: number, { serverId, lag }: MemberContext): MemberView {
   const { name, since } = row;
   const reading = row.reading ?? { ...unread, at: now };
   const { latencyMin: min, latencyAvg: avg, latencyMax: max } = reading;

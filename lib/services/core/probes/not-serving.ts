@@ -1,15 +1,15 @@
 import type { MemberRow } from './member-row';
-import type { Reading } from './reading';
+import type { ProbeReading } from './reading';
 
 /** Detects members that are running but not serving, while other members serve or did so. */
 
 export interface MemberTrail {
   readonly name: string;
   /** The readings of the last minutes, oldest first. */
-  readonly readings: readonly Reading[];
+  readonly readings: readonly ProbeReading[];
 }
 
-export interface Idle {
+export interface NonServingMember {
   readonly name: string;
   readonly since: number;
   /**
@@ -22,17 +22,18 @@ const notServingMs = 20_000;
 /** A joining member must first fetch the data from the leader. */
 const joinsWithinMs = 30_000;
 /** Not every reading is retained, so the last one in which the other members served may be missing. */
-const unkeptMs = 5_000;
+const samplingSlackMs = 5_000;
 /** A process that has not answered for longer is considered hung. */
 const answersWithinMs = 20_000;
-const servingRoles: ReadonlySet<Reading['role']> = new Set(['leader', 'follower', 'observer']);
+const servingRoles: ReadonlySet<ProbeReading['role']> = new Set(['leader', 'follower', 'observer']);
 
 /** Such a member replies that it is not serving, and sometimes closes the connection without a reply. */
-const servesNothing = ({ up, role }: Reading): boolean => up && (role === 'looking' || role === 'unknown');
-const serves = ({ role }: Reading): boolean => servingRoles.has(role);
+const servesNothing = ({ up, role }: ProbeReading): boolean =>
+  up && (role === 'looking' || role === 'unknown');
+const serves = ({ role }: ProbeReading): boolean => servingRoles.has(role);
 
 /** Returns its start time if it has not served since. It may close most connections, and then appears to be down. */
-function startedWithout({ readings }: MemberTrail, row: MemberRow | undefined): number | null {
+function startWithoutServing({ readings }: MemberTrail, row: MemberRow | undefined): number | null {
   const startedAt = row?.starts.at(-1);
   const last = readings.at(-1)!;
   // Nothing can be concluded about a member that has never reported its role.
@@ -43,7 +44,7 @@ function startedWithout({ readings }: MemberTrail, row: MemberRow | undefined): 
 }
 
 /** Returns since when it has answered without serving, or null if it serves or its state is unknown. */
-function idleSince(readings: readonly Reading[]): number | null {
+function idleSince(readings: readonly ProbeReading[]): number | null {
   if (!servesNothing(readings.at(-1)!)) return null;
   // One different reading does not end the period: the process stalled briefly, or was elected and failed at once.
   const start =
@@ -54,18 +55,18 @@ function idleSince(readings: readonly Reading[]): number | null {
   return readings.slice(start).some(({ role }) => role === 'looking') ? readings[start]!.at : null;
 }
 
-export function notServing(trails: readonly MemberTrail[], rows: readonly MemberRow[]): Idle[] {
+export function notServing(trails: readonly MemberTrail[], rows: readonly MemberRow[]): NonServingMember[] {
   const servedUntil = (name: string) => {
     const others = trails.filter((other) => other.name !== name).map(({ readings }) => readings);
     const served = Math.max(0, ...others.map((readings) => readings.findLast(serves)?.at ?? 0));
     const isOn = others.some((readings) => readings.length > 0 && serves(readings.at(-1)!));
-    return served === 0 || isOn ? served : served + unkeptMs;
+    return served === 0 || isOn ? served : served + samplingSlackMs;
   };
-  return trails.flatMap((trail): Idle[] => {
+  return trails.flatMap((trail): NonServingMember[] => {
     const { name, readings } = trail;
     if (readings.length === 0) return [];
     const row = rows.find((one) => one.name === name);
-    const startedAt = startedWithout(trail, row);
+    const startedAt = startWithoutServing(trail, row);
     // No member serves during an election, so count only the time in which others served, even if they stopped later.
     const served = servedUntil(name);
     if (startedAt !== null)

@@ -8,7 +8,7 @@ import { consoleDatabase } from '../databases/database';
 import { EventStore } from '../databases/events';
 import { memberView } from './member-row';
 import { serverOfMember } from './ensemble-config';
-import { clusterHistory, clusterProber } from './prober';
+import { ensembleHistoryOf, clusterProber } from './prober';
 import { quorumNow } from './quorum-now';
 import { ensembleConfig } from './read-config';
 import { treeSummary } from './tree-summary';
@@ -30,12 +30,12 @@ export async function overview(
 ): Promise<Omit<OverviewResponse, 'backups' | 'differences' | 'problems' | 'notes' | 'silences'>> {
   const prober = clusterProber(settings);
   const [rows, tree, { config }] = await Promise.all([
-    prober.look(),
+    prober.listForViewer(),
     treeSummary(settings, treeWaitMs),
     ensembleConfig(settings, treeWaitMs),
   ]);
   const now = clock.now();
-  const history = clusterHistory(settings);
+  const history = ensembleHistoryOf(settings);
   const events = new EventStore(consoleDatabase()).list(settings.id, {
     from: 0,
     to: now,

@@ -3,8 +3,8 @@ import type { BlindSpot } from '@/lib/api/overview';
 import { type Member, memberName } from '@/lib/base/connection-string';
 import { clock } from '@/lib/config/clock';
 import { formatZxid } from '@/lib/protocol/zxid';
-import { AskFault, askWord, type WordAnswer } from '../four-letter/ask';
-import { linesOf } from '../command-output/monitor-keys';
+import { WordError, sendFourLetterWord, type WordAnswer } from '../four-letter/ask';
+import { mntrLinesPattern } from '../command-output/monitor-keys';
 import { parseMntr, parseSrvr } from '../command-output/state';
 import { keeperRefusal, replyKind, whitelistLine } from '../command-output/refusals';
 import { adminCommand, type AdminTarget, hasOtherOwner } from './admin-server';
@@ -15,7 +15,7 @@ import {
   monitorKeys,
   nothingMeasured,
   productNameOf,
-  type Reading,
+  type ProbeReading,
   readingOf,
   roleOf,
   type ReadingParts,
@@ -30,7 +30,7 @@ import { silenceOf } from './silence';
 
 export const probeTimeoutMs = 2_000;
 const answerBytesMax = 262_144;
-const probedLines = linesOf(monitorKeys);
+const probedLines = mntrLinesPattern(monitorKeys);
 
 export interface ProbeTarget extends AdminTarget {
   /** The URL of its Prometheus endpoint with `{host}`, or null if that is disabled. */
@@ -39,70 +39,71 @@ export interface ProbeTarget extends AdminTarget {
   readonly holdsSession: boolean;
 }
 
-type Asked = { readonly kind: 'answer' | 'refused' | 'notServing'; readonly text: string } | AskFault;
+type WordResult = { readonly kind: 'answer' | 'refused' | 'notServing'; readonly text: string } | WordError;
 
 /** Patterns that every genuine reply matches, from ZooKeeper 3.4 to 3.9 and ClickHouse Keeper. */
-const signs = { mntr: /^zk_\w+\t/m, srvr: /^(Zookeeper|ClickHouse Keeper) version: /m } as const;
+const replyPatterns = { mntr: /^zk_\w+\t/m, srvr: /^(Zookeeper|ClickHouse Keeper) version: /m } as const;
 
-function strange(member: Member, word: string, text: string): AskFault {
+function notZooKeeperError(member: Member, word: string, text: string): WordError {
   const shown = JSON.stringify(text.slice(0, 60));
   const message =
     `${memberName(member)} answers ${word} with ${shown}, which is not a ZooKeeper reply: something else may listen ` +
     'there; name the clientPort instead.';
-  return new AskFault('foreign', message);
+  return new WordError('foreign', message);
 }
 
-async function askOnce(target: ProbeTarget, word: 'mntr' | 'srvr'): Promise<Asked> {
+async function askOnce(target: ProbeTarget, word: 'mntr' | 'srvr'): Promise<WordResult> {
   const options = { dialer: target.dialer, timeoutMs: probeTimeoutMs, bytesMax: answerBytesMax };
   try {
-    const { text }: WordAnswer = await askWord(target.member, word, options);
+    const { text }: WordAnswer = await sendFourLetterWord(target.member, word, options);
     const kind = replyKind(text);
-    if (kind === 'answer' && !signs[word].test(text)) return strange(target.member, word, text);
+    if (kind === 'answer' && !replyPatterns[word].test(text))
+      return notZooKeeperError(target.member, word, text);
     return { kind, text };
   } catch (error) {
-    if (error instanceof AskFault) return error;
+    if (error instanceof WordError) return error;
     const message = `${memberName(target.member)} cannot be dialled (${(error as Error).message}).`;
-    return new AskFault('unreachable', message, { cause: error });
+    return new WordError('unreachable', message, { cause: error });
   }
 }
 
 /** Retries a transient failure immediately, so that one lost packet does not mark a member as down. */
-async function ask(target: ProbeTarget, word: 'mntr' | 'srvr'): Promise<Asked> {
+async function ask(target: ProbeTarget, word: 'mntr' | 'srvr'): Promise<WordResult> {
   const first = await askOnce(target, word);
-  return first instanceof AskFault && first.passing ? askOnce(target, word) : first;
+  return first instanceof WordError && first.isTransient ? askOnce(target, word) : first;
 }
 
-function isAnswer(asked: Asked): asked is { kind: 'answer'; text: string } {
-  return !(asked instanceof AskFault) && asked.kind === 'answer';
+function isAnswer(result: WordResult): result is { kind: 'answer'; text: string } {
+  return !(result instanceof WordError) && result.kind === 'answer';
 }
 
 /**
  * Takes at most twice `probeTimeoutMs`, and as long again if AdminServer is queried. Never throws: a failure is
  * reported in the reading.
  */
-export async function probeMember(target: ProbeTarget): Promise<Reading> {
+export async function probeMember(target: ProbeTarget): Promise<ProbeReading> {
   const startedAt = clock.now();
-  const finish = (told: ReadingParts, measured = nothingMeasured): Reading =>
-    readingOf({ at: startedAt, probeMs: clock.now() - startedAt }, told, measured);
+  const finish = (parts: ReadingParts, measured = nothingMeasured): ProbeReading =>
+    readingOf({ at: startedAt, probeMs: clock.now() - startedAt }, parts, measured);
   const [mntr, srvr] = await Promise.all([ask(target, 'mntr'), ask(target, 'srvr')]);
   const srvrLines = isAnswer(srvr) ? parseSrvr(srvr.text) : null;
   if (isAnswer(mntr)) {
     const values = parseMntr(mntr.text, probedLines);
     const role = roleOf(values.get('server_state') ?? srvrLines?.mode);
     const zxid = srvrLines?.zxid ?? null;
-    const told = { zxid, up: true, role, source: 'mntr', fault: null, blindSpots: [] } as const;
-    return finish(told, fromMonitor(values));
+    const parts = { zxid, up: true, role, source: 'mntr', fault: null, blindSpots: [] } as const;
+    return finish(parts, fromMonitor(values));
   }
   if (isNotServing(mntr) || isNotServing(srvr)) return finish(notServing(target));
-  const fault = srvr instanceof AskFault ? srvr : null;
+  const fault = srvr instanceof WordError ? srvr : null;
   if (fault !== null && fault.kind !== 'silent') {
     return finish(target.holdsSession ? sessionOnly(fault) : down(fault));
   }
   return finish(await withoutMntr(target, srvrLines, fault, mntr));
 }
 
-function isNotServing(asked: Asked): boolean {
-  return !(asked instanceof AskFault) && asked.kind === 'notServing';
+function isNotServing(result: WordResult): boolean {
+  return !(result instanceof WordError) && result.kind === 'notServing';
 }
 
 function notServing({ member }: ProbeTarget): ReadingParts {
@@ -116,7 +117,7 @@ function notServing({ member }: ProbeTarget): ReadingParts {
   };
 }
 
-function down(fault: AskFault): ReadingParts {
+function down(fault: WordError): ReadingParts {
   const silent = silenceOf(fault);
   return {
     up: false,
@@ -129,7 +130,7 @@ function down(fault: AskFault): ReadingParts {
 }
 
 /** The member ignores four-letter words but still holds the console's session, which would notice if it were gone. */
-function sessionOnly(fault: AskFault): ReadingParts {
+function sessionOnly(fault: WordError): ReadingParts {
   return {
     up: true,
     role: 'unknown',
@@ -141,11 +142,11 @@ function sessionOnly(fault: AskFault): ReadingParts {
 }
 
 /** Explains why mntr failed: it was refused, which a configuration change fixes, or it was not answered. */
-function mntrBlindSpot(name: string, mntr: Asked, productName: string | null): BlindSpot {
+function mntrBlindSpot(name: string, mntr: WordResult, productName: string | null): BlindSpot {
   // ClickHouse Keeper refuses a word by closing the connection.
-  if (mntr instanceof AskFault && mntr.kind === 'silent' && productName === 'ClickHouse Keeper')
+  if (mntr instanceof WordError && mntr.kind === 'silent' && productName === 'ClickHouse Keeper')
     return { what: 'mntr', message: keeperRefusal(name, ['mntr']).message, enableWith: null };
-  if (mntr instanceof AskFault) return { what: 'mntrUnanswered', message: mntr.message, enableWith: null };
+  if (mntr instanceof WordError) return { what: 'mntrUnanswered', message: mntr.message, enableWith: null };
   const message = `${name} refuses the word mntr: percentiles, watches, data size and open files come from it.`;
   return { what: 'mntr', message, enableWith: whitelistLine() };
 }
@@ -154,8 +155,8 @@ function mntrBlindSpot(name: string, mntr: Asked, productName: string | null): B
 async function withoutMntr(
   target: ProbeTarget,
   srvr: ReturnType<typeof parseSrvr> | null,
-  fault: AskFault | null,
-  mntr: Asked,
+  fault: WordError | null,
+  mntr: WordResult,
 ): Promise<ReadingParts> {
   const name = memberName(target.member);
   const noMntr = mntrBlindSpot(name, mntr, productNameOf(srvr?.version ?? null));

@@ -7,7 +7,7 @@ import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { noteMemberVersion } from '../clusters/member-versions';
 import { clusterSession, type ClusterSession } from '../clusters/sessions';
-import { withLateness } from '../meter/lateness';
+import { withLoopDelay } from '../meter/lateness';
 import { asPurpose, meter } from '../meter/meter';
 import { every, type Loop } from '../periodic/every';
 import { consoleDatabase } from '../databases/database';
@@ -15,9 +15,9 @@ import { EventStore } from '../databases/events';
 import { TermStore } from '../databases/terms';
 import { EnsembleHistory } from './ensemble-history';
 import { LastMinute } from './last-minute';
-import { advance, firstRow, type MemberRow } from './member-row';
+import { advanceMemberRow, firstRow, type MemberRow } from './member-row';
 import { probeMember, type ProbeTarget } from './probe-member';
-import type { Reading } from './reading';
+import type { ProbeReading } from './reading';
 import { readingListeners } from './reading-listeners';
 import { adminTarget } from './admin-server';
 
@@ -29,35 +29,35 @@ import { adminTarget } from './admin-server';
 
 export const probeEveryMs = 5_000;
 /** How long a page counts as open after its last request. */
-const lookingMs = 15_000;
+const viewedForMs = 15_000;
 /** How long the first request waits for readings. */
-const firstLookMs = 2_500;
+const firstWaitMs = 2_500;
 /** The delay of the extra probe after a change through the console. At most one runs in this time. */
 const soonMs = 1_000;
 /** Readings that arrive within this time cause a single notification. */
-const tellMs = 100;
+const notifyDelayMs = 100;
 /** How long members are probed every `soonMs` after one has changed or lost its leader. */
 const unsettledMaxMs = 60_000;
 
 export interface ProberOptions {
   readonly cluster: string;
   readonly members: readonly Member[];
-  readonly probe: (member: Member) => Promise<Reading>;
+  readonly probe: (member: Member) => Promise<ProbeReading>;
   readonly onEvents: (events: readonly ClusterEvent[]) => void;
   /** Called for each reading, in order of arrival. */
-  readonly onReading?: (member: string, reading: Reading) => void;
+  readonly onReading?: (member: string, reading: ProbeReading) => void;
   /** Called after new readings, so that pages can refresh. */
   readonly onRead?: (at: number) => void;
 }
 
 export class Prober {
   private readonly rows = new Map<string, MemberRow>();
-  private readonly underWay = new Map<string, Promise<Reading>>();
+  private readonly pending = new Map<string, Promise<ProbeReading>>();
   private readonly probes = new LastMinute();
-  private lookedAt = 0;
+  private viewedAt = 0;
   private loop: Loop | null = null;
   private early: NodeJS.Timeout | null = null;
-  private telling: NodeJS.Timeout | null = null;
+  private notifyTimer: NodeJS.Timeout | null = null;
   private unsettledSince: number | null = null;
   private stopped = false;
 
@@ -73,17 +73,17 @@ export class Prober {
   }
 
   /** Returns the rows for a page, and keeps probing regularly until no page has called this for a while. */
-  async look(): Promise<MemberRow[]> {
-    this.lookedAt = clock.now();
+  async listForViewer(): Promise<MemberRow[]> {
+    this.viewedAt = clock.now();
     const unread = this.list().some((row) => row.reading === null);
     const round = this.loop === null ? this.refresh(probeEveryMs) : null;
     this.loop ??= every('probing', probeEveryMs, () => this.tick());
-    if (unread) await Promise.race([round ?? this.refresh(probeEveryMs), delay(firstLookMs)]);
+    if (unread) await Promise.race([round ?? this.refresh(probeEveryMs), delay(firstWaitMs)]);
     return this.list();
   }
 
   private tick(): void {
-    if (clock.now() - this.lookedAt <= lookingMs) return void this.refresh(probeEveryMs / 2);
+    if (clock.now() - this.viewedAt <= viewedForMs) return void this.refresh(probeEveryMs / 2);
     this.pause();
   }
 
@@ -116,7 +116,7 @@ export class Prober {
   }
 
   /** Keeps probing quickly, for a limited time, while the ensemble is unsettled. */
-  private followUp(reading: Reading, happened: boolean): void {
+  private followUp(reading: ProbeReading, happened: boolean): void {
     const looking = this.list().some((row) => row.reading?.role === 'looking');
     if (!happened && !looking) {
       this.unsettledSince = null;
@@ -129,12 +129,12 @@ export class Prober {
   /** Stops probing. The results of pending probes are no longer reported. */
   stop(): void {
     this.stopped = true;
-    if (this.telling !== null) clearTimeout(this.telling);
+    if (this.notifyTimer !== null) clearTimeout(this.notifyTimer);
     this.pause();
   }
 
   /** Returns a reading of each member that is no older than `ageMaxMs`. */
-  async refresh(ageMaxMs: number): Promise<ReadonlyMap<string, Reading>> {
+  async refresh(ageMaxMs: number): Promise<ReadonlyMap<string, ProbeReading>> {
     const readings = await Promise.all(
       this.options.members.map(async (member) => {
         const name = memberName(member);
@@ -147,38 +147,38 @@ export class Prober {
     return new Map(readings);
   }
 
-  private probe(name: string, member: Member): Promise<Reading> {
-    let probe = this.underWay.get(name);
+  private probe(name: string, member: Member): Promise<ProbeReading> {
+    let probe = this.pending.get(name);
     if (probe === undefined) {
       this.probes.add(clock.now());
       probe = this.options.probe(member).then((reading) => this.keep(name, reading));
-      this.underWay.set(name, probe);
-      const forget = () => this.underWay.delete(name);
+      this.pending.set(name, probe);
+      const forget = () => this.pending.delete(name);
       probe.then(forget, forget);
     }
     return probe;
   }
 
-  private keep(name: string, reading: Reading): Reading {
+  private keep(name: string, reading: ProbeReading): ProbeReading {
     const before = this.rows.get(name) ?? firstRow(name, reading.at);
-    const { row, events } = advance(before, reading);
+    const { row, events } = advanceMemberRow(before, reading);
     this.rows.set(name, row);
     if (!this.stopped) {
       this.options.onReading?.(name, reading);
       if (events.length > 0) this.options.onEvents(events);
       this.followUp(reading, events.length > 0);
     }
-    this.tell();
+    this.scheduleNotification();
     return reading;
   }
 
   /** Batches notifications without waiting for a member that hangs. */
-  private tell(): void {
-    if (this.stopped || this.telling !== null) return;
-    this.telling = setTimeout(() => {
-      this.telling = null;
+  private scheduleNotification(): void {
+    if (this.stopped || this.notifyTimer !== null) return;
+    this.notifyTimer = setTimeout(() => {
+      this.notifyTimer = null;
       this.options.onRead?.(clock.now());
-    }, tellMs).unref();
+    }, notifyDelayMs).unref();
   }
 
   probesPerMinute(): number {
@@ -208,21 +208,21 @@ function makeProber(settings: ClusterSettings): Prober {
   };
   const target = (member: Member): ProbeTarget => {
     const view = session.view();
-    const standing = view.state === 'connected' || view.state === 'readOnly';
-    const holdsSession = standing && view.member === memberName(member);
+    const isConnected = view.state === 'connected' || view.state === 'readOnly';
+    const holdsSession = isConnected && view.member === memberName(member);
     const { metricsProvider } = settings;
     return { ...adminTarget(settings, member), metricsProvider, holdsSession };
   };
   const probe = async (member: Member) => {
     const startedAt = performance.now();
-    const { answer, lateMs } = await withLateness(() =>
+    const { answer, lateMs } = await withLoopDelay(() =>
       asPurpose(settings.id, 'probe', () => probeMember(target(member))),
     );
     meter().probe(settings.id, memberName(member), (performance.now() - startedAt) / 1000);
     // Assign in place, so that all readings keep the same V8 object shape.
     return Object.assign(answer, { lateMs });
   };
-  const history = clusterHistory(settings);
+  const history = ensembleHistoryOf(settings);
   const prober = new Prober({
     cluster: settings.id,
     members: settings.members,
@@ -257,7 +257,7 @@ function noteSession(session: ClusterSession, prober: Prober): void {
   });
 }
 
-export const clusterHistory = perCluster(
+export const ensembleHistoryOf = perCluster(
   'histories',
   ({ id }: ClusterSettings) => new EnsembleHistory(id, new TermStore(consoleDatabase())),
 );

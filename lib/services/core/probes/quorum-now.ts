@@ -4,14 +4,14 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import type { EnsembleConfig } from './ensemble-config';
 import type { MemberRow } from './member-row';
 import { notServing, type MemberTrail } from './not-serving';
-import { clusterHistory, clusterProber } from './prober';
+import { ensembleHistoryOf, clusterProber } from './prober';
 import { quorumView, type QuorumView } from './quorum';
 import { restartLoop } from './restart-loop';
 
 /** Returns each member's readings of the last minutes. */
 
 export function trailsOf(cluster: ClusterSettings): MemberTrail[] {
-  const history = clusterHistory(cluster);
+  const history = ensembleHistoryOf(cluster);
   return clusterProber(cluster)
     .list()
     .map(({ name }) => ({ name, readings: history.trailOf(name).list() }));

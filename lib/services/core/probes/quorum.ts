@@ -4,11 +4,11 @@ import {
   type EnsembleConfig,
   type EnsembleServer,
   isQuorum,
-  losable,
+  tolerableFailures,
   serverOfMember,
 } from './ensemble-config';
 import type { MemberRow } from './member-row';
-import { hasLeader, isJustLost, outOfReach } from './witness';
+import { hasLeader, isJustLost, unreachableParticipants } from './witness';
 
 /**
  * Computes the quorum's health. Voters and weights come from `/zookeeper/config`. If that is unreadable, the voter
@@ -39,7 +39,7 @@ const nothingKnown: Omit<QuorumView, 'mode'> = {
 };
 
 export function quorumView(all: readonly QuorumMember[], config: EnsembleConfig | null): QuorumView {
-  const witnessed = new Set(outOfReach(all.map(({ row }) => row)));
+  const witnessed = new Set(unreachableParticipants(all.map(({ row }) => row)));
   const members = all.map((one) => ({ ...one, isWitnessed: witnessed.has(one.row.name) }));
   const readings = members.map(({ row }) => row.reading).filter((reading) => reading !== null);
   const up = readings.filter((reading) => reading.up);
@@ -135,7 +135,7 @@ function fromConfig(members: readonly QuorumMember[], config: EnsembleConfig): Q
     mode: 'ensemble',
     voters: voters.length,
     votersUp,
-    canLose: known && guess !== null ? losable(config, guess) : null,
+    canLose: known && guess !== null ? tolerableFailures(config, guess) : null,
     holds: guess !== null && known ? isQuorum(config, new Set(guess)) : null,
     observers: observers.length,
     observersUp: upIds(observers, isUp).length,

@@ -35,9 +35,8 @@ const configs = () =>
 /** Returns the cached configuration, waiting at most `waitMs` for a refresh. */
 export async function ensembleConfig(settings: ClusterSettings, waitMs: number): Promise<ConfigState> {
   return (
-    (await configs().look(settings.id, waitMs, () =>
-      asPurpose(settings.id, 'probe', () => read(settings)),
-    )) ?? unread
+    (await configs().get(settings.id, waitMs, () => asPurpose(settings.id, 'probe', () => read(settings)))) ??
+    unread
   );
 }
 

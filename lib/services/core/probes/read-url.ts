@@ -10,7 +10,7 @@ export interface UrlLimits {
 }
 
 /** The response has a status other than 200, or is too long. */
-export class UrlFault extends Error {
+export class UrlReadError extends Error {
   override readonly name = 'UrlReadError';
 
   constructor(
@@ -22,7 +22,7 @@ export class UrlFault extends Error {
   }
 }
 
-const faultBytesMax = 4_096;
+const errorBodyBytesMax = 4_096;
 
 /** Returns the body of a 200 response. Redirects are not followed. */
 export async function readUrl(
@@ -46,10 +46,10 @@ export async function readUrl(
   for await (const chunk of response as AsyncIterable<Buffer>) {
     bytes += chunk.length;
     chunks.push(chunk);
-    if (response.statusCode !== 200 && bytes > faultBytesMax) break;
-    if (bytes > bytesMax) throw new UrlFault(`answers with more than ${bytesMax} bytes`);
+    if (response.statusCode !== 200 && bytes > errorBodyBytesMax) break;
+    if (bytes > bytesMax) throw new UrlReadError(`answers with more than ${bytesMax} bytes`);
   }
   const text = Buffer.concat(chunks).toString('utf8');
-  if (response.statusCode !== 200) throw new UrlFault(`answers with status ${response.statusCode}`, text);
+  if (response.statusCode !== 200) throw new UrlReadError(`answers with status ${response.statusCode}`, text);
   return { text, bytes };
 }

@@ -50,7 +50,7 @@ export interface ClientCounts {
   readonly failedLogins: number | null;
 }
 
-export interface Reading extends Measured, EnsemblePart, ClientCounts {
+export interface ProbeReading extends Measured, EnsemblePart, ClientCounts {
   readonly at: number;
   readonly up: boolean;
   readonly role: MemberRole;
@@ -92,7 +92,7 @@ const otherNumbers = [
   ['reconnects', 'connection_revalidate_count'],
   ['failedHandshakes', 'unsuccessful_handshake'],
   ['failedLogins', 'auth_failed_count'],
-] as const satisfies readonly (readonly [keyof Reading, string])[];
+] as const satisfies readonly (readonly [keyof ProbeReading, string])[];
 
 const numbers = [...figures, ...otherNumbers];
 type Numbers = { [Name in (typeof numbers)[number][0]]: number | null };
@@ -108,7 +108,7 @@ export const nothingMeasured: Measured & EnsemblePart & ClientCounts = {
   zxid: null,
 };
 
-export const unread: Reading = {
+export const unread: ProbeReading = {
   ...nothingMeasured,
   at: 0,
   up: false,
@@ -122,7 +122,7 @@ export const unread: Reading = {
 
 type Time = 'at' | 'probeMs';
 /** A reading without its times, and with optional measurements. */
-export type ReadingParts = Omit<Reading, Time | keyof typeof nothingMeasured> &
+export type ReadingParts = Omit<ProbeReading, Time | keyof typeof nothingMeasured> &
   Partial<typeof nothingMeasured>;
 
 /**
@@ -130,11 +130,11 @@ export type ReadingParts = Omit<Reading, Time | keyof typeof nothingMeasured> &
  * would create new shapes, which V8 would have to keep collecting.
  */
 export function readingOf(
-  time: Pick<Reading, Time>,
-  told: ReadingParts,
+  time: Pick<ProbeReading, Time>,
+  fields: ReadingParts,
   measured = nothingMeasured,
-): Reading {
-  return Object.assign({ ...unread }, measured, told, time);
+): ProbeReading {
+  return Object.assign({ ...unread }, measured, fields, time);
 }
 
 /** The role named by `server_state` or `Mode:`. */
@@ -153,7 +153,7 @@ export function roleOf(mode: string | null | undefined): MemberRole {
 }
 
 /** Apache's version string starts with `3.8.4-<commit>`. The bundled server adds its own name. */
-export function productOf(version: string | null): Reading['product'] {
+export function productOf(version: string | null): ProbeReading['product'] {
   if (version === null) return null;
   if (/zoodeck/i.test(version)) return 'zoodeck';
   return /^\d+\.\d+\.\d+-/.test(version) ? 'apache' : null;
@@ -188,8 +188,8 @@ export function fromMonitor(values: ReadonlyMap<string, string>): typeof nothing
     product: productOf(version),
     productName: productNameOf(version),
   };
-  const told: Numbers = measured;
-  for (const [name, key] of numbers) told[name] = numberOf(values.get(key));
+  const fields: Numbers = measured;
+  for (const [name, key] of numbers) fields[name] = numberOf(values.get(key));
   return measured;
 }
 

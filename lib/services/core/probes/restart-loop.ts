@@ -8,9 +8,9 @@ interface RestartLoop {
   readonly starts: number;
 }
 
-const startsLeast = 3;
+const startsMin = 3;
 /** Kubernetes waits up to five minutes before it restarts a container. */
-const apartMostMs = 360_000;
+const gapMaxMs = 360_000;
 /** The loop has ended when the time since the last start exceeds its longest gap by this much. */
 const overAfterMs = 12_000;
 
@@ -18,7 +18,7 @@ const overAfterMs = 12_000;
 const oneByOneMs = 3_000;
 
 /** In repeated rolling restarts, every other member starts before this one starts again. */
-function isInOrder(starts: readonly number[], others: readonly MemberRow[]): boolean {
+function isRollingRestart(starts: readonly number[], others: readonly MemberRow[]): boolean {
   return (
     others.length > 0 &&
     starts.slice(1).every((at, index) => {
@@ -33,12 +33,12 @@ function isInOrder(starts: readonly number[], others: readonly MemberRow[]): boo
 
 export function restartLoop(row: MemberRow, all: readonly MemberRow[], now: number): RestartLoop | null {
   const first = row.starts.findLastIndex(
-    (at, index, starts) => index === 0 || at - starts[index - 1]! > apartMostMs,
+    (at, index, starts) => index === 0 || at - starts[index - 1]! > gapMaxMs,
   );
   const starts = row.starts.slice(Math.max(0, first));
-  if (starts.length < startsLeast) return null;
+  if (starts.length < startsMin) return null;
   const longest = Math.max(...starts.slice(1).map((at, index) => at - starts[index]!));
   if (now - starts.at(-1)! > longest + overAfterMs) return null;
   const others = all.filter(({ name }) => name !== row.name);
-  return isInOrder(starts, others) ? null : { since: starts[0]!, starts: starts.length };
+  return isRollingRestart(starts, others) ? null : { since: starts[0]!, starts: starts.length };
 }

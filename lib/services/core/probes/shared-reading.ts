@@ -9,7 +9,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 export class SharedReading<Reading> {
   private last: Reading | null = null;
   private startedAt = -Infinity;
-  private underWay: Promise<Reading> | null = null;
+  private pending: Promise<Reading> | null = null;
 
   constructor(
     private readonly read: () => Promise<Reading>,
@@ -23,14 +23,14 @@ export class SharedReading<Reading> {
 
   /** Returns the last result if it is recent enough, or else reads again. Failures are not cached. */
   fresh(now: number): Promise<Reading> {
-    if (this.underWay !== null) return this.underWay;
+    if (this.pending !== null) return this.pending;
     if (this.last !== null && Math.abs(now - this.startedAt) < this.everyMs)
       return Promise.resolve(this.last);
     this.startedAt = now;
-    this.underWay = this.read()
+    this.pending = this.read()
       .then((reading) => (this.last = reading))
-      .finally(() => (this.underWay = null));
-    return this.underWay;
+      .finally(() => (this.pending = null));
+    return this.pending;
   }
 }
 

@@ -1,7 +1,7 @@
 import type { Explained } from '@/lib/base/words';
 import type { DialFault, MovedName } from '@/lib/client/dial-fault';
-import { isHopFault } from '@/lib/connect/tunnel/hop-fault';
-import { isOwnCertificate, type AskFault } from '../four-letter/ask';
+import { isHopError } from '@/lib/connect/tunnel/hop-fault';
+import { isClientCertificateError, type WordError } from '../four-letter/ask';
 
 /** The reason why a member did not answer. */
 export type Silence =
@@ -33,7 +33,7 @@ const byCode: Readonly<Record<string, Silence>> = {
   ENETUNREACH: 'noRoute',
 };
 
-const withoutWay: ReadonlySet<Silence | undefined> = new Set<Silence>([
+const unconnectable: ReadonlySet<Silence | undefined> = new Set<Silence>([
   'hop',
   'refused',
   'moved',
@@ -42,8 +42,8 @@ const withoutWay: ReadonlySet<Silence | undefined> = new Set<Silence>([
 ]);
 
 /** Whether new connections cannot reach a member. It may still be running and have older connections. */
-export const lacksWay = ({ silence }: { readonly silence?: Silence | undefined }): boolean =>
-  withoutWay.has(silence);
+export const isUnconnectable = ({ silence }: { readonly silence?: Silence | undefined }): boolean =>
+  unconnectable.has(silence);
 
 export interface Silent {
   readonly silence: Silence;
@@ -51,8 +51,8 @@ export interface Silent {
   readonly hop?: Explained;
 }
 
-export function silenceOf({ kind, accepted, cause }: AskFault): Silent {
-  if (isHopFault(cause)) return { silence: 'hop', moved: undefined, hop: cause.explained };
+export function silenceOf({ kind, accepted, cause }: WordError): Silent {
+  if (isHopError(cause)) return { silence: 'hop', moved: undefined, hop: cause.explained };
   // An established connection can also fail, with an error that has only a code.
   const { code = '', step, moved } = (cause ?? {}) as Partial<DialFault>;
   const silence = (): Silence => {
@@ -60,7 +60,7 @@ export function silenceOf({ kind, accepted, cause }: AskFault): Silent {
     if (moved) return 'moved';
     if (kind === 'timeout') return accepted ? 'hangs' : 'unreachable';
     if (step === 'certificate') return 'certificate';
-    return isOwnCertificate(code) ? 'ownCertificate' : (byCode[code] ?? 'unreachable');
+    return isClientCertificateError(code) ? 'ownCertificate' : (byCode[code] ?? 'unreachable');
   };
   return { silence: silence(), moved: moved ?? undefined };
 }

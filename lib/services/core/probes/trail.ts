@@ -1,4 +1,4 @@
-import type { Reading } from './reading';
+import type { ProbeReading } from './reading';
 
 /** Retains a member's readings of the last minutes, to detect trends. */
 
@@ -7,9 +7,9 @@ const keptMs = 900_000;
 const apartMs = 4_000;
 
 export class Trail {
-  private readings: Reading[] = [];
+  private readings: ProbeReading[] = [];
 
-  add(reading: Reading): void {
+  add(reading: ProbeReading): void {
     const before = this.readings.at(-2);
     // Always keep the newest reading. Drop the previous one if it is too close to its own predecessor.
     if (before !== undefined && this.readings.at(-1)!.at - before.at < apartMs) this.readings.pop();
@@ -18,7 +18,7 @@ export class Trail {
     if (first > 0) this.readings = this.readings.slice(first);
   }
 
-  list(): readonly Reading[] {
+  list(): readonly ProbeReading[] {
     return this.readings;
   }
 }

@@ -37,7 +37,7 @@ export function forgetTreeSummary(clusterId: string): void {
 /** Returns the cached summary, waiting at most `waitMs` for a refresh. */
 export async function treeSummary(settings: ClusterSettings, waitMs: number): Promise<Summary> {
   return (
-    (await summaries().look(settings.id, waitMs, () =>
+    (await summaries().get(settings.id, waitMs, () =>
       asPurpose(settings.id, 'probe', () => read(settings)),
     )) ?? unknown
   );

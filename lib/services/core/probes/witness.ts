@@ -31,7 +31,7 @@ export function hasLeader(rows: readonly MemberRow[]): boolean {
 }
 
 /** Returns the names of the unreachable members that participate, or none if they cannot be identified. */
-export function outOfReach(rows: readonly MemberRow[]): readonly string[] {
+export function unreachableParticipants(rows: readonly MemberRow[]): readonly string[] {
   const voters = rows.filter((row) => !isObserver(row));
   const silent = voters.filter(isSilent);
   const size = Math.max(0, ...rows.map(({ reading }) => reading?.quorumSize ?? 0));

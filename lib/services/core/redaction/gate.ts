@@ -1,16 +1,16 @@
 import 'server-only';
-import { hasZnode, type Reach } from '@/lib/access/roles';
+import { appliesToZnode, type ClusterPermissions } from '@/lib/access/roles';
 import type { NodeImage } from '@/lib/api/changes';
 import { isConnectionFault } from '@/lib/client/faults';
 import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { permissions } from '@/lib/protocol/data';
 import { shownImage, type KnownAcl } from './hidden-images';
-import { mayDo, type Identity } from '../acls/lockout';
-import { noteAct } from '../audit/note';
+import { aclGrants, type Identity } from '../acls/lockout';
+import { recordAuditEvent } from '../audit/note';
 import { clusterSession } from '../clusters/sessions';
 import { knownIdentities, laterAcls } from './recorded-acls';
-import { currentReach } from '../access/decide';
+import { currentPermissions } from '../access/decide';
 import { isKnownSecret, SystemSecrets, type HasZnode } from './system-secrets';
 
 /**
@@ -21,7 +21,7 @@ import { isKnownSecret, SystemSecrets, type HasZnode } from './system-secrets';
 
 export interface GateOptions {
   /** Defaults to the caller's permissions. */
-  readonly reach?: Reach;
+  readonly reach?: ClusterPermissions;
   /** The masked values that a caller with the permission `reveal` gets: all, or only the credentials of systems. */
   readonly reveals?: 'all' | 'systems' | undefined;
   /** Called for each masked value that the caller gets. */
@@ -39,7 +39,7 @@ export interface ImageOrigin {
 
 /** Whether `masked` in the configuration covers the path. Lenses may read system credentials, but not these values. */
 export const isMaskedByUser = (cluster: string, path: string): boolean =>
-  consoleHost().settings.access.masked.some((place) => hasZnode(place, cluster, path));
+  consoleHost().settings.access.masked.some((place) => appliesToZnode(place, cluster, path));
 
 /** For code that cannot wait. Call `ValueGate.recognise` for the path first. */
 export const isKnownMasked = (cluster: ClusterSettings, path: string): boolean =>
@@ -47,7 +47,7 @@ export const isKnownMasked = (cluster: ClusterSettings, path: string): boolean =
 
 /** For one request or walk. */
 export class ValueGate {
-  private readonly reach: Reach;
+  private readonly reach: ClusterPermissions;
   private readonly secrets: SystemSecrets;
   private identities: Promise<Identity[]> | undefined;
 
@@ -55,7 +55,7 @@ export class ValueGate {
     private readonly cluster: ClusterSettings,
     private readonly options: GateOptions = {},
   ) {
-    this.reach = options.reach ?? currentReach(cluster.id);
+    this.reach = options.reach ?? currentPermissions(cluster.id);
     this.secrets = new SystemSecrets(cluster, options.sourceHas);
   }
 
@@ -85,8 +85,9 @@ export class ValueGate {
 
   /** Whether an undo would write a recorded value that its ACL hid into a znode that the console may read. */
   async wouldDisclose(path: string, recordedAcl: KnownAcl): Promise<boolean> {
-    const who = await this.who();
-    const reads = (acl: KnownAcl): boolean => acl !== null && mayDo(acl, permissions.READ, who);
+    const consoleIdentities = await this.consoleIdentities();
+    const reads = (acl: KnownAcl): boolean =>
+      acl !== null && aclGrants(acl, permissions.READ, consoleIdentities);
     return !reads(recordedAcl) && (await laterAcls(this.cluster, path)).every(reads);
   }
 
@@ -95,7 +96,7 @@ export class ValueGate {
     const { id } = this.cluster;
     if (this.options.reveals !== 'all') return;
     if (isMaskedByUser(id, path) || (await this.mayBeSecret(path)))
-      noteAct({ act: 'reveal', cluster: id, paths: [path] });
+      recordAuditEvent({ act: 'reveal', cluster: id, paths: [path] });
   }
 
   /** Call this to make `isKnownMasked` accurate for the path. */
@@ -104,10 +105,10 @@ export class ValueGate {
   }
 
   private async withinAcls(path: string, image: NodeImage, { acls }: ImageOrigin): Promise<NodeImage> {
-    return shownImage(image, await this.who(), acls ?? (await laterAcls(this.cluster, path)));
+    return shownImage(image, await this.consoleIdentities(), acls ?? (await laterAcls(this.cluster, path)));
   }
 
-  private who(): Promise<Identity[]> {
+  private consoleIdentities(): Promise<Identity[]> {
     return (this.identities ??= knownIdentities(this.cluster, clusterSession(this.cluster).use()));
   }
 

@@ -2,7 +2,7 @@ import 'server-only';
 import type { NodeImage } from '@/lib/api/changes';
 import { aclOf } from '@/lib/protocol/acl';
 import { permissions, type Acl, type PermissionName } from '@/lib/protocol/data';
-import { mayDo, type Identity } from '../acls/lockout';
+import { aclGrants, type Identity } from '../acls/lockout';
 
 /**
  * A recorder sees every value and ACL. The console shows only what a member would have let it read: a value needs READ,
@@ -12,17 +12,20 @@ import { mayDo, type Identity } from '../acls/lockout';
 /** Null if the ACL is unreadable or unknown. */
 export type KnownAcl = readonly Acl[] | null;
 
-const hasAll = (acls: readonly KnownAcl[], permission: PermissionName, who: readonly Identity[]): boolean =>
-  acls.every((acl) => acl !== null && mayDo(acl, permissions[permission], who));
+const hasAll = (
+  acls: readonly KnownAcl[],
+  permission: PermissionName,
+  identities: readonly Identity[],
+): boolean => acls.every((acl) => acl !== null && aclGrants(acl, permissions[permission], identities));
 
 /** `later` lists the znode's later ACLs. A value that has been restricted since is hidden too. */
 export function shownImage(
   image: NodeImage,
-  who: readonly Identity[],
+  identities: readonly Identity[],
   later: readonly KnownAcl[],
 ): NodeImage {
   const acls = [image.acl === null ? null : aclOf(image.acl), ...later];
-  const [reads, administers] = [hasAll(acls, 'READ', who), hasAll(acls, 'ADMIN', who)];
+  const [reads, administers] = [hasAll(acls, 'READ', identities), hasAll(acls, 'ADMIN', identities)];
   if (reads && administers) return image;
   const acl = (image.acl ?? []).map((entry) =>
     entry.scheme === 'digest' ? { ...entry, id: `${entry.id.split(':')[0]}:x` } : entry,

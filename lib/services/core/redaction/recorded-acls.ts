@@ -3,17 +3,17 @@ import type { ZooKeeperClient } from '@/lib/client/client';
 import { isConnectionFault } from '@/lib/client/faults';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { KnownAcl } from './hidden-images';
-import { ownIdentities, toldIdentities } from '../acls/identities';
+import { ownIdentities, reportedIdentities } from '../acls/identities';
 import type { Identity } from '../acls/lockout';
-import { Turn } from '../meter/turn';
-import { clusterHistory } from '../journal/recorded-history';
+import { TimeSlice } from '@/lib/data/subtree/turn';
+import { recordedHistoryOf } from '../journal/recorded-history';
 import { fromChroot } from '../clusters/chroot';
 
 /** Returns the last recorded ACL of a znode, if any. Restricting a znode also restricts its older values. */
 export async function laterAcls(cluster: ClusterSettings, path: string): Promise<readonly KnownAcl[]> {
-  const turn = new Turn();
-  for (const some of clusterHistory(cluster).find({ path: fromChroot(cluster, path) })) {
-    await turn.giveWay();
+  const turn = new TimeSlice();
+  for (const some of recordedHistoryOf(cluster).find({ path: fromChroot(cluster, path) })) {
+    await turn.yieldIfDue();
     // Watches record some znodes only by their deletion.
     const last = some.find(({ before, after }) => before !== null || after !== null);
     if (last === undefined) continue;
@@ -31,9 +31,9 @@ export async function knownIdentities(
 ): Promise<Identity[]> {
   const own = ownIdentities(cluster, client);
   if (client.status.state !== 'connected') return own;
-  const told = await toldIdentities(client).catch((error: unknown) => {
+  const reported = await reportedIdentities(client).catch((error: unknown) => {
     if (isConnectionFault(error)) return [];
     throw error;
   });
-  return [...own, ...told];
+  return [...own, ...reported];
 }

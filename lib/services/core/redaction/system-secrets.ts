@@ -2,12 +2,12 @@ import 'server-only';
 import { consoleHost } from '@/lib/config/host';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
-import type { Root } from '@/lib/lenses/find-roots';
+import type { LensRoot } from '@/lib/lenses/find-roots';
 import { isSystemAt, possibleRoots } from '@/lib/lenses/secrets';
 import { clusterSession } from '../clusters/sessions';
 import { shownStat } from '../clusters/shown-stat';
-import { Turn } from '../meter/turn';
-import { clusterHistory } from '../journal/recorded-history';
+import { TimeSlice } from '@/lib/data/subtree/turn';
+import { recordedHistoryOf } from '../journal/recorded-history';
 import { fromChroot } from '../clusters/chroot';
 import { journalDatabase } from '../databases/journal-database';
 
@@ -19,7 +19,7 @@ import { journalDatabase } from '../databases/journal-database';
 /** Whether a file or a plan has this znode. */
 export type HasZnode = (path: string) => Promise<boolean> | boolean;
 
-const keyOf = ({ lens, path }: Root): string => `${lens.system} ${path}`;
+const keyOf = ({ lens, path }: LensRoot): string => `${lens.system} ${path}`;
 
 const knownRoots = perCluster(
   'secretRoots',
@@ -32,7 +32,7 @@ const knownRoots = perCluster(
   'forget',
 );
 
-export function rememberSecretRoots(cluster: ClusterSettings, roots: readonly Root[]): void {
+export function rememberSecretRoots(cluster: ClusterSettings, roots: readonly LensRoot[]): void {
   const known = knownRoots(cluster);
   const added = roots.filter((root) => root.lens.secrets !== undefined && !known.has(keyOf(root)));
   if (added.length === 0) return;
@@ -59,10 +59,10 @@ async function everExisted(cluster: ClusterSettings, path: string): Promise<bool
     "SELECT 1 FROM changes WHERE cluster = ? AND path = ? AND kind = 'delete' AND outcome = 'done'",
   );
   if (deleted.get(cluster.id, path) !== undefined) return true;
-  const turn = new Turn();
-  for (const some of clusterHistory(cluster).find({ path: fromChroot(cluster, path) })) {
+  const turn = new TimeSlice();
+  for (const some of recordedHistoryOf(cluster).find({ path: fromChroot(cluster, path) })) {
     if (some.some(({ kind }) => kind !== 'gap')) return true;
-    await turn.giveWay();
+    await turn.yieldIfDue();
   }
   return false;
 }
@@ -89,7 +89,7 @@ export class SystemSecrets {
     return false;
   }
 
-  private async check(root: Root): Promise<boolean> {
+  private async check(root: LensRoot): Promise<boolean> {
     // Not stored, because a plan that never runs must not hide values permanently.
     if (this.sourceHas !== undefined && (await isSystemAt(root, this.sourceHas))) return true;
     const isSystem = await isSystemAt(root, (path) => everExisted(this.cluster, path));

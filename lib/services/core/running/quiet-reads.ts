@@ -4,9 +4,9 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { asPurpose } from '../meter/meter';
 
 /** Runs background reads of a cluster, one at a time. A repeated error is logged only once. */
-export class QuietReads {
+export class BackgroundReads {
   private isReading = false;
-  private lastFault = '';
+  private lastError = '';
 
   constructor(
     private readonly cluster: ClusterSettings,
@@ -22,9 +22,9 @@ export class QuietReads {
     asPurpose(this.cluster.id, 'holds', read)
       .catch((error: unknown) => {
         const { event, message } = this.failed;
-        if (String(error) !== this.lastFault)
+        if (String(error) !== this.lastError)
           consoleHost().log.warn({ event, cluster: this.cluster.id, err: error }, message);
-        this.lastFault = String(error);
+        this.lastError = String(error);
       })
       .finally(() => (this.isReading = false));
   }

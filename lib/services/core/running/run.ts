@@ -1,11 +1,11 @@
 import 'server-only';
 import { randomUUID } from 'node:crypto';
-import type { PartFault } from '@/lib/api/common';
+import type { PartError } from '@/lib/api/common';
 import { isApiError } from '@/lib/api/errors';
 import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { askerKey } from '../access/asker';
+import { callerKey } from '../access/asker';
 import { asApiError } from '../clusters/failures';
 import { clusterSession } from '../clusters/sessions';
 
@@ -14,9 +14,9 @@ export abstract class Run {
   readonly id = randomUUID();
   readonly startedAt = clock.now();
   state: 'running' | 'done' | 'stopped' | 'failed' = 'running';
-  error: PartFault | null = null;
+  error: PartError | null = null;
   stopAsked = false;
-  private readonly askers = new Set([askerKey()]);
+  private readonly callers = new Set([callerKey()]);
 
   constructor(
     readonly cluster: ClusterSettings,
@@ -31,13 +31,13 @@ export abstract class Run {
   }
 
   /** Whether the caller may read the results, which depend on the permissions of the user who started the run. */
-  get isOfAsker(): boolean {
-    return this.askers.has(askerKey());
+  get isVisibleToCaller(): boolean {
+    return this.callers.has(callerKey());
   }
 
   /** Gives the caller access to this run. The caller must be allowed to see all of its results. */
   share(): this {
-    this.askers.add(askerKey());
+    this.callers.add(callerKey());
     return this;
   }
 
@@ -50,7 +50,7 @@ export abstract class Run {
   dropped(): void {}
 
   /** Runs the work while holding the cluster's session. Rethrows the error that ended it. */
-  async follow(work: () => Promise<void>): Promise<void> {
+  async execute(work: () => Promise<void>): Promise<void> {
     this.state = 'running';
     this.error = null;
     const release = clusterSession(this.cluster).hold();
@@ -68,7 +68,7 @@ export abstract class Run {
   }
 
   /** Records and returns the error that ended the run. The first one wins. */
-  failureOf(error: unknown): PartFault {
+  failureOf(error: unknown): PartError {
     if (this.error !== null) return this.error;
     const state = this.stopAsked ? 'stopped' : 'failed';
     const known = asApiError(error, clusterSession(this.cluster), this.path);
@@ -81,7 +81,7 @@ export abstract class Run {
     });
   }
 
-  protected end(state: Run['state'], error: PartFault): PartFault {
+  protected end(state: Run['state'], error: PartError): PartError {
     this.state = state;
     this.error = error;
     return error;

@@ -61,14 +61,14 @@ export class Runner<One extends Run> {
   start(run: One, work: () => Promise<void>): One {
     this.keep(run);
     // The run stores its own error.
-    run.follow(work).catch(() => undefined);
+    run.execute(work).catch(() => undefined);
     return run;
   }
 
   /** Returns the run only if the caller may see it. */
   known(cluster: ClusterSettings, id: string): One | undefined {
     const run = this.all().get(id);
-    return run?.cluster.id === cluster.id && run.isOfAsker ? run : undefined;
+    return run?.cluster.id === cluster.id && run.isVisibleToCaller ? run : undefined;
   }
 
   find(cluster: ClusterSettings, id: string): One {

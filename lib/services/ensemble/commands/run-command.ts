@@ -7,14 +7,14 @@ import { clock } from '@/lib/config/clock';
 import { processSingleton } from '@/lib/config/host';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { journalled } from '@/lib/services/core/journal/journal';
+import { withJournalEntry } from '@/lib/services/core/journal/journal';
 import { clusterDialer } from '@/lib/services/core/clusters/dialer';
 import { findMember } from '@/lib/services/core/clusters/find';
 import { isKeeper } from '@/lib/services/core/clusters/member-versions';
-import { AskFault, askWord, type WordAnswer } from '@/lib/services/core/four-letter/ask';
+import { WordError, sendFourLetterWord, type WordAnswer } from '@/lib/services/core/four-letter/ask';
 import { keeperRefusal, replyKind, whitelistLine } from '@/lib/services/core/command-output/refusals';
 import { tableOf } from '@/lib/services/core/command-output/tables';
-import { currentReach, requireAllowed } from '@/lib/services/core/access/decide';
+import { currentPermissions, requireAllowed } from '@/lib/services/core/access/decide';
 
 /** Runs a four-letter word on a configured member, on request. Words that change the member are journaled. */
 
@@ -39,7 +39,7 @@ export class RateLimit {
   }
 }
 
-function requireTurn(cluster: ClusterSettings, word: FourLetterWord): void {
+function enforceRateLimit(cluster: ClusterSettings, word: FourLetterWord): void {
   if (costOf(word) !== 'expensive') return;
   const limit = processSingleton('expensiveWords', () => new RateLimit(expensiveEveryMs));
   const waitMs = limit.reserve(cluster.id, clock.now());
@@ -52,11 +52,11 @@ function requireTurn(cluster: ClusterSettings, word: FourLetterWord): void {
   );
 }
 
-const underWay = perCluster('wordsUnderWay', () => ({ count: 0 }));
+const pendingWords = perCluster('wordsUnderWay', () => ({ count: 0 }));
 
 /** Runs `work` if fewer than `wordsMax` words are pending on the cluster, across all browsers. */
 async function bounded<T>(cluster: ClusterSettings, work: () => Promise<T>): Promise<T> {
-  const words = underWay(cluster);
+  const words = pendingWords(cluster);
   if (words.count >= wordsMax) {
     throw new ApiError(
       'TOO_MANY',
@@ -72,7 +72,7 @@ async function bounded<T>(cluster: ClusterSettings, work: () => Promise<T>): Pro
 }
 
 function failure(error: unknown): unknown {
-  if (!(error instanceof AskFault)) return error;
+  if (!(error instanceof WordError)) return error;
   const code = error.kind === 'timeout' ? 'TIMEOUT' : 'MEMBER_UNREACHABLE';
   return new ApiError(code, error.message, {}, { cause: error });
 }
@@ -99,7 +99,7 @@ export async function runCommand(
   if (costOf(word) !== 'mutating') return ask(cluster, member, request);
   requireAllowed(cluster, 'change');
   const change = { kind: 'command', path: `${word} ${request.member}`, before: null } as const;
-  return journalled(
+  return withJournalEntry(
     cluster,
     change,
     () => ask(cluster, member, request),
@@ -108,8 +108,8 @@ export async function runCommand(
 }
 
 /** Removes per-namespace metrics unless the caller may read everything, because they name top-level znodes. */
-function toldOf(cluster: ClusterSettings, text: string): string {
-  return currentReach(cluster.id).hasAll('read') ? text : text.replace(/^.*_per_namespace.*\n?/gm, '');
+function redactOutput(cluster: ClusterSettings, text: string): string {
+  return currentPermissions(cluster.id).hasAll('read') ? text : text.replace(/^.*_per_namespace.*\n?/gm, '');
 }
 
 async function ask(
@@ -118,20 +118,20 @@ async function ask(
   request: CommandRequest,
 ): Promise<CommandResponse> {
   const { word } = request;
-  requireTurn(cluster, word);
+  enforceRateLimit(cluster, word);
   const at = clock.now();
   const startedAt = performance.now();
   const options = { dialer: clusterDialer(cluster), timeoutMs: commandTimeoutMs, bytesMax: replyBytesMax };
-  const asked = bounded(cluster, () => askWord(member, word, options));
+  const asked = bounded(cluster, () => sendFourLetterWord(member, word, options));
   const answer: WordAnswer = await asked.catch((error: unknown) => {
     // A server that has logged no digest yet answers `hash` with nothing.
-    const isSilent = error instanceof AskFault && error.kind === 'silent';
+    const isSilent = error instanceof WordError && error.kind === 'silent';
     if (isSilent && isKeeper(cluster.id, request.member))
       throw refused(keeperRefusal(request.member, [word]));
     if (word === 'hash' && isSilent) return emptyAnswer;
     throw failure(error);
   });
-  const text = toldOf(cluster, answer.text);
+  const text = redactOutput(cluster, answer.text);
   if (replyKind(text) === 'refused') {
     const enableWith = whitelistLine(word);
     const message = `${request.member} does not allow ${word}. To allow it, add this line to its zoo.cfg: ${enableWith}`;

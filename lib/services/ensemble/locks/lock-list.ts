@@ -1,27 +1,27 @@
 import 'server-only';
 import pMap from 'p-map';
-import { everything, type Reach } from '@/lib/access/roles';
+import { fullAccess, type ClusterPermissions } from '@/lib/access/roles';
 import { lockListMax, type LockListResponse, type LockRow } from '@/lib/api/locks';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { deadlocksOf, type HeldLock } from './model/deadlocks';
 import { locksAmong } from './model/ephemerals';
-import { mayEndNumbers, nextAfter, type Queue } from './model/queue';
+import { maySequenceOverflow, nextAfter, type Queue } from './model/queue';
 import { nextSequence } from '@/lib/base/sequence-numbers';
 import { joinPath } from '@/lib/protocol/path';
 import { belowChroot } from '@/lib/services/core/clusters/chroot';
 import { ValueGate } from '@/lib/services/core/redaction/gate';
-import { currentReach } from '@/lib/services/core/access/decide';
-import { guarded } from '@/lib/services/core/clusters/failures';
+import { currentPermissions } from '@/lib/services/core/access/decide';
+import { withApiErrors } from '@/lib/services/core/clusters/failures';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { shownStat } from '@/lib/services/core/clusters/shown-stat';
 import { SharedReading } from '@/lib/services/core/probes/shared-reading';
 import { clusterSessions, type SessionReading } from '../sessions/session-reading';
 import { longWaits } from './lock-watch';
-import { circlesView, ownersAt } from './owners';
+import { deadlocksView, ownersAt } from './owners';
 import { shortValue } from './short-value';
-import { standing } from './standing';
+import { readCurrentQueue } from './standing';
 
 /** Lists a cluster's locks without walking its tree, from the ephemerals in the session reading. */
 
@@ -36,7 +36,7 @@ const waitingOf = ({ entries }: Queue) => entries.filter(({ holds }) => !holds);
 type LongWaits = ReturnType<typeof longWaits>;
 
 /** Sorts by urgency: unusually long waits, then waits for a dead client, then the number of waiters. Groups are last. */
-function inOrder(held: readonly HeldLock[], ownerOf: Owners, longWaitOf: LongWaits): HeldLock[] {
+function byUrgency(held: readonly HeldLock[], ownerOf: Owners, longWaitOf: LongWaits): HeldLock[] {
   const rank = (lock: HeldLock): number => {
     const { queue } = lock;
     const waiting = waitingOf(queue).length;
@@ -69,7 +69,9 @@ async function rowOf(
 ): Promise<LockRow | null> {
   const { path, queue } = held;
   const isGroup = queue.kind === 'member';
-  const now = isGroup ? { queue, holder: queue.entries[0]!, createdAt: null } : await standing(client, held);
+  const now = isGroup
+    ? { queue, holder: queue.entries[0]!, createdAt: null }
+    : await readCurrentQueue(client, held);
   if (now === null) return null;
   const { holder, createdAt } = now;
   const waiting = waitingOf(now.queue).length;
@@ -87,7 +89,7 @@ async function rowOf(
     longWait: longWaitOf(held),
     holding: now.queue.entries.length - waiting,
     waiting,
-    numbersUsed: mayEndNumbers(queue) ? await numbersUsed(client, path) : null,
+    numbersUsed: maySequenceOverflow(queue) ? await numbersUsed(client, path) : null,
     next: now.queue.entries
       .filter(({ name }) => next.has(name))
       .slice(0, 5)
@@ -99,7 +101,7 @@ async function rowOf(
 async function readList(
   cluster: ClusterSettings,
   reading: SessionReading,
-  reach: Reach,
+  reach: ClusterPermissions,
 ): Promise<LockListResponse> {
   if (reading.ephemerals === null) return { at: null, total: 0, locks: [], deadlocks: [] };
   const all = locksAmong(reading.ephemerals, (path) => belowChroot(cluster, path));
@@ -107,7 +109,7 @@ async function readList(
   const ownerOf = ownersAt(reading, clock.now());
   const longWaitOf = longWaits(cluster, clock.now());
   const client = clusterSession(cluster).use();
-  const shown = inOrder(held, ownerOf, longWaitOf).slice(0, lockListMax);
+  const shown = byUrgency(held, ownerOf, longWaitOf).slice(0, lockListMax);
   const rows = await pMap(shown, (lock) => rowOf(new ValueGate(cluster), client, lock, ownerOf, longWaitOf), {
     concurrency,
   });
@@ -115,21 +117,21 @@ async function readList(
     at: reading.at,
     total: held.length,
     locks: rows.filter((row) => row !== null),
-    deadlocks: circlesView(deadlocksOf(held), reading),
+    deadlocks: deadlocksView(deadlocksOf(held), reading),
   };
 }
 
 /** Callers with the same permissions share one list per session reading. */
-const lists = new WeakMap<SessionReading, WeakMap<Reach, SharedReading<LockListResponse>>>();
+const lists = new WeakMap<SessionReading, WeakMap<ClusterPermissions, SharedReading<LockListResponse>>>();
 
 export function listLocks(cluster: ClusterSettings): Promise<LockListResponse> {
   const reading = clusterSessions(cluster).current();
   if (reading === null) return Promise.resolve({ at: null, total: 0, locks: [], deadlocks: [] });
-  const own = currentReach(cluster.id);
-  const reach = own.hasAll('clients') ? everything : own;
-  const shared = lists.get(reading) ?? new WeakMap<Reach, SharedReading<LockListResponse>>();
+  const own = currentPermissions(cluster.id);
+  const reach = own.hasAll('clients') ? fullAccess : own;
+  const shared = lists.get(reading) ?? new WeakMap<ClusterPermissions, SharedReading<LockListResponse>>();
   lists.set(reading, shared);
   const list = shared.get(reach) ?? new SharedReading(() => readList(cluster, reading, reach), listEveryMs);
   shared.set(reach, list);
-  return guarded(clusterSession(cluster), '/', () => list.fresh(clock.now()));
+  return withApiErrors(clusterSession(cluster), '/', () => list.fresh(clock.now()));
 }

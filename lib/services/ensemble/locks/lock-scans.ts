@@ -4,7 +4,7 @@ import type { ScanView } from '@/lib/api/locks';
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { deadlocksOf } from './model/deadlocks';
-import { currentReach } from '@/lib/services/core/access/decide';
+import { currentPermissions } from '@/lib/services/core/access/decide';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { requirePath } from '@/lib/services/core/clusters/views';
 import { Run } from '@/lib/services/core/running/run';
@@ -12,7 +12,7 @@ import { Runner } from '@/lib/services/core/running/runner';
 import { clusterSessions } from '../sessions/session-reading';
 import { LockScan } from './lock-scan';
 import { followLock } from './lock-watch';
-import { circlesView } from './owners';
+import { deadlocksView } from './owners';
 
 /** One lock scan runs per cluster at a time. It ends by reading the sessions, to show the holders' clients. */
 
@@ -49,7 +49,7 @@ class Scan extends Run {
           waitingSince: since.length === 0 ? null : Math.min(...since),
         };
       }),
-      deadlocks: circlesView(this.circles.steps, clusterSessions(this.cluster).current()),
+      deadlocks: deadlocksView(this.circles.steps, clusterSessions(this.cluster).current()),
     };
   }
 
@@ -64,7 +64,7 @@ class Scan extends Run {
 
 const scans = new Runner<Scan>('lockScans', 20, 'This search is not known any more; start it again.');
 
-const seesScan = ({ cluster, path }: Scan): boolean => currentReach(cluster.id).below('clients', path);
+const seesScan = ({ cluster, path }: Scan): boolean => currentPermissions(cluster.id).below('clients', path);
 
 export function startLockScan(cluster: ClusterSettings, path: string): ScanView {
   requirePath(path);

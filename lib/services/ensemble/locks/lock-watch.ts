@@ -1,29 +1,37 @@
 import 'server-only';
-import { everything } from '@/lib/access/roles';
+import { fullAccess } from '@/lib/access/roles';
 import pMap from 'p-map';
 import { mayWarn, sessionsBytes } from '@/lib/base/readings';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { clock } from '@/lib/config/clock';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { circlesAmong, type LastingCircle } from './model/circles';
+import { deadlocksAmong, type TrackedDeadlock } from './model/circles';
 import type { HeldLock } from './model/deadlocks';
 import { locksAmong } from './model/ephemerals';
 import { isCrowded, longWaitOf, type LongWait } from './model/long-waits';
-import { isLine, type QueueEntry } from './model/queue';
-import { advance, followUses, keyOf, waitingIn, withOwnerless, type Ages, type LockUse } from './model/uses';
+import { isOrderedQueue, type QueueEntry } from './model/queue';
+import {
+  advanceLockUse,
+  updateLockUses,
+  keyOf,
+  waitingIn,
+  withOwnerless,
+  type Ages,
+  type LockUse,
+} from './model/uses';
 import { joinPath } from '@/lib/protocol/path';
 import { belowChroot } from '@/lib/services/core/clusters/chroot';
 import { ValueGate } from '@/lib/services/core/redaction/gate';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { shownStat } from '@/lib/services/core/clusters/shown-stat';
 import { clusterProber } from '@/lib/services/core/probes/prober';
-import { QuietReads } from '@/lib/services/core/running/quiet-reads';
+import { BackgroundReads } from '@/lib/services/core/running/quiet-reads';
 import { clusterSessions, type SessionReading } from '../sessions/session-reading';
 import { ownersAt } from './owners';
 import { lockQueuesAt } from './read-queues';
 import { shortValue } from './short-value';
-import { standing } from './standing';
+import { readCurrentQueue } from './standing';
 
 /**
  * Monitors a cluster's locks in the background, to detect stuck ones. With few sessions, one session reading every half
@@ -35,15 +43,15 @@ import { standing } from './standing';
 export const lockReadBytesMax = 200_000;
 const everyMs = { looking: 30_000, alone: 60_000 };
 /** Suspicious locks are rechecked after this time. */
-const againMs = 5_000;
+const recheckMs = 5_000;
 /** The number of locks inspected per round. Each takes seven small reads. */
-const looksMax = 20;
-const againMax = 5;
+const inspectedMax = 20;
+const recheckMax = 5;
 /** Sessions with a shorter timeout expire before an operator could intervene. */
 const endsSoonMs = 60_000;
 const concurrency = 4;
 /** Younger cycles are not reported, because some clients time out and then release their locks. */
-const circleLeastMs = 40_000;
+const deadlockMinMs = 40_000;
 /** The number of viewed locks to remember. */
 const knownMax = 20;
 
@@ -63,7 +71,7 @@ export interface WaitedLock {
 }
 
 /** A deadlock: each client waits at its path for the next client. */
-export interface StuckCircle {
+export interface StuckDeadlock {
   readonly since: number;
   readonly paths: readonly string[];
   readonly clients: readonly string[];
@@ -71,16 +79,19 @@ export interface StuckCircle {
 
 class LockWatch {
   private uses = new Map<string, LockUse>();
-  private circles: readonly LastingCircle[] = [];
+  private circles: readonly TrackedDeadlock[] = [];
   private readonly values = new Map<string, string | null>();
   private readonly known = new Set<string>();
   private reading: SessionReading | null = null;
   private readAt = -Infinity;
   private lookedAt = -Infinity;
-  private readonly reads: QuietReads;
+  private readonly reads: BackgroundReads;
 
   constructor(private readonly cluster: ClusterSettings) {
-    this.reads = new QuietReads(cluster, { event: 'locksNotFollowed', message: 'locks could not be read' });
+    this.reads = new BackgroundReads(cluster, {
+      event: 'locksNotFollowed',
+      message: 'locks could not be read',
+    });
   }
 
   /** Records that a user viewed this lock. */
@@ -99,9 +110,9 @@ class LockWatch {
     if (this.reads.isBusy) return;
     const isEager = this.isConnected || [...this.uses.values()].some((use) => isCrowded(use, this.uses));
     const isDue = now - this.readAt >= (isEager ? everyMs.looking : everyMs.alone);
-    const isAgain = now - this.lookedAt >= againMs && this.suspects(now).length > 0;
+    const isAgain = now - this.lookedAt >= recheckMs && this.suspects(now).length > 0;
     if (!isDue && !isAgain) return;
-    this.reads.begin(() => (isDue ? this.readAll(now) : this.lookAgain(now)));
+    this.reads.begin(() => (isDue ? this.readAll(now) : this.recheck(now)));
   }
 
   private async readAll(now: number): Promise<void> {
@@ -109,12 +120,12 @@ class LockWatch {
     const held = (await this.fromSessions(now)) ?? (await this.fromKnown());
     // The members have not been probed yet, or there is no session.
     if (held === null) return void (this.readAt = -Infinity);
-    this.uses = followUses(this.uses, held, clock.now());
+    this.uses = updateLockUses(this.uses, held, clock.now());
     for (const key of this.values.keys()) if (!this.uses.has(key)) this.values.delete(key);
-    this.circles = circlesAmong(this.uses);
-    const wanted = [...this.uses.values()].filter((use) => this.wantsLook(use));
+    this.circles = deadlocksAmong(this.uses);
+    const wanted = [...this.uses.values()].filter((use) => this.needsInspection(use));
     wanted.sort((left, right) => waitingIn(right.queue).length - waitingIn(left.queue).length);
-    await this.lookAt(wanted.slice(0, looksMax));
+    await this.inspect(wanted.slice(0, inspectedMax));
   }
 
   /** If the sessions are too many to read here, falls back to a recent reading that a page requested. */
@@ -146,35 +157,35 @@ class LockWatch {
   }
 
   /** Includes queues without visible waiters, because the apparent holder may be behind a persistent znode. */
-  private wantsLook(use: LockUse): boolean {
+  private needsInspection(use: LockUse): boolean {
     const [first] = use.queue.entries;
-    if (first === undefined || !(isLine(use.queue) || waitingIn(use.queue).length > 0)) return false;
+    if (first === undefined || !(isOrderedQueue(use.queue) || waitingIn(use.queue).length > 0)) return false;
     if (use.ages?.holder === first.name && use.ages.waiting === firstWaiting(use)) return false;
     // Open a session only for a holder that has many waiters and was seen twice.
     return this.isConnected || (use.at > use.heldAt && isCrowded(use, this.uses));
   }
 
-  private lookAgain(now: number): Promise<void> {
-    return this.lookAt(this.suspects(now).flatMap((key) => this.uses.get(key) ?? []));
+  private recheck(now: number): Promise<void> {
+    return this.inspect(this.suspects(now).flatMap((key) => this.uses.get(key) ?? []));
   }
 
   /** Returns the locks that are reported, or soon will be. */
   private suspects(now: number): string[] {
     const inCircles = this.circles.flatMap(({ keys }) => keys);
-    return [...new Set([...inCircles, ...this.waited(now).map(({ key }) => key)])].slice(0, againMax);
+    return [...new Set([...inCircles, ...this.waited(now).map(({ key }) => key)])].slice(0, recheckMax);
   }
 
-  private async lookAt(uses: readonly LockUse[]): Promise<void> {
+  private async inspect(uses: readonly LockUse[]): Promise<void> {
     if (uses.length === 0) return;
     this.lookedAt = clock.now();
     const client = clusterSession(this.cluster).use();
-    await pMap(uses, (use) => this.lookAtOne(client, use), { concurrency });
-    this.circles = circlesAmong(this.uses);
+    await pMap(uses, (use) => this.inspectOne(client, use), { concurrency });
+    this.circles = deadlocksAmong(this.uses);
   }
 
-  private async lookAtOne(client: ZooKeeperClient, use: LockUse): Promise<void> {
-    const found = await standing(client, use);
-    const next = advance(use, found?.queue ?? null, clock.now());
+  private async inspectOne(client: ZooKeeperClient, use: LockUse): Promise<void> {
+    const found = await readCurrentQueue(client, use);
+    const next = advanceLockUse(use, found?.queue ?? null, clock.now());
     const key = keyOf(use);
     if (found === null) return void this.uses.set(key, next);
     const waiting = firstWaiting(next);
@@ -190,7 +201,7 @@ class LockWatch {
   }
 
   private async valueAt(client: ZooKeeperClient, path: string): Promise<string | null> {
-    return shortValue(new ValueGate(this.cluster, { reach: everything }), client, path);
+    return shortValue(new ValueGate(this.cluster, { reach: fullAccess }), client, path);
   }
 
   private waited(now: number): { key: string; use: LockUse; wait: LongWait }[] {
@@ -201,10 +212,10 @@ class LockWatch {
   }
 
   /** Returns lasting deadlocks. Clients are named by address if it is known. */
-  listCircles(now: number): StuckCircle[] {
+  listCircles(now: number): StuckDeadlock[] {
     const ownerOf = ownersAt(this.reading, now);
     return this.circles
-      .filter(({ since }) => now - since >= circleLeastMs)
+      .filter(({ since }) => now - since >= deadlockMinMs)
       .map(({ steps, since }) => ({
         since,
         paths: steps.map(({ path }) => path),
@@ -272,5 +283,5 @@ export function waitedLocks(cluster: ClusterSettings, now: number): WaitedLock[]
 }
 
 /** Relies on `waitedLocks` to start the reads. */
-export const stuckCircles = (cluster: ClusterSettings, now: number): StuckCircle[] =>
+export const stuckDeadlocks = (cluster: ClusterSettings, now: number): StuckDeadlock[] =>
   watchOf(cluster).listCircles(now);

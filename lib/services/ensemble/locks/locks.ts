@@ -13,7 +13,7 @@ import { joinPath } from '@/lib/protocol/path';
 import { fromChroot } from '@/lib/services/core/clusters/chroot';
 import { ValueGate } from '@/lib/services/core/redaction/gate';
 import { requirePath } from '@/lib/services/core/clusters/views';
-import { guarded } from '@/lib/services/core/clusters/failures';
+import { withApiErrors } from '@/lib/services/core/clusters/failures';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { readStat } from '@/lib/services/core/clusters/shown-stat';
 import { followLock, longWaits } from './lock-watch';
@@ -79,7 +79,7 @@ async function firstValues(gate: ValueGate, client: ZooKeeperClient, path: strin
 export function readLocks(cluster: ClusterSettings, path: string): Promise<LocksResponse> {
   requirePath(path);
   const session = clusterSession(cluster);
-  return guarded(session, path, async () => {
+  return withApiErrors(session, path, async () => {
     const client = session.use();
     const { value: stat } = await readStat(client, path);
     if (stat === null) throw new KeeperError('NONODE', { path });

@@ -1,5 +1,5 @@
 import 'server-only';
-import type { LockOwner, WaitCircle } from '@/lib/api/locks';
+import type { LockOwner, DeadlockCycle } from '@/lib/api/locks';
 import { isSilent, type SessionFacts } from '@/lib/services/core/command-output/join';
 import { mayWarn } from '@/lib/base/readings';
 import type { WaitStep } from './model/deadlocks';
@@ -32,10 +32,10 @@ export function ownersAt(reading: SessionReading | null, now: number): (owner: b
   };
 }
 
-export function circlesView(
+export function deadlocksView(
   circles: readonly (readonly WaitStep[])[],
   reading: SessionReading | null,
-): WaitCircle[] {
+): DeadlockCycle[] {
   return circles.map((circle) =>
     circle.map(({ session, path }) => ({
       session: formatSessionId(session),

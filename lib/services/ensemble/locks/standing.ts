@@ -2,7 +2,7 @@ import 'server-only';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import type { HeldLock } from './model/deadlocks';
 import { compareSequence, recognise } from './model/names';
-import { isLine, type Candidate, type Queue, type QueueEntry, queuesOf } from './model/queue';
+import { isOrderedQueue, type Candidate, type Queue, type QueueEntry, queuesOf } from './model/queue';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { joinPath } from '@/lib/protocol/path';
 import { isTooLongList } from '@/lib/services/core/clusters/long-lists';
@@ -13,7 +13,7 @@ import { shownStat } from '@/lib/services/core/clusters/shown-stat';
  * which blocks all others.
  */
 
-export interface Standing {
+export interface CurrentQueueState {
   readonly queue: Queue;
   readonly holder: QueueEntry;
   /** Null if the holder is hidden. */
@@ -41,7 +41,7 @@ async function candidateAt(client: ZooKeeperClient, path: string, name: string):
 }
 
 /** Removes deleted entries, and adds znodes that are ahead of the first known one. */
-async function inLineNow(client: ZooKeeperClient, { path, queue }: HeldLock): Promise<Queue | undefined> {
+async function refreshQueue(client: ZooKeeperClient, { path, queue }: HeldLock): Promise<Queue | undefined> {
   const names = await namesBelow(client, path);
   if (names === null) return queue;
   const entries = queue.entries.filter(({ name }) => names.has(name));
@@ -50,7 +50,7 @@ async function inLineNow(client: ZooKeeperClient, { path, queue }: HeldLock): Pr
   const known = new Set(queue.entries.map(({ name }) => name));
   const ahead = [...names]
     .flatMap((name) => (known.has(name) ? [] : (recognise(name) ?? [])))
-    .filter((one) => one.family === queue.family && isLine(one))
+    .filter((one) => one.family === queue.family && isOrderedQueue(one))
     .filter(({ sequence }) => compareSequence(sequence, first.sequence) < 0)
     .sort((left, right) => compareSequence(left.sequence, right.sequence))
     .slice(0, aheadMax);
@@ -59,9 +59,12 @@ async function inLineNow(client: ZooKeeperClient, { path, queue }: HeldLock): Pr
 }
 
 /** Returns null if the queue is empty. */
-export async function standing(client: ZooKeeperClient, held: HeldLock): Promise<Standing | null> {
+export async function readCurrentQueue(
+  client: ZooKeeperClient,
+  held: HeldLock,
+): Promise<CurrentQueueState | null> {
   const { path } = held;
-  let left: Queue | undefined = isLine(held.queue) ? await inLineNow(client, held) : held.queue;
+  let left: Queue | undefined = isOrderedQueue(held.queue) ? await refreshQueue(client, held) : held.queue;
   while (left !== undefined) {
     const holder: QueueEntry | undefined = left.entries[0];
     if (holder === undefined) return null;

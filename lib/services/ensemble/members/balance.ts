@@ -35,8 +35,8 @@ export function balanceView(
   members: readonly Connected[],
   read: { readonly at: number; readonly clients: readonly ClientAt[] } | null,
 ): BalanceView {
-  const told = members.flatMap(({ connections }) => connections ?? []);
-  const total = told.reduce((sum, count) => sum + count, 0);
+  const reported = members.flatMap(({ connections }) => connections ?? []);
+  const total = reported.reduce((sum, count) => sum + count, 0);
   const limits = new Map(members.map(({ member, perHostMax }) => [member, perHostMax]));
   return {
     members: members.map((member) => ({
@@ -44,7 +44,7 @@ export function balanceView(
       share: member.connections === null || total === 0 ? null : member.connections / total,
     })),
     total,
-    skew: told.length < 2 || total === 0 ? null : (Math.max(...told) * told.length) / total,
+    skew: reported.length < 2 || total === 0 ? null : (Math.max(...reported) * reported.length) / total,
     hosts: read === null ? null : { at: read.at, rows: hostRows(read.clients, limits) },
   };
 }

@@ -34,7 +34,7 @@ export function hashFromJson(reply: unknown): DigestLog {
   );
 }
 
-export interface DigestsOf {
+export interface MemberDigests {
   readonly member: string;
   /** Null if the member does not report digests. */
   readonly log: DigestLog | null;
@@ -43,8 +43,8 @@ export interface DigestsOf {
 }
 
 /** Compares every zxid that at least two members have. Reports the oldest divergence, or else the newest zxid. */
-export function compareDigests(members: readonly DigestsOf[], enableWith: string): DigestView {
-  const telling = members.filter((member) => member.log !== null);
+export function compareDigests(members: readonly MemberDigests[], enableWith: string): DigestView {
+  const reporting = members.filter((member) => member.log !== null);
   const refusing = members.filter(({ log, up }) => log === null && up).map(({ member }) => member);
   const view = { refusing, enableWith: refusing.length > 0 ? enableWith : null, compared: 0 };
   const unknown = (why: DigestView['why']): DigestView => ({
@@ -55,20 +55,20 @@ export function compareDigests(members: readonly DigestsOf[], enableWith: string
     digests: [],
   });
   if (members.length < 2) return unknown('alone');
-  if (telling.length < 2) return unknown('refused');
-  const zxids = [...new Set(telling.flatMap(({ log }) => [...log!.keys()]))]
-    .map((zxid) => ({ zxid, at: telling.filter(({ log }) => log!.has(zxid)) }))
+  if (reporting.length < 2) return unknown('refused');
+  const zxids = [...new Set(reporting.flatMap(({ log }) => [...log!.keys()]))]
+    .map((zxid) => ({ zxid, at: reporting.filter(({ log }) => log!.has(zxid)) }))
     .filter(({ at }) => at.length > 1)
     .sort((left, right) => (BigInt(left.zxid) < BigInt(right.zxid) ? -1 : 1));
-  if (zxids.length === 0) return unknown(telling.some(({ log }) => log!.size === 0) ? 'none' : 'noCommon');
+  if (zxids.length === 0) return unknown(reporting.some(({ log }) => log!.size === 0) ? 'none' : 'noCommon');
   const parted = zxids.find(({ zxid, at }) => new Set(at.map(({ log }) => log!.get(zxid))).size > 1);
-  const told = parted ?? zxids.at(-1)!;
+  const shown = parted ?? zxids.at(-1)!;
   return {
     ...view,
     compared: zxids.length,
     verdict: parted === undefined ? 'equal' : 'diverged',
     why: null,
-    zxid: told.zxid,
-    digests: told.at.map(({ member, log }) => ({ member, digest: log!.get(told.zxid)! })),
+    zxid: shown.zxid,
+    digests: shown.at.map(({ member, log }) => ({ member, digest: log!.get(shown.zxid)! })),
   };
 }

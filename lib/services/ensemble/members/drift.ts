@@ -46,8 +46,8 @@ function byMembershipKey(left: string, right: string): number {
 }
 
 function rowOf(group: DriftGroup, name: string, values: (string | null)[]): DriftRow {
-  const told = values.filter((value) => value !== null);
-  return { group, name, values, differs: group !== 'own' && new Set(told).size > 1 };
+  const reported = values.filter((value) => value !== null);
+  return { group, name, values, differs: group !== 'own' && new Set(reported).size > 1 };
 }
 
 export interface MemberConfiguration {

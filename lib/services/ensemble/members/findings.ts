@@ -4,7 +4,7 @@ import { type EnsembleConfig, serverOfMember } from '@/lib/services/core/probes/
 
 /** Checks the connection string and the members' ids against the ensemble's configuration. */
 
-export interface Numbered {
+export interface MemberWithId {
   readonly name: string;
   readonly member: Member;
   /** Its `myid`, or null if it does not report one. */
@@ -12,7 +12,7 @@ export interface Numbered {
 }
 
 /** Returns the members that `findingsOf` cannot check, because their id or the ensemble's configuration is unknown. */
-export function unjudgedOf(members: readonly Numbered[], config: EnsembleConfig | null): string[] {
+export function uncheckedMembers(members: readonly MemberWithId[], config: EnsembleConfig | null): string[] {
   // A standalone server has id 0 and no server line.
   return members
     .filter(({ myid }) => myid === null || (config === null && myid !== '0'))
@@ -20,7 +20,7 @@ export function unjudgedOf(members: readonly Numbered[], config: EnsembleConfig 
 }
 
 export function findingsOf(
-  members: readonly Numbered[],
+  members: readonly MemberWithId[],
   config: EnsembleConfig | null,
   unlisted: readonly string[],
 ): MemberFinding[] {

@@ -1,5 +1,5 @@
 import 'server-only';
-import type { InForce } from '@/lib/api/quotas';
+import type { SettingState } from '@/lib/api/quotas';
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { clusterReading } from '@/lib/services/core/probes/shared-reading';
@@ -26,15 +26,15 @@ async function readLines(cluster: ClusterSettings): Promise<readonly Lines[]> {
 }
 
 /** Returns `on` if all members have it, `off` if one is known not to, and otherwise `unknown`. */
-export async function lineInForce(cluster: ClusterSettings, key: string): Promise<InForce> {
+export async function settingInForce(cluster: ClusterSettings, key: string): Promise<SettingState> {
   const members = await clusterReading('lines', cluster, () => readLines(cluster)).fresh(clock.now());
-  const told = members.map((lines) =>
+  const states = members.map((lines) =>
     lines.size === 0
       ? 'unknown'
       : (lines.get(`zookeeper.${key}`) ?? lines.get(key)) === 'true'
         ? 'on'
         : 'off',
   );
-  if (told.includes('off')) return 'off';
-  return told.includes('unknown') ? 'unknown' : 'on';
+  if (states.includes('off')) return 'off';
+  return states.includes('unknown') ? 'unknown' : 'on';
 }

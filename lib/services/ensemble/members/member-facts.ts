@@ -84,16 +84,17 @@ export function membershipFromView(reply: unknown): ReadonlyMap<string, string> 
   );
 }
 
-const told = /^(java\.(version|vendor)|os\.(name|arch|version|memory\.max)|user\.name|host\.name)$/;
+const relevantProperty =
+  /^(java\.(version|vendor)|os\.(name|arch|version|memory\.max)|user\.name|host\.name)$/;
 
 /** Keeps only the relevant process and host properties from `envi`. */
 export function environmentFromWord(text: string): ReadonlyMap<string, string> {
-  return shown(pairsOf(text).filter(([name]) => told.test(name)));
+  return shown(pairsOf(text).filter(([name]) => relevantProperty.test(name)));
 }
 
 /** AdminServer's `environment`. */
 export function environmentFromJson(reply: unknown): ReadonlyMap<string, string> {
-  return shown(leaves(reply, (field) => field).filter(([name]) => told.test(name)));
+  return shown(leaves(reply, (field) => field).filter(([name]) => relevantProperty.test(name)));
 }
 
 /** Keeps the `zookeeper.*` and `jute.*` properties from AdminServer's `system_properties`. */
@@ -105,8 +106,8 @@ export function propertiesFromJson(reply: unknown): ReadonlyMap<string, string> 
 
 /** Like `propertiesFromJson`, but adds the default jute.maxbuffer if it is unset, so that members can be compared. */
 export function propertiesInForce(reply: unknown): ReadonlyMap<string, string> {
-  const isTold = leaves(reply, (field) => field).length > 0;
-  const limit: [string, string][] = isTold ? [['jute.maxbuffer', String(jutemaxbufferDefault)]] : [];
+  const isReported = leaves(reply, (field) => field).length > 0;
+  const limit: [string, string][] = isReported ? [['jute.maxbuffer', String(jutemaxbufferDefault)]] : [];
   return new Map([...limit, ...propertiesFromJson(reply)]);
 }
 

@@ -6,7 +6,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { withDefaultNames } from '@/lib/services/core/command-output/monitor-keys';
 import { parseMntr } from '@/lib/services/core/command-output/state';
 import { whitelistLine } from '@/lib/services/core/command-output/refusals';
-import { askMember, type Question } from '@/lib/services/core/probes/ask-member';
+import { queryMember, type MemberQuery } from '@/lib/services/core/probes/ask-member';
 import { clusterReading, type SharedReading } from '@/lib/services/core/probes/shared-reading';
 import { adminReply, adminTarget, flatten } from '@/lib/services/core/probes/admin-server';
 import { type DigestLog, hashFromJson, parseHash } from './digests';
@@ -27,21 +27,21 @@ import type { Monitor } from './pace';
 /** One whitelist line that allows all the words used here. */
 export const healthLine = whitelistLine();
 
-export const confQuestion: Question<MemberFacts> = {
+export const confQuestion: MemberQuery<MemberFacts> = {
   words: [{ word: 'conf', read: factsFromConf }],
   admin: { command: 'configuration', read: factsFromConfiguration },
 };
-const environmentQuestion: Question<ReadonlyMap<string, string>> = {
+const environmentQuestion: MemberQuery<ReadonlyMap<string, string>> = {
   words: [{ word: 'envi', read: environmentFromWord }],
   admin: { command: 'environment', read: environmentFromJson },
 };
-const hashQuestion: Question<DigestLog> = {
+const hashQuestion: MemberQuery<DigestLog> = {
   words: [{ word: 'hash', read: parseHash }],
   admin: { command: 'hash', read: hashFromJson },
   // Apache's server closes the connection without data if it has logged no digest.
   silence: new Map(),
 };
-const monitorQuestion: Question<Monitor> = {
+const monitorQuestion: MemberQuery<Monitor> = {
   words: [{ word: 'mntr', read: (text) => parseMntr(text) }],
   admin: { command: 'monitor', read: (reply) => withDefaultNames(flatten(reply, '')) },
 };
@@ -79,10 +79,10 @@ export async function readFacts(
   cluster: ClusterSettings,
   member: Member,
 ): Promise<{ facts: MemberFacts | null; sources: ReadingSource[] }> {
-  const conf = await askMember(cluster, member, confQuestion);
+  const conf = await queryMember(cluster, member, confQuestion);
   // Skip the other queries for an unreachable member, because they would also time out.
   if (conf.answer === null && conf.source.enableWith === null) return { facts: null, sources: [conf.source] };
-  const environment = await askMember(cluster, member, environmentQuestion);
+  const environment = await queryMember(cluster, member, environmentQuestion);
   const sources = [conf.source, environment.source];
   if (conf.answer === null && environment.answer === null) return { facts: null, sources };
   const [file, properties, view] = await Promise.all([
@@ -90,14 +90,14 @@ export async function readFacts(
     fromAdmin(cluster, member, 'system_properties', propertiesInForce),
     fromAdmin(cluster, member, 'voting_view', membershipFromView),
   ]);
-  const told = conf.answer?.membership ?? new Map<string, string>();
+  const reported = conf.answer?.membership ?? new Map<string, string>();
   const settings = new Map([
     ...file,
     ...properties,
     ...(environment.answer ?? []),
     ...(conf.answer?.settings ?? []),
   ]);
-  return { facts: { settings, membership: told.size > 0 ? told : view }, sources };
+  return { facts: { settings, membership: reported.size > 0 ? reported : view }, sources };
 }
 
 async function readMember(
@@ -106,8 +106,8 @@ async function readMember(
 ): Promise<{ reading: MemberReading; sources: ReadingSource[] }> {
   const [{ facts, sources }, hash, monitor] = await Promise.all([
     readFacts(cluster, member),
-    askMember(cluster, member, hashQuestion),
-    askMember(cluster, member, monitorQuestion),
+    queryMember(cluster, member, hashQuestion),
+    queryMember(cluster, member, monitorQuestion),
   ]);
   return {
     reading: { name: memberName(member), facts, digests: hash.answer, monitor: monitor.answer },

@@ -14,7 +14,7 @@ import { balanceView } from './balance';
 import { compareDigests } from './digests';
 import { driftRows } from './drift';
 import { clusterMembers, type MembersReading, healthLine } from './members-reading';
-import { findingsOf, unjudgedOf } from './findings';
+import { findingsOf, uncheckedMembers } from './findings';
 import { paceView } from './pace';
 import { restartAdvice } from './restart-advice';
 
@@ -42,7 +42,7 @@ async function view(cluster: ClusterSettings, reading: MembersReading): Promise<
     members: members.map(({ name, serverId }) => ({ name, serverId })),
     drift: driftRows(members.map(({ now, facts }) => ({ version: now?.version ?? null, facts }))),
     findings: findingsOf(members, config, quorum.unlisted),
-    unjudged: unjudgedOf(members, config),
+    unjudged: uncheckedMembers(members, config),
     digests: compareDigests(
       members.map(({ name, digests, now }) => ({ member: name, log: digests, up: now?.up ?? true })),
       healthLine,

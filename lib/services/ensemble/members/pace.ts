@@ -79,7 +79,7 @@ function median(values: readonly number[]): number | null {
 }
 
 /** Returns the member's value and the others' median if it is an outlier, or else null. */
-function standsOut(
+function outlierOf(
   rows: readonly PaceRow[],
   row: PaceRow,
   field: 'fsyncAvg' | 'ackAvg',
@@ -94,9 +94,9 @@ function standsOut(
 function blameOf(rows: readonly PaceRow[], row: PaceRow): Blame[] {
   const { member } = row;
   const blamed: Blame[] = [];
-  const disk = standsOut(rows, row, 'fsyncAvg', fsyncSlowMs);
+  const disk = outlierOf(rows, row, 'fsyncAvg', fsyncSlowMs);
   if (disk !== null) blamed.push({ member, what: 'disk', ...disk });
-  const ack = standsOut(rows, row, 'ackAvg', ackSlowMs);
+  const ack = outlierOf(rows, row, 'ackAvg', ackSlowMs);
   if (ack !== null && disk === null) blamed.push({ member, what: 'link', ...ack });
   const alone = (what: Blame['what'], value: number | null, limit: number) => {
     if (value !== null && value >= limit) blamed.push({ member, what, value, others: null });

@@ -1,6 +1,6 @@
 import 'server-only';
 import { ApiError } from '@/lib/api/errors';
-import type { InForce } from '@/lib/api/quotas';
+import type { SettingState } from '@/lib/api/quotas';
 import type { ConfigMember, ReconfigDone, ReconfigRequest, ReconfigResponse } from '@/lib/api/reconfig';
 import { memberName } from '@/lib/base/connection-string';
 import type { ZooKeeperClient } from '@/lib/client/client';
@@ -9,13 +9,13 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { permissions, type Stat } from '@/lib/protocol/data';
 import { isKeeperError, type ErrorName } from '@/lib/protocol/errors';
 import { intendedOf } from '@/lib/services/core/journal/image';
-import { journalled } from '@/lib/services/core/journal/journal';
-import { guarded } from '@/lib/services/core/clusters/failures';
+import { withJournalEntry } from '@/lib/services/core/journal/journal';
+import { withApiErrors } from '@/lib/services/core/clusters/failures';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
-import { mayDo } from '@/lib/services/core/acls/lockout';
-import { foundOf } from '@/lib/services/core/journal/look';
-import { LostAnswer, withOutcome } from '@/lib/services/core/journal/outcome';
-import { lineInForce } from './line-in-force';
+import { aclGrants } from '@/lib/services/core/acls/lockout';
+import { observedNodeOf } from '@/lib/services/core/journal/look';
+import { LostReplyError, withOutcome } from '@/lib/services/core/journal/outcome';
+import { settingInForce } from './line-in-force';
 import { memberView } from '@/lib/services/core/probes/member-row';
 import {
   parseEnsembleConfig,
@@ -58,7 +58,7 @@ async function membersOf(cluster: ClusterSettings, text: string): Promise<Config
   const config = parseEnsembleConfig(text);
   if (config === null) return [];
   const now = clock.now();
-  const rows = await clusterProber(cluster).look();
+  const rows = await clusterProber(cluster).listForViewer();
   const states = new Map<string, ConfigMember['state']>();
   rows.forEach((row, index) => {
     const member = cluster.members[index]!;
@@ -84,21 +84,21 @@ async function membersOf(cluster: ClusterSettings, text: string): Promise<Config
 }
 
 /** If reconfiguration is enabled, the leader gives the first configuration a version. Otherwise it stays 0. */
-async function isEnabled(cluster: ClusterSettings, version: string): Promise<InForce> {
+async function isEnabled(cluster: ClusterSettings, version: string): Promise<SettingState> {
   if (/^0*$/.test(version)) return 'off';
-  return (await lineInForce(cluster, 'reconfigEnabled')) === 'off' ? 'off' : 'on';
+  return (await settingInForce(cluster, 'reconfigEnabled')) === 'off' ? 'off' : 'on';
 }
 
 /** Judges by the ACL, which members with `skipACL=yes` ignore. Returns null if a chroot hides the znode. */
 async function isPermitted(cluster: ClusterSettings, client: ZooKeeperClient): Promise<boolean | null> {
   if (cluster.chroot !== '') return null;
   const [acl, identities] = await Promise.all([client.getACL(configPath), identitiesOf(cluster, client)]);
-  return mayDo(acl.value.acl, permissions.WRITE, identities);
+  return aclGrants(acl.value.acl, permissions.WRITE, identities);
 }
 
 export function readReconfig(cluster: ClusterSettings): Promise<ReconfigResponse> {
   const session = clusterSession(cluster);
-  return guarded(session, configPath, async () => {
+  return withApiErrors(session, configPath, async () => {
     const client = session.use();
     const { text } = await readConfig(client);
     const config = parseEnsembleConfig(text);
@@ -122,7 +122,7 @@ function lineOf({ id, peers, role, client }: Joining): string {
 }
 
 /** Whether the configuration matches the request, even if the leader rewrote the addresses. */
-function isAsAsked(text: string, before: string, { joining, leaving }: ReconfigRequest): boolean {
+function matchesRequest(text: string, before: string, { joining, leaving }: ReconfigRequest): boolean {
   const servers = new Map(parseEnsembleConfig(text)?.servers.map((server) => [server.id, server]));
   const lineIn = (config: string, id: string) =>
     config.split('\n').find((line) => line.startsWith(`server.${id}=`));
@@ -162,7 +162,7 @@ function explained(error: unknown): unknown {
   return error;
 }
 
-function requireSense({ joining, leaving }: ReconfigRequest): void {
+function validateRequest({ joining, leaving }: ReconfigRequest): void {
   const ids = [...joining.map(({ id }) => id), ...leaving];
   if (ids.length === 0) throw new ApiError('BAD_REQUEST', 'No member joins, changes or leaves.');
   const twice = ids.find((id, index) => ids.indexOf(id) !== index);
@@ -173,9 +173,9 @@ function requireSense({ joining, leaving }: ReconfigRequest): void {
 
 /** Sends the change to the leader, and returns the committed configuration. */
 export function writeReconfig(cluster: ClusterSettings, request: ReconfigRequest): Promise<ReconfigDone> {
-  requireSense(request);
+  validateRequest(request);
   const session = clusterSession(cluster);
-  return guarded(session, configPath, async () => {
+  return withApiErrors(session, configPath, async () => {
     const before = await readConfig(session.use());
     const change = {
       ...(request.joining.length === 0 ? {} : { joining: request.joining.map(lineOf).join(',') }),
@@ -183,7 +183,7 @@ export function writeReconfig(cluster: ClusterSettings, request: ReconfigRequest
       version: BigInt.asIntN(64, BigInt(`0x${request.version}`)),
     };
     const found = ({ text, stat }: Config) =>
-      foundOf(configPath, { stat, data: Buffer.from(text), acl: null });
+      observedNodeOf(configPath, { stat, data: Buffer.from(text), acl: null });
     const { image } = found(before);
     const sent = {
       kind: 'reconfig',
@@ -193,14 +193,14 @@ export function writeReconfig(cluster: ClusterSettings, request: ReconfigRequest
     } as const;
     let text: string;
     try {
-      const { value } = await journalled(
+      const { value } = await withJournalEntry(
         cluster,
         { kind: 'reconfig', path: configPath, before: image },
         () =>
           withOutcome(session, sent, (client) => client.reconfig(change), {
             async look(client) {
               const now = await readConfig(client);
-              const node = { ...found(now), isAsAsked: isAsAsked(now.text, before.text, request) };
+              const node = { ...found(now), isAsAsked: matchesRequest(now.text, before.text, request) };
               return { nodes: [node], births: null };
             },
           }),
@@ -209,7 +209,7 @@ export function writeReconfig(cluster: ClusterSettings, request: ReconfigRequest
       text = value.data?.toString('utf8') ?? '';
     } catch (error) {
       // A member that leaves, or loses its leader, may be gone before it answers.
-      if (!(error instanceof LostAnswer) || error.check.found !== 'applied') throw explained(error);
+      if (!(error instanceof LostReplyError) || error.check.found !== 'applied') throw explained(error);
       text = (await readConfig(session.use())).text;
     }
     const version = parseEnsembleConfig(text)?.version ?? '0';

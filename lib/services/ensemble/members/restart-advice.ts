@@ -58,7 +58,7 @@ function stepsOf({ members, config, restartedAt, since }: RestartFacts): Restart
 }
 
 /** Whether the other running members form a quorum without this one, or null if that is unknown. */
-function spares(name: string, { members, quorum, config }: EnsembleFacts): boolean | null {
+function hasQuorumWithout(name: string, { members, quorum, config }: EnsembleFacts): boolean | null {
   const member = members.find((one) => one.name === name)!;
   if (restartRole(member, config) === 'observer') return quorum.holds;
   const placed = members.every(({ serverId }) => serverId !== null);
@@ -101,7 +101,7 @@ export function restartRefusals(
   const settledMs = newestTerm === null || newestTerm.to !== null ? settleMs : now - newestTerm.from;
   if (settledMs < settleMs) refuse('recentElection', [], settleMs - settledMs);
   if (next !== undefined && down.length === 0) {
-    const spare = spares(next, facts);
+    const spare = hasQuorumWithout(next, facts);
     if (spare === null) refuse('hidden', quorum.unlisted);
     else if (!spare) refuse('noSpare', [next]);
   }
@@ -120,14 +120,14 @@ export function restartAdvice(facts: RestartFacts): RestartResponse {
     usualSettleMs,
   );
   // It is expected that the one member being restarted is down or catching up.
-  const expected = refusals.every(({ why, members }) => passing.has(why) && members.length <= 1);
-  const underWay = steps.some(({ state }) => state === 'done' || state === 'restarting');
-  const state = refusals.length === 0 ? 'ready' : underWay && expected ? 'hold' : 'refused';
+  const expected = refusals.every(({ why, members }) => transient.has(why) && members.length <= 1);
+  const isInProgress = steps.some(({ state }) => state === 'done' || state === 'restarting');
+  const state = refusals.length === 0 ? 'ready' : isInProgress && expected ? 'hold' : 'refused';
   return { ...head, state, refusals };
 }
 
 /** Conditions that clear by themselves while a member comes back. */
-const passing: ReadonlySet<RestartRefusal['why']> = new Set([
+const transient: ReadonlySet<RestartRefusal['why']> = new Set([
   'down',
   'unread',
   'behind',

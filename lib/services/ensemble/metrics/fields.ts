@@ -10,7 +10,7 @@ import {
   type GaugeName,
 } from '@/lib/api/measures';
 import { findingsOf } from './findings';
-import type { Reading } from '@/lib/services/core/probes/reading';
+import type { ProbeReading } from '@/lib/services/core/probes/reading';
 
 /** Converts readings to stored samples, and merges samples. */
 
@@ -37,7 +37,11 @@ export interface SampleRow {
  * Builds a sample from the newest reading and the readings since the last sample. A member that is down gets at most
  * its probe time, which leaves a gap in the charts.
  */
-export function sampleOf(reading: Reading, trail: readonly Reading[], since: number): Sample | null {
+export function sampleOf(
+  reading: ProbeReading,
+  trail: readonly ProbeReading[],
+  since: number,
+): Sample | null {
   const found = findingsOf(trail, since);
   if (!reading.up) return found.probeMs === undefined ? null : { probeMs: found.probeMs };
   const sample: Sample = {};

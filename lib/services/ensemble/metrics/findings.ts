@@ -1,5 +1,5 @@
 import { spanNames, spans, type CounterName, type FindingName } from '@/lib/api/measures';
-import type { Reading } from '@/lib/services/core/probes/reading';
+import type { ProbeReading } from '@/lib/services/core/probes/reading';
 import { isRestart } from './restarts';
 
 /** Computes a member's metrics between readings, as opposed to totals since its start. */
@@ -8,7 +8,7 @@ import { isRestart } from './restarts';
 const silentMs = 2_000;
 
 /** Whether the counters continued between two readings, as far as the uptime shows. */
-function wentOn(before: Reading, after: Reading): boolean {
+function isContinuous(before: ProbeReading, after: ProbeReading): boolean {
   if (before.uptimeMs === null || after.uptimeMs === null) return true;
   return !isRestart(before.uptimeMs, after.uptimeMs, after.at - before.at);
 }
@@ -18,18 +18,18 @@ function wentOn(before: Reading, after: Reading): boolean {
  * reset. A failed reading has no counters, so the next one includes its interval.
  */
 function averages(
-  readings: readonly Reading[],
+  readings: readonly ProbeReading[],
   since: number,
   { sum, count }: { readonly sum: CounterName; readonly count: CounterName },
 ): number[] {
   const found: number[] = [];
-  let after: Reading | null = null;
+  let after: ProbeReading | null = null;
   for (let index = readings.length - 1; index >= 0; index -= 1) {
     const before = readings[index]!;
     if (before[sum] === null || before[count] === null) continue;
     if (after !== null) {
       const [added, times] = [after[sum]! - before[sum], after[count]! - before[count]];
-      if (times > 0 && added >= 0 && wentOn(before, after)) found.push(added / times);
+      if (times > 0 && added >= 0 && isContinuous(before, after)) found.push(added / times);
     }
     if (before.at <= since) break;
     after = before;
@@ -39,7 +39,7 @@ function averages(
 
 /** Summarizes the readings after `since`. They must be in time order. Older ones only mark where intervals begin. */
 export function findingsOf(
-  readings: readonly Reading[],
+  readings: readonly ProbeReading[],
   since: number,
 ): Partial<Record<FindingName, number>> {
   const found: Partial<Record<FindingName, number>> = {};

@@ -10,7 +10,7 @@ import { consoleDatabase } from '@/lib/services/core/databases/database';
 import { EventStore } from '@/lib/services/core/databases/events';
 import { groupBy } from '@/lib/base/group-by';
 import { minuteMs } from './fields';
-import { HistoryFault, prometheusHistory } from './prometheus-history';
+import { PrometheusHistoryError, prometheusHistory } from './prometheus-history';
 import { coarseMs, minutesKeptMs, SampleStore, samplesKeptMs } from './sample-store';
 import { sampledAt } from './sampler';
 import { gridOf, seriesOf, timesOf } from './series';
@@ -101,9 +101,9 @@ type MemberSeries = MetricsResponse['members'][number]['series'];
 function filled(history: MemberSeries, own: MemberSeries): MemberSeries {
   const merged: MemberSeries = { ...own, ...history };
   for (const name of seriesNames) {
-    const [told, sampled] = [history[name], own[name]];
-    if (told === undefined || sampled === undefined) continue;
-    merged[name] = told.map((value, index) => value ?? sampled[index] ?? null);
+    const [scraped, sampled] = [history[name], own[name]];
+    if (scraped === undefined || sampled === undefined) continue;
+    merged[name] = scraped.map((value, index) => value ?? sampled[index] ?? null);
   }
   return merged;
 }
@@ -142,7 +142,7 @@ export async function metrics(
     }));
     return { ...known, members, source: 'prometheus', sourceNotes: [...notes] };
   } catch (error) {
-    if (!(error instanceof HistoryFault)) throw error;
+    if (!(error instanceof PrometheusHistoryError)) throw error;
     return { ...known, sourceFault: error.message };
   }
 }

@@ -6,7 +6,7 @@ import { memberName } from '@/lib/base/connection-string';
 import { processSingleton } from '@/lib/config/host';
 import type { ClusterSettings, PrometheusSettings } from '@/lib/config/settings';
 import { prometheusDialer } from '@/lib/services/core/clusters/dialer';
-import { readUrl, UrlFault } from '@/lib/services/core/probes/read-url';
+import { readUrl, UrlReadError } from '@/lib/services/core/probes/read-url';
 import { queries, queryOf, valuesOf } from './prometheus-queries';
 import type { Grid } from './series';
 import { type SeriesName } from '@/lib/api/measures';
@@ -19,8 +19,8 @@ import { type SeriesName } from '@/lib/api/measures';
 const timeoutMs = 10_000;
 const bytesMax = 8 * 1_048_576;
 const atOnce = 4;
-const keptMs = 60_000;
-const keptMax = 32;
+const cacheTtlMs = 60_000;
+const cacheEntriesMax = 32;
 
 type Series = Partial<Record<SeriesName, (number | null)[]>>;
 export interface History {
@@ -33,22 +33,22 @@ export interface History {
 const notesMax = 5;
 
 /** Its message names the server and contains no secret. */
-export class HistoryFault extends Error {
+export class PrometheusHistoryError extends Error {
   override readonly name = 'PrometheusHistoryError';
 }
 
-function faultOf({ url }: PrometheusSettings, error: unknown): HistoryFault {
+function historyErrorOf({ url }: PrometheusSettings, error: unknown): PrometheusHistoryError {
   const { host } = new URL(url);
   const { code, name, message } = error as NodeJS.ErrnoException;
   const reason =
-    error instanceof UrlFault
+    error instanceof UrlReadError
       ? `${message}${reasonOf(error.body)}`
       : code === 'ETIMEDOUT' || name === 'TimeoutError' || name === 'AbortError'
         ? `did not answer within ${timeoutMs / 1000} s`
         : error instanceof SyntaxError
           ? 'did not return valid JSON'
           : `cannot be reached (${code ?? message})`;
-  return new HistoryFault(`Prometheus at ${host} ${reason}.`, { cause: error });
+  return new PrometheusHistoryError(`Prometheus at ${host} ${reason}.`, { cause: error });
 }
 
 /** Prometheus and compatible servers return `{"status":"error","errorType":"bad_data","error":"…"}`. */
@@ -85,10 +85,10 @@ async function ask(cluster: ClusterSettings, settings: PrometheusSettings, query
     const { text } = await readUrl(url, prometheusDialer(cluster), { timeoutMs, bytesMax }, headers);
     const reply = JSON.parse(text) as unknown;
     const values = valuesOf(reply, { ...grid, first });
-    if (values === null) throw new UrlFault('did not return a range of values');
+    if (values === null) throw new UrlReadError('did not return a range of values');
     return { values, warnings: listOf(recordOf(reply)['warnings']).map(String) };
   } catch (error) {
-    throw faultOf(settings, error);
+    throw historyErrorOf(settings, error);
   }
 }
 
@@ -119,7 +119,7 @@ async function read(cluster: ClusterSettings, settings: PrometheusSettings, grid
       ([name, value]) => ` and ${name}=${JSON.stringify(value)}`,
     );
     const sentence = `Prometheus at ${host} has no series with ${matchers}${others.join('')}.`;
-    if (missing.length === named.length) throw new HistoryFault(sentence);
+    if (missing.length === named.length) throw new PrometheusHistoryError(sentence);
     notes.add(sentence);
   }
   return { series: history, notes: [...notes].slice(0, notesMax) };
@@ -131,17 +131,17 @@ export function prometheusHistory(
   settings: PrometheusSettings,
   grid: Grid,
 ): Promise<History> {
-  const kept = processSingleton(
+  const histories = processSingleton(
     'prometheusHistory',
-    () => new LRUCache<string, Promise<History>>({ max: keptMax, ttl: keptMs }),
+    () => new LRUCache<string, Promise<History>>({ max: cacheEntriesMax, ttl: cacheTtlMs }),
   );
   const key = `${cluster.id} ${grid.first} ${grid.stepMs} ${grid.count}`;
-  let history = kept.get(key);
+  let history = histories.get(key);
   if (history === undefined) {
     history = read(cluster, settings, grid);
-    kept.set(key, history);
+    histories.set(key, history);
     // Failures are not cached.
-    history.catch(() => kept.delete(key));
+    history.catch(() => histories.delete(key));
   }
   return history;
 }

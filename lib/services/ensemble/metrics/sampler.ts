@@ -5,8 +5,8 @@ import { consoleHost, processSingleton } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { processFigures } from '@/lib/services/core/meter/process-figures';
 import { every, type Loop } from '@/lib/services/core/periodic/every';
-import { clusterHistory, clusterProber, type Prober } from '@/lib/services/core/probes/prober';
-import type { Reading } from '@/lib/services/core/probes/reading';
+import { ensembleHistoryOf, clusterProber, type Prober } from '@/lib/services/core/probes/prober';
+import type { ProbeReading } from '@/lib/services/core/probes/reading';
 import { consoleDatabase } from '@/lib/services/core/databases/database';
 import { EventStore } from '@/lib/services/core/databases/events';
 import { TermStore } from '@/lib/services/core/databases/terms';
@@ -26,7 +26,7 @@ export interface Sampled {
   readonly id: string;
   readonly prober: Prober;
   /** Returns a member's readings of the last minutes, including those not made for sampling. */
-  readonly trailOf: (member: string) => readonly Reading[];
+  readonly trailOf: (member: string) => readonly ProbeReading[];
 }
 
 /**
@@ -109,7 +109,7 @@ export function startSampler(): void {
       settings.clusters.map((cluster: ClusterSettings) => ({
         id: cluster.id,
         prober: clusterProber(cluster),
-        trailOf: (member) => clusterHistory(cluster).trailOf(member).list(),
+        trailOf: (member) => ensembleHistoryOf(cluster).trailOf(member).list(),
       })),
       new SampleStore(db),
       [new EventStore(db), new TermStore(db)],

@@ -1,18 +1,18 @@
-import { isNewProcess, type Mark, markOf, servesAnew } from './process-mark';
-import { type Look, serves } from './readiness';
+import { isNewProcess, type ProcessMark, markOf, hasRejoined } from './process-mark';
+import { type EnsembleSnapshot, serves } from './readiness';
 import { reason, type Reason } from './reasons';
 
 /** A busy member may miss a probe or two. The plan restarts nothing meanwhile. */
-const silentLooksMax = 3;
+const missedProbesMax = 3;
 
 /** Monitors the members that are not being restarted. Pure. */
 export class Bystanders {
-  private readonly marks = new Map<string, Mark>();
-  private readonly silentLooks = new Map<string, number>();
+  private readonly marks = new Map<string, ProcessMark>();
+  private readonly missedProbes = new Map<string, number>();
 
   /** `mayElect`: an election is expected, so the other members may stop serving and start again. */
   constructor(
-    first: Look,
+    first: EnsembleSnapshot,
     restarting: string | null,
     private readonly mayElect: boolean,
   ) {
@@ -21,19 +21,20 @@ export class Bystanders {
   }
 
   /** Call it once for each snapshot. */
-  fault({ readings }: Look): Reason | null {
-    const anew: string[] = [];
+  fault({ readings }: EnsembleSnapshot): Reason | null {
+    const rejoined: string[] = [];
     for (const [member, mark] of this.marks) {
       const reading = readings.get(member)!;
       const { silence, role } = reading;
-      const silent = silence === undefined || silence === 'hop' ? 0 : (this.silentLooks.get(member) ?? 0) + 1;
-      this.silentLooks.set(member, silent);
-      if (silence === 'refused' || silent >= silentLooksMax) return reason('otherDown', { member });
+      const silent =
+        silence === undefined || silence === 'hop' ? 0 : (this.missedProbes.get(member) ?? 0) + 1;
+      this.missedProbes.set(member, silent);
+      if (silence === 'refused' || silent >= missedProbesMax) return reason('otherDown', { member });
       if (!serves(reading)) continue;
       if (isNewProcess(mark, markOf(reading), false) === true) return reason('otherRestarted', { member });
       // An observer may follow the member that restarts.
-      if (!this.mayElect && role !== 'observer' && servesAnew(mark, markOf(reading))) anew.push(member);
+      if (!this.mayElect && role !== 'observer' && hasRejoined(mark, markOf(reading))) rejoined.push(member);
     }
-    return anew.length === 0 ? null : reason('otherRestarted', { member: anew.join(', ') });
+    return rejoined.length === 0 ? null : reason('otherRestarted', { member: rejoined.join(', ') });
   }
 }

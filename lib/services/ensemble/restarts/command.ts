@@ -15,7 +15,10 @@ export const placeholdersOf = ({ host, port }: Member, id: string | null): Place
 /** `${HOME}` is left to the shell, and `{{word}}` is the escape for `{word}`. */
 const placeholder = /\{(\{\w+\})\}|(?<!\$)\{(\w+)\}/g;
 
-export function filled(run: readonly string[], values: Placeholders): { words: string[]; unknown: string[] } {
+export function fillPlaceholders(
+  run: readonly string[],
+  values: Placeholders,
+): { words: string[]; unknown: string[] } {
   const known = new Map(Object.entries(values));
   const unknown: string[] = [];
   const words = run.map((word) =>

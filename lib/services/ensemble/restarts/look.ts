@@ -4,13 +4,13 @@ import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { findMember } from '@/lib/services/core/clusters/find';
 import { confQuestion } from '../members/members-reading';
-import { askMember } from '@/lib/services/core/probes/ask-member';
+import { queryMember } from '@/lib/services/core/probes/ask-member';
 import { overview } from '@/lib/services/core/probes/overview';
 import { clusterProber } from '@/lib/services/core/probes/prober';
 import { lastEnsembleConfig } from '@/lib/services/core/probes/read-config';
 import { placeholdersOf } from './command';
 import type { Target } from './means';
-import type { Look } from './readiness';
+import type { EnsembleSnapshot } from './readiness';
 import type { RollingPorts } from './rolling';
 
 /** Reads the state of the members for a rolling restart. It shares its probes with the pages. */
@@ -19,7 +19,7 @@ const freshMs = 500;
 /** These values change even if the configuration does not. */
 const changing = new Set(['dataDirSize', 'dataLogSize', 'version']);
 
-export async function lookAt(cluster: ClusterSettings): Promise<Look> {
+export async function takeEnsembleSnapshot(cluster: ClusterSettings): Promise<EnsembleSnapshot> {
   const readings = await clusterProber(cluster).refresh(freshMs);
   const { members, quorum, terms } = await overview(cluster, 0);
   const config = lastEnsembleConfig(cluster);
@@ -30,14 +30,14 @@ export async function settingsOf(
   cluster: ClusterSettings,
   member: string,
 ): ReturnType<RollingPorts['settings']> {
-  const { answer, source } = await askMember(cluster, findMember(cluster, member), confQuestion);
+  const { answer, source } = await queryMember(cluster, findMember(cluster, member), confQuestion);
   if (answer === null) return source.enableWith === null ? undefined : null;
   return Object.fromEntries([...answer.settings, ...answer.membership].filter(([key]) => !changing.has(key)));
 }
 
 export type Targets = ReadonlyMap<string, Target & { readonly hidesSettings: boolean }>;
 
-export async function targetsOf(cluster: ClusterSettings, { members }: Look): Promise<Targets> {
+export async function targetsOf(cluster: ClusterSettings, { members }: EnsembleSnapshot): Promise<Targets> {
   const targets = cluster.members.map(async (member, index) => {
     const settings = await settingsOf(cluster, memberName(member));
     const values = placeholdersOf(member, settings?.['serverId'] ?? members[index]!.serverId);

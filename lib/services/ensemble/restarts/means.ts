@@ -1,19 +1,19 @@
 import 'server-only';
 import { type Member, memberName } from '@/lib/base/connection-string';
 import { shellLine } from '@/lib/base/shell-line';
-import type { Words } from '@/lib/base/words';
+import type { LocalizedText } from '@/lib/base/words';
 import { bundledControl } from '@/lib/config/bundled-control';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { usualSsh } from '@/lib/config/tunnel-schema';
-import { isHopFault } from '@/lib/connect/tunnel/hop-fault';
+import { defaultSshSettings } from '@/lib/config/tunnel-schema';
+import { isHopError } from '@/lib/connect/tunnel/hop-fault';
 import { lastHop } from '@/lib/connect/tunnel/route';
 import { localize } from '@/lib/i18n/localize';
 import { clusterTunnels } from '@/lib/services/core/clusters/dialer';
-import { fetchOutside } from '@/lib/services/core/http/outbound';
-import { filled, type Placeholders } from './command';
+import { fetchOutbound } from '@/lib/services/core/http/outbound';
+import { fillPlaceholders, type Placeholders } from './command';
 import { reason } from './reasons';
-import type { Ran } from './rolling';
-import { type Exit, runHere, runOverSsh, type Running } from './run-command';
+import type { RestartOutcome } from './rolling';
+import { type Exit, runLocally, runOverSsh, type CommandControl } from './run-command';
 
 const outputMax = 4_000;
 const lastLineMax = 200;
@@ -27,8 +27,8 @@ export interface Target {
 async function attempt(
   cluster: ClusterSettings,
   { member, values }: Target,
-  running: Running,
-): Promise<Words | null> {
+  running: CommandControl,
+): Promise<LocalizedText | null> {
   const { restart } = cluster;
   switch (restart.way) {
     case 'person':
@@ -37,37 +37,44 @@ async function attempt(
       if (bundledControl()?.stop(memberName(member), 0) === true) return null;
       return localize('restarts.failures.notOwnProcess');
     case 'console':
-      return exitFault(await runHere(filled(restart.run, values).words, restart.folder, running));
+      return exitFailure(
+        await runLocally(fillPlaceholders(restart.run, values).words, restart.folder, running),
+      );
     case 'ssh': {
-      const ssh = cluster.ssh ?? usualSsh;
+      const ssh = cluster.ssh ?? defaultSshSettings;
       const hop = lastHop(ssh, { host: member.host, user: restart.user, port: restart.port });
       const host = {
         hop,
-        way: clusterTunnels(cluster).wayTo(member.host),
+        way: clusterTunnels(cluster).transportTo(member.host),
         passphrase: ssh.passphrase?.reveal(),
       };
-      return exitFault(await runOverSsh(shellLine(filled(restart.run, values).words), host, running));
+      return exitFailure(
+        await runOverSsh(shellLine(fillPlaceholders(restart.run, values).words), host, running),
+      );
     }
     case 'webhook': {
-      const { ok, status, body } = await fetchOutside(filled([restart.url.reveal()], values).words[0]!, {
-        method: 'POST',
-        headers: { 'content-type': 'application/json' },
-        body: JSON.stringify({
-          cluster: cluster.id,
-          member: memberName(member),
-          ...values,
-          port: member.port,
-        }),
-        signal: running.signal,
-        redirect: 'manual',
-      });
+      const { ok, status, body } = await fetchOutbound(
+        fillPlaceholders([restart.url.reveal()], values).words[0]!,
+        {
+          method: 'POST',
+          headers: { 'content-type': 'application/json' },
+          body: JSON.stringify({
+            cluster: cluster.id,
+            member: memberName(member),
+            ...values,
+            port: member.port,
+          }),
+          signal: running.signal,
+          redirect: 'manual',
+        },
+      );
       await body?.cancel();
       return ok ? null : localize('restarts.failures.webhook', { status });
     }
   }
 }
 
-function exitFault(exit: Exit): Words | null {
+function exitFailure(exit: Exit): LocalizedText | null {
   if (exit === 0) return null;
   return localize(`restarts.failures.${typeof exit === 'string' ? 'signal' : 'exitCode'}`, { exit });
 }
@@ -75,7 +82,11 @@ function exitFault(exit: Exit): Words | null {
 /** These error codes prove that the restart was not started. */
 const notStarted = ['ENOENT', 'EACCES', 'ECONNREFUSED', 'ENOTFOUND'];
 
-export async function restartMember(cluster: ClusterSettings, target: Target, seconds: number): Promise<Ran> {
+export async function restartMember(
+  cluster: ClusterSettings,
+  target: Target,
+  seconds: number,
+): Promise<RestartOutcome> {
   const member = memberName(target.member);
   const signal = AbortSignal.timeout(seconds * 1000);
   let output = '';
@@ -87,7 +98,7 @@ export async function restartMember(cluster: ClusterSettings, target: Target, se
     const why = line === '' ? failure : localize('restarts.failures.withOutput', { why: failure, line });
     return { output, fault: reason('commandFailed', { member, why }) };
   } catch (error) {
-    if (isHopFault(error)) {
+    if (isHopError(error)) {
       const { is: why, next } = error.explained;
       return { output, fault: { ...reason('commandFailed', { member, why }), next } };
     }

@@ -1,5 +1,5 @@
-import type { RestartOptions, RestartView, RestartWay } from '@/lib/api/restarts';
-import type { Mark } from './process-mark';
+import type { RestartOptions, RestartView, RestartMethodName } from '@/lib/api/restarts';
+import type { ProcessMark } from './process-mark';
 import type { Reason } from './reasons';
 
 /** What `conf` reports, with the server lines. */
@@ -8,7 +8,7 @@ export type Settings = Readonly<Record<string, string>>;
 /** One attempt to restart a member. It is saved before the command runs. */
 export interface Attempt {
   readonly beganAt: number;
-  readonly before: Mark;
+  readonly before: ProcessMark;
   readonly version: string | null;
   /** Null if the member does not report them. */
   readonly settings: Settings | null;
@@ -35,7 +35,7 @@ export interface Plan {
   readonly id: string;
   readonly by: string | null;
   readonly startedAt: number;
-  way: RestartWay;
+  way: RestartMethodName;
   options: Required<RestartOptions>;
   state: RestartView['state'];
   isClosed: boolean;

@@ -1,21 +1,21 @@
 import { type EnsembleFacts, restartRefusals } from '../members/restart-advice';
-import type { Reading } from '@/lib/services/core/probes/reading';
+import type { ProbeReading } from '@/lib/services/core/probes/reading';
 import { reason, type Reason } from './reasons';
 
 /** Checks whether an ensemble is healthy and can lose a member now. Pure. */
 
 /** The state of all members at one point in time. */
-export interface Look extends EnsembleFacts {
-  readonly readings: ReadonlyMap<string, Reading>;
+export interface EnsembleSnapshot extends EnsembleFacts {
+  readonly readings: ReadonlyMap<string, ProbeReading>;
 }
 
-export const serves = (reading: Reading | null | undefined): boolean =>
+export const serves = (reading: ProbeReading | null | undefined): boolean =>
   ['leader', 'follower', 'observer'].includes(reading?.role ?? '');
 
-export const leaderOf = ({ readings }: Look): Reading | undefined =>
+export const leaderOf = ({ readings }: EnsembleSnapshot): ProbeReading | undefined =>
   [...readings.values()].find(({ role }) => role === 'leader');
 
-export function absence(member: string, reading: Reading): Reason | null {
+export function absence(member: string, reading: ProbeReading): Reason | null {
   if (reading.hop !== undefined) return { cause: 'tunnel', ...reading.hop };
   return serves(reading) ? null : reason(reading.up ? 'unread' : 'down', { member });
 }
@@ -27,14 +27,14 @@ function isBehind(zxid: string | null, goal: string | null | undefined): boolean
 }
 
 /** Returns null if all members serve under one leader and have reached its zxid from the previous snapshot. */
-export function whyNotWhole(look: Look, before: Look): Reason | null {
-  const all = [...look.readings];
+export function whyUnhealthy(snapshot: EnsembleSnapshot, before: EnsembleSnapshot): Reason | null {
+  const all = [...snapshot.readings];
   const [absent] = all.flatMap(([member, reading]) => absence(member, reading) ?? []);
   if (absent !== undefined) return absent;
   const count = (wanted: string): number => all.filter(([, { role }]) => role === wanted).length;
   if (count('leader') !== 1) return reason('noLeader');
-  const { syncedFollowers, syncedObservers, learners } = leaderOf(look)!;
-  const followers = Math.max(count('follower'), (look.quorum.voters ?? 0) - 1);
+  const { syncedFollowers, syncedObservers, learners } = leaderOf(snapshot)!;
+  const followers = Math.max(count('follower'), (snapshot.quorum.voters ?? 0) - 1);
   if (syncedFollowers !== null && syncedFollowers < followers)
     return reason('notSynced', { synced: syncedFollowers, all: followers });
   if (learners !== null && syncedFollowers !== null && syncedObservers !== null)
@@ -43,9 +43,14 @@ export function whyNotWhole(look: Look, before: Look): Reason | null {
   return behind === undefined ? null : reason('behind', { member: behind[0] });
 }
 
-export function whyNotReady(look: Look, before: Look, member: string, calmMs: number): Reason | null {
-  const broken = whyNotWhole(look, before);
-  const [refusal] = restartRefusals(look, member, calmMs);
+export function whyNotReady(
+  snapshot: EnsembleSnapshot,
+  before: EnsembleSnapshot,
+  member: string,
+  calmMs: number,
+): Reason | null {
+  const broken = whyUnhealthy(snapshot, before);
+  const [refusal] = restartRefusals(snapshot, member, calmMs);
   if (broken !== null || refusal === undefined) return broken;
   const { why, members, waitMs } = refusal;
   if (why === 'recentElection') return reason(why, { seconds: Math.ceil((waitMs ?? 0) / 1000) });
@@ -53,14 +58,14 @@ export function whyNotReady(look: Look, before: Look, member: string, calmMs: nu
 }
 
 /** Returns an obstacle that waiting cannot remove, or null. */
-export function whyNever(look: Look): Reason | null {
-  const { quorum, members, readings } = look;
+export function whyImpossible(snapshot: EnsembleSnapshot): Reason | null {
+  const { quorum, members, readings } = snapshot;
   if (quorum.mode === 'standalone') return reason('standalone');
   if ((quorum.voters ?? 0) > members.filter(({ role }) => role !== 'observer').length)
     return reason('hidden');
   if (![...readings.values()].every(serves)) return null;
   const needed = members.find(({ name }) =>
-    restartRefusals(look, name, 0).some(({ why }) => why === 'noSpare'),
+    restartRefusals(snapshot, name, 0).some(({ why }) => why === 'noSpare'),
   );
   return needed === undefined ? null : reason('noSpare', { member: needed.name });
 }

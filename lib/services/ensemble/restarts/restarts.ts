@@ -9,13 +9,13 @@ import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { explanation, localize } from '@/lib/i18n/localize';
 import { currentActor } from '@/lib/services/core/access/actor';
-import { noteAct } from '@/lib/services/core/audit/note';
+import { recordAuditEvent } from '@/lib/services/core/audit/note';
 import { journalIsDurable } from '@/lib/services/core/databases/journal-database';
-import { filled } from './command';
-import { lookAt, type Targets, targetsOf } from './look';
+import { fillPlaceholders } from './command';
+import { takeEnsembleSnapshot, type Targets, targetsOf } from './look';
 import { openStep, type Plan, type Step } from './plan';
 import { isNewProcess, markOf } from './process-mark';
-import { type Look, serves, whyNever } from './readiness';
+import { type EnsembleSnapshot, serves, whyImpossible } from './readiness';
 import { reason, type Reason } from './reasons';
 import { putInOrder } from './rolling';
 import { clusterRestarts } from './runs';
@@ -28,7 +28,7 @@ function refuse(why: Reason | null): void {
 }
 
 /** Returns why this plan cannot be closed and blocks other plans, or null. */
-function unfinished(plan: Plan, { readings, now }: Look): Reason | null {
+function unfinished(plan: Plan, { readings, now }: EnsembleSnapshot): Reason | null {
   if (plan.state === 'running') return reason('running');
   const step = plan.isClosed ? undefined : openStep(plan);
   const reading = step && readings.get(step.member);
@@ -44,20 +44,20 @@ const withWrongData = ({ isClosed, reason: why }: Plan): Reason | null =>
   !isClosed && why?.cause === 'data' ? why : null;
 
 /** Several configured clusters may point to the same ensemble. */
-function refusalOf(look: Look, continued: Plan | null): Reason | null {
+function refusalOf(snapshot: EnsembleSnapshot, continued: Plan | null): Reason | null {
   const [busy] = consoleHost()
     .settings.clusters.filter(({ members }) =>
-      members.some((member) => look.readings.has(memberName(member))),
+      members.some((member) => snapshot.readings.has(memberName(member))),
     )
     .flatMap((cluster) => clusterRestarts(cluster).plans.slice(0, 1))
-    .flatMap((plan) => (plan === continued ? [] : (unfinished(plan, look) ?? withWrongData(plan) ?? [])))
+    .flatMap((plan) => (plan === continued ? [] : (unfinished(plan, snapshot) ?? withWrongData(plan) ?? [])))
     // A continued plan waits for a missing member.
     .filter(({ cause }) => continued === null || cause !== 'missing');
-  return busy ?? whyNever(look);
+  return busy ?? whyImpossible(snapshot);
 }
 
-function newSteps(look: Look): Step[] {
-  const steps = look.members.map(({ name }): Step => ({
+function newSteps(snapshot: EnsembleSnapshot): Step[] {
+  const steps = snapshot.members.map(({ name }): Step => ({
     member: name,
     role: 'follower',
     command: null,
@@ -65,7 +65,7 @@ function newSteps(look: Look): Step[] {
     attempt: null,
     doneAt: null,
   }));
-  putInOrder(steps, look);
+  putInOrder(steps, snapshot);
   return steps;
 }
 
@@ -74,7 +74,7 @@ function fillIn({ restart }: ClusterSettings, steps: readonly Step[], targets: T
   const run = 'run' in restart ? restart.run : 'url' in restart ? [restart.url.reveal()] : [];
   let fault: Reason | null = null;
   for (const step of steps.filter(({ doneAt }) => doneAt === null)) {
-    const { words, unknown } = filled(run, targets.get(step.member)!.values);
+    const { words, unknown } = fillPlaceholders(run, targets.get(step.member)!.values);
     step.command = 'run' in restart ? shellLine(words) : null;
     if (unknown[0] !== undefined) fault ??= reason('placeholder', { name: unknown[0], member: step.member });
   }
@@ -82,23 +82,23 @@ function fillIn({ restart }: ClusterSettings, steps: readonly Step[], targets: T
 }
 
 export async function previewRestart(cluster: ClusterSettings, locale: string): Promise<RestartPreview> {
-  const look = await lookAt(cluster);
-  const targets = await targetsOf(cluster, look);
-  const steps = newSteps(look);
+  const snapshot = await takeEnsembleSnapshot(cluster);
+  const targets = await targetsOf(cluster, snapshot);
+  const steps = newSteps(snapshot);
   const unknown = fillIn(cluster, steps, targets);
-  const refusal = refusalOf(look, null) ?? unknown;
+  const refusal = refusalOf(snapshot, null) ?? unknown;
   return {
     way: cluster.restart.way,
     returnSeconds: cluster.restart.returnSeconds,
     steps,
     refusal: refusal && inLanguage(explanation(refusal), locale),
-    notes: notesOf(look, targets).map((note) => inLanguage(note, locale)),
+    notes: notesOf(snapshot, targets).map((note) => inLanguage(note, locale)),
   };
 }
 
 type Draft = Pick<Plan, 'id' | 'by' | 'startedAt' | 'options' | 'steps'>;
 
-function launch(cluster: ClusterSettings, draft: Draft, look: Look, targets: Targets): Plan {
+function launch(cluster: ClusterSettings, draft: Draft, snapshot: EnsembleSnapshot, targets: Targets): Plan {
   if (!journalIsDurable())
     throw new ApiError(
       'NOT_KEPT',
@@ -110,25 +110,25 @@ function launch(cluster: ClusterSettings, draft: Draft, look: Look, targets: Tar
     way: cluster.restart.way,
     state: unknown === null ? 'running' : 'stopped',
     isClosed: false,
-    endedAt: unknown && look.now,
+    endedAt: unknown && snapshot.now,
     reason: unknown ?? reason('looking'),
   };
   const restarts = clusterRestarts(cluster);
-  restarts.keep(plan);
-  noteAct({
+  restarts.save(plan);
+  recordAuditEvent({
     act: 'rollingRestart',
     result: unknown === null ? 'started' : 'failed',
     cluster: cluster.id,
     details: { plan: plan.id, ...plan.options },
   });
-  if (unknown === null) restarts.run(plan, look, targets);
+  if (unknown === null) restarts.run(plan, snapshot, targets);
   return plan;
 }
 
 export async function startRestart(cluster: ClusterSettings, asked: RestartOptions): Promise<Plan> {
-  const look = await lookAt(cluster);
-  const targets = await targetsOf(cluster, look);
-  refuse(refusalOf(look, null));
+  const snapshot = await takeEnsembleSnapshot(cluster);
+  const targets = await targetsOf(cluster, snapshot);
+  refuse(refusalOf(snapshot, null));
   const options = {
     version: null,
     newSettings: false,
@@ -138,11 +138,11 @@ export async function startRestart(cluster: ClusterSettings, asked: RestartOptio
   const draft = {
     id: randomUUID(),
     by: currentActor().name,
-    startedAt: look.now,
+    startedAt: snapshot.now,
     options,
-    steps: newSteps(look),
+    steps: newSteps(snapshot),
   };
-  return launch(cluster, draft, look, targets);
+  return launch(cluster, draft, snapshot, targets);
 }
 
 export function findRestart(cluster: ClusterSettings, id = ''): Plan {
@@ -169,13 +169,18 @@ export async function continueRestart(
   asked: RestartOptions,
 ): Promise<Plan> {
   stoppedPlan(cluster, id);
-  const look = await lookAt(cluster);
-  const targets = await targetsOf(cluster, look);
+  const snapshot = await takeEnsembleSnapshot(cluster);
+  const targets = await targetsOf(cluster, snapshot);
   const plan = stoppedPlan(cluster, id);
   const isSame = plan.steps.length === targets.size && plan.steps.every(({ member }) => targets.has(member));
-  refuse(isSame ? refusalOf(look, plan) : reason('membersChanged'));
+  refuse(isSame ? refusalOf(snapshot, plan) : reason('membersChanged'));
   // Copy the plan: the stopped run may still be waiting for a snapshot, and must then see its own plan as stopped.
-  return launch(cluster, { ...structuredClone(plan), options: { ...plan.options, ...asked } }, look, targets);
+  return launch(
+    cluster,
+    { ...structuredClone(plan), options: { ...plan.options, ...asked } },
+    snapshot,
+    targets,
+  );
 }
 
 /** Does nothing if the plan is not running. */
@@ -185,18 +190,18 @@ export function stopRestart(cluster: ClusterSettings, id: string | undefined): P
   clusterRestarts(cluster).stop(
     reason('asked', { name: currentActor().name ?? localize('restarts.somebody') }),
   );
-  noteAct({ act: 'stopRestart', cluster: cluster.id, details: { plan: plan.id } });
+  recordAuditEvent({ act: 'stopRestart', cluster: cluster.id, details: { plan: plan.id } });
   return plan;
 }
 
 /** Abandons a stopped plan, unless a member has not returned. */
 export async function closeRestart(cluster: ClusterSettings, id: string | undefined): Promise<Plan> {
   stoppedPlan(cluster, id);
-  const look = await lookAt(cluster);
+  const snapshot = await takeEnsembleSnapshot(cluster);
   const plan = stoppedPlan(cluster, id);
-  refuse(unfinished(plan, look));
+  refuse(unfinished(plan, snapshot));
   const closed = { ...plan, isClosed: true };
-  clusterRestarts(cluster).keep(closed);
-  noteAct({ act: 'closeRestart', cluster: cluster.id, details: { plan: plan.id } });
+  clusterRestarts(cluster).save(closed);
+  recordAuditEvent({ act: 'closeRestart', cluster: cluster.id, details: { plan: plan.id } });
   return closed;
 }

@@ -1,7 +1,7 @@
 import { averagesOf } from '@/lib/services/core/probes/intervals';
-import type { Reading } from '@/lib/services/core/probes/reading';
+import type { ProbeReading } from '@/lib/services/core/probes/reading';
 import type { OpenStep, Plan, Settings } from './plan';
-import { leaderOf, type Look } from './readiness';
+import { leaderOf, type EnsembleSnapshot } from './readiness';
 import { reason, type Reason } from './reasons';
 
 /** Latency is acceptable below `fastMs`, or below `slowTimes` times its value before the restart. */
@@ -9,8 +9,8 @@ const [fastMs, slowTimes] = [100, 3];
 const changesShown = 5;
 
 /** Returns the slowest member's average between two snapshots, or its overall average if it reports no sums. */
-export function latencyMs(before: Look, look: Look): number {
-  const averages = [...look.readings].flatMap(([member, reading]) => {
+export function latencyMs(before: EnsembleSnapshot, snapshot: EnsembleSnapshot): number {
+  const averages = [...snapshot.readings].flatMap(([member, reading]) => {
     if (reading.updateCount === null) return reading.latencyAvg ?? [];
     const pair = [before.readings.get(member)!, reading];
     return [
@@ -21,15 +21,19 @@ export function latencyMs(before: Look, look: Look): number {
   return Math.max(0, ...averages);
 }
 
-export function whySlow({ attempt }: OpenStep, before: Look, look: Look): Reason | null {
-  const [ms, limit] = [latencyMs(before, look), Math.max(fastMs, slowTimes * attempt.latencyMs)];
+export function whySlow(
+  { attempt }: OpenStep,
+  before: EnsembleSnapshot,
+  snapshot: EnsembleSnapshot,
+): Reason | null {
+  const [ms, limit] = [latencyMs(before, snapshot), Math.max(fastMs, slowTimes * attempt.latencyMs)];
   return ms > limit ? reason('slow', { ms: Math.ceil(ms), limit: Math.floor(limit) }) : null;
 }
 
 /** `3.9` matches any `3.9.x`. */
 export function wrongVersion(
   { member, attempt }: OpenStep,
-  { version }: Reading,
+  { version }: ProbeReading,
   options: Plan['options'],
 ): Reason | null {
   const wanted = options.version ?? attempt.version;
@@ -61,8 +65,12 @@ export function wrongSettings(
  * nothing: followers of Apache 3.8.0 log some transactions twice, and count a mismatch for each copy when they load that log. Only a
  * later transaction shows whether the data differs.
  */
-export function whyUncompared({ member }: OpenStep, first: Reading, look: Look): Reason | null {
-  const { digestMismatches, zxid } = look.readings.get(member)!;
+export function whyUncompared(
+  { member }: OpenStep,
+  first: ProbeReading,
+  snapshot: EnsembleSnapshot,
+): Reason | null {
+  const { digestMismatches, zxid } = snapshot.readings.get(member)!;
   const hasApplied = zxid !== null && first.zxid !== null && zxid !== first.zxid;
   return (digestMismatches ?? 0) === 0 || hasApplied
     ? null
@@ -70,14 +78,19 @@ export function whyUncompared({ member }: OpenStep, first: Reading, look: Look):
 }
 
 /** Detects more digest mismatches than in the `first` reading, or a different znode count at the leader's zxid. */
-export function wrongData({ member }: OpenStep, first: Reading, before: Look, look: Look): Reason | null {
-  const { digestMismatches, zxid, version } = look.readings.get(member)!;
-  const differs = (one: Look): boolean => {
+export function wrongData(
+  { member }: OpenStep,
+  first: ProbeReading,
+  before: EnsembleSnapshot,
+  snapshot: EnsembleSnapshot,
+): Reason | null {
+  const { digestMismatches, zxid, version } = snapshot.readings.get(member)!;
+  const differs = (one: EnsembleSnapshot): boolean => {
     const [own, leader] = [one.readings.get(member)!, leaderOf(one)];
     if (zxid === null || own.zxid !== zxid || leader?.zxid !== zxid || leader.version !== version)
       return false;
     return own.znodes !== null && leader.znodes !== null && own.znodes !== leader.znodes;
   };
   const isRising = (digestMismatches ?? 0) > (first.digestMismatches ?? Infinity);
-  return isRising || (differs(before) && differs(look)) ? reason('data', { member }) : null;
+  return isRising || (differs(before) && differs(snapshot)) ? reason('data', { member }) : null;
 }

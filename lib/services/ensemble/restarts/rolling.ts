@@ -1,9 +1,9 @@
 import { restartRank, restartRole } from '../members/restart-advice';
-import type { Reading } from '@/lib/services/core/probes/reading';
+import type { ProbeReading } from '@/lib/services/core/probes/reading';
 import { Bystanders } from './bystanders';
 import { nextStep, openStep, type OpenStep, type Plan, type Settings, type Step } from './plan';
 import { isNewProcess, markOf } from './process-mark';
-import { absence, type Look, serves, whyNotReady, whyNotWhole } from './readiness';
+import { absence, type EnsembleSnapshot, serves, whyNotReady, whyUnhealthy } from './readiness';
 import { reason, type Reason } from './reasons';
 import { latencyMs, whySlow, whyUncompared, wrongData, wrongSettings, wrongVersion } from './return';
 
@@ -13,7 +13,7 @@ import { latencyMs, whySlow, whyUncompared, wrongData, wrongSettings, wrongVersi
  * the ensemble.
  */
 
-export interface Ran {
+export interface RestartOutcome {
   readonly output: string;
   readonly fault: Reason | null;
   /** The command failed because its reply was lost, so it may still restart the member. */
@@ -22,7 +22,7 @@ export interface Ran {
 
 export interface RollingPorts {
   /** Reads all members, about once a second. */
-  look(): Promise<Look>;
+  snapshot(): Promise<EnsembleSnapshot>;
   /** Returns null if the member does not allow `conf`, and undefined if it did not reply. */
   settings(member: string): Promise<Settings | null | undefined>;
   /** Returns why the plan is no longer authorized, or null. */
@@ -30,7 +30,7 @@ export interface RollingPorts {
   /** Records the restart in the history before it happens, and returns the id of the entry. */
   note(member: string): number;
   /** Never rejects. */
-  restart(member: string): Promise<Ran>;
+  restart(member: string): Promise<RestartOutcome>;
   /** Causes a transaction that changes no znode. */
   transact(): void;
   /** Records that a step finished, or that the plan stopped during it. */
@@ -40,7 +40,7 @@ export interface RollingPorts {
 }
 
 /** Healthy snapshots needed in a row. A member that crashes soon after its start must not count as back. */
-const goodLooks = 3;
+const healthySnapshotsNeeded = 3;
 const readyMinutes = 10;
 
 class Stopped extends Error {
@@ -54,7 +54,7 @@ function stopFor(why: Reason | null): void {
 }
 
 /** Sorts observers first, then followers, then the leader. Roles may change while a plan waits. */
-export function putInOrder(steps: Step[], { members, config }: Look): void {
+export function putInOrder(steps: Step[], { members, config }: EnsembleSnapshot): void {
   for (const step of steps)
     if (step.doneAt === null)
       step.role = restartRole(
@@ -66,13 +66,13 @@ export function putInOrder(steps: Step[], { members, config }: Look): void {
 }
 
 export class RollingRestart {
-  private before: Look;
+  private before: EnsembleSnapshot;
   /** The first reading of the restarted member after it began to serve. */
-  private returned: Reading | null = null;
+  private returned: ProbeReading | null = null;
 
   constructor(
     readonly plan: Plan,
-    private last: Look,
+    private last: EnsembleSnapshot,
     private readonly calmMs: number,
     private readonly ports: RollingPorts,
   ) {
@@ -83,7 +83,7 @@ export class RollingRestart {
   async run(): Promise<void> {
     const { plan } = this;
     try {
-      await this.takeUp();
+      await this.resume();
       while (nextStep(plan) !== undefined) {
         const step = await this.begin();
         this.requireRunning();
@@ -111,8 +111,8 @@ export class RollingRestart {
     if (this.plan.state !== 'running') stopFor(this.plan.reason);
   }
 
-  private async look(): Promise<Look> {
-    [this.before, this.last] = [this.last, await this.ports.look()];
+  private async snapshot(): Promise<EnsembleSnapshot> {
+    [this.before, this.last] = [this.last, await this.ports.snapshot()];
     this.requireRunning();
     return this.last;
   }
@@ -124,7 +124,7 @@ export class RollingRestart {
   }
 
   /** A continued plan finishes its open step first. It retries only if the last attempt can no longer take effect. */
-  private async takeUp(): Promise<void> {
+  private async resume(): Promise<void> {
     const step = openStep(this.plan);
     if (step === undefined) return;
     this.observe(step);
@@ -142,11 +142,11 @@ export class RollingRestart {
       : null;
     let ready = null as { readonly step: Step; readonly settings: Settings | null } | null;
     for (;;) {
-      const look = await this.look();
-      stopFor(ports.forbidden() ?? others?.fault(look) ?? null);
-      putInOrder(plan.steps, look);
+      const snapshot = await this.snapshot();
+      stopFor(ports.forbidden() ?? others?.fault(snapshot) ?? null);
+      putInOrder(plan.steps, snapshot);
       const step = nextStep(plan)!;
-      const wait = whyNotReady(look, this.before, step.member, calmMs);
+      const wait = whyNotReady(snapshot, this.before, step.member, calmMs);
       if (wait === null && ready?.step === step) return this.open(step, ready.settings);
       // Reading the settings takes time, so another snapshot is checked before the restart.
       const settings: Settings | null | undefined =
@@ -154,7 +154,7 @@ export class RollingRestart {
       ready = settings === undefined ? null : { step, settings };
       plan.reason =
         wait ?? (ready === null ? reason('settingsUnread', { member: step.member }) : reason('looking'));
-      if (ready === null && look.now > deadline)
+      if (ready === null && snapshot.now > deadline)
         stopFor(reason('notReady', { minutes: readyMinutes, why: plan.reason.is, advice: plan.reason.next }));
     }
   }
@@ -186,7 +186,7 @@ export class RollingRestart {
   }
 
   /** Waits until the member is back. */
-  private async follow(step: OpenStep, command: Promise<Ran>): Promise<void> {
+  private async follow(step: OpenStep, command: Promise<RestartOutcome>): Promise<void> {
     const { plan, ports } = this;
     const { member, attempt } = step;
     const { returnSeconds } = plan.options;
@@ -195,31 +195,31 @@ export class RollingRestart {
       member,
       step.role === 'leader' || !serves(this.last.readings.get(member)),
     );
-    let ran = null as Ran | null;
+    let ran = null as RestartOutcome | null;
     void command.then((result) => (ran = result));
     let since = this.last.now;
     this.returned = null;
-    for (let good = 0; good < goodLooks;) {
-      const look = await this.look();
-      const reading = look.readings.get(member)!;
+    for (let good = 0; good < healthySnapshotsNeeded;) {
+      const snapshot = await this.snapshot();
+      const reading = snapshot.readings.get(member)!;
       this.observe(step);
       if (!serves(reading)) this.returned = null;
       if (ran !== null) step.output = ran.output;
       if (ran?.fault && ran.mayAct !== true) attempt.actsUntil = 0;
-      stopFor(others.fault(look) ?? ran?.fault ?? null);
+      stopFor(others.fault(snapshot) ?? ran?.fault ?? null);
       if (reading.role === 'standalone') stopFor(reason('alone', { member }));
       // In a manual restart, the timeout starts only when the member goes down.
       if (plan.way === 'person' && serves(reading) && !attempt.isRestarted) {
-        since = look.now;
-        plan.reason = whyNotWhole(look, this.before) ?? reason('person', { member });
+        since = snapshot.now;
+        plan.reason = whyUnhealthy(snapshot, this.before) ?? reason('person', { member });
         continue;
       }
       const wait =
         absence(member, reading) ??
-        (ran === null ? reason('commandRuns', { member }) : await this.judge(step, good));
+        (ran === null ? reason('commandRuns', { member }) : await this.verify(step, good));
       good = wait === null ? good + 1 : 0;
       plan.reason = wait ?? reason('looking');
-      if (wait !== null && look.now - since > returnSeconds * 1000)
+      if (wait !== null && snapshot.now - since > returnSeconds * 1000)
         stopFor(reason('notBack', { member, seconds: returnSeconds, why: wait.is, advice: wait.next }));
     }
     step.doneAt = this.last.now;
@@ -228,7 +228,7 @@ export class RollingRestart {
   }
 
   /** Verifies a serving member. Returns what to wait for, and stops the plan if waiting cannot help. */
-  private async judge(step: OpenStep, good: number): Promise<Reason | null> {
+  private async verify(step: OpenStep, good: number): Promise<Reason | null> {
     const { before, last, plan } = this;
     const { member, attempt } = step;
     if (!attempt.isRestarted) return reason('notRestarted', { member });
@@ -240,7 +240,8 @@ export class RollingRestart {
     }
     const first = this.returned!;
     stopFor(wrongVersion(step, reading, plan.options) ?? wrongData(step, first, before, last));
-    const wait = whyNotWhole(last, before) ?? whyUncompared(step, first, last) ?? whySlow(step, before, last);
+    const wait =
+      whyUnhealthy(last, before) ?? whyUncompared(step, first, last) ?? whySlow(step, before, last);
     if (wait !== null || good > 0 || attempt.settings === null) return wait;
     const settings = await this.settings(member);
     if (settings === null && plan.options.newSettings) return null;

@@ -3,8 +3,8 @@ import { spawn } from 'node:child_process';
 import type { Readable } from 'node:stream';
 import type { Way } from '@/lib/client/dialer';
 import { abortable } from '@/lib/connect/tunnel/abortable';
-import { hopFault } from '@/lib/connect/tunnel/hop-fault';
-import { logIn } from '@/lib/connect/tunnel/login';
+import { hopError } from '@/lib/connect/tunnel/hop-fault';
+import { sshLogIn } from '@/lib/connect/tunnel/login';
 import type { Hop } from '@/lib/connect/tunnel/route';
 import { loginMs } from '@/lib/connect/tunnel/ssh-tunnel';
 
@@ -13,7 +13,7 @@ import { loginMs } from '@/lib/connect/tunnel/ssh-tunnel';
 /** The exit code, or the name of the signal. */
 export type Exit = number | string;
 
-export interface Running {
+export interface CommandControl {
   /** Ends the command. */
   readonly signal: AbortSignal;
   readonly print: (text: string) => void;
@@ -25,7 +25,7 @@ const lastLinesMs = 500;
 function ending(
   command: NodeJS.EventEmitter,
   outputs: readonly Readable[],
-  { signal, print }: Running,
+  { signal, print }: CommandControl,
 ): Promise<Exit> {
   for (const output of outputs) output.setEncoding('utf8').on('data', print);
   const ended = new Promise<Exit>((resolve, reject) => {
@@ -42,10 +42,10 @@ function ending(
 }
 
 /** The command gets its own process group, so Ctrl-C at the console does not reach a member that it started. */
-export async function runHere(
+export async function runLocally(
   [program, ...args]: readonly string[],
   folder: string,
-  running: Running,
+  running: CommandControl,
 ): Promise<Exit> {
   const child = spawn(/* turbopackIgnore: true */ program!, args, {
     cwd: folder,
@@ -70,14 +70,14 @@ interface Host {
 export async function runOverSsh(
   line: string,
   { hop, way, passphrase }: Host,
-  running: Running,
+  running: CommandControl,
 ): Promise<Exit> {
   const late = new AbortController();
-  const giveUp = (): void => late.abort(hopFault(hop, 'silent'));
+  const giveUp = (): void => late.abort(hopError(hop, 'silent'));
   const timer = setTimeout(giveUp, loginMs);
   running.signal.addEventListener('abort', giveUp);
   const open = () => way(hop, { withinMs: loginMs, signal: late.signal });
-  const { client, stream } = await logIn(hop, open, passphrase, late.signal).finally(() =>
+  const { client, stream } = await sshLogIn(hop, open, passphrase, late.signal).finally(() =>
     clearTimeout(timer),
   );
   const ran = new Promise<Exit>((resolve, reject) => {

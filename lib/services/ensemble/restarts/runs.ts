@@ -5,21 +5,21 @@ import { consoleHost } from '@/lib/config/host';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { currentActor } from '@/lib/services/core/access/actor';
-import { isStillValid } from '@/lib/services/core/access/still-valid';
+import { isAccountValid } from '@/lib/services/core/access/still-valid';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { journalFirst, journalSafely } from '@/lib/services/core/journal/journal';
 import { asPurpose } from '@/lib/services/core/meter/meter';
-import { lookAt, settingsOf, type Targets } from './look';
+import { takeEnsembleSnapshot, settingsOf, type Targets } from './look';
 import { restartMember } from './means';
 import type { Plan } from './plan';
 import { plansKept, putPlan, storedPlans } from './plan-store';
-import type { Look } from './readiness';
+import type { EnsembleSnapshot } from './readiness';
 import { reason, type Reason } from './reasons';
 import { type RollingPorts, RollingRestart } from './rolling';
 
 /** The plans of one cluster, and the one that runs. */
 
-const lookEveryMs = 1_000;
+const snapshotEveryMs = 1_000;
 
 class ClusterRestarts {
   /** The newest first. Only that one can run. */
@@ -36,13 +36,13 @@ class ClusterRestarts {
   }
 
   /** Saves the plan as the newest. Throws if it cannot be saved. */
-  keep(plan: Plan): void {
+  save(plan: Plan): void {
     journalFirst(() => putPlan(this.cluster.id, plan));
     this.plans = [plan, ...this.plans.filter(({ id }) => id !== plan.id)].slice(0, plansKept);
   }
 
   /** Runs the plan on behalf of the current user. */
-  run(plan: Plan, first: Look, targets: Targets): void {
+  run(plan: Plan, first: EnsembleSnapshot, targets: Targets): void {
     const { id, restart } = this.cluster;
     const rolling = new RollingRestart(plan, first, restart.calmSeconds * 1000, this.ports(plan, targets));
     this.rolling = rolling;
@@ -71,9 +71,9 @@ class ClusterRestarts {
     const actor = currentActor();
     const entry = { cluster: cluster.id, kind: 'restart', actor, before: null, after: null } as const;
     return {
-      look: () => delay(lookEveryMs, cluster, { ref: false }).then(lookAt),
+      snapshot: () => delay(snapshotEveryMs, cluster, { ref: false }).then(takeEnsembleSnapshot),
       settings: (member) => settingsOf(cluster, member),
-      forbidden: () => (isStillValid(actor) ? null : reason('accountGone')),
+      forbidden: () => (isAccountValid(actor) ? null : reason('accountGone')),
       note: (member) => journalFirst((store) => store.add({ ...entry, path: member, at: clock.now() })),
       restart: (member) => restartMember(cluster, targets.get(member)!, plan.options.returnSeconds),
       transact: () => void clusterSession(cluster).causeTransactions(),

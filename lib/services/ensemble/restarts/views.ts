@@ -1,9 +1,9 @@
 import type { RestartView } from '@/lib/api/restarts';
-import { inLanguage, type Words } from '@/lib/base/words';
+import { inLanguage, type LocalizedText } from '@/lib/base/words';
 import { explanation, localize } from '@/lib/i18n/localize';
 import type { Targets } from './look';
 import { nextStep, type Plan, type Step } from './plan';
-import { leaderOf, type Look } from './readiness';
+import { leaderOf, type EnsembleSnapshot } from './readiness';
 
 function stepView({ attempt, ...step }: Step): RestartView['steps'][number] {
   const open = attempt?.isRestarted === true ? 'checking' : 'restarting';
@@ -25,14 +25,14 @@ export function viewOfRestart(plan: Plan, locale: string): RestartView {
   };
 }
 
-export function notesOf(look: Look, targets: Targets): Words[] {
+export function notesOf(snapshot: EnsembleSnapshot, targets: Targets): LocalizedText[] {
   const hiding = [...targets]
     .flatMap(([name, { hidesSettings }]) => (hidesSettings ? [name] : []))
     .join(', ');
-  const unlisted = look.quorum.unlisted.join(', ');
-  const notes: Words[] = [];
+  const unlisted = snapshot.quorum.unlisted.join(', ');
+  const notes: LocalizedText[] = [];
   if (unlisted !== '') notes.push(localize('restarts.notes.unlisted', { members: unlisted }));
   if (hiding !== '') notes.push(localize('restarts.notes.noConf', { members: hiding }));
-  if (leaderOf(look)?.syncedFollowers === null) notes.push(localize('restarts.notes.noMntr'));
+  if (leaderOf(snapshot)?.syncedFollowers === null) notes.push(localize('restarts.notes.noMntr'));
   return notes;
 }

@@ -1,6 +1,6 @@
 import 'server-only';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { currentReach } from '@/lib/services/core/access/decide';
+import { currentPermissions } from '@/lib/services/core/access/decide';
 import { belowChroot } from '@/lib/services/core/clusters/chroot';
 import { clusterSessions, type SessionReading } from './session-reading';
 import { clusterWatches, type WatchReading } from './watch-reading';
@@ -13,8 +13,8 @@ import { clusterWatches, type WatchReading } from './watch-reading';
 type Sees = (serverPath: string) => boolean;
 
 /** Returns null if everything is visible. */
-function seenPaths(cluster: ClusterSettings): Sees | null {
-  const reach = currentReach(cluster.id);
+function pathFilter(cluster: ClusterSettings): Sees | null {
+  const reach = currentPermissions(cluster.id);
   if (reach.hasAll('clients')) return null;
   return (serverPath) => {
     const path = belowChroot(cluster, serverPath);
@@ -40,18 +40,18 @@ function watchesWithin(reading: WatchReading, sees: Sees): WatchReading {
   return { ...reading, byPath, bySession: seenOf(reading.bySession, sees), watches };
 }
 
-export function seenWatches(cluster: ClusterSettings): WatchReading | null {
+export function visibleWatches(cluster: ClusterSettings): WatchReading | null {
   const reading = clusterWatches(cluster).current();
-  const sees = seenPaths(cluster);
+  const sees = pathFilter(cluster);
   return reading === null || sees === null ? reading : watchesWithin(reading, sees);
 }
 
-export function seenSessions(cluster: ClusterSettings): SessionReading | null {
+export function visibleSessions(cluster: ClusterSettings): SessionReading | null {
   const reading = clusterSessions(cluster).current();
-  const sees = seenPaths(cluster);
+  const sees = pathFilter(cluster);
   if (reading === null || sees === null) return reading;
   const ephemerals = reading.ephemerals && seenOf(reading.ephemerals, sees);
-  const watches = seenWatches(cluster)?.bySession;
+  const watches = visibleWatches(cluster)?.bySession;
   const sessions = new Map(
     [...reading.sessions].filter(([id]) => ephemerals?.has(id) === true || watches?.has(id) === true),
   );

@@ -11,16 +11,16 @@ import {
 import { dumpFromJson, type DumpFacts, parseDump } from '@/lib/services/core/command-output/dump';
 import { joinSessions, type SessionFacts } from '@/lib/services/core/command-output/join';
 import { clusterProber } from '@/lib/services/core/probes/prober';
-import { askMember, type Question } from '@/lib/services/core/probes/ask-member';
+import { queryMember, type MemberQuery } from '@/lib/services/core/probes/ask-member';
 import { clusterReading, type SharedReading } from '@/lib/services/core/probes/shared-reading';
 
 /** Reads the sessions of all members, with their connections and ephemerals, only on request. */
 
-const connectionsQuestion: Question<ConnectionFacts[]> = {
+const connectionsQuestion: MemberQuery<ConnectionFacts[]> = {
   words: [{ word: 'cons', read: parseCons }],
   admin: { command: 'connections', read: connectionsFromJson },
 };
-const dumpQuestion: Question<DumpFacts> = {
+const dumpQuestion: MemberQuery<DumpFacts> = {
   words: [{ word: 'dump', read: parseDump }],
   admin: { command: 'dump', read: dumpFromJson },
 };
@@ -51,7 +51,7 @@ async function readDump(
 ): Promise<{ dump: DumpFacts | null; sources: ReadingSource[] }> {
   const failed: ReadingSource[] = [];
   for (const member of dumpOrder(cluster)) {
-    const { source, answer } = await askMember(cluster, member, dumpQuestion);
+    const { source, answer } = await queryMember(cluster, member, dumpQuestion);
     // Earlier failures are irrelevant once a member has answered.
     if (answer !== null) return { dump: answer, sources: [source] };
     failed.push(source);
@@ -62,7 +62,7 @@ async function readDump(
 async function readSessions(cluster: ClusterSettings): Promise<SessionReading> {
   const at = clock.now();
   const [connections, { dump, sources }] = await Promise.all([
-    Promise.all(cluster.members.map((member) => askMember(cluster, member, connectionsQuestion))),
+    Promise.all(cluster.members.map((member) => queryMember(cluster, member, connectionsQuestion))),
     readDump(cluster),
   ]);
   const members = connections.map(({ source, answer }) => ({
@@ -91,13 +91,13 @@ export interface ConnectionReading {
 
 async function readConnections(cluster: ClusterSettings): Promise<ConnectionReading> {
   const at = clock.now();
-  const told = await Promise.all(
-    cluster.members.map((member) => askMember(cluster, member, connectionsQuestion)),
+  const results = await Promise.all(
+    cluster.members.map((member) => queryMember(cluster, member, connectionsQuestion)),
   );
-  const all = told.flatMap(({ answer }) => answer ?? []);
+  const all = results.flatMap(({ answer }) => answer ?? []);
   return {
     at,
-    isWhole: told.every(({ answer, source }) => answer !== null && !source.truncated),
+    isWhole: results.every(({ answer, source }) => answer !== null && !source.truncated),
     connections: new Map(
       all.flatMap((facts) => (facts.sessionId === null ? [] : [[facts.sessionId, facts] as const])),
     ),

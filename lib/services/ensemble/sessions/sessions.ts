@@ -6,7 +6,7 @@ import {
   sessionPathsMax,
   sessionsShownMax,
   type SessionsResponse,
-  type SomePaths,
+  type TruncatedPaths,
 } from '@/lib/api/sessions';
 import { mayWarn } from '@/lib/base/readings';
 import { clock } from '@/lib/config/clock';
@@ -17,7 +17,7 @@ import { formatSessionId, parseSessionId } from '@/lib/protocol/session-id';
 import { belowChroot } from '@/lib/services/core/clusters/chroot';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { isOwnSession } from '@/lib/services/core/databases/own-sessions';
-import { seenSessions, seenWatches } from './seen-clients';
+import { visibleSessions, visibleWatches } from './seen-clients';
 import { clusterSessions, type SessionReading } from './session-reading';
 import type { WatchReading } from './watch-reading';
 
@@ -69,7 +69,7 @@ interface Answer {
 const answers = new WeakMap<SessionReading, Answer>();
 
 function answerOf(cluster: ClusterSettings, reading: SessionReading): SessionsResponse {
-  const watches = seenWatches(cluster);
+  const watches = visibleWatches(cluster);
   const own = clusterSession(cluster).view().sessionId;
   const last = answers.get(reading);
   const warns = mayWarn(reading.at, clock.now());
@@ -92,7 +92,7 @@ function answerOf(cluster: ClusterSettings, reading: SessionReading): SessionsRe
 
 /** Returns the last reading without querying a member. */
 export function lastSessions(cluster: ClusterSettings): SessionsResponse {
-  const reading = seenSessions(cluster);
+  const reading = visibleSessions(cluster);
   return reading === null ? { reading } : answerOf(cluster, reading);
 }
 
@@ -101,7 +101,7 @@ export async function readSessions(cluster: ClusterSettings): Promise<SessionsRe
   return lastSessions(cluster);
 }
 
-function somePaths(cluster: ClusterSettings, all: readonly string[]): SomePaths {
+function somePaths(cluster: ClusterSettings, all: readonly string[]): TruncatedPaths {
   const inside = all.map((path) => belowChroot(cluster, path)).filter((path) => path !== null);
   return {
     total: all.length,
@@ -121,8 +121,8 @@ export function readSession(cluster: ClusterSettings, text: string): SessionResp
   }
   const key = BigInt.asUintN(64, parsed);
   const id = formatSessionId(parsed);
-  const reading = seenSessions(cluster);
-  const watches = seenWatches(cluster);
+  const reading = visibleSessions(cluster);
+  const watches = visibleWatches(cluster);
   const isOwn = isOwnSession(cluster.id, parsed);
   const facts = reading?.sessions.get(key);
   return {

@@ -12,17 +12,17 @@ import {
   type WatchedPaths,
   watchesByPathFromJson,
 } from '@/lib/services/core/command-output/watches';
-import { askMember, type Question } from '@/lib/services/core/probes/ask-member';
+import { queryMember, type MemberQuery } from '@/lib/services/core/probes/ask-member';
 import { clusterReading, type SharedReading } from '@/lib/services/core/probes/shared-reading';
 
 /** Reads the watches of all members, by path and by session, only on request. Counting them is cheap. */
 
-const countQuestion: Question<WatchCount | null> = {
+const countQuestion: MemberQuery<WatchCount | null> = {
   words: [{ word: 'wchs', read: parseWchs }],
   admin: { command: 'watch_summary', read: watchCountFromJson },
 };
 /** wchp is preferred, because it lists each path once, whereas wchc repeats it for every session. */
-const watchesQuestion: Question<WatchedPaths> = {
+const watchesQuestion: MemberQuery<WatchedPaths> = {
   words: [
     { word: 'wchp', read: parseWchp },
     { word: 'wchc', read: parseWchc },
@@ -61,19 +61,21 @@ function joined(answers: readonly WatchedPaths[]): Pick<WatchReading, 'byPath' |
 
 async function readWatches(cluster: ClusterSettings): Promise<WatchReading> {
   const at = clock.now();
-  const told = await Promise.all(
-    cluster.members.map((member) => askMember(cluster, member, watchesQuestion)),
+  const results = await Promise.all(
+    cluster.members.map((member) => queryMember(cluster, member, watchesQuestion)),
   );
-  const answers = told.flatMap(({ answer }) => (answer === null ? [] : [answer]));
-  return { at, sources: told.map(({ source }) => source), ...joined(answers) };
+  const answers = results.flatMap(({ answer }) => (answer === null ? [] : [answer]));
+  return { at, sources: results.map(({ source }) => source), ...joined(answers) };
 }
 
 async function readCounts(cluster: ClusterSettings): Promise<WatchCounts> {
   const at = clock.now();
-  const told = await Promise.all(cluster.members.map((member) => askMember(cluster, member, countQuestion)));
+  const results = await Promise.all(
+    cluster.members.map((member) => queryMember(cluster, member, countQuestion)),
+  );
   const sum = (field: keyof WatchCount) =>
-    told.reduce((total, { answer }) => total + (answer === null ? 0 : answer[field]), 0);
-  const sources = told.map(({ source }) => source);
+    results.reduce((total, { answer }) => total + (answer === null ? 0 : answer[field]), 0);
+  const sources = results.map(({ source }) => source);
   return { at, sources, sessions: sum('sessions'), paths: sum('paths'), watches: sum('watches') };
 }
 

@@ -9,16 +9,16 @@ import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { formatSessionId } from '@/lib/protocol/session-id';
 import { belowChroot, fromChroot } from '@/lib/services/core/clusters/chroot';
-import { seenSessions, seenWatches } from './seen-clients';
+import { visibleSessions, visibleWatches } from './seen-clients';
 import { clusterWatchCounts, clusterWatches, type WatchReading } from './watch-reading';
 
 /** Builds the API responses from the last watch reading. */
 
 /** Returns a lookup for a session's address and member, from the last session reading. */
-function placeOf(
+function connectionLookup(
   cluster: ClusterSettings,
 ): (id: bigint) => { address: string | null; member: string | null } {
-  const sessions = seenSessions(cluster)?.sessions;
+  const sessions = visibleSessions(cluster)?.sessions;
   return (id) => {
     const facts = sessions?.get(id);
     return { address: facts?.connection?.address ?? null, member: facts?.member ?? null };
@@ -27,7 +27,7 @@ function placeOf(
 
 function readingView(cluster: ClusterSettings, reading: WatchReading, filter: string): WatchesReading {
   const wanted = filter.trim().toLowerCase();
-  const place = placeOf(cluster);
+  const connectionOf = connectionLookup(cluster);
   let outside = 0;
   const paths: { path: string; watchers: number }[] = [];
   for (const [serverPath, sessions] of reading.byPath) {
@@ -38,7 +38,7 @@ function readingView(cluster: ClusterSettings, reading: WatchReading, filter: st
   const sessions: WatchesReading['bySession'] = [];
   for (const [key, watched] of reading.bySession) {
     const id = formatSessionId(key);
-    const { address, member } = place(key);
+    const { address, member } = connectionOf(key);
     if (!`${id} ${address ?? ''}`.includes(wanted)) continue;
     sessions.push({ id, address, member, watches: watched.length });
   }
@@ -63,7 +63,7 @@ function readingView(cluster: ClusterSettings, reading: WatchReading, filter: st
 /** Returns recent counts and the last full reading. */
 export async function lastWatches(cluster: ClusterSettings, filter: string): Promise<WatchListResponse> {
   const counts = await clusterWatchCounts(cluster).fresh(clock.now());
-  const reading = seenWatches(cluster);
+  const reading = visibleWatches(cluster);
   return { counts, reading: reading === null ? null : readingView(cluster, reading, filter) };
 }
 
@@ -76,9 +76,9 @@ const watchersMax = 500;
 
 /** Returns a path's watchers from the last reading, without querying a member. */
 export function watchersOf(cluster: ClusterSettings, path: string): WatchersResponse {
-  const reading = seenWatches(cluster);
-  const place = placeOf(cluster);
+  const reading = visibleWatches(cluster);
+  const connectionOf = connectionLookup(cluster);
   const ids = reading?.byPath.get(fromChroot(cluster, path)) ?? [];
-  const watchers = ids.slice(0, watchersMax).map((id) => ({ id: formatSessionId(id), ...place(id) }));
+  const watchers = ids.slice(0, watchersMax).map((id) => ({ id: formatSessionId(id), ...connectionOf(id) }));
   return { path, at: reading?.at ?? null, total: ids.length, watchers };
 }

@@ -20,7 +20,7 @@ const timeKeys = /^(at|since|ctime|mtime|longWait)$|[a-z](At|Since)$/;
 const escaped = (found: string): string =>
   found.replace(/[^]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`);
 
-function written(answer: object, items: number): string {
+function serialize(answer: object, items: number): string {
   const shortened = (key: string, value: unknown): unknown => {
     if (typeof value === 'number' && timeKeys.test(key)) return new Date(value).toJSON();
     if (Array.isArray(value) && value.length > items)
@@ -44,7 +44,7 @@ export interface ToolAnswer {
 export function answerText({ data, next }: ToolAnswer): string {
   for (let items = itemsMax; ; items = Math.floor(items / 2)) {
     const advice = items === itemsMax ? next : `Lists were cut to ${items} items. Ask for less at a time.`;
-    const text = written({ notice: dataNotice, next: advice, data }, items);
+    const text = serialize({ notice: dataNotice, next: advice, data }, items);
     if (text.length <= answerLengthMax || items === 0) return text;
   }
 }

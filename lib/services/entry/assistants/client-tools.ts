@@ -4,7 +4,7 @@ import type { LockEntry } from '@/lib/api/locks';
 import type { SessionsReading } from '@/lib/api/sessions';
 import { ownReadBytesMax, sessionsBytes } from '@/lib/base/readings';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { requireRight } from '@/lib/services/core/access/decide';
+import { requirePermission } from '@/lib/services/core/access/decide';
 import { listLocks } from '@/lib/services/ensemble/locks/lock-list';
 import { readLocks } from '@/lib/services/ensemble/locks/locks';
 import { seenOverview } from '@/lib/services/health/overview/seen-overview';
@@ -68,7 +68,7 @@ const locks = clusterTool(
     purpose: 'holds',
   },
   async (cluster, { path, limit }) => {
-    if (path !== undefined) requireRight(cluster, 'clients', { below: [path] });
+    if (path !== undefined) requirePermission(cluster, 'clients', { below: [path] });
     const { next } = await sessionsOf(cluster);
     if (path === undefined) {
       const list = await listLocks(cluster);

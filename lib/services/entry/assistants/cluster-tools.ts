@@ -2,7 +2,7 @@ import 'server-only';
 import { z } from 'zod';
 import type { Problem } from '@/lib/api/problems';
 import { overviewResponse } from '@/lib/api/overview';
-import { requireRight } from '@/lib/services/core/access/decide';
+import { requirePermission } from '@/lib/services/core/access/decide';
 import { nextStepOf, sentenceOf } from '@/lib/services/health/alerts/sentences';
 import { lensReportOf, listLenses } from '@/lib/services/health/lenses/views';
 import { listClusters } from '@/lib/services/health/overview/clusters';
@@ -92,7 +92,7 @@ const lenses = clusterTool(
   },
   async (cluster, { path, system }) => {
     if (path === undefined) return { data: await listLenses(cluster, 'en') };
-    requireRight(cluster, 'read', { below: [path] });
+    requirePermission(cluster, 'read', { below: [path] });
     const report = await lensReportOf(cluster, { path, system }, 'en');
     const tables = report.tables.map(({ label, columns, rows, total }) => ({
       label,

@@ -10,13 +10,13 @@ import { processSingleton } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { hiddenDigest } from '@/lib/protocol/acl';
 import { currentActor } from '@/lib/services/core/access/actor';
-import { requireAllowed, requireRight } from '@/lib/services/core/access/decide';
+import { requireAllowed, requirePermission } from '@/lib/services/core/access/decide';
 import { oneLine } from '@/lib/services/core/access/one-line';
-import { noteAct } from '@/lib/services/core/audit/note';
+import { recordAuditEvent } from '@/lib/services/core/audit/note';
 import { readNode } from '@/lib/services/tree/browse/node';
 import { planJob, stopJob } from '@/lib/services/bulk/jobs/jobs';
 import { readJob } from '@/lib/services/bulk/jobs/read-jobs';
-import { clusterTool, followed, pathInput, waitSecondsMax, type Tool } from './tool';
+import { clusterTool, awaitToolWork, pathInput, waitSecondsMax, type Tool } from './tool';
 
 /** The only tool that deals with changes. It stores a plan, which no tool can run. */
 
@@ -62,7 +62,7 @@ async function requestOf(cluster: ClusterSettings, proposal: Proposal): Promise<
   if (action === 'create') return { kind: 'change', change: { op: 'create', path, data, acl } };
   if (data === null && acl === null)
     throw new ApiError('BAD_REQUEST', `"${action}" needs "${action === 'set' ? 'value' : 'acl'}".`);
-  requireRight(cluster, 'read', { at: [path] });
+  requirePermission(cluster, 'read', { at: [path] });
   const node = await readNode(cluster, { path, full: false, sync: false, reveal: false });
   const { stat } = node as Extract<typeof node, { stat: unknown }>;
   if (acl === null)
@@ -75,7 +75,7 @@ export const proposalsMax = 10;
 const windowMinutes = 5;
 
 /** Takes a slot of the rate limit, and returns a function that releases it. */
-function takePlace(): () => void {
+function takeSlot(): () => void {
   const recent = processSingleton('proposals', () => new Set<{ readonly at: number }>());
   for (const one of recent) if (clock.now() - one.at > windowMinutes * 60_000) recent.delete(one);
   if (recent.size >= proposalsMax)
@@ -83,9 +83,9 @@ function takePlace(): () => void {
       'TOO_MANY',
       `Assistants may make ${proposalsMax} proposals in ${windowMinutes} minutes.`,
     );
-  const place = { at: clock.now() };
-  recent.add(place);
-  return () => void recent.delete(place);
+  const slot = { at: clock.now() };
+  recent.add(slot);
+  return () => void recent.delete(slot);
 }
 
 export const proposeChange: Tool = clusterTool(
@@ -101,20 +101,20 @@ export const proposeChange: Tool = clusterTool(
     requireAllowed(cluster, 'prepare');
     const request = await requestOf(cluster, proposal);
     const actor = { ...currentActor(), reason: oneLine(proposal.reason) };
-    const giveBack = takePlace();
+    const releaseSlot = takeSlot();
     const said = { name: actor.name, at: clock.now(), note: actor.reason };
     const { id } = await planJob(cluster, request, said).catch((error: unknown) => {
-      giveBack();
+      releaseSlot();
       throw error;
     });
-    const { state, ops, sample, left, ephemeralCount, needsApproval } = await followed(
+    const { state, ops, sample, left, ephemeralCount, needsApproval } = await awaitToolWork(
       call,
       () => readJob(cluster, id),
       () => stopJob(cluster, id),
     );
     if (state !== 'planned')
       throw new ApiError('TIMEOUT', `Planning was stopped; it may take ${waitSecondsMax} s.`);
-    noteAct(
+    recordAuditEvent(
       {
         act: 'propose',
         cluster: cluster.id,

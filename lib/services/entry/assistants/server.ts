@@ -6,7 +6,7 @@ import { ApiError, isApiError } from '@/lib/api/errors';
 import { lengthsFirst } from '@/lib/api/lengths-first';
 import { consoleHost, processSingleton } from '@/lib/config/host';
 import { currentActor } from '@/lib/services/core/access/actor';
-import { currentAsked } from '@/lib/services/core/audit/asked';
+import { currentAuditContext } from '@/lib/services/core/audit/asked';
 import { noteRefusal } from '@/lib/services/core/audit/requests';
 import { answerText, dataNotice, failureAnswer } from './answer';
 import { clientTools } from './client-tools';
@@ -43,7 +43,7 @@ async function resultOf(tool: Tool, input: unknown, call: Call): Promise<CallToo
       throw new ApiError('TOO_MANY', `${callsMax} calls are running; wait for one.`);
     return { content: [{ type: 'text', text: answerText(await tool.run(input, call)) }] };
   } catch (error) {
-    noteRefusal(currentAsked(), error, currentActor());
+    noteRefusal(currentAuditContext(), error, currentActor());
     const { code, message } = knownError(error);
     return { isError: true, content: [{ type: 'text', text: answerText(failureAnswer(code, message)) }] };
   } finally {

@@ -1,13 +1,13 @@
 import 'server-only';
 import { setTimeout as pause } from 'node:timers/promises';
 import { z } from 'zod';
-import type { Right } from '@/lib/access/rights';
-import type { PartFault } from '@/lib/api/common';
+import type { RolePermission } from '@/lib/access/rights';
+import type { PartError } from '@/lib/api/common';
 import type { Purpose } from '@/lib/api/console';
 import { ApiError, type ApiErrorCode } from '@/lib/api/errors';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { requireRight } from '@/lib/services/core/access/decide';
-import { currentAsked, pathsIn } from '@/lib/services/core/audit/asked';
+import { requirePermission } from '@/lib/services/core/access/decide';
+import { currentAuditContext, pathsIn } from '@/lib/services/core/audit/asked';
 import { findCluster, knownClusters } from '@/lib/services/core/clusters/find';
 import { asPurpose } from '@/lib/services/core/meter/meter';
 import type { ToolAnswer } from './answer';
@@ -45,7 +45,7 @@ function onlyCluster(): string {
 interface ClusterTool<Shape> extends Pick<Tool, 'description' | 'proposes'> {
   readonly input: Shape;
   /** The caller needs this permission somewhere in the cluster. */
-  readonly right: Right;
+  readonly right: RolePermission;
   readonly purpose: Purpose;
 }
 
@@ -60,9 +60,9 @@ export function clusterTool<Shape extends z.ZodRawShape>(
       const given = checked as z.output<z.ZodObject<Shape>> & { readonly cluster?: string };
       const id = given.cluster ?? onlyCluster();
       const act = described.proposes ? 'propose' : right;
-      Object.assign(currentAsked(), { act, cluster: id, paths: pathsIn(given) });
+      Object.assign(currentAuditContext(), { act, cluster: id, paths: pathsIn(given) });
       const cluster = findCluster(id);
-      requireRight(cluster, right, 'somewhere');
+      requirePermission(cluster, right, 'somewhere');
       return asPurpose(id, purpose, () => work(cluster, given, call));
     },
   };
@@ -72,11 +72,9 @@ export function clusterTool<Shape extends z.ZodRawShape>(
 export const waitSecondsMax = 30;
 
 /** Polls background work until it ends. After a timeout or an abort, stops it and returns the unfinished view. */
-export async function followed<View extends { readonly state: string; readonly error: PartFault | null }>(
-  { signal }: Call,
-  read: () => View,
-  stop: () => unknown,
-): Promise<View> {
+export async function awaitToolWork<
+  View extends { readonly state: string; readonly error: PartError | null },
+>({ signal }: Call, read: () => View, stop: () => unknown): Promise<View> {
   const end = performance.now() + waitSecondsMax * 1_000;
   for (;;) {
     const view = read();

@@ -4,7 +4,7 @@ import { changesQuery, changesResponse } from '@/lib/api/changes';
 import { hexId, type AclEntry } from '@/lib/api/common';
 import { comparisonRequest } from '@/lib/api/comparisons';
 import { ApiError } from '@/lib/api/errors';
-import { searchPlaces } from '@/lib/api/searches';
+import { searchFields } from '@/lib/api/searches';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { readChildren } from '@/lib/services/tree/browse/children';
 import { readNode } from '@/lib/services/tree/browse/node';
@@ -21,7 +21,7 @@ import { parseOne, requireParsed } from '@/lib/services/core/parser-pool/parse';
 import { schemasByPath } from '@/lib/services/tree/protobuf/schemas';
 import { readSearch, startSearch, stopSearch } from '@/lib/services/tree/search/searches';
 import { textLengthMax, valueLengthMax } from './answer';
-import { clusterTool, followed, limitInput, pathInput, waitSecondsMax, type Tool } from './tool';
+import { clusterTool, awaitToolWork, limitInput, pathInput, waitSecondsMax, type Tool } from './tool';
 
 /** Tools that read znodes and their changes. */
 
@@ -109,7 +109,7 @@ const search = clusterTool(
     input: {
       text: z.string().min(1).max(1_000),
       path: pathInput.default('/'),
-      places: z.array(z.enum(searchPlaces)).min(1).max(3).default(['name', 'value']),
+      places: z.array(z.enum(searchFields)).min(1).max(3).default(['name', 'value']),
       limit: limitInput,
     },
     right: 'read',
@@ -117,7 +117,7 @@ const search = clusterTool(
   },
   async (cluster, { path, text, places, limit }, call) => {
     const { id } = await startSearch(cluster, path, { text, places, matchCase: false });
-    const view = await followed(
+    const view = await awaitToolWork(
       call,
       () => readSearch(cluster, id),
       () => stopSearch(cluster, id),
@@ -178,7 +178,7 @@ const compare = clusterTool(
     const left = { kind: 'tree', cluster: cluster.id, path };
     const right = { kind: 'tree', cluster: otherCluster, path: otherPath };
     const { id } = await startComparison(cluster, parsed(comparisonRequest, { left, right }, 'comparison'));
-    const { counts } = await followed(
+    const { counts } = await awaitToolWork(
       call,
       () => readComparison(cluster, id),
       () => stopComparison(cluster, id),

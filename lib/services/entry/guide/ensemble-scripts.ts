@@ -22,7 +22,7 @@ const leader: Script<'leader'> = async (stage) => {
   stage.report('stopped', { member: before.leader, epoch: before.epoch! });
   const after = await stage.leaderAfter(before);
   stage.report('elected', { member: after.leader, epoch: after.epoch!, ms: after.withoutLeaderMs ?? 0 });
-  await stage.whole();
+  await stage.untilAllServe();
   stage.report('back', { member: before.leader });
 };
 
@@ -34,13 +34,13 @@ const cutOff: Script<'cutOff'> = async (stage) => {
   stage.report('cut', { member: before.leader });
   const after = await stage.leaderAfter(before);
   stage.report('elected', { member: after.leader, epoch: after.epoch!, old: before.epoch! });
-  await stage.whole();
+  await stage.untilAllServe();
   stage.report('back', { member: before.leader });
 };
 
 const quorum: Script<'quorum'> = async (stage) => {
   const before = await stage.leader();
-  const voters = stage.withRole(await stage.whole(), 'leader', 'follower');
+  const voters = stage.withRole(await stage.untilAllServe(), 'leader', 'follower');
   const rest = voters.filter((voter) => voter !== before.leader).at(-1)!;
   const [first, second] = voters.filter((voter) => voter !== rest) as [string, string];
   const stoppedAt = clock.now();
@@ -51,7 +51,7 @@ const quorum: Script<'quorum'> = async (stage) => {
   stage.report('refuses', { member: rest });
   const after = await stage.leaderAfter(before);
   stage.report('elected', { member: after.leader, epoch: after.epoch!, ms: after.from - stoppedAt });
-  await stage.whole();
+  await stage.untilAllServe();
   stage.report('back');
 };
 
@@ -61,7 +61,7 @@ const slowDisk: Script<'slowDisk'> = (stage) =>
     stage.report('before', { ms: await writeMs(briefMs) });
     // A write also waits for the member that received it, so the console's own member is slowed last.
     const own = clusterSession(stage.cluster).view().member;
-    const followers = stage.withRole(await stage.whole(), 'follower');
+    const followers = stage.withRole(await stage.untilAllServe(), 'follower');
     const [first, second] = followers.toSorted((one, other) => Number(one === own) - Number(other === own));
     stage.disturb(first!, 'slowDisk', slowMs);
     stage.report('one', { member: first!, ms: await writeMs(foundMs) });

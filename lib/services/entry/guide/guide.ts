@@ -8,10 +8,10 @@ import { consoleHost, processSingleton } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { asPurpose } from '@/lib/services/core/meter/meter';
-import { livingStatus } from '../sample/living';
+import { sampleClientsStatus } from '../sample/living';
 import { clusterProber } from '@/lib/services/core/probes/prober';
 import { scripts } from './scripts';
-import { isWhole, SceneFault, Stage } from './stage';
+import { isEnsembleServing, SceneError, Stage } from './stage';
 
 /**
  * Plays guided scenes on the members that `npm start` launched, one at a time for all users. A scene continues after
@@ -26,13 +26,13 @@ interface Playing {
   finished: Promise<void>;
 }
 
-interface Theatre {
+interface GuideState {
   playing: Playing | null;
 }
 
-const theatre = (): Theatre =>
+const guideState = (): GuideState =>
   processSingleton('guide', () => {
-    const made: Theatre = { playing: null };
+    const made: GuideState = { playing: null };
     consoleHost().onStop.push(() => made.playing?.end.abort());
     return made;
   });
@@ -49,7 +49,7 @@ function requireControl(cluster: ClusterSettings): BundledControl {
 
 /** Some scenes need several members, and some need the sample clients. */
 function playable(cluster: ClusterSettings): SceneId[] {
-  const { running } = livingStatus(cluster);
+  const { running } = sampleClientsStatus(cluster);
   return sceneIds.filter((id) => {
     const { standalone, sample } = sceneOf(id);
     return (standalone || cluster.members.length > 1) && (running || sample !== true);
@@ -58,7 +58,7 @@ function playable(cluster: ClusterSettings): SceneId[] {
 
 export function guide(cluster: ClusterSettings): GuideResponse {
   requireControl(cluster);
-  return { scenes: playable(cluster), run: theatre().playing?.run ?? null };
+  return { scenes: playable(cluster), run: guideState().playing?.run ?? null };
 }
 
 export async function play(cluster: ClusterSettings, scene: SceneId): Promise<GuideResponse> {
@@ -68,10 +68,10 @@ export async function play(cluster: ClusterSettings, scene: SceneId): Promise<Gu
       sceneOf(scene).sample === true ? 'the clients of the sample' : 'an ensemble of several members';
     throw new ApiError('UNSUPPORTED', `This scene needs ${needs}.`);
   }
-  const before = theatre().playing;
+  const before = guideState().playing;
   if (before?.run.state === 'running') throw new ApiError('TOO_MANY', 'Another scene is already playing.');
   const playing = begin(scene);
-  theatre().playing = playing;
+  guideState().playing = playing;
   playing.finished = asPurpose(cluster.id, 'probe', () => perform(cluster, control, playing));
   return guide(cluster);
 }
@@ -91,8 +91,8 @@ async function perform(cluster: ClusterSettings, control: BundledControl, playin
   let state: SceneRun['state'] = 'done';
   let fault: string | null = null;
   try {
-    if (!isWhole(await clusterProber(cluster).refresh(0))) {
-      throw new SceneFault('A scene begins only when all members serve.');
+    if (!isEnsembleServing(await clusterProber(cluster).refresh(0))) {
+      throw new SceneError('A scene begins only when all members serve.');
     }
     const stage = new Stage({ cluster, control, signal, report, cued: playing.cued });
     // The previous scene may have broken the console's connection.
@@ -102,15 +102,15 @@ async function perform(cluster: ClusterSettings, control: BundledControl, playin
     await script(stage);
   } catch (error) {
     state = signal.aborted ? 'ended' : 'failed';
-    if (!signal.aborted) fault = faultOf(error);
+    if (!signal.aborted) fault = errorMessageOf(error);
   } finally {
     control.restore();
   }
   playing.run = { ...playing.run, state, fault };
 }
 
-function faultOf(error: unknown): string {
-  if (error instanceof SceneFault) return error.message;
+function errorMessageOf(error: unknown): string {
+  if (error instanceof SceneError) return error.message;
   consoleHost().log.error({ event: 'sceneFailed', err: error }, 'a guided scene failed');
   return (error as Error).message;
 }
@@ -118,14 +118,14 @@ function faultOf(error: unknown): string {
 /** Signals that the user is ready for the next step. */
 export function cueScene(cluster: ClusterSettings): GuideResponse {
   requireControl(cluster);
-  theatre().playing?.cue();
+  guideState().playing?.cue();
   return guide(cluster);
 }
 
 /** Ends the scene and undoes what it did. */
 export async function endScene(cluster: ClusterSettings): Promise<GuideResponse> {
   requireControl(cluster);
-  const { playing } = theatre();
+  const { playing } = guideState();
   playing?.end.abort();
   await playing?.finished;
   return guide(cluster);

@@ -1,8 +1,8 @@
 import 'server-only';
-import type { LivingActor } from '@/lib/api/living';
+import type { SampleActor } from '@/lib/api/living';
 import { clock } from '@/lib/config/clock';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
-import { livingStatus, stopActor } from '../sample/living';
+import { sampleClientsStatus, stopActor } from '../sample/living';
 import { withValue } from '../sample/borrowed-value';
 import type { Script, Stage } from './stage';
 
@@ -12,16 +12,16 @@ const shownMs = 5_000;
 const lookEveryMs = 100;
 
 const lock: Script<'lock'> = async (stage) => {
-  const holds = ({ role, doing }: LivingActor): boolean => role === 'worker' && doing === 'holds';
+  const holds = ({ role, doing }: SampleActor): boolean => role === 'worker' && doing === 'holds';
   const holder = await untilActors(stage, (actors) => actors.find(holds) ?? null);
   const stoppedAt = clock.now();
   const { name, path } = await stopActor(stage.cluster, holder.name);
   stage.report('stopped', { name, path });
-  const isNext = (actor: LivingActor): boolean =>
+  const isNext = (actor: SampleActor): boolean =>
     holds(actor) && actor.name !== name && actor.since > stoppedAt;
   const next = await untilActors(stage, (actors) => actors.find(isNext) ?? null);
   stage.report('next', { name: next.name, ms: next.since - stoppedAt });
-  const isBack = (actor: LivingActor): boolean =>
+  const isBack = (actor: SampleActor): boolean =>
     actor.name === name && !/^(crashed|connects)$/.test(actor.doing);
   await untilActors(stage, (actors) => actors.find(isBack) ?? null);
   stage.report('back', { name });
@@ -50,7 +50,7 @@ const configuration: Script<'configuration'> = async (stage) => {
   stage.report('restored');
 };
 
-const subscribersOf = (actors: readonly LivingActor[]): LivingActor[] =>
+const subscribersOf = (actors: readonly SampleActor[]): SampleActor[] =>
   actors.filter(({ role }) => role === 'subscriber');
 
 /** Returns the text with its first number increased by 10. */
@@ -62,10 +62,10 @@ function withOtherNumber(data: Buffer | null): Buffer {
 
 function untilActors<Found>(
   stage: Stage<never>,
-  find: (actors: readonly LivingActor[]) => Found | null,
+  find: (actors: readonly SampleActor[]) => Found | null,
 ): Promise<Found> {
-  const look = () => find(livingStatus(stage.cluster).actors);
+  const look = () => find(sampleClientsStatus(stage.cluster).actors);
   return stage.waitFor(look, 'the clients of the sample do that', { everyMs: lookEveryMs });
 }
 
-export const livingScripts = { lock, configuration };
+export const sampleClientScripts = { lock, configuration };

@@ -5,7 +5,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { openAcl } from '@/lib/protocol/data';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
-import { SceneFault } from './stage';
+import { SceneError } from './stage';
 
 /** Runs `work` with an ephemeral znode that contains the text, and deletes the znode afterwards. */
 export async function withScratch(
@@ -34,7 +34,7 @@ async function makeRoom(client: ZooKeeperClient): Promise<void> {
     },
   );
   if (!isLeft)
-    throw new SceneFault(`${guidePath} exists already and is not the guide's, so it is left alone.`);
+    throw new SceneError(`${guidePath} exists already and is not the guide's, so it is left alone.`);
   await remove(client);
 }
 

@@ -1,12 +1,12 @@
 import 'server-only';
 import type { SceneId } from '@/lib/base/scenes';
 import { ensembleScripts } from './ensemble-scripts';
-import { livingScripts } from './living-scripts';
+import { sampleClientScripts } from './living-scripts';
 import type { Script } from './stage';
 import { znodeScripts } from './znode-scripts';
 
 export const scripts: { readonly [Id in SceneId]: Script<Id> } = {
   ...ensembleScripts,
   ...znodeScripts,
-  ...livingScripts,
+  ...sampleClientScripts,
 };

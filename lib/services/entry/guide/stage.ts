@@ -1,24 +1,24 @@
 import 'server-only';
-import type { SceneMoment } from '@/lib/api/guide';
+import type { SceneEvent } from '@/lib/api/guide';
 import type { LeaderTerm, MemberRole } from '@/lib/api/overview';
-import type { MomentOf, SceneId } from '@/lib/base/scenes';
-import type { MemberFault } from '@/lib/base/staged-faults';
+import type { SceneEventOf, SceneId } from '@/lib/base/scenes';
+import type { InjectedFailure } from '@/lib/base/staged-faults';
 import type { BundledControl } from '@/lib/config/bundled-control';
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { clusterHistory, clusterProber } from '@/lib/services/core/probes/prober';
-import type { Reading } from '@/lib/services/core/probes/reading';
+import { ensembleHistoryOf, clusterProber } from '@/lib/services/core/probes/prober';
+import type { ProbeReading } from '@/lib/services/core/probes/reading';
 
 /** The environment of a scene's script: controls the members, probes them, and reports the scene's steps. */
 
 const lookEveryMs = 400;
 /** No step should take longer on a single machine. */
-const patienceMs = 40_000;
+const stepTimeoutMs = 40_000;
 
-export type Readings = ReadonlyMap<string, Reading>;
+export type Readings = ReadonlyMap<string, ProbeReading>;
 
 /** Stops a scene. The guide shows its message. */
-export class SceneFault extends Error {
+export class SceneError extends Error {
   override readonly name = 'SceneError';
 }
 
@@ -26,14 +26,14 @@ export class SceneFault extends Error {
  * A scene's script. It may report only the steps that the scene defines, and starts with a healthy ensemble. Injected
  * failures end by themselves, and `guide.ts` clears any that remain after every script.
  */
-export type Script<Id extends SceneId> = (stage: Stage<MomentOf<Id>>) => Promise<void>;
+export type Script<Id extends SceneId> = (stage: Stage<SceneEventOf<Id>>) => Promise<void>;
 
 export interface StageOptions {
   readonly cluster: ClusterSettings;
   readonly control: BundledControl;
   /** Aborts when the user ends the scene. */
   readonly signal: AbortSignal;
-  readonly report: (moment: SceneMoment) => void;
+  readonly report: (moment: SceneEvent) => void;
   /** Resolves when the user continues. */
   readonly cued: Promise<void>;
 }
@@ -45,7 +45,7 @@ export class Stage<Moment extends string = string> {
     this.cluster = options.cluster;
   }
 
-  report(id: Moment, facts: SceneMoment['facts'] = {}): void {
+  report(id: Moment, facts: SceneEvent['facts'] = {}): void {
     this.options.report({ id, at: clock.now(), facts });
   }
 
@@ -62,7 +62,7 @@ export class Stage<Moment extends string = string> {
   async waitFor<Found>(
     look: () => Promise<Found | null> | Found | null,
     what: string,
-    { everyMs = lookEveryMs, forMs = patienceMs } = {},
+    { everyMs = lookEveryMs, forMs = stepTimeoutMs } = {},
   ): Promise<Found> {
     const deadline = performance.now() + forMs;
     while (performance.now() < deadline) {
@@ -71,7 +71,7 @@ export class Stage<Moment extends string = string> {
       if (found !== null) return found;
       await this.pause(everyMs);
     }
-    throw new SceneFault(`Within ${forMs / 1000} s the console did not see that ${what}.`);
+    throw new SceneError(`Within ${forMs / 1000} s the console did not see that ${what}.`);
   }
 
   /** Rejects when the user ends the scene. */
@@ -93,12 +93,12 @@ export class Stage<Moment extends string = string> {
 
   /** Waits until the user continues. */
   async cue(): Promise<void> {
-    await Promise.race([this.options.cued, this.pause(patienceMs * 10)]);
+    await Promise.race([this.options.cued, this.pause(stepTimeoutMs * 10)]);
   }
 
   /** Waits until every member serves, and one is the leader or standalone. */
-  whole(): Promise<Readings> {
-    return this.until((readings) => (isWhole(readings) ? readings : null), 'all members serve');
+  untilAllServe(): Promise<Readings> {
+    return this.until((readings) => (isEnsembleServing(readings) ? readings : null), 'all members serve');
   }
 
   /** Waits for a leader and returns its term. */
@@ -107,7 +107,7 @@ export class Stage<Moment extends string = string> {
   }
 
   private currentTerm(): LeaderTerm | null {
-    const [term] = clusterHistory(this.cluster).terms(1);
+    const [term] = ensembleHistoryOf(this.cluster).terms(1);
     return term !== undefined && term.to === null && term.epoch !== null ? term : null;
   }
 
@@ -129,7 +129,7 @@ export class Stage<Moment extends string = string> {
     await this.until(areGone, `${members.join(', ')} stopped`);
   }
 
-  disturb(member: string, fault: MemberFault, forMs: number): void {
+  disturb(member: string, fault: InjectedFailure, forMs: number): void {
     if (!this.options.control.disturb(member, fault, forMs)) throw notOurs(member);
   }
 
@@ -144,13 +144,13 @@ export class Stage<Moment extends string = string> {
   }
 }
 
-function notOurs(member: string): SceneFault {
-  return new SceneFault(`${member} does not run under this console now, so it is left alone.`);
+function notOurs(member: string): SceneError {
+  return new SceneError(`${member} does not run under this console now, so it is left alone.`);
 }
 
 const serving = ['leader', 'follower', 'observer', 'standalone'];
 
-export function isWhole(readings: Readings): boolean {
+export function isEnsembleServing(readings: Readings): boolean {
   const roles = [...readings.values()].map(({ role }) => role);
   return (
     roles.every((role) => serving.includes(role)) && roles.some((role) => /^(leader|standalone)$/.test(role))

@@ -6,7 +6,7 @@ import { permissions } from '@/lib/protocol/data';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { digestId } from '@/lib/services/core/acls/digest';
 import { withScratch } from './scratch';
-import { SceneFault, type Script } from './stage';
+import { SceneError, type Script } from './stage';
 
 /** Scenes about one znode: ACLs and concurrent changes. */
 
@@ -62,7 +62,7 @@ async function requireRefusal(client: ZooKeeperClient): Promise<void> {
     if (isKeeperError(error, 'NOAUTH')) return;
     throw error;
   }
-  throw new SceneFault(`The console may still read ${guidePath}: it is a super user here.`);
+  throw new SceneError(`The console may still read ${guidePath}: it is a super user here.`);
 }
 
 async function readAs(cluster: ClusterSettings, auth: string): Promise<string> {

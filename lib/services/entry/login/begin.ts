@@ -1,16 +1,16 @@
 import 'server-only';
-import type { LoginWay } from '@/lib/access/accounts/logins';
+import type { LoginMethod } from '@/lib/access/accounts/logins';
 import { clock } from '@/lib/config/clock';
 import { consoleHost, remoteAddressHeader, subPathHeader } from '@/lib/config/host';
 import { accounts } from '@/lib/services/core/access/accounts';
 import { cookieOf, loginCookie } from '@/lib/services/core/access/identify';
-import { writeLine } from '@/lib/services/core/audit/note';
+import { writeAuditLine } from '@/lib/services/core/audit/note';
 
 /** A user who was authenticated by a login method. */
-export interface Known {
+export interface AuthenticatedUser {
   readonly name: string;
   readonly groups: readonly string[];
-  readonly way: LoginWay;
+  readonly way: LoginMethod;
   /** Details from the login method, for the page that explains permissions. Short texts only, never a secret. */
   readonly facts: Readonly<Record<string, string>>;
   /** Needed to log out at the provider. */
@@ -27,7 +27,7 @@ export function cookieLine(request: Request, id: string): string {
 }
 
 /** Logs in an authenticated user. All login methods call this. Returns the `Set-Cookie` value for the response. */
-export function beginLogin(request: Request, known: Known): string {
+export function beginLogin(request: Request, known: AuthenticatedUser): string {
   const { logins, tokens } = accounts();
   const address = request.headers.get(remoteAddressHeader);
   const before = cookieOf(request, loginCookie());
@@ -40,8 +40,8 @@ export function beginLogin(request: Request, known: Known): string {
     address,
     idToken: known.idToken,
   });
-  tokens.follow(known.name, known.way, known.groups);
-  writeLine({
+  tokens.syncGroups(known.name, known.way, known.groups);
+  writeAuditLine({
     at: clock.now(),
     who: `user:${known.name}`,
     from: address,
@@ -56,10 +56,10 @@ export function beginLogin(request: Request, known: Known): string {
 }
 
 /** Audits and logs a rejected login. `name` is the name that was typed or claimed, if any. */
-export function refuseLogin(request: Request, way: LoginWay, name: string | null, reason: string): void {
+export function refuseLogin(request: Request, way: LoginMethod, name: string | null, reason: string): void {
   const address = request.headers.get(remoteAddressHeader);
   consoleHost().log.warn({ event: 'loginRefused', way, name, address, reason }, 'login refused');
-  writeLine({
+  writeAuditLine({
     at: clock.now(),
     who: null,
     from: address,

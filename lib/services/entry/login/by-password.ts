@@ -4,19 +4,19 @@ import { clock } from '@/lib/config/clock';
 import { processSingleton, remoteAddressHeader } from '@/lib/config/host';
 import { accounts } from '@/lib/services/core/access/accounts';
 import { cookieOf, loginCookie } from '@/lib/services/core/access/identify';
-import { beginLogin, refuseLogin, type Known } from './begin';
-import { Guesses, type Guesser } from './guesses';
+import { beginLogin, refuseLogin, type AuthenticatedUser } from './begin';
+import { LoginThrottle, type LoginAttempter } from './guesses';
 import { passwordChecks, type PasswordCheck } from './password-checks';
-import { Turnstile } from './turnstile';
+import { ConcurrencyLimiter } from './turnstile';
 
 const waitingMax = 50;
 
-const guesses = () => processSingleton('guesses', () => new Guesses());
+const throttle = () => processSingleton('guesses', () => new LoginThrottle());
 /** Each method has its own limit, so local users can still log in while a directory is slow. */
-const turnstile = ({ way, atOnceMax }: PasswordCheck) =>
-  processSingleton(`${way}Turnstile`, () => new Turnstile(atOnceMax, waitingMax));
+const limiterOf = ({ way, atOnceMax }: PasswordCheck) =>
+  processSingleton(`${way}Turnstile`, () => new ConcurrencyLimiter(atOnceMax, waitingMax));
 
-function guesserOf(request: Request, name: string): Guesser {
+function guesserOf(request: Request, name: string): LoginAttempter {
   const id = cookieOf(request, loginCookie());
   return {
     name,
@@ -29,12 +29,12 @@ function tooMany(waitMs: number, message: string): ApiError {
   return new ApiError('TOO_MANY', message, { waitMs });
 }
 
-type Result = { readonly known: Known | null };
+type Result = { readonly known: AuthenticatedUser | null };
 
 /** Returns null if too many logins are waiting. */
 async function checked(name: string, password: string): Promise<Result | null> {
   for (const check of passwordChecks()) {
-    const result = await turnstile(check).pass(async () => ({ known: await check.known(name, password) }));
+    const result = await limiterOf(check).pass(async () => ({ known: await check.known(name, password) }));
     if (result === null || result.known !== null) return result;
   }
   return { known: null };
@@ -45,18 +45,18 @@ export async function loginByPassword(
   request: Request,
   name: string,
   password: string,
-): Promise<{ readonly known: Known; readonly cookie: string }> {
+): Promise<{ readonly known: AuthenticatedUser; readonly cookie: string }> {
   const guesser = guesserOf(request, name);
-  const waitMs = guesses().take(guesser, clock.now());
+  const waitMs = throttle().take(guesser, clock.now());
   if (waitMs > 0)
     throw tooMany(waitMs, `Too many logins failed. Try again in ${Math.ceil(waitMs / 1_000)} s.`);
   const result = await checked(name, password).catch((error: unknown) => {
     // A directory outage is not a wrong guess, unless another method has already rejected the password.
-    if (passwordChecks().length === 1) guesses().forgive(guesser, clock.now());
+    if (passwordChecks().length === 1) throttle().forgive(guesser, clock.now());
     throw error;
   });
   if (result === null) {
-    guesses().forgive(guesser, clock.now());
+    throttle().forgive(guesser, clock.now());
     throw tooMany(2_000, 'Too many logins are in progress. Try again in a few seconds.');
   }
   const { known } = result;
@@ -64,6 +64,6 @@ export async function loginByPassword(
     refuseLogin(request, 'password', name, 'wrong name or password');
     throw new ApiError('LOGIN_REFUSED', 'No user has this name and password.');
   }
-  guesses().forgive(guesser, clock.now());
+  throttle().forgive(guesser, clock.now());
   return { known, cookie: beginLogin(request, known) };
 }

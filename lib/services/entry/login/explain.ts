@@ -1,16 +1,16 @@
 import 'server-only';
 import type { z } from 'zod';
-import { matchedBy, verdictOf, type Question } from '@/lib/access/explain';
-import { pathPattern, patternFault } from '@/lib/access/path-pattern';
-import type { Right } from '@/lib/access/rights';
-import { concerns, type Claims, type Reach, type Role } from '@/lib/access/roles';
+import { matchedBy, verdictOf, type PermissionQuery } from '@/lib/access/explain';
+import { pathPattern, pathPatternError } from '@/lib/access/path-pattern';
+import type { RolePermission } from '@/lib/access/rights';
+import { appliesToCluster, type Claims, type ClusterPermissions, type Role } from '@/lib/access/roles';
 import type { AccessResponse, AccessRole, accessQuery } from '@/lib/api/access';
 import { ApiError } from '@/lib/api/errors';
 import { consoleHost } from '@/lib/config/host';
 import { accounts } from '@/lib/services/core/access/accounts';
 import { currentActor } from '@/lib/services/core/access/actor';
-import { currentReach } from '@/lib/services/core/access/decide';
-import { reachFor, type Person } from '@/lib/services/core/access/person';
+import { currentPermissions } from '@/lib/services/core/access/decide';
+import { permissionsFor, type Person } from '@/lib/services/core/access/person';
 import { findCluster, knownClusters } from '@/lib/services/core/clusters/find';
 
 /**
@@ -20,7 +20,7 @@ import { findCluster, knownClusters } from '@/lib/services/core/clusters/find';
 
 type Query = z.output<typeof accessQuery>;
 
-const mayAudit = (cluster: string): boolean => currentReach(cluster).hasAll('audit');
+const mayAudit = (cluster: string): boolean => currentPermissions(cluster).hasAll('audit');
 
 function requireAudit(where: readonly string[]): void {
   if (where.some(mayAudit)) return;
@@ -62,18 +62,22 @@ function self(): Asked {
   };
 }
 
-function questionOf({ cluster, right, path }: Query): Question | null {
+function questionOf({ cluster, right, path }: Query): PermissionQuery | null {
   if (cluster === undefined || right === undefined) return null;
   const { id } = findCluster(cluster);
   if (path === undefined || path === '') return { cluster: id, right, path: null, isDeep: true };
-  const fault = patternFault(path);
+  const fault = pathPatternError(path);
   if (fault !== null)
     throw new ApiError('BAD_PATH', `"${path.slice(0, 200)}" is not a valid path: ${fault}.`);
   const { isDeep } = pathPattern(path);
   return { cluster: id, right, path: isDeep ? path.slice(0, -'/**'.length) || '/' : path, isDeep };
 }
 
-function allows(reach: Reach, right: Right, { path, isDeep }: Question): boolean {
+function allows(
+  reach: ClusterPermissions,
+  right: RolePermission,
+  { path, isDeep }: PermissionQuery,
+): boolean {
   if (path === null) return reach.hasAll(right);
   return isDeep ? reach.below(right, path) : reach.at(right, path);
 }
@@ -81,10 +85,10 @@ function allows(reach: Reach, right: Right, { path, isDeep }: Question): boolean
 function roleView(
   role: Role,
   claims: Claims,
-  question: Question | null,
+  question: PermissionQuery | null,
   clusters: readonly string[],
 ): AccessRole {
-  const isAudited = clusters.some((id) => concerns(role, id) && mayAudit(id));
+  const isAudited = clusters.some((id) => appliesToCluster(role, id) && mayAudit(id));
   return {
     name: role.name,
     by: [...matchedBy(role, claims)],
@@ -105,7 +109,7 @@ export function explainAccess(query: Query): AccessResponse {
   const roles = consoleHost()
     .settings.access.roles.filter(
       (role) =>
-        clusters.some((id) => concerns(role, id) && mayAudit(id)) ||
+        clusters.some((id) => appliesToCluster(role, id) && mayAudit(id)) ||
         (asked.self !== null && matchedBy(role, claims).length > 0),
     )
     .map((role) => roleView(role, claims, question, clusters));
@@ -114,7 +118,7 @@ export function explainAccess(query: Query): AccessResponse {
     person,
     mayAskOthers: clusters.some(mayAudit),
     roles,
-    isAllowed: question && allows(reachFor(asPerson, question.cluster), question.right, question),
+    isAllowed: question && allows(permissionsFor(asPerson, question.cluster), question.right, question),
     isLimited: asPerson.limits !== null,
   };
 }

@@ -7,15 +7,15 @@ import { newLoginId } from '@/lib/access/accounts/hashes';
  * Stores why a provider login failed, for the login page that the browser returns to. The URL contains only an id,
  * because a link with the text in it could put anything on the page.
  */
-const faults = () => processSingleton('loginFaults', () => new LRUCache<string, string>({ max: 200 }));
+const loginErrors = () => processSingleton('loginFaults', () => new LRUCache<string, string>({ max: 200 }));
 
 /** For `pagePaths.logIn(next, id)`. */
-export function keepFault(words: string): string {
+export function storeLoginError(text: string): string {
   const id = newLoginId();
-  faults().set(id, words);
+  loginErrors().set(id, text);
   return id;
 }
 
-export function faultOf(id: string | undefined): string | null {
-  return id === undefined ? null : (faults().get(id) ?? null);
+export function storedLoginError(id: string | undefined): string | null {
+  return id === undefined ? null : (loginErrors().get(id) ?? null);
 }

@@ -30,7 +30,7 @@ interface Counter {
   readonly at: number;
 }
 
-export interface Guesser {
+export interface LoginAttempter {
   readonly name: string;
   readonly address: string;
   /** Identifies a browser that was logged in under this name before. */
@@ -38,7 +38,7 @@ export interface Guesser {
 }
 
 /** Normalizes the name as a directory does. An IPv6 address counts by its /64 network, which has a single owner. */
-function keysOf({ name, address, browser }: Guesser): readonly (readonly [Kind, string])[] {
+function keysOf({ name, address, browser }: LoginAttempter): readonly (readonly [Kind, string])[] {
   if (browser !== null) return [['browser', browser]];
   const folded = name.normalize('NFKC').toLowerCase().slice(0, 300);
   const network = networkOf(address);
@@ -64,7 +64,7 @@ function waitOf(kind: Kind, { tries, at }: Counter, now: number): number {
   return Math.max(0, at + Math.min(waitMaxMs, 1_000 * 2 ** Math.min(20, tries - free)) - now);
 }
 
-export class Guesses {
+export class LoginThrottle {
   private readonly counters = new LRUCache<string, Counter>({ max: countersMax });
 
   private counter(kind: Kind, key: string, now: number): Counter {
@@ -73,7 +73,7 @@ export class Guesses {
   }
 
   /** Counts an attempt and returns 0, or returns how many milliseconds the caller must wait. */
-  take(guesser: Guesser, now: number): number {
+  take(guesser: LoginAttempter, now: number): number {
     const keys = keysOf(guesser);
     const waitMs = Math.max(...keys.map(([kind, key]) => waitOf(kind, this.counter(kind, key, now), now)));
     if (waitMs > 0) return waitMs;
@@ -83,7 +83,7 @@ export class Guesses {
   }
 
   /** Takes back an attempt that was not a wrong guess. Other attempts from the same address still count. */
-  forgive(guesser: Guesser, now: number): void {
+  forgive(guesser: LoginAttempter, now: number): void {
     for (const [kind, key] of keysOf(guesser)) {
       const { tries, at } = this.counter(kind, key, now);
       const isOwn = kind === 'browser' || kind === 'here';

@@ -13,7 +13,7 @@ import { ApiError } from '@/lib/api/errors';
 import { systemAuthorities } from '@/lib/client/authorities';
 import type { LdapLogin } from '@/lib/config/access-settings';
 import { consoleHost } from '@/lib/config/host';
-import type { Known } from './begin';
+import type { AuthenticatedUser } from './begin';
 import { domainOf, groupNames, nameAttributes, nameIn, textsOf } from './ldap-names';
 
 /**
@@ -130,7 +130,7 @@ class Directory {
     return groupNames([...own, ...searchEntries.map(({ dn }) => dn)]).slice(0, groupsMax);
   }
 
-  async known(typed: string, password: string): Promise<Known | null> {
+  async known(typed: string, password: string): Promise<AuthenticatedUser | null> {
     if (this.login.startTls) await this.client.startTLS(tlsOf(this.login));
     const entries = await this.found(typed, password);
     const [entry] = entries;
@@ -154,7 +154,11 @@ class Directory {
 }
 
 /** Returns null if the name or the password is wrong. */
-export async function knownByLdap(login: LdapLogin, name: string, password: string): Promise<Known | null> {
+export async function authenticateByLdap(
+  login: LdapLogin,
+  name: string,
+  password: string,
+): Promise<AuthenticatedUser | null> {
   // A bind without a password is anonymous, and always succeeds.
   if (name.trim() === '' || password === '') return null;
   const directory = new Directory(login);

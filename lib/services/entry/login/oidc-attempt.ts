@@ -1,6 +1,6 @@
 import 'server-only';
 import { createHash, randomBytes } from 'node:crypto';
-import { ownPath } from '@/lib/base/own-path';
+import { safeRedirectPath } from '@/lib/base/own-path';
 import { consoleHost } from '@/lib/config/host';
 import { cookieOf, loginCookie } from '@/lib/services/core/access/identify';
 
@@ -9,7 +9,7 @@ import { cookieOf, loginCookie } from '@/lib/services/core/access/identify';
  * random secret. The nonce and the PKCE verifier are derived from the secret and the state, so the console stores
  * nothing, and the state cannot be modified.
  */
-export interface Attempt {
+export interface OidcAttempt {
   /** Sent to the provider, which returns it. */
   readonly state: string;
   readonly nonce: string;
@@ -17,7 +17,7 @@ export interface Attempt {
 }
 
 /** The data in the state, which can be read without the cookie. */
-export interface Trip {
+export interface OidcState {
   /** The console page to open after the login, without the sub-path. */
   readonly next: string;
   /** The first attempt lost its cookie. */
@@ -35,7 +35,7 @@ const prefix = () => `${loginCookie()}-oidc-`;
 
 /** The console's own address; `login.oidc` is configured only together with it. */
 export const publicUrl = (): string => consoleHost().settings.access.publicUrl ?? '';
-export const backUrl = (): string => `${publicUrl()}/api/login/oidc/back`;
+export const oidcCallbackUrl = (): string => `${publicUrl()}/api/login/oidc/back`;
 
 function cookieLine(name: string, value: string, maxAge: number): string {
   const { pathname, protocol } = new URL(`${publicUrl()}/api/login/oidc`);
@@ -43,7 +43,7 @@ function cookieLine(name: string, value: string, maxAge: number): string {
   return `${name}=${value}; Path=${pathname}; Max-Age=${maxAge}; HttpOnly; SameSite=Lax${secure}`;
 }
 
-function attemptOf(state: string, secret: string): Attempt {
+function attemptOf(state: string, secret: string): OidcAttempt {
   const made = (use: string) => createHash('sha256').update(`${use} ${secret} ${state}`).digest('base64url');
   return { state, nonce: made('nonce'), verifier: made('verifier') };
 }
@@ -56,8 +56,8 @@ function cookiesOf(request: Request): readonly string[] {
 
 export function newAttempt(
   request: Request,
-  trip: Trip,
-): { readonly attempt: Attempt; readonly cookies: readonly string[] } {
+  trip: OidcState,
+): { readonly attempt: OidcAttempt; readonly cookies: readonly string[] } {
   const id = randomBytes(16).toString('base64url');
   const secret = randomBytes(32).toString('base64url');
   const next = trip.next.length > nextLengthMax ? '/' : trip.next;
@@ -73,17 +73,17 @@ export function newAttempt(
 }
 
 /** Returns null if the text is not a valid state. */
-export function tripOf(state: string): Trip | null {
+export function parseOidcState(state: string): OidcState | null {
   const [, , number, next] = statePattern.exec(state) ?? [];
   if (next === undefined) return null;
-  return { next: ownPath(Buffer.from(next, 'base64url').toString()), isSecond: number === '2' };
+  return { next: safeRedirectPath(Buffer.from(next, 'base64url').toString()), isSecond: number === '2' };
 }
 
 /** Returns null if the cookie for this state is missing: it was lost or used, or another browser started the login. */
-export function attemptBack(
+export function resumeAttempt(
   request: Request,
   state: string,
-): { readonly attempt: Attempt; readonly usedUp: string } | null {
+): { readonly attempt: OidcAttempt; readonly usedUp: string } | null {
   const name = `${prefix()}${state.split('.', 1)[0]}`;
   const secret = cookieOf(request, name);
   return secret === null ? null : { attempt: attemptOf(state, secret), usedUp: cookieLine(name, '', 0) };

@@ -14,7 +14,7 @@ import {
   type CustomFetch,
 } from 'openid-client';
 import type { OidcLogin } from '@/lib/config/access-settings';
-import { fetchOutside } from '@/lib/services/core/http/outbound';
+import { fetchOutbound } from '@/lib/services/core/http/outbound';
 
 /**
  * Runs OIDC discovery for each login. Nothing is cached, so new keys and endpoints apply immediately, and the console
@@ -40,7 +40,7 @@ function authentication({ secret }: OidcLogin, place: SecretIn): ClientAuth {
 /** All requests of one step share its deadline. Otherwise each of them could take the whole time. */
 function fetchUntil(deadline: AbortSignal): CustomFetch {
   return async (url, { method, headers, body, redirect }) =>
-    (await fetchOutside(url, {
+    (await fetchOutbound(url, {
       method,
       headers,
       body: body as string | URLSearchParams | null,

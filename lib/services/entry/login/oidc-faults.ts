@@ -7,7 +7,7 @@ import {
 } from 'openid-client';
 import { clock } from '@/lib/config/clock';
 import { oneLine } from '@/lib/services/core/access/one-line';
-import { LoginFaultError } from './fault-words';
+import { ProviderLoginError } from './fault-words';
 
 const reasonLengthMax = 500;
 
@@ -59,28 +59,28 @@ function issuedAt(error: unknown): number | null {
   return null;
 }
 
-export function clockFault(provider: string, issuedSeconds: number): LoginFaultError {
+export function clockSkewError(provider: string, issuedSeconds: number): ProviderLoginError {
   const [issued, now] = [issuedSeconds * 1_000, clock.now()];
   const [theirs, ours] = [issued, now].map((time) => `${new Date(time).toISOString().slice(0, 19)}Z`) as [
     string,
     string,
   ];
   const minutes = String(Math.round(Math.abs(issued - now) / 60_000));
-  return new LoginFaultError(
+  return new ProviderLoginError(
     'clock',
     { provider, theirs, ours, minutes },
     `the provider's clock shows ${theirs}, the console's ${ours}`,
   );
 }
 
-export function faultErrorOf(error: unknown, provider: string): LoginFaultError {
-  if (error instanceof LoginFaultError) return error;
+export function toProviderLoginError(error: unknown, provider: string): ProviderLoginError {
+  if (error instanceof ProviderLoginError) return error;
   if (error instanceof AuthorizationResponseError) {
     const reason = oneLine(error.error_description ?? error.error).slice(0, reasonLengthMax);
-    return new LoginFaultError('refused', { provider, reason }, `${error.error}: ${reason}`);
+    return new ProviderLoginError('refused', { provider, reason }, `${error.error}: ${reason}`);
   }
   const seconds = issuedAt(error);
-  if (seconds !== null) return clockFault(provider, seconds);
+  if (seconds !== null) return clockSkewError(provider, seconds);
   const kind = isUnavailable(error) ? 'unavailable' : 'misconfigured';
-  return new LoginFaultError(kind, { provider }, detailOf(error), { cause: error });
+  return new ProviderLoginError(kind, { provider }, detailOf(error), { cause: error });
 }

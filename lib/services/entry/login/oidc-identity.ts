@@ -5,8 +5,8 @@ import { claimNames, isLinked, namesAt, textAt, type ProviderClaims } from '@/li
 import type { OidcLogin } from '@/lib/config/access-settings';
 import { consoleHost } from '@/lib/config/host';
 import { oneLine } from '@/lib/services/core/access/one-line';
-import type { Known } from './begin';
-import { LoginFaultError } from './fault-words';
+import type { AuthenticatedUser } from './begin';
+import { ProviderLoginError } from './fault-words';
 
 type Tokens = Awaited<ReturnType<typeof authorizationCodeGrant>>;
 
@@ -52,10 +52,14 @@ function nameOf(login: OidcLogin, sources: readonly Source[], provider: string):
   const [, claims] = sources.find(([, found]) => textAt(found, login.userClaim) !== null) ?? [];
   const name = claims === undefined ? null : textAt(claims, login.userClaim);
   if (claims === undefined || name === null)
-    throw new LoginFaultError('noName', { provider, claim: login.userClaim }, `it sent ${listed(sources)}`);
+    throw new ProviderLoginError(
+      'noName',
+      { provider, claim: login.userClaim },
+      `it sent ${listed(sources)}`,
+    );
   // A user who can put an unverified address in their profile could impersonate anybody.
   if (login.userClaim === 'email' && sources.some(([, said]) => isUnverified(said)))
-    throw new LoginFaultError('emailUnverified', { provider }, name);
+    throw new ProviderLoginError('emailUnverified', { provider }, name);
   return oneLine(name);
 }
 
@@ -76,7 +80,7 @@ export async function identityOf(
   provider: Configuration,
   tokens: Tokens,
   claims: ProviderClaims & { readonly sub: string },
-): Promise<Known> {
+): Promise<AuthenticatedUser> {
   const { host } = new URL(login.issuer);
   const sources: Source[] = [['idToken', claims]];
   const mayBeUnverified = login.userClaim === 'email' && claims['email_verified'] === undefined;

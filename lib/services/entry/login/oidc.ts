@@ -6,18 +6,26 @@ import {
   type Configuration,
 } from 'openid-client';
 import { ApiError } from '@/lib/api/errors';
-import { ownPath } from '@/lib/base/own-path';
+import { safeRedirectPath } from '@/lib/base/own-path';
 import { inLanguage } from '@/lib/base/words';
 import type { OidcLogin } from '@/lib/config/access-settings';
 import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import { languageOf } from '@/lib/services/health/lenses/language';
 import { beginLogin, refuseLogin } from './begin';
-import { LoginFaultError } from './fault-words';
-import { keepFault } from './faults';
-import { attemptBack, backUrl, newAttempt, publicUrl, tripOf, type Attempt, type Trip } from './oidc-attempt';
+import { ProviderLoginError } from './fault-words';
+import { storeLoginError } from './faults';
+import {
+  resumeAttempt,
+  oidcCallbackUrl,
+  newAttempt,
+  publicUrl,
+  parseOidcState,
+  type OidcAttempt,
+  type OidcState,
+} from './oidc-attempt';
 import { clockToleranceSeconds, providerOf } from './oidc-client';
-import { clockFault, faultErrorOf, isClientRefused } from './oidc-faults';
+import { clockSkewError, toProviderLoginError, isClientRefused } from './oidc-faults';
 import { identityOf } from './oidc-identity';
 
 /** OpenID Connect login: the redirect to the provider, and the callback. Both reply with a redirect, even on failure. */
@@ -38,19 +46,19 @@ function goTo(address: string, cookies: readonly string[]): Response {
 }
 
 function failed(request: Request, error: unknown, next: string, cookies: readonly string[]): Response {
-  const { text, message } = faultErrorOf(error, new URL(settings().issuer).host);
+  const { text, message } = toProviderLoginError(error, new URL(settings().issuer).host);
   refuseLogin(request, 'oidc', null, message);
-  const query = new URLSearchParams({ next, fault: keepFault(inLanguage(text, languageOf(request))) });
+  const query = new URLSearchParams({ next, fault: storeLoginError(inLanguage(text, languageOf(request))) });
   return goTo(`${publicUrl()}/login?${query.toString()}`, cookies);
 }
 
-async function toProvider(request: Request, trip: Trip): Promise<Response> {
+async function toProvider(request: Request, trip: OidcState): Promise<Response> {
   const login = settings();
   try {
     const provider = await providerOf(login, AbortSignal.timeout(withinMs));
     const { attempt, cookies } = newAttempt(request, trip);
     const address = buildAuthorizationUrl(provider, {
-      redirect_uri: backUrl(),
+      redirect_uri: oidcCallbackUrl(),
       scope: login.scopes.join(' '),
       state: attempt.state,
       nonce: attempt.nonce,
@@ -64,17 +72,17 @@ async function toProvider(request: Request, trip: Trip): Promise<Response> {
 }
 
 export function startOidc(request: Request): Promise<Response> {
-  const next = ownPath(new URL(request.url).searchParams.get('next'));
+  const next = safeRedirectPath(new URL(request.url).searchParams.get('next'));
   return toProvider(request, { next, isSecond: false });
 }
 
-async function loggedIn(request: Request, attempt: Attempt): Promise<string> {
+async function loggedIn(request: Request, attempt: OidcAttempt): Promise<string> {
   const login = settings();
   const deadline = AbortSignal.timeout(withinMs);
   const grant = async (provider: Configuration) => {
     const tokens = await authorizationCodeGrant(
       provider,
-      new URL(`${backUrl()}${new URL(request.url).search}`),
+      new URL(`${oidcCallbackUrl()}${new URL(request.url).search}`),
       {
         expectedState: attempt.state,
         expectedNonce: attempt.nonce,
@@ -85,7 +93,7 @@ async function loggedIn(request: Request, attempt: Attempt): Promise<string> {
     const claims = tokens.claims()!;
     // The library checks only when a token expires.
     if (claims.iat > clock.now() / 1_000 + clockToleranceSeconds)
-      throw clockFault(new URL(login.issuer).host, claims.iat);
+      throw clockSkewError(new URL(login.issuer).host, claims.iat);
     return identityOf(login, provider, tokens, claims);
   };
   try {
@@ -96,20 +104,20 @@ async function loggedIn(request: Request, attempt: Attempt): Promise<string> {
   }
 }
 
-export async function backFromOidc(request: Request): Promise<Response> {
+export async function finishOidc(request: Request): Promise<Response> {
   const state = new URL(request.url).searchParams.get('state') ?? '';
-  const trip = tripOf(state);
+  const trip = parseOidcState(state);
   if (trip === null) {
     // A retry could loop forever. The other parameters of the URL are untrusted, so they are not shown.
     const provider = new URL(settings().issuer).host;
-    const error = new LoginFaultError('misconfigured', { provider }, 'the provider sends no state back');
+    const error = new ProviderLoginError('misconfigured', { provider }, 'the provider sends no state back');
     return failed(request, error, '/', []);
   }
-  const back = attemptBack(request, state);
+  const back = resumeAttempt(request, state);
   if (back === null) {
     // The browser was closed, or the login started at an address other than publicUrl. A retry from here works.
     if (!trip.isSecond) return toProvider(request, { next: trip.next, isSecond: true });
-    const error = new LoginFaultError(
+    const error = new ProviderLoginError(
       'cookieLost',
       { address: publicUrl() },
       'the browser sends no cookie back',

@@ -1,8 +1,8 @@
 import 'server-only';
 import type { Visitor } from '@/lib/api/login';
-import { ownPath } from '@/lib/base/own-path';
+import { safeRedirectPath } from '@/lib/base/own-path';
 import { pageHeader } from '@/lib/config/host';
-import { personOf, type Asked } from '@/lib/services/core/access/identify';
+import { personOf, type RequestWithHeaders } from '@/lib/services/core/access/identify';
 import type { Person } from '@/lib/services/core/access/person';
 import { visitorOf } from './me';
 
@@ -14,7 +14,7 @@ export interface PageVisitor {
 
 const openPages = /^\/(login|logged-out)(\/|\?|$)/;
 
-function personOrNull(asked: Asked): Person | null {
+function personOrNull(asked: RequestWithHeaders): Person | null {
   try {
     return personOf(asked);
   } catch {
@@ -23,9 +23,9 @@ function personOrNull(asked: Asked): Person | null {
   }
 }
 
-export function pageVisitor(headers: Asked['headers']): PageVisitor {
+export function pageVisitor(headers: RequestWithHeaders['headers']): PageVisitor {
   const visitor = visitorOf(personOrNull({ headers }));
   const page = headers.get(pageHeader) ?? '/';
   const isHeld = visitor.needsLogin && visitor.person === null && !openPages.test(page);
-  return { visitor, loginFor: isHeld ? ownPath(page) : null };
+  return { visitor, loginFor: isHeld ? safeRedirectPath(page) : null };
 }

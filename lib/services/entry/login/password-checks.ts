@@ -2,15 +2,15 @@ import 'server-only';
 import type { LdapLogin } from '@/lib/config/access-settings';
 import { consoleHost } from '@/lib/config/host';
 import { accounts } from '@/lib/services/core/access/accounts';
-import type { Known } from './begin';
-import { knownByLdap } from './ldap';
+import type { AuthenticatedUser } from './begin';
+import { authenticateByLdap } from './ldap';
 
 /** A login method that verifies passwords. */
 export interface PasswordCheck {
   readonly way: 'password' | 'ldap';
   readonly atOnceMax: number;
   /** Returns the user, or null if the name or password is wrong. Throws if it cannot check, as when a server is down. */
-  readonly known: (name: string, password: string) => Promise<Known | null>;
+  readonly known: (name: string, password: string) => Promise<AuthenticatedUser | null>;
 }
 
 const localUser: PasswordCheck = {
@@ -26,7 +26,7 @@ const localUser: PasswordCheck = {
 const inDirectory = (login: LdapLogin): PasswordCheck => ({
   way: 'ldap',
   atOnceMax: 20,
-  known: (name, password) => knownByLdap(login, name, password),
+  known: (name, password) => authenticateByLdap(login, name, password),
 });
 
 /** Returns the methods in the order in which they are tried. */

@@ -1,5 +1,5 @@
 /** Limits concurrency, with a bounded queue. Each password check occupies a thread. */
-export class Turnstile {
+export class ConcurrencyLimiter {
   private inside = 0;
   private readonly waiting: (() => void)[] = [];
 

@@ -13,7 +13,7 @@ export interface DescribedRoute {
   readonly spec: RouteSpec;
 }
 
-export interface Surroundings {
+export interface OpenApiContext {
   readonly version: string;
   /** The public URL, or the base path if that is unknown. */
   readonly url: string;
@@ -77,14 +77,14 @@ function answerOf({ reply, type = 'text/plain' }: RouteSpec): object {
   return { description: 'Done.', content };
 }
 
-function rightOf({ right }: RouteSpec): string | undefined {
+function permissionOf({ right }: RouteSpec): string | undefined {
   return typeof right === 'string' ? right : undefined;
 }
 
-function operationOf(route: DescribedRoute, around: Surroundings): object {
+function operationOf(route: DescribedRoute, context: OpenApiContext): object {
   const { path, spec } = route;
-  const right = rightOf(spec);
-  const isClosed = spec.door === 'people' && around.needsLogin;
+  const right = permissionOf(spec);
+  const isClosed = spec.door === 'people' && context.needsLogin;
   const body = spec.body === undefined ? undefined : schemaOf(spec.body, 'input');
   const refused = (description: string) => ({ description, $ref: '#/components/responses/failure' });
   return {
@@ -99,7 +99,7 @@ function operationOf(route: DescribedRoute, around: Surroundings): object {
         in: 'path',
         required: true,
         schema: { type: 'string' },
-        ...(name === 'cluster' && around.cluster !== undefined && { example: around.cluster }),
+        ...(name === 'cluster' && context.cluster !== undefined && { example: context.cluster }),
       })),
       ...queryOf(spec.query),
     ],
@@ -117,21 +117,21 @@ function operationOf(route: DescribedRoute, around: Surroundings): object {
   };
 }
 
-export function openApiOf(routes: readonly DescribedRoute[], around: Surroundings): object {
+export function openApiOf(routes: readonly DescribedRoute[], context: OpenApiContext): object {
   const paths: Record<string, Record<string, object>> = {};
   for (const route of routes) {
     const path = `/api/${route.path.replace(/\[(\w+)\]/g, '{$1}')}`;
     paths[path] ??= {};
-    paths[path][route.method.toLowerCase()] = operationOf(route, around);
+    paths[path][route.method.toLowerCase()] = operationOf(route, context);
   }
   return {
     openapi: '3.1.0',
     info: {
       title: 'Zoodeck',
-      version: around.version,
+      version: context.version,
       description: 'Times are epoch milliseconds, ids are hex text (0x…), and values of znodes are base64.',
     },
-    servers: [{ url: around.url === '' ? '/' : around.url }],
+    servers: [{ url: context.url === '' ? '/' : context.url }],
     paths,
     components: {
       securitySchemes: { token: { type: 'http', scheme: 'bearer' } },

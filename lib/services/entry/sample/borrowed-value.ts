@@ -6,7 +6,7 @@ import { parseStored } from '@/lib/base/stored-json';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { consoleHost, processSingleton } from '@/lib/config/host';
 import { isKeeperError } from '@/lib/protocol/errors';
-import { clusterSession, whenAttached } from '@/lib/services/core/clusters/sessions';
+import { clusterSession, sessionAttachHooks } from '@/lib/services/core/clusters/sessions';
 
 /**
  * A value that a scene changes temporarily. The original is saved on disk, so a console that is killed during the scene
@@ -55,11 +55,11 @@ export async function withValue(
     await work(borrowed.version);
   } finally {
     scene().isPlaying = false;
-    await giveBack(client);
+    await restoreValue(client);
   }
 }
 
-async function giveBack(client: ZooKeeperClient): Promise<void> {
+async function restoreValue(client: ZooKeeperClient): Promise<void> {
   const borrowed = read();
   if (borrowed === null) return;
   const { path: znode, before, during, version } = borrowed;
@@ -86,12 +86,12 @@ function read(): BorrowedValue | null {
 }
 
 /** Restores a value that a killed console left changed, once there is a session to the bundled ensemble. */
-export function startGivingBack(): void {
+export function startRestoringSceneValue(): void {
   processSingleton('guideValueBack', () => {
     const cluster = consoleHost().settings.clusters.find(({ bundled }) => bundled);
     if (cluster === undefined || read() === null) return true;
-    whenAttached().set('guideValue', async (id, client) => {
-      if (id === cluster.id && !scene().isPlaying) await giveBack(client);
+    sessionAttachHooks().set('guideValue', async (id, client) => {
+      if (id === cluster.id && !scene().isPlaying) await restoreValue(client);
     });
     clusterSession(cluster).use();
     return true;

@@ -1,6 +1,6 @@
 import 'server-only';
 import type { ChildProcess } from 'node:child_process';
-import type { LivingActor } from '@/lib/api/living';
+import type { SampleActor } from '@/lib/api/living';
 import { consoleHost } from '@/lib/config/host';
 import type { FromClients, ToClients } from '@/lib/launch/sample/messages';
 
@@ -12,7 +12,7 @@ const lastWordsMax = 2_000;
 export class ClientsProcess {
   private readonly child: ChildProcess;
   private readonly listeners = new Set<() => void>();
-  private known: readonly LivingActor[] = [];
+  private known: readonly SampleActor[] = [];
   private isEnding = false;
   private lastWords = '';
   /** Resolves when the process has exited. */
@@ -41,13 +41,13 @@ export class ClientsProcess {
     });
   }
 
-  get actors(): readonly LivingActor[] {
+  get actors(): readonly SampleActor[] {
     return this.known;
   }
 
   /** Resolves with the first non-null result of `look`, or with null after `withinMs` or when the process exits. */
   until<Found>(
-    look: (actors: readonly LivingActor[]) => Found | null,
+    look: (actors: readonly SampleActor[]) => Found | null,
     withinMs: number,
   ): Promise<Found | null> {
     return new Promise((resolve) => {
@@ -80,7 +80,7 @@ export class ClientsProcess {
     clearTimeout(timer);
   }
 
-  private changed(actors: readonly LivingActor[]): void {
+  private changed(actors: readonly SampleActor[]): void {
     this.known = actors;
     for (const listener of this.listeners) listener();
   }

@@ -1,6 +1,6 @@
 import 'server-only';
 import { ApiError } from '@/lib/api/errors';
-import type { LivingActor, LivingResponse } from '@/lib/api/living';
+import type { SampleActor, SampleClientsResponse } from '@/lib/api/living';
 import { samplePath, type SampleResponse } from '@/lib/api/znodes';
 import { memberName } from '@/lib/base/connection-string';
 import { perCluster } from '@/lib/config/per-cluster';
@@ -17,7 +17,7 @@ import { ClientsProcess } from './clients';
 const startWaitMs = 10_000;
 const crashWaitMs = 2_000;
 
-class Living {
+class SampleClients {
   private clients: ClientsProcess | null = null;
   /** Serializes starting and removing. */
   private turn: Promise<unknown> = Promise.resolve();
@@ -28,11 +28,11 @@ class Living {
     await this.clients?.end();
   }
 
-  status(): LivingResponse {
+  status(): SampleClientsResponse {
     return { running: this.clients !== null, actors: [...(this.clients?.actors ?? [])] };
   }
 
-  start(): Promise<LivingResponse> {
+  start(): Promise<SampleClientsResponse> {
     return this.inTurn(async () => {
       await loadSampleIfMissing(this.cluster);
       if (this.clients === null) {
@@ -42,7 +42,7 @@ class Living {
           if (this.clients === clients) this.clients = null;
         });
       }
-      const hasSessions = (actors: readonly LivingActor[]) =>
+      const hasSessions = (actors: readonly SampleActor[]) =>
         actors.length > 0 && actors.every(({ session }) => session !== null) ? true : null;
       await this.clients.until(hasSessions, startWaitMs);
       return this.status();
@@ -56,9 +56,9 @@ class Living {
     });
   }
 
-  async crash(name: string): Promise<LivingActor> {
+  async crash(name: string): Promise<SampleActor> {
     const { clients } = this;
-    const isCrashed = (actors: readonly LivingActor[]) =>
+    const isCrashed = (actors: readonly SampleActor[]) =>
       actors.find((actor) => actor.name === name && actor.doing === 'crashed') ?? null;
     clients?.send({ crash: name });
     const crashed = await clients?.until(isCrashed, crashWaitMs);
@@ -75,34 +75,34 @@ class Living {
 
 const made = perCluster(
   'living',
-  (cluster: ClusterSettings) => new Living(cluster),
-  (living) => living.end(),
+  (cluster: ClusterSettings) => new SampleClients(cluster),
+  (sampleClients) => sampleClients.end(),
 );
 
-function livingOf(cluster: ClusterSettings): Living {
+function sampleClientsOf(cluster: ClusterSettings): SampleClients {
   requireBundled(cluster);
   return made(cluster);
 }
 
 /** Returns the clients' current activity, without querying a member. */
-export function livingStatus(cluster: ClusterSettings): LivingResponse {
-  return livingOf(cluster).status();
+export function sampleClientsStatus(cluster: ClusterSettings): SampleClientsResponse {
+  return sampleClientsOf(cluster).status();
 }
 
 /** Loads the sample tree if it is missing, and starts the clients. Resolves when they have their sessions. */
-export function startLiving(cluster: ClusterSettings): Promise<LivingResponse> {
-  return livingOf(cluster).start();
+export function startSampleClients(cluster: ClusterSettings): Promise<SampleClientsResponse> {
+  return sampleClientsOf(cluster).start();
 }
 
 /** Stops the clients and removes the whole sample tree, including leftovers of earlier runs. */
-export function removeLiving(cluster: ClusterSettings): Promise<SampleResponse> {
-  return livingOf(cluster).remove();
+export function removeSampleClients(cluster: ClusterSettings): Promise<SampleResponse> {
+  return sampleClientsOf(cluster).remove();
 }
 
 /**
  * Simulates a crash of one client, and returns it with its old session. That session expires about 5 s later and
  * releases what it held. The client restarts with a new session 10 s after the crash.
  */
-export function stopActor(cluster: ClusterSettings, name: string): Promise<LivingActor> {
-  return livingOf(cluster).crash(name);
+export function stopActor(cluster: ClusterSettings, name: string): Promise<SampleActor> {
+  return sampleClientsOf(cluster).crash(name);
 }

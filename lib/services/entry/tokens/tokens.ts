@@ -1,6 +1,6 @@
 import 'server-only';
-import { patternFault } from '@/lib/access/path-pattern';
-import { rights, type Right } from '@/lib/access/rights';
+import { pathPatternError } from '@/lib/access/path-pattern';
+import { rolePermissions, type RolePermission } from '@/lib/access/rights';
 import type { TokenRecord } from '@/lib/access/accounts/tokens';
 import { ApiError } from '@/lib/api/errors';
 import type { NewTokenResponse, newTokenRequest, TokensResponse, TokenView } from '@/lib/api/tokens';
@@ -8,9 +8,9 @@ import type { z } from 'zod';
 import { clock } from '@/lib/config/clock';
 import { accounts } from '@/lib/services/core/access/accounts';
 import { currentActor } from '@/lib/services/core/access/actor';
-import { currentReach } from '@/lib/services/core/access/decide';
+import { currentPermissions } from '@/lib/services/core/access/decide';
 import { needsLogin, subjectOf, type Person } from '@/lib/services/core/access/person';
-import { noteAct } from '@/lib/services/core/audit/note';
+import { recordAuditEvent } from '@/lib/services/core/audit/note';
 import { knownClusters } from '@/lib/services/core/clusters/find';
 
 /** Manages personal tokens. A token never has more permissions than its owner, because each request checks both. */
@@ -22,13 +22,15 @@ function personNow(): Person | null {
   return person === 'console' ? null : person;
 }
 
-const ownRights = (): Right[] =>
-  rights.filter((right) => knownClusters().some(({ id }) => currentReach(id).has(right)));
+const ownPermissions = (): RolePermission[] =>
+  rolePermissions.filter((right) => knownClusters().some(({ id }) => currentPermissions(id).has(right)));
 
 /** A user with every permission in every cluster manages all users' tokens. */
 function seesAll(): boolean {
-  const reaches = knownClusters().map(({ id }) => currentReach(id));
-  return reaches.length > 0 && rights.every((right) => reaches.every((reach) => reach.hasAll(right)));
+  const reaches = knownClusters().map(({ id }) => currentPermissions(id));
+  return (
+    reaches.length > 0 && rolePermissions.every((right) => reaches.every((reach) => reach.hasAll(right)))
+  );
 }
 
 const copyOf = (texts: readonly string[] | null | undefined): string[] | null => (texts ? [...texts] : null);
@@ -62,7 +64,7 @@ export function tokensOf(): TokensResponse {
   const isToken = personNow()?.way === 'token';
   return {
     tokens: needsLogin() ? visible() : [],
-    rights: ownRights(),
+    rights: ownPermissions(),
     clusters: knownClusters().map(({ id }) => id),
     seesAll: seesAll(),
     block: !needsLogin() ? 'noLogin' : isToken ? 'isToken' : null,
@@ -83,34 +85,34 @@ function requirePerson(): Person & { readonly claims: { readonly user: string } 
   return { ...person, claims: { ...person.claims, user } };
 }
 
-function requireOwn(asked: z.output<typeof newTokenRequest>): Right[] | null {
-  const own = ownRights();
-  const foreign = asked.can?.find((right) => !own.some((one) => one === right));
+function requireOwn(request: z.output<typeof newTokenRequest>): RolePermission[] | null {
+  const own = ownPermissions();
+  const foreign = request.can?.find((right) => !own.some((one) => one === right));
   if (foreign !== undefined)
     throw new ApiError(
       'BAD_REQUEST',
       `You don't have the "${foreign}" permission, so your token cannot have it.`,
     );
   const clusters = knownClusters().map(({ id }) => id);
-  const unknown = asked.clusters?.find((id) => !clusters.includes(id));
+  const unknown = request.clusters?.find((id) => !clusters.includes(id));
   if (unknown !== undefined)
     throw new ApiError(
       'BAD_REQUEST',
       `The cluster "${unknown}" does not exist, or you have no access to it.`,
     );
-  for (const path of asked.paths ?? []) {
-    const fault = patternFault(path);
+  for (const path of request.paths ?? []) {
+    const fault = pathPatternError(path);
     if (fault !== null)
       throw new ApiError('BAD_PATH', `${path} is not a path such as /app/orders/**: ${fault}.`, { path });
   }
-  return asked.can === null ? null : own.filter((right) => asked.can?.includes(right));
+  return request.can === null ? null : own.filter((right) => request.can?.includes(right));
 }
 
-export function makeToken(asked: z.output<typeof newTokenRequest>): NewTokenResponse {
+export function makeToken(request: z.output<typeof newTokenRequest>): NewTokenResponse {
   const person = requirePerson();
   const { claims, way } = person;
-  const can = requireOwn(asked);
-  const { name, days, clusters, paths } = asked;
+  const can = requireOwn(request);
+  const { name, days, clusters, paths } = request;
   const isLimited = can !== null || clusters !== null || paths !== null;
   const ends = days === null ? null : clock.now() + days * dayMs;
   const { tokens } = accounts();
@@ -120,12 +122,12 @@ export function makeToken(asked: z.output<typeof newTokenRequest>): NewTokenResp
     way: way === 'token' ? null : way,
     subject: subjectOf(person),
     groups: claims.groups,
-    limits: isLimited ? { can: can ?? [...rights], clusters, paths } : null,
+    limits: isLimited ? { can: can ?? [...rolePermissions], clusters, paths } : null,
     ends,
   });
   if (text === null)
     throw new ApiError('TOKEN_EXISTS', `You have a token named "${name}". Choose another name.`);
-  noteAct({ act: 'tokenAdd', details: { name, ends, can, clusters, paths } });
+  recordAuditEvent({ act: 'tokenAdd', details: { name, ends, can, clusters, paths } });
   const made = visible().find((token) => token.isOwn && token.name === name);
   if (made === undefined) throw new Error('The new token is missing.');
   return { text, token: made };
@@ -138,6 +140,6 @@ export function removeToken(id: string): TokensResponse {
     throw new ApiError('UNKNOWN_TOKEN', 'There is no such token, or it is somebody else’s.');
   const { name, owner } = token;
   accounts().tokens.remove(name, owner);
-  noteAct({ act: 'tokenRemove', details: { name, owner } });
+  recordAuditEvent({ act: 'tokenRemove', details: { name, owner } });
   return tokensOf();
 }

@@ -14,13 +14,13 @@ import { journalDatabase } from '@/lib/services/core/databases/journal-database'
 import { alertedOf } from './conditions';
 import { Delivery } from './delivery';
 import type { Condition } from './rounds';
-import { receiversOf, settleTold } from './told';
+import { receiversOf, migrateSentAlerts } from './told';
 
 /** Sends the problems of the clusters to the configured targets. It uses cached readings, and queries no member. */
 
 const everyMs = 10_000;
 
-class Watch {
+class AlertLoop {
   private readonly deliveries: readonly Delivery[];
   private readonly loop = every('alerts', everyMs, () => this.look());
 
@@ -28,7 +28,7 @@ class Watch {
     private readonly clusters: readonly ClusterSettings[],
     targets: readonly AlertTarget[],
   ) {
-    settleTold(targets.flatMap(receiversOf));
+    migrateSentAlerts(targets.flatMap(receiversOf));
     this.deliveries = targets.map((target) => new Delivery(target, clusters, clock.now()));
   }
 
@@ -38,7 +38,7 @@ class Watch {
     const isSilenced = ({ cluster, kind, ...rest }: Condition): boolean =>
       silences.some((one) => one.cluster === cluster && one.kind === kind && one.member === subjectOf(rest));
     const conditions = this.clusters.flatMap(alertedOf);
-    for (const delivery of this.deliveries) void delivery.look(conditions, now, isSilenced);
+    for (const delivery of this.deliveries) void delivery.deliver(conditions, now, isSilenced);
   }
 
   /** Returns none if they cannot be read, because an extra alert is better than a missing one. */
@@ -63,7 +63,7 @@ export function startAlerts(): void {
   const { settings, onStop } = consoleHost();
   if (!sendsAlerts()) return;
   processSingleton('alerts', () => {
-    const watch = new Watch(settings.clusters, settings.alerts);
+    const watch = new AlertLoop(settings.clusters, settings.alerts);
     onStop.push(() => watch.stop());
     return watch;
   });

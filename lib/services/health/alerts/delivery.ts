@@ -6,7 +6,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { Attempts } from './attempts';
 import { AlertRounds, type Condition, type Notice } from './rounds';
 import { send } from './send';
-import { keepTold, type Receiver, receiversOf, toldTo } from './told';
+import { saveSentAlerts, type Receiver, receiversOf, loadSentAlerts } from './told';
 
 /** Sends notices to one target until it accepts them. Each recipient of an e-mail is tracked separately. */
 
@@ -38,13 +38,13 @@ export class Delivery {
     this.labels = new Map(wanted.map(({ id, label }) => [id, label]));
     this.parts = receiversOf(target).map((receiver) => ({
       receiver,
-      rounds: new AlertRounds(toldTo(receiver.key, [...this.labels.keys()]), now),
+      rounds: new AlertRounds(loadSentAlerts(receiver.key, [...this.labels.keys()]), now),
       attempts: new Attempts(),
     }));
   }
 
   /** Updates the alert state and sends what is due. Resolves when the target has answered. */
-  async look(
+  async deliver(
     conditions: readonly Condition[],
     now: number,
     isSilenced: (condition: Condition) => boolean,
@@ -53,7 +53,7 @@ export class Delivery {
     const isMinor = ({ tone }: Condition): boolean => target.least === 'danger' && tone !== 'danger';
     const wanted = conditions.filter(({ cluster }) => labels.has(cluster));
     const isHeldBack = (condition: Condition): boolean => isMinor(condition) || isSilenced(condition);
-    for (const { rounds } of parts) rounds.look(wanted, now, isHeldBack);
+    for (const { rounds } of parts) rounds.update(wanted, now, isHeldBack);
     if (this.isSending) return;
     this.isSending = true;
     try {
@@ -93,7 +93,7 @@ export class Delivery {
         continue;
       }
       attempts.succeeded();
-      rounds.took(notices);
+      rounds.markSent(notices);
       this.keep(receiver, rounds);
     }
   }
@@ -105,7 +105,7 @@ export class Delivery {
 
   private keep({ key }: Receiver, rounds: AlertRounds): void {
     try {
-      keepTold(key, [...this.labels.keys()], rounds.told());
+      saveSentAlerts(key, [...this.labels.keys()], rounds.sentConditions());
     } catch (error) {
       const text = 'sent alerts could not be kept, and may be sent again after a restart';
       consoleHost().log.error({ event: 'alertsNotKept', err: error }, text);

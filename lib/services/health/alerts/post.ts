@@ -1,8 +1,8 @@
 import 'server-only';
-import { fetchOutside } from '@/lib/services/core/http/outbound';
+import { fetchOutbound } from '@/lib/services/core/http/outbound';
 
 export async function postJson(url: string, body: unknown, withinMs: number): Promise<void> {
-  const response = await fetchOutside(url, {
+  const response = await fetchOutbound(url, {
     method: 'POST',
     headers: { 'content-type': 'application/json' },
     body: JSON.stringify(body),

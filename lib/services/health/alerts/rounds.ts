@@ -20,7 +20,7 @@ interface Known {
   readonly lastAt: number;
   /** It has lasted long enough to fire. From then on it is sent, even if it ends before the target accepts it. */
   readonly isDue: boolean;
-  readonly isTold: boolean;
+  readonly isSent: boolean;
   readonly isOver: boolean;
 }
 
@@ -36,21 +36,21 @@ export class AlertRounds {
   private readonly known = new Map<string, Known>();
 
   /** `sent` are the problems that the target accepted before the console restarted. */
-  constructor(told: readonly Condition[], now: number) {
-    const state = { firstAt: now, lastAt: now, isDue: true, isTold: true, isOver: false };
-    for (const condition of told) this.known.set(keyOf(condition), { condition, ...state });
+  constructor(sent: readonly Condition[], now: number) {
+    const state = { firstAt: now, lastAt: now, isDue: true, isSent: true, isOver: false };
+    for (const condition of sent) this.known.set(keyOf(condition), { condition, ...state });
   }
 
   /** Updates the state from the current conditions. A condition that is held back becomes due when the hold ends. */
-  look(conditions: readonly Condition[], now: number, isHeldBack: (condition: Condition) => boolean): void {
+  update(conditions: readonly Condition[], now: number, isHeldBack: (condition: Condition) => boolean): void {
     for (const condition of conditions) {
       const key = keyOf(condition);
-      const { firstAt, isDue, isTold } = this.known.get(key) ?? { firstAt: now, isDue: false, isTold: false };
+      const { firstAt, isDue, isSent } = this.known.get(key) ?? { firstAt: now, isDue: false, isSent: false };
       this.known.set(key, {
         condition,
         firstAt,
         lastAt: now,
-        isTold,
+        isSent,
         isOver: false,
         isDue: isDue || (now - firstAt >= firesAfterMs && !isHeldBack(condition)),
       });
@@ -64,27 +64,27 @@ export class AlertRounds {
 
   /** Returns the notices that the target has not accepted yet. */
   waiting(): Notice[] {
-    return [...this.known.values()].flatMap(({ condition, isDue, isTold, isOver }): Notice[] => [
-      ...(isDue && !isTold ? [{ status: 'firing' as const, condition }] : []),
+    return [...this.known.values()].flatMap(({ condition, isDue, isSent, isOver }): Notice[] => [
+      ...(isDue && !isSent ? [{ status: 'firing' as const, condition }] : []),
       ...(isOver ? [{ status: 'resolved' as const, condition }] : []),
     ]);
   }
 
   /** Records that the target accepted these notices. */
-  took(notices: readonly Notice[]): void {
+  markSent(notices: readonly Notice[]): void {
     for (const { status, condition } of notices) {
       const key = keyOf(condition);
       const one = this.known.get(key);
       if (one === undefined) continue;
-      if (status === 'firing') this.known.set(key, { ...one, isTold: true });
+      if (status === 'firing') this.known.set(key, { ...one, isSent: true });
       else if (one.isOver) this.known.delete(key);
       // It came back while its resolution was being sent, so it starts over.
-      else this.known.set(key, { ...one, firstAt: one.lastAt, isDue: false, isTold: false });
+      else this.known.set(key, { ...one, firstAt: one.lastAt, isDue: false, isSent: false });
     }
   }
 
   /** Returns the conditions that were sent and not yet reported as resolved, for storage. */
-  told(): Condition[] {
-    return [...this.known.values()].flatMap(({ condition, isTold }) => (isTold ? [condition] : []));
+  sentConditions(): Condition[] {
+    return [...this.known.values()].flatMap(({ condition, isSent }) => (isSent ? [condition] : []));
   }
 }

@@ -48,7 +48,7 @@ interface Row {
   readonly condition: string;
 }
 
-export function toldTo(target: string, clusters: readonly string[]): Condition[] {
+export function loadSentAlerts(target: string, clusters: readonly string[]): Condition[] {
   const rows = journalDatabase()
     .prepare('SELECT cluster, condition FROM alertsTold WHERE target = ?')
     .all(target) as Row[];
@@ -58,13 +58,17 @@ export function toldTo(target: string, clusters: readonly string[]): Condition[]
 }
 
 /** Rows of other clusters are kept, because their ids may be configured again. */
-export function keepTold(target: string, clusters: readonly string[], told: readonly Condition[]): void {
+export function saveSentAlerts(
+  target: string,
+  clusters: readonly string[],
+  sent: readonly Condition[],
+): void {
   const db = journalDatabase();
   db.transaction(() => {
     for (const cluster of clusters)
       db.prepare('DELETE FROM alertsTold WHERE target = ? AND cluster = ?').run(target, cluster);
     const insert = db.prepare('INSERT INTO alertsTold (target, cluster, condition) VALUES (?, ?, ?)');
-    for (const condition of told) insert.run(target, condition.cluster, JSON.stringify(condition));
+    for (const condition of sent) insert.run(target, condition.cluster, JSON.stringify(condition));
   })();
 }
 
@@ -72,7 +76,7 @@ export function keepTold(target: string, clusters: readonly string[], told: read
  * Copies rows of earlier releases to each receiver. These had one state for all targets, and later one for all
  * recipients of an e-mail. Also deletes the rows of receivers that are no longer configured.
  */
-export function settleTold(receivers: readonly Receiver[]): void {
+export function migrateSentAlerts(receivers: readonly Receiver[]): void {
   const db = journalDatabase();
   const keys = new Set(receivers.map(({ key }) => key));
   db.transaction(() => {

@@ -12,20 +12,20 @@ import { inLanguage } from '@/lib/base/words';
 import { rootOf } from '@/lib/api/check-grammar';
 import { isConnectionFault } from '@/lib/client/faults';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { requireRight } from '@/lib/services/core/access/decide';
+import { requirePermission } from '@/lib/services/core/access/decide';
 import { currentViewer } from '@/lib/services/core/access/viewer';
-import { noteAct } from '@/lib/services/core/audit/note';
+import { recordAuditEvent } from '@/lib/services/core/audit/note';
 import { findCluster } from '@/lib/services/core/clusters/find';
 import { journalFirst } from '@/lib/services/core/journal/journal';
 import { dropCheck, putCheck } from './check-store';
-import { clusterChecks, type KnownCheck, type Ran, runCheck } from './rounds';
+import { clusterChecks, type KnownCheck, type CheckRun, runCheck } from './rounds';
 import { otherSources, seesCheck } from './sources';
 
 /** Lists, previews, saves and removes checks. Users see a check if they may read everything that it reads. */
 
-export const placeOf = ({ path }: Check): { below: string[] } => ({ below: [rootOf(path)] });
+export const checkScopeOf = ({ path }: Check): { below: string[] } => ({ below: [rootOf(path)] });
 
-function resultOf({ findings, ...ran }: Ran, locale: string): CheckResult {
+function resultOf({ findings, ...ran }: CheckRun, locale: string): CheckResult {
   return {
     ...ran,
     state: ran.wrong > 0 ? 'failing' : ran.unread > 0 ? 'unread' : 'passing',
@@ -55,7 +55,7 @@ export function listChecks(cluster: ClusterSettings, locale: string): ChecksResp
 
 function requireOtherSide(check: Check): void {
   for (const { cluster, path } of otherSources(check))
-    requireRight(findCluster(cluster), 'read', { below: [path ?? '/'] });
+    requirePermission(findCluster(cluster), 'read', { below: [path ?? '/'] });
 }
 
 export async function previewCheck(
@@ -75,7 +75,7 @@ function changeable(cluster: ClusterSettings, id = ''): KnownCheck {
   const known = seenChecks(cluster).find((one) => one.id === id);
   if (known === undefined)
     throw new ApiError('UNKNOWN_CHECK', `The cluster ${cluster.id} has no such check.`);
-  requireRight(cluster, 'edit', placeOf(known.check));
+  requirePermission(cluster, 'edit', checkScopeOf(known.check));
   if (!known.isConfigured) return known;
   throw new ApiError(
     'BAD_REQUEST',
@@ -86,7 +86,7 @@ function changeable(cluster: ClusterSettings, id = ''): KnownCheck {
 function note(act: 'saveCheck' | 'removeCheck', cluster: ClusterSettings, check: Check): void {
   const [other] = otherSources(check);
   const details = { name: check.name, ...(other && { otherCluster: other.cluster, otherPath: other.path }) };
-  noteAct({ act, cluster: cluster.id, paths: [rootOf(check.path)], details });
+  recordAuditEvent({ act, cluster: cluster.id, paths: [rootOf(check.path)], details });
 }
 
 /** Creates a new check if `id` is undefined. */

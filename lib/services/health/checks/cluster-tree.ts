@@ -1,11 +1,11 @@
 import 'server-only';
 import { createHash } from 'node:crypto';
 import { LRUCache } from 'lru-cache';
-import { everything } from '@/lib/access/roles';
+import { fullAccess } from '@/lib/access/roles';
 import type { ExpectedValue } from '@/lib/api/checks';
-import type { Words } from '@/lib/base/words';
-import { type CheckedTree, type CheckedValue, Unread } from '@/lib/data/checks/tree';
-import { valueFault } from '@/lib/data/checks/value';
+import type { LocalizedText } from '@/lib/base/words';
+import { type CheckedTree, type CheckedValue, UnreadableError } from '@/lib/data/checks/tree';
+import { valueMismatch } from '@/lib/data/checks/value';
 import { localize } from '@/lib/i18n/localize';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { isConnectionFault } from '@/lib/client/faults';
@@ -19,7 +19,7 @@ import { ValueGate } from '@/lib/services/core/redaction/gate';
 import { pacesOf } from '@/lib/services/core/clusters/paces';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { readStat } from '@/lib/services/core/clusters/shown-stat';
-import { Turn } from '@/lib/services/core/meter/turn';
+import { TimeSlice } from '@/lib/data/subtree/turn';
 import { parseOne } from '@/lib/services/core/parser-pool/parse';
 import { schemasByPath } from '@/lib/services/tree/protobuf/schemas';
 
@@ -34,7 +34,7 @@ const unpackedBytesMax = 2 << 20;
 const paceOf = perCluster('checkPaces', () => new Pacer(1_000));
 
 /** Caches values, so that unchanged ones are not read again. */
-const knownValues = () =>
+const valueCache = () =>
   processSingleton(
     'checkedValues',
     () =>
@@ -45,7 +45,7 @@ const knownValues = () =>
   );
 
 /** The resources that one run has used, in both of its clusters. */
-export interface Spent {
+export interface CheckUsage {
   /** Requests that were sent. */
   reads: number;
   /** These include cached values, so that the limits have the same effect in each round. */
@@ -54,7 +54,7 @@ export interface Spent {
 }
 
 export class ClusterTree implements CheckedTree {
-  private readonly turn = new Turn();
+  private readonly turn = new TimeSlice();
   private isLost = false;
   private readonly gate: ValueGate;
   private schemas: ReturnType<typeof schemasByPath> | undefined;
@@ -62,11 +62,11 @@ export class ClusterTree implements CheckedTree {
   /** `isOther`: the cluster of `sameAs`. Its outage is a finding, but that of the check's own cluster ends the run. */
   constructor(
     private readonly cluster: ClusterSettings,
-    private readonly spent: Spent,
+    private readonly spent: CheckUsage,
     private readonly isOther: boolean,
   ) {
     // All users who see the check share its result.
-    this.gate = new ValueGate(cluster, { reach: everything });
+    this.gate = new ValueGate(cluster, { reach: fullAccess });
   }
 
   async stat(path: string): Promise<Stat | null> {
@@ -91,8 +91,8 @@ export class ClusterTree implements CheckedTree {
     const message = messageAt(path);
     const keyOf = ({ mzxid, mtime, aversion }: Stat): string =>
       [this.cluster.id, mzxid, mtime, aversion, message, path].join(' ');
-    await this.turn.giveWay();
-    const known = knownValues().get(keyOf(stat));
+    await this.turn.yieldIfDue();
+    const known = valueCache().get(keyOf(stat));
     if (known !== undefined) return known;
     const answer = await this.ask(path, async (client) => (await client.getData(path)).value);
     if (answer === null) return null;
@@ -102,20 +102,20 @@ export class ClusterTree implements CheckedTree {
     const hash = answer.data === null ? '' : createHash('sha256').update(data).digest('base64');
     const value: CheckedValue =
       'value' in decoded ? { text: decoded.value.text, hash } : { text: null, hash, exceedsLimit: true };
-    knownValues().set(keyOf(answer.stat), value);
+    valueCache().set(keyOf(answer.stat), value);
     return value;
   }
 
-  async valueFault(path: string, text: string, expected: ExpectedValue): Promise<Words | null> {
-    if (expected.json === undefined) return valueFault(path, text, expected);
+  async valueMismatch(path: string, text: string, expected: ExpectedValue): Promise<LocalizedText | null> {
+    if (expected.json === undefined) return valueMismatch(path, text, expected);
     const outcome = await parseOne('checkValue', null, { path, text, expected });
-    if ('exceeded' in outcome) throw new Unread(path, localize('checks.why.parserLimit'));
+    if ('exceeded' in outcome) throw new UnreadableError(path, localize('checks.why.parserLimit'));
     return outcome.value;
   }
 
   /** Names in the other cluster stay hidden from the check's readers. */
-  private unread(path: string, why: Words | string): Unread {
-    return new Unread(this.isOther ? `${this.cluster.id}:…` : path, why);
+  private unread(path: string, why: LocalizedText | string): UnreadableError {
+    return new UnreadableError(this.isOther ? `${this.cluster.id}:…` : path, why);
   }
 
   private spend(path: string, bytes: number): void {
@@ -129,7 +129,7 @@ export class ClusterTree implements CheckedTree {
 
   /** Returns null if the znode does not exist. */
   private async ask<T>(path: string, read: (client: ZooKeeperClient) => Promise<T>): Promise<T | null> {
-    const lost = (): Unread => this.unread(path, localize('checks.why.disconnected'));
+    const lost = (): UnreadableError => this.unread(path, localize('checks.why.disconnected'));
     if (this.isLost) throw lost();
     this.spent.reads += 1;
     await paceOf(this.cluster).wait(1);

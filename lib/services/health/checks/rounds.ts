@@ -1,7 +1,7 @@
 import 'server-only';
 import type { Check } from '@/lib/api/checks';
-import { judge, type Verdict } from '@/lib/data/checks/judge';
-import { Unread } from '@/lib/data/checks/tree';
+import { evaluateCheck, type CheckVerdict } from '@/lib/data/checks/judge';
+import { UnreadableError } from '@/lib/data/checks/tree';
 import { localize } from '@/lib/i18n/localize';
 import { isConnectionFault } from '@/lib/client/faults';
 import { clock } from '@/lib/config/clock';
@@ -18,7 +18,7 @@ import { ClusterTree } from './cluster-tree';
 const usualEveryMs = 10_000;
 const readsPerSecond = 200;
 
-export interface Ran extends Verdict {
+export interface CheckRun extends CheckVerdict {
   readonly at: number;
   readonly reads: number;
 }
@@ -27,23 +27,23 @@ export interface KnownCheck {
   readonly id: string;
   readonly check: Check;
   readonly isConfigured: boolean;
-  last: Ran | null;
+  last: CheckRun | null;
   /** When it stopped passing. */
   since: number | null;
 }
 
 /** Rejects if the cluster cannot be reached. */
-export async function runCheck(cluster: ClusterSettings, check: Check): Promise<Ran> {
+export async function runCheck(cluster: ClusterSettings, check: Check): Promise<CheckRun> {
   const spent = { reads: 0, steps: 0, bytes: 0 };
   let other: ClusterTree | undefined;
   const treeOf = (id: string): ClusterTree => {
     const found = consoleHost().settings.clusters.find((one) => one.id === id);
-    if (found === undefined) throw new Unread(id, localize('checks.why.unknownCluster'));
+    if (found === undefined) throw new UnreadableError(id, localize('checks.why.unknownCluster'));
     return (other ??= new ClusterTree(found, spent, true));
   };
   const now = clock.now();
   const tree = new ClusterTree(cluster, spent, false);
-  const verdict = await asPurpose(cluster.id, 'probe', () => judge(check, { tree, treeOf, now }));
+  const verdict = await asPurpose(cluster.id, 'probe', () => evaluateCheck(check, { tree, treeOf, now }));
   return { ...verdict, at: now, reads: spent.reads };
 }
 

@@ -25,8 +25,8 @@ import {
 } from '@/lib/services/ensemble/sessions/watch-reading';
 import { mainHolder, mainSubtree } from './holders';
 import { stormSource, type Version } from './storm';
-import { treeGrowth, type TreeLook } from './tree-growth';
-import { writerOf, type ConnectionLook } from './writers';
+import { treeGrowth, type GrowthTreeReader } from './tree-growth';
+import { writerOf, type ConnectionsSnapshot } from './writers';
 
 /**
  * Queries members for the path and the client that cause a problem. It shares expensive readings with the pages, makes
@@ -35,7 +35,7 @@ import { writerOf, type ConnectionLook } from './writers';
 
 /** The Stats of this many most-watched znodes are compared. */
 const watchedMax = 50;
-const abreast = 32;
+const concurrentReads = 32;
 
 /** Returns the sessions, or null if reading them would be too expensive for the members. */
 export async function sessionsWithin(cluster: ClusterSettings): Promise<SessionReading | null> {
@@ -61,28 +61,28 @@ async function readStats(cluster: ClusterSettings, paths: readonly string[]): Pr
     const stat = await shownStat(client, path);
     return stat === 'hidden' ? null : stat;
   };
-  return pMap(paths, read, { concurrency: abreast });
+  return pMap(paths, read, { concurrency: concurrentReads });
 }
 
 const pause = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms).unref());
 
-interface Seen {
+interface WriterSamples {
   /** The transactions that changed each znode or its children. */
   readonly zxids: ReadonlyMap<string, ReadonlySet<bigint>>;
-  readonly looks: readonly ConnectionLook[];
+  readonly looks: readonly ConnectionsSnapshot[];
   readonly first: ReadonlyMap<string, Version>;
   readonly last: ReadonlyMap<string, Version>;
 }
 
 /** A writer keeps writing while members are queried, so a few Stats are sampled during that time. */
-const glances = { most: 60, znodes: 5, everyMs: 25 };
+const statSamples = { most: 60, znodes: 5, everyMs: 25 };
 
 /** Reads all connections twice, and the Stats of some znodes before, during and after each reading. */
 async function watchWriters(
   cluster: ClusterSettings,
   paths: readonly string[],
   changeOf: (stat: Stat) => { readonly zxid: bigint; readonly version: number },
-): Promise<Seen> {
+): Promise<WriterSamples> {
   const zxids = new Map<string, Set<bigint>>(paths.map((path) => [path, new Set()]));
   const note = async (some = paths) => {
     const at = clock.now();
@@ -97,13 +97,13 @@ async function watchWriters(
       }),
     );
   };
-  const looks: ConnectionLook[] = [];
+  const looks: ConnectionsSnapshot[] = [];
   const look = async () => {
     let isOver = false;
     const reading = sessionsWithin(cluster).finally(() => (isOver = true));
-    for (let count = 0; !isOver && count < glances.most; count += 1) {
-      await note(paths.slice(0, glances.znodes));
-      await Promise.race([reading, pause(glances.everyMs)]);
+    for (let count = 0; !isOver && count < statSamples.most; count += 1) {
+      await note(paths.slice(0, statSamples.znodes));
+      await Promise.race([reading, pause(statSamples.everyMs)]);
     }
     const sessions = await reading;
     if (sessions !== null && sessions.at !== looks.at(-1)?.at) looks.push(sessions);
@@ -118,7 +118,11 @@ async function watchWriters(
   return { zxids, looks, first, last: await note() };
 }
 
-function writerView(cluster: ClusterSettings, { looks, zxids }: Seen, path: string): ProblemOrigin['client'] {
+function writerView(
+  cluster: ClusterSettings,
+  { looks, zxids }: WriterSamples,
+  path: string,
+): ProblemOrigin['client'] {
   const own = clusterSession(cluster).view().sessionId;
   const writer = writerOf(looks, zxids.get(path) ?? new Set(), own === null ? null : parseSessionId(own));
   if (writer === null) return null;
@@ -144,7 +148,7 @@ async function stormOrigin(cluster: ClusterSettings): Promise<ProblemOrigin> {
   return { place: { path, count: changesPerSecond, watches }, client: writerView(cluster, seen, path) };
 }
 
-export function treeLook(cluster: ClusterSettings): TreeLook {
+export function growthTreeReader(cluster: ClusterSettings): GrowthTreeReader {
   return {
     stats: async (paths) =>
       (await readStats(cluster, paths)).map((stat) => {
@@ -176,7 +180,7 @@ async function treeOrigin(cluster: ClusterSettings, problem: Problem): Promise<P
         .map(({ reading }) => reading?.[name] ?? 0),
     );
   const grown = value - (against ?? 0);
-  const growth = await treeGrowth(treeLook(cluster), {
+  const growth = await treeGrowth(growthTreeReader(cluster), {
     since,
     newShare: grown / value,
     bytesEach: figure('dataBytes') / figure('znodes'),
@@ -277,10 +281,10 @@ async function watchesOrigin(cluster: ClusterSettings): Promise<ProblemOrigin> {
   };
 }
 
-type Ask = (cluster: ClusterSettings, problem: Problem) => Promise<ProblemOrigin>;
+type OriginFinder = (cluster: ClusterSettings, problem: Problem) => Promise<ProblemOrigin>;
 
 /** The kinds of problems whose origin members can reveal. */
-export const origins: Readonly<Partial<Record<ProblemKind, Ask>>> = {
+export const origins: Readonly<Partial<Record<ProblemKind, OriginFinder>>> = {
   watchStorm: stormOrigin,
   refusesClients: connectionsOrigin,
   moreConnections: connectionsOrigin,

@@ -13,15 +13,15 @@ import { isBelow } from '@/lib/data/subtree/roots';
 import { belowChroot } from '@/lib/services/core/clusters/chroot';
 import { largeZnodes } from '@/lib/services/core/clusters/large-znodes';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
-import { askMember, type Question } from '@/lib/services/core/probes/ask-member';
+import { queryMember, type MemberQuery } from '@/lib/services/core/probes/ask-member';
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
-import { QuietReads } from '@/lib/services/core/running/quiet-reads';
-import { sessionsWithin, treeLook } from './ask-origin';
+import { BackgroundReads } from '@/lib/services/core/running/quiet-reads';
+import { sessionsWithin, growthTreeReader } from './ask-origin';
 import { clientHints, keysOf, type ClientHints } from './client-hints';
-import type { ClientLook } from './client-looks';
+import type { ClientsSnapshot } from './client-looks';
 import type { ClientFacts } from './facts';
 import { largeAnswers, type LargeAnswer } from './limits';
-import { heavyNamespace, largeBelow, type LargeBelow, type NamespaceLook } from './heavy-reads';
+import { heavyNamespace, largeBelow, type LargeBelow, type NamespaceSnapshot } from './heavy-reads';
 
 /**
  * Queries members about their clients while the regular readings suggest an expensive or failing client. The cheap
@@ -39,28 +39,28 @@ const nearShare = 0.9;
 /** The search for large znodes is repeated after this time. */
 const walkEveryMs = 600_000;
 
-const readsQuestion: Question<NamespaceReads> = {
+const readsQuestion: MemberQuery<NamespaceReads> = {
   words: [{ word: 'mntr', read: parseNamespaceReads }],
   admin: { command: 'monitor', read: namespaceReadsFromJson },
 };
 
 class ClientWatch {
-  private looks: readonly ClientLook[] = [];
-  private namespaces: readonly NamespaceLook[] = [];
+  private looks: readonly ClientsSnapshot[] = [];
+  private namespaces: readonly NamespaceSnapshot[] = [];
   private readonly large = new Map<string, LargeBelow>();
   private readonly walkedAt = new Map<string, number>();
   private readonly hinted = new Set<string>();
   /** When the newest hint first appeared. */
   private hintedSince = -Infinity;
   private hintedAt = -Infinity;
-  private askedAt = -Infinity;
-  private readonly reads: QuietReads;
+  private queriedAt = -Infinity;
+  private readonly reads: BackgroundReads;
   /** For each member, the size of the largest reply whose znode was searched for. */
   private readonly explained = new Map<string, number>();
 
   constructor(private readonly cluster: ClusterSettings) {
     const message = 'members could not be asked about their clients';
-    this.reads = new QuietReads(cluster, { event: 'clientsNotRead', message });
+    this.reads = new BackgroundReads(cluster, { event: 'clientsNotRead', message });
   }
 
   facts(): ClientFacts {
@@ -79,8 +79,8 @@ class ClientWatch {
     for (const key of keys) this.hinted.add(key);
     this.hintedAt = now;
     const wait = now - this.hintedSince < closelyForMs ? everyMs : laterEveryMs;
-    if (this.reads.isBusy || now - this.askedAt < wait) return;
-    this.askedAt = now;
+    if (this.reads.isBusy || now - this.queriedAt < wait) return;
+    this.queriedAt = now;
     this.reads.begin(() => this.ask(hints));
   }
 
@@ -114,7 +114,7 @@ class ClientWatch {
 
   private async askReads(name: string): Promise<NamespaceReads | null> {
     const member = this.cluster.members.find((one) => memberName(one) === name);
-    return member === undefined ? null : (await askMember(this.cluster, member, readsQuestion)).answer;
+    return member === undefined ? null : (await queryMember(this.cluster, member, readsQuestion)).answer;
   }
 
   /** Returns the top-level znode below which large values or child lists are read. */
@@ -145,7 +145,7 @@ class ClientWatch {
     const known = largeZnodes(cluster.id)
       .list()
       .flatMap((near) => (isBelow(near.path, top) ? [near.path] : []));
-    this.large.set(name, await largeBelow(treeLook(cluster), top, known));
+    this.large.set(name, await largeBelow(growthTreeReader(cluster), top, known));
   }
 }
 

@@ -1,10 +1,10 @@
-import type { ClientCounts, Reading } from '@/lib/services/core/probes/reading';
+import type { ClientCounts, ProbeReading } from '@/lib/services/core/probes/reading';
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
-import { between, type Interval, type Lasting } from '@/lib/services/core/probes/intervals';
+import { intervalsBetween, type Interval, type OngoingCondition } from '@/lib/services/core/probes/intervals';
 
 /** Finds signs in the regular readings of a client that is expensive or cannot keep its connection. Pure. */
 
-export interface Hint extends Lasting {
+export interface Hint extends OngoingCondition {
   readonly member: string;
 }
 
@@ -27,20 +27,20 @@ const minuteMs = 60_000;
 /** The clients of a restarting member reconnect in less time than this. */
 const returnsForMs = 25_000;
 
-function rise(before: Reading, after: Reading, figure: keyof ClientCounts): number | null {
+function rise(before: ProbeReading, after: ProbeReading, figure: keyof ClientCounts): number | null {
   const [was, is] = [before[figure], after[figure]];
   return was === null || is === null || is < was ? null : is - was;
 }
 
-const perSecond = (before: Reading, after: Reading, count: number | null): number | null =>
+const perSecond = (before: ProbeReading, after: ProbeReading, count: number | null): number | null =>
   count === null ? null : (count * 1_000) / Math.max(1, after.at - before.at);
 
-const sent = (readings: readonly Reading[]): Interval[] =>
-  between(readings, (before, after) => perSecond(before, after, rise(before, after, 'answerBytes')));
+const sent = (readings: readonly ProbeReading[]): Interval[] =>
+  intervalsBetween(readings, (before, after) => perSecond(before, after, rise(before, after, 'answerBytes')));
 
 /** Sessions that stay open belong to clients that are starting, and do not count. */
-const passing = (readings: readonly Reading[]): Interval[] =>
-  between(readings, (before, after) => {
+const passing = (readings: readonly ProbeReading[]): Interval[] =>
+  intervalsBetween(readings, (before, after) => {
     const opened = rise(before, after, 'connects');
     if (opened === null) return null;
     const stay = Math.max(0, (after.connections ?? 0) - (before.connections ?? 0));
@@ -54,7 +54,7 @@ const sustainedMs = 8_000;
 const meanOverMs = 20_000;
 
 /** Returns since when the average rate has reached the threshold. Single intervals fluctuate on a busy machine. */
-function sustained(intervals: readonly Interval[], bound: number, now: number): Lasting | null {
+function sustained(intervals: readonly Interval[], bound: number, now: number): OngoingCondition | null {
   const last = intervals.at(-1);
   if (last === undefined || now - last.to > minuteMs) return null;
   const high = intervals.slice(intervals.findLastIndex(({ value }) => value < bound * pauseShare) + 1);
@@ -66,7 +66,7 @@ function sustained(intervals: readonly Interval[], bound: number, now: number): 
 }
 
 /** Returns since when something happens in at least every second interval: a client waits between attempts. */
-function keepsHappening(intervals: readonly Interval[], now: number): Lasting | null {
+function keepsHappening(intervals: readonly Interval[], now: number): OngoingCondition | null {
   const recent = intervals.filter(({ from }) => now - from <= minuteMs);
   const quiet = recent.findLastIndex(({ value }, index) => value === 0 && recent[index - 1]?.value === 0);
   const [first, ...rest] = recent.slice(quiet + 1);
@@ -74,17 +74,17 @@ function keepsHappening(intervals: readonly Interval[], now: number): Lasting | 
   return { since: first.from, value: [first, ...rest].reduce((sum, { value }) => sum + value, 0) };
 }
 
-const counted = (readings: readonly Reading[], figure: keyof ClientCounts): Interval[] =>
-  between(readings, (before, after) => rise(before, after, figure));
+const counted = (readings: readonly ProbeReading[], figure: keyof ClientCounts): Interval[] =>
+  intervalsBetween(readings, (before, after) => rise(before, after, figure));
 
-const logins = (readings: readonly Reading[]): Interval[] =>
-  between(readings, (before, after) => {
+const logins = (readings: readonly ProbeReading[]): Interval[] =>
+  intervalsBetween(readings, (before, after) => {
     const failed = rise(before, after, 'failedLogins');
     return failed === null ? null : Math.max(0, failed - (rise(before, after, 'failedHandshakes') ?? 0));
   });
 
 export function clientHints(trails: readonly MemberTrail[], now: number): ClientHints {
-  const hints = (find: (readings: readonly Reading[]) => Lasting | null): Hint[] =>
+  const hints = (find: (readings: readonly ProbeReading[]) => OngoingCondition | null): Hint[] =>
     trails.flatMap(({ name, readings }) => {
       const found = find(readings);
       return found === null ? [] : [{ member: name, ...found }];

@@ -4,7 +4,7 @@ import { mainHolder } from './holders';
 
 /** Finds the host that reads a lot, opens short sessions or keeps reconnecting, from connection readings. Pure. */
 
-export interface ClientLook {
+export interface ClientsSnapshot {
   readonly at: number;
   /** By unsigned id. */
   readonly sessions: ReadonlyMap<bigint, Pick<SessionFacts, 'connection' | 'member'>>;
@@ -19,7 +19,7 @@ const hostFor = (own: bigint | null, session: bigint, address: string): string =
 
 /** Requests per second of each host at a member, between the last two readings. */
 export function requestRates(
-  looks: readonly ClientLook[],
+  looks: readonly ClientsSnapshot[],
   member: string,
   own: bigint | null,
 ): Map<string, number> {
@@ -42,7 +42,11 @@ export function requestRates(
 const fewRequests = 3;
 
 /** Returns the host with most of the sessions that appear in only one reading. Other sessions are not short-lived. */
-export function passingHost(looks: readonly ClientLook[], member: string, own: bigint | null): string | null {
+export function shortSessionHost(
+  looks: readonly ClientsSnapshot[],
+  member: string,
+  own: bigint | null,
+): string | null {
   const seen = new Map<string, number>();
   looks.slice(0, -1).forEach(({ sessions }, index) => {
     const [before, after] = [looks[index - 1], looks[index + 1]!];
@@ -65,7 +69,7 @@ export function passingHost(looks: readonly ClientLook[], member: string, own: b
 const connectionsLeast = { atOne: 3, atAll: 4 };
 
 /** Returns the hosts whose sessions keep reconnecting, ordered by the number of such sessions. */
-export function returningHosts(looks: readonly ClientLook[]): string[] {
+export function reconnectingHosts(looks: readonly ClientsSnapshot[]): string[] {
   const addresses = new Map<bigint, Map<string, string>>();
   for (const { sessions } of looks)
     for (const [id, { connection, member }] of sessions) {

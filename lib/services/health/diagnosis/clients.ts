@@ -1,9 +1,9 @@
 import type { Problem } from '@/lib/api/problems';
-import type { Reading } from '@/lib/services/core/probes/reading';
+import type { ProbeReading } from '@/lib/services/core/probes/reading';
 import { clientHints, type ClientHints, type Hint } from './client-hints';
-import { ownHost, passingHost, requestRates, returningHosts } from './client-looks';
-import type { Facts, Judge } from './facts';
-import { heavyNamespace, readZnode, type HeavyNamespace } from './heavy-reads';
+import { ownHost, shortSessionHost, requestRates, reconnectingHosts } from './client-looks';
+import type { Facts, ProblemDetector } from './facts';
+import { heavyNamespace, mostReadZnode, type HeavyNamespace } from './heavy-reads';
 import { averagesOf } from '@/lib/services/core/probes/intervals';
 
 /** Diagnoses clients that are expensive or cannot keep their connection: which host, how often, and where. Pure. */
@@ -13,7 +13,7 @@ const slowMs = 100;
 
 /** The problem is a warning only if other clients have to wait. */
 function toneAt({ trails }: Facts, member: string): Problem['tone'] {
-  const readings: readonly Reading[] = trails.find(({ name }) => name === member)?.readings ?? [];
+  const readings: readonly ProbeReading[] = trails.find(({ name }) => name === member)?.readings ?? [];
   const latest = readings.slice(-3);
   const times = [
     ...averagesOf(latest, 'readSumMs', 'readCount'),
@@ -44,7 +44,7 @@ function heavyAt(facts: Facts, { member, since }: Hint, heavy: HeavyNamespace): 
   const below = facts.clients.large.get(heavy.name);
   if (below === undefined) return null;
   const { bytesPerSecond } = heavy;
-  const znode = readZnode(heavy, below);
+  const znode = mostReadZnode(heavy, below);
   const times = znode === null ? heavy.readsPerSecond : bytesPerSecond / znode.bytes;
   const host = readerOf(facts, member, times);
   const path = znode?.path ?? below.top;
@@ -81,7 +81,7 @@ const passingSessions: FromHints = (facts, { passing: hints }) =>
   hints.flatMap(({ member, since, value }): Problem[] => {
     if (facts.now - since < passingMs) return [];
     const { looks, own } = facts.clients;
-    const host = passingHost(looks, member, own);
+    const host = shortSessionHost(looks, member, own);
     return [
       {
         kind: 'passingSessions',
@@ -99,7 +99,7 @@ const passingSessions: FromHints = (facts, { passing: hints }) =>
 
 /** Only reports a session that was seen to reconnect repeatedly. The clients of a restarting member reconnect once. */
 const breakingConnections: FromHints = ({ trails, clients, answerLimit }, { returning }) => {
-  const [host] = returning.length === 0 ? [] : returningHosts(clients.looks);
+  const [host] = returning.length === 0 ? [] : reconnectingHosts(clients.looks);
   if (host === undefined) return [];
   const isLarge = trails.some(({ readings }) => (readings.at(-1)?.largestAnswer ?? 0) >= answerLimit);
   const value = returning.reduce((sum, hint) => sum + hint.value, 0);
@@ -134,7 +134,7 @@ const refusedLogins: FromHints = (_, { refused }) =>
     return { ...problem, against: null, isCertain: true };
   });
 
-export const clientProblems: Judge = (facts) => {
+export const clientProblems: ProblemDetector = (facts) => {
   const hints = clientHints(facts.trails, facts.now);
   const found = [heavyReads, passingSessions, breakingConnections, failedHandshakes, refusedLogins];
   return found.flatMap((judge) => judge(facts, hints));

@@ -7,8 +7,8 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { permissions, type Acl } from '@/lib/protocol/data';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { identitiesOf } from '@/lib/services/core/acls/identities';
-import { mayDo } from '@/lib/services/core/acls/lockout';
-import { refusals, type Refusal } from '@/lib/services/core/clusters/refusals';
+import { aclGrants } from '@/lib/services/core/acls/lockout';
+import { deniedReads, type DeniedRead } from '@/lib/services/core/clusters/refusals';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { asPurpose } from '@/lib/services/core/meter/meter';
 import { SharedReading } from '@/lib/services/core/probes/shared-reading';
@@ -30,11 +30,14 @@ const nameOf = ({ scheme, id }: Acl): string =>
   `${scheme}:${scheme === 'digest' ? id.slice(0, id.lastIndexOf(':')) : id}`;
 
 /** Returns null if the znode is readable now, or deleted. */
-async function look(cluster: ClusterSettings, { path, since }: Refusal): Promise<ClosedSubtree | null> {
+async function checkAcl(
+  cluster: ClusterSettings,
+  { path, since }: DeniedRead,
+): Promise<ClosedSubtree | null> {
   const client = clusterSession(cluster).use();
   try {
     const { acl } = (await client.getACL(path)).value;
-    if (mayDo(acl, permissions.READ, await identitiesOf(cluster, client))) return null;
+    if (aclGrants(acl, permissions.READ, await identitiesOf(cluster, client))) return null;
     const readers = acl.filter(({ perms }) => (perms & permissions.READ) !== 0);
     return { path, since, readers: readers.map(nameOf) };
   } catch (error) {
@@ -45,12 +48,12 @@ async function look(cluster: ClusterSettings, { path, since }: Refusal): Promise
 }
 
 async function readClosed(cluster: ClusterSettings): Promise<readonly ClosedSubtree[]> {
-  const known = refusals(cluster.id);
+  const known = deniedReads(cluster.id);
   const checked = known.list(clock.now()).slice(0, checkedMax);
   const found = await pMap(
     checked,
     async (refusal) => {
-      const closed = await known.check(refusal.path, () => look(cluster, refusal));
+      const closed = await known.check(refusal.path, () => checkAcl(cluster, refusal));
       if (closed === null) known.drop(refusal.path);
       return closed;
     },
@@ -67,7 +70,7 @@ const readings = perCluster(
 
 /** Reads nothing if the console has no session, because that would open one. */
 export function closedFacts(cluster: ClusterSettings, now: number): readonly ClosedSubtree[] {
-  if (refusals(cluster.id).list(now).length === 0) return [];
+  if (deniedReads(cluster.id).list(now).length === 0) return [];
   const reading = readings(cluster);
   if (clusterSession(cluster).view().state === 'connected')
     reading.fresh(now).catch((error: unknown) => {

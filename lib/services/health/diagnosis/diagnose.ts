@@ -6,10 +6,15 @@ import { clientProblems, withReaders } from './clients';
 import { closedSubtrees } from './closed-subtrees';
 import { differentSettings } from './different-settings';
 import { driftProblems } from './drift';
-import type { Facts, Judge } from './facts';
+import type { Facts, ProblemDetector } from './facts';
 import { failedChecks } from './failed-checks';
 import { growth } from './growth';
-import { averagesOf, growthOf, lasting, recurring } from '@/lib/services/core/probes/intervals';
+import {
+  averagesOf,
+  growthOf,
+  sustainedCondition,
+  recurringCondition,
+} from '@/lib/services/core/probes/intervals';
 import { lateAnswers } from './late-answers';
 import { limitProblems } from './limits';
 import { outages } from './outages';
@@ -39,7 +44,7 @@ function slowDisks(trails: readonly MemberTrail[]): Problem[] {
     writes: averagesOf(readings, 'fsyncSumMs', 'fsyncCount'),
   }));
   return latest.flatMap(({ name, readAt, writes }): Problem[] => {
-    const found = lasting(writes, (value) => value >= slowMs, readAt);
+    const found = sustainedCondition(writes, (value) => value >= slowMs, readAt);
     if (found === null) return [];
     const others = median(
       latest.flatMap((one) => (one.name === name ? [] : (one.writes.at(-1)?.value ?? []))),
@@ -65,7 +70,7 @@ function slowRequests(trails: readonly MemberTrail[]): Problem[] {
   const worst = (kind: ProblemKind, sum: 'updateSumMs' | 'readSumMs', count: 'updateCount' | 'readCount') => {
     const found = trails.flatMap(({ name, readings }) => {
       const readAt = readings.at(-1)?.at ?? 0;
-      const slow = lasting(averagesOf(readings, sum, count), (value) => value >= slowMs, readAt);
+      const slow = sustainedCondition(averagesOf(readings, sum, count), (value) => value >= slowMs, readAt);
       return slow === null ? [] : [{ name, slow }];
     });
     const top = found.sort((left, right) => right.slow.value - left.slow.value)[0];
@@ -89,13 +94,13 @@ function slowRequests(trails: readonly MemberTrail[]): Problem[] {
   ];
 }
 
-const crowds: Judge = ({ trails }) =>
+const crowds: ProblemDetector = ({ trails }) =>
   trails.flatMap(({ name, readings }): Problem[] => {
     const out: Problem[] = [];
     const last = readings.at(-1);
     if (last === undefined) return out;
     const refusals = growthOf(readings, 'rejectedConnections');
-    const refuses = recurring(refusals, (value) => value > 0, last.at, 1);
+    const refuses = recurringCondition(refusals, (value) => value > 0, last.at, 1);
     if (refuses !== null)
       out.push({
         kind: 'refusesClients',
@@ -127,7 +132,7 @@ const crowds: Judge = ({ trails }) =>
       to,
       value: (value * 1_000) / Math.max(1, to - from),
     }));
-    const storm = lasting(rates, (value) => value >= notificationsPerSecond, last.at);
+    const storm = sustainedCondition(rates, (value) => value >= notificationsPerSecond, last.at);
     if (storm !== null)
       out.push({
         kind: 'watchStorm',
@@ -141,7 +146,7 @@ const crowds: Judge = ({ trails }) =>
     return out;
   });
 
-const slowness: Judge = (facts) => {
+const slowness: ProblemDetector = (facts) => {
   const { trails } = facts;
   const late = lateAnswers(facts);
   const culprits = [...slowDisks(trails), ...late.filter(({ member }) => member !== null)];
@@ -151,11 +156,11 @@ const slowness: Judge = (facts) => {
   ];
 };
 
-const nearLimits: Judge = ({ limits, trails, answerLimit, now }) =>
+const nearLimits: ProblemDetector = ({ limits, trails, answerLimit, now }) =>
   limitProblems(limits, trails, answerLimit, now);
 
 /** Each finds some kinds of problems. The results are sorted together. */
-const judges: readonly Judge[] = [
+const judges: readonly ProblemDetector[] = [
   outages,
   crashLoops,
   idleMembers,
@@ -182,13 +187,13 @@ const effects: Readonly<Partial<Record<ProblemKind, readonly ProblemKind[]>>> = 
 };
 
 const tones = { danger: 0, warn: 1, note: 2 } as const;
-const placeOf = new Map(problemKindNames.map((kind, place) => [kind, place]));
+const rankOf = new Map(problemKindNames.map((kind, place) => [kind, place]));
 
 /** Sorts by severity, then causes before effects (the order of the kinds), then by age. */
 function byUrgency(left: Problem, right: Problem): number {
   return (
     tones[left.tone] - tones[right.tone] ||
-    placeOf.get(left.kind)! - placeOf.get(right.kind)! ||
+    rankOf.get(left.kind)! - rankOf.get(right.kind)! ||
     left.since - right.since
   );
 }

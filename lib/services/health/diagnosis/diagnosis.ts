@@ -12,7 +12,7 @@ import { settingsSeen } from '@/lib/services/ensemble/members/settings-watch';
 import { SampleStore } from '@/lib/services/ensemble/metrics/sample-store';
 import { systemFindings } from '../lenses/problems';
 import { asPurpose } from '@/lib/services/core/meter/meter';
-import { stuckCircles, waitedLocks } from '@/lib/services/ensemble/locks/lock-watch';
+import { stuckDeadlocks, waitedLocks } from '@/lib/services/ensemble/locks/lock-watch';
 import { processFigures } from '@/lib/services/core/meter/process-figures';
 import { knownRequestLimit } from '@/lib/services/core/clusters/request-limit';
 import { clusterProber } from '@/lib/services/core/probes/prober';
@@ -30,7 +30,7 @@ import type { Baseline, Facts } from './facts';
 import { limitFacts } from './limit-facts';
 import { Origins } from './origins';
 import { growingQueues } from './queue-watch';
-import { factsWithin, isToldAll, problemWithin } from './shown-problems';
+import { factsWithin, seesAllProblems, problemWithin } from './shown-problems';
 
 /** The problems of a cluster, from the last readings. Members are only queried for the origin of a problem. */
 
@@ -103,7 +103,7 @@ function factsOf(cluster: ClusterSettings, now: number): Facts {
     baselines: baselinesOf(cluster, now),
     limits: limitFacts(cluster, now),
     locks: waitedLocks(cluster, now),
-    circles: stuckCircles(cluster, now),
+    circles: stuckDeadlocks(cluster, now),
     closed: closedFacts(cluster, now),
     systems: systemFindings(cluster),
     drifts: driftFacts(cluster.id),
@@ -129,7 +129,7 @@ export function findingsOf(cluster: ClusterSettings, viewer: Viewer = consoleVie
   const now = clock.now();
   const found = diagnose(factsWithin(factsOf(cluster, now), viewer));
   const known = originsOf(cluster);
-  const explained = isToldAll(viewer.reach) ? known.explain(found, now) : known.recall(found);
+  const explained = seesAllProblems(viewer.reach) ? known.explain(found, now) : known.recall(found);
   return explained.flatMap((problem) => problemWithin(problem, viewer) ?? []);
 }
 

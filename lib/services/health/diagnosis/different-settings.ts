@@ -1,6 +1,6 @@
 import type { DriftRow } from '@/lib/api/members';
 import type { Problem } from '@/lib/api/problems';
-import type { Judge } from './facts';
+import type { ProblemDetector } from './facts';
 
 /** Finds settings that must be equal on all members but are not. Pure. */
 
@@ -22,8 +22,10 @@ function valuesOf({ group, name, values }: DriftRow): readonly (string | null)[]
 
 /** Returns the value that a majority of the reporting members has, or null. */
 function common(values: readonly (string | null)[]): string | null {
-  const told = values.filter((value) => value !== null);
-  return told.find((value) => told.filter((one) => one === value).length * 2 > told.length) ?? null;
+  const reported = values.filter((value) => value !== null);
+  return (
+    reported.find((value) => reported.filter((one) => one === value).length * 2 > reported.length) ?? null
+  );
 }
 
 interface Difference {
@@ -32,7 +34,7 @@ interface Difference {
   readonly others: string;
 }
 
-export const differentSettings: Judge = ({ settings, rows, now }) => {
+export const differentSettings: ProblemDetector = ({ settings, rows, now }) => {
   const { members, since } = settings;
   const isSettled = members.map((name) => {
     const startedAt = rows.find((row) => row.name === name)?.starts.at(-1) ?? 0;
@@ -50,8 +52,8 @@ export const differentSettings: Judge = ({ settings, rows, now }) => {
       return own === null || own === others ? [] : [{ member, own }];
     });
     // Without a majority, no single member is the outlier.
-    const told = found.map(({ member, own }) => `${member} ${own}`).join(', ');
-    for (const { member, own } of others === null ? [{ member: null, own: told }] : found)
+    const reported = found.map(({ member, own }) => `${member} ${own}`).join(', ');
+    for (const { member, own } of others === null ? [{ member: null, own: reported }] : found)
       odd.set(member, [...(odd.get(member) ?? []), { name: row.name, own, others: others ?? '' }]);
   }
   return [...odd].map(([member, differences]): Problem => {

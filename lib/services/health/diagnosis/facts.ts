@@ -5,9 +5,9 @@ import type { SettingsSeen } from '@/lib/services/ensemble/members/settings-watc
 import type { MemberRow } from '@/lib/services/core/probes/member-row';
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
 import type { QuorumView } from '@/lib/services/core/probes/quorum';
-import type { StuckCircle, WaitedLock } from '@/lib/services/ensemble/locks/lock-watch';
-import type { ClientLook } from './client-looks';
-import type { LargeBelow, NamespaceLook } from './heavy-reads';
+import type { StuckDeadlock, WaitedLock } from '@/lib/services/ensemble/locks/lock-watch';
+import type { ClientsSnapshot } from './client-looks';
+import type { LargeBelow, NamespaceSnapshot } from './heavy-reads';
 import type { LimitFacts } from './limits';
 import type { ClosedSubtree } from './closed-facts';
 import type { SystemFinding } from '../lenses/problems';
@@ -35,8 +35,8 @@ export interface HostLoad {
 /** Details about clients that were queried after a hint. Empty while nothing is wrong. */
 export interface ClientFacts {
   /** Oldest first. */
-  readonly looks: readonly ClientLook[];
-  readonly namespaces: readonly NamespaceLook[];
+  readonly looks: readonly ClientsSnapshot[];
+  readonly namespaces: readonly NamespaceSnapshot[];
   /** Large znodes, by the name of their top-level ancestor. */
   readonly large: ReadonlyMap<string, LargeBelow>;
   /** The console's session. */
@@ -54,7 +54,7 @@ export interface Facts {
   /** Locks that clients wait for longer than usual. */
   readonly locks: readonly WaitedLock[];
   /** Clients that wait for each other. */
-  readonly circles: readonly StuckCircle[];
+  readonly circles: readonly StuckDeadlock[];
   /** Queues that grew recently. */
   readonly queues: readonly QueueUse[];
   /** Problems of the systems that use the cluster. */
@@ -74,4 +74,4 @@ export interface Facts {
 }
 
 /** Finds problems of some kinds. Pure. */
-export type Judge = (facts: Facts) => readonly Problem[];
+export type ProblemDetector = (facts: Facts) => readonly Problem[];

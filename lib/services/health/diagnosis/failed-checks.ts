@@ -1,10 +1,10 @@
 import type { Problem } from '@/lib/api/problems';
 import { rootOf } from '@/lib/api/check-grammar';
 import { otherSources } from '../checks/sources';
-import type { Judge } from './facts';
+import type { ProblemDetector } from './facts';
 
 /** One problem for each check that fails or cannot read its znodes. Pure. */
-export const failedChecks: Judge = ({ checks }) =>
+export const failedChecks: ProblemDetector = ({ checks }) =>
   checks.flatMap(({ check, last, since }): Problem[] => {
     const { name, path, severity } = check;
     const first = last?.findings[0];

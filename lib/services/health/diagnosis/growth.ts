@@ -1,7 +1,7 @@
 import type { GaugeName } from '@/lib/api/measures';
 import type { ProblemKind } from '@/lib/api/problem-kinds';
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
-import type { Judge } from './facts';
+import type { ProblemDetector } from './facts';
 
 /** Finds metrics that grew far above their baseline. Pure. */
 
@@ -20,7 +20,7 @@ export function figureOf(trails: readonly MemberTrail[], name: GaugeName): numbe
   return values.length === 0 ? null : Math.max(...values);
 }
 
-const sinceBefore: Judge = ({ trails, baselines }) =>
+const sinceBefore: ProblemDetector = ({ trails, baselines }) =>
   growths.flatMap(([kind, name, times, least]) => {
     const value = figureOf(trails, name);
     // The most recent baseline comes first, because growth within an hour is more significant than within a day.
@@ -48,7 +48,7 @@ const soonLeast = 10_000;
 const soonShare = 0.1;
 
 /** Finds growth within the last minutes, at the member with the most znodes. */
-const justNow: Judge = ({ trails, now }) => {
+const justNow: ProblemDetector = ({ trails, now }) => {
   const most = figureOf(trails, 'znodes');
   const busiest = trails.find(({ readings }) => readings.at(-1)?.znodes === most);
   if (most === null || busiest === undefined) return [];
@@ -64,7 +64,7 @@ const justNow: Judge = ({ trails, now }) => {
 };
 
 /** Growth over an hour or a day takes precedence over growth within minutes. */
-export const growth: Judge = (facts) => {
+export const growth: ProblemDetector = (facts) => {
   const found = sinceBefore(facts);
   return found.some(({ kind }) => kind === 'moreZnodes') ? found : [...found, ...justNow(facts)];
 };

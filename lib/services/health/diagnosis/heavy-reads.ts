@@ -1,11 +1,11 @@
 import type { NamespaceReads } from '@/lib/services/core/command-output/namespace-reads';
 import { ownReadBytesMax } from '@/lib/base/readings';
 import { joinPath } from '@/lib/protocol/path';
-import type { TreeLook } from './tree-growth';
+import type { GrowthTreeReader } from './tree-growth';
 
 /** Finds the znode from which most bytes are read, using the members' counters for each top-level znode. */
 
-export interface NamespaceLook {
+export interface NamespaceSnapshot {
   readonly at: number;
   readonly member: string;
   readonly reads: NamespaceReads;
@@ -22,8 +22,8 @@ export interface HeavyNamespace {
 export const largeBytes = 10_000;
 
 /** Compares a member's last two samples. Returns null if its clients read nothing large. */
-export function heavyNamespace(looks: readonly NamespaceLook[], member: string): HeavyNamespace | null {
-  const [before, after] = looks.filter((look) => look.member === member).slice(-2);
+export function heavyNamespace(looks: readonly NamespaceSnapshot[], member: string): HeavyNamespace | null {
+  const [before, after] = looks.filter((reader) => reader.member === member).slice(-2);
   if (before === undefined || after === undefined) return null;
   const seconds = Math.max(1, after.at - before.at) / 1_000;
   let top: HeavyNamespace | null = null;
@@ -58,7 +58,7 @@ const siblingsMax = 500;
 
 /** Searches breadth-first for large values and child lists below a znode, with a bounded number of Stats. */
 export async function largeBelow(
-  look: TreeLook,
+  reader: GrowthTreeReader,
   top: string,
   known: readonly string[] = [],
 ): Promise<LargeBelow> {
@@ -69,7 +69,7 @@ export async function largeBelow(
   const visit = async (all: readonly string[]) => {
     const paths = all.filter((path) => !seen.has(path));
     for (const path of paths) seen.add(path);
-    (await look.stats(paths)).forEach((stat, index) => {
+    (await reader.stats(paths)).forEach((stat, index) => {
       const path = paths[index]!;
       if (stat === null) return;
       if (stat.dataLength >= largeBytes) znodes.push({ path, what: 'value', bytes: stat.dataLength });
@@ -81,7 +81,7 @@ export async function largeBelow(
   await visit([top, ...known.filter((path) => path !== top)]);
   for (let path = parents.shift(); path !== undefined; path = parents.shift()) {
     if (statsLeft <= 0 || namesLeft <= 0) return { top, znodes, isWhole: false };
-    const names = await look.children(path);
+    const names = await reader.children(path);
     const bytes = names.reduce((sum, name) => sum + name.length, 0);
     if (bytes >= largeBytes) znodes.push({ path, what: 'children', bytes });
     const some = names.slice(0, Math.min(siblingsMax, statsLeft));
@@ -96,7 +96,7 @@ export async function largeBelow(
 const sameShare = 0.02;
 
 /** Returns the znode that must account for at least half of the bytes, or null if other reads could explain them. */
-export function readZnode(
+export function mostReadZnode(
   { readsPerSecond, bytesPerSecond }: HeavyNamespace,
   { znodes, isWhole }: Omit<LargeBelow, 'top'>,
 ): LargeZnode | null {

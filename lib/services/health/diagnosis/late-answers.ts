@@ -2,10 +2,15 @@ import { median } from '@/lib/base/median';
 import type { Problem } from '@/lib/api/problems';
 import { formatNumber } from '@/lib/base/format';
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
-import type { Reading } from '@/lib/services/core/probes/reading';
-import { lacksWay } from '@/lib/services/core/probes/silence';
-import type { Facts, Judge } from './facts';
-import { averagesOf, between, recurring, type Lasting } from '@/lib/services/core/probes/intervals';
+import type { ProbeReading } from '@/lib/services/core/probes/reading';
+import { isUnconnectable } from '@/lib/services/core/probes/silence';
+import type { Facts, ProblemDetector } from './facts';
+import {
+  averagesOf,
+  intervalsBetween,
+  recurringCondition,
+  type OngoingCondition,
+} from '@/lib/services/core/probes/intervals';
 
 /**
  * Diagnoses slow probes: a member hangs, the network to it is slow, or the console itself is slow. Compares all members
@@ -30,38 +35,38 @@ const busy = { load: 1.5, loopMs: 50 };
 
 interface Answers {
   readonly name: string;
-  readonly readings: readonly Reading[];
+  readonly readings: readonly ProbeReading[];
   /** The probe times of the last half minute, fastest first. */
   readonly last: readonly number[];
   /** A time that several probes reached in the last minute. */
   readonly often: number;
-  readonly late: Lasting | null;
+  readonly late: OngoingCondition | null;
 }
 
 const sorted = (values: readonly number[]) => [...values].sort((left, right) => left - right);
 
 function answersOf({ name, readings }: MemberTrail): Answers {
   const readAt = readings.at(-1)!.at;
-  const times = between(readings, (_, { probeMs, lateMs: own = 0 }) => Math.max(0, probeMs - own));
+  const times = intervalsBetween(readings, (_, { probeMs, lateMs: own = 0 }) => Math.max(0, probeMs - own));
   const minute = times.filter(({ to }) => readAt - to <= minuteMs).map(({ value }) => value);
   return {
     name,
     readings,
     last: sorted(minute.slice(-answersCompared)),
     often: sorted(minute).at(-answersLeast) ?? 0,
-    late: recurring(times, (value) => value >= lateMs, readAt),
+    late: recurringCondition(times, (value) => value >= lateMs, readAt),
   };
 }
 
 /** Returns the member's own time per request, or null if it does not report one. */
-function ownMs(readings: readonly Reading[]): number | null {
+function ownMs(readings: readonly ProbeReading[]): number | null {
   const last = readings.at(-1)!;
   const reads = averagesOf(readings, 'readSumMs', 'readCount').filter(({ to }) => last.at - to <= minuteMs);
   return median(reads.map(({ value }) => value)) ?? last.latencyAvg;
 }
 
 /** Whether the delay is constant and not caused by the member itself. */
-function isFar({ last, readings }: Answers, others: readonly Answers[]): boolean {
+function hasSlowNetwork({ last, readings }: Answers, others: readonly Answers[]): boolean {
   const least = last[0] ?? 0;
   const own = ownMs(readings);
   const near = median(others.flatMap((other) => other.last[0] ?? []));
@@ -98,7 +103,7 @@ function slowConsole(all: readonly Answers[], facts: Facts): Problem[] {
   return [{ kind: 'slowConsole', tone, member: null, since, value, against: null, isCertain: true, words }];
 }
 
-const leads = (readings: readonly Reading[]) => ({
+const leads = (readings: readonly ProbeReading[]) => ({
   leads: readings.at(-1)!.role === 'leader' ? 'yes' : 'no',
 });
 
@@ -119,12 +124,13 @@ function ofNetwork({ name: member, late, last, readings }: Answers, others: read
   return { kind: 'slowNetwork', tone, member, ...figures, isCertain: true, words: leads(readings) };
 }
 
-export const lateAnswers: Judge = (facts) => {
+export const lateAnswers: ProblemDetector = (facts) => {
   // A member that does not answer at all is a different problem.
-  const answers = ({ readings }: MemberTrail) => readings.at(-1)?.up === true && !lacksWay(readings.at(-1)!);
+  const answers = ({ readings }: MemberTrail) =>
+    readings.at(-1)?.up === true && !isUnconnectable(readings.at(-1)!);
   const all = facts.trails.filter(answers).map(answersOf);
   const othersOf = (one: Answers) => all.filter((other) => other !== one);
-  const far = all.filter((one) => one.late !== null && isFar(one, othersOf(one)));
+  const far = all.filter((one) => one.late !== null && hasSlowNetwork(one, othersOf(one)));
   const near = all.filter((one) => !far.includes(one));
   const ofConsole = slowConsole(near, facts);
   const times = isBusy(facts) ? lateTimesBusy : lateTimes;

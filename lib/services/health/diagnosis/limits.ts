@@ -1,7 +1,7 @@
 import type { Problem } from '@/lib/api/problems';
 import type { NearLimit } from '@/lib/services/core/clusters/large-znodes';
 import type { Validity } from '@/lib/services/core/clusters/certificates';
-import type { Reading } from '@/lib/services/core/probes/reading';
+import type { ProbeReading } from '@/lib/services/core/probes/reading';
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
 
 /** Warns about limits before they are reached. Pure. */
@@ -106,7 +106,7 @@ export interface LargeAnswer {
 export function largeAnswers(trails: readonly MemberTrail[], limit: number): LargeAnswer[] {
   return trails.flatMap(({ name, readings }) => {
     const grew = readings.findLast((reading, index) => {
-      const before: Reading | undefined = readings[index - 1];
+      const before: ProbeReading | undefined = readings[index - 1];
       const [was, is] = [before?.largestAnswer ?? null, reading.largestAnswer];
       return was !== null && is !== null && is > was && is >= limit * nearShare;
     });

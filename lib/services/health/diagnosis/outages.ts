@@ -3,8 +3,8 @@ import type { ProblemKind } from '@/lib/api/problem-kinds';
 import type { Problem } from '@/lib/api/problems';
 import type { MemberRow } from '@/lib/services/core/probes/member-row';
 import { notServing, type MemberTrail } from '@/lib/services/core/probes/not-serving';
-import { hasLeader, outOfReach } from '@/lib/services/core/probes/witness';
-import { lacksWay } from '@/lib/services/core/probes/silence';
+import { hasLeader, unreachableParticipants } from '@/lib/services/core/probes/witness';
+import { isUnconnectable } from '@/lib/services/core/probes/silence';
 import type { Facts } from './facts';
 
 /** Diagnoses outages of the ensemble and its members. Their reports count, not the console's connectivity. Pure. */
@@ -44,7 +44,7 @@ function servedUntil(trails: readonly MemberTrail[]): number {
 }
 
 /** Returns the leaders and standalone servers, if they cannot belong to one ensemble. */
-function strangers({ rows, trails }: Facts): readonly string[] {
+function separateEnsembles({ rows, trails }: Facts): readonly string[] {
   const names = (role: string) =>
     rows.filter(({ reading }) => reading?.role === role).map(({ name }) => name);
   const [alone, leaders] = [names('standalone'), names('leader')];
@@ -68,7 +68,7 @@ function wordsOf(row: MemberRow): Record<string, string> {
 }
 
 /** Whether the console's session proves that a member runs, although new connections do not reach it. */
-const isHeldOnly = ({ reading }: MemberRow): boolean => reading?.up === true && lacksWay(reading);
+const isHeldOnly = ({ reading }: MemberRow): boolean => reading?.up === true && isUnconnectable(reading);
 
 /** Returns since when new connections have failed to reach a member. */
 function silentSince({ name, reading }: MemberRow, trails: readonly MemberTrail[]): number {
@@ -78,7 +78,7 @@ function silentSince({ name, reading }: MemberRow, trails: readonly MemberTrail[
 }
 
 function silentMembers({ rows, trails, now }: Facts): Problem[] {
-  const reached = new Set(outOfReach(rows));
+  const reached = new Set(unreachableParticipants(rows));
   return rows.flatMap((row) => {
     const { name: member, reading } = row;
     if (reading === null || reading.silence === 'hop' || (reading.up && !isHeldOnly(row))) return [];
@@ -106,7 +106,7 @@ export function outages(facts: Facts): Problem[] {
   const hop = failedHop(facts);
   const silent = silentMembers(facts);
   if (hop.length > 0) return [...hop, ...silent];
-  const foreign = strangers(facts);
+  const foreign = separateEnsembles(facts);
   if (foreign.length > 0) {
     const since = Math.min(...rows.map((row) => row.since));
     const words = { members: foreign.join(', '), alone: foreign.length === 1 ? 'yes' : 'no' };

@@ -23,7 +23,7 @@ export interface QueueUse {
 /** The minimum number of new znodes that counts as a backlog. */
 export const backlogLeast = 20;
 
-export function firstSight(path: string, stat: Stat, oldestSince: number, at: number): QueueUse {
+export function newQueueUse(path: string, stat: Stat, oldestSince: number, at: number): QueueUse {
   const added = nextSequence(stat);
   const entries = stat.numChildren;
   const times = { firstAt: at, at, addedAt: at, oldestSince };
@@ -31,7 +31,7 @@ export function firstSight(path: string, stat: Stat, oldestSince: number, at: nu
 }
 
 /** The parent's Stat gives both the current children and all that were ever added, so it shows how many were consumed. */
-export function follow(use: QueueUse, stat: Stat | null, at: number): QueueUse {
+export function updateQueueUse(use: QueueUse, stat: Stat | null, at: number): QueueUse {
   if (stat === null) return { ...use, at, isEmptied: true };
   const added = nextSequence(stat);
   const entries = stat.numChildren;

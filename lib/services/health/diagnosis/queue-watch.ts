@@ -8,9 +8,9 @@ import { joinPath } from '@/lib/protocol/path';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { shownStat } from '@/lib/services/core/clusters/shown-stat';
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
-import { QuietReads } from '@/lib/services/core/running/quiet-reads';
-import { treeLook } from './ask-origin';
-import { backlogLeast, backlogSince, firstSight, follow, type QueueUse } from './queue-uses';
+import { BackgroundReads } from '@/lib/services/core/running/quiet-reads';
+import { growthTreeReader } from './ask-origin';
+import { backlogLeast, backlogSince, newQueueUse, updateQueueUse, type QueueUse } from './queue-uses';
 import { treeGrowth } from './tree-growth';
 
 /**
@@ -34,11 +34,11 @@ class QueueWatch {
   private followedAt = -Infinity;
   private searchedAt = -Infinity;
   private pauseMs = searchEveryMs.first;
-  private readonly reads: QuietReads;
+  private readonly reads: BackgroundReads;
 
   constructor(private readonly cluster: ClusterSettings) {
     const message = 'queues could not be read';
-    this.reads = new QuietReads(cluster, { event: 'queuesNotFollowed', message });
+    this.reads = new BackgroundReads(cluster, { event: 'queuesNotFollowed', message });
   }
 
   look(trails: readonly MemberTrail[], now: number): readonly QueueUse[] {
@@ -56,7 +56,7 @@ class QueueWatch {
     const client = clusterSession(this.cluster).use();
     const next = await pMap(this.uses, async (use) => {
       const stat = await shownStat(client, use.path);
-      return follow(use, stat === 'hidden' ? null : stat, clock.now());
+      return updateQueueUse(use, stat === 'hidden' ? null : stat, clock.now());
     });
     this.uses = next.filter(({ isEmptied, at, addedAt }) => !isEmptied && at - addedAt < keptMs);
   }
@@ -64,7 +64,7 @@ class QueueWatch {
   private async search(since: number, now: number): Promise<void> {
     this.searchedAt = now;
     const figures = { since, newShare: 0, bytesEach: 0, statsMax: searchStatsMax };
-    const { znodes } = await treeGrowth(treeLook(this.cluster), figures);
+    const { znodes } = await treeGrowth(growthTreeReader(this.cluster), figures);
     const known = new Set(this.uses.map(({ path }) => path));
     const parents = [...znodes]
       .filter(([path, count]) => count >= backlogLeast / 2 && !known.has(path))
@@ -81,13 +81,13 @@ class QueueWatch {
     const client = clusterSession(this.cluster).use();
     const stat = await shownStat(client, path);
     if (stat === null || stat === 'hidden' || stat.numChildren > entriesMax) return null;
-    const names = await treeLook(this.cluster).children(path);
+    const names = await growthTreeReader(this.cluster).children(path);
     const entries = names.flatMap((name) => recognise(name) ?? []).filter(({ kind }) => kind === 'plain');
     if (entries.length < names.length * numberedShare) return null;
     const [oldest] = entries.sort((left, right) => compareSequence(left.sequence, right.sequence));
     const first = oldest === undefined ? null : await shownStat(client, joinPath(path, oldest.name));
     if (first === null || first === 'hidden' || first.ephemeralOwner !== 0n) return null;
-    return firstSight(path, stat, Number(first.ctime), clock.now());
+    return newQueueUse(path, stat, Number(first.ctime), clock.now());
   }
 }
 

@@ -9,10 +9,10 @@ import type { QuotaUse } from './limits';
 const quotaZnodesMax = 500;
 
 /** Returns the usage of each limit of one quota znode. */
-function usesOf(place: string, limitsText: string, statsText: string): QuotaUse[] {
+function usesOf(quotaPath: string, limitsText: string, statsText: string): QuotaUse[] {
   const limits = parseLimits(limitsText);
   const used = parseLimits(statsText);
-  const path = place.slice(quotaRoot.length) || '/';
+  const path = quotaPath.slice(quotaRoot.length) || '/';
   const lower = (soft: number, hard: number) =>
     Math.min(...[soft, hard].map((limit) => (limit <= 0 ? Infinity : limit)));
   const uses: QuotaUse[] = [
@@ -34,19 +34,19 @@ export async function readQuotas(cluster: ClusterSettings): Promise<QuotaUse[]> 
   });
   return [...texts].flatMap(([path, text]): QuotaUse[] => {
     if (!path.endsWith(limitsName)) return [];
-    const place = path.slice(0, -limitsName.length);
-    return usesOf(place, text, texts.get(`${place}${statsName}`) ?? '');
+    const quotaPath = path.slice(0, -limitsName.length);
+    return usesOf(quotaPath, text, texts.get(`${quotaPath}${statsName}`) ?? '');
   });
 }
 
 /** Reads one quota. Returns nothing if it was removed. */
 export async function readQuota(cluster: ClusterSettings, path: string): Promise<QuotaUse[]> {
   const client = clusterSession(cluster).use();
-  const place = `${quotaRoot}${path === '/' ? '' : path}`;
+  const quotaPath = `${quotaRoot}${path === '/' ? '' : path}`;
   const textOf = async (name: string) =>
-    (await client.getData(`${place}${name}`)).value.data?.toString('utf8') ?? '';
+    (await client.getData(`${quotaPath}${name}`)).value.data?.toString('utf8') ?? '';
   try {
-    return usesOf(place, await textOf(limitsName), await textOf(statsName));
+    return usesOf(quotaPath, await textOf(limitsName), await textOf(statsName));
   } catch (error) {
     if (isKeeperError(error, 'NONODE')) return [];
     throw error;

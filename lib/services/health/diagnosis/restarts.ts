@@ -1,11 +1,11 @@
 import type { Problem } from '@/lib/api/problems';
-import { notServing, type Idle } from '@/lib/services/core/probes/not-serving';
+import { notServing, type NonServingMember } from '@/lib/services/core/probes/not-serving';
 import { restartLoop } from '@/lib/services/core/probes/restart-loop';
-import type { Judge } from './facts';
+import type { ProblemDetector } from './facts';
 
 /** Finds members that keep restarting, do not join after a start, or stop serving on their own. Pure. */
 
-export const crashLoops: Judge = ({ rows, now }) =>
+export const crashLoops: ProblemDetector = ({ rows, now }) =>
   rows.flatMap((row): Problem[] => {
     const loop = restartLoop(row, rows, now);
     if (loop === null) return [];
@@ -23,11 +23,11 @@ export const crashLoops: Judge = ({ rows, now }) =>
     ];
   });
 
-function idleProblem({ name, since, after }: Idle, now: number): Problem {
+function idleProblem({ name, since, after }: NonServingMember, now: number): Problem {
   const figures = { member: name, since, value: now - since, against: null, isCertain: true };
   if (after === 'serving') return { ...figures, kind: 'notServing', tone: 'danger' };
   return { ...figures, kind: 'notJoined', tone: 'danger', words: { after } };
 }
 
-export const idleMembers: Judge = ({ rows, trails, now }) =>
+export const idleMembers: ProblemDetector = ({ rows, trails, now }) =>
   notServing(trails, rows).map((idle) => idleProblem(idle, now));

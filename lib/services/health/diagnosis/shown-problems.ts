@@ -1,4 +1,4 @@
-import type { Reach } from '@/lib/access/roles';
+import type { ClusterPermissions } from '@/lib/access/roles';
 import { seesSources, type Viewer } from '@/lib/access/viewer';
 import type { ProblemKind } from '@/lib/api/problem-kinds';
 import type { Problem } from '@/lib/api/problems';
@@ -11,7 +11,8 @@ import type { Facts } from './facts';
  */
 
 /** Whether a user sees all znodes and all clients of the cluster. */
-export const isToldAll = (reach: Reach): boolean => reach.hasAll('read') && reach.hasAll('clients');
+export const seesAllProblems = (reach: ClusterPermissions): boolean =>
+  reach.hasAll('read') && reach.hasAll('clients');
 
 /**
  * Filters the facts before the diagnosis, so that the worst visible znode represents its kind, and not a hidden one.
@@ -138,7 +139,7 @@ export function problemWithin(problem: Problem, viewer: Viewer): Problem | null 
   const { kind, words, origin } = problem;
   const subject = subjects[kind];
   if (subject === 'sources') return seesAllSources(problem, viewer) ? problem : null;
-  if (isToldAll(reach)) return problem;
+  if (seesAllProblems(reach)) return problem;
   const { place = null, client = null } = origin ?? {};
   const isPlaceSeen = place !== null && reach.at('read', place.path);
   const isClientSeen = reach.hasAll('clients') || (place !== null && reach.at('clients', place.path));

@@ -2,8 +2,8 @@ import { hostOf } from '@/lib/services/core/command-output/connections';
 import type { Problem } from '@/lib/api/problems';
 import { visibleName } from '@/lib/base/visible-name';
 import { formatSessionId } from '@/lib/protocol/session-id';
-import type { StuckCircle, WaitedLock } from '@/lib/services/ensemble/locks/lock-watch';
-import type { Judge } from './facts';
+import type { StuckDeadlock, WaitedLock } from '@/lib/services/ensemble/locks/lock-watch';
+import type { ProblemDetector } from './facts';
 
 /** Locks for which clients wait longer than usual, and those that nobody will ever release. Pure. */
 
@@ -51,7 +51,7 @@ function problemOf(kind: 'ownerlessLock' | 'stuckLock', locks: readonly WaitedLo
 }
 
 /** The oldest deadlock represents all. */
-function deadlocks(circles: readonly StuckCircle[]): Problem[] {
+function deadlocks(circles: readonly StuckDeadlock[]): Problem[] {
   const [first] = [...circles].sort((left, right) => left.since - right.since);
   if (first === undefined) return [];
   const { since, paths, clients } = first;
@@ -72,7 +72,7 @@ function deadlocks(circles: readonly StuckCircle[]): Problem[] {
 }
 
 /** A session that is about to expire releases its lock, so nobody has to act. */
-export const stuckLocks: Judge = ({ locks, circles }) => [
+export const stuckLocks: ProblemDetector = ({ locks, circles }) => [
   ...deadlocks(circles),
   ...problemOf(
     'ownerlessLock',

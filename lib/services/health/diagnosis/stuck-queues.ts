@@ -1,6 +1,6 @@
 import type { Problem } from '@/lib/api/problems';
 import { visibleName } from '@/lib/base/visible-name';
-import type { Judge } from './facts';
+import type { ProblemDetector } from './facts';
 import type { QueueUse } from './queue-uses';
 
 /** Finds queues of persistent sequential znodes that have producers but no consumers. Pure. */
@@ -21,7 +21,7 @@ const isStuck = (
   now - oldestSince >= waitsLeastMs &&
   now - addedAt < stillAddsMs;
 
-export const stuckQueues: Judge = ({ queues, now }) => {
+export const stuckQueues: ProblemDetector = ({ queues, now }) => {
   const stuck = queues.filter((use) => isStuck(use, now)).sort((left, right) => right.entries - left.entries);
   const [worst] = stuck;
   if (worst === undefined) return [];

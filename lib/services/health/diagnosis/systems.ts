@@ -1,23 +1,23 @@
 import { systems } from '@/lib/base/systems';
 import type { Problem } from '@/lib/api/problems';
-import type { Words } from '@/lib/base/words';
+import type { LocalizedText } from '@/lib/base/words';
 import { localize } from '@/lib/i18n/localize';
 import type { SystemFinding } from '../lenses/problems';
-import type { Judge } from './facts';
+import type { ProblemDetector } from './facts';
 
 /** Reports one problem for each system with findings, based on its worst finding. Pure. */
 
 const tones = { danger: 0, warn: 1 } as const;
 
 /** Alerts and assistants get plain text, so the warning is a part of it. */
-function adviceOf({ next, command }: SystemFinding): Words {
+function adviceOf({ next, command }: SystemFinding): LocalizedText {
   if (command === null) return next;
   const { line, dataLoss } = command;
   if (dataLoss === null) return localize('lenses.command', { next, line });
   return localize('lenses.destructiveCommand', { next, dataLoss, line });
 }
 
-export const systemProblems: Judge = ({ systems: findings }) =>
+export const systemProblems: ProblemDetector = ({ systems: findings }) =>
   systems.flatMap((system): Problem[] => {
     const found = findings.filter((one) => one.system === system);
     const [worst] = [...found].sort(

@@ -6,16 +6,16 @@ import { joinPath } from '@/lib/protocol/path';
  * long lists of siblings are sampled. Counting a subtree would make the member scan its whole tree.
  */
 
-export interface Born {
+export interface GrowthStat {
   readonly ctime: number;
   readonly mtime: number;
   readonly dataLength: number;
   readonly numChildren: number;
 }
 
-export interface TreeLook {
+export interface GrowthTreeReader {
   /** Returns null for a znode that is deleted or hidden. */
-  readonly stats: (paths: readonly string[]) => Promise<readonly (Born | null)[]>;
+  readonly stats: (paths: readonly string[]) => Promise<readonly (GrowthStat | null)[]>;
   readonly children: (path: string) => Promise<readonly string[]>;
 }
 
@@ -61,14 +61,14 @@ function takeLargest(parents: Parent[]): Parent {
   return parents.splice(best, 1)[0]!;
 }
 
-export async function treeGrowth(look: TreeLook, figures: TreeFigures): Promise<Growth> {
+export async function treeGrowth(reader: GrowthTreeReader, figures: TreeFigures): Promise<Growth> {
   const { since, newShare, bytesEach, statsMax = statsMaxUsual } = figures;
   const growth = { znodes: new Map<string, number>(), bytes: new Map<string, number>() };
   const add = (home: string, znodes: number, bytes: number) => {
     growth.znodes.set(home, (growth.znodes.get(home) ?? 0) + znodes);
     growth.bytes.set(home, (growth.bytes.get(home) ?? 0) + bytes);
   };
-  const [root] = await look.stats(['/']);
+  const [root] = await reader.stats(['/']);
   const parents: Parent[] = [{ path: '/', home: '/', weight: 1, children: root?.numChildren ?? 0 }];
   let statsLeft = statsMax;
   let namesLeft = ownReadBytesMax / nameBytes;
@@ -78,14 +78,14 @@ export async function treeGrowth(look: TreeLook, figures: TreeFigures): Promise<
       add(home, weight * children * newShare, weight * children * newShare * bytesEach);
       continue;
     }
-    const names = await look.children(path);
+    const names = await reader.children(path);
     namesLeft -= names.length;
     const isWhole = names.length <= Math.min(siblingsMax, statsLeft);
     const some = isWhole ? names : someOf(names, Math.min(sampledSiblings, statsLeft));
     statsLeft -= some.length;
     const paths = some.map((name) => joinPath(path, name));
     const each = (weight * names.length) / Math.max(1, some.length);
-    (await look.stats(paths)).forEach((stat, index) => {
+    (await reader.stats(paths)).forEach((stat, index) => {
       if (stat === null) return;
       add(home, stat.ctime >= since ? each : 0, stat.mtime >= since ? each * stat.dataLength : 0);
       if (stat.numChildren === 0) return;

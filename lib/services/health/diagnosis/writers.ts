@@ -2,7 +2,7 @@ import type { SessionFacts } from '@/lib/services/core/command-output/join';
 
 /** Identifies the client that writes a znode, from readings of all connections. Pure. */
 
-export interface ConnectionLook {
+export interface ConnectionsSnapshot {
   readonly at: number;
   /** By unsigned id. */
   readonly sessions: ReadonlyMap<bigint, Pick<SessionFacts, 'connection'>>;
@@ -23,7 +23,7 @@ const writes = /^(CREA|DELE|SETD|SETA|MULT|Create|Remove|Set|Multi)/;
 /** Without a matching zxid, the top writer must send this many times more than the next one. */
 const clearlyTimes = 2;
 
-function perSecondOf(looks: readonly ConnectionLook[], session: bigint): number | null {
+function perSecondOf(looks: readonly ConnectionsSnapshot[], session: bigint): number | null {
   const seen = looks.flatMap(({ at, sessions }) => {
     const connection = sessions.get(session)?.connection ?? null;
     const received = connection?.received ?? null;
@@ -38,7 +38,7 @@ function perSecondOf(looks: readonly ConnectionLook[], session: bigint): number 
 
 /** `zxids` are the znode's transactions, and `own` is the console's session. */
 export function writerOf(
-  looks: readonly ConnectionLook[],
+  looks: readonly ConnectionsSnapshot[],
   zxids: ReadonlySet<bigint>,
   own: bigint | null,
 ): Writer | null {

@@ -2,7 +2,7 @@ import 'server-only';
 import type { System } from '@/lib/base/systems';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { Command } from '@/lib/lenses/command';
-import type { Words } from '@/lib/lenses/lens';
+import type { LocalizedText } from '@/lib/lenses/lens';
 import { clusterLenses, type SeenFinding, type SeenRoot } from './rounds';
 
 /** The lens findings that need action. They become problems of the cluster. */
@@ -14,8 +14,8 @@ export interface SystemFinding {
   readonly root: string;
   readonly tone: 'warn' | 'danger';
   readonly since: number;
-  readonly is: Words;
-  readonly next: Words;
+  readonly is: LocalizedText;
+  readonly next: LocalizedText;
   readonly command: Command | null;
 }
 

@@ -1,8 +1,8 @@
 import 'server-only';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { belowChroot } from '@/lib/services/core/clusters/chroot';
-import { clusterHistory } from '@/lib/services/core/journal/recorded-history';
-import { Turn } from '@/lib/services/core/meter/turn';
+import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
+import { TimeSlice } from '@/lib/data/subtree/turn';
 import { clusterRecorder } from '@/lib/services/history/recorder/recorder';
 
 /** Gets the changed znodes from a recorder that follows the leader, so that lenses read only those again. */
@@ -17,8 +17,9 @@ export class RecordedChanges {
   constructor(private readonly cluster: ClusterSettings) {}
 
   private newestId(): number | null {
-    if (!clusterRecorder(this.cluster).isLevel) return null;
-    for (const [newest] of clusterHistory(this.cluster).find({})) if (newest !== undefined) return newest.id;
+    if (!clusterRecorder(this.cluster).isInSync) return null;
+    for (const [newest] of recordedHistoryOf(this.cluster).find({}))
+      if (newest !== undefined) return newest.id;
     return 0;
   }
 
@@ -32,9 +33,9 @@ export class RecordedChanges {
 
   private async between(before: number): Promise<readonly string[] | null> {
     const paths = new Set<string>();
-    const turn = new Turn();
+    const turn = new TimeSlice();
     let count = 0;
-    for (const changes of clusterHistory(this.cluster).find({})) {
+    for (const changes of recordedHistoryOf(this.cluster).find({})) {
       for (const { id, kind, path } of changes) {
         if (id <= before) return [...paths];
         count += 1;
@@ -42,7 +43,7 @@ export class RecordedChanges {
         const own = belowChroot(this.cluster, path);
         if (own !== null) paths.add(own);
       }
-      await turn.giveWay();
+      await turn.yieldIfDue();
     }
     return [...paths];
   }

@@ -6,20 +6,20 @@ import { perCluster } from '@/lib/config/per-cluster';
 import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { lenses } from '@/lib/lenses/all';
-import { findRoots, type Root } from '@/lib/lenses/find-roots';
-import { Hidden, ifAllowed } from '@/lib/lenses/hidden';
-import type { Finding, Look, Report } from '@/lib/lenses/lens';
+import { findRoots, type LensRoot } from '@/lib/lenses/find-roots';
+import { HiddenZnodeError, ifAllowed } from '@/lib/lenses/hidden';
+import type { Finding, LensReader, Report } from '@/lib/lenses/lens';
 import { readReport } from '@/lib/lenses/read-report';
 import { rememberSecretRoots } from '@/lib/services/core/redaction/system-secrets';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { liveHub } from '@/lib/services/tree/live/feeds';
 import { asPurpose } from '@/lib/services/core/meter/meter';
-import { Turn } from '@/lib/services/core/meter/turn';
+import { TimeSlice } from '@/lib/data/subtree/turn';
 import { parseOne } from '@/lib/services/core/parser-pool/parse';
 import { every } from '@/lib/services/core/periodic/every';
 import { clusterProber } from '@/lib/services/core/probes/prober';
 import { clusterSessions, type SessionReading } from '@/lib/services/ensemble/sessions/session-reading';
-import { KnownZnodes } from './known-znodes';
+import { LensZnodeCache } from './known-znodes';
 import { RecordedChanges } from './recorded';
 
 /**
@@ -48,7 +48,7 @@ export interface SeenFinding extends Omit<Finding, 'since'> {
   readonly seen: number;
 }
 
-export interface SeenRoot extends Root {
+export interface SeenRoot extends LensRoot {
   /** Null if the root could not be read. */
   readonly report: Report | null;
   readonly findings: readonly SeenFinding[];
@@ -56,18 +56,18 @@ export interface SeenRoot extends Root {
   readonly at: number;
 }
 
-const keyOf = ({ lens, path }: Root): string => `${lens.system} ${path}`;
+const keyOf = ({ lens, path }: LensRoot): string => `${lens.system} ${path}`;
 
 class TooManyReads extends Error {}
 
-const wordsOf = (error: unknown): string =>
-  error instanceof Hidden || error instanceof TooManyReads
+const messageOf = (error: unknown): string =>
+  error instanceof HiddenZnodeError || error instanceof TooManyReads
     ? error.message
     : String((error as Error).message ?? error);
 
 export class ClusterLenses {
   private seen = new Map<string, SeenRoot>();
-  private roots: readonly Root[] = [];
+  private roots: readonly LensRoot[] = [];
   /** The number of roots of each system that has more than `rootsMax`. */
   readonly uncounted = new Map<string, number>();
   private readonly mistaken = new Map<string, number>();
@@ -75,7 +75,7 @@ export class ClusterLenses {
   /** Roots with a transient finding that has been seen only once. */
   private readonly pending = new Set<string>();
   private readonly followed = new Map<string, boolean>();
-  private readonly znodes: KnownZnodes;
+  private readonly znodes: LensZnodeCache;
   private readonly recorded: RecordedChanges;
   private sessions: SessionReading | null = null;
   /** Null before `start`, and while the cluster has no system and no viewer. */
@@ -93,7 +93,7 @@ export class ClusterLenses {
   private lastFault = '';
 
   constructor(readonly cluster: ClusterSettings) {
-    this.znodes = new KnownZnodes(cluster, () => this.isStopped);
+    this.znodes = new LensZnodeCache(cluster, () => this.isStopped);
     this.recorded = new RecordedChanges(cluster);
   }
 
@@ -165,13 +165,15 @@ export class ClusterLenses {
     }
     const isDue = now - this.watchedAt > watchedMs;
     if (isDue) this.watchedAt = now;
-    this.znodes.keepOnly(isDue ? [] : [...this.followed].flatMap(([path, stands]) => (stands ? [path] : [])));
+    this.znodes.keepOnly(
+      isDue ? [] : [...this.followed].flatMap(([path, isWatched]) => (isWatched ? [path] : [])),
+    );
   }
 
   private async search(now: number): Promise<void> {
     const before = this.znodes.requests;
-    const { roots } = await findRoots(this.lookFor(Infinity, true), lenses);
-    const bySystem = new Map<string, Root[]>();
+    const { roots } = await findRoots(this.readerFor(Infinity, true), lenses);
+    const bySystem = new Map<string, LensRoot[]>();
     for (const root of [...roots, ...(await this.stillThere(roots))]) {
       const { system } = root.lens;
       bySystem.set(system, [...(bySystem.get(system) ?? []), root]);
@@ -186,10 +188,10 @@ export class ClusterLenses {
   }
 
   /** Keeps known roots that still exist. A system without servers may no longer match, just when users need it. */
-  private async stillThere(found: readonly Root[]): Promise<Root[]> {
+  private async stillThere(found: readonly LensRoot[]): Promise<LensRoot[]> {
     const keys = new Set(found.map(keyOf));
     const others = [...this.seen.values()].filter((root) => !keys.has(keyOf(root)));
-    const stats = await this.lookFor(Infinity, true).stats(others.map(({ path }) => path));
+    const stats = await this.readerFor(Infinity, true).stats(others.map(({ path }) => path));
     return others.flatMap(({ lens, path }, index) =>
       (stats[index] ?? null) === null ? [] : [{ lens, path }],
     );
@@ -202,8 +204,8 @@ export class ClusterLenses {
       (root) => now - (this.mistaken.get(keyOf(root)) ?? -Infinity) > mistakenMs,
     );
     // The second round follows quickly, and reads only the roots with transient findings.
-    const isDue = (root: Root): boolean => this.rounds !== 1 || this.pending.has(keyOf(root));
-    const again = (root: Root): Promise<SeenRoot | null> | SeenRoot =>
+    const isDue = (root: LensRoot): boolean => this.rounds !== 1 || this.pending.has(keyOf(root));
+    const again = (root: LensRoot): Promise<SeenRoot | null> | SeenRoot =>
       (isDue(root) ? null : this.seen.get(keyOf(root))) ?? this.readOne(root, now);
     const read = await pMap(wanted, again, { concurrency });
     const next = new Map(read.flatMap((one) => (one === null ? [] : [[keyOf(one), one] as const])));
@@ -212,12 +214,12 @@ export class ClusterLenses {
     rememberSecretRoots(this.cluster, [...next.values()]);
   }
 
-  private async readOne(root: Root, now: number): Promise<SeenRoot | null> {
+  private async readOne(root: LensRoot, now: number): Promise<SeenRoot | null> {
     const { lens, path } = root;
     try {
       const report = await readReport(
         lens,
-        this.lookFor(lens.readsMax, false),
+        this.readerFor(lens.readsMax, false),
         path,
         this.seen.has(keyOf(root)),
       );
@@ -229,12 +231,12 @@ export class ClusterLenses {
       return { lens, path, report, findings, fault: null, at: now };
     } catch (error) {
       if (this.isStopped) return null;
-      return { lens, path, report: null, findings: [], fault: wordsOf(error), at: now };
+      return { lens, path, report: null, findings: [], fault: messageOf(error), at: now };
     }
   }
 
   /** Returns null for a transient finding that is seen for the first time. */
-  private settled(root: Root, finding: Finding, now: number): SeenFinding | null {
+  private settled(root: LensRoot, finding: Finding, now: number): SeenFinding | null {
     const key = `${keyOf(root)} ${finding.kind}`;
     const known = this.firstSeen.get(key);
     if (known === undefined) this.firstSeen.set(key, { at: now, isNew: this.seen.has(keyOf(root)) });
@@ -269,9 +271,9 @@ export class ClusterLenses {
     this.sessions = last !== null && isWhole && mayWarn(last.at, now) ? last : null;
   }
 
-  private lookFor(readsMax: number, isLenient: boolean): Look {
+  private readerFor(readsMax: number, isLenient: boolean): LensReader {
     const { znodes } = this;
-    const turn = new Turn();
+    const turn = new TimeSlice();
     let left = readsMax;
     const spend = (count: number): void => {
       left -= count;
@@ -299,10 +301,10 @@ export class ClusterLenses {
         const outcome = await parseOne('decode', null, { data, path, message: null });
         return 'value' in outcome ? outcome.value.text : null;
       },
-      momentOf: (zxid) => znodes.moments.of(zxid, clock.now()),
+      timeOfZxid: (zxid) => znodes.moments.of(zxid, clock.now()),
       isConnected: (session) => this.isConnected(session),
       follow: (path) => this.follow(path),
-      rest: () => turn.giveWay(),
+      yieldIfDue: () => turn.yieldIfDue(),
     };
   }
 
@@ -315,11 +317,11 @@ export class ClusterLenses {
   private async follow(path: string): Promise<void> {
     if (this.followed.has(path)) return;
     this.followed.set(path, false);
-    const stands = await liveHub(this.cluster).follow(path, (changed) => {
+    const isWatched = await liveHub(this.cluster).follow(path, (changed) => {
       if (changed === null) this.znodes.keepOnly([]);
       else this.znodes.changed(changed);
     });
-    this.followed.set(path, stands);
+    this.followed.set(path, isWatched);
   }
 }
 

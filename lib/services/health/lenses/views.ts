@@ -1,6 +1,6 @@
 import 'server-only';
-import { hasPath, pathPattern } from '@/lib/access/path-pattern';
-import type { Reach } from '@/lib/access/roles';
+import { patternMatchesPath, pathPattern } from '@/lib/access/path-pattern';
+import type { ClusterPermissions } from '@/lib/access/roles';
 import { ApiError } from '@/lib/api/errors';
 import type {
   LensCell,
@@ -15,9 +15,9 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import type { Locale } from '@/lib/i18n/locale';
 import { explanation, localize } from '@/lib/i18n/localize';
 import type { Command } from '@/lib/lenses/command';
-import type { Cell, Say, Warning } from '@/lib/lenses/lens';
+import type { Cell, LensText, Warning } from '@/lib/lenses/lens';
 import { formatSessionId } from '@/lib/protocol/session-id';
-import { currentReach } from '@/lib/services/core/access/decide';
+import { currentPermissions } from '@/lib/services/core/access/decide';
 import { clusterLenses, rootsMax, type SeenFinding, type SeenRoot } from './rounds';
 
 /** A lens report covers the whole subtree of its root, so the caller needs permission to read all of it. */
@@ -36,30 +36,30 @@ async function requireRead(cluster: ClusterSettings): Promise<void> {
   );
 }
 
-const wordIn = (locale: Locale, text: Say): string =>
+const textIn = (locale: Locale, text: LensText): string =>
   typeof text === 'string' ? text : inLanguage(text, locale);
 
 const tones = { danger: 0, warn: 1, note: 2 } as const;
 export const worstFirst = (left: SeenFinding, right: SeenFinding): number =>
   tones[left.tone] - tones[right.tone];
 
-export const seenRoots = (cluster: ClusterSettings, reach: Reach): SeenRoot[] =>
+export const seenRoots = (cluster: ClusterSettings, reach: ClusterPermissions): SeenRoot[] =>
   clusterLenses(cluster)
     .list()
     .filter(({ path }) => reach.below('read', path));
 
 const commandIn = (locale: Locale, command: Command | null): SuggestedCommand => ({
   command: command?.line ?? null,
-  dataLoss: command?.dataLoss ? wordIn(locale, command.dataLoss) : null,
+  dataLoss: command?.dataLoss ? textIn(locale, command.dataLoss) : null,
 });
 const noCommand: SuggestedCommand = { command: null, dataLoss: null };
 
 function findingsOf({ findings, fault, path }: SeenRoot, locale: Locale): LensReport['findings'] {
-  const why = fault === null ? null : wordIn(locale, localize('lenses.notRead', { why: fault }));
+  const why = fault === null ? null : textIn(locale, localize('lenses.notRead', { why: fault }));
   const failed = why === null ? [] : [{ tone: 'note' as const, text: why, since: null, ...noCommand, path }];
   const found = [...findings].sort(worstFirst).map((finding) => ({
     tone: finding.tone,
-    text: wordIn(locale, explanation(finding)),
+    text: textIn(locale, explanation(finding)),
     since: finding.since,
     ...commandIn(locale, finding.command),
     path: finding.path,
@@ -68,25 +68,29 @@ function findingsOf({ findings, fault, path }: SeenRoot, locale: Locale): LensRe
 }
 
 /** Adds one note for each system that has too many roots to read. */
-function unread(cluster: ClusterSettings, reach: Reach, locale: Locale): LensesResponse['lenses'] {
+function unread(
+  cluster: ClusterSettings,
+  reach: ClusterPermissions,
+  locale: Locale,
+): LensesResponse['lenses'] {
   if (!reach.hasAll('read')) return [];
   return [...clusterLenses(cluster).uncounted].map(([system, total]) => {
-    const text = wordIn(locale, localize('lenses.partlyRead', { read: rootsMax, total }));
+    const text = textIn(locale, localize('lenses.partlyRead', { read: rootsMax, total }));
     return { system, root: '/', facts: [], findings: [{ tone: 'note', text, since: null, ...noCommand }] };
   });
 }
 
 export async function listLenses(cluster: ClusterSettings, locale: Locale): Promise<LensesResponse> {
   await requireRead(cluster);
-  const reach = currentReach(cluster.id);
+  const reach = currentPermissions(cluster.id);
   const known = seenRoots(cluster, reach).map((root) => ({
     system: root.lens.system,
     root: root.path,
     facts: (root.report?.facts ?? []).map(({ name, label, value, since }) => ({
       name,
       since,
-      label: wordIn(locale, label),
-      value: wordIn(locale, value),
+      label: textIn(locale, label),
+      value: textIn(locale, value),
     })),
     findings: findingsOf(root, locale),
   }));
@@ -99,7 +103,7 @@ export async function lensReportOf(
   locale: Locale,
 ): Promise<LensReport> {
   await requireRead(cluster);
-  const reach = currentReach(cluster.id);
+  const reach = currentPermissions(cluster.id);
   const seen = seenRoots(cluster, reach).find(
     ({ lens, path }) => (system === undefined || lens.system === system) && path === root,
   );
@@ -109,7 +113,7 @@ export async function lensReportOf(
   const isOpen = reach.below('clients', path);
   const cellOf = ({ text, session, ...rest }: Cell): LensCell => ({
     ...rest,
-    text: wordIn(locale, text),
+    text: textIn(locale, text),
     session: isOpen && session !== undefined && session !== 0n ? formatSessionId(session) : undefined,
   });
   return {
@@ -120,16 +124,16 @@ export async function lensReportOf(
     readAt: at,
     facts: (report?.facts ?? []).map((fact) => ({
       name: fact.name,
-      label: wordIn(locale, fact.label),
-      value: wordIn(locale, fact.value),
+      label: textIn(locale, fact.label),
+      value: textIn(locale, fact.value),
       path: fact.path ?? null,
       since: fact.since,
     })),
     findings: findingsOf(seen, locale),
     tables: (report?.tables ?? []).map(({ name, label, columns, rows, total }) => ({
       name,
-      label: wordIn(locale, label),
-      columns: columns.map((column) => wordIn(locale, column)),
+      label: textIn(locale, label),
+      columns: columns.map((column) => textIn(locale, column)),
       rows: rows.map((row) => row.map(cellOf)),
       total,
     })),
@@ -137,7 +141,7 @@ export async function lensReportOf(
 }
 
 export function lensNamesOf(cluster: ClusterSettings): LensNames {
-  const roots = seenRoots(cluster, currentReach(cluster.id));
+  const roots = seenRoots(cluster, currentPermissions(cluster.id));
   const names = roots.flatMap(({ report }) => [...(report?.names ?? [])]);
   return { names: Object.fromEntries(names.slice(0, namesMax)) };
 }
@@ -146,24 +150,24 @@ const patterns = new WeakMap<Warning, ReturnType<typeof pathPattern>>();
 function concerns(warning: Warning, path: string): boolean {
   const pattern = patterns.get(warning) ?? pathPattern(warning.at);
   patterns.set(warning, pattern);
-  return hasPath(pattern, path);
+  return patternMatchesPath(pattern, path);
 }
 
 const isAbove = (path: string, root: string): boolean => path === '/' || root.startsWith(`${path}/`);
 
 /** Returns each system's most specific warning for the path, and a warning for each system below the path. */
 export function lensWarningsOf(cluster: ClusterSettings, path: string, locale: Locale): LensWarnings {
-  const roots = seenRoots(cluster, currentReach(cluster.id));
+  const roots = seenRoots(cluster, currentPermissions(cluster.id));
   const warnings = roots.flatMap(({ lens, path: root, report }): LensWarnings['warnings'] => {
     const own = report?.warnings.find((warning) => concerns(warning, path));
     const { system, name } = lens;
     if (own !== undefined)
       return [
-        { system, name, tone: own.tone, text: wordIn(locale, own.text), ...commandIn(locale, own.command) },
+        { system, name, tone: own.tone, text: textIn(locale, own.text), ...commandIn(locale, own.command) },
       ];
     if (report === null || !isAbove(path, root)) return [];
     const text = localize('lenses.rootBelow', { name, root });
-    return [{ system, name, tone: 'danger', text: wordIn(locale, text), ...noCommand }];
+    return [{ system, name, tone: 'danger', text: textIn(locale, text), ...noCommand }];
   });
   return { warnings: warnings.slice(0, warningsMax) };
 }

@@ -3,7 +3,7 @@ import type { ClusterHealth, ClustersResponse, ClusterView, SessionView } from '
 import { memberName } from '@/lib/base/connection-string';
 import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { changeRefusal, currentReach } from '@/lib/services/core/access/decide';
+import { changeRefusal, currentPermissions } from '@/lib/services/core/access/decide';
 import { currentGrants } from '@/lib/services/core/access/grants';
 import { currentViewer } from '@/lib/services/core/access/viewer';
 import { problemsOf } from '../diagnosis/diagnosis';
@@ -31,14 +31,14 @@ function clusterHealth(settings: ClusterSettings): ClusterHealth | null {
 const changing = ['edit', 'delete', 'acl', 'jobs', 'members', 'clients'] as const;
 
 function mayChange(cluster: string): boolean {
-  const reach = currentReach(cluster);
+  const reach = currentPermissions(cluster);
   return changing.some((right) => reach.has(right));
 }
 
 /** Hides the latest zxid from a user who sees only part of the tree, because it reveals when others write. */
 function sessionFor(settings: ClusterSettings): SessionView {
   const view = clusterSession(settings).view();
-  return currentReach(settings.id).hasAll('read') ? view : { ...view, zxid: '0x0' };
+  return currentPermissions(settings.id).hasAll('read') ? view : { ...view, zxid: '0x0' };
 }
 
 /** Returns the view of a cluster for browsers: its names and its session state, without secrets. */

@@ -18,7 +18,7 @@ const withoutZxid = (member: MemberView): MemberView => ({
 
 /** Returns the members and problems of a cluster that the caller may see. */
 export async function seenOverview(cluster: ClusterSettings): Promise<OverviewResponse> {
-  const standing = await overview(cluster, consoleCost(cluster).browsers);
+  const current = await overview(cluster, consoleCost(cluster).browsers);
   watchNearLimits(cluster);
   const viewer = currentViewer(cluster.id);
   const { reach } = viewer;
@@ -26,10 +26,10 @@ export async function seenOverview(cluster: ClusterSettings): Promise<OverviewRe
   const seesTree = reach.hasAll('read');
   const offersSample = seesTree && reach.hasAll('members');
   return {
-    ...standing,
-    members: seesTree ? standing.members : standing.members.map(withoutZxid),
-    emptyTree: offersSample ? standing.emptyTree : null,
-    sampleLoaded: offersSample ? standing.sampleLoaded : null,
+    ...current,
+    members: seesTree ? current.members : current.members.map(withoutZxid),
+    emptyTree: offersSample ? current.emptyTree : null,
+    sampleLoaded: offersSample ? current.sampleLoaded : null,
     problems: findings.filter(({ tone }) => tone !== 'note'),
     notes: findings.filter(({ tone }) => tone === 'note'),
     differences: differencesOf(cluster),

@@ -4,7 +4,7 @@ import { consoleHost } from '@/lib/config/host';
 import { needsLogin } from '@/lib/services/core/access/person';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { sampledAt } from '@/lib/services/ensemble/metrics/sampler';
-import { consoleDatabase, databaseIsKept } from '@/lib/services/core/databases/database';
+import { consoleDatabase, metricsAreDurable } from '@/lib/services/core/databases/database';
 import { journalIsDurable } from '@/lib/services/core/databases/journal-database';
 
 /** Members that hang may delay a sampling round, but not indefinitely. */
@@ -25,7 +25,7 @@ export function health(now: number): HealthResponse {
       sampling: at !== null && now - at <= roundsMissedMax * settings.sampleEveryMs,
     };
   });
-  const databases = { metrics: databaseIsKept(), changes: journalIsDurable(), answers: databaseAnswers() };
+  const databases = { metrics: metricsAreDurable(), changes: journalIsDurable(), answers: databaseAnswers() };
   const ready = databases.answers && clusters.every(({ sampledAt: at }) => at !== null);
   const good = ready && databases.metrics && databases.changes && clusters.every(({ sampling }) => sampling);
   return {

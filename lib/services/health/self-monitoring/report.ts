@@ -16,9 +16,9 @@ import { upstreamWatchesMax } from '@/lib/services/tree/live/member-watches';
 import { coarseKeptMs, minutesKeptMs, samplesKeptMs } from '@/lib/services/ensemble/metrics/sample-store';
 import { sampledAt } from '@/lib/services/ensemble/metrics/sampler';
 import { clusterProber, probeEveryMs } from '@/lib/services/core/probes/prober';
-import { databaseIsKept } from '@/lib/services/core/databases/database';
-import { eventsKeptMs } from '@/lib/services/core/databases/events';
-import { termsKeptMs } from '@/lib/services/core/databases/terms';
+import { metricsAreDurable } from '@/lib/services/core/databases/database';
+import { eventRetentionMs } from '@/lib/services/core/databases/events';
+import { termRetentionMs } from '@/lib/services/core/databases/terms';
 import { meter } from '@/lib/services/core/meter/meter';
 import { databaseBytes, processFigures } from '@/lib/services/core/meter/process-figures';
 import { journalIsDurable } from '@/lib/services/core/databases/journal-database';
@@ -59,7 +59,7 @@ export function consoleReport(clusters: readonly ClusterSettings[]): ConsoleResp
     clusters: clusters.map(clusterCost),
     process: processFigures().read(),
     databases: [
-      { name: 'metrics', bytes: file('metrics.db'), kept: databaseIsKept() },
+      { name: 'metrics', bytes: file('metrics.db'), kept: metricsAreDurable() },
       { name: 'changes', bytes: file('changes.db'), kept: journalIsDurable() },
     ],
     limits: {
@@ -77,8 +77,8 @@ export function consoleReport(clusters: readonly ClusterSettings[]): ConsoleResp
       samplesMs: samplesKeptMs,
       minutesMs: minutesKeptMs,
       coarseMs: coarseKeptMs,
-      eventsMs: eventsKeptMs,
-      termsMs: termsKeptMs,
+      eventsMs: eventRetentionMs,
+      termsMs: termRetentionMs,
       journalBytes: keptBytesMax + keptJobBytesMax,
     },
   };

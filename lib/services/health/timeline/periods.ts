@@ -14,7 +14,7 @@ export interface Period {
 }
 
 /** A problem that comes back within this time continues its period. */
-export const awayMaxMs = 60_000;
+export const periodGapMaxMs = 60_000;
 /** A `since` older than this is the time of a baseline, not the start of the problem. */
 const comparedMs = 900_000;
 
@@ -26,7 +26,7 @@ function worse(kept: Problem, found: Problem): Problem {
 
 /** Returns the periods to track after a diagnosis: ongoing ones, and those that ended recently and may continue. */
 export function followPeriods(followed: readonly Period[], found: readonly Problem[], now: number): Period[] {
-  const mayGoOn = ({ seen }: Period) => now - seen <= awayMaxMs;
+  const mayGoOn = ({ seen }: Period) => now - seen <= periodGapMaxMs;
   const known = new Map(followed.filter(mayGoOn).map((period) => [keyOf(period.problem), period]));
   const held = found.map((problem): Period => {
     const before = known.get(keyOf(problem));

@@ -27,10 +27,10 @@ class ProblemRecorder {
   ) {
     // With many clusters the interval grows, to limit the cost.
     const wanted = Math.max(everyMs.least, clusters.length * everyMs.perCluster);
-    this.loop = every('problemRecording', Math.min(everyMs.most, wanted), () => this.look(clock.now()));
+    this.loop = every('problemRecording', Math.min(everyMs.most, wanted), () => this.record(clock.now()));
   }
 
-  private look(now: number): void {
+  private record(now: number): void {
     for (const cluster of this.clusters) this.follow(cluster, now);
     if (now - this.prunedAt < pruneEveryMs) return;
     this.prunedAt = now;
@@ -56,7 +56,7 @@ class ProblemRecorder {
   }
 }
 
-export function startKeepingProblems(): void {
+export function startRecordingProblems(): void {
   processSingleton('problemKeeper', () => {
     const { settings, onStop } = consoleHost();
     const recorder = new ProblemRecorder(settings.clusters, new PeriodStore(consoleDatabase()));

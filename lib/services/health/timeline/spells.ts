@@ -6,17 +6,17 @@ import type { TimelineEntry } from '@/lib/api/timeline';
 /** Changes between these roles are part of every election, which has its own timeline entry. */
 const electionRoles: readonly (string | null)[] = ['leader', 'follower', 'looking'];
 
-const moment = (at: number) => ({ at, until: null, lasts: false });
+const instant = (at: number) => ({ at, until: null, lasts: false });
 
 /** `events` must be oldest first. An outage without an end is ongoing. */
-export function spellsOf(events: readonly ClusterEvent[]): TimelineEntry[] {
+export function outageEntriesOf(events: readonly ClusterEvent[]): TimelineEntry[] {
   const entries: TimelineEntry[] = [];
   const away = new Map<string, { readonly at: number; readonly role: string | null }>();
   let sessionless: { readonly at: number; readonly fault: string | null } | null = null;
   for (const { at, kind, member, from, to } of events) {
     const key = member ?? '';
     const entry = (what: 'back' | 'restarted' | 'role' | 'setBack', role: string | null) =>
-      entries.push({ ...moment(at), kind: 'member', what, member, role });
+      entries.push({ ...instant(at), kind: 'member', what, member, role });
     if (kind === 'memberDown') away.set(key, { at, role: from });
     else if (kind === 'memberUp') {
       const since = away.get(key);
@@ -44,6 +44,6 @@ export function spellsOf(events: readonly ClusterEvent[]): TimelineEntry[] {
 export function electionsOf(terms: readonly LeaderTerm[]): TimelineEntry[] {
   return terms.map((term, index) => {
     const before = terms[index + 1]?.leader ?? null;
-    return { ...moment(term.from), kind: 'leader', term, before };
+    return { ...instant(term.from), kind: 'leader', term, before };
   });
 }

@@ -1,6 +1,6 @@
 import 'server-only';
 import type { z } from 'zod';
-import type { Reach } from '@/lib/access/roles';
+import type { ClusterPermissions } from '@/lib/access/roles';
 import { consoleViewer, type Viewer } from '@/lib/access/viewer';
 import type { ChangeRow } from '@/lib/api/changes';
 import { metricRanges } from '@/lib/api/metrics';
@@ -9,9 +9,9 @@ import { parseStoredOrNull } from '@/lib/base/stored-json';
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { currentViewer } from '@/lib/services/core/access/viewer';
-import { mayHave } from '@/lib/services/bulk/backups/may-have';
+import { mayAccessBackup } from '@/lib/services/bulk/backups/may-have';
 import { problemWithin } from '../diagnosis/shown-problems';
-import { seenChange } from '@/lib/services/core/journal/seen-changes';
+import { visibleChange } from '@/lib/services/core/journal/seen-changes';
 import { copyFrom } from '@/lib/services/core/journal/stored-change';
 import { consoleDatabase } from '@/lib/services/core/databases/database';
 import { EventStore } from '@/lib/services/core/databases/events';
@@ -19,8 +19,8 @@ import { journalDatabase } from '@/lib/services/core/databases/journal-database'
 import { TermStore } from '@/lib/services/core/databases/terms';
 import { NoteStore } from './note-store';
 import { PeriodStore } from './period-store';
-import { awayMaxMs } from './periods';
-import { electionsOf, spellsOf } from './spells';
+import { periodGapMaxMs } from './periods';
+import { electionsOf, outageEntriesOf } from './spells';
 import type { Db } from '@/lib/services/core/databases/db';
 import { storedStrings } from '@/lib/services/core/databases/stored-values';
 
@@ -29,7 +29,7 @@ import { storedStrings } from '@/lib/services/core/databases/stored-values';
 /** Older entries beyond this limit are dropped, and the reply reports that. */
 const perKindMax = 200;
 /** An event that began this long before the range may still overlap it. */
-const reachMs = 86_400_000;
+const overlapMs = 86_400_000;
 const eventsMax = 2_000;
 const termsMax = 500;
 /** How many changes are scanned for a user who may see only some. */
@@ -40,7 +40,7 @@ interface Range {
   readonly to: number;
 }
 
-const moment = (at: number) => ({ at, until: null, lasts: false });
+const instant = (at: number) => ({ at, until: null, lasts: false });
 
 type StoredChange = Omit<ChangeRow, 'copy'> & { readonly copy: string | null };
 
@@ -50,7 +50,7 @@ const changeOf = ({ copy, ...row }: StoredChange): ChangeRow => ({
 });
 
 /** Reads until it has enough visible changes, so that hidden ones neither fill the list nor affect truncation. */
-function changesIn(db: Db, cluster: string, { from, to }: Range, reach: Reach): TimelineEntry[] {
+function changesIn(db: Db, cluster: string, { from, to }: Range, reach: ClusterPermissions): TimelineEntry[] {
   const page = db.prepare(
     `SELECT id, at, kind, path, outcome, name, address, reason, items, undoes, job, message, copy FROM changes
      WHERE cluster = ? AND head = 1 AND at >= ? AND at <= ? ORDER BY at DESC LIMIT ? OFFSET ?`,
@@ -59,17 +59,22 @@ function changesIn(db: Db, cluster: string, { from, to }: Range, reach: Reach): 
   const seen: ChangeRow[] = [];
   for (let read = 0; read < changesReadMax && seen.length <= perKindMax; read += perKindMax + 1) {
     const rows = page.all(cluster, from, to, perKindMax + 1, read) as StoredChange[];
-    seen.push(...rows.map(changeOf).flatMap((row) => (isWhole ? row : (seenChange(cluster, row) ?? []))));
+    seen.push(...rows.map(changeOf).flatMap((row) => (isWhole ? row : (visibleChange(cluster, row) ?? []))));
     if (rows.length <= perKindMax) break;
   }
   return seen.map(({ at, job: _job, message: _message, copy: _copy, ...change }) => ({
-    ...moment(at),
+    ...instant(at),
     kind: 'change',
     change,
   }));
 }
 
-function failedBackupsIn(db: Db, cluster: string, { from, to }: Range, reach: Reach): TimelineEntry[] {
+function failedBackupsIn(
+  db: Db,
+  cluster: string,
+  { from, to }: Range,
+  reach: ClusterPermissions,
+): TimelineEntry[] {
   const rows = db
     .prepare(
       `SELECT ended AS at, name, fault, paths FROM backupRuns
@@ -82,8 +87,8 @@ function failedBackupsIn(db: Db, cluster: string, { from, to }: Range, reach: Re
     paths: string | null;
   }[];
   return rows.flatMap(({ at, paths, ...run }): TimelineEntry[] =>
-    mayHave(reach, parseStoredOrNull(storedStrings, paths, 'backup run'))
-      ? [{ ...moment(at), kind: 'backup', ...run }]
+    mayAccessBackup(reach, parseStoredOrNull(storedStrings, paths, 'backup run'))
+      ? [{ ...instant(at), kind: 'backup', ...run }]
       : [],
   );
 }
@@ -94,7 +99,7 @@ function problemsIn(db: Db, cluster: string, range: Range, now: number, viewer: 
     const problem = problemWithin(found, viewer);
     if (problem === null) return [];
     // A problem that was ongoing when the console stopped has no recorded end.
-    const lasts = ended === null && now - seen <= awayMaxMs;
+    const lasts = ended === null && now - seen <= periodGapMaxMs;
     return [{ kind: 'problem', problem, at: began, until: lasts ? null : (ended ?? seen), lasts }];
   });
 }
@@ -123,11 +128,11 @@ export function readTimeline(
   const to = query.to ?? now;
   const range = { from: to - metricRanges[query.range], to };
   const events = new EventStore(metrics).list(cluster, {
-    from: range.from - reachMs,
-    to: Math.min(now, to + reachMs),
+    from: range.from - overlapMs,
+    to: Math.min(now, to + overlapMs),
     limit: eventsMax,
   });
-  const reaches = ({ at, until, lasts }: TimelineEntry) =>
+  const overlapsRange = ({ at, until, lasts }: TimelineEntry) =>
     at <= to && (lasts ? to : (until ?? at)) >= range.from;
   // Notes may name any znode.
   const notes = reach.hasAll('read')
@@ -135,13 +140,13 @@ export function readTimeline(
     : [];
   const entries: TimelineEntry[] = [
     ...electionsOf(new TermStore(metrics).list(cluster, termsMax).map(({ term }) => term)),
-    ...spellsOf([...events].reverse()),
+    ...outageEntriesOf([...events].reverse()),
     ...problemsIn(metrics, cluster, range, now, viewer),
     ...changesIn(journal, cluster, range, reach),
     ...failedBackupsIn(journal, cluster, range, reach),
-    ...notes.map((note) => ({ ...moment(note.at), kind: 'note' as const, note })),
+    ...notes.map((note) => ({ ...instant(note.at), kind: 'note' as const, note })),
   ];
-  return { ...range, ...bounded(entries.filter(reaches)) };
+  return { ...range, ...bounded(entries.filter(overlapsRange)) };
 }
 
 export function timeline(cluster: ClusterSettings, query: z.output<typeof timelineQuery>): TimelineResponse {

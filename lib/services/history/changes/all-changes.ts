@@ -4,11 +4,11 @@ import type { ChangeRow, ChangesQuery, ChangesResponse } from '@/lib/api/changes
 import type { ClusterSettings } from '@/lib/config/settings';
 import { parseZxid, formatZxid } from '@/lib/protocol/zxid';
 import { firstIdAt } from '@/lib/data/history/change-ids';
-import { currentSight } from '@/lib/services/core/access/sight';
+import { currentVisibility } from '@/lib/services/core/access/sight';
 import { journal } from '@/lib/services/core/journal/journal';
-import { clusterHistory } from '@/lib/services/core/journal/recorded-history';
-import { listChanges, seenChange } from '@/lib/services/core/journal/seen-changes';
-import { Turn } from '@/lib/services/core/meter/turn';
+import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
+import { listChanges, visibleChange } from '@/lib/services/core/journal/seen-changes';
+import { TimeSlice } from '@/lib/data/subtree/turn';
 import { historyQuery, rowOf } from '../recorder/recorded-rows';
 import { idAfter } from '../recorder/transactions';
 import { journalIsDurable } from '@/lib/services/core/databases/journal-database';
@@ -23,7 +23,7 @@ import { inZxidOrder } from './zxid-order';
 const workMs = 1_000;
 const emptyWorkMs = 3_000;
 /** The page size for reading the journal, because a filter may skip many rows. */
-const ownTogether = 200;
+const journalPageRows = 200;
 /** Ids follow the time, except when there are many changes within one millisecond. */
 const slackMs = 1_000;
 
@@ -37,14 +37,14 @@ async function* recorded(
 ): Steps {
   const { path, session, client, from, to, kinds, zxid } = query;
   const wanted = zxid === undefined ? null : (parseZxid(zxid) ?? 0n);
-  const end = wanted === null ? Infinity : idAfter(clusterHistory(cluster), wanted);
+  const end = wanted === null ? Infinity : idAfter(recordedHistoryOf(cluster), wanted);
   const before = Math.min(query.before ?? Infinity, end);
   const below = path === undefined || query.below === '1';
   const filter = { path, session, client, from, to, kinds, below, ...(before < Infinity && { before }) };
-  const { sees } = currentSight(cluster.id);
-  const turn = new Turn();
-  for (const some of clusterHistory(cluster).find(historyQuery(cluster, filter))) {
-    await turn.giveWay();
+  const { sees } = currentVisibility(cluster.id);
+  const turn = new TimeSlice();
+  for (const some of recordedHistoryOf(cluster).find(historyQuery(cluster, filter))) {
+    await turn.yieldIfDue();
     if (some.isDamaged) damaged();
     for (const change of some) {
       if (change.kind === 'gap' || (wanted !== null && change.zxid !== wanted)) {
@@ -53,7 +53,7 @@ async function* recorded(
       }
       const row = own.rowOf(change);
       if (row !== null && sees(row.path)) yield row;
-      await turn.giveWay();
+      await turn.yieldIfDue();
     }
     yield some.from;
   }
@@ -66,7 +66,7 @@ async function* gaps(
   { overlaps }: Completeness,
 ): Steps {
   const query = { fromMs: from, kinds: ['gap'], ...(before !== undefined && { before }) } as const;
-  for (const some of clusterHistory(cluster).find(query)) {
+  for (const some of recordedHistoryOf(cluster).find(query)) {
     for (const change of some) {
       const row = rowOf(cluster, change);
       if (row !== null && overlaps(change)) yield row;
@@ -77,20 +77,20 @@ async function* gaps(
 
 async function* ownChanges(cluster: ClusterSettings, query: ChangesQuery, own: OwnRows): Steps {
   const { from = 0, to } = query;
-  const turn = new Turn();
+  const turn = new TimeSlice();
   let before = Math.min(query.before ?? Infinity, to === undefined ? Infinity : firstIdAt(to + slackMs));
   for (;;) {
-    await turn.giveWay();
+    await turn.yieldIfDue();
     const page = journal().list(cluster.id, {
       ...query,
       before: before < Infinity ? before : undefined,
-      limit: ownTogether,
+      limit: journalPageRows,
     });
     for (const row of page.changes) {
-      const seen = seenChange(cluster.id, row);
+      const seen = visibleChange(cluster.id, row);
       const placed = seen === null ? null : own.placed(seen);
       if (placed !== null && own.has(placed)) yield placed;
-      await turn.giveWay();
+      await turn.yieldIfDue();
     }
     const last = page.changes.at(-1);
     if (!page.more || last === undefined || last.at < from - slackMs) return;
@@ -104,7 +104,7 @@ export async function listAllChanges(
   asked: ChangesQuery,
 ): Promise<ChangesResponse> {
   if (asked.by === undefined || asked.job !== undefined) return listChanges(cluster, asked);
-  const { isWhole, shows } = currentSight(cluster.id);
+  const { isWhole, showsName: shows } = currentVisibility(cluster.id);
   const durable = journalIsDurable();
   if (asked.path !== undefined && !shows(asked.path))
     return { changes: [], more: false, next: null, kept: null, durable };
@@ -125,7 +125,7 @@ export async function listAllChanges(
   const isLate = (found: number): boolean => performance.now() - began > (found === 0 ? emptyWorkMs : workMs);
   const { rows, next } = await merged(lists, query.limit, isLate);
   const kept = isWhole ? journal().kept() : null;
-  const isRecorded = query.by !== 'console' && clusterHistory(cluster).exists;
+  const isRecorded = query.by !== 'console' && recordedHistoryOf(cluster).exists;
   const answer = { changes: inZxidOrder(rows), more: next !== null, next, kept, durable };
   return isRecorded ? { ...answer, certainty: certaintyOf(doubts) } : answer;
 }

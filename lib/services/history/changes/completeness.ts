@@ -4,8 +4,8 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { formatSessionId } from '@/lib/protocol/session-id';
 import type { Period } from '@/lib/data/history/periods';
 import type { HistoryQuery, ReadChange } from '@/lib/data/history/reader';
-import { clusterHistory } from '@/lib/services/core/journal/recorded-history';
-import { Turn } from '@/lib/services/core/meter/turn';
+import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
+import { TimeSlice } from '@/lib/data/subtree/turn';
 import { Coverage } from '../recorder/coverage';
 
 /** Whether the history has all changes that match a filter. Lists and plans warn if it may not. */
@@ -23,7 +23,7 @@ const sessionsMax = 200;
 
 function periodsOf(cluster: ClusterSettings, kind: 'session' | 'thinned', sessions: readonly bigint[]) {
   return sessions.map(
-    (id): Period | undefined => clusterHistory(cluster).periods(kind, formatSessionId(id))[0],
+    (id): Period | undefined => recordedHistoryOf(cluster).periods(kind, formatSessionId(id))[0],
   );
 }
 
@@ -39,7 +39,7 @@ function timesOf(cluster: ClusterSettings, query: HistoryQuery): readonly [numbe
 }
 
 export async function completenessOf(cluster: ClusterSettings, query: HistoryQuery): Promise<Completeness> {
-  const history = clusterHistory(cluster);
+  const history = recordedHistoryOf(cluster);
   const coverage = Coverage.of(history);
   const { sessions, fromMs, untilMs, path = '/' } = query;
   const [from, to] = timesOf(cluster, query);
@@ -57,10 +57,10 @@ export async function completenessOf(cluster: ClusterSettings, query: HistoryQue
   // If the trees before and after a gap were compared, its net effect is known, but not the authors or the times.
   const isSummed = ({ before, sinceMs, atMs }: ReadChange): boolean =>
     before === null && sessions === undefined && from <= (sinceMs ?? atMs) && atMs < to;
-  const turn = new Turn();
+  const turn = new TimeSlice();
   let areGapsSummed = true;
   for (const some of history.find({ kinds: ['gap'], fromMs: from })) {
-    await turn.giveWay();
+    await turn.yieldIfDue();
     const gaps = some.filter(overlaps);
     if (gaps.length > 0) doubts.add('gap');
     areGapsSummed &&= gaps.every(isSummed);

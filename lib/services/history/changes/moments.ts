@@ -10,10 +10,10 @@ import type { ReadChange } from '@/lib/data/history/reader';
 import { belowChroot, fromChroot } from '@/lib/services/core/clusters/chroot';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { shownStat } from '@/lib/services/core/clusters/shown-stat';
-import { clusterHistory } from '@/lib/services/core/journal/recorded-history';
-import { Turn } from '@/lib/services/core/meter/turn';
+import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
+import { TimeSlice } from '@/lib/data/subtree/turn';
 import { Coverage } from '../recorder/coverage';
-import { requireLevel, requireMoment, syncFor } from '../recorder/reach';
+import { requireRecorderInSync, requirePointInTime, syncFor } from '../recorder/reach';
 import { Rewind } from './rewind';
 
 /** Reconstructs znodes at a point in time: reads their current state, and reverts the changes recorded since. */
@@ -26,7 +26,7 @@ export interface PastZnode {
   /** The first change since then, whose `before` is the past state. Null if the znode is unchanged. */
   readonly change: ReadChange | null;
   /** Children were added or removed later, so `pzxid` is too new. */
-  readonly hadOthers: boolean;
+  readonly hasChangedChildren: boolean;
 }
 
 /** The current state of a znode, and the changes of its children since the point in time. */
@@ -35,7 +35,7 @@ class Parent {
   added = 0;
   /** Children created between the point in time and the znode's own oldest change, or now. */
   created = 0;
-  hadOthers = false;
+  hasChangedChildren = false;
   readonly doubts = new Set<Doubt>();
 
   constructor(
@@ -48,7 +48,7 @@ class Parent {
     if (zxid > this.zxid) return;
     this.added += (after === null ? 0 : 1) - (before === null ? 0 : 1);
     if (before === null) this.created += 1;
-    this.hadOthers = true;
+    this.hasChangedChildren = true;
   }
 
   /** `stat` is the Stat before its oldest change, or the current one. `cversion` counts creations and deletions. */
@@ -65,7 +65,7 @@ async function parentAt(client: ZooKeeperClient, path: string): Promise<Parent> 
   return new Parent(now, now === null || now === 'hidden' ? client.lastZxid : now.pzxid);
 }
 
-export interface MomentOptions {
+export interface PointInTimeOptions {
   readonly paths: readonly string[];
   /** Whether the name of a child is needed. The child count is computed either way. */
   readonly isNamed: (path: string) => boolean;
@@ -74,7 +74,7 @@ export interface MomentOptions {
 }
 
 /** The past state and children of some znodes. Paths are relative to the cluster's chroot. */
-export class Moment {
+export class PointInTimeView {
   private constructor(
     private readonly cluster: ClusterSettings,
     private readonly atMs: number,
@@ -83,7 +83,11 @@ export class Moment {
     private readonly rewind: Rewind,
   ) {}
 
-  static async of(cluster: ClusterSettings, atMs: number, options: MomentOptions): Promise<Moment> {
+  static async of(
+    cluster: ClusterSettings,
+    atMs: number,
+    options: PointInTimeOptions,
+  ): Promise<PointInTimeView> {
     const { paths, isNamed } = options;
     const client = clusterSession(cluster).use();
     await syncFor(cluster, atMs);
@@ -94,14 +98,14 @@ export class Moment {
     const stats = found.flatMap(([path, { now }]) =>
       now === null || now === 'hidden' ? [] : { path, stat: now },
     );
-    await requireLevel(cluster, atMs, { stats });
-    const history = clusterHistory(cluster);
+    await requireRecorderInSync(cluster, atMs, { stats });
+    const history = recordedHistoryOf(cluster);
     const coverage = Coverage.of(history);
     const rewind = new Rewind({ coverage, fromMs: atMs, settledZxid });
     const parents = new Map(found.map(([path, parent]) => [fromChroot(cluster, path), parent]));
-    const turn = new Turn();
+    const turn = new TimeSlice();
     for (const some of history.find({ znodes: new Set(parents.keys()), fromMs: rewind.readsFromMs })) {
-      await turn.giveWay();
+      await turn.yieldIfDue();
       rewind.isDamaged ||= some.isDamaged;
       for (const change of some) {
         const { path, kind } = change;
@@ -117,8 +121,8 @@ export class Moment {
       }
     }
     // Check this last, because the history may have dropped its oldest part or found a gap in the meantime.
-    await requireMoment(cluster, atMs);
-    return new Moment(cluster, atMs, parents, coverage, rewind);
+    await requirePointInTime(cluster, atMs);
+    return new PointInTimeView(cluster, atMs, parents, coverage, rewind);
   }
 
   at(path: string): Past<PastZnode> {
@@ -126,7 +130,7 @@ export class Moment {
     const past = this.rewind.at(full);
     if (past.level === 'unknown') return past;
     const parent = this.parents.get(full)!;
-    const change = past.state && clusterHistory(this.cluster).get(past.state.oldest);
+    const change = past.state && recordedHistoryOf(this.cluster).get(past.state.oldest);
     if (past.state !== null && change === null) return { level: 'unknown', reasons: ['damaged'] };
     const found = change === null ? parent.now : (change.before?.stat ?? null);
     const stat = found === null || found === 'hidden' ? found : parent.statThen(found);
@@ -134,7 +138,7 @@ export class Moment {
     const lacks = (of: string): boolean => this.coverage.lacksUnreadable(of, 'children', this.atMs);
     if (lacks(full) || (full !== '/' && (change === null || stat === null) && lacks(parentPath(full))))
       doubts.push('unreadable');
-    return pastOf({ stat, change, hadOthers: parent.hadOthers }, doubts);
+    return pastOf({ stat, change, hasChangedChildren: parent.hasChangedChildren }, doubts);
   }
 
   /** Whether the znode is not recorded itself, and is only an ancestor of recorded ones. */

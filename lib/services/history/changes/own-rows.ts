@@ -9,19 +9,19 @@ import { isBelow } from '@/lib/data/subtree/roots';
 import { fromChroot } from '@/lib/services/core/clusters/chroot';
 import { journal } from '@/lib/services/core/journal/journal';
 import {
-  madeAt,
-  oldestKept,
-  place,
-  placedIn,
-  unplacedAt,
-  type Placed,
+  ownChangesBetween,
+  oldestRetainedChangeId,
+  setChangeTransaction,
+  changesInTransaction,
+  findChangeWithoutZxid,
+  type MatchedChange,
 } from '@/lib/services/core/journal/places';
-import { currentReach } from '@/lib/services/core/access/decide';
-import { clusterHistory } from '@/lib/services/core/journal/recorded-history';
-import { seenChange } from '@/lib/services/core/journal/seen-changes';
+import { currentPermissions } from '@/lib/services/core/access/decide';
+import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
+import { visibleChange } from '@/lib/services/core/journal/seen-changes';
 import { rowOf } from '../recorder/recorded-rows';
 import { clientOf, sessionsOf } from '../recorder/session-clients';
-import { isOwnSession, isTold } from '@/lib/services/core/databases/own-sessions';
+import { isOwnSession, isJournaledWrite } from '@/lib/services/core/databases/own-sessions';
 
 /**
  * Deduplicates the console's own changes, which are in both the journal and the recorded history. A single change or a
@@ -35,21 +35,21 @@ const singles: ReadonlySet<string> = new Set(['create', 'set', 'acl', 'delete'])
 
 /** Hides the session and the client of a change from users without the `clients` permission for its znode. */
 export function withSeenClient(cluster: string, row: ChangeRow): ChangeRow {
-  if (currentReach(cluster).at('clients', row.path)) return row;
+  if (currentPermissions(cluster).at('clients', row.path)) return row;
   const recorded = row.recorded && { ...row.recorded, user: null };
   return { ...row, session: null, client: null, recorded };
 }
 
 /** Finds the journal entry of a recorded change: its own row, or an item of a job. */
-export function toldBy(
+export function journalEntryOf(
   cluster: ClusterSettings,
   { path, kind, at, session, zxid }: ChangeRow,
-): Placed | null {
-  const placed = placedIn(cluster.id, zxid ?? '', path);
+): MatchedChange | null {
+  const placed = changesInTransaction(cluster.id, zxid ?? '', path);
   const own = placed.find(({ isHead }) => !isHead) ?? placed[0];
   if (own !== undefined) return own;
-  const lost = unplacedAt(cluster.id, kind, path, at);
-  if (lost !== null) place(lost.row.id, session ?? null, zxid ?? null);
+  const lost = findChangeWithoutZxid(cluster.id, kind, path, at);
+  if (lost !== null) setChangeTransaction(lost.row.id, session ?? null, zxid ?? null);
   return lost && { ...lost, row: { ...lost.row, session, zxid } };
 }
 
@@ -62,24 +62,28 @@ const isSame = (image: NodeImage | null, stat: Stat | undefined): boolean =>
   image.aversion === stat.aversion;
 
 /** Changes found by a watch or after a gap have no session. Recognizes the console's own by the state that they left. */
-function twinOf(cluster: ClusterSettings, change: ReadChange, { path, kind }: ChangeRow): Placed | null {
+function twinOf(
+  cluster: ClusterSettings,
+  change: ReadChange,
+  { path, kind }: ChangeRow,
+): MatchedChange | null {
   if (change.session !== 0n) return null;
   const range = { fromMs: change.sinceMs ?? change.atMs, toMs: change.atMs };
-  const isTwin = ({ row }: Placed): boolean => {
+  const isTwin = ({ row }: MatchedChange): boolean => {
     const kept = journal().get(cluster.id, row.id);
     if (kept === null) return false;
     return change.after === null
       ? isSame(kept.before, change.before?.stat)
       : isSame(kept.after, change.after.stat);
   };
-  return madeAt(cluster.id, kind, path, range).find(isTwin) ?? null;
+  return ownChangesBetween(cluster.id, kind, path, range).find(isTwin) ?? null;
 }
 
 export class OwnRows {
   private readonly sessions: ReadonlySet<string> | null;
   /** For each job, whether the list has its row. */
   private readonly jobs = new Map<string, boolean>();
-  private readonly oldest = oldestKept();
+  private readonly oldest = oldestRetainedChangeId();
   /** The filter can exclude a job while it matches the job's changes. */
   private readonly isNarrow: boolean;
   /** The filter is for one znode, so the journal already lists the items of jobs. */
@@ -113,7 +117,7 @@ export class OwnRows {
 
   /** Adds the session, zxid and client to a journal row, as a recorded change has them. */
   placed(row: ChangeRow): ChangeRow {
-    const known = journal().placeOf(row.id);
+    const known = journal().transactionOf(row.id);
     const { session, zxid } = known.zxid === null ? (this.lost(row) ?? known) : known;
     const client = session === null ? null : (clientOf(this.cluster.id, session)?.address ?? null);
     return withSeenClient(this.cluster.id, { ...row, session, zxid, client, recorded: null });
@@ -124,13 +128,13 @@ export class OwnRows {
     if (outcome !== 'done' || !singles.has(kind)) return null;
     const { cluster } = this;
     const query = { path: fromChroot(cluster, path), fromMs: at - nearMs, untilMs: at + nearMs };
-    for (const some of clusterHistory(cluster).find(query))
+    for (const some of recordedHistoryOf(cluster).find(query))
       for (const change of some) {
         if (change.kind !== kind || !isOwnSession(cluster.id, change.session)) continue;
         const zxid = formatZxid(change.zxid);
-        if (placedIn(cluster.id, zxid, path).length > 0) continue;
+        if (changesInTransaction(cluster.id, zxid, path).length > 0) continue;
         const session = formatSessionId(change.session);
-        place(id, session, zxid);
+        setChangeTransaction(id, session, zxid);
         return { session, zxid };
       }
     return null;
@@ -154,18 +158,20 @@ export class OwnRows {
     // The journal does not have ephemerals that were deleted when the console's session ended.
     if (!isOwn || change.kind === 'sessionEnd')
       return { ...row, undoneBy: journal().undoneBy(cluster.id, row.id) };
-    const told = twin ?? toldBy(cluster, row);
-    if (told === null) {
-      const isInHistory = isTold(cluster.id, change.session, change.zxid) && change.id > this.oldest;
+    const journaled = twin ?? journalEntryOf(cluster, row);
+    if (journaled === null) {
+      const isInHistory =
+        isJournaledWrite(cluster.id, change.session, change.zxid) && change.id > this.oldest;
       return isInHistory && !this.isNarrow ? null : row;
     }
-    if (told.isHead ? this.isListed(told.row) : this.isOfOne || this.isJobListed(told.row)) return null;
-    const { name, address, reason, job, undoes, undoneBy } = told.row;
+    if (journaled.isHead ? this.isListed(journaled.row) : this.isOfOne || this.isJobListed(journaled.row))
+      return null;
+    const { name, address, reason, job, undoes, undoneBy } = journaled.row;
     return { ...row, name, address, reason, job, undoes, undoneBy };
   }
 
   private isListed(row: ChangeRow): boolean {
-    const seen = seenChange(this.cluster.id, row);
+    const seen = visibleChange(this.cluster.id, row);
     return seen !== null && this.has(seen);
   }
 
@@ -174,7 +180,7 @@ export class OwnRows {
     const known = this.jobs.get(id);
     if (known !== undefined) return known;
     const head = journal().head(id)?.row ?? null;
-    const isListed = head !== null && this.isListed({ ...head, ...journal().placeOf(head.id) });
+    const isListed = head !== null && this.isListed({ ...head, ...journal().transactionOf(head.id) });
     this.jobs.set(id, isListed);
     return isListed;
   }

@@ -1,10 +1,10 @@
 import 'server-only';
 import { LRUCache } from 'lru-cache';
 import pMap from 'p-map';
-import { everything } from '@/lib/access/roles';
-import type { Sight } from '@/lib/access/sight';
+import { fullAccess } from '@/lib/access/roles';
+import type { Visibility } from '@/lib/access/sight';
 import { certaintyOf, type Certainty, type Past } from '@/lib/api/certainty';
-import { keptAclEntries, type NodeImage } from '@/lib/api/changes';
+import { journalAclEntriesMax, type NodeImage } from '@/lib/api/changes';
 import type { Provenance, StatView } from '@/lib/api/common';
 import {
   valueBytesEager,
@@ -12,7 +12,7 @@ import {
   type ChildSummary,
   type NodeResponse,
   type StatsResponse,
-  type WayResponse,
+  type AncestorOnlyResponse,
 } from '@/lib/api/znodes';
 import { clock } from '@/lib/config/clock';
 import { processSingleton } from '@/lib/config/host';
@@ -21,27 +21,27 @@ import type { Stat } from '@/lib/protocol/data';
 import { KeeperError } from '@/lib/protocol/errors';
 import { joinPath } from '@/lib/protocol/path';
 import { formatZxid } from '@/lib/protocol/zxid';
-import type { Image } from '@/lib/data/history/changes';
+import type { ZnodeImage } from '@/lib/data/history/changes';
 import type { ReadChange } from '@/lib/data/history/reader';
 import { partStat } from '@/lib/data/subtree/part-stat';
-import { requireRight } from '@/lib/services/core/access/decide';
+import { requirePermission } from '@/lib/services/core/access/decide';
 import { fromChroot } from '@/lib/services/core/clusters/chroot';
-import { clusterHistory } from '@/lib/services/core/journal/recorded-history';
+import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
 import { ValueGate } from '@/lib/services/core/redaction/gate';
-import { requireShown } from '@/lib/services/core/access/sight';
+import { requireVisible } from '@/lib/services/core/access/sight';
 import { sortChildren } from '@/lib/services/tree/browse/child-order';
-import { matchingNames, namesNow, type ChildrenOptions } from '@/lib/services/tree/browse/children';
+import { matchingNames, visibleChildNames, type ChildrenOptions } from '@/lib/services/tree/browse/children';
 import { readNode, type NodeOptions } from '@/lib/services/tree/browse/node';
-import { readFault } from '@/lib/services/tree/browse/stats';
-import { guarded } from '@/lib/services/core/clusters/failures';
+import { readAccessError } from '@/lib/services/tree/browse/stats';
+import { withApiErrors } from '@/lib/services/core/clusters/failures';
 import { lineageOf } from '@/lib/services/core/clusters/lineage';
 import { namedChildren } from '@/lib/services/core/clusters/seen-children';
 import { clusterSession, type ClusterSession } from '@/lib/services/core/clusters/sessions';
 import { requirePath, statView } from '@/lib/services/core/clusters/views';
 import { imageOf } from '@/lib/services/core/journal/image';
 import { protobufAt } from '@/lib/services/tree/protobuf/schemas';
-import { syncFor, unknownPast } from '../recorder/reach';
-import { Moment, type PastZnode } from './moments';
+import { syncFor, unknownPastError } from '../recorder/reach';
+import { PointInTimeView, type PastZnode } from './moments';
 
 /** Browses the tree at a point in time, with the same responses as lib/services/tree/browse. */
 
@@ -54,7 +54,7 @@ const provenanceAt = (atMs: number, stat: Stat | null): Provenance => ({
 /** Returns what can be shown of a znode. Absence is only reported if it is certain, because an error has no certainty. */
 function shownPast(past: Past<PastZnode>, path: string, atMs: number) {
   if (past.level === 'unknown' || (past.level !== 'exact' && past.state.stat === null))
-    throw unknownPast(path, atMs, past.reasons);
+    throw unknownPastError(path, atMs, past.reasons);
   const { stat } = past.state;
   if (stat === 'hidden') throw new KeeperError('NOAUTH', { path });
   return { ...past.state, stat, certainty: certaintyOf(past.reasons) };
@@ -62,15 +62,15 @@ function shownPast(past: Past<PastZnode>, path: string, atMs: number) {
 
 /** For a user who sees only part of the tree, children are counted by name. */
 const namesFor =
-  (sight: Sight) =>
+  (sight: Visibility) =>
   (path: string): boolean =>
-    !sight.isWhole && sight.shows(path);
+    !sight.isWhole && sight.showsName(path);
 
 /** Returns the past Stat as the caller may see it. */
 async function seenPast(
   session: ClusterSession,
-  sight: Sight,
-  moment: Moment,
+  sight: Visibility,
+  moment: PointInTimeView,
   path: string,
   stat: Stat,
 ): Promise<StatView> {
@@ -82,7 +82,7 @@ async function seenPast(
 /** Sets `pzxid` to the last change of children before the point in time, or to `czxid` if the history has none. */
 function lastChildren(cluster: ClusterSettings, path: string, stat: Stat, atMs: number): Stat {
   const query = { path: fromChroot(cluster, path), scope: 'children', untilMs: atMs } as const;
-  for (const [last] of clusterHistory(cluster).find(query))
+  for (const [last] of recordedHistoryOf(cluster).find(query))
     if (last !== undefined) return { ...stat, pzxid: last.zxid > stat.czxid ? last.zxid : stat.czxid };
   return { ...stat, pzxid: stat.czxid };
 }
@@ -92,9 +92,9 @@ const isSame = (seen: StatView, was: Stat): boolean =>
   seen.mzxid === formatZxid(was.mzxid) &&
   seen.aversion === was.aversion;
 
-function aclOfPast({ acl }: NodeImage, { acl: whole }: Image): Pick<NodeResponse, 'acl' | 'aclFault'> {
+function aclOfPast({ acl }: NodeImage, { acl: whole }: ZnodeImage): Pick<NodeResponse, 'acl' | 'aclFault'> {
   if (acl !== null) return { acl, aclFault: null };
-  const isLong = whole.length > keptAclEntries;
+  const isLong = whole.length > journalAclEntriesMax;
   const message = isLong
     ? `The ACL has ${whole.length} entries, which is too many for the history to show.`
     : 'Reading the ACL needs READ or ADMIN on the node.';
@@ -105,19 +105,19 @@ export function nodeAt(
   cluster: ClusterSettings,
   options: NodeOptions,
   atMs: number,
-): Promise<NodeResponse | WayResponse> {
+): Promise<NodeResponse | AncestorOnlyResponse> {
   const { path, reveal } = options;
   requirePath(path);
-  const sight = requireShown(cluster, path);
+  const sight = requireVisible(cluster, path);
   if (!sight.sees(path)) return Promise.resolve({ path, isWay: true });
-  if (reveal) requireRight(cluster, 'reveal', { at: [path] });
+  if (reveal) requirePermission(cluster, 'reveal', { at: [path] });
   const session = clusterSession(cluster);
-  return guarded(session, path, async () => {
+  return withApiErrors(session, path, async () => {
     for (;;) {
-      const moment = await Moment.of(cluster, atMs, { paths: [path], isNamed: namesFor(sight) });
-      const { stat: was, change, hadOthers, certainty } = shownPast(moment.at(path), path, atMs);
+      const moment = await PointInTimeView.of(cluster, atMs, { paths: [path], isNamed: namesFor(sight) });
+      const { stat: was, change, hasChangedChildren, certainty } = shownPast(moment.at(path), path, atMs);
       if (was === null) throw new KeeperError('NONODE', { path });
-      const stat = hadOthers ? lastChildren(cluster, path, was, atMs) : was;
+      const stat = hasChangedChildren ? lastChildren(cluster, path, was, atMs) : was;
       const facts = {
         stat: await seenPast(session, sight, moment, path, stat),
         provenance: provenanceAt(atMs, was),
@@ -140,7 +140,7 @@ async function pastValue(
   const client = clusterSession(cluster).use();
   const whole = change.images().before;
   // The change was dropped in the meantime, with the oldest part of the history.
-  if (!whole) throw unknownPast(path, change.atMs, ['beforeHistory']);
+  if (!whole) throw unknownPastError(path, change.atMs, ['beforeHistory']);
   const gate = new ValueGate(cluster, { reveals: reveal ? 'all' : undefined });
   const image = (await gate.image(path, imageOf(whole), { isRecorded: true }))!;
   const isTooLarge = !full && image.dataOmitted === null && image.dataLength > valueBytesEager;
@@ -177,7 +177,12 @@ const lists = () =>
       }),
   );
 
-async function listAt(cluster: ClusterSettings, sight: Sight, path: string, atMs: number): Promise<PastList> {
+async function listAt(
+  cluster: ClusterSettings,
+  sight: Visibility,
+  path: string,
+  atMs: number,
+): Promise<PastList> {
   const isWhole = sight.seesBelow(path);
   const key = `${cluster.id} ${lineageOf(cluster.id).setBack?.at ?? 0} ${atMs} ${path}`;
   const held = isWhole ? lists().get(key) : undefined;
@@ -185,13 +190,13 @@ async function listAt(cluster: ClusterSettings, sight: Sight, path: string, atMs
   await syncFor(cluster, atMs);
   const settledZxid = clusterSession(cluster).use().lastZxid;
   // Read this first, so that the history has every change that the list is missing.
-  const now = await namesNow(clusterSession(cluster), sight, path);
-  const isNamed = (child: string): boolean => sight.shows(child);
-  const moment = await Moment.of(cluster, atMs, { paths: [path], isNamed, settledZxid });
+  const now = await visibleChildNames(clusterSession(cluster), sight, path);
+  const isNamed = (child: string): boolean => sight.showsName(child);
+  const moment = await PointInTimeView.of(cluster, atMs, { paths: [path], isNamed, settledZxid });
   const names = await sortChildren(moment.names(path, now));
   if (moment.isWay(path)) return { names, stat: null, change: null, certainty: certaintyOf(['notWatched']) };
-  const { stat: was, change, hadOthers, certainty } = shownPast(moment.at(path), path, atMs);
-  const stat = was === null || !hadOthers ? was : lastChildren(cluster, path, was, atMs);
+  const { stat: was, change, hasChangedChildren, certainty } = shownPast(moment.at(path), path, atMs);
+  const stat = was === null || !hasChangedChildren ? was : lastChildren(cluster, path, was, atMs);
   const list = { names: was === null ? [] : names, stat, change, certainty };
   if (isWhole && atMs < clock.now() - settledMs) lists().set(key, list);
   return list;
@@ -201,7 +206,7 @@ async function listAt(cluster: ClusterSettings, sight: Sight, path: string, atMs
 async function requireReadable(cluster: ClusterSettings, path: string, change: ReadChange): Promise<void> {
   const whole = change.images().before;
   // The caller's roles may name only znodes below this one, and the list is filtered by them.
-  const gate = new ValueGate(cluster, { reach: everything });
+  const gate = new ValueGate(cluster, { reach: fullAccess });
   const image = whole ? await gate.image(path, imageOf(whole), { isRecorded: true }) : null;
   if (image?.dataOmitted === 'noAuth') throw new KeeperError('NOAUTH', { path });
 }
@@ -212,8 +217,8 @@ export function childrenAt(
   atMs: number,
 ): Promise<ChildrenResponse> {
   requirePath(path);
-  const sight = requireShown(cluster, path);
-  return guarded(clusterSession(cluster), path, async () => {
+  const sight = requireVisible(cluster, path);
+  return withApiErrors(clusterSession(cluster), path, async () => {
     const { names, stat, change, certainty } = await listAt(cluster, sight, path, atMs);
     const isWay = !sight.sees(path) || certainty.reasons.includes('notWatched');
     if (stat === null && !isWay) throw new KeeperError('NONODE', { path });
@@ -243,13 +248,13 @@ export function statsAt(
   atMs: number,
 ): Promise<StatsResponse> {
   requirePath(path);
-  const sight = requireShown(cluster, path);
+  const sight = requireVisible(cluster, path);
   const session = clusterSession(cluster);
-  return guarded(session, path, async () => {
+  return withApiErrors(session, path, async () => {
     const paths = names.map((name) => joinPath(path, name));
     paths.forEach(requirePath);
     const seen = paths.filter((one) => sight.sees(one));
-    const moment = await Moment.of(cluster, atMs, { paths: seen, isNamed: namesFor(sight) });
+    const moment = await PointInTimeView.of(cluster, atMs, { paths: seen, isNamed: namesFor(sight) });
     const gate = new ValueGate(cluster);
     const children = await pMap(
       names,
@@ -258,10 +263,10 @@ export function statsAt(
         const system = session.use().isSystem(child);
         const noNode = { code: 'NO_NODE', message: `There was no node ${child}.` };
         if (!sight.sees(child))
-          return { name, stat: null, fault: sight.shows(child) ? null : noNode, system };
+          return { name, stat: null, fault: sight.showsName(child) ? null : noNode, system };
         const past = moment.at(child);
         if (past.level === 'unknown' || (past.level !== 'exact' && past.state.stat === null)) {
-          const { code, message } = unknownPast(child, atMs, past.reasons);
+          const { code, message } = unknownPastError(child, atMs, past.reasons);
           const certainty = { ...certaintyOf(past.reasons), level: 'unknown' } as const;
           return {
             name,
@@ -277,7 +282,7 @@ export function statsAt(
         const noAuth = { code: 'NO_AUTH', message: `READ is missing on ${child}.` };
         if (was === 'hidden') return { ...row, stat: null, fault: noAuth };
         const stat = await seenPast(session, sight, moment, child, was);
-        if (change === null) return { ...row, stat, fault: await readFault(session.use(), child) };
+        if (change === null) return { ...row, stat, fault: await readAccessError(session.use(), child) };
         const image = change.images().before;
         const shown = image && (await gate.image(child, imageOf(image), { isRecorded: true, acls: [] }));
         const isHidden = !shown || shown.dataOmitted === 'noAuth';

@@ -7,27 +7,27 @@ import type { Coverage } from '../recorder/coverage';
 /** Computes the earlier state of znodes and its certainty, for point-in-time reads, comparisons and undo. Pure. */
 
 /** The minimum that identifies a state of a znode. It is kept small, because there may be very many. */
-export interface Marks extends Pick<Stat, 'czxid' | 'version' | 'aversion'> {
+export interface StateMarks extends Pick<Stat, 'czxid' | 'version' | 'aversion'> {
   readonly isEphemeral: boolean;
 }
 
 /** The net effect of the changes on one znode. */
-export interface Trail {
+export interface ChangeTrail {
   /** The id of the change that produced `after`. */
   readonly newest: number;
-  readonly after: Marks | null;
+  readonly after: StateMarks | null;
   /** The id of the change that started from `before`. */
   readonly oldest: number;
-  readonly before: Marks | null;
+  readonly before: StateMarks | null;
   /** Somebody else changed the znode in between, so older changes are not reverted. */
   readonly isCut: boolean;
   /** Somebody else deleted the znode again after these changes had deleted it. */
   readonly isOvertaken: boolean;
 }
 
-interface Growing extends Omit<{ -readonly [Key in keyof Trail]: Trail[Key] }, 'before'> {
+interface MutableTrail extends Omit<{ -readonly [Key in keyof ChangeTrail]: ChangeTrail[Key] }, 'before'> {
   /** Undefined if it is not known. */
-  before: Marks | null | undefined;
+  before: StateMarks | null | undefined;
   /** These describe the oldest change. */
   session: bigint;
   thinned: number;
@@ -49,14 +49,14 @@ export interface RewindOptions {
 
 const none: readonly Doubt[] = [];
 
-function marksOf(image: StoredImage | null): Marks | null {
+function marksOf(image: StoredImage | null): StateMarks | null {
   if (image === null) return null;
   const { czxid, version, aversion, ephemeralOwner } = image.stat;
   return { czxid, version, aversion, isEphemeral: isEphemeral(ephemeralOwner) };
 }
 
 export class Rewind {
-  private readonly trails = new Map<string, Growing>();
+  private readonly trails = new Map<string, MutableTrail>();
   /** Znodes with a change that may have been before or after the point in time. */
   private readonly near = new Map<string, Doubt>();
   private readonly marginMs: number;
@@ -130,13 +130,13 @@ export class Rewind {
   }
 
   /** Earlier releases stored a znode that was replaced during a gap as created first, and deleted afterwards. */
-  private isMisplaced({ kind, sinceMs, after }: StoredChange, trail: Growing): boolean {
+  private isMisplaced({ kind, sinceMs, after }: StoredChange, trail: MutableTrail): boolean {
     if (kind !== 'create' || sinceMs === null || sinceMs !== trail.sinceMs || !trail.before) return false;
     return after !== null && after.stat.czxid > trail.before.czxid;
   }
 
   /** Whether only selected changes were made between this one and the trail. */
-  private follows({ before, session, thinned, sinceMs }: Growing, change: StoredChange): boolean {
+  private follows({ before, session, thinned, sinceMs }: MutableTrail, change: StoredChange): boolean {
     const { chosenBy } = this.options;
     const left = change.after?.stat ?? null;
     if (chosenBy === undefined) return true;
@@ -154,7 +154,7 @@ export class Rewind {
   }
 
   /** The state is null if the znode is unchanged. */
-  at(path: string): Past<Trail | null> {
+  at(path: string): Past<ChangeTrail | null> {
     const { coverage, fromMs } = this.options;
     if (coverage.of(path, fromMs) !== 'all') return { level: 'unknown', reasons: ['notWatched'] };
     const trail = this.trails.get(path) ?? null;
@@ -162,7 +162,7 @@ export class Rewind {
     const doubts = [...(trail?.doubts ?? none)];
     if (this.near.has(path)) doubts.push(this.near.get(path)!);
     if (this.isDamaged) doubts.push('damaged');
-    return pastOf(trail as Trail | null, doubts);
+    return pastOf(trail as ChangeTrail | null, doubts);
   }
 
   /** Yields the paths of znodes that were different, or may have been. */

@@ -7,14 +7,14 @@ import {
 } from '@/lib/api/changes';
 import { hiddenDigest } from '@/lib/protocol/acl';
 import { isEphemeral } from '@/lib/protocol/owners';
-import type { KeptChange } from '@/lib/services/core/journal/journal-store';
+import type { JournalEntry } from '@/lib/services/core/journal/journal-store';
 
 /** Whether a change can be undone now, and what undoing it would not restore. Pure. */
 
 export type UndoView = ChangeResponse['undo'];
 
 /** The current state of the znode, as far as undo needs it. */
-export interface Standing {
+export interface UndoTargetState {
   readonly version: number;
   readonly aversion: number;
   readonly czxid: string;
@@ -32,7 +32,7 @@ function keepsValue(image: NodeImage | null): boolean {
 }
 
 /** `found` is null if the znode does not exist, and `noParent` if its parent does not exist either. */
-export function planUndo(change: KeptChange, found: Standing | 'noParent' | null): UndoView {
+export function planUndo(change: JournalEntry, found: UndoTargetState | 'noParent' | null): UndoView {
   const now = found === 'noParent' ? null : found;
   const { row, before, after } = change;
   // A newer release may have written kinds that this one does not know.
@@ -66,7 +66,7 @@ export function planUndo(change: KeptChange, found: Standing | 'noParent' | null
 }
 
 /** `now` describes the znode that holds the limits. It and the images are null if there is no quota. */
-function undoQuota({ before, after }: KeptChange, now: Standing | null): UndoView {
+function undoQuota({ before, after }: JournalEntry, now: UndoTargetState | null): UndoView {
   if (before !== null && !keepsValue(before)) return blocked('quota', 'valueNotKept');
   if (after === null && now !== null) return blocked('quota', 'exists');
   if (after !== null && now === null) return blocked('quota', 'gone');
@@ -75,7 +75,7 @@ function undoQuota({ before, after }: KeptChange, now: Standing | null): UndoVie
 }
 
 /** An ephemeral can only be created by its own session. */
-function undoDelete(before: NodeImage | null, now: Standing | null): UndoView {
+function undoDelete(before: NodeImage | null, now: UndoTargetState | null): UndoView {
   if (isEphemeral(BigInt(before?.ephemeralOwner ?? '0x0'))) return blocked('create', 'ephemeral');
   if (!keepsValue(before)) return blocked('create', 'valueNotKept');
   if (before === null || before.acl === null) return blocked('create', 'aclNotKept');

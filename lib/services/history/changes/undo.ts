@@ -9,10 +9,10 @@ import { parentPath } from '@/lib/protocol/path';
 import { limitsPath, parseLimits } from '@/lib/protocol/quota';
 import { formatZxid } from '@/lib/protocol/zxid';
 import { makerOf } from '@/lib/data/history/change-ids';
-import { currentReach } from '@/lib/services/core/access/decide';
-import { clusterHistory } from '@/lib/services/core/journal/recorded-history';
+import { currentPermissions } from '@/lib/services/core/access/decide';
+import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
 import { ValueGate } from '@/lib/services/core/redaction/gate';
-import { guarded } from '@/lib/services/core/clusters/failures';
+import { withApiErrors } from '@/lib/services/core/clusters/failures';
 import { lineageOf } from '@/lib/services/core/clusters/lineage';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { shownStat } from '@/lib/services/core/clusters/shown-stat';
@@ -24,44 +24,44 @@ import { writeQuota } from '@/lib/services/tree/quota/quota';
 import { limitsView } from '@/lib/services/tree/quota/tree';
 import { readParts } from '@/lib/services/core/journal/image';
 import { journal } from '@/lib/services/core/journal/journal';
-import { seenChange } from '@/lib/services/core/journal/seen-changes';
-import type { KeptChange } from '@/lib/services/core/journal/journal-store';
+import { visibleChange } from '@/lib/services/core/journal/seen-changes';
+import type { JournalEntry } from '@/lib/services/core/journal/journal-store';
 import { busyPaths } from '../recorder/busy-paths';
 import { Coverage } from '../recorder/coverage';
-import { keptOf } from '../recorder/recorded-rows';
-import { toldBy, withSeenClient } from './own-rows';
+import { keptChangeOf } from '../recorder/recorded-rows';
+import { journalEntryOf, withSeenClient } from './own-rows';
 import { isOwnSession } from '@/lib/services/core/databases/own-sessions';
-import { planUndo, type Standing, type UndoView } from './undo-plan';
+import { planUndo, type UndoTargetState, type UndoView } from './undo-plan';
 
 /** Undoes a change, conditional on the version that it left, so that later changes are not overwritten. */
 
-function find(cluster: ClusterSettings, id: number): KeptChange {
+function find(cluster: ClusterSettings, id: number): JournalEntry {
   if (!Number.isSafeInteger(id)) throw new ApiError('BAD_REQUEST', 'The id of a change is a whole number.');
   const change = journal().get(cluster.id, id) ?? recordedChange(cluster, id);
-  const row = change && seenChange(cluster.id, change.row);
+  const row = change && visibleChange(cluster.id, change.row);
   if (change === null || row === null) {
     throw new ApiError('UNKNOWN_CHANGE', `The journal has no change ${id} of the cluster ${cluster.id}.`);
   }
   return { ...change, row };
 }
 
-function recordedChange(cluster: ClusterSettings, id: number): KeptChange | null {
-  const recorded = clusterHistory(cluster).get(id);
-  const change = recorded && keptOf(cluster, recorded);
+function recordedChange(cluster: ClusterSettings, id: number): JournalEntry | null {
+  const recorded = recordedHistoryOf(cluster).get(id);
+  const change = recorded && keptChangeOf(cluster, recorded);
   if (change === null) return null;
   const undoneBy = journal().undoneBy(cluster.id, id);
   if (!isOwnSession(cluster.id, recorded!.session)) return { ...change, row: { ...change.row, undoneBy } };
   // It may be an item of one of the console's own jobs.
-  const own = toldBy(cluster, change.row)?.row;
+  const own = journalEntryOf(cluster, change.row)?.row;
   const { name = null, address = null, reason = null } = own ?? {};
   const author = { name, address, reason, undoneBy: undoneBy ?? own?.undoneBy ?? null };
   return { ...change, row: { ...change.row, ...author } };
 }
 
-async function standing(
+async function currentStateOf(
   cluster: ClusterSettings,
   path: string,
-): Promise<Standing | null | 'hidden' | 'noParent'> {
+): Promise<UndoTargetState | null | 'hidden' | 'noParent'> {
   const client = clusterSession(cluster).use();
   const parts = await readParts(client, path);
   if (parts === null) return (await shownStat(client, parentPath(path))) === null ? 'noParent' : null;
@@ -77,39 +77,43 @@ const lastingBlocks: ReadonlySet<UndoBlock> = new Set<UndoBlock>([
   ...(['ephemeral', 'valueNotKept', 'aclNotKept', 'aclHidden'] as const),
 ]);
 
-const rightFor = { create: 'edit', set: 'edit', quota: 'edit', acl: 'acl', delete: 'delete' } as const;
+const permissionFor = { create: 'edit', set: 'edit', quota: 'edit', acl: 'acl', delete: 'delete' } as const;
 
 /** An undo needs the permission for its own operation, no matter who made the change. */
 function isGranted(cluster: ClusterSettings, path: string, does: NonNullable<UndoView['does']>): boolean {
-  const reach = currentReach(cluster.id);
+  const reach = currentPermissions(cluster.id);
   if (does === 'quota' && !reach.at('edit', parentPath(path))) return false;
-  return reach.at(rightFor[does], path);
+  return reach.at(permissionFor[does], path);
 }
 
 /** Returns why the znode's state just before the change may differ from its `before`. */
-export function doubtsOfChange(cluster: ClusterSettings, { row, before, after }: KeptChange): Doubt[] {
+export function doubtsOfChange(cluster: ClusterSettings, { row, before, after }: JournalEntry): Doubt[] {
   if (!row.recorded || before === null) return [];
-  const isWatched = Coverage.of(clusterHistory(cluster)).isWatchedAt(row.at);
+  const isWatched = Coverage.of(recordedHistoryOf(cluster)).isWatchedAt(row.at);
   if (!isWatched) return row.recorded.since === null ? [] : ['gap'];
   if (before.aversion !== after?.aversion) return ['acl'];
   return row.recorded.since === null ? [] : ['watch'];
 }
 
-export async function wouldDisclose(cluster: ClusterSettings, { row, before }: KeptChange): Promise<boolean> {
+export async function wouldDisclose(
+  cluster: ClusterSettings,
+  { row, before }: JournalEntry,
+): Promise<boolean> {
   if (row.kind !== 'set' || makerOf(row.id) !== 'recorder' || before === null || before.dataLength === 0)
     return false;
   return new ValueGate(cluster).wouldDisclose(row.path, before.acl && aclOf(before.acl));
 }
 
-async function undoView(cluster: ClusterSettings, change: KeptChange): Promise<UndoView> {
+async function undoView(cluster: ClusterSettings, change: JournalEntry): Promise<UndoView> {
   const offline = planUndo(change, null);
   if (offline.block !== null && lastingBlocks.has(offline.block)) return offline;
   const { kind, path } = change.row;
   if (offline.does !== null && !isGranted(cluster, path, offline.does))
     return { ...offline, block: 'notGranted' };
-  const now = await standing(cluster, kind === 'quota' ? limitsPath(path) : path);
+  const now = await currentStateOf(cluster, kind === 'quota' ? limitsPath(path) : path);
   // Check this after the read, which may be the first reply from a replaced cluster.
-  if (await lineageOf(cluster.id).isOtherSince(change.row.at)) return { ...offline, block: 'otherCluster' };
+  if (await lineageOf(cluster.id).wasReplacedSince(change.row.at))
+    return { ...offline, block: 'otherCluster' };
   if (now === 'hidden') return { ...offline, block: 'hidden' };
   const undo = planUndo(change, now);
   if (undo.block === null && (await wouldDisclose(cluster, change))) return { ...undo, block: 'valueHidden' };
@@ -120,7 +124,7 @@ async function undoView(cluster: ClusterSettings, change: KeptChange): Promise<U
 }
 
 /** Whether its images may contain data that only a recorder can see. */
-function isRecorded({ row }: KeptChange): boolean {
+function isRecorded({ row }: JournalEntry): boolean {
   const { id, undoes, job } = row;
   if (makerOf(id) === 'recorder' || (undoes !== null && makerOf(undoes) === 'recorder')) return true;
   const kind = job === null ? null : journal().head(job)?.row.kind;
@@ -130,7 +134,7 @@ function isRecorded({ row }: KeptChange): boolean {
 export function readChange(cluster: ClusterSettings, id: number): Promise<ChangeResponse> {
   const change = find(cluster, id);
   const { row } = change;
-  return guarded(clusterSession(cluster), row.path, async () => {
+  return withApiErrors(clusterSession(cluster), row.path, async () => {
     const gate = new ValueGate(cluster);
     const origin = { isRecorded: isRecorded(change) };
     return {
@@ -167,7 +171,7 @@ const blocks: Record<NonNullable<UndoView['block']>, string> = {
 export async function undoChange(cluster: ClusterSettings, id: number): Promise<UndoResponse> {
   const change = find(cluster, id);
   const { path } = change.row;
-  const undo = await guarded(clusterSession(cluster), path, () => undoView(cluster, change));
+  const undo = await withApiErrors(clusterSession(cluster), path, () => undoView(cluster, change));
   if (undo.block !== null) {
     throw new ApiError('CANNOT_UNDO', `Change ${id} of ${path} cannot be undone: ${blocks[undo.block]}.`, {
       id,
@@ -187,7 +191,7 @@ export async function undoChange(cluster: ClusterSettings, id: number): Promise<
 }
 
 /** Returns the same undo as a job request, which can wait for approval. */
-function planFor({ row: { id, path } }: KeptChange, { does }: UndoView): JobRequest {
+function planFor({ row: { id, path } }: JournalEntry, { does }: UndoView): JobRequest {
   if (does === 'delete') return { kind: 'deleteTree', paths: [path] };
   // Refer to the change by id, because the requester may not be allowed to see the value.
   return { kind: 'change', change: { op: 'undo', path, id } };
@@ -199,7 +203,7 @@ function asPlan(error: ApiError, plan: JobRequest): ApiError {
 
 async function perform(
   cluster: ClusterSettings,
-  { row, before, after }: KeptChange,
+  { row, before, after }: JournalEntry,
   undo: UndoView,
 ): Promise<void> {
   const { path, id } = row;

@@ -7,10 +7,10 @@ import { type KnownClient, noteClients, sessionKey } from './session-clients';
 
 /** Tails the members' audit logs, if the console can read them. They are the only source for the user of a session. */
 
-const lookEveryMs = 3_000;
+const pollEveryMs = 3_000;
 /** Only the end of a log is read when the console first sees it. */
 const firstBytesMax = 4 * 1_048_576;
-const bytesPerLook = 4 * 1_048_576;
+const bytesPerPoll = 4 * 1_048_576;
 const userMax = 300;
 
 /** The fields are separated by tabs, and follow the logger's prefix. */
@@ -35,33 +35,33 @@ async function filesOf(pattern: string): Promise<string[]> {
 }
 
 export class AuditLogs {
-  private readonly places = new Map<string, number>();
-  private readonly told = new Map<string, string>();
+  private readonly offsets = new Map<string, number>();
+  private readonly knownUsers = new Map<string, string>();
   private readonly refused = new Set<string>();
   private timer: NodeJS.Timeout | undefined;
   private isOver = false;
 
   constructor(
     private readonly cluster: ClusterSettings,
-    private readonly everyMs = lookEveryMs,
+    private readonly everyMs = pollEveryMs,
   ) {
-    if (cluster.history.auditLogs.length > 0) void this.look();
+    if (cluster.history.auditLogs.length > 0) void this.poll();
   }
 
-  private async look(): Promise<void> {
+  private async poll(): Promise<void> {
     for (const pattern of this.cluster.history.auditLogs) {
       try {
         for (const file of await filesOf(pattern)) await this.read(file);
         this.refused.delete(pattern);
       } catch (error) {
-        this.refuse(pattern, error);
+        this.warnOnce(pattern, error);
       }
     }
-    if (!this.isOver) this.timer = setTimeout(() => void this.look(), this.everyMs).unref();
+    if (!this.isOver) this.timer = setTimeout(() => void this.poll(), this.everyMs).unref();
   }
 
   /** Logs the error once, until the file is readable again. */
-  private refuse(pattern: string, error: unknown): void {
+  private warnOnce(pattern: string, error: unknown): void {
     if (this.isOver || this.refused.has(pattern)) return;
     this.refused.add(pattern);
     const fields = { event: 'auditLogNotRead', cluster: this.cluster.id, file: pattern, err: error };
@@ -72,14 +72,14 @@ export class AuditLogs {
     const handle = await open(file, 'r');
     try {
       const { size } = await handle.stat();
-      const known = this.places.get(file) ?? Math.max(0, size - firstBytesMax);
+      const known = this.offsets.get(file) ?? Math.max(0, size - firstBytesMax);
       // A shorter file is a new one with the same name.
       const from = known > size ? 0 : known;
-      const bytes = Buffer.alloc(Math.min(size - from, bytesPerLook));
+      const bytes = Buffer.alloc(Math.min(size - from, bytesPerPoll));
       const { bytesRead } = await handle.read(bytes, 0, bytes.length, from);
       const whole = bytes.subarray(0, bytesRead).lastIndexOf(10) + 1;
       // A line that is longer than one read is skipped.
-      this.places.set(file, from + (whole === 0 && bytesRead === bytesPerLook ? bytesRead : whole));
+      this.offsets.set(file, from + (whole === 0 && bytesRead === bytesPerPoll ? bytesRead : whole));
       this.note(bytes.toString('utf8', 0, whole));
     } finally {
       await handle.close();
@@ -90,11 +90,12 @@ export class AuditLogs {
     const found = new Map<string, KnownClient>();
     for (const one of text.split('\n')) {
       const client = auditedClient(one);
-      if (client !== null && this.told.get(client.session) !== client.user) found.set(client.session, client);
+      if (client !== null && this.knownUsers.get(client.session) !== client.user)
+        found.set(client.session, client);
     }
     if (found.size === 0 || this.isOver) return;
-    if (this.told.size > 100_000) this.told.clear();
-    for (const { session, user } of found.values()) this.told.set(session, user ?? '');
+    if (this.knownUsers.size > 100_000) this.knownUsers.clear();
+    for (const { session, user } of found.values()) this.knownUsers.set(session, user ?? '');
     noteClients(this.cluster.id, [...found.values()]);
   }
 

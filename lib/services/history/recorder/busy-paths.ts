@@ -2,8 +2,8 @@ import 'server-only';
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { belowChroot, fromChroot } from '@/lib/services/core/clusters/chroot';
-import { clusterHistory } from '@/lib/services/core/journal/recorded-history';
-import { Turn } from '@/lib/services/core/meter/turn';
+import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
+import { TimeSlice } from '@/lib/data/subtree/turn';
 import { isOwnSession } from '@/lib/services/core/databases/own-sessions';
 
 /** Finds znodes that an application writes constantly, such as offsets. A restored value would soon be overwritten. */
@@ -21,12 +21,12 @@ export async function busyPaths(
   scope: 'own' | 'below',
 ): Promise<ReadonlySet<string>> {
   const writes = new Map<string, number>();
-  const turn = new Turn();
+  const turn = new TimeSlice();
   const began = performance.now();
   const fromMs = clock.now() - lookBackMs;
   const query = { path: fromChroot(cluster, path), scope, kinds: ['set'], fromMs } as const;
-  for (const some of clusterHistory(cluster).find(query)) {
-    await turn.giveWay();
+  for (const some of recordedHistoryOf(cluster).find(query)) {
+    await turn.yieldIfDue();
     for (const { path: of, thinned, session } of some)
       if (!isOwnSession(cluster.id, session)) writes.set(of, (writes.get(of) ?? 0) + 1 + thinned);
     if (performance.now() - began > workMs) break;

@@ -2,7 +2,7 @@ import 'server-only';
 import { JuteReader } from '@/lib/jute/reader';
 import { JuteWriter } from '@/lib/jute/writer';
 import { readAcl, stat as statRecord, type Stat, writeAcl } from '@/lib/protocol/data';
-import type { Image } from '@/lib/data/history/changes';
+import type { ZnodeImage } from '@/lib/data/history/changes';
 import { type Db, openDatabase } from '@/lib/store/sqlite/open';
 
 /**
@@ -34,7 +34,7 @@ export class KnownTree {
   /** The number of the current walk, which marks the znodes that it has seen. */
   private walk: number;
   /** Not written until the history has their changes, so that a killed console detects them again. */
-  private readonly staged = new Map<string, Image | null>();
+  private readonly staged = new Map<string, ZnodeImage | null>();
 
   constructor(file: string) {
     this.db = openDatabase(file, migrations);
@@ -57,7 +57,7 @@ export class KnownTree {
     return text === null ? null : BigInt(text);
   }
 
-  stage(path: string, image: Image | null): void {
+  stage(path: string, image: ZnodeImage | null): void {
     this.staged.set(path, image);
   }
 
@@ -65,7 +65,7 @@ export class KnownTree {
   prepare(): (zxid: bigint) => void {
     const images = [...this.staged];
     return (zxid) =>
-      this.together(() => {
+      this.inTransaction(() => {
         for (const [path, image] of images) {
           this.set(path, image);
           if (this.staged.get(path) === image) this.staged.delete(path);
@@ -78,7 +78,7 @@ export class KnownTree {
     return (this.db.prepare('SELECT count(*) AS count FROM znodes').get() as { count: number }).count;
   }
 
-  together(work: () => void): void {
+  inTransaction(work: () => void): void {
     this.db.transaction(work)();
   }
 
@@ -88,7 +88,7 @@ export class KnownTree {
   }
 
   /** Marks a znode as seen in this walk, and returns its known Stat. */
-  meet(path: string): Stat | null {
+  markSeen(path: string): Stat | null {
     const row = this.db.prepare('SELECT stat FROM znodes WHERE path = ?').get(path) as
       Pick<Row, 'stat'> | undefined;
     if (row === undefined) return null;
@@ -97,12 +97,12 @@ export class KnownTree {
   }
 
   /** Returns the znodes that the current walk has not seen. */
-  unmet(): string[] {
+  unseen(): string[] {
     const rows = this.db.prepare('SELECT path FROM znodes WHERE walk < ? ORDER BY path DESC').all(this.walk);
     return (rows as { path: string }[]).map(({ path }) => path);
   }
 
-  get(path: string): Image | null {
+  get(path: string): ZnodeImage | null {
     if (this.staged.has(path)) return this.staged.get(path)!;
     const row = this.db.prepare('SELECT stat, acl, data FROM znodes WHERE path = ?').get(path) as
       Row | undefined;
@@ -114,7 +114,7 @@ export class KnownTree {
     };
   }
 
-  set(path: string, image: Image | null): void {
+  set(path: string, image: ZnodeImage | null): void {
     if (image === null) return void this.db.prepare('DELETE FROM znodes WHERE path = ?').run(path);
     const { stat, acl, data } = image;
     this.db.prepare('INSERT OR REPLACE INTO znodes VALUES (?, ?, ?, ?, ?)').run(

@@ -4,7 +4,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { JuteReader } from '@/lib/jute/reader';
 import { stat as statRecord, type Stat } from '@/lib/protocol/data';
 import { parseZxid } from '@/lib/protocol/zxid';
-import type { ToldChange, WatchMessage } from '@/lib/data/history/recorder-messages';
+import type { RecorderChangeEvent, WatchMessage } from '@/lib/data/history/recorder-messages';
 import { belowChroot, fromChroot } from '@/lib/services/core/clusters/chroot';
 import type { ChangeFeed, FeedChange } from '@/lib/services/tree/live/change-feed';
 import type { RecorderProcess } from './process';
@@ -26,12 +26,12 @@ export function feedOf(cluster: ClusterSettings, process: RecorderProcess): Chan
   return {
     async watch(targets) {
       const paths = pathsOf(cluster, targets);
-      const told = await process.watch(paths);
-      if (told === null || told.stats === null) return null;
+      const watched = await process.watch(paths);
+      if (watched === null || watched.stats === null) return null;
       const all = [...paths.nodes, ...paths.subtrees];
-      const stats = new Map(all.map((path, index) => [path, statOf(told.stats![index]!)]));
+      const stats = new Map(all.map((path, index) => [path, statOf(watched.stats![index]!)]));
       return {
-        zxid: zxidOf(told.zxid),
+        zxid: zxidOf(watched.zxid),
         stats: targets.map(({ path }) => stats.get(fromChroot(cluster, path)) ?? null),
       };
     },
@@ -39,7 +39,7 @@ export function feedOf(cluster: ClusterSettings, process: RecorderProcess): Chan
   };
 }
 
-export function feedChanges(cluster: ClusterSettings, changes: readonly ToldChange[]): FeedChange[] {
+export function feedChanges(cluster: ClusterSettings, changes: readonly RecorderChangeEvent[]): FeedChange[] {
   return changes.flatMap(({ path, kind, zxids, stat, acl }) => {
     const own = belowChroot(cluster, path);
     return own === null ? [] : [{ path: own, kind, zxids: zxids.map(zxidOf), stat: statOf(stat), acl }];

@@ -8,7 +8,7 @@ import type {
   FromRecorder,
   RecorderSettings,
   RecorderStatus,
-  ToldChange,
+  RecorderChangeEvent,
   ToRecorder,
   WatchMessage,
   WritesMessage,
@@ -21,7 +21,7 @@ import { Relay } from './relay';
 const heapMb = 8_192;
 /** Changes that are not written within this time are fetched from the leader again. */
 const endWaitMs = 1_000;
-const lastWordsMax = 2_000;
+const lastErrorMax = 2_000;
 /** The console and members on the same machine get the CPU first. */
 const niceness = 10;
 
@@ -30,14 +30,14 @@ export interface RecorderEvents {
   /** New sessions were opened. */
   sessions(): void;
   /** Reports changes of the znodes passed to `watch`. `isMissed` is set if some were dropped. */
-  changed(changes: readonly ToldChange[], isMissed: boolean): void;
+  changed(changes: readonly RecorderChangeEvent[], isMissed: boolean): void;
   /** The process exited unexpectedly. */
   ended(reason: string): void;
 }
 
 export type Watched = Extract<FromRecorder, { type: 'watched' }>;
 
-function lower(pid: number | undefined): void {
+function lowerPriority(pid: number | undefined): void {
   try {
     if (pid !== undefined) os.setPriority(pid, niceness);
   } catch {
@@ -48,11 +48,11 @@ function lower(pid: number | undefined): void {
 export class RecorderProcess {
   private readonly child: ChildProcess;
   private readonly relay: Relay | null;
-  private lastWords = '';
+  private lastError = '';
   private isEnding = false;
   private readonly gone: Promise<void>;
-  private readonly asked = new Map<number, (answer: Watched | null) => void>();
-  private lastAsked = 0;
+  private readonly pendingWatches = new Map<number, (answer: Watched | null) => void>();
+  private lastWatchId = 0;
   private readonly heartbeat = new Heartbeat((status) => !this.isEnding && this.events.status(status));
 
   constructor(
@@ -64,18 +64,18 @@ export class RecorderProcess {
     this.relay =
       tunnel &&
       new Relay(tunnel, (error) => {
-        this.lastWords = error.message;
+        this.lastError = error.message;
         this.child.kill();
       });
     this.child = consoleHost().startProgram('recorder/main', [], heapMb);
-    lower(this.child.pid);
+    lowerPriority(this.child.pid);
     this.child.stderr?.on('data', (text: Buffer) => {
-      this.lastWords = (this.lastWords + text.toString()).slice(-lastWordsMax);
+      this.lastError = (this.lastError + text.toString()).slice(-lastErrorMax);
     });
-    this.child.on('message', (message: FromRecorder) => this.heard(message));
+    this.child.on('message', (message: FromRecorder) => this.onMessage(message));
     this.gone = new Promise((resolve) => {
       this.child.on('error', (error) => {
-        this.lastWords = error.message;
+        this.lastError = error.message;
         resolve();
       });
       this.child.once('exit', () => resolve());
@@ -84,13 +84,13 @@ export class RecorderProcess {
     void this.gone.then(() => {
       clearInterval(beats);
       this.relay?.close();
-      for (const answer of this.asked.values()) answer(null);
-      if (!this.isEnding) events.ended(this.lastWords.trim().split('\n').at(-1) ?? '');
+      for (const answer of this.pendingWatches.values()) answer(null);
+      if (!this.isEnding) events.ended(this.lastError.trim().split('\n').at(-1) ?? '');
     });
-    this.tell({ type: 'start', settings: { ...settings, relay: this.relay?.path } });
+    this.sendMessage({ type: 'start', settings: { ...settings, relay: this.relay?.path } });
   }
 
-  private heard(message: FromRecorder): void {
+  private onMessage(message: FromRecorder): void {
     if (this.isEnding) return;
     switch (message.type) {
       case 'status':
@@ -102,40 +102,40 @@ export class RecorderProcess {
       case 'changed':
         return this.events.changed(message.changes, message.isMissed);
       case 'watched':
-        this.asked.get(message.id)?.(message);
-        return void this.asked.delete(message.id);
+        this.pendingWatches.get(message.id)?.(message);
+        return void this.pendingWatches.delete(message.id);
       case 'failed':
-        this.lastWords = message.reason;
+        this.lastError = message.reason;
     }
   }
 
-  private tell(message: ToRecorder): boolean {
+  private sendMessage(message: ToRecorder): boolean {
     // A send fails only when the process is ending, and `exit` reports that with the better reason.
     return this.child.connected && this.child.send(message, () => {});
   }
 
   follow(leader: readonly Member[]): void {
     if (this.relay !== null) this.relay.allowed = leader;
-    this.tell({ type: 'follow', leader });
+    this.sendMessage({ type: 'follow', leader });
   }
 
   report(writes: Omit<WritesMessage, 'type'>): void {
-    this.tell({ type: 'writes', ...writes });
+    this.sendMessage({ type: 'writes', ...writes });
   }
 
   /** Subscribes to changes of these znodes. Returns null if the process has ended. */
   watch(wants: Pick<WatchMessage, 'nodes' | 'subtrees'>): Promise<Watched | null> {
-    this.lastAsked += 1;
-    const id = this.lastAsked;
+    this.lastWatchId += 1;
+    const id = this.lastWatchId;
     return new Promise((resolve) => {
       if (!this.child.connected) return resolve(null);
-      this.asked.set(id, resolve);
-      this.tell({ type: 'watch', id, ...wants, ended: { nodes: [], subtrees: [] } });
+      this.pendingWatches.set(id, resolve);
+      this.sendMessage({ type: 'watch', id, ...wants, ended: { nodes: [], subtrees: [] } });
     });
   }
 
   unwatch(ended: WatchMessage['ended']): void {
-    this.tell({ type: 'watch', id: null, nodes: [], subtrees: [], ended });
+    this.sendMessage({ type: 'watch', id: null, nodes: [], subtrees: [], ended });
   }
 
   /** Lets the process flush its changes, and kills it after a timeout. */

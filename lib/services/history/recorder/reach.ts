@@ -7,21 +7,21 @@ import { formatZxid } from '@/lib/protocol/zxid';
 import { fromChroot } from '@/lib/services/core/clusters/chroot';
 import { lineageOf } from '@/lib/services/core/clusters/lineage';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
-import { clusterHistory } from '@/lib/services/core/journal/recorded-history';
-import { Turn } from '@/lib/services/core/meter/turn';
+import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
+import { TimeSlice } from '@/lib/data/subtree/turn';
 import { Coverage } from './coverage';
 import { clusterRecorder } from './recorder';
-import type { Checked } from './watch-recorder';
+import type { HistoryScope } from './watch-recorder';
 
 /** The time range of the recorded history: from its oldest point in time up to what the console has seen. */
 
 /** How long to wait for the recorder to catch up. It flushes every 200 ms. */
-const levelMs = 3_000;
-const lookEveryMs = 25;
+const catchUpMs = 3_000;
+const pollEveryMs = 25;
 /** How far a browser's clock may be ahead. */
 const aheadMs = 600_000;
 
-function unknownMoment(atMs: number, oldest: number | null, why: string, more: object = {}): ApiError {
+function unknownTimeError(atMs: number, oldest: number | null, why: string, more: object = {}): ApiError {
   const from = oldest === null ? '' : ` The oldest point in time is ${new Date(oldest).toISOString()}.`;
   const message = `The state at ${new Date(atMs).toISOString()} is not known: ${why}.${from}`;
   return new ApiError('MOMENT_UNKNOWN', message, { oldest, ...more });
@@ -42,7 +42,7 @@ const explanations: Readonly<Record<Doubt, string>> = {
 };
 
 /** Creates the error for a znode whose state is unknown at a point in time that the history covers. */
-export function unknownPast(path: string, atMs: number, reasons: readonly Doubt[]): ApiError {
+export function unknownPastError(path: string, atMs: number, reasons: readonly Doubt[]): ApiError {
   const certainty: Certainty = { level: 'unknown', reasons: [...new Set(reasons)] };
   const why = certainty.reasons.map((reason) => explanations[reason]).join('; ');
   const message = `The state of ${path} at ${new Date(atMs).toISOString()} is not known: ${why}.`;
@@ -54,10 +54,10 @@ export function unknownPast(path: string, atMs: number, reasons: readonly Doubt[
  * could not be compared.
  */
 async function oldestOf(cluster: ClusterSettings): Promise<number | null> {
-  const oldest = clusterHistory(cluster).sinceMs;
-  const turn = new Turn();
-  for (const some of clusterHistory(cluster).find({ kinds: ['gap'] })) {
-    await turn.giveWay();
+  const oldest = recordedHistoryOf(cluster).sinceMs;
+  const turn = new TimeSlice();
+  for (const some of recordedHistoryOf(cluster).find({ kinds: ['gap'] })) {
+    await turn.yieldIfDue();
     const gap = some.find(({ before }) => before === undefined);
     if (gap !== undefined) return Math.max(oldest ?? 0, gap.atMs + 1);
   }
@@ -65,28 +65,28 @@ async function oldestOf(cluster: ClusterSettings): Promise<number | null> {
 }
 
 /** Rejects a point in time that is before the history, in a gap, or in the future. */
-export async function requireMoment(cluster: ClusterSettings, atMs: number): Promise<void> {
+export async function requirePointInTime(cluster: ClusterSettings, atMs: number): Promise<void> {
   await lineageOf(cluster.id).requireSameSince(atMs, 'This point in time');
   const oldest = await oldestOf(cluster);
-  if (oldest === null) throw unknownMoment(atMs, null, 'no recorder follows this cluster');
-  if (atMs > clock.now() + aheadMs) throw unknownMoment(atMs, oldest, 'it is in the future');
-  if (atMs < oldest) throw unknownMoment(atMs, oldest, 'the recorded history begins later');
-  const turn = new Turn();
-  for (const some of clusterHistory(cluster).find({ kinds: ['gap'], fromMs: atMs })) {
-    await turn.giveWay();
+  if (oldest === null) throw unknownTimeError(atMs, null, 'no recorder follows this cluster');
+  if (atMs > clock.now() + aheadMs) throw unknownTimeError(atMs, oldest, 'it is in the future');
+  if (atMs < oldest) throw unknownTimeError(atMs, oldest, 'the recorded history begins later');
+  const turn = new TimeSlice();
+  for (const some of recordedHistoryOf(cluster).find({ kinds: ['gap'], fromMs: atMs })) {
+    await turn.yieldIfDue();
     const gap = some.find(({ sinceMs, atMs: endMs }) => (sinceMs ?? endMs) < atMs && atMs <= endMs);
     if (gap === undefined) continue;
     const [from, to] = [gap.sinceMs ?? gap.atMs, gap.atMs];
     const times = `${new Date(from).toISOString()} to ${new Date(to).toISOString()}`;
-    throw unknownMoment(atMs, oldest, `nothing was recorded from ${times}`, { gap: { from, to } });
+    throw unknownTimeError(atMs, oldest, `nothing was recorded from ${times}`, { gap: { from, to } });
   }
 }
 
 /** Also rejects a subtree of which nothing is recorded. */
 export async function requirePast(cluster: ClusterSettings, path: string, at: number): Promise<void> {
-  await requireMoment(cluster, at);
-  if (Coverage.of(clusterHistory(cluster)).of(fromChroot(cluster, path), at) === 'none')
-    throw unknownPast(path, at, ['notWatched']);
+  await requirePointInTime(cluster, at);
+  if (Coverage.of(recordedHistoryOf(cluster)).of(fromChroot(cluster, path), at) === 'none')
+    throw unknownPastError(path, at, ['notWatched']);
 }
 
 /** A new epoch has a zxid before its first transaction. */
@@ -98,26 +98,30 @@ const recentMs = 60_000;
 /** Lets the console's member catch up, so that its replies include all changes before the point in time. */
 export async function syncFor(cluster: ClusterSettings, atMs: number): Promise<void> {
   // Only the cheap check. The search for gaps runs after the history was read.
-  if (atMs < (clusterHistory(cluster).sinceMs ?? Infinity)) await requireMoment(cluster, atMs);
+  if (atMs < (recordedHistoryOf(cluster).sinceMs ?? Infinity)) await requirePointInTime(cluster, atMs);
   if (atMs > clock.now() - recentMs) await clusterSession(cluster).use().sync('/');
 }
 
 /** Waits until the history has all that the console has seen, so that no change is missed. False on timeout. */
-export async function becomesLevel(cluster: ClusterSettings, checked: Checked): Promise<boolean> {
+export async function waitForRecorder(cluster: ClusterSettings, checked: HistoryScope): Promise<boolean> {
   const zxid = clusterSession(cluster).use().lastZxid;
   const recorder = clusterRecorder(cluster);
-  for (const until = performance.now() + levelMs; ;) {
+  for (const until = performance.now() + catchUpMs; ;) {
     // A watch only reports transactions that change a znode, so its position cannot be compared with the zxid.
     if (recorder.isWatching && (await recorder.catchUp(checked))) return true;
-    const hasAll = (clusterHistory(cluster).position ?? -1n) >= zxid;
-    if (!recorder.isWatching && (hasAll || (recorder.isLevel && isFirstOfEpoch(zxid)))) return true;
+    const hasAll = (recordedHistoryOf(cluster).position ?? -1n) >= zxid;
+    if (!recorder.isWatching && (hasAll || (recorder.isInSync && isFirstOfEpoch(zxid)))) return true;
     if (performance.now() > until) return false;
-    await new Promise((resolve) => setTimeout(resolve, lookEveryMs));
+    await new Promise((resolve) => setTimeout(resolve, pollEveryMs));
   }
 }
 
-export async function requireLevel(cluster: ClusterSettings, atMs: number, checked: Checked): Promise<void> {
-  if (await becomesLevel(cluster, checked)) return;
+export async function requireRecorderInSync(
+  cluster: ClusterSettings,
+  atMs: number,
+  checked: HistoryScope,
+): Promise<void> {
+  if (await waitForRecorder(cluster, checked)) return;
   const behind = formatZxid(clusterSession(cluster).use().lastZxid);
-  throw unknownMoment(atMs, await oldestOf(cluster), explanations.behind, { behind });
+  throw unknownTimeError(atMs, await oldestOf(cluster), explanations.behind, { behind });
 }

@@ -26,10 +26,10 @@ import { clientOf } from './session-clients';
 /** Several readings of watches are kept, so that one is from before a change. */
 const keptMax = 6;
 
-const looks = perCluster('watchLooks', (_: ClusterSettings) => new Array<WatchReading>());
+const recentReadings = perCluster('watchLooks', (_: ClusterSettings) => new Array<WatchReading>());
 
 function keep(cluster: ClusterSettings): readonly WatchReading[] {
-  const kept = looks(cluster);
+  const kept = recentReadings(cluster);
   const newest = clusterWatches(cluster).current();
   if (newest !== null && newest.at !== kept.at(-1)?.at) kept.push(newest);
   kept.splice(0, kept.length - keptMax);
@@ -59,8 +59,8 @@ export function readersOf(cluster: ClusterSettings, { path, at }: ReadersQuery):
   const newest = kept.at(-1) ?? null;
   const after = newest !== null && newest.at > changedAt ? newest : null;
   const counts = Object.fromEntries(readerStates.map((state) => [state, 0])) as Record<ReaderState, number>;
-  const told = { path, before: before?.at ?? null, counts, readers: [] };
-  if (after === null) return { ...told, after: null };
+  const response = { path, before: before?.at ?? null, counts, readers: [] };
+  if (after === null) return { ...response, after: null };
   const connected = clusterConnections(cluster).current();
   const [old, now] = [before && watchersIn(before), watchersIn(after)];
   const readers = [...new Set([...(old ?? []), ...now])].map((id) => {
@@ -70,7 +70,7 @@ export function readersOf(cluster: ClusterSettings, { path, at }: ReadersQuery):
   });
   readers.sort((one, other) => order.indexOf(one.state) - order.indexOf(other.state));
   return {
-    ...told,
+    ...response,
     after: { at: after.at, sources: [...after.sources] },
     readers: readers.slice(0, readersShownMax),
   };

@@ -3,11 +3,11 @@ import type { ChangeKind, ChangeRow, ChangesQuery, NodeImage } from '@/lib/api/c
 import type { ClusterSettings } from '@/lib/config/settings';
 import { parseSessionId, formatSessionId } from '@/lib/protocol/session-id';
 import { formatZxid } from '@/lib/protocol/zxid';
-import type { Image, RecordedKind } from '@/lib/data/history/changes';
+import type { ZnodeImage, RecordedKind } from '@/lib/data/history/changes';
 import type { HistoryQuery, ReadChange } from '@/lib/data/history/reader';
 import { belowChroot, fromChroot } from '@/lib/services/core/clusters/chroot';
 import { imageOf } from '@/lib/services/core/journal/image';
-import type { KeptChange } from '@/lib/services/core/journal/journal-store';
+import type { JournalEntry } from '@/lib/services/core/journal/journal-store';
 import { clientOf, sessionsOf } from './session-clients';
 
 /** Converts recorded changes to the journal's format, for lists and for undo. */
@@ -57,10 +57,10 @@ export function rowOf(cluster: ClusterSettings, change: ReadChange): ChangeRow |
   };
 }
 
-const nodeImage = (image: Image | null | undefined): NodeImage | null => (image ? imageOf(image) : null);
+const nodeImage = (image: ZnodeImage | null | undefined): NodeImage | null => (image ? imageOf(image) : null);
 
 /** Also loads the images from before and after the change. */
-export function keptOf(cluster: ClusterSettings, change: ReadChange): KeptChange | null {
+export function keptChangeOf(cluster: ClusterSettings, change: ReadChange): JournalEntry | null {
   const row = rowOf(cluster, change);
   if (row === null) return null;
   const { before, after } = change.images();

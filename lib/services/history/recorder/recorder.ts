@@ -1,6 +1,6 @@
 import 'server-only';
 import { ApiError } from '@/lib/api/errors';
-import type { RecorderFault, RecorderRequest, RecorderView } from '@/lib/api/recorder';
+import type { RecorderFailure, RecorderRequest, RecorderView } from '@/lib/api/recorder';
 import { memberName, type Member } from '@/lib/base/connection-string';
 import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
@@ -8,10 +8,10 @@ import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { resetBudget } from '@/lib/data/history/budget-file';
 import type { RecorderSettings, RecorderStatus } from '@/lib/data/history/recorder-messages';
-import { currentReach } from '@/lib/services/core/access/decide';
+import { currentPermissions } from '@/lib/services/core/access/decide';
 import { clusterDialer, hasTunnel } from '@/lib/services/core/clusters/dialer';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
-import { clusterHistory, recorderFolder } from '@/lib/services/core/journal/recorded-history';
+import { recordedHistoryOf, recorderFolder } from '@/lib/services/core/journal/recorded-history';
 import { changeFeed } from '@/lib/services/tree/live/change-feed';
 import { asPurpose } from '@/lib/services/core/meter/meter';
 import { every, type Loop } from '@/lib/services/core/periodic/every';
@@ -22,17 +22,17 @@ import { observerId } from './observer-id';
 import { RecorderProcess } from './process';
 import { noteSessions } from './session-clients';
 import { choose, chosenSubtrees, isWanted } from './wanted';
-import { WatchRecorder, type Checked } from './watch-recorder';
-import { speakTls, wayToLeader } from './way-to-leader';
+import { WatchRecorder, type HistoryScope } from './watch-recorder';
+import { speakTls, findQuorumAddresses } from './way-to-leader';
 
 /**
  * Manages the recorder of a cluster. The recorder gets all quorum addresses. Only the leader listens on its address, so
  * the recorder finds it by itself. If no leader can be followed, a recursive watch is used instead.
  */
 
-const lookEveryMs = 10_000;
+const checkEveryMs = 10_000;
 /** The interval while the quorum addresses are unknown. */
-const lookSoonMs = 1_000;
+const checkSoonMs = 1_000;
 /** How often members are read during a long sync. */
 const writesEveryMs = 2_000;
 /** A restart costs the leader nothing: the process connects only when its budget allows it. */
@@ -46,7 +46,7 @@ const watchedMax = 100_000;
 const startAfterMs = 1_500;
 
 interface Fault {
-  readonly fault: RecorderFault;
+  readonly fault: RecorderFailure;
   readonly reason: string | null;
 }
 
@@ -81,12 +81,12 @@ export class ClusterRecorder {
     return this.watcher !== null;
   }
 
-  get isLevel(): boolean {
+  get isInSync(): boolean {
     return this.status?.phase === 'level';
   }
 
   /** Makes the watch record everything up to now. Returns false if it cannot. */
-  async catchUp(checked: Checked): Promise<boolean> {
+  async catchUp(checked: HistoryScope): Promise<boolean> {
     return (await this.watcher?.settle(checked)) ?? false;
   }
 
@@ -99,23 +99,23 @@ export class ClusterRecorder {
       this.endSources();
       this.ended(error.message);
     };
-    this.loop = every('recorder', lookEveryMs, () => this.look().catch(failed));
-    this.lookIn(0);
+    this.loop = every('recorder', checkEveryMs, () => this.checkSource().catch(failed));
+    this.checkIn(0);
   }
 
-  private lookIn(delayMs: number): void {
+  private checkIn(delayMs: number): void {
     this.loop?.runIn(delayMs);
   }
 
   /** Runs periodically, because a reconfiguration can change the quorum addresses. */
-  private async look(): Promise<void> {
-    const way = await wayToLeader(this.cluster);
+  private async checkSource(): Promise<void> {
+    const quorum = await findQuorumAddresses(this.cluster);
     await this.ending;
     if (!this.isOn) return;
     // While no member answers, keep the last known addresses.
-    if (way === null) return this.lookIn(lookSoonMs);
-    if (way.fault !== null) this.fault = { fault: way.fault, reason: null };
-    if (way.fault === null && !this.isClosed(performance.now())) this.follow(way.addresses);
+    if (quorum === null) return this.checkIn(checkSoonMs);
+    if (quorum.fault !== null) this.fault = { fault: quorum.fault, reason: null };
+    if (quorum.fault === null && !this.isClosed(performance.now())) this.follow(quorum.addresses);
     else this.watch();
   }
 
@@ -124,17 +124,17 @@ export class ClusterRecorder {
   private follow(addresses: readonly Member[]): void {
     if (this.watcher !== null) {
       this.endSources();
-      return this.lookIn(0);
+      return this.checkIn(0);
     }
     const isSame = addresses.map(memberName).join() === this.addresses.map(memberName).join();
     if (isSame && this.process !== null) return;
     this.addresses = addresses;
     const tunnel = hasTunnel(this.cluster) ? clusterDialer(this.cluster) : null;
     this.process ??= new RecorderProcess(this.settings(), tunnel, {
-      status: (status) => this.told(status),
+      status: (status) => this.handleStatus(status),
       sessions: () => noteSessions(this.cluster),
       changed: (changes, isMissed) =>
-        changeFeed(this.cluster.id).tell(feedChanges(this.cluster, changes), isMissed),
+        changeFeed(this.cluster.id).publish(feedChanges(this.cluster, changes), isMissed),
       ended: (reason) => this.ended(reason),
     });
     this.process.follow(addresses);
@@ -162,10 +162,10 @@ export class ClusterRecorder {
     };
   }
 
-  private told(status: RecorderStatus): void {
-    const wasLevel = this.isLevel;
+  private handleStatus(status: RecorderStatus): void {
+    const wasLevel = this.isInSync;
     this.status = status;
-    if (this.isLevel !== wasLevel) this.levelled();
+    if (this.isInSync !== wasLevel) this.onSyncChanged();
     if (this.process !== null) {
       if (status.phase === 'level') this.fault = this.explained = this.closedSince = null;
       else if (status.phase === 'paused' || status.phase === 'receiving' || status.phase === 'lagging')
@@ -198,8 +198,8 @@ export class ClusterRecorder {
   }
 
   /** The live stream uses the recorder while it is in sync, and sets watches otherwise. */
-  private levelled(): void {
-    const { cluster, process, isLevel } = this;
+  private onSyncChanged(): void {
+    const { cluster, process, isInSync: isLevel } = this;
     changeFeed(cluster.id).set(isLevel && process !== null ? feedOf(cluster, process) : null);
     // Sessions that already exist were opened unobserved.
     if (isLevel) noteSessions(cluster);
@@ -225,7 +225,7 @@ export class ClusterRecorder {
     this.fault = { fault: wantsTls ? 'tls' : isClosed ? 'closed' : 'refused', reason };
     if (this.fault.fault !== 'closed') return;
     this.closedSince ??= performance.now();
-    this.lookIn(closedMs);
+    this.checkIn(closedMs);
   }
 
   /** No address answers during an election either, but not for this long. */
@@ -243,8 +243,8 @@ export class ClusterRecorder {
     log.warn({ event: 'recorderEnded', cluster: this.cluster.id, reason }, 'a recorder exited unexpectedly');
     this.fault = { fault: 'ended', reason };
     this.process = this.status = null;
-    this.levelled();
-    this.lookIn(restartMs);
+    this.onSyncChanged();
+    this.checkIn(restartMs);
   }
 
   // --- a watch ----------------------------------------------------------------------------------------------------
@@ -253,7 +253,7 @@ export class ClusterRecorder {
     if (this.watcher !== null) return;
     if (this.process !== null) {
       this.endSources();
-      return this.lookIn(0);
+      return this.checkIn(0);
     }
     const { cluster } = this;
     const subtrees = chosenSubtrees(cluster);
@@ -264,11 +264,11 @@ export class ClusterRecorder {
       cluster,
       folder: recorderFolder(cluster),
       subtrees,
-      status: (status) => this.told(status),
+      status: (status) => this.handleStatus(status),
       failed: (fault, reason) => {
         this.endSources();
         this.fault = { fault, reason };
-        this.lookIn(closedAgainMs);
+        this.checkIn(closedAgainMs);
       },
     });
   }
@@ -276,7 +276,7 @@ export class ClusterRecorder {
   private endSources(): void {
     const { process, watcher } = this;
     this.process = this.watcher = this.status = null;
-    this.levelled();
+    this.onSyncChanged();
     const { log } = consoleHost();
     this.ending = Promise.all([this.ending, process?.end(), watcher?.end()]).then(
       () => undefined,
@@ -303,7 +303,7 @@ export class ClusterRecorder {
 
   view(): RecorderView {
     const { history } = this.cluster;
-    const kept = clusterHistory(this.cluster).kept();
+    const kept = recordedHistoryOf(this.cluster).kept();
     const pause = this.status?.pause;
     return {
       state: this.state,
@@ -356,17 +356,17 @@ function withoutFigures(view: RecorderView): RecorderView {
 
 export async function seenRecorder(cluster: ClusterSettings): Promise<RecorderView> {
   const view = await recorderView(cluster);
-  return currentReach(cluster.id).hasAll('read') ? view : withoutFigures(view);
+  return currentPermissions(cluster.id).hasAll('read') ? view : withoutFigures(view);
 }
 
 /** For a recorder that is off, also shows where it would connect. */
 async function recorderView(cluster: ClusterSettings): Promise<RecorderView> {
   const view = clusterRecorder(cluster).view();
   if (view.state !== 'off') return view;
-  const way = await wayToLeader(cluster);
-  if (way === null) return view;
-  const source = way.fault === null ? 'leader' : 'watch';
-  return { ...view, source, fault: way.fault, addresses: way.addresses.map(memberName) };
+  const quorum = await findQuorumAddresses(cluster);
+  if (quorum === null) return view;
+  const source = quorum.fault === null ? 'leader' : 'watch';
+  return { ...view, source, fault: quorum.fault, addresses: quorum.addresses.map(memberName) };
 }
 
 export async function setRecorder(

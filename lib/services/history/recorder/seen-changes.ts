@@ -1,4 +1,4 @@
-import type { ChangeDraft, Image } from '@/lib/data/history/changes';
+import type { ChangeDraft, ZnodeImage } from '@/lib/data/history/changes';
 import type { Reported } from './reported';
 
 /**
@@ -6,10 +6,10 @@ import type { Reported } from './reported';
  * explains the whole difference. All others get a time range. Pure.
  */
 
-export interface Look {
+export interface ZnodeObservation {
   readonly path: string;
-  readonly before: Image | null;
-  readonly after: Image | null;
+  readonly before: ZnodeImage | null;
+  readonly after: ZnodeImage | null;
   readonly readMs: number;
   /** Null if no watch reported anything. */
   readonly reported: Reported | null;
@@ -20,7 +20,7 @@ export interface Look {
 }
 
 /** Returns the members' time of the one create or write that an event reported. Null if anything else happened too. */
-export function soleChangeTime({ before, after, reported, gapFromMs }: Look): number | null {
+export function soleChangeTime({ before, after, reported, gapFromMs }: ZnodeObservation): number | null {
   if (after === null || reported?.count !== 1 || gapFromMs !== null) return null;
   const { czxid, version, aversion, mtime } = after.stat;
   const was = before?.stat ?? { czxid, version: -1, aversion: 0 };
@@ -29,10 +29,10 @@ export function soleChangeTime({ before, after, reported, gapFromMs }: Look): nu
     : null;
 }
 
-function timesOf(look: Look): Pick<ChangeDraft, 'atMs' | 'sinceMs'> {
-  const { before, after, readMs, reported, gapFromMs, offsetMs } = look;
+function timesOf(observation: ZnodeObservation): Pick<ChangeDraft, 'atMs' | 'sinceMs'> {
+  const { before, after, readMs, reported, gapFromMs, offsetMs } = observation;
   const own = (ms: bigint | number): number => Math.min(Number(ms) + offsetMs, readMs);
-  const exactMs = soleChangeTime(look);
+  const exactMs = soleChangeTime(observation);
   if (exactMs !== null) return { atMs: own(exactMs), sinceMs: null };
   if (gapFromMs !== null)
     return { atMs: after === null ? readMs : Math.max(own(after.stat.mtime), gapFromMs), sinceMs: gapFromMs };
@@ -41,9 +41,9 @@ function timesOf(look: Look): Pick<ChangeDraft, 'atMs' | 'sinceMs'> {
   return { atMs: after === null ? reported.lastMs : readMs, sinceMs: reported.earliestMs };
 }
 
-export function changesBetween(look: Look): ChangeDraft[] {
-  const { path, before, after, reported, readMs, offsetMs } = look;
-  const facts = { path, session: 0n, ...timesOf(look) };
+export function changesBetween(observation: ZnodeObservation): ChangeDraft[] {
+  const { path, before, after, reported, readMs, offsetMs } = observation;
+  const facts = { path, session: 0n, ...timesOf(observation) };
   const isOther = before?.stat.czxid !== after?.stat.czxid;
   const changes: ChangeDraft[] = [];
   // This includes a znode that was deleted again before it could be read.

@@ -22,7 +22,7 @@ export function writerOf({ connections }: Pick<ConnectionReading, 'connections'>
   return 0n;
 }
 
-export async function signed(
+export async function withAuthorSessions(
   cluster: ClusterSettings,
   changes: readonly ChangeDraft[],
 ): Promise<readonly ChangeDraft[]> {

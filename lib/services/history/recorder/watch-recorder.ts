@@ -1,7 +1,7 @@
 import 'server-only';
 import { rmSync } from 'node:fs';
 import path from 'node:path';
-import type { RecorderFault } from '@/lib/api/recorder';
+import type { RecorderFailure } from '@/lib/api/recorder';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { isConnectionFault } from '@/lib/client/faults';
 import type { WatchEvent } from '@/lib/client/session-client';
@@ -11,10 +11,10 @@ import type { Stat } from '@/lib/protocol/data';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { parentPath } from '@/lib/protocol/path';
 import { formatZxid, parseZxid } from '@/lib/protocol/zxid';
-import type { ChangeDraft, Image } from '@/lib/data/history/changes';
+import type { ChangeDraft, ZnodeImage } from '@/lib/data/history/changes';
 import { toleranceMs } from '@/lib/data/history/leader-clock';
 import { HistoryWriter } from '@/lib/data/history/writer';
-import { untilAnswered } from '@/lib/data/subtree/again';
+import { retryOnConnectionLoss } from '@/lib/data/subtree/again';
 import { isBelow } from '@/lib/data/subtree/roots';
 import { walkTree } from '@/lib/data/subtree/walk';
 import type { RecorderPhase, RecorderStatus } from '@/lib/data/history/recorder-messages';
@@ -25,8 +25,8 @@ import { treeReader } from '@/lib/services/core/clusters/walk';
 import { asPurpose } from '@/lib/services/core/meter/meter';
 import { KnownTree } from './known-tree';
 import { ReportedZnodes } from './reported';
-import { changesBetween, soleChangeTime, type Look } from './seen-changes';
-import { signed } from './signatures';
+import { changesBetween, soleChangeTime, type ZnodeObservation } from './seen-changes';
+import { withAuthorSessions } from './signatures';
 import { everywhere, UnreadableZnodes } from './unreadable';
 
 /**
@@ -35,7 +35,7 @@ import { everywhere, UnreadableZnodes } from './unreadable';
  * watches in the shared one.
  */
 
-const readTogether = 32;
+const readBatchSize = 32;
 /** Changes are batched for this long before they are attributed and written. */
 const writeEveryMs = 2_000;
 const tidyEveryMs = 10_000;
@@ -47,11 +47,11 @@ export interface WatchRecorderParts {
   readonly folder: string;
   readonly subtrees: readonly string[];
   readonly status: (status: RecorderStatus) => void;
-  readonly failed: (fault: RecorderFault, reason: string) => void;
+  readonly failed: (fault: RecorderFailure, reason: string) => void;
 }
 
 /** The subject of an upcoming history query: znodes with their Stats, or a subtree. */
-export type Checked =
+export type HistoryScope =
   | { readonly stats: readonly { readonly path: string; readonly stat: Stat | null }[] }
   | { readonly below: string };
 
@@ -119,10 +119,10 @@ export class WatchRecorder {
 
   private enter(phase: RecorderPhase): void {
     this.phase = phase;
-    this.tell();
+    this.reportStatus();
   }
 
-  private tell(): void {
+  private reportStatus(): void {
     if (this.isOver) return;
     const { position, newestId } = this.writer;
     this.parts.status({
@@ -173,21 +173,22 @@ export class WatchRecorder {
     else if (writer.watched === null) writer.setWatched(watched, 0);
     const from = client.lastZxid;
     const reader = {
-      run: <T>(work: (client: ZooKeeperClient) => Promise<T>) => untilAnswered(() => work(client), isOver),
+      run: <T>(work: (client: ZooKeeperClient) => Promise<T>) =>
+        retryOnConnectionLoss(() => work(client), isOver),
       reads: pacesOf(this.parts.cluster).reads,
     };
     known.beginWalk();
     let found = 0;
     const look = async (paths: readonly string[]): Promise<void> => {
-      for (let at = 0; at < paths.length; at += readTogether)
-        found += await this.look(client, paths.slice(at, at + readTogether), isFirst ? 'first' : sinceMs);
+      for (let at = 0; at < paths.length; at += readBatchSize)
+        found += await this.look(client, paths.slice(at, at + readBatchSize), isFirst ? 'first' : sinceMs);
     };
     for await (const nodes of walkTree(reader, roots, {})) {
       if (isOver()) return;
       const other: string[] = [];
-      known.together(() => {
+      known.inTransaction(() => {
         for (const { path: node, stat } of nodes) {
-          const before = known.meet(node);
+          const before = known.markSeen(node);
           if (before?.mzxid !== stat?.mzxid || before?.aversion !== stat?.aversion) other.push(node);
           if (stat === null) this.unreadable.refused(node);
           else this.unreadable.walked(node, stat);
@@ -197,7 +198,7 @@ export class WatchRecorder {
       });
       await look(other);
     }
-    await look(known.unmet());
+    await look(known.unseen());
     if (isOver()) return;
     if (isFirst) this.takeOver(watched);
     this.noteUnreadable();
@@ -238,7 +239,7 @@ export class WatchRecorder {
   }
 
   private async readSome(): Promise<boolean> {
-    const some = this.waiting.next(readTogether);
+    const some = this.waiting.next(readBatchSize);
     try {
       await pacesOf(this.parts.cluster).reads.wait(some.length * 2);
       await this.look(this.session.use(), some, null);
@@ -269,7 +270,7 @@ export class WatchRecorder {
       return after === 'hidden' ? [] : { node, after, reported };
     });
     if (since === 'first') {
-      this.known.together(() => read.forEach(({ node, after }) => this.known.set(node, after)));
+      this.known.inTransaction(() => read.forEach(({ node, after }) => this.known.set(node, after)));
       return 0;
     }
     const changes = read.flatMap(({ node, ...seen }) =>
@@ -282,7 +283,7 @@ export class WatchRecorder {
     return changes.length;
   }
 
-  private changesOf(seen: Omit<Look, 'readMs' | 'offsetMs'>): ChangeDraft[] {
+  private changesOf(seen: Omit<ZnodeObservation, 'readMs' | 'offsetMs'>): ChangeDraft[] {
     const look = { ...seen, readMs: clock.now(), offsetMs: 0 };
     const leaderMs = soleChangeTime(look);
     const { reported } = look;
@@ -326,7 +327,7 @@ export class WatchRecorder {
   }
 
   /** Records everything up to now, including ACL changes of these znodes. Returns false if that is not possible. */
-  async settle(checked: Checked): Promise<boolean> {
+  async settle(checked: HistoryScope): Promise<boolean> {
     const { round } = this;
     const isOn = (): boolean => this.phase === 'level' && round === this.round && !this.isOver;
     const beganMs = clock.now();
@@ -346,7 +347,7 @@ export class WatchRecorder {
       throw error;
     }
     // Do not wait for an empty queue: under constant writes, it never is.
-    for (let left = Math.ceil(this.waiting.size / readTogether) + 1; left > 0 && isOn(); left -= 1) {
+    for (let left = Math.ceil(this.waiting.size / readBatchSize) + 1; left > 0 && isOn(); left -= 1) {
       this.readSoon();
       await this.reading;
     }
@@ -391,7 +392,7 @@ export class WatchRecorder {
     const drafts = this.drafts.splice(0);
     const commit = this.known.prepare();
     const { completeMs } = this;
-    const changes = drafts.length === 0 ? drafts : await signed(this.parts.cluster, drafts);
+    const changes = drafts.length === 0 ? drafts : await withAuthorSessions(this.parts.cluster, drafts);
     if (this.isOver) return;
     for (const change of changes) {
       this.writer.add(change);
@@ -400,7 +401,7 @@ export class WatchRecorder {
     if (this.newestZxid === 0n) return;
     this.writer.flush(this.newestZxid, completeMs);
     commit(this.newestZxid);
-    if (changes.length > 0) this.tell();
+    if (changes.length > 0) this.reportStatus();
   }
 
   async end(): Promise<void> {
@@ -416,7 +417,7 @@ export class WatchRecorder {
   }
 }
 
-async function imageOf(client: ZooKeeperClient, node: string): Promise<Image | null | 'hidden'> {
+async function imageOf(client: ZooKeeperClient, node: string): Promise<ZnodeImage | null | 'hidden'> {
   try {
     const [read, owned] = await Promise.all([client.getData(node), client.getACL(node)]);
     return { data: read.value.data, stat: read.value.stat, acl: owned.value.acl };

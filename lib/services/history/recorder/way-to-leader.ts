@@ -1,5 +1,5 @@
 import 'server-only';
-import type { RecorderFault } from '@/lib/api/recorder';
+import type { RecorderFailure } from '@/lib/api/recorder';
 import { memberName, type Member } from '@/lib/base/connection-string';
 import { isDialFault } from '@/lib/client/dial-fault';
 import type { ClusterSettings } from '@/lib/config/settings';
@@ -11,20 +11,20 @@ import { ensembleConfig } from '@/lib/services/core/probes/read-config';
 
 /** The quorum addresses at which a cluster's leader accepts learners, from cached data, or why there are none. */
 
-export type Way =
+export type QuorumAddresses =
   | { readonly addresses: readonly Member[]; readonly fault: null }
   | {
       readonly addresses: readonly [];
-      readonly fault: Extract<RecorderFault, 'standalone' | 'keeper' | 'unnamed'>;
+      readonly fault: Extract<RecorderFailure, 'standalone' | 'keeper' | 'unnamed'>;
     };
 
 const configWaitMs = 5_000;
 const anyAddress = new Set(['0.0.0.0', '::', '0:0:0:0:0:0:0:0']);
 
-const none = (fault: 'standalone' | 'keeper' | 'unnamed'): Way => ({ addresses: [], fault });
+const none = (fault: 'standalone' | 'keeper' | 'unnamed'): QuorumAddresses => ({ addresses: [], fault });
 
 /** Returns null while no member answers. */
-export async function wayToLeader(cluster: ClusterSettings): Promise<Way | null> {
+export async function findQuorumAddresses(cluster: ClusterSettings): Promise<QuorumAddresses | null> {
   const { members, history, id } = cluster;
   if (history.quorum.length > 0) return { addresses: history.quorum, fault: null };
   if (members.some((member) => isKeeper(id, memberName(member)))) return none('keeper');

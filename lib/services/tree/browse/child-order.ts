@@ -1,4 +1,4 @@
-import { Turn } from '@/lib/services/core/meter/turn';
+import { TimeSlice } from '@/lib/data/subtree/turn';
 
 /**
  * Sorts children by the text before a trailing number, then by that number, then by the whole name. So broker 2 comes
@@ -41,10 +41,10 @@ const partNames = 5_000;
 
 /** Sorting a million names takes seconds, so this merge sort yields to the event loop between parts. */
 export async function sortChildren(names: readonly string[]): Promise<string[]> {
-  const turn = new Turn();
+  const turn = new TimeSlice();
   let parts: Key[][] = [];
   for (let at = 0; at < names.length; at += partNames) {
-    await turn.giveWay();
+    await turn.yieldIfDue();
     parts.push(
       names
         .slice(at, at + partNames)
@@ -61,7 +61,7 @@ export async function sortChildren(names: readonly string[]): Promise<string[]> 
   return (parts[0] ?? []).map((key) => key.name);
 }
 
-async function mergeParts(left: readonly Key[], right: readonly Key[], turn: Turn): Promise<Key[]> {
+async function mergeParts(left: readonly Key[], right: readonly Key[], turn: TimeSlice): Promise<Key[]> {
   const merged: Key[] = [];
   let [fromLeft, fromRight] = [0, 0];
   while (fromLeft < left.length || fromRight < right.length) {
@@ -70,7 +70,7 @@ async function mergeParts(left: readonly Key[], right: readonly Key[], turn: Tur
     merged.push((isLeft ? one : other)!);
     if (isLeft) fromLeft += 1;
     else fromRight += 1;
-    if (merged.length % partNames === 0) await turn.giveWay();
+    if (merged.length % partNames === 0) await turn.yieldIfDue();
   }
   return merged;
 }

@@ -1,6 +1,6 @@
 import 'server-only';
 import { LRUCache } from 'lru-cache';
-import type { Sight } from '@/lib/access/sight';
+import type { Visibility } from '@/lib/access/sight';
 import type { ChildrenResponse } from '@/lib/api/znodes';
 import { nameHas } from '@/lib/base/readable-names';
 import type { ZooKeeperClient } from '@/lib/client/client';
@@ -12,8 +12,8 @@ import type { Stat } from '@/lib/protocol/data';
 import { isKeeperError, KeeperError } from '@/lib/protocol/errors';
 import { formatZxid } from '@/lib/protocol/zxid';
 import { partStat } from '@/lib/data/subtree/part-stat';
-import { requireShown } from '@/lib/services/core/access/sight';
-import { guarded } from '@/lib/services/core/clusters/failures';
+import { requireVisible } from '@/lib/services/core/access/sight';
+import { withApiErrors } from '@/lib/services/core/clusters/failures';
 import { lineageOf } from '@/lib/services/core/clusters/lineage';
 import { namedChildren } from '@/lib/services/core/clusters/seen-children';
 import { readStat } from '@/lib/services/core/clusters/shown-stat';
@@ -39,7 +39,7 @@ const cachedNamesMax = 1_500_000;
 const pauseFactor = 4;
 const pauseMaxMs = 2_000;
 
-interface Kept {
+interface CachedList {
   readonly names: readonly string[];
   readonly stat: Stat;
   /** Epoch milliseconds: when it was fetched, and when it may be fetched again. */
@@ -47,18 +47,18 @@ interface Kept {
   readonly againAt: number;
 }
 
-interface Shelf {
-  readonly lists: LRUCache<string, Kept>;
-  readonly fetching: Map<string, Promise<Answered<Kept>>>;
+interface ListCache {
+  readonly lists: LRUCache<string, CachedList>;
+  readonly fetching: Map<string, Promise<Answered<CachedList>>>;
 }
 
-function shelf(): Shelf {
+function listCache(): ListCache {
   return processSingleton('children', () => ({
-    lists: new LRUCache<string, Kept>({
+    lists: new LRUCache<string, CachedList>({
       maxSize: cachedNamesMax,
-      sizeCalculation: (kept) => kept.names.length + 1,
+      sizeCalculation: (cached) => cached.names.length + 1,
     }),
-    fetching: new Map<string, Promise<Answered<Kept>>>(),
+    fetching: new Map<string, Promise<Answered<CachedList>>>(),
   }));
 }
 
@@ -72,14 +72,14 @@ function listKey(cluster: string, path: string): string {
   return `${cluster} ${lineageOf(cluster).setBack?.at ?? 0} ${path}`;
 }
 
-async function fetchList(client: ZooKeeperClient, key: string, path: string): Promise<Answered<Kept>> {
+async function fetchList(client: ZooKeeperClient, key: string, path: string): Promise<Answered<CachedList>> {
   const askedAt = clock.now();
   const read = await client.getChildren(path);
   const names = await sortChildren(read.value.children);
   const againAt = clock.now() + Math.min(pauseMaxMs, pauseFactor * (clock.now() - askedAt));
-  const kept = { names, stat: read.value.stat, askedAt, againAt };
-  shelf().lists.set(key, kept);
-  return { ...read, value: kept };
+  const cached = { names, stat: read.value.stat, askedAt, againAt };
+  listCache().lists.set(key, cached);
+  return { ...read, value: cached };
 }
 
 /**
@@ -90,19 +90,19 @@ async function currentList(
   session: ClusterSession,
   path: string,
   since = clock.now(),
-): Promise<Answered<Kept>> {
-  const { lists, fetching } = shelf();
+): Promise<Answered<CachedList>> {
+  const { lists, fetching } = listCache();
   const client = session.use();
   const found = await client.exists(path);
   if (found.value === null) throw new KeeperError('NONODE', { path });
   const key = listKey(session.settings.id, path);
-  const kept = lists.get(key);
-  if (kept !== undefined && sameList(kept.stat, found.value)) {
-    return { ...found, value: { ...kept, stat: found.value } };
+  const cached = lists.get(key);
+  if (cached !== undefined && sameList(cached.stat, found.value)) {
+    return { ...found, value: { ...cached, stat: found.value } };
   }
-  if (kept !== undefined && kept.askedAt >= since) return { ...found, value: kept };
+  if (cached !== undefined && cached.askedAt >= since) return { ...found, value: cached };
   const underway = fetching.get(key);
-  const pauseMs = (kept?.againAt ?? 0) - clock.now();
+  const pauseMs = (cached?.againAt ?? 0) - clock.now();
   if (underway === undefined && pauseMs <= 0) {
     const fetch = fetchList(client, key, path).finally(() => fetching.delete(key));
     fetching.set(key, fetch);
@@ -129,11 +129,11 @@ async function wholeList(session: ClusterSession, path: string): Promise<Listed>
 }
 
 /** For a caller who sees only some of the children, or only their names. */
-async function seenList(session: ClusterSession, sight: Sight, path: string): Promise<Listed> {
+async function visibleList(session: ClusterSession, visibility: Visibility, path: string): Promise<Listed> {
   const client = session.use();
-  const found = sight.sees(path) ? await readStat(client, path) : null;
+  const found = visibility.sees(path) ? await readStat(client, path) : null;
   if (found?.value === null) throw new KeeperError('NONODE', { path });
-  const named = await namedChildren(client, sight, path);
+  const named = await namedChildren(client, visibility, path);
   const names = named === null ? (await currentList(session, path)).value.names : await sortChildren(named);
   const { member } = client.status;
   return {
@@ -144,13 +144,13 @@ async function seenList(session: ClusterSession, sight: Sight, path: string): Pr
 }
 
 /** Returns the names of the visible children, or none if the znode does not exist. */
-export async function namesNow(
+export async function visibleChildNames(
   session: ClusterSession,
-  sight: Sight,
+  visibility: Visibility,
   path: string,
 ): Promise<readonly string[]> {
   try {
-    const named = await namedChildren(session.use(), sight, path);
+    const named = await namedChildren(session.use(), visibility, path);
     return named ?? (await currentList(session, path)).value.names;
   } catch (error) {
     if (isKeeperError(error, 'NONODE')) return [];
@@ -162,13 +162,13 @@ export async function namesNow(
 export function readChildren(cluster: ClusterSettings, options: ChildrenOptions): Promise<ChildrenResponse> {
   const { path, offset, limit, filter } = options;
   requirePath(path);
-  const sight = requireShown(cluster, path);
+  const visibility = requireVisible(cluster, path);
   const session = clusterSession(cluster);
-  return guarded(session, path, async () => {
-    const isWhole = sight.seesBelow(path);
+  return withApiErrors(session, path, async () => {
+    const isWhole = visibility.seesBelow(path);
     const { names, stat, provenance } = await (isWhole
       ? wholeList(session, path)
-      : seenList(session, sight, path));
+      : visibleList(session, visibility, path));
     const matching = matchingNames(names, filter);
     return {
       path,
@@ -185,5 +185,5 @@ export function readChildren(cluster: ClusterSettings, options: ChildrenOptions)
 
 /** Call this after changing a znode's ACL, so that a cached list does not outlive the permission. */
 export function forgetChildren(cluster: ClusterSettings, path: string): void {
-  shelf().lists.delete(listKey(cluster.id, path));
+  listCache().lists.delete(listKey(cluster.id, path));
 }

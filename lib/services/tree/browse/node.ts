@@ -1,14 +1,14 @@
 import 'server-only';
-import { type NodeResponse, valueBytesEager, type WayResponse } from '@/lib/api/znodes';
+import { type NodeResponse, valueBytesEager, type AncestorOnlyResponse } from '@/lib/api/znodes';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { isKeeperError } from '@/lib/protocol/errors';
-import { requireRight } from '@/lib/services/core/access/decide';
-import { requireShown } from '@/lib/services/core/access/sight';
+import { requirePermission } from '@/lib/services/core/access/decide';
+import { requireVisible } from '@/lib/services/core/access/sight';
 import { ValueGate } from '@/lib/services/core/redaction/gate';
-import { guarded } from '@/lib/services/core/clusters/failures';
+import { withApiErrors } from '@/lib/services/core/clusters/failures';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
-import { seenStat } from '@/lib/services/core/clusters/seen-children';
+import { visibleStat } from '@/lib/services/core/clusters/seen-children';
 import { protobufAt } from '../protobuf/schemas';
 import { readStat } from '@/lib/services/core/clusters/shown-stat';
 import { aclView } from '@/lib/protocol/acl';
@@ -48,7 +48,7 @@ async function readValue(
   const gate = new ValueGate(cluster, { reveals: reveal ? 'all' : undefined });
   const valueOf = async (read: Awaited<ReturnType<ZooKeeperClient['getData']>>): Promise<Value> => {
     const { data, stat } = read.value;
-    const seen = await seenStat(cluster.id, client, path, stat);
+    const seen = await visibleStat(cluster.id, client, path, stat);
     // Check again, because the znode may have received its value after the Stat was read.
     const dataOmitted = stat.dataLength > 0 ? await gate.refusal(path) : null;
     const shown = dataOmitted === null ? dataView(data) : null;
@@ -60,7 +60,7 @@ async function readValue(
     // `getData` throws NONODE, or succeeds if the znode was created in the meantime.
     return valueOf(await client.getData(path));
   }
-  const stat = await seenStat(cluster.id, client, path, found.value);
+  const stat = await visibleStat(cluster.id, client, path, found.value);
   const omitted = { stat, data: null, provenance: provenanceOf(found) };
   const refusal = found.value.dataLength > 0 ? await gate.refusal(path) : null;
   if (refusal !== null) return { ...omitted, dataOmitted: refusal };
@@ -77,13 +77,13 @@ async function readValue(
 export function readNode(
   cluster: ClusterSettings,
   options: NodeOptions,
-): Promise<NodeResponse | WayResponse> {
+): Promise<NodeResponse | AncestorOnlyResponse> {
   const { path } = options;
   requirePath(path);
-  if (!requireShown(cluster, path).sees(path)) return Promise.resolve({ path, isWay: true });
-  if (options.reveal) requireRight(cluster, 'reveal', { at: [path] });
+  if (!requireVisible(cluster, path).sees(path)) return Promise.resolve({ path, isWay: true });
+  if (options.reveal) requirePermission(cluster, 'reveal', { at: [path] });
   const session = clusterSession(cluster);
-  return guarded(session, path, async () => {
+  return withApiErrors(session, path, async () => {
     const client = session.use();
     if (options.sync) await client.sync(path);
     const [value, acl, protobuf] = await Promise.all([

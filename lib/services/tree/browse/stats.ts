@@ -1,17 +1,17 @@
 import 'server-only';
 import pMap from 'p-map';
-import type { Sight } from '@/lib/access/sight';
+import type { Visibility } from '@/lib/access/sight';
 import { isApiError } from '@/lib/api/errors';
-import type { PartFault } from '@/lib/api/common';
+import type { PartError } from '@/lib/api/common';
 import type { ChildSummary, StatsResponse } from '@/lib/api/znodes';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { joinPath } from '@/lib/protocol/path';
-import { requireShown } from '@/lib/services/core/access/sight';
-import { asApiError, guarded } from '@/lib/services/core/clusters/failures';
+import { requireVisible } from '@/lib/services/core/access/sight';
+import { asApiError, withApiErrors } from '@/lib/services/core/clusters/failures';
 import { clusterSession, type ClusterSession } from '@/lib/services/core/clusters/sessions';
-import { seenStat } from '@/lib/services/core/clusters/seen-children';
+import { visibleStat } from '@/lib/services/core/clusters/seen-children';
 import { readStat } from '@/lib/services/core/clusters/shown-stat';
 import { requirePath } from '@/lib/services/core/clusters/views';
 
@@ -22,7 +22,7 @@ const concurrency = 16;
  * Checks whether the session may read the znode, which a Stat alone does not show. It requests the ACL instead of the
  * value, because that is always small. The ACL needs READ or ADMIN.
  */
-export async function readFault(client: ZooKeeperClient, path: string): Promise<PartFault | null> {
+export async function readAccessError(client: ZooKeeperClient, path: string): Promise<PartError | null> {
   try {
     await client.getACL(path);
     return null;
@@ -35,7 +35,7 @@ export async function readFault(client: ZooKeeperClient, path: string): Promise<
 
 async function summary(
   session: ClusterSession,
-  sight: Sight,
+  visibility: Visibility,
   parent: string,
   name: string,
 ): Promise<ChildSummary> {
@@ -46,10 +46,11 @@ async function summary(
     requirePath(path);
     const noNode = { code: 'NO_NODE', message: `There is no node ${path}.` };
     // A hidden znode appears not to exist, and is not read.
-    if (!sight.sees(path)) return { name, stat: null, fault: sight.shows(path) ? null : noNode, system };
-    const [{ value }, fault] = await Promise.all([readStat(client, path), readFault(client, path)]);
+    if (!visibility.sees(path))
+      return { name, stat: null, fault: visibility.showsName(path) ? null : noNode, system };
+    const [{ value }, fault] = await Promise.all([readStat(client, path), readAccessError(client, path)]);
     if (value === null) return { name, stat: null, fault: noNode, system };
-    return { name, stat: await seenStat(session.settings.id, client, path, value), fault, system };
+    return { name, stat: await visibleStat(session.settings.id, client, path, value), fault, system };
   } catch (error) {
     const known = asApiError(error, session, path);
     if (!isApiError(known)) throw error;
@@ -64,10 +65,10 @@ export function readStats(
   names: readonly string[],
 ): Promise<StatsResponse> {
   requirePath(path);
-  const sight = requireShown(cluster, path);
+  const visibility = requireVisible(cluster, path);
   const session = clusterSession(cluster);
-  return guarded(session, path, async () => {
-    const children = await pMap(names, (name) => summary(session, sight, path, name), { concurrency });
+  return withApiErrors(session, path, async () => {
+    const children = await pMap(names, (name) => summary(session, visibility, path, name), { concurrency });
     return { path, children };
   });
 }

@@ -9,15 +9,15 @@ import { forgetChildren } from '../browse/children';
 import { aclOf, aclView } from '@/lib/protocol/acl';
 import { provenanceOf, requirePath } from '@/lib/services/core/clusters/views';
 import { imageOf, intendedOf, readParts } from '@/lib/services/core/journal/image';
-import { journalled } from '@/lib/services/core/journal/journal';
-import { guarded } from '@/lib/services/core/clusters/failures';
-import { seenStat } from '@/lib/services/core/clusters/seen-children';
+import { withJournalEntry } from '@/lib/services/core/journal/journal';
+import { withApiErrors } from '@/lib/services/core/clusters/failures';
+import { visibleStat } from '@/lib/services/core/clusters/seen-children';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { publishAclChange } from '../live/feeds';
 import { conflict } from './data';
 import { refuseHiddenDigests } from '@/lib/services/core/acls/hidden-digests';
-import { ownIdentities, toldIdentities } from '@/lib/services/core/acls/identities';
-import { lostUnder } from '@/lib/services/core/acls/lockout';
+import { ownIdentities, reportedIdentities } from '@/lib/services/core/acls/identities';
+import { permissionsLostUnder } from '@/lib/services/core/acls/lockout';
 import { withOutcome } from '@/lib/services/core/journal/outcome';
 
 /** Refuses an ACL under which this console could no longer administer or read the node. */
@@ -28,9 +28,9 @@ async function guardLockout(
   acl: readonly Acl[],
 ): Promise<void> {
   const own = ownIdentities(cluster, client);
-  if (lostUnder(acl, own).length === 0) return;
+  if (permissionsLostUnder(acl, own).length === 0) return;
   // Query the member only now. It may see another address, a certificate or the superuser.
-  const lost = lostUnder(acl, [...own, ...(await toldIdentities(client))]);
+  const lost = permissionsLostUnder(acl, [...own, ...(await reportedIdentities(client))]);
   if (lost.length === 0) return;
   throw new ApiError(
     'LOCKOUT',
@@ -40,15 +40,15 @@ async function guardLockout(
 }
 
 /** Reads the ACL after a change. Returns the requested one if the change removed the permission to read it. */
-async function standing(
+async function aclAfterChange(
   client: ZooKeeperClient,
   path: string,
-  asked: readonly Acl[],
+  requested: readonly Acl[],
 ): Promise<readonly Acl[]> {
   try {
     return (await client.getACL(path)).value.acl;
   } catch (error) {
-    if (isKeeperError(error, 'NOAUTH')) return asked;
+    if (isKeeperError(error, 'NOAUTH')) return requested;
     throw error;
   }
 }
@@ -64,14 +64,14 @@ export function writeAcl(
   refuseHiddenDigests(path, request.acl);
   const acl = aclOf(request.acl);
   const session = clusterSession(cluster);
-  return guarded(session, path, async () => {
+  return withApiErrors(session, path, async () => {
     const client = session.use();
     if (request.allowLockout !== true) await guardLockout(cluster, client, path, acl);
     const parts = await readParts(client, path);
     const before = parts && imageOf(parts);
     const intended = intendedOf(null, acl);
     try {
-      const written = await journalled(
+      const written = await withJournalEntry(
         cluster,
         { kind: 'acl', path, before, undoes, intended },
         () =>
@@ -84,8 +84,8 @@ export function writeAcl(
       );
       forgetChildren(cluster, path);
       publishAclChange(cluster, path, written.value, written.zxid);
-      const now = await standing(client, path, acl);
-      const stat = await seenStat(cluster.id, client, path, written.value);
+      const now = await aclAfterChange(client, path, acl);
+      const stat = await visibleStat(cluster.id, client, path, written.value);
       return { path, stat, acl: aclView(now), provenance: provenanceOf(written) };
     } catch (error) {
       if (!isKeeperError(error, 'BADVERSION')) throw error;

@@ -9,9 +9,9 @@ import { openAcl } from '@/lib/protocol/data';
 import { isKeeperError, KeeperError } from '@/lib/protocol/errors';
 import { type Op, ops } from '@/lib/protocol/ops';
 import { isEphemeral } from '@/lib/protocol/owners';
-import { requireShown } from '@/lib/services/core/access/sight';
+import { requireVisible } from '@/lib/services/core/access/sight';
 import { requirePath } from '@/lib/services/core/clusters/views';
-import { guarded } from '@/lib/services/core/clusters/failures';
+import { withApiErrors } from '@/lib/services/core/clusters/failures';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { shownStat } from '@/lib/services/core/clusters/shown-stat';
 import { clusterProber } from '@/lib/services/core/probes/prober';
@@ -33,13 +33,13 @@ const known = () =>
   processSingleton('createModes', () => new LRUCache<string, boolean>({ max: 500, ttl: rememberedMs }));
 
 /** Whether all members' versions support an operation. Any of them may be the leader, which decides. */
-export function allHave(cluster: ClusterSettings, op: Op): boolean {
+export function allMembersSupport(cluster: ClusterSettings, op: Op): boolean {
   const rows = clusterProber(cluster).list();
   return rows.every(({ reading }) => hasOperation(reading?.version ?? null, op));
 }
 
 /** Whether some member's version is known to lack the operation. */
-export function someLack(cluster: ClusterSettings, { code }: Op): boolean {
+export function someMemberLacks(cluster: ClusterSettings, { code }: Op): boolean {
   return clusterProber(cluster)
     .list()
     .some(({ reading }) => {
@@ -68,15 +68,18 @@ export async function canCreate(
   client: ZooKeeperClient,
   mode: Probed,
 ): Promise<boolean> {
-  return (mode === 'container' && allHave(cluster, ops.createContainer)) || supports(cluster, client, mode);
+  return (
+    (mode === 'container' && allMembersSupport(cluster, ops.createContainer)) ||
+    supports(cluster, client, mode)
+  );
 }
 
 /** Returns the modes that a new child of `path` may have. A read-only cluster is not probed. */
 export function readCreateModes(cluster: ClusterSettings, path: string): Promise<CreateModesResponse> {
   requirePath(path);
-  const isSeen = requireShown(cluster, path).sees(path);
+  const isSeen = requireVisible(cluster, path).sees(path);
   const session = clusterSession(cluster);
-  return guarded(session, path, async () => {
+  return withApiErrors(session, path, async () => {
     const client = session.use();
     const parent = isSeen ? await shownStat(client, path) : 'hidden';
     if (parent === null) throw new KeeperError('NONODE', { path });

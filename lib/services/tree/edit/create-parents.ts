@@ -11,19 +11,24 @@ import type { MultiOp } from '@/lib/protocol/multi';
 import { parentPath } from '@/lib/protocol/path';
 import { createFlags } from '@/lib/protocol/proto';
 import { requirePath } from '@/lib/services/core/clusters/views';
-import { requireRight } from '@/lib/services/core/access/decide';
+import { requirePermission } from '@/lib/services/core/access/decide';
 import { currentActor } from '@/lib/services/core/access/actor';
-import { requireNoSecond } from '@/lib/services/core/access/second-person';
+import { requireNoApprovalNeeded } from '@/lib/services/core/access/second-person';
 import { imageOf, intendedOf, readParts } from '@/lib/services/core/journal/image';
-import { journalFirst, journalSafely, settlementOf, underWay } from '@/lib/services/core/journal/journal';
+import {
+  journalFirst,
+  journalSafely,
+  settlementOf,
+  pendingChangeIds,
+} from '@/lib/services/core/journal/journal';
 import type { Settlement } from '@/lib/services/core/journal/journal-store';
-import { guarded } from '@/lib/services/core/clusters/failures';
-import { asTold, type ToldWrite } from '@/lib/services/core/clusters/told-writes';
+import { withApiErrors } from '@/lib/services/core/clusters/failures';
+import { asJournaled, type JournaledWrite } from '@/lib/services/core/clusters/told-writes';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { shownStat } from '@/lib/services/core/clusters/shown-stat';
-import { foundOf, lookAt, type Found } from '@/lib/services/core/journal/look';
-import { LostAnswer, withOutcome } from '@/lib/services/core/journal/outcome';
-import type { Birthplace, Now, SentChange } from '@/lib/services/core/journal/outcome-of';
+import { observedNodeOf, observeChange, type ObservedNodeWithStat } from '@/lib/services/core/journal/look';
+import { LostReplyError, withOutcome } from '@/lib/services/core/journal/outcome';
+import type { CreateContext, ObservedState, SentChange } from '@/lib/services/core/journal/outcome-of';
 import { parentsMax } from '@/lib/api/limits';
 
 /**
@@ -50,10 +55,10 @@ async function missingAbove(client: ZooKeeperClient, path: string): Promise<stri
 export function readMissingParents(cluster: ClusterSettings, path: string): Promise<MissingParentsResponse> {
   requirePath(path);
   const session = clusterSession(cluster);
-  return guarded(session, path, async () => ({ missing: await missingAbove(session.use(), path) }));
+  return withApiErrors(session, path, async () => ({ missing: await missingAbove(session.use(), path) }));
 }
 
-export interface CreatedTogether {
+export interface CreatedWithParents {
   readonly path: string;
   readonly stat: Stat | null;
 }
@@ -64,7 +69,7 @@ interface Wanted {
   readonly data: Buffer | null;
   readonly acl: readonly Acl[];
   readonly ttlMs: number;
-  readonly birthplace: Birthplace;
+  readonly birthplace: CreateContext;
 }
 
 function operationFor({ path, mode, data, acl, ttlMs }: Wanted): MultiOp {
@@ -75,17 +80,21 @@ function operationFor({ path, mode, data, acl, ttlMs }: Wanted): MultiOp {
   return { op: mode === 'container' ? 'createContainer' : 'create2', ...fields };
 }
 
-const birthOf = (stat: Stat): Stat => ({ ...stat, mzxid: stat.czxid, version: 0, aversion: 0 });
+const initialStatOf = (stat: Stat): Stat => ({ ...stat, mzxid: stat.czxid, version: 0, aversion: 0 });
 
 /**
  * Reconstructs each znode's initial Stat, which the reply to a multi lacks, by reading the znode and resetting its
  * versions. The Stat is null if the znode was deleted, replaced or cannot be read.
  */
-function birthsOf(client: ZooKeeperClient, paths: readonly string[], zxid: bigint): Promise<(Stat | null)[]> {
+function readInitialStats(
+  client: ZooKeeperClient,
+  paths: readonly string[],
+  zxid: bigint,
+): Promise<(Stat | null)[]> {
   return Promise.all(
     paths.map(async (path) => {
       const stat = (await client.exists(path).catch(() => null))?.value ?? null;
-      return stat?.czxid === zxid ? birthOf(stat) : null;
+      return stat?.czxid === zxid ? initialStatOf(stat) : null;
     }),
   );
 }
@@ -96,16 +105,16 @@ interface Made {
 }
 
 /** Looks up the znode. It is the one that was sent only if one transaction created it and its parents. */
-async function lookTogether(
+async function observeWithParents(
   client: ZooKeeperClient,
   sent: SentChange,
   parents: readonly string[],
-): Promise<Now<Found> & { readonly parents: readonly Found[] }> {
-  const now = await lookAt(client, sent);
+): Promise<ObservedState<ObservedNodeWithStat> & { readonly parents: readonly ObservedNodeWithStat[] }> {
+  const now = await observeChange(client, sent);
   if (now.nodes.length === 0) return { ...now, parents: [] };
   const parts = await Promise.all(parents.map((at) => readParts(client, at)));
-  const found = parts.flatMap((one, index) => (one === null ? [] : [foundOf(parents[index]!, one)]));
-  const isTogether = ({ image }: Found): boolean =>
+  const found = parts.flatMap((one, index) => (one === null ? [] : [observedNodeOf(parents[index]!, one)]));
+  const isTogether = ({ image }: ObservedNodeWithStat): boolean =>
     found.length === parents.length && found.every((parent) => parent.image.czxid === image.czxid);
   return {
     ...now,
@@ -116,19 +125,19 @@ async function lookTogether(
 
 async function parentsToMake(cluster: ClusterSettings, path: string): Promise<string[]> {
   const parents = await missingAbove(clusterSession(cluster).use(), path);
-  requireRight(cluster, 'edit', { at: parents });
+  requirePermission(cluster, 'edit', { at: parents });
   return parents;
 }
 
-function settleAll(ids: readonly number[], settlements: readonly Settlement[], sent: ToldWrite): void {
+function settleAll(ids: readonly number[], settlements: readonly Settlement[], sent: JournaledWrite): void {
   ids.forEach((id, index) => journalSafely((store) => store.settle(id, { ...settlements[index]!, sent })));
 }
 
 /** Runs and journals the transaction, and returns the requested znode. */
-export async function createTogether(
+export async function createNodeWithParents(
   cluster: ClusterSettings,
   wanted: Wanted,
-): Promise<Answered<CreatedTogether>> {
+): Promise<Answered<CreatedWithParents>> {
   const { path, birthplace } = wanted;
   const session = clusterSession(cluster);
   const parents = await parentsToMake(cluster, path);
@@ -140,7 +149,7 @@ export async function createTogether(
     birthplace: { ...birthplace, isSequential: false, owner: null },
   };
   const all: readonly Wanted[] = [...parents.map((at) => ({ ...parent, path: at })), wanted];
-  for (const one of all) requireNoSecond(cluster, one.path, currentActor());
+  for (const one of all) requireNoApprovalNeeded(cluster, one.path, currentActor());
   const intended = all.map((one) => intendedOf(one.data, one.acl, one.birthplace));
   const job = randomUUID();
   const entry = {
@@ -162,7 +171,7 @@ export async function createTogether(
       })),
     ]),
   );
-  const sent: ToldWrite = { session: null, zxid: null };
+  const sent: JournaledWrite = { session: null, zxid: null };
   const settle = (settlements: readonly Settlement[]): void => settleAll(ids, settlements, sent);
   const settleMade = ({ zxid, value: { made, births } }: Answered<Made>): string => {
     const own = made.at(-1) ?? path;
@@ -178,20 +187,20 @@ export async function createTogether(
     return own;
   };
   const change: SentChange = { kind: 'create', path, before: null, intended: intended.at(-1)! };
-  let madeParents: readonly Found[] = [];
-  for (const id of ids) underWay().add(id);
+  let madeParents: readonly ObservedNodeWithStat[] = [];
+  for (const id of ids) pendingChangeIds().add(id);
   try {
     const answer = await withOutcome<Answered<Made>>(
       session,
       change,
       async (client) => {
-        const done = await asTold(sent, () => client.multi(all.map(operationFor)));
+        const done = await asJournaled(sent, () => client.multi(all.map(operationFor)));
         const made = done.value.flatMap((result) => ('path' in result ? [result.path] : []));
-        return { ...done, value: { made, births: await birthsOf(client, made, done.zxid) } };
+        return { ...done, value: { made, births: await readInitialStats(client, made, done.zxid) } };
       },
       {
         async look(client) {
-          const { parents: found, ...now } = await lookTogether(client, change, parents);
+          const { parents: found, ...now } = await observeWithParents(client, change, parents);
           madeParents = found;
           return now;
         },
@@ -203,7 +212,7 @@ export async function createTogether(
     };
   } catch (error) {
     const head = settlementOf(error);
-    const left = error instanceof LostAnswer ? error.left : null;
+    const left = error instanceof LostReplyError ? error.left : null;
     if (left === null) settle([head, ...all.map(() => head)]);
     else {
       const made = [...madeParents, left].map(({ path: at, image }) => ({ ...head, path: at, after: image }));
@@ -211,6 +220,6 @@ export async function createTogether(
     }
     throw error;
   } finally {
-    for (const id of ids) underWay().delete(id);
+    for (const id of ids) pendingChangeIds().delete(id);
   }
 }

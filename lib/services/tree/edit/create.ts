@@ -5,19 +5,19 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { openAcl } from '@/lib/protocol/data';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { ops } from '@/lib/protocol/ops';
-import { parentPath, pathFault } from '@/lib/protocol/path';
+import { parentPath, pathError } from '@/lib/protocol/path';
 import { aclOf } from '@/lib/protocol/acl';
-import { requireRight } from '@/lib/services/core/access/decide';
+import { requirePermission } from '@/lib/services/core/access/decide';
 import { provenanceOf } from '@/lib/services/core/clusters/views';
 import { imageOf, intendedOf } from '@/lib/services/core/journal/image';
-import { journalled } from '@/lib/services/core/journal/journal';
-import { guarded } from '@/lib/services/core/clusters/failures';
-import { seenStat } from '@/lib/services/core/clusters/seen-children';
+import { withJournalEntry } from '@/lib/services/core/journal/journal';
+import { withApiErrors } from '@/lib/services/core/clusters/failures';
+import { visibleStat } from '@/lib/services/core/clusters/seen-children';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
-import { enableTtl, someLack } from './create-modes';
-import { createTogether } from './create-parents';
+import { enableTtl, someMemberLacks } from './create-modes';
+import { createNodeWithParents } from './create-parents';
 import { refuseHiddenDigests } from '@/lib/services/core/acls/hidden-digests';
-import { readBirthplace } from '@/lib/services/core/journal/look';
+import { readCreateContext } from '@/lib/services/core/journal/look';
 import { withOutcome } from '@/lib/services/core/journal/outcome';
 
 const sequential: readonly string[] = [
@@ -28,7 +28,7 @@ const sequential: readonly string[] = [
 const withTtl: readonly string[] = ['persistentWithTtl', 'persistentSequentialWithTtl'];
 /** A sequential znode's path is only a prefix, so validate it with a suffix. */
 function checkPath(path: string, isSequential: boolean): void {
-  const fault = pathFault(isSequential ? `${path}0000000000` : path);
+  const fault = pathError(isSequential ? `${path}0000000000` : path);
   if (fault !== null) throw new ApiError('BAD_PATH', `Not a path: ${fault}.`, { path });
 }
 
@@ -42,7 +42,7 @@ export function createNode(
   const isSequential = sequential.includes(mode);
   checkPath(path, isSequential);
   // A role may cover the prefix but not the final name.
-  if (isSequential) requireRight(cluster, 'edit', { at: [`${path}0000000000`] });
+  if (isSequential) requirePermission(cluster, 'edit', { at: [`${path}0000000000`] });
   const ttlMs = request.ttlMs ?? null;
   if (withTtl.includes(mode) && ttlMs === null) {
     throw new ApiError(
@@ -54,15 +54,15 @@ export function createNode(
   if (request.acl !== null) refuseHiddenDigests(path, request.acl);
   const acl = request.acl === null ? openAcl : aclOf(request.acl);
   const session = clusterSession(cluster);
-  return guarded(session, path, async () => {
+  return withApiErrors(session, path, async () => {
     const isEphemeral = mode === 'ephemeral' || mode === 'ephemeralSequential';
-    const birthplace = await readBirthplace(session.use(), path, { isSequential, isEphemeral });
+    const birthplace = await readCreateContext(session.use(), path, { isSequential, isEphemeral });
     const intended = intendedOf(data, acl, birthplace);
     try {
       const created =
         request.parents === true
-          ? await createTogether(cluster, { path, mode, data, acl, ttlMs: ttlMs ?? 0, birthplace })
-          : await journalled(
+          ? await createNodeWithParents(cluster, { path, mode, data, acl, ttlMs: ttlMs ?? 0, birthplace })
+          : await withJournalEntry(
               cluster,
               { kind: 'create', path, before: null, undoes, intended },
               () =>
@@ -74,7 +74,7 @@ export function createNode(
       const { path: made, stat } = created.value;
       return {
         path: made,
-        stat: stat === null ? null : await seenStat(cluster.id, session.use(), made, stat),
+        stat: stat === null ? null : await visibleStat(cluster.id, session.use(), made, stat),
         provenance: provenanceOf(created),
       };
     } catch (error) {
@@ -90,7 +90,7 @@ function explained(cluster: ClusterSettings, error: unknown, path: string, mode:
     return new ApiError('NO_NODE', `There is no node ${parent} to create ${path} in.`, { path: parent });
   }
   if (isKeeperError(error, 'UNIMPLEMENTED') && withTtl.includes(mode)) {
-    const isSwitchedOff = !someLack(cluster, ops.createTTL);
+    const isSwitchedOff = !someMemberLacks(cluster, ops.createTTL);
     return new ApiError(
       'UNSUPPORTED',
       isSwitchedOff

@@ -6,10 +6,10 @@ import { isKeeperError } from '@/lib/protocol/errors';
 import { aclView } from '@/lib/protocol/acl';
 import { dataView, provenanceOf, requirePath } from '@/lib/services/core/clusters/views';
 import { imageOf, intendedOf, readParts } from '@/lib/services/core/journal/image';
-import { journalled } from '@/lib/services/core/journal/journal';
+import { withJournalEntry } from '@/lib/services/core/journal/journal';
 import { ValueGate } from '@/lib/services/core/redaction/gate';
-import { guarded } from '@/lib/services/core/clusters/failures';
-import { seenStat } from '@/lib/services/core/clusters/seen-children';
+import { withApiErrors } from '@/lib/services/core/clusters/failures';
+import { visibleStat } from '@/lib/services/core/clusters/seen-children';
 import { clusterSession, type ClusterSession } from '@/lib/services/core/clusters/sessions';
 import { withOutcome } from '@/lib/services/core/journal/outcome';
 
@@ -26,7 +26,7 @@ export async function conflict(
   const details: ConflictDetails = {
     path,
     expectedVersion,
-    stat: value === null ? null : await seenStat(session.settings.id, client, path, value.stat),
+    stat: value === null ? null : await visibleStat(session.settings.id, client, path, value.stat),
     data: value === null || (await new ValueGate(session.settings).hides(path)) ? null : dataView(value.data),
     acl: acl.status === 'fulfilled' ? aclView(acl.value.value.acl) : null,
   };
@@ -48,12 +48,12 @@ export function writeData(
   requirePath(path);
   const data = request.data === null ? null : Buffer.from(request.data, 'base64');
   const session = clusterSession(cluster);
-  return guarded(session, path, async () => {
+  return withApiErrors(session, path, async () => {
     const parts = await readParts(session.use(), path);
     const before = parts && imageOf(parts);
     const intended = intendedOf(data, null);
     try {
-      const written = await journalled(
+      const written = await withJournalEntry(
         cluster,
         { kind: 'set', path, before, undoes, intended },
         () =>
@@ -64,7 +64,7 @@ export function writeData(
           ),
         ({ value }) => ({ after: imageOf({ stat: value, data, acl: parts?.acl ?? null }) }),
       );
-      const stat = await seenStat(cluster.id, session.use(), path, written.value);
+      const stat = await visibleStat(cluster.id, session.use(), path, written.value);
       return { path, stat, provenance: provenanceOf(written) };
     } catch (error) {
       if (!isKeeperError(error, 'BADVERSION')) throw error;

@@ -5,9 +5,9 @@ import { KeeperError } from '@/lib/protocol/errors';
 import { formatZxid } from '@/lib/protocol/zxid';
 import { requirePath } from '@/lib/services/core/clusters/views';
 import { imageOf, intendedOf, readParts } from '@/lib/services/core/journal/image';
-import { journalled } from '@/lib/services/core/journal/journal';
-import { guarded } from '@/lib/services/core/clusters/failures';
-import { seenStat } from '@/lib/services/core/clusters/seen-children';
+import { withJournalEntry } from '@/lib/services/core/journal/journal';
+import { withApiErrors } from '@/lib/services/core/clusters/failures';
+import { visibleStat } from '@/lib/services/core/clusters/seen-children';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { withOutcome } from '@/lib/services/core/journal/outcome';
 
@@ -26,7 +26,7 @@ export function deleteNode(cluster: ClusterSettings, deletion: NodeDeletion): Pr
   const { path, version, czxid, aversion, undoes } = deletion;
   requirePath(path);
   const session = clusterSession(cluster);
-  return guarded(session, path, async () => {
+  return withApiErrors(session, path, async () => {
     const parts = await readParts(session.use(), path);
     if (parts === null) throw new KeeperError('NONODE', { path });
     const isOther = parts.stat !== null && formatZxid(parts.stat.czxid) !== czxid;
@@ -35,12 +35,12 @@ export function deleteNode(cluster: ClusterSettings, deletion: NodeDeletion): Pr
       throw new ApiError('VERSION_CONFLICT', `${path} ${what} since.`, {
         path,
         expectedVersion: version,
-        stat: await seenStat(cluster.id, session.use(), path, parts.stat),
+        stat: await visibleStat(cluster.id, session.use(), path, parts.stat),
       });
     }
     const before = imageOf(parts);
     const intended = intendedOf(null, null);
-    await journalled(
+    await withJournalEntry(
       cluster,
       { kind: 'delete', path, before, undoes, intended },
       () =>

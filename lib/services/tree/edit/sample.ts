@@ -4,13 +4,13 @@ import { samplePath, type SampleResponse } from '@/lib/api/znodes';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { isKeeperError } from '@/lib/protocol/errors';
-import type { Walked } from '@/lib/data/subtree/walk';
-import { journalled } from '@/lib/services/core/journal/journal';
-import { guarded } from '@/lib/services/core/clusters/failures';
+import type { WalkedZnode } from '@/lib/data/subtree/walk';
+import { withJournalEntry } from '@/lib/services/core/journal/journal';
+import { withApiErrors } from '@/lib/services/core/clusters/failures';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { walk } from '@/lib/services/core/clusters/walk';
 import { intendedOf } from '@/lib/services/core/journal/image';
-import { readBirthplace } from '@/lib/services/core/journal/look';
+import { readCreateContext } from '@/lib/services/core/journal/look';
 import { withOutcome } from '@/lib/services/core/journal/outcome';
 import { isSampleMarker, sampleNodes, type SampleNode } from './sample-tree';
 
@@ -34,13 +34,13 @@ async function createChunk(client: ZooKeeperClient, nodes: readonly SampleNode[]
 /** Creates the marked root first, so that a partly created tree can also be removed. */
 export function loadSample(cluster: ClusterSettings): Promise<SampleResponse> {
   const change = { kind: 'import', path: samplePath, before: null } as const;
-  return journalled(cluster, change, () => createSample(cluster), itemsOf);
+  return withJournalEntry(cluster, change, () => createSample(cluster), itemsOf);
 }
 
 /** Does nothing if the marked root exists, even if parts of the tree were deleted. */
 export async function loadSampleIfMissing(cluster: ClusterSettings): Promise<void> {
   const session = clusterSession(cluster);
-  const isThere = await guarded(session, samplePath, async () => {
+  const isThere = await withApiErrors(session, samplePath, async () => {
     const client = session.use();
     if ((await client.exists(samplePath)).value === null) return false;
     await requireMark(client);
@@ -55,12 +55,12 @@ function itemsOf({ nodes }: SampleResponse) {
 
 function createSample(cluster: ClusterSettings): Promise<SampleResponse> {
   const session = clusterSession(cluster);
-  return guarded(session, samplePath, async () => {
+  return withApiErrors(session, samplePath, async () => {
     const nodes = sampleNodes();
     for (let at = 0; at < nodes.length; at += chunkNodes) {
       const chunk = nodes.slice(at, at + chunkNodes);
       const { path, data, acl } = chunk[0]!;
-      const intended = intendedOf(data, acl, await readBirthplace(session.use(), path));
+      const intended = intendedOf(data, acl, await readCreateContext(session.use(), path));
       // Each chunk is one transaction, so its first znode shows the outcome.
       const change = { kind: 'create', path, before: null, intended } as const;
       await withOutcome(session, change, (client) => createChunk(client, chunk), { about: samplePath });
@@ -72,12 +72,12 @@ function createSample(cluster: ClusterSettings): Promise<SampleResponse> {
 /** Removes the tree, including anything added to it, if its root has the marker. */
 export function removeSample(cluster: ClusterSettings): Promise<SampleResponse> {
   const change = { kind: 'deleteTree', path: samplePath, before: null } as const;
-  return journalled(cluster, change, () => deleteSample(cluster), itemsOf);
+  return withJournalEntry(cluster, change, () => deleteSample(cluster), itemsOf);
 }
 
 function deleteSample(cluster: ClusterSettings): Promise<SampleResponse> {
   const session = clusterSession(cluster);
-  return guarded(session, samplePath, async () => {
+  return withApiErrors(session, samplePath, async () => {
     const client = session.use();
     await requireMark(client);
     return { path: samplePath, nodes: await removeAll(cluster, client) };
@@ -120,7 +120,7 @@ async function removePass(
   client: ZooKeeperClient,
   onRemoved: (count: number) => void,
 ): Promise<void> {
-  const found: Walked[] = [];
+  const found: WalkedZnode[] = [];
   await walk(cluster, [samplePath], {
     nodesMax: sampleNodesMax,
     wants: {},

@@ -10,7 +10,7 @@ import { StreamQueue } from './stream-queue';
 
 export interface Listener {
   /** Returns the target that delivers the event. Several may cover it, but it is delivered only once. */
-  readonly learnsBy: (event: ZnodeEvent) => WatchTarget | null;
+  readonly deliveringTarget: (event: ZnodeEvent) => WatchTarget | null;
   readonly offer: (entry: RingEntry) => void;
   readonly offerDropped: (count: number) => void;
 }
@@ -42,7 +42,7 @@ class SubtreeFeed {
       const dropped = this.queue.takeDropped(false)?.count ?? 0;
       for (const listener of this.listeners) {
         if (dropped > 0) listener.offerDropped(dropped);
-        const target = listener.learnsBy(entry.event);
+        const target = listener.deliveringTarget(entry.event);
         if (target?.mode === 'subtree' && target.path === this.root) listener.offer(entry);
       }
     }

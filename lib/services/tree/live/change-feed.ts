@@ -33,7 +33,7 @@ export interface FeedListener {
   changed(changes: readonly FeedChange[], isMissed: boolean): void;
 }
 
-class FeedPlace {
+class FeedSlot {
   private current: ChangeFeed | null = null;
   private listener: FeedListener | null = null;
 
@@ -48,9 +48,9 @@ class FeedPlace {
     this.listener?.feed(feed);
   }
 
-  tell(changes: readonly FeedChange[], isMissed: boolean): void {
+  publish(changes: readonly FeedChange[], isMissed: boolean): void {
     this.listener?.changed(changes, isMissed);
   }
 }
 
-export const changeFeed = perCluster('changeFeeds', (_: string) => new FeedPlace());
+export const changeFeed = perCluster('changeFeeds', (_: string) => new FeedSlot());

@@ -2,13 +2,13 @@ import 'server-only';
 import { createCipheriv, createDecipheriv, randomBytes } from 'node:crypto';
 
 /** Encodes an event's position in the cluster's event sequence as an id. */
-export interface EventPlaces {
+export interface EventIdCodec {
   readonly write: (seq: number) => string;
   /** Returns null for an invalid id. */
   readonly read: (text: string) => number | null;
 }
 
-export const plainPlaces: EventPlaces = {
+export const plainEventIds: EventIdCodec = {
   write: String,
   read: (text) => (/^\d{1,15}$/.test(text) ? Number(text) : null),
 };
@@ -17,7 +17,7 @@ const cipher = 'aes-128-ecb';
 const blockBytes = 16;
 
 /** Encrypts the ids, so that a user with partial access cannot count the hidden events in between. */
-export function hiddenPlaces(): EventPlaces {
+export function encryptedEventIds(): EventIdCodec {
   const key = randomBytes(blockBytes);
   return {
     write(seq) {

@@ -7,12 +7,12 @@ import { clock } from '@/lib/config/clock';
 import type { Stat } from '@/lib/protocol/data';
 import type { EventName } from '@/lib/protocol/proto';
 import { formatZxid } from '@/lib/protocol/zxid';
-import { askerKey } from '@/lib/services/core/access/asker';
-import { currentSight } from '@/lib/services/core/access/sight';
+import { callerKey } from '@/lib/services/core/access/asker';
+import { currentVisibility } from '@/lib/services/core/access/sight';
 import { statView } from '@/lib/services/core/clusters/views';
 import type { ClusterSession } from '@/lib/services/core/clusters/sessions';
 import { asPurpose } from '@/lib/services/core/meter/meter';
-import { Turn } from '@/lib/services/core/meter/turn';
+import { TimeSlice } from '@/lib/data/subtree/turn';
 import { Audience } from './audience';
 import { changeFeed } from './change-feed';
 import { EventCoalescer, type CoalescedEvent } from './event-coalescer';
@@ -175,9 +175,9 @@ export class LiveHub {
 
   /** Resumes the caller's stream that `lastEventId` names, or opens a new one. */
   open(sink: StreamSink, lastEventId: string | null): LiveStream {
-    const [id = '', place = ''] = (lastEventId ?? '').split(':');
+    const [id = '', position = ''] = (lastEventId ?? '').split(':');
     const known = this.streamOf(id);
-    const since = known?.places.read(place) ?? null;
+    const since = known?.eventIds.read(position) ?? null;
     const stream = known ?? this.newStream();
     this.releaseSession ??= this.session.hold();
     const asked = lastEventId !== null && lastEventId !== '';
@@ -188,7 +188,7 @@ export class LiveHub {
   /** Returns the stream only if it belongs to the caller. */
   private streamOf(id: string): LiveStream | undefined {
     const stream = this.streams.get(id);
-    return stream?.reader.key === askerKey() ? stream : undefined;
+    return stream?.reader.key === callerKey() ? stream : undefined;
   }
 
   private newStream(): LiveStream {
@@ -200,7 +200,7 @@ export class LiveHub {
       randomUUID(),
       this.ring,
       () => this.audience.waitingFrom(stream.targets),
-      { key: askerKey(), sight: currentSight(this.session.settings.id) },
+      { key: callerKey(), sight: currentVisibility(this.session.settings.id) },
     );
     this.streams.set(stream.id, stream);
     return stream;
@@ -232,9 +232,9 @@ export class LiveHub {
 
   /** Yields to the event loop, because a thousand streams may have two hundred watches each. */
   private async offerStates(): Promise<void> {
-    const turn = new Turn();
+    const turn = new TimeSlice();
     for (const stream of this.streams.values()) {
-      await turn.giveWay();
+      await turn.yieldIfDue();
       stream.offerWatches(this.watchesOf(stream));
     }
   }

@@ -158,10 +158,10 @@ export class MemberWatches {
     const below = own.filter((upstream) => upstream !== cover && this.coverAbove(upstream.path) === cover);
     // Stop counting them now, so that the next caller does not have to wait.
     for (const upstream of below) this.disown(upstream);
-    void this.arm(cover).then(() => this.takePlaceOf(below, cover));
+    void this.arm(cover).then(() => this.replaceWithCover(below, cover));
   }
 
-  private async takePlaceOf(below: readonly Upstream[], cover: Upstream): Promise<void> {
+  private async replaceWithCover(below: readonly Upstream[], cover: Upstream): Promise<void> {
     if (cover.watchKind === null) {
       // The member rejected the cover, so they keep their own watches.
       for (const upstream of below) if (upstream.watchKind !== null) this.own(upstream);

@@ -12,14 +12,14 @@ import { ReadableAcls } from './may-read';
  * that is notified too early would read the old value.
  */
 
-interface Asked {
+interface PendingWatch {
   readonly target: WatchTarget;
   readonly answer: (stat: Stat | null | undefined) => void;
 }
 
 export class RecordedZnodes {
-  private asked: Asked[] = [];
-  private telling: Promise<void> = Promise.resolve();
+  private pending: PendingWatch[] = [];
+  private delivery: Promise<void> = Promise.resolve();
   private readonly readable: ReadableAcls;
 
   constructor(private readonly session: ClusterSession) {
@@ -29,21 +29,23 @@ export class RecordedZnodes {
   /** Returns the Stat after which the feed reports every change, or undefined if it has ended. Calls are batched. */
   watch(feed: ChangeFeed, target: WatchTarget): Promise<Stat | null | undefined> {
     return new Promise((answer) => {
-      this.asked.push({ target, answer });
-      if (this.asked.length === 1) setImmediate(() => void this.ask(feed));
+      this.pending.push({ target, answer });
+      if (this.pending.length === 1) setImmediate(() => void this.ask(feed));
     });
   }
 
   private async ask(feed: ChangeFeed): Promise<void> {
-    const asked = this.asked;
-    this.asked = [];
-    const told = await feed.watch(asked.map(({ target }) => target));
-    if (told !== null) await this.reach(told.zxid);
-    asked.forEach(({ answer }, index) => answer(told === null ? undefined : (told.stats[index] ?? null)));
+    const pending = this.pending;
+    this.pending = [];
+    const result = await feed.watch(pending.map(({ target }) => target));
+    if (result !== null) await this.waitForZxid(result.zxid);
+    pending.forEach(({ answer }, index) =>
+      answer(result === null ? undefined : (result.stats[index] ?? null)),
+    );
   }
 
   /** Waits until the console's member has this transaction. Without a connection, no stale read is possible. */
-  private async reach(zxid: bigint): Promise<void> {
+  private async waitForZxid(zxid: bigint): Promise<void> {
     const client = this.session.use();
     if (client.lastZxid >= zxid) return;
     await asPurpose(this.session.settings.id, 'live', () => client.sync('/')).catch(() => undefined);
@@ -53,22 +55,22 @@ export class RecordedZnodes {
   pass(
     changes: readonly FeedChange[],
     isNamed: (path: string) => boolean,
-    tell: (change: FeedChange) => void,
+    report: (change: FeedChange) => void,
     isMissed: boolean,
     missed: () => void,
   ): void {
-    const told = this.telling.then(async () => {
+    const result = this.delivery.then(async () => {
       const newest = changes.flatMap(({ zxids }) => zxids).reduce((a, b) => (a > b ? a : b), 0n);
-      if (newest > 0n) await this.reach(newest);
+      if (newest > 0n) await this.waitForZxid(newest);
       for (const change of changes) {
         const { path, acl, stat } = change;
         // As with a ZooKeeper watch, a subscriber that names a znode is notified regardless of its ACL.
         if (acl === null || isNamed(path) || (await this.readable.allows(path, acl, stat !== null)))
-          tell(change);
+          report(change);
       }
       if (isMissed) missed();
     });
-    this.telling = told.catch((error: unknown) => {
+    this.delivery = result.catch((error: unknown) => {
       consoleHost().log.error(
         { event: 'changesNotTold', err: error },
         'recorded changes could not be delivered',

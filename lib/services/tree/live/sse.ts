@@ -1,6 +1,6 @@
 import 'server-only';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { stillAsks } from '@/lib/services/core/access/asker';
+import { callerValidator } from '@/lib/services/core/access/asker';
 import { liveHub } from './feeds';
 import { HeldStreams } from './held-streams';
 import type { LiveStream, StreamSink } from './stream';
@@ -21,7 +21,7 @@ export function eventStream(
   const encoder = new TextEncoder();
   let stream: LiveStream | null = null;
   let sink: StreamSink | null = null;
-  const mayRead = stillAsks(request, proxyMs);
+  const mayRead = callerValidator(request, proxyMs);
   const release = heldStreams.hold(request.headers.get('cookie'));
   let open = true;
   const detach = () => {

@@ -1,5 +1,5 @@
 import 'server-only';
-import { wholeSight, type Sight } from '@/lib/access/sight';
+import { fullVisibility, type Visibility } from '@/lib/access/sight';
 import type { SessionView } from '@/lib/api/clusters';
 import type {
   DroppedEvent,
@@ -11,11 +11,11 @@ import type {
 } from '@/lib/api/live';
 import { clock } from '@/lib/config/clock';
 import type { Listener } from './audience';
-import { hiddenPlaces, plainPlaces } from './event-places';
+import { encryptedEventIds, plainEventIds } from './event-places';
 import type { EventRing, RingEntry } from './event-ring';
-import { seenEvent, seenTargets } from './seen-events';
+import { visibleEvent, visibleTargets } from './seen-events';
 import { StreamQueue } from './stream-queue';
-import { learnsBy, targetKey } from './targets';
+import { targetForEvent, targetKey } from './targets';
 
 /**
  * One browser's stream. It outlives its connection for a while, so that a reconnecting browser keeps its watches and
@@ -65,20 +65,20 @@ function jsonOf(event: ZnodeEvent): string {
 }
 
 /** The owner of a stream. Another user, or the same one with other permissions, gets a separate stream. */
-export interface Reader {
+export interface StreamOwner {
   readonly key: string;
-  readonly sight: Sight;
+  readonly sight: Visibility;
 }
 
-const everybody: Reader = { key: '', sight: wholeSight };
+const everybody: StreamOwner = { key: '', sight: fullVisibility };
 
 export class LiveStream implements Listener {
   private wanted: ReadonlyMap<string, WatchTarget> = new Map();
   /** Each requested target, with the targets that are actually watched for it. */
   asked: readonly { readonly target: WatchTarget; readonly parts: readonly WatchTarget[] }[] = [];
   /** Whether everything watched is visible, so that counts of dropped events reveal nothing hidden. */
-  private isTheirs = true;
-  readonly places;
+  private isAllVisible = true;
+  readonly eventIds;
   /** The targets that are counted upstream for this stream, by key. */
   readonly counted = new Map<string, WatchTarget>();
   detachedAt: number | null = null;
@@ -100,9 +100,9 @@ export class LiveStream implements Listener {
     readonly id: string,
     private readonly ring: EventRing,
     private readonly heldFrom: () => number = () => Infinity,
-    readonly reader: Reader = everybody,
+    readonly reader: StreamOwner = everybody,
   ) {
-    this.places = reader.sight.isWhole ? plainPlaces : hiddenPlaces();
+    this.eventIds = reader.sight.isWhole ? plainEventIds : encryptedEventIds();
   }
 
   get targets(): readonly WatchTarget[] {
@@ -115,7 +115,7 @@ export class LiveStream implements Listener {
   }
 
   private eventId(seq: number): string {
-    return `${this.id}:${this.places.write(seq)}`;
+    return `${this.id}:${this.eventIds.write(seq)}`;
   }
 
   /** Returns the id from which to resume after this event. It is lower if older events are still queued. */
@@ -125,7 +125,7 @@ export class LiveStream implements Listener {
   }
 
   /** The newest zxid would reveal to a user with partial access when others write. */
-  private seenSession(session: SessionView): SessionView {
+  private visibleSession(session: SessionView): SessionView {
     return this.reader.sight.isWhole ? session : { ...session, zxid: '0x0' };
   }
 
@@ -141,7 +141,7 @@ export class LiveStream implements Listener {
     const brief = (this.isBrief = sink.isBrief);
     sink.write(`retry: ${brief ? briefRetryMs : retryMs}\n\n`);
     const id = this.eventId(since ?? this.ring.lastSeq);
-    const hello: HelloEvent = { stream: this.id, resumed, session: this.seenSession(session), brief };
+    const hello: HelloEvent = { stream: this.id, resumed, session: this.visibleSession(session), brief };
     sink.write(message('hello', hello, id));
     if (lost) sink.write(message('dropped', lostResume, null));
     if (since !== null) this.replay(since);
@@ -163,11 +163,11 @@ export class LiveStream implements Listener {
   private replay(since: number): void {
     const { entries, complete } = this.ring.since(since);
     if (!complete) this.sink?.write(message('dropped', lostResume, null));
-    for (const entry of entries) if (this.learnsBy(entry.event) !== null) this.queueSeen(entry);
+    for (const entry of entries) if (this.deliveringTarget(entry.event) !== null) this.queueIfVisible(entry);
   }
 
-  private queueSeen({ seq, event }: RingEntry): void {
-    const seen = seenEvent(this.reader.sight, event);
+  private queueIfVisible({ seq, event }: RingEntry): void {
+    const seen = visibleEvent(this.reader.sight, event);
     if (seen !== null) this.queue.push({ seq, event: seen });
   }
 
@@ -184,8 +184,8 @@ export class LiveStream implements Listener {
     sink.close();
   }
 
-  learnsBy(event: ZnodeEvent): WatchTarget | null {
-    return learnsBy(this.wanted, event);
+  deliveringTarget(event: ZnodeEvent): WatchTarget | null {
+    return targetForEvent(this.wanted, event);
   }
 
   /** Replaces the stream's targets, and returns the added and removed ones. */
@@ -194,12 +194,12 @@ export class LiveStream implements Listener {
     const asked = new Map(targets.map((target) => [targetKey(target), target]));
     this.asked = [...asked.values()].map((target) => ({
       target,
-      parts: seenTargets(this.reader.sight, target),
+      parts: visibleTargets(this.reader.sight, target),
     }));
     const all = this.asked.flatMap(({ parts }) => parts);
     const after = new Map(all.map((target) => [targetKey(target), target]));
     this.wanted = after;
-    this.isTheirs = all.every(({ mode, path }) => mode === 'node' || this.reader.sight.seesBelow(path));
+    this.isAllVisible = all.every(({ mode, path }) => mode === 'node' || this.reader.sight.seesBelow(path));
     return {
       // Targets that were rejected earlier because of the limit are retried.
       added: [...after].filter(([key]) => !this.counted.has(key)).map(([, target]) => target),
@@ -209,18 +209,18 @@ export class LiveStream implements Listener {
 
   offer(entry: RingEntry): void {
     if (this.sink === null || entry.seq <= this.replayedTo) return;
-    this.queueSeen(entry);
+    this.queueIfVisible(entry);
     this.drain();
   }
 
   offerDropped(count: number): void {
-    if (!this.isTheirs) this.offerGap();
+    if (!this.isAllVisible) this.offerGap();
     else if (this.sink !== null) this.queue.drop(count);
   }
 
   /** Only the newest state matters, so at most one of each is queued. */
   offerSession(session: SessionView): void {
-    this.session = this.seenSession(session);
+    this.session = this.visibleSession(session);
     this.drain();
   }
 
@@ -249,7 +249,7 @@ export class LiveStream implements Listener {
       this.slow = true;
       return;
     }
-    this.sendNews(sink);
+    this.sendStateUpdates(sink);
     // Checked only if there is something to send, because it reads the login.
     let mayRead: boolean | undefined;
     while (sink.ready()) {
@@ -273,7 +273,7 @@ export class LiveStream implements Listener {
     }
   }
 
-  private sendNews(sink: StreamSink): void {
+  private sendStateUpdates(sink: StreamSink): void {
     if (this.session !== null) sink.write(message('session', this.session, null));
     if (this.watches !== null) sink.write(message('watches', this.watches, null));
     if (this.gap) sink.write(message('dropped', lostSession, null));

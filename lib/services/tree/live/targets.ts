@@ -5,7 +5,7 @@ import { parentPath } from '@/lib/protocol/path';
  * Returns the target that delivers an event: the znode itself, or else the nearest subtree, or null. As with
  * ZooKeeper's recursive watches, a subtree reports a child's own events but never childrenChanged.
  */
-export function learnsBy(
+export function targetForEvent(
   targets: ReadonlyMap<string, WatchTarget>,
   { path, kind }: Pick<ZnodeEvent, 'path' | 'kind'>,
 ): WatchTarget | null {

@@ -4,7 +4,7 @@ import type { WatchTarget } from '@/lib/api/live';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import type { WatchEvent } from '@/lib/client/session-client';
 import type { Stat } from '@/lib/protocol/data';
-import { parentPath, pathFault } from '@/lib/protocol/path';
+import { parentPath, pathError } from '@/lib/protocol/path';
 import type { ClusterSession } from '@/lib/services/core/clusters/sessions';
 import { asPurpose } from '@/lib/services/core/meter/meter';
 import type { ChangeFeed, FeedChange } from './change-feed';
@@ -94,7 +94,7 @@ export class UpstreamWatches {
       counted: false,
       state: Promise.resolve({ active: false, reason }),
     });
-    const fault = pathFault(target.path);
+    const fault = pathError(target.path);
     if (fault !== null) return refused(`Not a path: ${fault}.`);
     let upstream = this.upstreams.get(target.path);
     if (upstream === undefined) {
@@ -278,11 +278,11 @@ export class UpstreamWatches {
     await Promise.all(missing.map((upstream) => this.arm(upstream)));
     if (missing.length > 0) this.ports.onStates();
     if (gap) this.ports.onGap();
-    const again = (upstream: Upstream) => this.asLive(() => this.lookAgain(client, upstream));
+    const again = (upstream: Upstream) => this.asLive(() => this.reread(client, upstream));
     await pMap(active, again, { concurrency: rereadConcurrency });
   }
 
-  private async lookAgain(client: ZooKeeperClient, upstream: Upstream): Promise<void> {
+  private async reread(client: ZooKeeperClient, upstream: Upstream): Promise<void> {
     try {
       this.noteChanges(upstream, upstream.stat, await statOf(client, upstream.path));
     } catch {

@@ -3,11 +3,11 @@ import { readdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { protoFileBytesMax, protoFilesMax } from '@/lib/api/limits';
 import type { ProtobufSettings } from '@/lib/config/protobuf-schema';
-import type { ProtoFault } from '@/lib/data/protobuf/fault';
+import type { ProtoFileError } from '@/lib/data/protobuf/fault';
 import type { ProtoFile } from '@/lib/data/protobuf/read-file';
 
 /** Reads the configured files. A folder is searched recursively for `.proto` files. */
-export function configuredFiles({ files }: ProtobufSettings, faults: ProtoFault[]): ProtoFile[] {
+export function configuredFiles({ files }: ProtobufSettings, faults: ProtoFileError[]): ProtoFile[] {
   const found: ProtoFile[] = [];
   const add = (name: string, file: string): void => {
     try {

@@ -8,10 +8,10 @@ import { consoleHost } from '@/lib/config/host';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { fromBase64, toBase64 } from '@/lib/data/values/bytes';
-import { currentReach } from '@/lib/services/core/access/decide';
+import { currentPermissions } from '@/lib/services/core/access/decide';
 import { parseOne, requireParsed, type Result } from '@/lib/services/core/parser-pool/parse';
 import { configuredFiles } from './configured';
-import { faultText, type ProtoFault } from '@/lib/data/protobuf/fault';
+import { protoErrorText, type ProtoFileError } from '@/lib/data/protobuf/fault';
 import type { ProtoFile } from '@/lib/data/protobuf/read-file';
 import { ruleFor, type Rule } from '@/lib/data/values/proto/rules';
 import { forgetFile, storeFiles, storeRule, storedFiles, storedRules } from './store';
@@ -21,14 +21,14 @@ import { forgetFile, storeFiles, storeRule, storedFiles, storedRules } from './s
  * are loaded on first use and reloaded after a change.
  */
 
-interface Known {
+interface LoadedSchemas {
   readonly pool: Result<'protobufPool'>;
   readonly revision: string;
   readonly files: readonly ProtoFile[];
 }
 
-async function make(cluster: ClusterSettings): Promise<Known> {
-  const faults: ProtoFault[] = [];
+async function make(cluster: ClusterSettings): Promise<LoadedSchemas> {
+  const faults: ProtoFileError[] = [];
   const files = [...configuredFiles(cluster.protobuf, faults), ...storedFiles(cluster.id)];
   const outcome = await parseOne('protobufPool', null, files);
   if ('exceeded' in outcome)
@@ -46,17 +46,17 @@ async function make(cluster: ClusterSettings): Promise<Known> {
   const pool = { ...made, faults: [...faults, ...made.faults] };
   for (const fault of pool.faults)
     consoleHost().log.warn(
-      { event: 'protobufFile', cluster: cluster.id, reason: faultText(fault) },
+      { event: 'protobufFile', cluster: cluster.id, reason: protoErrorText(fault) },
       'a file with protobuf messages is not used',
     );
   return { pool, files, revision: createHash('sha256').update(pool.set).digest('hex').slice(0, 16) };
 }
 
-const knownTo = perCluster(
+const loadedSchemas = perCluster(
   'protobuf',
   (cluster: ClusterSettings) => {
     const made = make(cluster);
-    made.catch(() => knownTo.forget(cluster.id));
+    made.catch(() => loadedSchemas.forget(cluster.id));
     return made;
   },
   'forget',
@@ -71,10 +71,10 @@ function rulesOf({ id, protobuf }: ClusterSettings): Rule[] {
 export async function protobufAt(cluster: ClusterSettings, path: string): Promise<ProtobufHint | null> {
   const rule = ruleFor(rulesOf(cluster), path);
   if (rule === null) return null;
-  const { revision, pool } = await knownTo(cluster);
+  const { revision, pool } = await loadedSchemas(cluster);
   const { message } = rule;
   const isKnown = pool.defined.includes(message);
-  const reasons = [`No file defines ${message}`, ...pool.faults.slice(0, 3).map(faultText)];
+  const reasons = [`No file defines ${message}`, ...pool.faults.slice(0, 3).map(protoErrorText)];
   return { message, revision, fault: isKnown ? null : `${reasons.join('. ')}.` };
 }
 
@@ -88,7 +88,7 @@ export interface Schemas {
 export async function schemasByPath(cluster: ClusterSettings): Promise<Schemas> {
   const rules = rulesOf(cluster);
   if (rules.length === 0) return { set: null, messageAt: () => null };
-  const { set, defined } = (await knownTo(cluster)).pool;
+  const { set, defined } = (await loadedSchemas(cluster)).pool;
   const names = new Set(defined);
   const messageAt = (path: string): string | null => {
     const message = ruleFor(rules, path)?.message;
@@ -100,12 +100,12 @@ export async function schemasByPath(cluster: ClusterSettings): Promise<Schemas> 
 /** A user with partial access gets only the messages that may occur in their part of the tree. */
 export async function protobufOf(cluster: ClusterSettings): Promise<ProtobufResponse> {
   const all = await allProtobuf(cluster);
-  const reach = currentReach(cluster.id);
+  const reach = currentPermissions(cluster.id);
   if (reach.hasAll('read')) return all;
-  const { mayConcern } = await import('@/lib/data/protobuf/part');
+  const { matchesReadablePath: mayConcern } = await import('@/lib/data/protobuf/part');
   const paths = all.paths.filter(({ path }) => mayConcern(reach, path));
   const messages = new Set(paths.map(({ message }) => message));
-  const part = await parseOne('protobufPart', (await knownTo(cluster)).pool.set, [...messages]);
+  const part = await parseOne('protobufPart', (await loadedSchemas(cluster)).pool.set, [...messages]);
   return {
     ...all,
     paths,
@@ -115,7 +115,7 @@ export async function protobufOf(cluster: ClusterSettings): Promise<ProtobufResp
 }
 
 async function allProtobuf(cluster: ClusterSettings): Promise<ProtobufResponse> {
-  const { pool, revision, files } = await knownTo(cluster);
+  const { pool, revision, files } = await loadedSchemas(cluster);
   const added = new Map(storedFiles(cluster.id).map(({ name, at, by }) => [name, { at, by }]));
   const names = new Set([...files.map(({ name }) => name), ...pool.faults.map(({ file }) => file)]);
   return {
@@ -123,7 +123,7 @@ async function allProtobuf(cluster: ClusterSettings): Promise<ProtobufResponse> 
     files: [...names].map((name) => ({
       name,
       messages: [...(pool.messages.get(name) ?? [])],
-      faults: pool.faults.filter(({ file }) => file === name).map(faultText),
+      faults: pool.faults.filter(({ file }) => file === name).map(protoErrorText),
       added: added.get(name) ?? null,
     })),
     paths: [
@@ -143,7 +143,7 @@ export async function addFiles(
   const at = clock.now();
   const fresh = files.map(({ name, data }) => ({ name, bytes: fromBase64(data), at, by }));
   const names = new Set(fresh.map(({ name }) => name));
-  const others = (await knownTo(cluster)).files.filter(({ name }) => !names.has(name));
+  const others = (await loadedSchemas(cluster)).files.filter(({ name }) => !names.has(name));
   if (others.length + fresh.length > protoFilesMax)
     throw new ApiError('TOO_MANY', `A cluster has at most ${protoFilesMax} files with protobuf messages.`);
   const pool = requireParsed(
@@ -152,17 +152,17 @@ export async function addFiles(
   );
   const faults = pool.faults.filter(({ file }) => names.has(file));
   if (faults.length > 0) {
-    const lines = faults.map(faultText);
+    const lines = faults.map(protoErrorText);
     throw new ApiError('BAD_REQUEST', lines.join('\n'), { faults: lines });
   }
   storeFiles(cluster.id, fresh);
-  knownTo.forget(cluster.id);
+  loadedSchemas.forget(cluster.id);
   return protobufOf(cluster);
 }
 
 export function removeFile(cluster: ClusterSettings, name: string): Promise<ProtobufResponse> {
   forgetFile(cluster.id, name);
-  knownTo.forget(cluster.id);
+  loadedSchemas.forget(cluster.id);
   return protobufOf(cluster);
 }
 

@@ -9,16 +9,16 @@ import { isKeeperError, KeeperError } from '@/lib/protocol/errors';
 import type { MultiOp } from '@/lib/protocol/multi';
 import { parentPath } from '@/lib/protocol/path';
 import { limitsPath, limitsText, parseLimits, statsPath, unusedText } from '@/lib/protocol/quota';
-import { requireRight } from '@/lib/services/core/access/decide';
+import { requirePermission } from '@/lib/services/core/access/decide';
 import { provenanceOf } from '@/lib/services/core/clusters/views';
 import { imageOf, intendedOf, readParts, type ImageParts } from '@/lib/services/core/journal/image';
-import { journalled } from '@/lib/services/core/journal/journal';
-import { guarded } from '@/lib/services/core/clusters/failures';
+import { withJournalEntry } from '@/lib/services/core/journal/journal';
+import { withApiErrors } from '@/lib/services/core/clusters/failures';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
-import { readBirthplace } from '@/lib/services/core/journal/look';
+import { readCreateContext } from '@/lib/services/core/journal/look';
 import { withOutcome } from '@/lib/services/core/journal/outcome';
 import type { SentChange } from '@/lib/services/core/journal/outcome-of';
-import { lineInForce } from '@/lib/services/ensemble/members/line-in-force';
+import { settingInForce } from '@/lib/services/ensemble/members/line-in-force';
 import {
   limitsOf,
   limitsView,
@@ -49,7 +49,7 @@ async function textAt(client: ZooKeeperClient, path: string): Promise<{ text: st
 export function readQuota(cluster: ClusterSettings, path: string): Promise<QuotaResponse> {
   requireQuotaPath(cluster, path);
   const session = clusterSession(cluster);
-  return guarded(session, path, async () => {
+  return withApiErrors(session, path, async () => {
     const client = session.use();
     const there = await client.exists(path);
     if (there.value === null) throw new KeeperError('NONODE', { path });
@@ -58,7 +58,7 @@ export function readQuota(cluster: ClusterSettings, path: string): Promise<Quota
       textAt(client, statsPath(path)),
       quotaAbove(client, path),
       quotasBelow(cluster, path),
-      lineInForce(cluster, 'enforceQuota'),
+      settingInForce(cluster, 'enforceQuota'),
     ]);
     const used = stats === null || limits === null ? null : parseLimits(stats.text);
     return {
@@ -76,7 +76,11 @@ export function readQuota(cluster: ClusterSettings, path: string): Promise<Quota
 }
 
 /** Rejects nested quotas as Apache's shell does, because the inner one would take znodes out of the outer count. */
-async function requireAlone(cluster: ClusterSettings, client: ZooKeeperClient, path: string): Promise<void> {
+async function requireNotNested(
+  cluster: ClusterSettings,
+  client: ZooKeeperClient,
+  path: string,
+): Promise<void> {
   const [above, below] = await Promise.all([quotaAbove(client, path), quotasBelow(cluster, path)]);
   if (above === null && below.length === 0) return;
   const where = above === null ? `${below[0]} below it has` : `${above} above it has`;
@@ -143,12 +147,12 @@ async function sentOf(
 ): Promise<SentChange> {
   const at = limitsPath(path);
   const data = limits === null ? null : Buffer.from(limitsText(limitsOf(limits)));
-  const birthplace = version === null ? await readBirthplace(client, at) : undefined;
+  const birthplace = version === null ? await readCreateContext(client, at) : undefined;
   const kind = version === null ? 'create' : limits === null ? 'delete' : 'set';
   return { kind, path: at, before, intended: intendedOf(data, null, birthplace) };
 }
 
-function requireSense(limits: QuotaLimits | null, version: number | null): void {
+function validateLimits(limits: QuotaLimits | null, version: number | null): void {
   if (limits === null ? version !== null : Object.values(limits).some((limit) => limit !== null)) return;
   throw new ApiError(
     'BAD_REQUEST',
@@ -165,21 +169,21 @@ export function writeQuota(
   const { path, limits, version } = request;
   requireQuotaPath(cluster, path);
   // Require the permission on the parent, so that users cannot lift the quota on their own subtree.
-  requireRight(cluster, 'edit', { at: [parentPath(path)] });
-  requireSense(limits, version);
+  requirePermission(cluster, 'edit', { at: [parentPath(path)] });
+  validateLimits(limits, version);
   const session = clusterSession(cluster);
-  return guarded(session, path, async () => {
+  return withApiErrors(session, path, async () => {
     const client = session.use();
     if (limits !== null) {
       if ((await client.exists(path)).value === null) throw new KeeperError('NONODE', { path });
-      await requireAlone(cluster, client, path);
+      await requireNotNested(cluster, client, path);
     }
     const parts = await readParts(client, limitsPath(path));
     if ((parts?.stat?.version ?? null) !== version) throw changedSince(path);
     const before = parts && imageOf(parts);
     const sent = await sentOf(client, request, before);
     try {
-      await journalled(
+      await withJournalEntry(
         cluster,
         { kind: 'quota', path, before, undoes, intended: sent.intended },
         () => withOutcome(session, sent, (current) => write(current, request), { about: path }),

@@ -3,13 +3,13 @@ import { ApiError } from '@/lib/api/errors';
 import { searchNodesMax, searchResultsMax, type SearchResult, type SearchView } from '@/lib/api/searches';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { ValueGate } from '@/lib/services/core/redaction/gate';
-import { seenRoots, type SeenRoots } from '@/lib/services/core/clusters/require-readable';
+import { visibleSubtrees, type VisibleSubtrees } from '@/lib/services/core/clusters/require-readable';
 import { walk } from '@/lib/services/core/clusters/walk';
 import { parseEach } from '@/lib/services/core/parser-pool/parse';
 import { schemasByPath } from '../protobuf/schemas';
 import { Run } from '@/lib/services/core/running/run';
 import { Runner } from '@/lib/services/core/running/runner';
-import { matchOf, type Wanted } from '@/lib/data/parser-process/match';
+import { matchOf, type SearchCriteria } from '@/lib/data/parser-process/match';
 
 /** Searches below a znode, by name, path or value. */
 
@@ -28,7 +28,7 @@ class Search extends Run {
     return { id, path, state, read, unreadable, full, error, results: [...this.results] };
   }
 
-  async search(wanted: Wanted, { roots, sight }: SeenRoots): Promise<void> {
+  async search(wanted: SearchCriteria, { roots, sight }: VisibleSubtrees): Promise<void> {
     const { set, messageAt } = await schemasByPath(this.cluster);
     const shared = { wanted, set };
     await walk(this.cluster, roots, {
@@ -68,9 +68,9 @@ const searches = new Runner<Search>('searches', 20, 'This search is not known an
 export async function startSearch(
   cluster: ClusterSettings,
   path: string,
-  wanted: Wanted,
+  wanted: SearchCriteria,
 ): Promise<SearchView> {
-  const seen = await seenRoots(cluster, [path]);
+  const seen = await visibleSubtrees(cluster, [path]);
   if (searches.running().length >= runningMax)
     throw new ApiError('TOO_MANY', `${runningMax} searches are running; wait for one, or stop it.`);
   const search = new Search(cluster, path);

@@ -2,7 +2,7 @@ import { existsSync, writeFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { parseSshTarget } from '@/lib/base/ssh-target';
-import { usualSsh } from '@/lib/config/tunnel-schema';
+import { defaultSshSettings } from '@/lib/config/tunnel-schema';
 import { knownKeys } from '@/lib/connect/tunnel/known-hosts';
 import { jumpsTo } from '@/lib/connect/tunnel/route';
 import { removeDir, tempDir } from '../../../support/temp';
@@ -14,7 +14,7 @@ afterAll(() => removeDir(home));
 function route(text: string | Buffer, ...jump: string[]) {
   writeFileSync(`${home}/config`, text);
   return jumpsTo(
-    { ...usualSsh, config: `${home}/config`, jump: jump.map((one) => parseSshTarget(one)!) },
+    { ...defaultSshSettings, config: `${home}/config`, jump: jump.map((one) => parseSshTarget(one)!) },
     'zk1',
   );
 }

@@ -6,13 +6,13 @@ import { openBackup } from '@/lib/data/backup/read';
 import { backupText, type BackupSource } from '@/lib/data/backup/write';
 import { openAcl } from '@/lib/protocol/data';
 import { ttlOwner } from '@/lib/protocol/owners';
-import type { Walked } from '@/lib/data/subtree/walk';
+import type { WalkedZnode } from '@/lib/data/subtree/walk';
 
 const stat = {
   ...{ czxid: 1n, mzxid: 2n, pzxid: 3n, ctime: 1_700_000_000_000n, mtime: 1_700_000_000_001n },
   ...{ version: 4, cversion: 5, aversion: 6, ephemeralOwner: 0n, dataLength: 2, numChildren: 0 },
 };
-const node = (path: string, more: Partial<Walked> = {}): Walked => ({
+const node = (path: string, more: Partial<WalkedZnode> = {}): WalkedZnode => ({
   ...{ path, place: { path, above: null }, stat, readable: true, acl: openAcl, data: Buffer.from('hi') },
   ...more,
 });
@@ -21,7 +21,7 @@ async function* one<T>(item: T) {
   yield item;
 }
 
-async function written(nodes: Walked[], more: Partial<BackupSource> = {}) {
+async function written(nodes: WalkedZnode[], more: Partial<BackupSource> = {}) {
   const told = { nodes: 0, unread: 0, bytes: 0 };
   const source = { cluster: 'prod', root: '/kafka', nodes: one(nodes), ...more };
   const parts: string[] = [];
@@ -95,7 +95,7 @@ describe('a backup', () => {
       yield [node('/kafka/a')];
       throw new Error('the member went away');
     }
-    const text = await written([], { nodes: broken(), whyCut: (error) => (error as Error).message });
+    const text = await written([], { nodes: broken(), describeFailure: (error) => (error as Error).message });
     await expect(read(gzipSync(text))).rejects.toThrow('it was cut off after 1 znodes: the member went away');
     await expect(written([], { nodes: broken() })).rejects.toThrow('the member went away');
   });

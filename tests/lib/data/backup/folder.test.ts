@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { backupFileName, surplusOf } from '@/lib/data/backup/folder';
+import { backupFileName, surplusBackupsOf } from '@/lib/data/backup/folder';
 import { Random } from '../../../sim/random';
 
 /** Names of backups in a folder, and which of them go. */
@@ -24,7 +24,7 @@ test('whatever came when, the newest stay and with them the newest that is compl
       complete: random.chance(0.5),
     }));
     const keep = random.int(1, 6);
-    const gone = surplusOf(files, keep);
+    const gone = surplusBackupsOf(files, keep);
     const left = files.filter((file) => !gone.includes(file));
     expect(left.slice(0, keep)).toEqual(files.slice(0, keep));
     expect(left.some(({ complete }) => complete)).toBe(files.some(({ complete }) => complete));

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { checkOf, faultsOf, formOf } from '@/components/checks/check-form';
-import { counterpart, parseAge, parseCount, parseJsonPath } from '@/lib/api/check-grammar';
+import { checkOf, invalidCheckFieldsOf, checkFormOf } from '@/components/checks/check-form';
+import { counterpart, parseAge, parseCount, parseValuePath } from '@/lib/api/check-grammar';
 import { check } from '@/lib/api/checks';
-import { valueFault } from '@/lib/data/checks/value';
+import { valueMismatch } from '@/lib/data/checks/value';
 import { parseConfigFile } from '@/lib/config/file';
 
 test.each([
@@ -29,7 +29,7 @@ test('ages and JSON paths are read whole or not at all', () => {
     null,
     null,
   ]);
-  expect(['$', `$.a[0]['b.c']`, '$..a', '$.*', 'a', '$[x]'].map(parseJsonPath)).toEqual([
+  expect(['$', `$.a[0]['b.c']`, '$..a', '$.*', 'a', '$[x]'].map(parseValuePath)).toEqual([
     [],
     ['a', 0, 'b.c'],
     null,
@@ -46,7 +46,7 @@ test('the other place stands for the root, or takes the matched names', () => {
 });
 
 test('JSON that is nested too deeply is no JSON', () => {
-  expect(valueFault('/a', '['.repeat(500_000), { json: '$.a' })?.en).toBe('The value of /a is not JSON');
+  expect(valueMismatch('/a', '['.repeat(500_000), { json: '$.a' })?.en).toBe('The value of /a is not JSON');
 });
 
 test.each([
@@ -59,7 +59,7 @@ test.each([
 ])('a configured check for %s passes on %s and fails on %s', (written, passing, failing) => {
   const text = `clusters:\n- { id: a, connect: 'zk:2181', checks: [{ name: a, path: /a, expect: { value: ${written} } }] }`;
   const expected = parseConfigFile('zoodeck.yaml', text).clusters![0]!.checks[0]!.expect.value!;
-  expect([passing, failing].map((value) => valueFault('/a', value, expected) === null)).toEqual([
+  expect([passing, failing].map((value) => valueMismatch('/a', value, expected) === null)).toEqual([
     true,
     false,
   ]);
@@ -71,7 +71,7 @@ test('a check that is opened and saved stays the same', () => {
     path: '/a/*',
     expect: { value: { is: 1, isNot: '' }, children: '>1' },
   });
-  expect(checkOf(formOf(before), before)).toEqual(before);
+  expect(checkOf(checkFormOf(before), before)).toEqual(before);
 });
 
 test('the form and the server agree on any text', () => {
@@ -82,8 +82,8 @@ test('the form and the server agree on any text', () => {
   });
   fc.assert(
     fc.property(fc.constantFrom('path', 'children', 'ageBelow', 'json', 'sameAs'), text, (field, typed) => {
-      const made = checkOf({ ...formOf(null), name: 'a', path: '/a/*', [field]: typed }, null);
-      expect(check.safeParse(made).success).toBe(made.path !== '' && faultsOf(made).length === 0);
+      const made = checkOf({ ...checkFormOf(null), name: 'a', path: '/a/*', [field]: typed }, null);
+      expect(check.safeParse(made).success).toBe(made.path !== '' && invalidCheckFieldsOf(made).length === 0);
     }),
     { seed: 3, numRuns: 5_000 },
   );

@@ -1,15 +1,21 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { BlockDamage, imageOf, readBody, readHead, writeBlock } from '@/lib/data/history/block';
+import { DamagedBlockError, imageOf, readBody, readHead, writeBlock } from '@/lib/data/history/block';
 import { nextChangeId } from '@/lib/data/history/change-ids';
-import type { Image, KeptDraft, StoredImage } from '@/lib/data/history/changes';
-import { filterOf, mayHave } from '@/lib/data/history/filter';
-import { belowPlace, childrenPlace, ownPlace, placesOf, sessionPlace } from '@/lib/data/history/places';
+import type { ZnodeImage, DraftWithId, StoredImage } from '@/lib/data/history/changes';
+import { bloomFilterOf, bloomFilterMayHave } from '@/lib/data/history/filter';
+import {
+  descendantLookupKey,
+  childrenLookupKey,
+  ownLookupKey,
+  lookupKeysOf,
+  sessionLookupKey,
+} from '@/lib/data/history/places';
 import { thinned } from '@/lib/data/history/thin';
 import { Random } from '../../../sim/random';
 import { below, draft, image, someDrafts } from './drafts';
 
-const keptOf = (random: Random, count: number): KeptDraft[] => {
+const keptOf = (random: Random, count: number): DraftWithId[] => {
   let id = 0;
   return someDrafts(random, count, 1_700_000_000_000).map((one) => {
     id = nextChangeId(id, one.atMs, 'recorder');
@@ -39,7 +45,7 @@ describe('a block', () => {
   test('keeps a value once that several changes have, and tells null from empty and unknown', () => {
     const value = 'x'.repeat(10_000);
     const at = { path: '/a', atMs: 5, sinceMs: null, session: 1n, thinned: 0 };
-    const acl = (before: Image | null | undefined, id: number): KeptDraft => ({
+    const acl = (before: ZnodeImage | null | undefined, id: number): DraftWithId => ({
       ...{ ...at, id, kind: 'acl', zxid: 9n },
       ...{ before, after: image(3n, value) },
     });
@@ -67,7 +73,7 @@ describe('a block', () => {
           try {
             read();
           } catch (error) {
-            expect(error).toBeInstanceOf(BlockDamage);
+            expect(error).toBeInstanceOf(DamagedBlockError);
           }
       }),
       { numRuns: 1_000 },
@@ -81,16 +87,21 @@ test('a filter never denies what a block has, and seldom claims what it has not'
   fc.assert(
     fc.property(seeds, fc.integer({ min: 1, max: 300 }), (seed, count) => {
       const changes = keptOf(new Random(seed), count);
-      const filter = filterOf(placesOf(changes));
+      const filter = bloomFilterOf(lookupKeysOf(changes));
       for (const { path, kind, session } of changes) {
         const above = path.slice(0, path.lastIndexOf('/'));
-        const places = [ownPlace(path), belowPlace('/'), belowPlace(above), sessionPlace(session)];
-        if (kind !== 'set' && kind !== 'acl') places.push(childrenPlace(above));
-        expect(places.every((place) => mayHave(filter, place))).toBe(true);
+        const places = [
+          ownLookupKey(path),
+          descendantLookupKey('/'),
+          descendantLookupKey(above),
+          sessionLookupKey(session),
+        ];
+        if (kind !== 'set' && kind !== 'acl') places.push(childrenLookupKey(above));
+        expect(places.every((place) => bloomFilterMayHave(filter, place))).toBe(true);
       }
       for (let index = 0; index < 50; index += 1) {
         asked += 1;
-        if (mayHave(filter, ownPlace(`/other/${seed}/${index}`))) wrong += 1;
+        if (bloomFilterMayHave(filter, ownLookupKey(`/other/${seed}/${index}`))) wrong += 1;
       }
     }),
   );
@@ -135,13 +146,13 @@ describe('thinning', () => {
       fc.property(seeds, fc.integer({ min: 1, max: 400 }), (seed, count) => {
         const changes = keptOf(new Random(seed), count);
         const kept = thinned(thinned(changes));
-        const others = (list: readonly KeptDraft[]) => list.filter(({ kind }) => kind !== 'set');
+        const others = (list: readonly DraftWithId[]) => list.filter(({ kind }) => kind !== 'set');
         expect(others(kept)).toEqual(others(changes));
         const left = kept.reduce((sum, one) => sum + one.thinned, 0);
         expect(kept.length + left).toBe(changes.length);
         const ids = kept.map(({ id }) => id);
         expect(ids).toEqual([...ids].sort((a, b) => a - b));
-        const lastOf = (list: readonly KeptDraft[]) =>
+        const lastOf = (list: readonly DraftWithId[]) =>
           new Map(list.map(({ path, atMs, id }) => [`${path} ${Math.floor(atMs / 60_000)}`, id]));
         expect(lastOf(kept)).toEqual(lastOf(changes));
       }),

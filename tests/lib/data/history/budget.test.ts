@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import type { Budget } from '@/lib/data/history/budget';
+import type { RecorderBudget } from '@/lib/data/history/budget';
 import { openBudget, resetBudget } from '@/lib/data/history/budget-file';
 import { removeDir, tempDir } from '../../../support/temp';
 
@@ -17,10 +17,10 @@ beforeEach(async () => {
 afterEach(() => removeDir(folder));
 
 /** As a new process does. */
-const open = (): Budget => openBudget(folder, () => nowMs);
+const open = (): RecorderBudget => openBudget(folder, () => nowMs);
 
 /** Returns the minutes that it had to wait. */
-function connect(budget: Budget, epoch = 1): number {
+function connect(budget: RecorderBudget, epoch = 1): number {
   const waitMs = (budget.pause()?.untilMs ?? nowMs) - nowMs;
   nowMs += waitMs;
   expect([budget.mayDial(), budget.admits(epoch)]).toEqual([true, true]);
@@ -28,7 +28,7 @@ function connect(budget: Budget, epoch = 1): number {
 }
 
 /** Each attempt is a new process that gets a snapshot. */
-const waits = (count: number, then: (budget: Budget) => void = () => {}): number[] =>
+const waits = (count: number, then: (budget: RecorderBudget) => void = () => {}): number[] =>
   Array.from({ length: count }, () => {
     const budget = open();
     const waited = connect(budget);
@@ -51,7 +51,7 @@ test('small snapshots are free', () => {
 });
 
 test('a slow link causes a pause at once, which doubles', () => {
-  const slow = (budget: Budget): void => {
+  const slow = (budget: RecorderBudget): void => {
     budget.caughtUp(large);
     budget.linkTooSlow('too slow');
   };
@@ -59,7 +59,7 @@ test('a slow link causes a pause at once, which doubles', () => {
   expect(open().pause()).toEqual({ cause: 'slowLink', reason: 'too slow', untilMs: nowMs + 16 * minuteMs });
 });
 
-function recovered(): Budget {
+function recovered(): RecorderBudget {
   waits(8);
   const budget = open();
   connect(budget);

@@ -1,5 +1,5 @@
 import { openAcl, type Acl } from '@/lib/protocol/data';
-import type { ChangeDraft, Image, RecordedKind } from '@/lib/data/history/changes';
+import type { ChangeDraft, ZnodeImage, RecordedKind } from '@/lib/data/history/changes';
 import type { Random } from '../../../sim/random';
 import { removeDir, tempDir } from '../../../support/temp';
 
@@ -18,7 +18,7 @@ export async function withTempDir(purpose: string, test: (folder: string) => Pro
 
 const readOnly: readonly Acl[] = [{ perms: 1, scheme: 'world', id: 'anyone' }];
 
-export function image(zxid: bigint, value: string | null, acl: readonly Acl[] = openAcl): Image {
+export function image(zxid: bigint, value: string | null, acl: readonly Acl[] = openAcl): ZnodeImage {
   const data = value === null ? null : Buffer.from(value);
   const stat = {
     ...{ czxid: 1n, mzxid: zxid, ctime: 5n, mtime: 6n, pzxid: 1n, ephemeralOwner: 0n },

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { pathPattern } from '@/lib/access/path-pattern';
-import { reachOf } from '@/lib/access/roles';
-import { rootsBelow, sightOf } from '@/lib/access/sight';
+import { permissionsOfRoles } from '@/lib/access/roles';
+import { visibleRoots, visibilityOf } from '@/lib/access/sight';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { createdStat } from '@/lib/protocol/data';
 import { KeeperError } from '@/lib/protocol/errors';
@@ -41,15 +41,15 @@ test('a walk for somebody has each znode that they see, once, and the children t
   await fc.assert(
     fc.asyncProperty(fc.array(pattern, { minLength: 1, maxLength: 4 }), async (paths) => {
       const role = { name: '', who: [], clusters: null, paths, can: new Set(['read'] as const) };
-      const sight = sightOf(reachOf([role]));
+      const sight = visibilityOf(permissionsOfRoles([role]));
       const asked = new Set<string>();
       const found = [];
-      for await (const nodes of walkTree(readerOf(asked), rootsBelow(sight, '/'), { data: true, sight }))
+      for await (const nodes of walkTree(readerOf(asked), visibleRoots(sight, '/'), { data: true, sight }))
         found.push(...nodes);
       expect(found.map(({ path }) => path).sort()).toEqual(all.filter(sight.sees).sort());
       expect([...asked].filter((path) => !sight.sees(path))).toEqual([]);
       for (const { path, stat } of found)
-        expect(stat?.numChildren).toBe(sight.among(path, childrenOf(path)).length);
+        expect(stat?.numChildren).toBe(sight.visibleChildren(path, childrenOf(path)).length);
     }),
   );
 });

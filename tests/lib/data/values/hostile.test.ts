@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { deflateSync, gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
-import { encodeText, joined } from '@/lib/data/values/bytes';
+import { encodeText, joinByteArrays } from '@/lib/data/values/bytes';
 import { isReadable } from '@/lib/base/readable';
 import { encodeAs } from '@/lib/data/values/encodings';
 import { encoderOf, readValue, textAs } from '@/lib/data/values/read';
@@ -80,7 +80,7 @@ test('bytes of any kind, and broken ones of every form, are read within the boun
     })
     .map(({ sample, at, removed, added }) => {
       const from = at % (sample.length + 1);
-      return joined([sample.subarray(0, from), added, sample.subarray(from + removed)]);
+      return joinByteArrays([sample.subarray(0, from), added, sample.subarray(from + removed)]);
     });
   const bytes = fc.oneof(fc.uint8Array({ maxLength: 400 }), broken);
   const at = fc.constantFrom('', ...places);

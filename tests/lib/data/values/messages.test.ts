@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { makePool } from '@/lib/data/protobuf/pool';
-import { encodeText, joined } from '@/lib/data/values/bytes';
+import { encodeText, joinByteArrays } from '@/lib/data/values/bytes';
 import { ruleFor } from '@/lib/data/values/proto/rules';
 import { openSchemas, schemaOf } from '@/lib/data/values/proto/schemas';
 import { encoderOf, readValue } from '@/lib/data/values/read';
@@ -37,7 +37,7 @@ test('editions keep zeros that were written, groups and single numbers of lists'
 });
 
 test('fields that the message does not name stand under their numbers, and forbid editing', async () => {
-  const newer = joined([orderBytes, hex('a206036e6577')]);
+  const newer = joinByteArrays([orderBytes, hex('a206036e6577')]);
   expect(json(order.read(newer))).toMatchObject({ order_id: 'A-17', 100: 'new' });
   const reading = await readValue(newer, { schema: order });
   expect(reading.form).toBe('schema');
@@ -92,7 +92,7 @@ test('no value, however broken, hangs the reader or makes it throw', () => {
     })
     .map(({ sample, at, removed, added }) => {
       const from = at % (sample.length + 1);
-      return joined([sample.subarray(0, from), added, sample.subarray(from + removed)]);
+      return joinByteArrays([sample.subarray(0, from), added, sample.subarray(from + removed)]);
     });
   fc.assert(
     fc.property(fc.oneof(fc.uint8Array({ maxLength: 300 }), broken), (bytes) => {

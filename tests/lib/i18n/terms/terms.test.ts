@@ -3,7 +3,7 @@ import { fourLetterWords } from '@/lib/api/words';
 import { locales } from '@/lib/i18n/locale';
 import { texts as en } from '@/lib/i18n/terms/en';
 import { allTerms, findTerms, piecesOf } from '@/lib/i18n/terms/explain';
-import { sentenceOf } from '@/lib/i18n/terms/sentence';
+import { termSummaryOf } from '@/lib/i18n/terms/sentence';
 import { termOfSetting } from '@/lib/i18n/terms/terms';
 import { texts as zhCN } from '@/lib/i18n/terms/zh-CN';
 
@@ -43,7 +43,7 @@ describe.each(locales)('in %s', (locale) => {
   test('backticks come in pairs, and no explanation is said twice', () => {
     const paragraphs = terms.flatMap(({ sentence, more }) => [sentence, ...more]);
     expect(paragraphs.filter((text) => text.split('`').length % 2 === 0)).toEqual([]);
-    const sentences = terms.map(({ id }) => sentenceOf(texts, id));
+    const sentences = terms.map(({ id }) => termSummaryOf(texts, id));
     expect(sentences.filter((text) => text === '' || text.includes('`'))).toEqual([]);
   });
 });

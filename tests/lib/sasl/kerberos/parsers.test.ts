@@ -45,7 +45,7 @@ test('a keytab comes back as it was written, without what was removed', () => {
 });
 
 const token = new Initiator(ticketOf({ entry: entries[0]! })).token();
-const ask = records.kdcAskRecord({
+const ask = records.kdcRequestBodyRecord({
   options: 0,
   client: principal('ann'),
   service: principal('krbtgt/EXAMPLE.COM'),

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { asActor, currentActor, nobody, type Actor } from '@/lib/services/core/access/actor';
+import { asActor, currentActor, backgroundActor, type Actor } from '@/lib/services/core/access/actor';
 import { every, type Loop } from '@/lib/services/core/periodic/every';
 import { startServices, type ServicesHost } from '../../../support/console-host';
 
@@ -79,5 +79,5 @@ test('a loop that a request started does not keep the permissions of its user', 
   const actor = await new Promise((resolve) => {
     const loop: Loop = asActor(visitor, () => every('test', 0, () => (loop.stop(), resolve(currentActor()))));
   });
-  expect(actor).toBe(nobody);
+  expect(actor).toBe(backgroundActor);
 });

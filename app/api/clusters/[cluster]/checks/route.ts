@@ -1,6 +1,6 @@
 import { clusterGet, clusterRoute } from '@/lib/services/http';
 import { check, checksResponse, checkView } from '@/lib/api/checks';
-import { listChecks, placeOf, saveCheck } from '@/lib/services/health/checks/checks';
+import { listChecks, checkScopeOf, saveCheck } from '@/lib/services/health/checks/checks';
 import { languageOf } from '@/lib/services/health/lenses/language';
 
 export const dynamic = 'force-dynamic';
@@ -10,6 +10,6 @@ export const GET = clusterGet(
   (cluster, { request }) => listChecks(cluster, languageOf(request)),
 );
 export const POST = clusterRoute(
-  { right: 'edit', where: ({ body }) => placeOf(body), act: 'arrange', body: check, reply: checkView },
+  { right: 'edit', where: ({ body }) => checkScopeOf(body), act: 'arrange', body: check, reply: checkView },
   (cluster, { body, request }) => saveCheck(cluster, undefined, body, languageOf(request)),
 );

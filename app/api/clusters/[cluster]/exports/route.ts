@@ -1,6 +1,6 @@
 import { clusterRoute } from '@/lib/services/http';
 import { exportRequest, exportView } from '@/lib/api/transfer';
-import { seenRoots } from '@/lib/services/core/clusters/require-readable';
+import { visibleSubtrees } from '@/lib/services/core/clusters/require-readable';
 import { announceExport } from '@/lib/services/bulk/transfer/exports';
 import { topmost } from '@/lib/data/subtree/roots';
 
@@ -10,7 +10,7 @@ export const dynamic = 'force-dynamic';
 export const POST = clusterRoute(
   { right: 'read', where: 'somewhere', act: 'read', body: exportRequest, reply: exportView },
   async (cluster, { body }) => {
-    const seen = await seenRoots(cluster, topmost(body.paths));
+    const seen = await visibleSubtrees(cluster, topmost(body.paths));
     return announceExport(cluster, seen).view;
   },
 );

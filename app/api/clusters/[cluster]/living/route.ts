@@ -1,21 +1,26 @@
 import { clusterGet, clusterRoute } from '@/lib/services/http';
-import { livingResponse } from '@/lib/api/living';
+import { sampleClientsResponse } from '@/lib/api/living';
 import { sampleResponse } from '@/lib/api/znodes';
-import { livingStatus, removeLiving, startLiving } from '@/lib/services/entry/sample/living';
+import {
+  sampleClientsStatus,
+  removeSampleClients,
+  startSampleClients,
+} from '@/lib/services/entry/sample/living';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';
 
-export const GET = clusterGet({ right: 'members', where: 'everywhere', reply: livingResponse }, (cluster) =>
-  livingStatus(cluster),
+export const GET = clusterGet(
+  { right: 'members', where: 'everywhere', reply: sampleClientsResponse },
+  (cluster) => sampleClientsStatus(cluster),
 );
 
 export const POST = clusterRoute(
-  { right: 'members', where: 'everywhere', act: 'change', reply: livingResponse },
-  (cluster) => startLiving(cluster),
+  { right: 'members', where: 'everywhere', act: 'change', reply: sampleClientsResponse },
+  (cluster) => startSampleClients(cluster),
 );
 
 export const DELETE = clusterRoute(
   { right: 'members', where: 'everywhere', act: 'change', reply: sampleResponse },
-  (cluster) => removeLiving(cluster),
+  (cluster) => removeSampleClients(cluster),
 );

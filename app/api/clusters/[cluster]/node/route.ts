@@ -1,5 +1,5 @@
 import { clusterGet, clusterRoute } from '@/lib/services/http';
-import { createNodeRequest, createNodeResponse, nodeOrWay, nodeQuery } from '@/lib/api/znodes';
+import { createNodeRequest, createNodeResponse, nodeOrAncestorResponse, nodeQuery } from '@/lib/api/znodes';
 import { readNode } from '@/lib/services/tree/browse/node';
 import { createNode } from '@/lib/services/tree/edit/create';
 import { nodeAt } from '@/lib/services/history/changes/past';
@@ -8,7 +8,7 @@ export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';
 
 export const GET = clusterGet(
-  { right: 'read', where: 'somewhere', query: nodeQuery, reply: nodeOrWay },
+  { right: 'read', where: 'somewhere', query: nodeQuery, reply: nodeOrAncestorResponse },
   (cluster, { query }) => {
     const { path, at } = query;
     const [full, sync, reveal] = [query.full === '1', query.sync === '1', query.reveal === '1'];

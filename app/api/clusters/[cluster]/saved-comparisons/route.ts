@@ -1,7 +1,7 @@
 import { clusterGet, clusterRoute } from '@/lib/services/http';
 import { savedComparison, savedResponse } from '@/lib/api/saved-comparisons';
 import { save } from '@/lib/services/bulk/compare/saved';
-import { savedNow, savedOf } from '@/lib/services/bulk/compare/saved-runs';
+import { runDueAndListSaved, savedOf } from '@/lib/services/bulk/compare/saved-runs';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';
@@ -12,6 +12,6 @@ export const POST = clusterRoute(
   { right: 'jobs', where: 'somewhere', act: 'arrange', body: savedComparison, reply: savedResponse },
   async (cluster, { body }) => {
     await save(cluster, body);
-    return savedNow(cluster);
+    return runDueAndListSaved(cluster);
   },
 );

@@ -1,10 +1,10 @@
 import { deadlocksOf, type WaitStep } from './deadlocks';
-import { isGate, isLock } from './long-waits';
+import { isSemaphoreLock, isLock } from './long-waits';
 import { keyOf, waitedSince, type LockUses } from './uses';
 
 /** A deadlock among the monitored locks, with the time when it began. */
 
-export interface LastingCircle {
+export interface TrackedDeadlock {
   readonly steps: readonly WaitStep[];
   /** When the last of the clients began to wait. */
   readonly since: number;
@@ -12,8 +12,8 @@ export interface LastingCircle {
   readonly keys: readonly string[];
 }
 
-export function circlesAmong(uses: LockUses): LastingCircle[] {
-  const locks = [...uses.values()].filter((use) => isLock(use) && !isGate(use.path, uses));
+export function deadlocksAmong(uses: LockUses): TrackedDeadlock[] {
+  const locks = [...uses.values()].filter((use) => isLock(use) && !isSemaphoreLock(use.path, uses));
   return deadlocksOf(locks).map((steps) => {
     const paths = new Set(steps.map(({ path }) => path));
     const held = locks.filter(({ path }) => paths.has(path));

@@ -49,7 +49,7 @@ export function deadlocksOf(locks: readonly HeldLock[]): WaitStep[][] {
       if (next?.holds === false) own.push({ path, for: [next.owner] });
     }
   }
-  return circlesOf(stuckOf(waits));
+  return cyclesOf(stuckOf(waits));
 }
 
 /**
@@ -104,9 +104,9 @@ function stuckOf(waits: ReadonlyMap<bigint, readonly Wait[]>): Map<bigint, Wait[
 }
 
 /** More cycles would only repeat the same few sessions. */
-const circlesMax = 20;
+const cyclesMax = 20;
 
-function circlesOf(waits: ReadonlyMap<bigint, readonly Wait[]>): WaitStep[][] {
+function cyclesOf(waits: ReadonlyMap<bigint, readonly Wait[]>): WaitStep[][] {
   const found = new Map<string, WaitStep[]>();
   const done = new Set<bigint>();
   // Iterative, because a trail can be as long as a queue and would overflow the call stack.
@@ -115,18 +115,18 @@ function circlesOf(waits: ReadonlyMap<bigint, readonly Wait[]>): WaitStep[][] {
   const enter = (session: bigint): void => {
     const at = places.get(session);
     if (at !== undefined) {
-      const circle = startingSmallest(trail.slice(at).map(({ session, path }) => ({ session, path })));
-      const key = circle.map((step) => step.session).join();
-      if (!found.has(key)) found.set(key, circle);
+      const cycle = startingSmallest(trail.slice(at).map(({ session, path }) => ({ session, path })));
+      const key = cycle.map((step) => step.session).join();
+      if (!found.has(key)) found.set(key, cycle);
     } else if (!done.has(session)) {
       places.set(session, trail.length);
       trail.push({ session, path: '', wait: 0, next: 0 });
     }
   };
   for (const session of waits.keys()) {
-    if (found.size >= circlesMax) break;
+    if (found.size >= cyclesMax) break;
     enter(session);
-    while (trail.length > 0 && found.size < circlesMax) {
+    while (trail.length > 0 && found.size < cyclesMax) {
       const last = trail.at(-1)!;
       const wait = waits.get(last.session)?.[last.wait];
       if (wait === undefined) {
@@ -150,19 +150,16 @@ function circlesOf(waits: ReadonlyMap<bigint, readonly Wait[]>): WaitStep[][] {
 }
 
 /** Drops a cycle that contains all sessions of a shorter one, because it only adds bystanders. */
-function withoutDetours(circles: readonly WaitStep[][]): WaitStep[][] {
+function withoutDetours(cycles: readonly WaitStep[][]): WaitStep[][] {
   const kept: WaitStep[][] = [];
-  for (const circle of [...circles].sort((left, right) => left.length - right.length)) {
-    const sessions = new Set(circle.map(({ session }) => session));
-    if (!kept.some((shorter) => shorter.every(({ session }) => sessions.has(session)))) kept.push(circle);
+  for (const cycle of [...cycles].sort((left, right) => left.length - right.length)) {
+    const sessions = new Set(cycle.map(({ session }) => session));
+    if (!kept.some((shorter) => shorter.every(({ session }) => sessions.has(session)))) kept.push(cycle);
   }
   return kept;
 }
 
-function startingSmallest(circle: readonly WaitStep[]): WaitStep[] {
-  const first = circle.reduce(
-    (best, step, index) => (step.session < circle[best]!.session ? index : best),
-    0,
-  );
-  return [...circle.slice(first), ...circle.slice(0, first)];
+function startingSmallest(cycle: readonly WaitStep[]): WaitStep[] {
+  const first = cycle.reduce((best, step, index) => (step.session < cycle[best]!.session ? index : best), 0);
+  return [...cycle.slice(first), ...cycle.slice(0, first)];
 }

@@ -1,6 +1,6 @@
 import { median } from '@/lib/base/median';
 import { sequenceMax } from '@/lib/base/sequence-numbers';
-import { isLine, isOwnerless } from './queue';
+import { isOrderedQueue, isOwnerless } from './queue';
 import { waitedSince, waitingIn, type LockUse, type LockUses } from './uses';
 
 /**
@@ -28,7 +28,7 @@ const averageMaxMs = 600_000;
 const turnsLeast = 3;
 const numbersLeast = 10;
 /** If the usual hold time is unknown, clients that wait longer than this are assumed to be election standbys. */
-const standsByMs = { few: 3_600_000, crowd: 12 * 3_600_000 };
+const standbyAfterMs = { few: 3_600_000, crowd: 12 * 3_600_000 };
 
 const electionName =
   /leader(?!board)|election|elector|failover|standby|(?:^|[-_.])(?:elect|master|primary|coordinator|scheduler|controller)$/i;
@@ -45,7 +45,7 @@ export function isLock({ path, queue }: Pick<LockUse, 'path' | 'queue'>): boolea
  * Whether this is a semaphore's internal lock, whose holder gets the next lease. kazoo puts it beside the leases'
  * parent; Curator puts `locks` and `leases` under one znode.
  */
-export function isGate(path: string, uses: LockUses): boolean {
+export function isSemaphoreLock(path: string, uses: LockUses): boolean {
   return (
     path.endsWith('-__lock__') ||
     (path.endsWith('/locks') && uses.has(`${path.slice(0, -'/locks'.length)}/leases curator lease`))
@@ -53,7 +53,7 @@ export function isGate(path: string, uses: LockUses): boolean {
 }
 
 /** Estimates the usual hold time from the last holders, or else from the sequence numbers. */
-function usualTurnMs({ turns, ages, queue }: LockUse): number | null {
+function usualHoldMs({ turns, ages, queue }: LockUse): number | null {
   if (turns.length >= turnsLeast) return median(turns);
   const sequence = queue.entries[0]?.sequence ?? null;
   const { holderSince = null, parentSince = null } = ages ?? {};
@@ -66,11 +66,11 @@ function usualTurnMs({ turns, ages, queue }: LockUse): number | null {
 /** Whether the wait is unusually long for this number of waiters. */
 function isLong(use: LockUse, waiting: number, waitedMs: number, now: number): boolean {
   if (waitedMs < waitLeastMs) return false;
-  const usual = usualTurnMs(use);
+  const usual = usualHoldMs(use);
   if (usual !== null) return waitedMs >= usual * usualTimes;
   if (waiting < 2) return false;
   const inLineMs = now - (use.ages?.waitingSince ?? use.waitedAt ?? now);
-  const bound = waiting >= crowdLeast ? standsByMs.crowd : standsByMs.few;
+  const bound = waiting >= crowdLeast ? standbyAfterMs.crowd : standbyAfterMs.few;
   return Math.max(use.longestMs, inLineMs) < bound;
 }
 
@@ -83,11 +83,11 @@ export function longWaitOf(use: LockUse, uses: LockUses, now: number): LongWait 
   const since = waitedSince(use);
   const isSteady = at - heldAt >= steadyMs;
   const wait = { since, waiting, isCrowd: waiting >= crowdLeast, isOwnerless: isOwnerless(holder), isSteady };
-  if (wait.isOwnerless) return isLine(queue) ? { ...wait, isSteady: now - since >= steadyMs } : null;
-  if (!isLock(use) || isGate(use.path, uses)) return null;
+  if (wait.isOwnerless) return isOrderedQueue(queue) ? { ...wait, isSteady: now - since >= steadyMs } : null;
+  if (!isLock(use) || isSemaphoreLock(use.path, uses)) return null;
   return isLong(use, waiting, now - since, now) ? wait : null;
 }
 
 /** With many waiters, it is urgent to find out whether the wait is normal. */
 export const isCrowded = (use: LockUse, uses: LockUses): boolean =>
-  waitingIn(use.queue).length >= crowdLeast && isLock(use) && !isGate(use.path, uses);
+  waitingIn(use.queue).length >= crowdLeast && isLock(use) && !isSemaphoreLock(use.path, uses);

@@ -30,17 +30,17 @@ export interface Queue {
  * Whether the parent's sequence counter may be near overflow. The names alone are not proof, because some programs end
  * them with a time in seconds.
  */
-export function mayEndNumbers({ entries }: Pick<Queue, 'entries'>): boolean {
+export function maySequenceOverflow({ entries }: Pick<Queue, 'entries'>): boolean {
   return entries.some(({ sequence }) => sequence !== null && (sequence < 0 || sequence >= sequenceNearEnd));
 }
 
 type Recognised = Candidate & RecognisedName;
 
-const lines: ReadonlySet<RecipeKind> = new Set(['lock', 'readWrite', 'latch']);
+const orderedKinds: ReadonlySet<RecipeKind> = new Set(['lock', 'readWrite', 'latch']);
 
 /** Whether the names prove that each entry waits for its predecessor. */
-export const isLine = ({ family, kind }: Pick<Queue, 'family' | 'kind'>): boolean =>
-  family !== 'plain' && lines.has(kind);
+export const isOrderedQueue = ({ family, kind }: Pick<Queue, 'family' | 'kind'>): boolean =>
+  family !== 'plain' && orderedKinds.has(kind);
 
 /** No session owns it, so it is never deleted automatically. */
 export const isOwnerless = ({ owner }: Pick<Candidate, 'owner'>): boolean => owner === 0n;
@@ -53,7 +53,9 @@ export const isOwnerless = ({ owner }: Pick<Candidate, 'owner'>): boolean => own
 export function queuesOf(candidates: readonly Candidate[]): Queue[] {
   const found = candidates.flatMap((candidate): Recognised[] => {
     const known = recognise(candidate.name);
-    return known === null || (isOwnerless(candidate) && !isLine(known)) ? [] : [{ ...candidate, ...known }];
+    return known === null || (isOwnerless(candidate) && !isOrderedQueue(known))
+      ? []
+      : [{ ...candidate, ...known }];
   });
   const kazooReads = found.some(({ family, kind }) => family === 'kazoo' && kind === 'readWrite');
   const groups = new Map<string, Recognised[]>();
@@ -66,11 +68,11 @@ export function queuesOf(candidates: readonly Candidate[]): Queue[] {
   }
   return [...groups.values()].flatMap((entries) => {
     const { family, kind } = entries[0]!;
-    return entries.every(isOwnerless) ? [] : [{ family, kind, entries: inLine(kind, entries) }];
+    return entries.every(isOwnerless) ? [] : [{ family, kind, entries: inQueueOrder(kind, entries) }];
   });
 }
 
-function inLine(kind: RecipeKind, entries: readonly Recognised[]): QueueEntry[] {
+function inQueueOrder(kind: RecipeKind, entries: readonly Recognised[]): QueueEntry[] {
   const ordered = [...entries].sort(
     (a, b) => compareSequence(a.sequence, b.sequence) || (a.name < b.name ? -1 : 1),
   );

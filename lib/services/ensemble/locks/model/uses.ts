@@ -53,7 +53,7 @@ function firstUse({ path, queue }: HeldLock, at: number): LockUse {
 }
 
 /** Applies a new reading of the queue. Null means that the queue is empty. */
-export function advance(before: LockUse, queue: Queue | null, at: number): LockUse {
+export function advanceLockUse(before: LockUse, queue: Queue | null, at: number): LockUse {
   const entries = queue?.entries ?? [];
   const isSame = entries[0] !== undefined && entries[0].name === before.queue.entries[0]?.name;
   const wasWaited = before.waitedAt !== null;
@@ -80,17 +80,21 @@ export function withOwnerless(lock: HeldLock, uses: LockUses): HeldLock {
 }
 
 /** Applies a reading of all locks. */
-export function followUses(before: LockUses, held: readonly HeldLock[], at: number): Map<string, LockUse> {
+export function updateLockUses(
+  before: LockUses,
+  held: readonly HeldLock[],
+  at: number,
+): Map<string, LockUse> {
   const found = new Map(held.map((lock) => [keyOf(lock), lock]));
   const next = new Map<string, LockUse>();
   for (const [key, use] of before) {
     if (found.has(key)) continue;
     const isEmpty = use.queue.entries.length === 0;
-    if (at - use.at < keptMs) next.set(key, isEmpty ? use : advance(use, null, at));
+    if (at - use.at < keptMs) next.set(key, isEmpty ? use : advanceLockUse(use, null, at));
   }
   for (const [key, lock] of found) {
     const use = before.get(key);
-    next.set(key, use === undefined ? firstUse(lock, at) : advance(use, lock.queue, at));
+    next.set(key, use === undefined ? firstUse(lock, at) : advanceLockUse(use, lock.queue, at));
   }
   // The most recently used locks are at the end.
   for (const key of next.keys()) {

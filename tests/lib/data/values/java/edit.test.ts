@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { encoderOf, faultOf, readValue } from '@/lib/data/values/read';
+import { encoderOf, encodingErrorOf, readValue } from '@/lib/data/values/read';
 
 /** Texts and numbers in objects of Java are replaced where they are. */
 
@@ -36,7 +36,7 @@ test('what would need other bytes around it is refused with a reason', async () 
   const { reading, encode } = await opened('ArrayList');
   for (const text of ['["b"]', '["b", "a", "c"]', '["b", 1]', '{"b": "a"}', '["b", "a"'])
     expect(encode(text), text).toBeNull();
-  expect(faultOf('["b"]', reading, '')).toBe('only texts and numbers can be changed here');
+  expect(encodingErrorOf('["b"]', reading, '')).toBe('only texts and numbers can be changed here');
 });
 
 test('an object whose order depends on its texts is only read', async () => {

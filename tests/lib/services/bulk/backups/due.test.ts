@@ -1,6 +1,12 @@
 import { expect, test } from 'vitest';
 import { BackupCalendar } from '@/lib/config/backup-calendar';
-import { dueAt, problemOf, type History, type NotedRun, type Seen } from '@/lib/services/bulk/backups/due';
+import {
+  dueAt,
+  problemOf,
+  type BackupRunHistory,
+  type StoredBackupRun,
+  type ScheduleSnapshot,
+} from '@/lib/services/bulk/backups/due';
 
 /** When a schedule's next backup is due, and when its absence is a problem. */
 
@@ -9,16 +15,16 @@ const hourMs = 60 * minuteMs;
 const daily = BackupCalendar.of('daily at 02:30', 'UTC') as BackupCalendar;
 const day = (date: number, hours = 2, minutes = 30): number => Date.UTC(2026, 4, date, hours, minutes);
 
-const run = (at: number, fault: string | null = null): NotedRun => ({
+const run = (at: number, fault: string | null = null): StoredBackupRun => ({
   ...{ at, endedAt: at + minuteMs, nodes: 3, unread: 0, bytes: 90, fault },
   file: fault === null ? `file-${at}` : null,
   paths: null,
 });
-const good = (at: number): History => ({ last: run(at), lastGood: run(at), failures: 0 });
-const failed = (at: number, failures: number): History => ({
+const good = (at: number): BackupRunHistory => ({ last: run(at), lastGood: run(at), failures: 0 });
+const failed = (at: number, failures: number): BackupRunHistory => ({
   ...{ last: run(at, 'The disk is full.'), lastGood: run(day(1)), failures },
 });
-const none: History = { last: null, lastGood: null, failures: 0 };
+const none: BackupRunHistory = { last: null, lastGood: null, failures: 0 };
 
 test('the first backup is made at once, the next at its time, and one that was missed as soon as possible', () => {
   expect(dueAt(daily, none, day(1, 10))).toBe(day(1, 10));
@@ -49,7 +55,7 @@ test('a schedule that was corrected after a failure is tried at once, and once',
 });
 
 test('a problem is a failure, a backup that is late, or a file that has gone', () => {
-  const seen = (now: number, more: Partial<Seen> = {}): Seen => ({
+  const seen = (now: number, more: Partial<ScheduleSnapshot> = {}): ScheduleSnapshot => ({
     ...{ now, changedAt: 0, awakeSince: 0, files: [{ name: `file-${day(1)}` }], folderFault: null },
     ...more,
   });

@@ -3,7 +3,7 @@ import * as job from '@/app/api/clusters/[cluster]/jobs/[id]/route';
 import * as jobs from '@/app/api/clusters/[cluster]/jobs/route';
 import type { JobView } from '@/lib/api/jobs';
 import { openAcl } from '@/lib/protocol/data';
-import { Turn } from '@/lib/services/core/meter/turn';
+import { TimeSlice } from '@/lib/data/subtree/turn';
 import { callRoute, cluster } from '../../../../support/console-host';
 import { serviceScene } from '../../../../support/service-scene';
 import { until } from '../../../../support/wait';
@@ -70,9 +70,9 @@ test('of many chosen znodes the topmost are found by their parents', async () =>
 test('a long loop lets others have their turn', async () => {
   let others = 0;
   const other = setInterval(() => (others += 1), 1);
-  const turn = new Turn();
+  const turn = new TimeSlice();
   // Counted by turns, not by time: the loop ends only because somebody else was let in.
-  while (others < 3) await turn.giveWay();
+  while (others < 3) await turn.yieldIfDue();
   clearInterval(other);
   expect(others).toBe(3);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { keptAclEntries } from '@/lib/api/changes';
+import { journalAclEntriesMax } from '@/lib/api/changes';
 import { aclView } from '@/lib/protocol/acl';
 import { openAcl, permissions, type Acl } from '@/lib/protocol/data';
 import { callRoute, cluster } from '../../../../support/console-host';
@@ -23,7 +23,7 @@ const masked: readonly Acl[] = [
 ];
 const long: readonly Acl[] = [
   ...openAcl,
-  ...Array.from({ length: keptAclEntries }, (_, index) => ({
+  ...Array.from({ length: journalAclEntriesMax }, (_, index) => ({
     perms: 1,
     scheme: 'ip',
     id: `10.0.0.${index}`,

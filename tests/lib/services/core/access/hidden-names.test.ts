@@ -8,7 +8,7 @@ import { aclView } from '@/lib/protocol/acl';
 import { openAcl } from '@/lib/protocol/data';
 import { formatSessionId } from '@/lib/protocol/session-id';
 import { formatZxid } from '@/lib/protocol/zxid';
-import { ownFolder } from '@/lib/services/bulk/backups/schedules';
+import { defaultBackupFolder } from '@/lib/services/bulk/backups/schedules';
 import { jobs } from '@/lib/services/bulk/jobs/registry';
 import { connectTo } from '../../../../support/connect';
 import { cluster, startServices, type ServicesHost } from '../../../../support/console-host';
@@ -125,7 +125,7 @@ function bodyFor({ id, method }: Route, path: string, params: Record<string, str
   if (id.includes('/uploads') && method !== 'GET' && method !== 'DELETE') return new Blob(['{}']);
   if (method === 'PUT' && /backups|checks|saved-comparisons/.test(id)) {
     const folder = id.includes('backups')
-      ? { folder: ownFolder(), paths: [files.find((file) => file.id === params['id'])!.root] }
+      ? { folder: defaultBackupFolder(), paths: [files.find((file) => file.id === params['id'])!.root] }
       : {};
     const body = JSON.parse(JSON.stringify(bodies[id]).replaceAll('"/a"', JSON.stringify(path)));
     return { ...body, ...folder, name: `changed ${params['id']}` };

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { permissions, type Acl } from '@/lib/protocol/data';
 import { digestId } from '@/lib/services/core/acls/digest';
-import { lostUnder, type Identity } from '@/lib/services/core/acls/lockout';
+import { permissionsLostUnder, type Identity } from '@/lib/services/core/acls/lockout';
 
 const both = permissions.ADMIN | permissions.READ;
 const entry = (scheme: string, id: string, perms: number = both): Acl => ({ scheme, id, perms });
@@ -12,21 +12,21 @@ const me: Identity[] = [
 
 describe('what the console would lose', () => {
   test('nothing while some entry gives each permission to one of its identities', () => {
-    expect(lostUnder([entry('world', 'anyone')], [])).toEqual([]);
-    expect(lostUnder([entry('digest', digestId('ops', 'secret'))], me)).toEqual([]);
+    expect(permissionsLostUnder([entry('world', 'anyone')], [])).toEqual([]);
+    expect(permissionsLostUnder([entry('digest', digestId('ops', 'secret'))], me)).toEqual([]);
     const split = [entry('world', 'anyone', permissions.READ), entry('ip', '10.1.2.3', permissions.ADMIN)];
-    expect(lostUnder(split, me)).toEqual([]);
+    expect(permissionsLostUnder(split, me)).toEqual([]);
   });
 
   test('what no entry gives it', () => {
-    expect(lostUnder([entry('world', 'anyone', permissions.READ)], me)).toEqual(['ADMIN']);
-    expect(lostUnder([entry('digest', digestId('ops', 'other'))], me)).toEqual(['ADMIN', 'READ']);
-    expect(lostUnder([entry('world', 'someone')], me)).toEqual(['ADMIN', 'READ']);
+    expect(permissionsLostUnder([entry('world', 'anyone', permissions.READ)], me)).toEqual(['ADMIN']);
+    expect(permissionsLostUnder([entry('digest', digestId('ops', 'other'))], me)).toEqual(['ADMIN', 'READ']);
+    expect(permissionsLostUnder([entry('world', 'someone')], me)).toEqual(['ADMIN', 'READ']);
   });
 
   test('auth stands for the identities that say who it is, and not for its address', () => {
-    expect(lostUnder([entry('auth', '')], me)).toEqual([]);
-    expect(lostUnder([entry('auth', '')], me.slice(1))).toEqual(['ADMIN', 'READ']);
+    expect(permissionsLostUnder([entry('auth', '')], me)).toEqual([]);
+    expect(permissionsLostUnder([entry('auth', '')], me.slice(1))).toEqual(['ADMIN', 'READ']);
   });
 
   test.each([
@@ -38,15 +38,17 @@ describe('what the console would lose', () => {
     ['10.1.2.2/31', true],
     ['10.1.2.2/32', false],
   ])('an address range %s is compared by its bits', (range, allowed) => {
-    expect(lostUnder([entry('ip', range)], me)).toEqual(allowed ? [] : ['ADMIN', 'READ']);
+    expect(permissionsLostUnder([entry('ip', range)], me)).toEqual(allowed ? [] : ['ADMIN', 'READ']);
   });
 
   test('an IPv4 address behind an IPv6 socket is the same address', () => {
-    expect(lostUnder([entry('ip', '10.1.0.0/16')], [{ scheme: 'ip', id: '::ffff:10.1.2.3' }])).toEqual([]);
+    expect(
+      permissionsLostUnder([entry('ip', '10.1.0.0/16')], [{ scheme: 'ip', id: '::ffff:10.1.2.3' }]),
+    ).toEqual([]);
   });
 
   test('nothing for the superuser', () => {
-    expect(lostUnder([entry('digest', 'x:y')], [{ scheme: 'super', id: '' }])).toEqual([]);
+    expect(permissionsLostUnder([entry('digest', 'x:y')], [{ scheme: 'super', id: '' }])).toEqual([]);
   });
 });
 

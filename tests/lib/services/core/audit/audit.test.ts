@@ -8,7 +8,7 @@ import type { AuditLineView } from '@/lib/api/audit';
 import { reasonHeader } from '@/lib/api/reason';
 import { remoteAddressHeader } from '@/lib/config/host';
 import { openAcl } from '@/lib/protocol/data';
-import { refusals } from '@/lib/services/core/audit/refusals';
+import { deniedRequestLog } from '@/lib/services/core/audit/refusals';
 import type { RouteHandler } from '@/lib/services/http';
 import { callRoute, cluster } from '../../../../support/console-host';
 import { asUser, loginWith } from '../../../../support/people';
@@ -111,7 +111,7 @@ test('the first refusal has a line at once, and equal ones share another', async
     ).toBe(401);
   // Its name is hidden from her, and still she tried.
   expect((await callRoute(readNode, 'GET', 'two', { query: { path: '/' }, headers: eve })).status).toBe(404);
-  refusals().flush();
+  deniedRequestLog().flush();
   const refused = await lines('?result=refused');
   expect(
     refused.map(({ who, from, act, cluster: at, path, details }) => [
@@ -133,7 +133,7 @@ test('the first refusal has a line at once, and equal ones share another', async
 test('many different refusals stay few lines', async () => {
   const before = (await lines('?limit=10000')).length;
   for (let time = 0; time < 200; time += 1) await create(`/guess/${time}`, eve);
-  refusals().flush();
+  deniedRequestLog().flush();
   const added = (await lines('?limit=10000')).slice(before);
   expect(added).toHaveLength(51);
   expect(added.at(-1)).toMatchObject({ who: 'user:eve', details: { times: 150 } });

@@ -18,17 +18,17 @@ test('another ensemble is recognised by its znodes, also where its zxids are ahe
   const landmarks = () => new Landmarks(database, 'c');
   const database = openDatabase(':memory:', journalMigrations);
   // A tree without znodes says nothing.
-  expect(await landmarks().areOthers(a)).toBe(false);
+  expect(await landmarks().wereReplaced(a)).toBe(false);
   await make(b, '/first');
   for (const client of [a, b]) for (const path of ['/brokers', '/config', '/admin']) await make(client, path);
-  expect(await landmarks().areOthers(a)).toBe(false);
-  expect(await landmarks().areOthers(a)).toBe(false);
-  expect(await landmarks().areOthers(b)).toBe(true);
-  expect(await landmarks().areOthers(b)).toBe(false);
+  expect(await landmarks().wereReplaced(a)).toBe(false);
+  expect(await landmarks().wereReplaced(a)).toBe(false);
+  expect(await landmarks().wereReplaced(b)).toBe(true);
+  expect(await landmarks().wereReplaced(b)).toBe(false);
   // One that stayed is enough.
   for (const path of ['/brokers', '/config']) {
     await b.delete(path, -1);
     await make(b, path);
   }
-  expect(await landmarks().areOthers(b)).toBe(false);
+  expect(await landmarks().wereReplaced(b)).toBe(false);
 });

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { Lineage } from '@/lib/services/core/clusters/lineage';
 import { openDatabase } from '@/lib/services/core/databases/database';
-import type { SetBack } from '@/lib/api/overview';
+import type { ZxidRegression } from '@/lib/api/overview';
 import { journalMigrations } from '@/lib/store/schemas/journal-schema';
 
 function lineageIn(db = openDatabase(':memory:', journalMigrations)) {
-  const told: SetBack[] = [];
+  const told: ZxidRegression[] = [];
   return { db, told, lineage: new Lineage(db, 'c', (setBack) => told.push(setBack)) };
 }
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { linesOf } from '@/lib/services/core/command-output/monitor-keys';
+import { mntrLinesPattern } from '@/lib/services/core/command-output/monitor-keys';
 import { numberOf, parseMntr, parseSrvr } from '@/lib/services/core/command-output/state';
 import { replyKind, whitelistLine } from '@/lib/services/core/command-output/refusals';
 import { tableOf } from '@/lib/services/core/command-output/tables';
@@ -54,7 +54,7 @@ describe('mntr and srvr', () => {
       'p95_readlatency',
     ];
     const all = parseMntr(text);
-    const some = parseMntr(text, linesOf(figures));
+    const some = parseMntr(text, mntrLinesPattern(figures));
     const of = (values: Map<string, string>) => figures.map((name) => [name, values.get(name)]);
     expect(of(some)).toEqual(of(all));
     expect(of(all).filter(([, value]) => value !== undefined).length).toBeGreaterThanOrEqual(3);

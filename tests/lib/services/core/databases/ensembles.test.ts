@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sortEnsembles, type Ensemble } from '@/lib/services/core/databases/ensembles';
+import { planRowMoves, type Ensemble } from '@/lib/services/core/databases/ensembles';
 
 /** Whose rows are whose, when an id of the configuration stands for other members than before. */
 
@@ -7,20 +7,20 @@ const of = (key: string, members: string, chroot = ''): Ensemble => ({
   ...{ key, members: members.split(' '), chroot },
 });
 const moves = (known: readonly Ensemble[], configured: readonly Ensemble[]) =>
-  sortEnsembles(known, configured).moves.map(({ from, to }) => `${from} > ${to}`);
+  planRowMoves(known, configured).moves.map(({ from, to }) => `${from} > ${to}`);
 
 test('rows stay with their id while one member stays, also where the database is older than this list', () => {
   expect(moves([], [of('main', 'a b')])).toEqual([]);
   expect(moves([of('main', 'a b c')], [of('main', 'c d')])).toEqual([]);
-  expect(sortEnsembles([of('main', 'a b c')], [of('main', 'c d')]).known).toEqual([of('main', 'c d')]);
+  expect(planRowMoves([of('main', 'a b c')], [of('main', 'c d')]).known).toEqual([of('main', 'c d')]);
 });
 
 test('another ensemble under the same id finds nothing, and the first one finds its own again', () => {
-  const first = sortEnsembles([of('main', 'a')], [of('main', 'b')]);
+  const first = planRowMoves([of('main', 'a')], [of('main', 'b')]);
   expect(first.moves).toEqual([{ from: 'main', to: 'main#1' }]);
-  const second = sortEnsembles(first.known, [of('main', 'c')]);
+  const second = planRowMoves(first.known, [of('main', 'c')]);
   expect(second.moves).toEqual([{ from: 'main', to: 'main#2' }]);
-  const back = sortEnsembles(second.known, [of('main', 'a')]);
+  const back = planRowMoves(second.known, [of('main', 'a')]);
   expect(back.moves).toEqual([
     { from: 'main', to: 'main#3' },
     { from: 'main#1', to: 'main' },

@@ -1,6 +1,6 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { dialerOf } from '@/lib/client/ways';
-import { AskFault, askWord } from '@/lib/services/core/four-letter/ask';
+import { WordError, sendFourLetterWord } from '@/lib/services/core/four-letter/ask';
 import { type FakeMember, startFakeMember } from '../../../../support/fake-member';
 import { freePort } from '../../../../support/ports';
 
@@ -11,12 +11,12 @@ afterEach(async () => {
   fake = null;
 });
 
-async function fault(word: Promise<unknown>): Promise<AskFault> {
+async function fault(word: Promise<unknown>): Promise<WordError> {
   return word.then(
     () => expect.unreachable('it answered'),
     (error: unknown) => {
-      expect(error).toBeInstanceOf(AskFault);
-      return error as AskFault;
+      expect(error).toBeInstanceOf(WordError);
+      return error as WordError;
     },
   );
 }
@@ -27,13 +27,17 @@ test('an answer is read to its end, however it is cut into packets', async () =>
     setTimeout(() => socket.end('ok'), 20);
     return null;
   });
-  expect(await askWord(fake.member, 'ruok', options)).toEqual({ text: 'imok', bytes: 4, truncated: false });
+  expect(await sendFourLetterWord(fake.member, 'ruok', options)).toEqual({
+    text: 'imok',
+    bytes: 4,
+    truncated: false,
+  });
   expect(fake.words).toEqual(['ruok']);
 });
 
 test('a member that accepts and stays silent costs the stated time', async () => {
   fake = await startFakeMember(() => null);
-  const error = await fault(askWord(fake.member, 'mntr', options));
+  const error = await fault(sendFourLetterWord(fake.member, 'mntr', options));
   expect(error.kind).toBe('timeout');
   expect(error.message).toContain('accepted the connection but did not answer within 300 ms');
 });
@@ -44,24 +48,24 @@ test('an answer that never ends is cut at the limit', async () => {
     more();
     return null;
   });
-  const answer = await askWord(fake.member, 'cons', options);
+  const answer = await sendFourLetterWord(fake.member, 'cons', options);
   expect(answer).toMatchObject({ bytes: 1_000, truncated: true });
   expect(answer.text).toHaveLength(1_000);
 });
 
 test('nobody listening is unreachable; closing without a byte is silence', async () => {
   const port = await freePort();
-  const refused = await fault(askWord({ host: '127.0.0.1', port }, 'ruok', options));
+  const refused = await fault(sendFourLetterWord({ host: '127.0.0.1', port }, 'ruok', options));
   expect(refused.kind).toBe('unreachable');
   expect(refused.message).toBe(`127.0.0.1:${port} refuses connections.`);
   fake = await startFakeMember(() => '');
-  expect((await fault(askWord(fake.member, 'ruok', options))).kind).toBe('silent');
+  expect((await fault(sendFourLetterWord(fake.member, 'ruok', options))).kind).toBe('silent');
 });
 
 test('the dialer may come from another copy of the code, as in a bundle', async () => {
   vi.resetModules();
   const { dialerOf: another } = await import('@/lib/client/ways');
   const member = { host: '127.0.0.1', port: await freePort() };
-  const error = await fault(askWord(member, 'ruok', { ...options, dialer: another({}) }));
+  const error = await fault(sendFourLetterWord(member, 'ruok', { ...options, dialer: another({}) }));
   expect(error.message).toBe(`127.0.0.1:${member.port} refuses connections.`);
 });

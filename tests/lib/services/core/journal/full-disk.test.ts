@@ -10,7 +10,7 @@ import * as node from '@/app/api/clusters/[cluster]/node/route';
 import type { ChangeRow } from '@/lib/api/changes';
 import type { JobView } from '@/lib/api/jobs';
 import { openAcl } from '@/lib/protocol/data';
-import { settleLeftOpen } from '@/lib/services/core/journal/left-open';
+import { settleUnknownOutcomes } from '@/lib/services/core/journal/left-open';
 import { changeKinds, treeOf, type Ask } from '../../../../support/change-kinds';
 import { callRoute, cluster, type RouteReply } from '../../../../support/console-host';
 import { serviceScene } from '../../../../support/service-scene';
@@ -85,7 +85,7 @@ test('what a disk that fills after the change cannot keep is found out later', a
   const last = async () => (await callRoute(changes.GET, 'GET', 'c', {})).body.changes[0] as ChangeRow;
   expect((await last()).outcome).toBe('unknown');
   freeDisk();
-  await settleLeftOpen('c', scene.client);
+  await settleUnknownOutcomes('c', scene.client);
   const { id, outcome } = await last();
   expect(outcome).toBe('done');
   const undone = await callRoute(undo.POST, 'POST', 'c', { params: { id: String(id) }, body: {} });

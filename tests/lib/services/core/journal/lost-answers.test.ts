@@ -10,7 +10,7 @@ import * as quota from '@/app/api/clusters/[cluster]/quota/route';
 import type { ChangeRow } from '@/lib/api/changes';
 import type { AclEntry } from '@/lib/api/common';
 import type { JobView } from '@/lib/api/jobs';
-import { lostCheck } from '@/lib/api/lost-check';
+import { outcomeCheckOf } from '@/lib/api/lost-check';
 import type { OutcomeCheck } from '@/lib/api/znodes';
 import { openAcl } from '@/lib/protocol/data';
 import { ops, type OpName } from '@/lib/protocol/ops';
@@ -18,8 +18,8 @@ import { aclOf } from '@/lib/protocol/acl';
 import { errorOf } from '@/lib/queries/fetcher';
 import { imageOf, intendedOf } from '@/lib/services/core/journal/image';
 import { journal } from '@/lib/services/core/journal/journal';
-import { settleLeftOpen } from '@/lib/services/core/journal/left-open';
-import { readBirthplace } from '@/lib/services/core/journal/look';
+import { settleUnknownOutcomes } from '@/lib/services/core/journal/left-open';
+import { readCreateContext } from '@/lib/services/core/journal/look';
 import { isAsIntended } from '@/lib/services/core/journal/outcome-of';
 import type { RouteHandler } from '@/lib/services/http';
 import { callRoute, cluster } from '../../../../support/console-host';
@@ -49,7 +49,7 @@ async function losing(
   const answer = await callRoute(route, method, 'c', { body });
   expect(answer.body.error?.code).toBe('OUTCOME_UNKNOWN');
   const [change] = (await callRoute(changes.GET, 'GET', 'c', {})).body.changes as ChangeRow[];
-  return { ...change!, check: lostCheck(errorOf(answer.status, JSON.stringify(answer.body)))! };
+  return { ...change!, check: outcomeCheckOf(errorOf(answer.status, JSON.stringify(answer.body)))! };
 }
 const takeBack = async ({ id }: ChangeRow) =>
   (await callRoute(undo.POST, 'POST', 'c', { params: { id: String(id) }, body: {} })).status;
@@ -138,13 +138,13 @@ test('a sequential create that the console did not live to see answered is found
   for (const parent of ['/sent', '/unsent']) {
     await scene.client.create(parent, null, openAcl, 'persistent');
     const path = `${parent}/n-`;
-    const birthplace = await readBirthplace(scene.client, path, { isSequential: true });
+    const birthplace = await readCreateContext(scene.client, path, { isSequential: true });
     const intended = intendedOf(Buffer.from('x'), openAcl, birthplace);
     const entry = { cluster: 'c', at: Date.now(), path, kind: 'create', actor, intended } as const;
     opened.push(journal().add({ ...entry, before: null, after: null }));
   }
   await scene.client.create('/sent/n-', Buffer.from('x'), openAcl, 'persistentSequential');
-  await settleLeftOpen('c', scene.client);
+  await settleUnknownOutcomes('c', scene.client);
   const found = opened.map((id) => journal().get('c', id)!.row);
   expect(found.map(({ outcome, path }) => [outcome, path])).toEqual([
     ['done', '/sent/n-0000000000'],

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { NodeImage } from '@/lib/api/changes';
-import { outcomeOf, type Birthplace, type SentChange } from '@/lib/services/core/journal/outcome-of';
+import { outcomeOf, type CreateContext, type SentChange } from '@/lib/services/core/journal/outcome-of';
 
 /** What the console says of a change whose answer was lost, against a small model of one znode with its children. */
 
@@ -56,7 +56,7 @@ class Parent {
     return this.children.delete(name);
   }
 
-  birthplace(isSequential: boolean, owner: string | null): Birthplace {
+  birthplace(isSequential: boolean, owner: string | null): CreateContext {
     return { isSequential, owner, since: hex(this.zxid), above: { path: '/p', births: this.births } };
   }
 }
@@ -163,11 +163,11 @@ const seen = (path: string, more: Partial<Child> = {}, image: Partial<NodeImage>
   path,
   image: { ...imageOf(born(more)), ...image },
 });
-const birthplace: Birthplace = {
+const birthplace: CreateContext = {
   ...{ isSequential: false, owner: null, since: '0x8' },
   above: { path: '/p', births: 3 },
 };
-const creation = (path: string, more: Partial<Birthplace> = {}): SentChange => ({
+const creation = (path: string, more: Partial<CreateContext> = {}): SentChange => ({
   ...{ kind: 'create', path, before: null },
   intended: { dataHash: 'ours', aclHash: 'old', birthplace: { ...birthplace, ...more } },
 });

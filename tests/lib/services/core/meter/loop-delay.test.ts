@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { LoopDelay, minutesTold } from '@/lib/services/core/meter/loop-delay';
+import { LoopDelay, delayWindowMinutes } from '@/lib/services/core/meter/loop-delay';
 import { processFigures } from '@/lib/services/core/meter/process-figures';
 
 test('a stall that nobody saw is told for ten minutes', () => {
@@ -18,7 +18,7 @@ test('a stall that nobody saw is told for ten minutes', () => {
   expect(loop.read()).toEqual({ p99Ms: 0, longestMs: 0 });
   delays = [...new Array<number>(199).fill(12), 17_010];
   expect(loop.read()).toEqual({ p99Ms: 2, longestMs: 17_000 });
-  for (let minute = 1; minute < minutesTold; minute += 1) {
+  for (let minute = 1; minute < delayWindowMinutes; minute += 1) {
     loop.endMinute();
     delays = [11];
     expect(loop.read().longestMs).toBe(17_000);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { LeaderTerm } from '@/lib/api/overview';
 import { EnsembleHistory } from '@/lib/services/core/probes/ensemble-history';
-import { nothingMeasured, type Reading } from '@/lib/services/core/probes/reading';
+import { nothingMeasured, type ProbeReading } from '@/lib/services/core/probes/reading';
 import { openDatabase } from '@/lib/services/core/databases/database';
 import { TermStore } from '@/lib/services/core/databases/terms';
 
@@ -11,20 +11,23 @@ const elected = 12_300;
 /** The next leader says that it was without one for 600 ms. */
 const measured = 600;
 
-function reading(at: number, role: Reading['role'], more: Partial<Reading> = {}): Reading {
+function reading(at: number, role: ProbeReading['role'], more: Partial<ProbeReading> = {}): ProbeReading {
   return {
     ...nothingMeasured,
     ...{ at: at * 1_000, up: role !== 'down', role, source: 'mntr', probeMs: 3, fault: null, blindSpots: [] },
     ...more,
   };
 }
-const silent = (at: number, silence: Reading['silence']) => reading(at, 'down', { silence, fault: 'x' });
+const silent = (at: number, silence: ProbeReading['silence']) => reading(at, 'down', { silence, fault: 'x' });
 const zxid = (epoch: number) => ({ zxid: `0x${epoch}00000001` });
 /** Of a process that began `age` seconds before. */
 const up = (age: number) => ({ uptimeMs: age * 1_000, elections: 1 });
 
 /** `a` leads until 5 s and `b` from 12.3 s on; `after` is what `a` answers from 10 s on. */
-function departure(after: readonly Reading[], later: readonly Reading[] = []): LeaderTerm['departure'] {
+function departure(
+  after: readonly ProbeReading[],
+  later: readonly ProbeReading[] = [],
+): LeaderTerm['departure'] {
   const terms = new TermStore(openDatabase(':memory:'), (error) => {
     throw error;
   });

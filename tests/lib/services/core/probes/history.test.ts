@@ -1,21 +1,21 @@
 import { describe, expect, test } from 'vitest';
 import type { LeaderTerm } from '@/lib/api/overview';
 import { EnsembleHistory } from '@/lib/services/core/probes/ensemble-history';
-import { nothingMeasured, type Reading } from '@/lib/services/core/probes/reading';
+import { nothingMeasured, type ProbeReading } from '@/lib/services/core/probes/reading';
 import { ZxidClock } from '@/lib/services/core/probes/zxid-clock';
 import { openDatabase } from '@/lib/services/core/databases/database';
-import { TermStore, termsKeptMs } from '@/lib/services/core/databases/terms';
+import { TermStore, termRetentionMs } from '@/lib/services/core/databases/terms';
 
 /** Who led from when to when, and how far behind members are in time, as probes tell it. */
 
-function reading(at: number, role: Reading['role'], more: Partial<Reading> = {}): Reading {
+function reading(at: number, role: ProbeReading['role'], more: Partial<ProbeReading> = {}): ProbeReading {
   return {
     ...nothingMeasured,
     ...{ at, up: role !== 'down', role, source: 'mntr', probeMs: 3, fault: null, blindSpots: [] },
     ...more,
   };
 }
-const leading = (at: number, epoch: number, more: Partial<Reading> = {}) =>
+const leading = (at: number, epoch: number, more: Partial<ProbeReading> = {}) =>
   reading(at, 'leader', { zxid: `0x${epoch.toString(16)}00000000`, ...more });
 
 function store(): TermStore {
@@ -111,7 +111,7 @@ describe('leaders', () => {
 
   test('terms are kept a while, a bounded number a cluster', () => {
     const terms = store();
-    const now = termsKeptMs * 2;
+    const now = termRetentionMs * 2;
     const put = (cluster: string, from: number) =>
       terms.put(cluster, {
         term: {
@@ -126,7 +126,7 @@ describe('leaders', () => {
         },
         seenAt: from,
       });
-    put('old', now - termsKeptMs - 1);
+    put('old', now - termRetentionMs - 1);
     for (let index = 0; index < 600; index += 1) put('busy', now - index);
     put('other', now);
     terms.prune(now);

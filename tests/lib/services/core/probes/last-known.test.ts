@@ -9,31 +9,31 @@ const after = (ms: number, value: string) => () =>
 
 test('the very first reading is awaited, so that nothing is told as unknown that is only on its way', async () => {
   const known = new LastKnown<string>(10_000, (before) => before ?? 'failed');
-  const first = known.look('a', 2_500, after(2_000, 'read'));
+  const first = known.get('a', 2_500, after(2_000, 'read'));
   await vi.advanceTimersByTimeAsync(2_000);
   expect(await first).toBe('read');
-  const hung = known.look('b', 2_500, after(60_000, 'late'));
+  const hung = known.get('b', 2_500, after(60_000, 'late'));
   await vi.advanceTimersByTimeAsync(2_500);
   expect(await hung).toBeNull();
 });
 
 test('where an older answer is known, a slow reading delays nothing', async () => {
   const known = new LastKnown<string>(10_000, (before) => before ?? 'failed');
-  const first = known.look('a', 2_500, after(0, 'old'));
+  const first = known.get('a', 2_500, after(0, 'old'));
   await vi.advanceTimersByTimeAsync(0);
   await first;
   await vi.advanceTimersByTimeAsync(10_000);
-  const second = known.look('a', 2_500, after(2_000, 'new'));
+  const second = known.get('a', 2_500, after(2_000, 'new'));
   await vi.advanceTimersByTimeAsync(300);
   expect(await second).toBe('old');
   await vi.advanceTimersByTimeAsync(1_700);
-  expect(await known.look('a', 2_500, after(0, 'unasked'))).toBe('new');
+  expect(await known.get('a', 2_500, after(0, 'unasked'))).toBe('new');
 });
 
 test('an answer from before the clock was put back is read again', async () => {
   const known = new LastKnown<string>(10_000, (before) => before ?? 'failed');
   const look = async (value: string) => {
-    const looked = known.look('a', 2_500, () => Promise.resolve(value));
+    const looked = known.get('a', 2_500, () => Promise.resolve(value));
     await vi.advanceTimersByTimeAsync(300);
     return looked;
   };

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { memberView as memberViewSchema } from '@/lib/api/overview';
-import { advance, firstRow, memberView } from '@/lib/services/core/probes/member-row';
-import { fromMonitor, nothingMeasured, type Reading } from '@/lib/services/core/probes/reading';
+import { advanceMemberRow, firstRow, memberView } from '@/lib/services/core/probes/member-row';
+import { fromMonitor, nothingMeasured, type ProbeReading } from '@/lib/services/core/probes/reading';
 
 /** What several readings of one member tell of it. */
 
-function reading(part: Partial<Reading>): Reading {
+function reading(part: Partial<ProbeReading>): ProbeReading {
   return {
     ...nothingMeasured,
     ...{ at: 1_000, up: true, role: 'follower', source: 'mntr', probeMs: 3, fault: null, blindSpots: [] },
@@ -14,10 +14,10 @@ function reading(part: Partial<Reading>): Reading {
 }
 
 describe('a member over time', () => {
-  const steps = (...readings: Reading[]) => {
+  const steps = (...readings: ProbeReading[]) => {
     let row = firstRow('zk1:2181', 0);
     return readings.map((next) => {
-      const step = advance(row, next);
+      const step = advanceMemberRow(row, next);
       row = step.row;
       return { since: row.since, events: step.events.map(({ kind, from, to }) => [kind, from, to]) };
     });
@@ -28,7 +28,10 @@ describe('a member over time', () => {
     const follower = (at: number) => reading({ at, uptimeMs: at + 90_000, role: 'follower' });
     const told = steps(follower(10_000), leader(20_000), follower(30_000), leader(40_000), follower(50_000));
     expect(told.flatMap(({ events }) => events)).toEqual([]);
-    const { row } = advance(advance(firstRow('zk:2181', 0), follower(10_000)).row, leader(20_000));
+    const { row } = advanceMemberRow(
+      advanceMemberRow(firstRow('zk:2181', 0), follower(10_000)).row,
+      leader(20_000),
+    );
     const { blindSpots } = memberView(row, 20_000, { serverId: null, lag: null });
     expect(blindSpots.map(({ what }) => what)).toEqual(['sharedAddress']);
   });
@@ -36,9 +39,12 @@ describe('a member over time', () => {
   test('a member that pauses while it is asked is not several members', () => {
     const at = (time: number, probeMs: number) =>
       reading({ at: time, probeMs, uptimeMs: time + probeMs - 500 });
-    const { row } = advance(advance(firstRow('zk:2181', 0), at(10_000, 3)).row, at(20_000, 3_800));
+    const { row } = advanceMemberRow(
+      advanceMemberRow(firstRow('zk:2181', 0), at(10_000, 3)).row,
+      at(20_000, 3_800),
+    );
     expect(row.sharedAt).toBe(null);
-    expect(advance(row, at(30_000, 3)).row).toMatchObject({ sharedAt: null, starts: [] });
+    expect(advanceMemberRow(row, at(30_000, 3)).row).toMatchObject({ sharedAt: null, starts: [] });
   });
 
   test('going down, and coming back as another role, are told once each', () => {
@@ -73,7 +79,7 @@ describe('a member over time', () => {
     const before = reading({ uptimeMs: 500_000, elections: 1 });
     const electing = reading({ at: 5_000, role: 'unknown', uptimeMs: null });
     const after = { at: 6_000, uptimeMs: 900, elections: 1 };
-    const kinds = (...readings: Reading[]) =>
+    const kinds = (...readings: ProbeReading[]) =>
       steps(...readings).map(({ events }) => events.map(([kind]) => kind));
     expect(kinds(before, electing, reading(after))).toEqual([[], [], ['memberRestarted']]);
     expect(kinds(before, electing, reading({ ...after, elections: 2 }))).toEqual([[], [], []]);
@@ -84,7 +90,7 @@ describe('a member over time', () => {
   test('a member that hung goes on with its time, one that was started again begins anew', () => {
     const before = reading({ at: 1_000, uptimeMs: 500_000, elections: 1 });
     const hung = reading({ at: 5_000, up: false, role: 'down', uptimeMs: null, elections: null });
-    const sinceOf = (after: Partial<Reading>) =>
+    const sinceOf = (after: Partial<ProbeReading>) =>
       steps(before, hung, reading({ at: 16_000, ...after })).at(-1)!.since;
     expect(sinceOf({ uptimeMs: 515_000, elections: 1 })).toBe(1_000);
     // The leader hung: the others elected, and it joined them.
@@ -95,7 +101,7 @@ describe('a member over time', () => {
   test('an election begins the uptime anew without being told as a restart', () => {
     const before = { uptimeMs: 500_000, elections: 1, observerSyncs: 0 };
     const after = { at: 6_000, uptimeMs: 4_000 };
-    const kinds = (more: Partial<Reading>) =>
+    const kinds = (more: Partial<ProbeReading>) =>
       steps(reading(before), reading({ ...after, ...more }))[1]!.events.map(([kind]) => kind);
     expect(kinds({ elections: 2, observerSyncs: 0 })).toEqual([]);
     expect(kinds({ elections: 1, observerSyncs: 1 })).toEqual([]);
@@ -110,7 +116,10 @@ describe('a member over time', () => {
       up: false,
       source: 'none',
     });
-    const read = advance(row, reading({ ...fromMonitor(new Map([['znode_count', '7']])), at: 8 })).row;
+    const read = advanceMemberRow(
+      row,
+      reading({ ...fromMonitor(new Map([['znode_count', '7']])), at: 8 }),
+    ).row;
     const placed = { serverId: '3', lag: { ms: 1_500, atLeast: false } };
     expect(memberViewSchema.parse(memberView(read, 9, placed))).toMatchObject({
       ...placed,

@@ -10,7 +10,7 @@ import { adminCommand, adminTarget, adminUrl, flatten } from '@/lib/services/cor
 import { parseJsonExactly, quoteWideIntegers } from '@/lib/services/core/probes/json';
 import { monitorOf } from '@/lib/services/core/probes/prometheus';
 import { probeMember } from '@/lib/services/core/probes/probe-member';
-import { productOf, type Reading, shortVersion } from '@/lib/services/core/probes/reading';
+import { productOf, type ProbeReading, shortVersion } from '@/lib/services/core/probes/reading';
 import * as certificates from '../../../../support/tls-certificates';
 import { cluster } from '../../../../support/console-host';
 import { type FakeMember, startFakeMember } from '../../../../support/fake-member';
@@ -47,7 +47,7 @@ function probe(
   adminServer: string | null = null,
   holdsSession = false,
   dialer = direct,
-): Promise<Reading> {
+): Promise<ProbeReading> {
   return probeMember({ member, dialer, adminServer, metricsProvider: null, holdsSession });
 }
 

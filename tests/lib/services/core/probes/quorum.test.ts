@@ -2,17 +2,17 @@ import { describe, expect, test } from 'vitest';
 import { memberName, type Member } from '@/lib/base/connection-string';
 import {
   isQuorum,
-  losable,
+  tolerableFailures,
   parseEnsembleConfig,
   serverOfMember,
 } from '@/lib/services/core/probes/ensemble-config';
-import { advance, firstRow } from '@/lib/services/core/probes/member-row';
+import { advanceMemberRow, firstRow } from '@/lib/services/core/probes/member-row';
 import { quorumView, type QuorumMember } from '@/lib/services/core/probes/quorum';
-import { nothingMeasured, type Reading } from '@/lib/services/core/probes/reading';
+import { nothingMeasured, type ProbeReading } from '@/lib/services/core/probes/reading';
 
 /** Who votes, who is up, and how many more may be lost, from what members and /zookeeper/config tell. */
 
-function reading(role: Reading['role'], more: Partial<Reading> = {}): Reading {
+function reading(role: ProbeReading['role'], more: Partial<ProbeReading> = {}): ProbeReading {
   return {
     ...nothingMeasured,
     ...{ at: 1_000, up: role !== 'down', role, source: 'mntr', probeMs: 3, fault: null, blindSpots: [] },
@@ -21,11 +21,11 @@ function reading(role: Reading['role'], more: Partial<Reading> = {}): Reading {
 }
 
 /** Members zk1, zk2 … of these readings, one after the other where a list is given. */
-function members(...readings: (Reading | Reading[] | null)[]): QuorumMember[] {
+function members(...readings: (ProbeReading | ProbeReading[] | null)[]): QuorumMember[] {
   return readings.map((read, index) => {
     const member: Member = { host: `zk${index + 1}`, port: 2181 };
     let row = firstRow(memberName(member), 0);
-    for (const one of read === null ? [] : [read].flat()) ({ row } = advance(row, one));
+    for (const one of read === null ? [] : [read].flat()) ({ row } = advanceMemberRow(row, one));
     return { member, row };
   });
 }
@@ -98,7 +98,7 @@ describe('without the configuration', () => {
     ['nothing answers', [down, down], { mode: 'unknown', voters: null, votersUp: null, canLose: null }],
     ['nothing is read yet', [null], { mode: 'unknown', voters: null, votersUp: null, canLose: null }],
   ] as const)('%s', (_, readings, quorum) => {
-    expect(quorumView(members(...(readings as readonly (Reading | null)[])), null)).toMatchObject({
+    expect(quorumView(members(...(readings as readonly (ProbeReading | null)[])), null)).toMatchObject({
       mode: 'ensemble',
       ...quorum,
     });
@@ -224,8 +224,8 @@ describe('what the configuration says', () => {
     expect(isQuorum(grouped, new Set(['1', '2', '4', '5']))).toBe(true);
     expect(isQuorum(grouped, new Set(['1', '2', '3', '4', '7']))).toBe(false);
     // Two in one group can go, or one in each; two in each of two groups cannot.
-    expect(losable(grouped, ['1', '2', '3', '4', '5', '6', '7', '8', '9'])).toBe(3);
-    expect(losable(grouped, ['1', '2', '4', '5'])).toBe(0);
-    expect(losable(three, ['1', '2', '3'])).toBe(1);
+    expect(tolerableFailures(grouped, ['1', '2', '3', '4', '5', '6', '7', '8', '9'])).toBe(3);
+    expect(tolerableFailures(grouped, ['1', '2', '4', '5'])).toBe(0);
+    expect(tolerableFailures(three, ['1', '2', '3'])).toBe(1);
   });
 });

@@ -3,7 +3,7 @@ import { commandResponse } from '@/lib/api/commands';
 import { type ApiErrorCode, isApiError } from '@/lib/api/errors';
 import { memberName } from '@/lib/base/connection-string';
 import { installHost } from '@/lib/config/host';
-import { usualHistory } from '@/lib/config/history-schema';
+import { defaultHistorySettings } from '@/lib/config/history-schema';
 import { openAccess } from '@/lib/config/resolve-access';
 import { defaultAudit } from '@/lib/config/audit-schema';
 import type { ClusterSettings } from '@/lib/config/settings';
@@ -13,7 +13,7 @@ import { type FakeMember, startFakeMember } from '../../../../support/fake-membe
 import { until } from '../../../../support/wait';
 import { removeDir, tempDir } from '../../../../support/temp';
 import { z } from 'zod';
-import { usualRestart } from '@/lib/config/restart-schema';
+import { defaultRestartSettings } from '@/lib/config/restart-schema';
 
 let fake: FakeMember;
 let cluster: ClusterSettings;
@@ -53,10 +53,10 @@ beforeEach(async () => {
       prometheus: null,
       backups: [],
       protobuf: { files: [], messages: [] },
-      history: usualHistory,
+      history: defaultHistorySettings,
       ssh: null,
       socks5: null,
-      restart: usualRestart,
+      restart: defaultRestartSettings,
       checks: [],
     },
   };

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { parseEnsembleConfig } from '@/lib/services/core/probes/ensemble-config';
-import { findingsOf, unjudgedOf } from '@/lib/services/ensemble/members/findings';
+import { findingsOf, uncheckedMembers } from '@/lib/services/ensemble/members/findings';
 
 const config = parseEnsembleConfig(
   'server.1=zk1:2888:3888:participant;zk1:2181\nserver.2=zk2:2888:3888:participant;zk2:2181\nversion=0\n',
@@ -23,7 +23,7 @@ test('numbers are held against the server lines', () => {
 });
 
 test('of a member that does not tell its number, or has no configuration beside it, nothing is claimed', () => {
-  expect(unjudgedOf([member('zk1', null), member('zk2', '2')], config)).toEqual(['zk1:2181']);
-  expect(unjudgedOf([member('zk1', '1')], null)).toEqual(['zk1:2181']);
-  expect(unjudgedOf([member('alone', '0')], null)).toEqual([]);
+  expect(uncheckedMembers([member('zk1', null), member('zk2', '2')], config)).toEqual(['zk1:2181']);
+  expect(uncheckedMembers([member('zk1', '1')], null)).toEqual(['zk1:2181']);
+  expect(uncheckedMembers([member('alone', '0')], null)).toEqual([]);
 });

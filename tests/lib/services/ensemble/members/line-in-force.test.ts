@@ -1,7 +1,7 @@
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, test } from 'vitest';
-import { lineInForce } from '@/lib/services/ensemble/members/line-in-force';
+import { settingInForce } from '@/lib/services/ensemble/members/line-in-force';
 import { cluster } from '../../../../support/console-host';
 
 test('a setting of members on one host is read from the AdminServer of the one that answers', async () => {
@@ -17,9 +17,9 @@ test('a setting of members on one host is read from the AdminServer of the one t
   const adminServer = `http://{host}:${(server.address() as AddressInfo).port}/commands`;
   const pair = { ...cluster('pair', [2181, 2182]), adminServer };
   try {
-    expect(await lineInForce(pair, 'reconfigEnabled')).toBe('off');
+    expect(await settingInForce(pair, 'reconfigEnabled')).toBe('off');
     // The other member did not answer.
-    expect(await lineInForce(pair, 'enforceQuota')).toBe('unknown');
+    expect(await settingInForce(pair, 'enforceQuota')).toBe('unknown');
   } finally {
     await new Promise((resolve) => server.close(resolve));
   }

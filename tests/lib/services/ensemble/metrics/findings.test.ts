@@ -3,21 +3,25 @@ import { describe, expect, test } from 'vitest';
 import { mergeMinutes, minuteMs, sampleOf, type SampleRow } from '@/lib/services/ensemble/metrics/fields';
 import { findingsOf } from '@/lib/services/ensemble/metrics/findings';
 import { seriesOf } from '@/lib/services/ensemble/metrics/series';
-import { nothingMeasured, type Reading } from '@/lib/services/core/probes/reading';
+import { nothingMeasured, type ProbeReading } from '@/lib/services/core/probes/reading';
 
 /** Latency of now: what a member added between readings, and how long it took to answer. */
 
 const start = Date.UTC(2026, 10, 22, 12, 0, 0);
 
-function reading(seconds: number, more: Partial<Reading>): Reading {
+function reading(seconds: number, more: Partial<ProbeReading>): ProbeReading {
   return {
     ...nothingMeasured,
     ...{ at: start + seconds * 1_000, up: true, role: 'follower', source: 'mntr', probeMs: 3, fault: null },
     ...{ blindSpots: [], ...more },
   };
 }
-const writes = (seconds: number, updateSumMs: number, updateCount: number, more: Partial<Reading> = {}) =>
-  reading(seconds, { updateSumMs, updateCount, ...more });
+const writes = (
+  seconds: number,
+  updateSumMs: number,
+  updateCount: number,
+  more: Partial<ProbeReading> = {},
+) => reading(seconds, { updateSumMs, updateCount, ...more });
 const silent = (seconds: number) => reading(seconds, { up: false, role: 'down', probeMs: 4_004 });
 
 describe('between two readings', () => {
@@ -56,7 +60,7 @@ describe('between two readings', () => {
 });
 
 describe('on the charts', () => {
-  const rowsOf = (readings: readonly Reading[]): SampleRow[] =>
+  const rowsOf = (readings: readonly ProbeReading[]): SampleRow[] =>
     readings.flatMap((one, index) => {
       const sample = sampleOf(one, readings.slice(0, index + 1), readings[index - 1]?.at ?? 0);
       return sample === null ? [] : [{ at: one.at, member: 'a', sample }];

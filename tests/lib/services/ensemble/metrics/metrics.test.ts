@@ -10,9 +10,9 @@ import { coarseKeptMs, SampleStore, samplesKeptMs } from '@/lib/services/ensembl
 import { Sampler } from '@/lib/services/ensemble/metrics/sampler';
 import { gridOf, seriesOf, timesOf } from '@/lib/services/ensemble/metrics/series';
 import { Prober } from '@/lib/services/core/probes/prober';
-import { nothingMeasured, type Reading } from '@/lib/services/core/probes/reading';
+import { nothingMeasured, type ProbeReading } from '@/lib/services/core/probes/reading';
 import { consoleDatabase, openDatabase } from '@/lib/services/core/databases/database';
-import { EventStore, eventsKeptMs } from '@/lib/services/core/databases/events';
+import { EventStore, eventRetentionMs } from '@/lib/services/core/databases/events';
 import { removeDir, tempDir } from '../../../../support/temp';
 
 const start = Date.UTC(2026, 10, 22, 12, 0, 0);
@@ -153,7 +153,7 @@ describe('what is kept', () => {
     expect(counts(start + samplesKeptMs + 1)).toEqual([0, 1, 1]);
     expect(store.oldest('main')).toBe(start);
     expect(counts(start + coarseKeptMs + 1)).toEqual([0, 0, 1]);
-    expect(counts(start + eventsKeptMs + 1)).toEqual([0, 0, 0]);
+    expect(counts(start + eventRetentionMs + 1)).toEqual([0, 0, 0]);
     expect(store.oldest('main')).toBeNull();
     db.close();
   });
@@ -290,7 +290,7 @@ describe('what charts get', () => {
   });
 });
 
-function reading(part: Partial<Reading>): Reading {
+function reading(part: Partial<ProbeReading>): ProbeReading {
   return {
     ...nothingMeasured,
     ...{
@@ -355,9 +355,9 @@ describe('probing', () => {
       },
       onEvents: () => undefined,
     });
-    await Promise.all(Array.from({ length: 200 }, () => prober.look()));
+    await Promise.all(Array.from({ length: 200 }, () => prober.listForViewer()));
     expect(probes).toBe(2);
-    await Promise.all(Array.from({ length: 200 }, () => prober.look()));
+    await Promise.all(Array.from({ length: 200 }, () => prober.listForViewer()));
     expect(probes).toBe(2);
     expect(prober.probesPerMinute()).toBe(2);
     prober.stop();
@@ -393,7 +393,7 @@ describe('probing', () => {
     prober.soon();
     await vi.advanceTimersByTimeAsync(1_100);
     expect(probes).toBe(0);
-    await prober.look();
+    await prober.listForViewer();
     expect(probes).toBe(1);
     for (let passedMs = 0; passedMs < 2_500; passedMs += 20) {
       prober.soon();
@@ -414,7 +414,7 @@ describe('probing', () => {
       onRead: (at) => told.push(at),
     });
     const startedAt = Date.now();
-    const look = prober.look();
+    const look = prober.listForViewer();
     await vi.advanceTimersByTimeAsync(3_000);
     const [answered, hung] = await look;
     expect(answered?.reading?.up).toBe(true);
@@ -431,7 +431,7 @@ describe('probing', () => {
       probe: () => new Promise(() => undefined),
       onEvents: () => undefined,
     });
-    const look = prober.look();
+    const look = prober.listForViewer();
     await vi.advanceTimersByTimeAsync(3_000);
     const [hung] = await look;
     expect(hung?.reading).toBeNull();

@@ -1,12 +1,14 @@
 import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 import { shellLine } from '@/lib/base/shell-line';
-import { filled, placeholdersOf } from '@/lib/services/ensemble/restarts/command';
-import { runHere } from '@/lib/services/ensemble/restarts/run-command';
+import { fillPlaceholders, placeholdersOf } from '@/lib/services/ensemble/restarts/command';
+import { runLocally } from '@/lib/services/ensemble/restarts/run-command';
 
 test('placeholders get the values of the member, and other braces stay', () => {
   const values = placeholdersOf({ host: 'zk-0.zk.svc', port: 2181 }, '9007199254740993');
-  expect(filled(['{name}', '{host}:{port}', 'zk@{id}', '${HOME}', '{{print}}', '{"a":1}'], values)).toEqual({
+  expect(
+    fillPlaceholders(['{name}', '{host}:{port}', 'zk@{id}', '${HOME}', '{{print}}', '{"a":1}'], values),
+  ).toEqual({
     words: ['zk-0', 'zk-0.zk.svc:2181', 'zk@9007199254740993', '${HOME}', '{print}', '{"a":1}'],
     unknown: [],
   });
@@ -14,7 +16,11 @@ test('placeholders get the values of the member, and other braces stay', () => {
 
 test('an address has no name, and an id must be a number', () => {
   const values = placeholdersOf({ host: '10.0.0.1', port: 2181 }, '--all');
-  expect(filled(['{name} {id}', '{constructor}'], values).unknown).toEqual(['name', 'id', 'constructor']);
+  expect(fillPlaceholders(['{name} {id}', '{constructor}'], values).unknown).toEqual([
+    'name',
+    'id',
+    'constructor',
+  ]);
 });
 
 test('a shell gets each argument as it is', () => {
@@ -27,7 +33,7 @@ test('a shell gets each argument as it is', () => {
 test('a command ends although a server that it started keeps its output open', async () => {
   let output = '';
   const running = { signal: new AbortController().signal, print: (text: string) => void (output += text) };
-  expect(await runHere(['sh', '-c', 'tail -f /dev/null & echo $!'], '.', running)).toBe(0);
+  expect(await runLocally(['sh', '-c', 'tail -f /dev/null & echo $!'], '.', running)).toBe(0);
   await expect.poll(() => output).toMatch(/^\d+\n$/);
   expect(process.kill(Number(output))).toBe(true);
 });

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { beforeEach, expect, test } from 'vitest';
-import type { Reading } from '@/lib/services/core/probes/reading';
+import type { ProbeReading } from '@/lib/services/core/probes/reading';
 import { openStep } from '@/lib/services/ensemble/restarts/plan';
 import { reason } from '@/lib/services/ensemble/restarts/reasons';
 import { Simulated } from './simulated';
@@ -39,7 +39,7 @@ test('it waits a minute after an election, and the new leader goes last', async 
   expect(sim.order).toBe('oacb');
 });
 
-test.each<[string, Partial<Reading>, string]>([
+test.each<[string, Partial<ProbeReading>, string]>([
   ['a', { syncedFollowers: 1 }, 'counts 1 of 2 followers'],
   ['a', { learners: 4, syncedObservers: 1 }, 'sending a snapshot'],
   ['c', { zxid: '0x100000001' }, 'c is behind'],
@@ -56,7 +56,7 @@ test('followers of a leader that has written nothing yet are not behind', async 
   expect((await sim.run()).state).toBe('done');
 });
 
-test.each<[Partial<Reading>, string]>([
+test.each<[Partial<ProbeReading>, string]>([
   [{ version: '3.6.3' }, 'b came back with version 3.6.3 instead of 3.8.0'],
   [{ role: 'standalone' }, 'b came back as a standalone server'],
   [{ znodes: 5 }, 'b came back with data that differs'],

@@ -1,9 +1,9 @@
 import { firstRow, memberView } from '@/lib/services/core/probes/member-row';
 import { quorumView } from '@/lib/services/core/probes/quorum';
-import { type Reading, unread } from '@/lib/services/core/probes/reading';
+import { type ProbeReading, unread } from '@/lib/services/core/probes/reading';
 import type { Plan } from '@/lib/services/ensemble/restarts/plan';
-import type { Look } from '@/lib/services/ensemble/restarts/readiness';
-import { type Ran, RollingRestart } from '@/lib/services/ensemble/restarts/rolling';
+import type { EnsembleSnapshot } from '@/lib/services/ensemble/restarts/readiness';
+import { type RestartOutcome, RollingRestart } from '@/lib/services/ensemble/restarts/rolling';
 
 /** Three voters (a leads, b, c) and an observer (o) as probes read them. Each look is one simulated second. */
 export class Simulated {
@@ -18,7 +18,7 @@ export class Simulated {
         servesAt: 0,
         joins: 1,
         settings: { tickTime: '2000', 'server.1': 'a' } as Record<string, string>,
-        reports: {} as Partial<Reading>,
+        reports: {} as Partial<ProbeReading>,
       },
     ]),
   );
@@ -27,7 +27,7 @@ export class Simulated {
   zxid = 0x100000009n;
   transact = (): void => void (this.zxid += 2n);
   eachSecond = (): void => {};
-  command = async (member: string): Promise<Partial<Ran> | void> => this.kill(member, 5);
+  command = async (member: string): Promise<Partial<RestartOutcome> | void> => this.kill(member, 5);
   rolling!: RollingRestart;
   /** As it is on disk. */
   saved: Plan = {
@@ -72,7 +72,7 @@ export class Simulated {
 
   private isUp = (name: string): boolean => this.members[name]!.upAt <= this.now;
 
-  private look(): Look {
+  private look(): EnsembleSnapshot {
     const { now } = this;
     const voters = ['a', 'b', 'c'].filter(this.isUp);
     if (voters.length < 2) this.leader = null;
@@ -91,11 +91,11 @@ export class Simulated {
         znodes: 50,
         syncedFollowers: voters.length - 1,
       };
-      const up: Partial<Reading> =
+      const up: Partial<ProbeReading> =
         this.leader === null
           ? { up: true, role: 'looking' }
           : { up: true, role, ...figures, ...data, ...reports };
-      const reading: Reading = {
+      const reading: ProbeReading = {
         ...unread,
         at: now,
         ...(this.isUp(name) ? up : { role: 'down', silence: 'refused' }),
@@ -111,7 +111,7 @@ export class Simulated {
         rows.map((row) => ({ row, member: { host: row.name, port: 1 } })),
         null,
       ),
-      newestTerm: { from: this.elections.at(-1) ?? 0, to: null } as Look['newestTerm'],
+      newestTerm: { from: this.elections.at(-1) ?? 0, to: null } as EnsembleSnapshot['newestTerm'],
     };
   }
 
@@ -123,7 +123,7 @@ export class Simulated {
       options: { ...this.saved.options, ...options },
     };
     this.rolling = new RollingRestart(plan, this.look(), 60_000, {
-      look: async () => {
+      snapshot: async () => {
         await new Promise(setImmediate);
         this.now += 1000;
         this.eachSecond();

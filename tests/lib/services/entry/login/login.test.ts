@@ -5,7 +5,7 @@ import { GET as me } from '@/app/api/me/route';
 import { GET as clusters } from '@/app/api/clusters/route';
 import { accounts } from '@/lib/services/core/access/accounts';
 import type { RouteHandler } from '@/lib/services/http';
-import { Turnstile } from '@/lib/services/entry/login/turnstile';
+import { ConcurrencyLimiter } from '@/lib/services/entry/login/turnstile';
 import { cluster, startServices, type ServicesHost } from '../../../../support/console-host';
 import { loginWith } from '../../../../support/people';
 
@@ -108,7 +108,7 @@ test('many wrong passwords at once are slowed, and a browser that ann used befor
 });
 
 test('only a few passwords are checked at a time, and a bounded number waits', async () => {
-  const turnstile = new Turnstile(2, 3);
+  const turnstile = new ConcurrencyLimiter(2, 3);
   const releases: (() => void)[] = [];
   let inside = 0;
   let most = 0;

@@ -6,10 +6,10 @@ import { newTokenRequest } from '@/lib/api/tokens';
 import type { OidcLogin } from '@/lib/config/access-settings';
 import { dropSingleton } from '@/lib/config/host';
 import { Secret } from '@/lib/config/secret';
-import { asActor, nobody } from '@/lib/services/core/access/actor';
+import { asActor, backgroundActor } from '@/lib/services/core/access/actor';
 import { cookieOf, loginCookie, personOf } from '@/lib/services/core/access/identify';
 import { isSamePerson } from '@/lib/services/core/access/second-person';
-import { faultOf } from '@/lib/services/entry/login/faults';
+import { storedLoginError } from '@/lib/services/entry/login/faults';
 import { logoutAddress } from '@/lib/services/entry/login/logout-address';
 import { makeToken } from '@/lib/services/entry/tokens/tokens';
 import { cluster, startServices, type ServicesHost } from '../../../../support/console-host';
@@ -116,7 +116,7 @@ const whoIs = (browser: ConsoleVisitor) => {
 const idOf = (browser: ConsoleVisitor) => cookieOf(browser.request(publicUrl), loginCookie()) ?? '';
 const faultAt = (url: URL) => {
   expect(url.pathname).toBe('/console/login');
-  return faultOf(url.searchParams.get('fault') ?? '');
+  return storedLoginError(url.searchParams.get('fault') ?? '');
 };
 
 describe('with a provider', () => {
@@ -167,7 +167,7 @@ describe('with a provider', () => {
     const [ann, bob] = [await loggedIn(consoleWith(provider), 'ann'), await loggedIn(visitor(), 'bob')];
     await stopHost();
     const renamed = await loggedIn(consoleWith(provider, { userClaim: 'role' }), 'ann');
-    const { text } = asActor({ ...nobody, person: renamed }, () =>
+    const { text } = asActor({ ...backgroundActor, person: renamed }, () =>
       makeToken(newTokenRequest.parse({ name: 'own' })),
     );
     const token = personOf(new Request(publicUrl, { headers: { authorization: `Bearer ${text}` } }))!;

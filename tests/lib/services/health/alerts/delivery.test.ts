@@ -5,7 +5,7 @@ import type { AlertTarget } from '@/lib/config/alert-targets';
 import { Secret } from '@/lib/config/secret';
 import { Delivery } from '@/lib/services/health/alerts/delivery';
 import type { Condition } from '@/lib/services/health/alerts/rounds';
-import { receiversOf, settleTold } from '@/lib/services/health/alerts/told';
+import { receiversOf, migrateSentAlerts } from '@/lib/services/health/alerts/told';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
 import { cluster, type ServicesHost, startServices } from '../../../../support/console-host';
 
@@ -50,14 +50,14 @@ const never = () => false;
 /** A console that just started and sees the same problems for 30 s. */
 async function started(at: number, conditions: readonly Condition[], to = target): Promise<Delivery> {
   const delivery = new Delivery(to, clusters, at);
-  for (const now of [at, at + 30_000]) await delivery.look(conditions, now, never);
+  for (const now of [at, at + 30_000]) await delivery.deliver(conditions, now, never);
   return delivery;
 }
 
 test('an alert that a target refuses is sent again, also after a restart, and then no more', async () => {
   refuses = true;
   const delivery = await started(0, [problem('noLeader')]);
-  await delivery.look([problem('noLeader')], 40_000, never);
+  await delivery.deliver([problem('noLeader')], 40_000, never);
   expect(host.warnings).toEqual(['alertNotSent', 'alertNotSent']);
   refuses = false;
   await started(100_000, [problem('noLeader')]);
@@ -73,11 +73,11 @@ test('one that the database cannot keep is sent once, and kept with the next one
     `CREATE TRIGGER full BEFORE INSERT ON alertsTold BEGIN SELECT RAISE(ABORT, 'full'); END`,
   );
   const delivery = await started(0, [problem('noLeader')]);
-  await delivery.look([problem('noLeader')], 40_000, never);
+  await delivery.deliver([problem('noLeader')], 40_000, never);
   expect([taken, host.warnings]).toEqual([['firing a noLeader'], ['alertsNotKept']]);
   journalDatabase().exec('DROP TRIGGER full');
   const both = [problem('noLeader'), problem('hangs')];
-  for (const now of [50_000, 80_000]) await delivery.look(both, now, never);
+  for (const now of [50_000, 80_000]) await delivery.deliver(both, now, never);
   await started(100_000, both);
   expect(taken).toEqual(['firing a noLeader', 'firing a hangs']);
 });
@@ -85,10 +85,10 @@ test('one that the database cannot keep is sent once, and kept with the next one
 test('more problems than one message takes are all told, those that come during a send too', async () => {
   const many = Array.from({ length: 250 }, (_, index) => problem(`kind${index}`));
   const delivery = new Delivery(target, clusters, 0);
-  await delivery.look(many.slice(0, 150), 0, never);
+  await delivery.deliver(many.slice(0, 150), 0, never);
   let during: Promise<void> | null = null;
-  answer = () => (during ??= delivery.look(many, 31_000, never));
-  for (const seconds of [30, 40, 70, 80]) await delivery.look(many, seconds * 1_000, never);
+  answer = () => (during ??= delivery.deliver(many, 31_000, never));
+  for (const seconds of [30, 40, 70, 80]) await delivery.deliver(many, seconds * 1_000, never);
   expect(during).not.toBeNull();
   expect(taken).toEqual(many.map(({ kind }) => `firing a ${kind}`));
 });
@@ -99,7 +99,7 @@ test('a target gets the clusters and problems it wants', async () => {
     { ...target, clusters: ['a'], least: 'danger' },
   );
   expect(taken).toEqual([]);
-  await delivery.look([problem('slowDisk')], 40_000, never);
+  await delivery.deliver([problem('slowDisk')], 40_000, never);
   expect(taken).toEqual(['firing a slowDisk']);
 });
 
@@ -114,7 +114,7 @@ test('what earlier versions sent is not sent again, and rows of removed targets 
   for (const key of ['', 'gone']) insert.run(key, 'a', JSON.stringify(problem('noLeader')));
   insert.run('81be6a36c689bb9c163dbd3511dd51c5', 'a', JSON.stringify(problem('hangs')));
   const receivers = [target, mail].flatMap(receiversOf);
-  for (let start = 0; start < 2; start += 1) settleTold(receivers);
+  for (let start = 0; start < 2; start += 1) migrateSentAlerts(receivers);
   await started(0, [problem('noLeader')]);
   expect(taken).toEqual([]);
   const told = db.prepare('SELECT target, json_extract(condition, ?) AS kind FROM alertsTold').all('$.kind');
@@ -133,10 +133,10 @@ test('a target that refuses is asked less and less often, but at once where ther
   let requests = 0;
   answer = () => void (requests += 1);
   const delivery = new Delivery(target, clusters, 0);
-  for (let at = 0; at < 3_600; at += 10) await delivery.look([problem('noLeader')], at * 1_000, never);
+  for (let at = 0; at < 3_600; at += 10) await delivery.deliver([problem('noLeader')], at * 1_000, never);
   // After 10, 20, 40 … seconds, and then every ten minutes.
   expect(requests).toBe(11);
   for (const at of [3_600, 3_610, 3_620, 3_630])
-    await delivery.look([problem('noLeader'), problem('hangs')], at * 1_000, never);
+    await delivery.deliver([problem('noLeader'), problem('hangs')], at * 1_000, never);
   expect(requests).toBe(12);
 });

@@ -14,9 +14,9 @@ function look(
   conditions: readonly Condition[],
   { isHeldBack = never, refuses = false }: { isHeldBack?: () => boolean; refuses?: boolean } = {},
 ): string[] {
-  rounds.look(conditions, seconds * 1_000, isHeldBack);
+  rounds.update(conditions, seconds * 1_000, isHeldBack);
   const notices = rounds.waiting();
-  if (!refuses) rounds.took(notices);
+  if (!refuses) rounds.markSent(notices);
   return notices.map(({ status }) => status);
 }
 
@@ -43,12 +43,12 @@ test('after a restart only what the target took is not told again, and its end i
   look(before, 0, [slow, other]);
   look(before, 30, [slow]);
   expect(look(before, 40, [slow, other], { refuses: true })).toEqual(['firing']);
-  expect(before.told()).toEqual([slow]);
-  const after = new AlertRounds(before.told(), 100_000);
+  expect(before.sentConditions()).toEqual([slow]);
+  const after = new AlertRounds(before.sentConditions(), 100_000);
   expect(look(after, 100, [slow, other])).toEqual([]);
   expect(look(after, 140, [slow, other])).toEqual(['firing']);
   expect(look(after, 200, [])).toEqual(['resolved', 'resolved']);
-  expect(after.told()).toEqual([]);
+  expect(after.sentConditions()).toEqual([]);
 });
 
 test('a problem that ended while the target refused is told with its end', () => {
@@ -62,10 +62,10 @@ test('a problem that ended while the target refused is told with its end', () =>
 
 test('one that comes back while its end is sent is news again', () => {
   const rounds = new AlertRounds([slow], 0);
-  rounds.look([], 60_000, never);
+  rounds.update([], 60_000, never);
   const end = rounds.waiting();
-  rounds.look([slow], 70_000, never);
-  rounds.took(end);
+  rounds.update([slow], 70_000, never);
+  rounds.markSent(end);
   expect(look(rounds, 80, [slow])).toEqual([]);
   expect(look(rounds, 100, [slow])).toEqual(['firing']);
 });

@@ -6,7 +6,7 @@ import { POST as preview } from '@/app/api/clusters/[cluster]/checks/preview/rou
 import * as all from '@/app/api/clusters/[cluster]/checks/route';
 import { GET as overview } from '@/app/api/clusters/[cluster]/overview/route';
 import { check, type CheckView } from '@/lib/api/checks';
-import { judge } from '@/lib/data/checks/judge';
+import { evaluateCheck } from '@/lib/data/checks/judge';
 import { openAcl } from '@/lib/protocol/data';
 import { conditionsOf } from '@/lib/services/health/alerts/conditions';
 import { AlertRounds } from '@/lib/services/health/alerts/rounds';
@@ -145,7 +145,7 @@ test('the age counts from the last change of the value', async () => {
   const tree = new ClusterTree(findCluster('main'), { reads: 0, steps: 0, bytes: 0 }, false);
   const fresh = check.parse({ name: 'x', path: '/conf', expect: { ageBelow: '5m' } });
   const wrong = async (ms: number) =>
-    (await judge(fresh, { tree, treeOf: () => tree, now: Number(stat.mtime) + ms })).wrong;
+    (await evaluateCheck(fresh, { tree, treeOf: () => tree, now: Number(stat.mtime) + ms })).wrong;
   expect([await wrong(299_999), await wrong(300_000)]).toEqual([0, 1]);
 });
 
@@ -164,7 +164,7 @@ test('each failing check is a problem, an alert and a period of its own, for tho
     { tone: 'warn', text: expect.stringContaining('“flag” fails: The value of /conf/flag is "on"') },
   ]);
   const alerts = new AlertRounds([], 0);
-  for (const now of [0, 30_000]) alerts.look(conditions(), now, () => false);
+  for (const now of [0, 30_000]) alerts.update(conditions(), now, () => false);
   expect(alerts.waiting().map(({ condition }) => condition.check)).toEqual(['leaders', 'flag']);
   const store = new PeriodStore(consoleDatabase());
   store.put('main', followPeriods([], problemsOf(main), 5));

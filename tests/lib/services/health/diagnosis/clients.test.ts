@@ -1,20 +1,20 @@
 import { describe, expect, test } from 'vitest';
 import type { ConnectionFacts } from '@/lib/services/core/command-output/connections';
 import { sentenceOf } from '@/lib/services/health/alerts/sentences';
-import type { ClientLook } from '@/lib/services/health/diagnosis/client-looks';
+import type { ClientsSnapshot } from '@/lib/services/health/diagnosis/client-looks';
 import { diagnose } from '@/lib/services/health/diagnosis/diagnose';
 import type { ClientFacts } from '@/lib/services/health/diagnosis/facts';
-import { largeBelow, type NamespaceLook } from '@/lib/services/health/diagnosis/heavy-reads';
+import { largeBelow, type NamespaceSnapshot } from '@/lib/services/health/diagnosis/heavy-reads';
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
-import { nothingMeasured, type Reading } from '@/lib/services/core/probes/reading';
+import { nothingMeasured, type ProbeReading } from '@/lib/services/core/probes/reading';
 import { factsWith } from '../../../../support/facts';
 
 const now = 600_000;
 const everyMs = 5_000;
 
 /** A reading every five seconds, whose figures rise by so much each time. */
-function trail(name: string, each: Partial<Record<keyof Reading, number>>, from = 0): MemberTrail {
-  const readings = Array.from({ length: 25 }, (_, index): Reading => {
+function trail(name: string, each: Partial<Record<keyof ProbeReading, number>>, from = 0): MemberTrail {
+  const readings = Array.from({ length: 25 }, (_, index): ProbeReading => {
     const risen = Object.entries(each).map(([key, value]) => [key, Math.max(0, index - from) * value]);
     return {
       ...nothingMeasured,
@@ -27,7 +27,11 @@ function trail(name: string, each: Partial<Record<keyof Reading, number>>, from 
 }
 
 /** `received` by address; the port is the session's id. */
-function look(at: number, received: Readonly<Record<string, number>>, ids?: readonly bigint[]): ClientLook {
+function look(
+  at: number,
+  received: Readonly<Record<string, number>>,
+  ids?: readonly bigint[],
+): ClientsSnapshot {
   const sessions = Object.entries(received).map(([address, count], index) => {
     const connection = { address, received: count } as ConnectionFacts;
     return [ids?.[index] ?? BigInt(address.split(':')[1]!), { connection, member: 'zk1' }] as const;
@@ -43,7 +47,7 @@ const said = (trails: readonly MemberTrail[], clients: Partial<ClientFacts> = {}
 
 describe('heavy reads', () => {
   const sends = trail('zk1', { answerBytes: 150_000_000 });
-  const namespaces = (count: number, bytes: number): NamespaceLook[] =>
+  const namespaces = (count: number, bytes: number): NamespaceSnapshot[] =>
     [0, 1].map((times) => ({
       at: now - (1 - times) * 5_000,
       member: 'zk1',

@@ -3,7 +3,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { openAcl, permissions } from '@/lib/protocol/data';
 import { digestId } from '@/lib/services/core/acls/digest';
 import { nextStepOf, sentenceOf } from '@/lib/services/health/alerts/sentences';
-import { Refusals } from '@/lib/services/core/clusters/refusals';
+import { DeniedReads } from '@/lib/services/core/clusters/refusals';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { closedFacts, type ClosedSubtree } from '@/lib/services/health/diagnosis/closed-facts';
 import { diagnose } from '@/lib/services/health/diagnosis/diagnose';
@@ -32,7 +32,7 @@ test.each<[ClosedSubtree['readers'], string]>([
 });
 
 test('the highest closed znode stands for all below it, and is forgotten when nobody opens it any more', () => {
-  const refusals = new Refusals();
+  const refusals = new DeniedReads();
   for (const path of ['/a/b/c', '/a/b', '/a/b/d', '/a/bc', '/zookeeper/config']) refusals.note(path, 1_000);
   expect(refusals.list(2_000).map(({ path }) => path)).toEqual(['/a/b', '/a/bc']);
   expect(refusals.list(9_000_000)).toEqual([]);

@@ -3,15 +3,15 @@ import { describe, expect, test } from 'vitest';
 import { diagnose } from '@/lib/services/health/diagnosis/diagnose';
 import type { Baseline } from '@/lib/services/health/diagnosis/facts';
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
-import { nothingMeasured, type Reading } from '@/lib/services/core/probes/reading';
+import { nothingMeasured, type ProbeReading } from '@/lib/services/core/probes/reading';
 import { factsWith } from '../../../../support/facts';
 
 const minute = 60_000;
 const now = 10 * minute;
 
 /** A reading every 10 seconds for five minutes, as `at` makes it of the number of the reading. */
-function trail(name: string, at: (index: number) => Partial<Reading>): MemberTrail {
-  const readings = Array.from({ length: 31 }, (_, index): Reading => ({
+function trail(name: string, at: (index: number) => Partial<ProbeReading>): MemberTrail {
+  const readings = Array.from({ length: 31 }, (_, index): ProbeReading => ({
     ...nothingMeasured,
     ...{ at: now - (30 - index) * 10_000, up: true, role: 'follower', source: 'mntr', probeMs: 2 },
     ...{ fault: null, blindSpots: [] },

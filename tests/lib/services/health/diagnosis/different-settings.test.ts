@@ -3,8 +3,8 @@ import { diagnose } from '@/lib/services/health/diagnosis/diagnose';
 import { driftRows } from '@/lib/services/ensemble/members/drift';
 import { factsFromConf } from '@/lib/services/ensemble/members/member-facts';
 import { isDue, lastingRows, type SettingsRound } from '@/lib/services/ensemble/members/settings-watch';
-import { advance, firstRow, type MemberRow } from '@/lib/services/core/probes/member-row';
-import { nothingMeasured, type Reading } from '@/lib/services/core/probes/reading';
+import { advanceMemberRow, firstRow, type MemberRow } from '@/lib/services/core/probes/member-row';
+import { nothingMeasured, type ProbeReading } from '@/lib/services/core/probes/reading';
 import { factsWith } from '../../../../support/facts';
 
 /** Settings that members must share, as the word `conf` tells them. */
@@ -15,7 +15,7 @@ const servers = ['server.1=zk1:2888:3888:participant', 'server.2=zk2:2888:3888:p
 const conf = (tickTime: number, more: readonly string[] = [], lines = servers) =>
   ['clientPort=2181', `tickTime=${tickTime}`, ...more, 'membership: ', ...lines, 'version=0'].join('\n');
 
-const reading = (at: number, more: Partial<Reading> = {}): Reading => ({
+const reading = (at: number, more: Partial<ProbeReading> = {}): ProbeReading => ({
   ...nothingMeasured,
   ...{ at, up: true, role: 'follower', source: 'mntr', probeMs: 2, fault: null, blindSpots: [], ...more },
 });
@@ -68,7 +68,7 @@ test('nothing is told while members get new settings one after the other, nor of
 });
 
 test('settings are read when a member is new or was started, else every ten minutes, and a difference twice', () => {
-  const serving = names.map((name): MemberRow => advance(firstRow(name, 0), reading(now)).row);
+  const serving = names.map((name): MemberRow => advanceMemberRow(firstRow(name, 0), reading(now)).row);
   const round = (at: number, texts: readonly string[], asked = names): SettingsRound => ({
     ...{ at, asked: new Set(asked), rows: rowsOf(texts) },
   });

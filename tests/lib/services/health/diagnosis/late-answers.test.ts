@@ -2,15 +2,15 @@ import { describe, expect, test } from 'vitest';
 import { diagnose } from '@/lib/services/health/diagnosis/diagnose';
 import type { HostLoad } from '@/lib/services/health/diagnosis/facts';
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
-import { nothingMeasured, type Reading } from '@/lib/services/core/probes/reading';
+import { nothingMeasured, type ProbeReading } from '@/lib/services/core/probes/reading';
 import { factsWith } from '../../../../support/facts';
 
 /** Who is to blame for late answers: a member, the network to it, or the console. */
 
 const now = 300_000;
 /** The answers of two minutes, one every 5 s: `times` again and again. */
-function trail(name: string, times: readonly number[], more: Partial<Reading> = {}): MemberTrail {
-  const readings = Array.from({ length: 25 }, (_, index): Reading => ({
+function trail(name: string, times: readonly number[], more: Partial<ProbeReading> = {}): MemberTrail {
+  const readings = Array.from({ length: 25 }, (_, index): ProbeReading => ({
     ...nothingMeasured,
     ...{
       at: now - (24 - index) * 5_000,

@@ -6,7 +6,7 @@ import { limitsPath, limitsText, noLimits, statsPath, unusedText } from '@/lib/p
 import { clusterDialer } from '@/lib/services/core/clusters/dialer';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { limitFacts, watchNearLimits } from '@/lib/services/health/diagnosis/limit-facts';
-import { askWord } from '@/lib/services/core/four-letter/ask';
+import { sendFourLetterWord } from '@/lib/services/core/four-letter/ask';
 import { Secret } from '@/lib/config/secret';
 import { cluster, startServices, type ServicesHost } from '../../../../support/console-host';
 import { startInProcess, type InProcessServer } from '../../../../support/in-process';
@@ -79,7 +79,7 @@ test('the certificates of a member and of the console are known from a connectio
     ]);
   expect(known()).toEqual([[null, 2126]]);
   const options = { dialer: clusterDialer(settings), timeoutMs: 5_000, bytesMax: 100 };
-  expect((await askWord(member, 'ruok', options)).text).toBe('imok');
+  expect((await sendFourLetterWord(member, 'ruok', options)).text).toBe('imok');
   expect(known()).toEqual([
     [null, 2126],
     [`127.0.0.1:${member.port}`, 2126],

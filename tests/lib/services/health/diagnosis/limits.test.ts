@@ -7,7 +7,7 @@ import { LargeZnodes } from '@/lib/services/core/clusters/large-znodes';
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
 import { differences } from '@/lib/services/health/diagnosis/differences';
 import { limitProblems, type LimitFacts } from '@/lib/services/health/diagnosis/limits';
-import { nothingMeasured, type Reading } from '@/lib/services/core/probes/reading';
+import { nothingMeasured, type ProbeReading } from '@/lib/services/core/probes/reading';
 
 const day = 86_400_000;
 const now = 1_000 * day;
@@ -15,8 +15,8 @@ const calm: LimitFacts = { znodes: [], certificates: [], quotas: [], quotasAt: n
 const problems = (facts: Partial<LimitFacts>, trails: readonly MemberTrail[] = []) =>
   limitProblems({ ...calm, ...facts }, trails, jutemaxbufferDefault, now);
 
-function trail(...figures: Partial<Reading>[]): MemberTrail {
-  const readings = figures.map((figure, index): Reading => ({
+function trail(...figures: Partial<ProbeReading>[]): MemberTrail {
+  const readings = figures.map((figure, index): ProbeReading => ({
     ...nothingMeasured,
     ...{ at: now - (figures.length - index) * 10_000, up: true, role: 'follower', source: 'mntr' },
     ...{ probeMs: 2, fault: null, blindSpots: [], ...figure },

@@ -5,11 +5,11 @@ import { nextStepOf } from '@/lib/services/health/alerts/sentences';
 import { mainHolder, mainSubtree } from '@/lib/services/health/diagnosis/holders';
 import { Origins } from '@/lib/services/health/diagnosis/origins';
 import { stormSource } from '@/lib/services/health/diagnosis/storm';
-import { treeGrowth, type Born } from '@/lib/services/health/diagnosis/tree-growth';
-import { writerOf, type ConnectionLook } from '@/lib/services/health/diagnosis/writers';
+import { treeGrowth, type GrowthStat } from '@/lib/services/health/diagnosis/tree-growth';
+import { writerOf, type ConnectionsSnapshot } from '@/lib/services/health/diagnosis/writers';
 
 /** Connections as `cons` tells them: session, operation, requests received and last zxid. */
-function look(at: number, ...connections: [bigint, string, number, number][]): ConnectionLook {
+function look(at: number, ...connections: [bigint, string, number, number][]): ConnectionsSnapshot {
   const lines = connections.map(
     ([id, op, received, zxid]) =>
       ` /10.0.0.${id}:5[1](queued=0,recved=${received},sent=1,sid=0x${id.toString(16)},lop=${op},est=1,lzxid=0x${zxid.toString(16)})`,
@@ -115,7 +115,7 @@ function tree(nodes: ReadonlyMap<string, number>) {
     names.push(path.slice(cut + 1));
   }
   const asked = { stats: 0, names: 0 };
-  const born = (path: string): Born => ({
+  const born = (path: string): GrowthStat => ({
     ...{ ctime: nodes.get(path) ?? 0, mtime: nodes.get(path) ?? 0, dataLength: 100 },
     numChildren: children.get(path)?.length ?? 0,
   });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { diagnose } from '@/lib/services/health/diagnosis/diagnose';
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
-import { nothingMeasured, type Reading } from '@/lib/services/core/probes/reading';
+import { nothingMeasured, type ProbeReading } from '@/lib/services/core/probes/reading';
 import { factsWith } from '../../../../support/facts';
 
 /** Whether the ensemble works, as its members tell, and not as far as the console reaches. */
@@ -11,11 +11,11 @@ const now = 1_000_000;
 /** A reading every 5 s for two minutes: `before`, and for the last `forMs` what `then` says. */
 function trail(
   name: string,
-  before: Partial<Reading>,
-  then: Partial<Reading> = before,
+  before: Partial<ProbeReading>,
+  then: Partial<ProbeReading> = before,
   forMs = 60_000,
 ): MemberTrail {
-  const readings = Array.from({ length: 25 }, (_, index): Reading => {
+  const readings = Array.from({ length: 25 }, (_, index): ProbeReading => {
     const at = now - (24 - index) * 5_000;
     return {
       ...nothingMeasured,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { diagnose } from '@/lib/services/health/diagnosis/diagnose';
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
-import { nothingMeasured, type Reading } from '@/lib/services/core/probes/reading';
+import { nothingMeasured, type ProbeReading } from '@/lib/services/core/probes/reading';
 import { factsWith } from '../../../../support/facts';
 
 /** Members that end and start, by plan or not. */
@@ -12,11 +12,11 @@ const closes = { role: 'unknown', up: true } as const;
 const looks = { role: 'looking', up: true } as const;
 const reset = { role: 'down', up: false, silence: 'unreachable' } as const;
 const leads = { role: 'leader', up: true, syncedFollowers: 1 } as const;
-type Part = Partial<Reading>;
+type Part = Partial<ProbeReading>;
 
 /** A reading every 5 s from 0 on, as `at` makes it of the second. */
 function trail(name: string, seconds: number, at: (second: number) => Part): MemberTrail {
-  const readings = Array.from({ length: seconds / 5 + 1 }, (_, index): Reading => ({
+  const readings = Array.from({ length: seconds / 5 + 1 }, (_, index): ProbeReading => ({
     ...nothingMeasured,
     ...{
       at: index * 5_000,

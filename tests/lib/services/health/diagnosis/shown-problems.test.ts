@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { pathPattern } from '@/lib/access/path-pattern';
-import { grantedRights, type Right } from '@/lib/access/rights';
-import { nothing, reachOf, type Reach } from '@/lib/access/roles';
+import { grantedPermissions, type RolePermission } from '@/lib/access/rights';
+import { noAccess, permissionsOfRoles, type ClusterPermissions } from '@/lib/access/roles';
 import { consoleViewer, type Viewer } from '@/lib/access/viewer';
 import { problemKindNames } from '@/lib/api/problem-kinds';
 import type { Problem } from '@/lib/api/problems';
@@ -9,13 +9,19 @@ import { sentenceOf } from '@/lib/services/health/alerts/sentences';
 import { problemWithin } from '@/lib/services/health/diagnosis/shown-problems';
 
 // Ann sees /orders with its clients, Ron reads everything and sees no clients.
-const reach = (can: Right[], paths: string[] | null) =>
-  reachOf([
-    { name: '', who: [], clusters: null, paths: paths && paths.map(pathPattern), can: grantedRights(can) },
+const reach = (can: RolePermission[], paths: string[] | null) =>
+  permissionsOfRoles([
+    {
+      name: '',
+      who: [],
+      clusters: null,
+      paths: paths && paths.map(pathPattern),
+      can: grantedPermissions(can),
+    },
   ]);
-const ofMain = (own: Reach): Viewer => ({
+const ofMain = (own: ClusterPermissions): Viewer => ({
   reach: own,
-  reachAt: (id) => (id === 'main' ? own : nothing),
+  permissionsIn: (id) => (id === 'main' ? own : noAccess),
   readsAll: false,
 });
 const ann = ofMain(reach(['read', 'clients'], ['/orders/**']));

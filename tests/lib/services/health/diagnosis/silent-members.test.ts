@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { problems as chinese } from '@/lib/i18n/zh-CN/problems';
 import { nextStepOf, sentenceOf } from '@/lib/services/health/alerts/sentences';
 import { diagnose } from '@/lib/services/health/diagnosis/diagnose';
-import { nothingMeasured, type Reading } from '@/lib/services/core/probes/reading';
+import { nothingMeasured, type ProbeReading } from '@/lib/services/core/probes/reading';
 import type { Silence } from '@/lib/services/core/probes/silence';
 import { factsWith } from '../../../../support/facts';
 
@@ -11,13 +11,13 @@ import { factsWith } from '../../../../support/facts';
 const now = 1_000_000;
 const moved = { from: '10.0.0.3', to: '10.0.0.9', since: now - 61_000 };
 
-function reading(at: number, more: Partial<Reading>): Reading {
+function reading(at: number, more: Partial<ProbeReading>): ProbeReading {
   const known = { at, up: true, role: 'follower', source: 'mntr', probeMs: 2, quorumSize: 3 } as const;
   return { ...nothingMeasured, ...known, fault: null, blindSpots: [], ...more };
 }
 
 /** For the last minute the member is as said; the leader counts it, or not. */
-function lineOf(then: Partial<Reading>, isCounted: boolean) {
+function lineOf(then: Partial<ProbeReading>, isCounted: boolean) {
   const times = [now - 120_000, now - 60_000, now];
   const leads = { role: 'leader', syncedFollowers: isCounted ? 2 : 1 } as const;
   const trails = [

@@ -2,8 +2,13 @@ import { expect, test } from 'vitest';
 import type { Stat } from '@/lib/protocol/data';
 import { nextStepOf, sentenceOf } from '@/lib/services/health/alerts/sentences';
 import { diagnose } from '@/lib/services/health/diagnosis/diagnose';
-import { backlogSince, firstSight, follow, type QueueUse } from '@/lib/services/health/diagnosis/queue-uses';
-import { nothingMeasured, type Reading } from '@/lib/services/core/probes/reading';
+import {
+  backlogSince,
+  newQueueUse,
+  updateQueueUse,
+  type QueueUse,
+} from '@/lib/services/health/diagnosis/queue-uses';
+import { nothingMeasured, type ProbeReading } from '@/lib/services/core/probes/reading';
 import { factsWith } from '../../../../support/facts';
 
 const minute = 60_000;
@@ -15,12 +20,12 @@ const statOf = (added: number, entries: number): Stat =>
 
 /** First seen half a minute ago with 50 entries of 200. */
 const seen = (oldest: number): QueueUse =>
-  firstSight('/jobs/render', statOf(200, 50), now - oldest, now - minute / 2);
+  newQueueUse('/jobs/render', statOf(200, 50), now - oldest, now - minute / 2);
 
 const judged = (...queues: QueueUse[]) => diagnose(factsWith({ now, trails: [], queues }));
 
 test('a queue that grows and from which none is taken is told with its rate, as a note at first', () => {
-  const [problem, ...others] = judged(follow(seen(2 * minute), statOf(260, 110), now));
+  const [problem, ...others] = judged(updateQueueUse(seen(2 * minute), statOf(260, 110), now));
   expect(others).toEqual([]);
   expect(problem).toMatchObject({ tone: 'note', since: now - 2 * minute });
   expect(sentenceOf(problem!)).toBe(
@@ -29,20 +34,20 @@ test('a queue that grows and from which none is taken is told with its rate, as 
   const client = { address: '10.0.0.7:50123', session: '0x7', count: 5, isCertain: true };
   const withWriter = { ...problem!, origin: { place: problem!.origin!.place, client } };
   expect(nextStepOf(withWriter)).toMatch(/^10\.0\.0\.7:50123 writes there\. Check whether/);
-  expect(judged(follow(seen(20 * minute), statOf(260, 110), now))).toMatchObject([{ tone: 'warn' }]);
+  expect(judged(updateQueueUse(seen(20 * minute), statOf(260, 110), now))).toMatchObject([{ tone: 'warn' }]);
 });
 
 test.each<[string, QueueUse]>([
-  ['somebody takes entries', follow(seen(20 * minute), statOf(260, 109), now)],
-  ['nothing is added', follow(seen(20 * minute), statOf(200, 50), now)],
-  ['its oldest entry is new', follow(seen(minute / 2), statOf(260, 110), now)],
-  ['it was deleted', follow(seen(20 * minute), null, now)],
+  ['somebody takes entries', updateQueueUse(seen(20 * minute), statOf(260, 109), now)],
+  ['nothing is added', updateQueueUse(seen(20 * minute), statOf(200, 50), now)],
+  ['its oldest entry is new', updateQueueUse(seen(minute / 2), statOf(260, 110), now)],
+  ['it was deleted', updateQueueUse(seen(20 * minute), null, now)],
   ['it was seen only once', seen(20 * minute)],
 ])('nothing is told of a queue where %s', (_, use) => expect(judged(use)).toEqual([]));
 
 test('znodes that stay are a reason to look for queues, and ephemerals are none', () => {
   const trail = (counts: readonly (readonly [znodes: number, ephemerals: number])[]) => {
-    const readings = counts.map(([znodes, ephemerals], index): Reading => ({
+    const readings = counts.map(([znodes, ephemerals], index): ProbeReading => ({
       ...{ ...nothingMeasured, up: true, role: 'follower', source: 'mntr', probeMs: 1, fault: null },
       ...{ at: now - (counts.length - 1 - index) * 10_000, blindSpots: [], znodes, ephemerals },
     }));

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Problem } from '@/lib/api/problems';
-import { awayMaxMs, followPeriods, type Period } from '@/lib/services/health/timeline/periods';
+import { periodGapMaxMs, followPeriods, type Period } from '@/lib/services/health/timeline/periods';
 
 /** From when to when problems held, told from what is wrong at each look. */
 
@@ -66,7 +66,7 @@ test('periods of one problem never overlap, and cover each look at which it held
       const all = follow(found);
       all.forEach(({ began }, index) => {
         const before = all[index - 1];
-        if (before !== undefined) expect(began - before.seen).toBeGreaterThan(awayMaxMs);
+        if (before !== undefined) expect(began - before.seen).toBeGreaterThan(periodGapMaxMs);
       });
       found.forEach((holds, index) => {
         const now = start + index * 10_000;

@@ -16,7 +16,7 @@ import { EventStore } from '@/lib/services/core/databases/events';
 import { journalMigrations } from '@/lib/store/schemas/journal-schema';
 import { TermStore } from '@/lib/services/core/databases/terms';
 import { PeriodStore } from '@/lib/services/health/timeline/period-store';
-import { spellsOf } from '@/lib/services/health/timeline/spells';
+import { outageEntriesOf } from '@/lib/services/health/timeline/spells';
 import { readTimeline } from '@/lib/services/health/timeline/timeline';
 import { cluster, startServices, type ServicesHost } from '../../../../support/console-host';
 
@@ -35,7 +35,7 @@ const event = (
 
 describe('members', () => {
   const told = (events: readonly ClusterEvent[]) =>
-    spellsOf(events).map((entry) => {
+    outageEntriesOf(events).map((entry) => {
       const what = entry.kind === 'member' ? entry.what : entry.kind;
       const until = entry.lasts ? '…' : entry.until === null ? '' : `–${(entry.until - now) / minute}`;
       return `${what} ${(entry.at - now) / minute}${until}`;

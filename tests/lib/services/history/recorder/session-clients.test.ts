@@ -1,7 +1,7 @@
 import { appendFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { usualHistory } from '@/lib/config/history-schema';
+import { defaultHistorySettings } from '@/lib/config/history-schema';
 import { AuditLogs, auditedClient } from '@/lib/services/history/recorder/audit-logs';
 import { readerState } from '@/lib/services/history/recorder/readers';
 import {
@@ -45,7 +45,7 @@ describe('clients of sessions', () => {
   test('audit logs are followed, also those that come later or begin anew', async () => {
     const file = path.join(host.dataDir, 'audit-1.log');
     await writeFile(file, auditLine('0x1', 'ann', '10.0.0.1'));
-    const history = { ...usualHistory, auditLogs: [path.join(host.dataDir, 'audit-*.log')] };
+    const history = { ...defaultHistorySettings, auditLogs: [path.join(host.dataDir, 'audit-*.log')] };
     const logs = new AuditLogs(cluster('main', [1], { history }), 20);
     const userOf = (session: string) =>
       until(`the user of ${session}`, () => clientOf('main', session)?.user ?? undefined);

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { WatchTarget, ZnodeEvent } from '@/lib/api/live';
 import { EventRing } from '@/lib/services/tree/live/event-ring';
 import { eventsPerSecondMax, StreamQueue, waitingMax } from '@/lib/services/tree/live/stream-queue';
-import { learnsBy, targetKey } from '@/lib/services/tree/live/targets';
+import { targetForEvent, targetKey } from '@/lib/services/tree/live/targets';
 
 const event = (path: string, kind: ZnodeEvent['kind'] = 'dataChanged'): ZnodeEvent => ({
   kind,
@@ -82,7 +82,7 @@ describe('the queue of a stream', () => {
 
 test('a node tells of itself and its list of children, a subtree of everything below but no list', () => {
   const by = (targets: readonly WatchTarget[], path: string, kind?: ZnodeEvent['kind']) =>
-    learnsBy(new Map(targets.map((target) => [targetKey(target), target])), event(path, kind));
+    targetForEvent(new Map(targets.map((target) => [targetKey(target), target])), event(path, kind));
   const node = { path: '/a', mode: 'node' } as const;
   const subtree = { path: '/a', mode: 'subtree' } as const;
   const root = { path: '/', mode: 'subtree' } as const;

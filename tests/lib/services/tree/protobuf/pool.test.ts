@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { faultText } from '@/lib/data/protobuf/fault';
+import { protoErrorText } from '@/lib/data/protobuf/fault';
 import { makePool } from '@/lib/data/protobuf/pool';
 import type { ProtoFile } from '@/lib/data/protobuf/read-file';
 import { openSchemas, schemaOf } from '@/lib/data/values/proto/schemas';
@@ -20,7 +20,7 @@ const orders = textFile('orders.proto', ordersProto);
 function read(files: readonly ProtoFile[]): string | null | undefined {
   return schemaOf(openSchemas(makePool(files).set), 'shop.v1.Order')?.read(orderBytes);
 }
-const faultsOf = (files: readonly ProtoFile[]): string[] => makePool(files).faults.map(faultText);
+const faultsOf = (files: readonly ProtoFile[]): string[] => makePool(files).faults.map(protoErrorText);
 
 const expected = read([orders, money]);
 const encoded = (text: string, encoding: BufferEncoding, mark: readonly number[] = []): Uint8Array =>

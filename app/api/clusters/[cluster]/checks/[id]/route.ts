@@ -1,12 +1,12 @@
 import { clusterRoute } from '@/lib/services/http';
 import { check, checkView } from '@/lib/api/checks';
-import { placeOf, removeCheck, saveCheck } from '@/lib/services/health/checks/checks';
+import { checkScopeOf, removeCheck, saveCheck } from '@/lib/services/health/checks/checks';
 import { languageOf } from '@/lib/services/health/lenses/language';
 
 export const dynamic = 'force-dynamic';
 
 export const PUT = clusterRoute(
-  { right: 'edit', where: ({ body }) => placeOf(body), act: 'arrange', body: check, reply: checkView },
+  { right: 'edit', where: ({ body }) => checkScopeOf(body), act: 'arrange', body: check, reply: checkView },
   (cluster, { body, params, request }) => saveCheck(cluster, params['id'], body, languageOf(request)),
 );
 export const DELETE = clusterRoute(

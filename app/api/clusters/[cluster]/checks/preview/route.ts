@@ -1,11 +1,11 @@
 import { clusterRoute } from '@/lib/services/http';
 import { check, checkResult } from '@/lib/api/checks';
-import { placeOf, previewCheck } from '@/lib/services/health/checks/checks';
+import { checkScopeOf, previewCheck } from '@/lib/services/health/checks/checks';
 import { languageOf } from '@/lib/services/health/lenses/language';
 
 export const dynamic = 'force-dynamic';
 
 export const POST = clusterRoute(
-  { right: 'read', where: ({ body }) => placeOf(body), act: 'read', body: check, reply: checkResult },
+  { right: 'read', where: ({ body }) => checkScopeOf(body), act: 'read', body: check, reply: checkResult },
   (cluster, { body, request }) => previewCheck(cluster, body, languageOf(request)),
 );

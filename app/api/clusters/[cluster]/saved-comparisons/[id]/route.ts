@@ -2,7 +2,7 @@ import { clusterRoute } from '@/lib/services/http';
 import { z } from 'zod';
 import { savedComparison, savedResponse } from '@/lib/api/saved-comparisons';
 import { removeSaved, save } from '@/lib/services/bulk/compare/saved';
-import { runSaved, savedNow, savedOf } from '@/lib/services/bulk/compare/saved-runs';
+import { runSaved, runDueAndListSaved, savedOf } from '@/lib/services/bulk/compare/saved-runs';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';
@@ -11,7 +11,7 @@ const options = { right: 'jobs', where: 'somewhere', act: 'arrange', reply: save
 
 export const PUT = clusterRoute({ ...options, body: savedComparison }, async (cluster, { body, params }) => {
   await save(cluster, body, params.id ?? '');
-  return savedNow(cluster);
+  return runDueAndListSaved(cluster);
 });
 
 export const POST = clusterRoute(

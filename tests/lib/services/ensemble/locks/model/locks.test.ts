@@ -4,7 +4,7 @@ import { deadlocksOf } from '@/lib/services/ensemble/locks/model/deadlocks';
 import { parseDump } from '@/lib/services/core/command-output/dump';
 import { locksAmong } from '@/lib/services/ensemble/locks/model/ephemerals';
 import {
-  mayEndNumbers,
+  maySequenceOverflow,
   nextAfter,
   queuesOf,
   type Candidate,
@@ -247,5 +247,5 @@ test.each([
   ['-2147483648', true],
 ])('a queue with the number %s may be at the end of the numbers: %s', (number, expected) => {
   const [queue] = queuesOf([{ name: `_c_${uuid}-lock-${number}`, owner: 1n, createdAt: null }]);
-  expect(mayEndNumbers(queue!)).toBe(expected);
+  expect(maySequenceOverflow(queue!)).toBe(expected);
 });

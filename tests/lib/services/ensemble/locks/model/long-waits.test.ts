@@ -3,8 +3,8 @@ import type { HeldLock } from '@/lib/services/ensemble/locks/model/deadlocks';
 import { longWaitOf } from '@/lib/services/ensemble/locks/model/long-waits';
 import { queuesOf } from '@/lib/services/ensemble/locks/model/queue';
 import {
-  advance,
-  followUses,
+  advanceLockUse,
+  updateLockUses,
   keyOf,
   type LockUse,
   type LockUses,
@@ -43,8 +43,8 @@ interface Times {
 
 /** Reads the line `seen` ago for the first time, and now again, with the ages of its znodes. */
 function used(lock: HeldLock, now: number, times: Times, seen = 30 * second): LockUses {
-  const first = followUses(new Map(), [lock], now - seen);
-  const [key, use] = [...followUses(first, [lock], now)][0]!;
+  const first = updateLockUses(new Map(), [lock], now - seen);
+  const [key, use] = [...updateLockUses(first, [lock], now)][0]!;
   const ages = {
     holder: lock.queue.entries[0]!.name,
     waiting: lock.queue.entries.find(({ holds }) => !holds)?.name ?? null,
@@ -112,16 +112,19 @@ test('a persistent znode in front blocks an election, too, and for ever', () => 
 test('turns are remembered: what took ten minutes each time is not too long after twenty', () => {
   const turnMs = 600 * second;
   let at = now;
-  let uses = followUses(new Map(), [line({ waiting: 5 })], at);
+  let uses = updateLockUses(new Map(), [line({ waiting: 5 })], at);
   for (const first of [1, 2, 3, 4]) {
     at += turnMs;
-    uses = followUses(uses, [line({ first, waiting: 5 })], at);
+    uses = updateLockUses(uses, [line({ first, waiting: 5 })], at);
   }
   const [key, use] = [...uses][0]!;
   const { name } = use.queue.entries[0]!;
   const hidden = { holderSince: null, waitingSince: null, parentSince: null };
   const after = (ms: number) => {
-    const next = { ...advance(use, use.queue, at + ms), ages: { holder: name, waiting: null, ...hidden } };
+    const next = {
+      ...advanceLockUse(use, use.queue, at + ms),
+      ages: { holder: name, waiting: null, ...hidden },
+    };
     return longWaitOf(next, new Map([[key, next]]), at + ms);
   };
   expect(after(2 * turnMs)).toBe(null);
@@ -129,10 +132,10 @@ test('turns are remembered: what took ten minutes each time is not too long afte
 });
 
 test('who comes into an empty line holds from then on, and not only since it was seen', () => {
-  const first = followUses(new Map(), [line({ waiting: 0 })], now - 60 * second);
-  const next = followUses(first, [line({ first: 1, waiting: 5 })], now - 30 * second);
+  const first = updateLockUses(new Map(), [line({ waiting: 0 })], now - 60 * second);
+  const next = updateLockUses(first, [line({ first: 1, waiting: 5 })], now - 30 * second);
   const uses = used(line({ first: 1, waiting: 5 }), now, { holder: 59 * second, waiting: 58 * second });
   const { ages } = [...uses.values()][0]!;
-  const use = { ...[...followUses(next, [line({ first: 1, waiting: 5 })], now).values()][0]!, ages };
+  const use = { ...[...updateLockUses(next, [line({ first: 1, waiting: 5 })], now).values()][0]!, ages };
   expect(longWaitOf(use, uses, now)).toMatchObject({ since: now - 58 * second });
 });

@@ -2,7 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { setImmediate as turn } from 'node:timers/promises';
 import type { ZooKeeperClient } from '@/lib/client/client';
-import { usualHistory } from '@/lib/config/history-schema';
+import { defaultHistorySettings } from '@/lib/config/history-schema';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { HistoryWriter } from '@/lib/data/history/writer';
 import { recorderFolder } from '@/lib/services/core/journal/recorded-history';
@@ -64,7 +64,7 @@ export class World {
     writeFileSync(path.join(this.home, 'member', 'myid'), '1\n');
     await this.startMember();
     const { chroot, watched } = this.options;
-    const history = { ...usualHistory, subtrees: watched ?? [] };
+    const history = { ...defaultHistorySettings, subtrees: watched ?? [] };
     this.cluster = cluster(`world${this.number}`, [this.ports[0]!], {
       chroot,
       history,
@@ -114,7 +114,7 @@ export class World {
       clusterRecorder(this.cluster).start();
       return void (await until(
         'watches record',
-        () => clusterRecorder(this.cluster).isLevel || undefined,
+        () => clusterRecorder(this.cluster).isInSync || undefined,
         undefined,
         2,
       ));

@@ -1,1 +1,0 @@
-export { Turn } from '@/lib/data/subtree/turn';
